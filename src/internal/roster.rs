@@ -5,6 +5,7 @@ pub use crate::app::classroom::roster_upload::worksheet_with_hand_ins;
 use crate::app::classroom::gradebook::roster::TargetError;
 use crate::app::classroom::gradebook::{Grader, InputOutcome};
 use crate::app::classroom::roster_upload::UploadPlan;
+use crate::app::classroom::view::gradebook::kept_grades::conflict_sentence;
 use crate::app::classroom::view::gradebook::roster_messages::upload_summary;
 use crate::protocol::msg::roster::ColumnRole;
 use crate::say::{Lang, word};
@@ -26,6 +27,12 @@ pub fn mark_used(grader: &mut Grader, uploads: &[Upload], sheets: &[Upload]) {
     }
 }
 
+/// Lets the file for upload replace each grade that differs from a known score.
+pub fn replace_grades(lang: Lang, grader: &mut Grader) {
+    let conflicts = UploadPlan::new(lang, grader).conflicts();
+    grader.replaces_grades.extend(conflicts.iter().map(|(_, it)| (it.id, true)));
+}
+
 /// What the file for upload gets, or the option that settles its score, column or scale. Empty while scores are unknown.
 pub fn upload_advice(lang: Lang, grader: &Grader, has_site: bool) -> String {
     let (plan, roster) = (UploadPlan::new(lang, grader), grader.roster());
@@ -40,8 +47,14 @@ pub fn upload_advice(lang: Lang, grader: &Grader, has_site: bool) -> String {
         Err(TargetError::Column(_) | TargetError::ReadOnly(_)) => Some("roster-option-column"),
         Err(TargetError::Maximum(_) | TargetError::AboveMaximum(_)) => Some("roster-option-points"),
         Err(TargetError::Thresholds(_)) => Some("roster-option-thresholds"),
+        Err(TargetError::Levels(_)) => None,
     };
-    let lines =
-        upload_summary(lang, &roster, &plan).into_iter().chain(option.map(|id| word(lang, id)));
-    lines.collect::<Vec<_>>().join("\n")
+    let mut lines = Vec::from_iter(upload_summary(lang, &roster, &plan));
+    lines.extend(option.map(|id| word(lang, id)));
+    let (conflicts, owners) = (plan.conflicts(), grader.owners());
+    lines.extend(conflicts.iter().map(|(row, it)| conflict_sentence(lang, owners.label(*row), it)));
+    if conflicts.iter().any(|(_, it)| it.is_replaced.is_none()) {
+        lines.push(word(lang, "roster-option-overwrite"));
+    }
+    lines.join("\n")
 }

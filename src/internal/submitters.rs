@@ -1,7 +1,11 @@
 //! Submitters in `slotlab grade`, whose option `--match` answers what the page asks with "This is…".
 
+pub use crate::app::classroom::owner_prompts::group_obstacle;
+
 use crate::app::classroom::gradebook::{Grader, Owners, receipt_for, student_key};
-use crate::app::classroom::owner_prompts::{sentence, unread_warning};
+use crate::app::classroom::owner_prompts::sentence;
+use crate::app::classroom::roster_upload::UploadPlan;
+use crate::app::classroom::view::gradebook::kept_grades::unknown_lists;
 use crate::protocol::internal::submitters_message::OwnerAnswer;
 use crate::say::{Lang, text};
 
@@ -67,6 +71,6 @@ pub fn report(lang: Lang, grader: &Grader) -> String {
             lines.push(format!("  {}", text(lang, id, &[("label", label.into())])));
         }
     }
-    lines.extend(unread_warning(lang, grader, &owners));
+    lines.extend(unknown_lists(lang, grader, &UploadPlan::new(lang, grader)));
     lines.into_iter().map(|line| line + "\n").collect()
 }

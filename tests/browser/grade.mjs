@@ -31,6 +31,13 @@ test('a class from Moodle is graded in three steps, and the tabs work by keyboar
   const [file] = await Promise.all([page.waitForEvent('download'), save.click()]);
   expect(readFileSync(await file.path(), 'utf8')).toMatch(/Écho Five.*,10,10\.00,/);
 
+  const corrected = readFileSync(await file.path(), 'utf8').replace(',10,10.00,', ',8.00,10.00,');
+  await page.locator('.collect input[type=file]').setInputFiles({ name: 'corrected.csv', mimeType: 'text/csv', buffer: Buffer.from(corrected) });
+  const replace = button(page, 'Replace grade');
+  await expect(replace).toHaveAccessibleDescription(/Alpha One already has the grade 8\.00/);
+  await replace.press('Enter');
+  await expect(page.locator('#settled-prompts')).toContainText('replaces the grade 8.00 with 10');
+
   await page.setViewportSize(phone);
   await page.reload();
   await page.locator('#first').waitFor({ state: 'detached' });

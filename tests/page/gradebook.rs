@@ -2,6 +2,7 @@
 
 mod downloads;
 mod feedback;
+mod kept_grades;
 mod rosters;
 mod submitters;
 

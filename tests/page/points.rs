@@ -127,6 +127,32 @@ fn the_page_and_the_gradebook_give_a_point_for_each_goal_and_question() {
 }
 
 #[test]
+fn the_last_command_takes_effect_before_the_task_is_left() {
+    let file = "---\ntitle: Fail\n---\n## Fail\n```answer\n- How many? => 1\n```\n\
+        ```check\n- Replaced => promotions >= 1\n```\n## End\nDone.\n";
+    let week = link(Handout::File(file.into()), 1, true);
+    for leave in [ClassMsg::HandIn, ClassMsg::Next, ClassMsg::Assignment(AssignmentMsg::List)] {
+        for (lines, expected) in [(&["kill 7001"][..], 50), (&["=1", "kill 7001"], 100)] {
+            let mut ada = Tab::student_of(&week, lines);
+            ada.class(leave.clone());
+            let (code, shown) = ada.scored_hand_in();
+            assert_eq!(
+                [shown, score(&graded(Vec::new(), &[&week, &code]), 0)],
+                [Some(expected); 2]
+            );
+        }
+    }
+    let mut ada = Tab::student_of(&week, &["$ set a 1"]);
+    let now = |tab: &Tab| tab.session.run.as_ref().map(|run| run.world().now());
+    let before = now(&ada);
+    assert_eq!(
+        (ada.scored_hand_in().1, now(&ada)),
+        (Some(0), before),
+        "waiting would earn nothing"
+    );
+}
+
+#[test]
 fn a_wrong_answer_costs_one_point_and_a_restart_costs_none() {
     let lines = ["=1", "$ set b 1", "$ set f 1", "wait 30 s"];
     let mut ada = Tab::student_of(&week(1), &lines);
@@ -276,10 +302,10 @@ fn the_teacher_is_told_of_zeros_kept_grades_and_local_links() {
     let mut teacher = Tab::at("");
     teacher.as_teacher(ClassroomMsg::Take(week(1)));
     teacher.as_teacher(ClassroomMsg::Files(vec![Upload { path: "a.csv".into(), text: Ok(sheet) }]));
-    assert!(format!("{:?}", teacher.teacher_prompts()).contains("gives them 0"));
+    assert!(format!("{:?}", teacher.teacher_prompts()).contains("leaves their grades"));
     let rows = view::of(&teacher.session).desk.expect("the dialog").gradebook.rows;
     let kept = rows.iter().filter(|it| it.notes.contains("keeps the existing grade"));
-    assert_eq!(kept.map(|it| &it.name).collect::<Vec<_>>(), ["On Paper"]);
+    assert_eq!(kept.map(|it| &it.name).collect::<Vec<_>>(), ["Ada", "On Paper"]);
     for (address, warns) in [("http://127.0.0.1:8080/", true), ("https://example.org/", false)] {
         teacher.session.page.address = address.into();
         let export = slotlab::internal::page::view(&teacher.session).roster.export;

@@ -12,7 +12,7 @@ pub(crate) use feedback::FeedbackArgs;
 pub(crate) use roster::RosterArgs;
 
 use crate::progress;
-use slotlab::internal::roster::upload_advice;
+use slotlab::internal::roster::{replace_grades, upload_advice};
 use slotlab::internal::{lesson, submitters};
 use slotlab::say::Lang;
 use slotlab::session::gradebook::Grader;
@@ -21,6 +21,7 @@ use slotlab::view::gradebook;
 use std::ffi::OsString;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::path::Path;
 use std::process::ExitCode;
 use std::sync::{Mutex, PoisonError, mpsc};
 use std::thread;
@@ -46,8 +47,28 @@ pub(crate) struct GradeOptions {
     pub(crate) lang: Lang,
 }
 
-/// Grades a class; the table, and a failure if an exercise is missing from it.
+/// Grades a class; what to print, and a failure if an exercise is missing from it.
 pub(crate) fn grade(options: &GradeOptions) -> Result<(String, ExitCode), String> {
+    let Some(file) = &options.feedback.file else { return output(options) };
+    let roster = options.roster.iter().filter_map(|it| it.file.as_deref());
+    let inputs = options
+        .what
+        .iter()
+        .map(Path::new)
+        .chain(options.exercises.iter().map(Path::new))
+        .chain(roster);
+    if file
+        .canonicalize()
+        .is_ok_and(|file| inputs.flat_map(Path::canonicalize).any(|it| it == file))
+    {
+        return Err(format!("{} is also an input: give --output another name", file.display()));
+    }
+    let (text, code) = output(options)?;
+    std::fs::write(file, text).map_err(|error| format!("{}: {error}", file.display()))?;
+    Ok((String::new(), code))
+}
+
+fn output(options: &GradeOptions) -> Result<(String, ExitCode), String> {
     let lang = options.lang;
     let library = exercises::built_in(lang);
     let (mut selected, mut assignments) = (Vec::new(), Vec::new());
@@ -65,6 +86,7 @@ pub(crate) fn grade(options: &GradeOptions) -> Result<(String, ExitCode), String
         Some(roster) => roster.load(lang, &mut grader, uploads?)?,
         None => grader.add(&uploads?),
     }
+    submitters::group_obstacle(lang, &grader).map_or(Ok(()), Err)?;
     submitters::apply_matches(lang, &mut grader, &options.matches)?;
     replay_all(&mut grader);
     lesson::accept_outside(lang, &mut grader, &options.accepted)?;
@@ -77,6 +99,9 @@ pub(crate) fn grade(options: &GradeOptions) -> Result<(String, ExitCode), String
     }
     if let Some(roster) = &options.roster {
         account += &(gradebook::roster_report(lang, &grader).join("\n") + "\n");
+        if roster.overwrite {
+            replace_grades(lang, &mut grader);
+        }
         if roster.upload {
             // The file has no place for the gradebook's notes, such as an opened solution.
             eprint!("{}\n{account}", gradebook::plain_text(lang, &grader));

@@ -1,5 +1,6 @@
 //! `slotlab grade`: a folder of hand-ins, a list of them, and what is none.
 
+mod kept_grades;
 mod moodle;
 
 use slotlab::shapes::files::zip;

@@ -47,20 +47,11 @@ pub(crate) fn sentence(lang: Lang, owners: &Owners, question: &OwnerQuestion) ->
     text(lang, id, &args)
 }
 
-/// The rows without a hand-in for which the learning system has a submission.
-pub(crate) fn unread_submissions(grader: &Grader, owners: &Owners) -> Vec<usize> {
-    let (roster, unreadable) = (grader.roster(), grader.book.unreadable.iter());
-    let with_file: Vec<usize> = unreadable.filter_map(|it| owners.submitter_of(&it.0)).collect();
-    let has_submitted = |row: &usize| roster.has_submitted(*row) || with_file.contains(row);
-    let rows = (0..roster.students.len()).filter(|row| owners.receipts[*row].is_empty());
-    rows.filter(has_submitted).collect()
-}
-
-/// A sentence that names the students of [`unread_submissions`].
-pub(crate) fn unread_warning(lang: Lang, grader: &Grader, owners: &Owners) -> Option<String> {
-    let rows = unread_submissions(grader, owners);
-    let args = [("list", row_names(owners, &rows).into())];
-    (!rows.is_empty()).then(|| text(lang, "submitters-unread", &args))
+/// Why nothing is exported, if some work was submitted by groups.
+pub fn group_obstacle(lang: Lang, grader: &Grader) -> Option<String> {
+    let groups = &grader.owners().groups;
+    let list = names(groups.iter().map(String::as_str), groups.len());
+    (!groups.is_empty()).then(|| text(lang, "submitters-groups", &[("list", list.into())]))
 }
 
 pub(crate) fn row_names(owners: &Owners, rows: &[usize]) -> String {

@@ -70,10 +70,10 @@ impl ClassroomHandler<'_> {
         let receipts = std::mem::take(&mut grader.book.receipts).into_iter();
         (grader.book.receipts, self.desk.state.removed_receipts) =
             receipts.partition(|it| it.entries.iter().any(|id| ids.contains(id)));
-        if rest.is_empty() {
-            grader.book.unreadable.clear();
-        }
         (grader.book.entries, grader.report) = (rest, InputReport::default());
+        if grader.book.entries.is_empty() {
+            grader.dismiss_unreadable();
+        }
         self.desk.found_none = false;
         self.save_gradebook();
         self.desk.refresh();

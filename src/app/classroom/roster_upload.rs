@@ -1,5 +1,6 @@
 //! The file that goes back to the learning system: which scores it gets, and why it cannot be written yet.
 
+pub(crate) mod cells;
 mod source;
 pub(super) mod wording;
 
@@ -9,7 +10,7 @@ use super::gradebook::roster::{
     holds_hand_in,
 };
 use super::labels::{names, title, titles};
-use super::owner_prompts::unmatched_obstacle;
+use super::owner_prompts::{group_obstacle, unmatched_obstacle};
 use crate::app::classroom::feedback::feedback_for;
 use crate::app::classroom::gradebook::{
     ExportedScore, Grader, RosterFile, ScoreTable, StudentScores, exercise_key,
@@ -79,17 +80,6 @@ impl<'a> UploadPlan<'a> {
         Ok((column, self.grader.roster().scale(column)?))
     }
 
-    /// For each student on the roster, whether the file keeps their grade. Empty while the column is open.
-    pub(crate) fn kept_grades(&self) -> Vec<bool> {
-        let (roster, columns) = (self.grader.roster(), &self.source.columns);
-        let (Ok(column), false) = (self.column(), columns.is_empty()) else { return Vec::new() };
-        let scores = self.table.students.iter().filter(|it| it.is_on_roster);
-        let students = roster.students.iter().zip(scores);
-        students
-            .map(|(it, scores)| roster.keeps_grade(it.rows[0], column, scores.mean(columns)))
-            .collect()
-    }
-
     /// Whether the column or the scale was chosen for another score.
     fn is_stale(&self) -> bool {
         let options = &self.grader.book.roster_options;
@@ -114,7 +104,8 @@ impl<'a> UploadPlan<'a> {
             Some(word(lang, "roster-export-empty"))
         } else {
             let is_pending = columns.iter().any(|column| grader.has_ungraded(table, *column));
-            missing(lang, grader, table, columns)
+            group_obstacle(lang, grader)
+                .or_else(|| missing(lang, grader, table, columns))
                 .or_else(|| is_pending.then(|| word(lang, "roster-export-pending")))
                 .or_else(|| unmatched_obstacle(lang, grader, table, columns))
                 .or_else(|| self.wrong_assignment(lang))
@@ -173,20 +164,23 @@ pub fn upload_csv(lang: Lang, grader: &Grader, site: Option<&str>) -> Result<Str
     let (column, scale) = plan.checked(lang)?;
     let (titles, columns) = (titles(lang, grader, &plan.table), &plan.source.columns);
     let score = |student: &StudentScores<'_>| {
-        let percent = student.mean(columns);
+        let percent = student.mean(columns).unwrap_or(0);
         let link = |site: &str| {
             site.to_owned() + &feedback_for(grader, student, &titles, columns).into_link()
         };
         let feedback = ExportedFeedback {
             comment: student.comment.clone(),
-            result: grade_sentence(lang, &scale, percent.unwrap_or(0)),
+            result: grade_sentence(lang, &scale, percent),
             details: result_sentence(lang, student, columns),
             link: site.map(link),
         };
-        ExportedScore { percent, feedback }
+        ExportedScore { percent, kept_rows: Vec::new(), feedback }
     };
-    let scores: Vec<_> =
+    let mut scores: Vec<_> =
         plan.table.students.iter().filter(|it| it.is_on_roster).map(score).collect();
+    for cell in plan.cells().iter().filter(|it| it.is_kept()) {
+        scores[cell.student].kept_rows.push(cell.row);
+    }
     let title = roster.new_title(plan.titles()[0]);
     let feedback = text(lang, "roster-feedback-title", &[("title", title.as_str().into())]);
     // The page has to download another language, so only for a roster with earlier feedback.

@@ -32,7 +32,7 @@ impl ClassroomHandler<'_> {
             GradebookMsg::RosterTable(msg) => return self.on_roster(msg),
             GradebookMsg::RemoveStudent(names) => return self.remove_student(&names),
             GradebookMsg::DismissProblems => {
-                book.unreadable.clear();
+                self.desk.grader.dismiss_unreadable();
                 self.desk.grader.report = InputReport::default();
                 self.desk.refresh();
                 self.cx.effects.push(Effect::Read("marks"));
@@ -60,6 +60,9 @@ impl ClassroomHandler<'_> {
                 }
             }
             SubmittersMessage::LeaveOutUnmatched => grader.leave_out_unmatched(date),
+            SubmittersMessage::ReplaceGrades(ids, replaces) => {
+                grader.replaces_grades.extend(ids.into_iter().map(|id| (id, replaces)))
+            }
             SubmittersMessage::RemoveRow(row) => {
                 self.remove_row(row);
                 return self.note_classroom();

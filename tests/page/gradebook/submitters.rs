@@ -183,7 +183,8 @@ fn a_submitted_file_changes_neither_the_roster_nor_an_exercise() {
     let mut teacher = class(&[folder("Ann Lee_101", &solved("Ann Lee"))]);
     let texts = [worksheet(101, &[1]).text.expect("text"), file(1).replace("!= gone", "== gone")];
     add(&mut teacher, &texts.map(|text| folder("Bob Ray_102", &text)));
-    assert_eq!(scores(&mut teacher), "10 0 0 0");
+    let rows = teacher.view().gradebook.rows;
+    assert!(rows.iter().map(|it| it.total).eq([Some(100), None, Some(0), Some(0)]));
     assert!(teacher.open_prompts()[0].contains("no hand-in of theirs was read: Bob Ray."));
 }
 
@@ -203,7 +204,7 @@ fn a_worksheet_tells_who_was_late_and_whose_file_is_missing() {
     add(&mut teacher, &[upload("a.csv", &sheet.replace(",10", ",10,"))]);
     teacher.send(Msg::Desk(roster_message(RosterMsg::Download)));
     let (_, saved) = teacher.0.files.pop_first().expect("the file");
-    assert!(saved.lines().nth(2).is_some_and(|it| it.contains("send its whole link")), "{saved}");
+    assert!(saved.lines().nth(3).is_some_and(|it| it.contains("send its whole link")), "{saved}");
 }
 
 #[test]

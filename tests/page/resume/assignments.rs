@@ -114,9 +114,9 @@ fn the_score_is_the_gradebooks_and_the_teacher_is_told_what_was_omitted() {
     let frame = half_done(0);
     assert_eq!(frame.last("omitted"), &json!(["Two keys – Write them"]));
     assert_eq!(graded(frame.text("fullState")), (Some(50), false));
-    assert_eq!(graded(frame.text("state")), (Some(0), true));
+    assert_eq!(graded(frame.text("state")), (None, true));
     let elsewhere = Frame::launch(&assignment(7), LIMIT, frame.text("state"), "");
-    assert_eq!(graded(&elsewhere.saved()), (Some(0), true));
+    assert_eq!(graded(&elsewhere.saved()), (None, true));
 }
 
 #[test]

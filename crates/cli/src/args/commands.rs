@@ -118,10 +118,11 @@ fn grade() -> Command {
          In --match, NAME=* counts a hand-in for all who submitted it, and *= leaves out all unmatched ones.\n\
          The roles of --column are name, first-name, last-name, id, email, score and feedback.\n\
          Without --roster, --upload uses the only roster among WHAT.\n\
+         --upload lists the cells that it leaves as they are: unread work, extensions and different grades.\n\
          Exits with 1 if a hand-in's exercise or assignment is missing, or anything in --upload is unclear.",
         &[
-            "grade assignment.txt submissions.zip worksheet.csv --upload > grades.csv",
-            "grade handed-in/ --roster roster.csv --csv > gradebook.csv",
+            "grade assignment.txt submissions.zip worksheet.csv --upload --output grades.csv",
+            "grade handed-in/ --roster roster.csv --csv --output gradebook.csv",
         ],
     )
     .args([

@@ -1,10 +1,11 @@
-//! The options of `slotlab grade` for wrong answers and feedback links.
+//! The options of `slotlab grade` for its output: wrong answers, feedback links, and the file to write.
 
-use crate::flags::{Flags, option, switch};
+use crate::flags::{Flags, option, path, switch};
 use clap::Arg;
 use slotlab::say::Lang;
 use slotlab::session::gradebook::Grader;
 use slotlab::view::gradebook::{feedback_csv, wrong_answers_csv, wrong_answers_text};
+use std::path::PathBuf;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct FeedbackArgs {
@@ -12,10 +13,12 @@ pub(crate) struct FeedbackArgs {
     pub(super) links: bool,
     /// The address of the page that opens the links.
     pub(super) site: Option<String>,
+    /// Where the output goes instead of stdout.
+    pub(super) file: Option<PathBuf>,
 }
 
 impl FeedbackArgs {
-    pub(crate) fn args() -> [Arg; 3] {
+    pub(crate) fn args() -> [Arg; 4] {
         [
             switch("wrong-answers", "Print the most common wrong answers; all of them with --csv")
                 .conflicts_with_all(["gradebook", "upload", "feedback"]),
@@ -24,6 +27,11 @@ impl FeedbackArgs {
                 .requires("site"),
             option("site", "URL", "Your Slotlab page, for links in --feedback and --upload")
                 .value_parser(site),
+            path(option(
+                "output",
+                "FILE",
+                "Write to this file in UTF-8; PowerShell's > changes the encoding",
+            )),
         ]
     }
 
@@ -32,6 +40,7 @@ impl FeedbackArgs {
             wrong_answers: flags.value("wrong-answers"),
             links: flags.value("feedback"),
             site: flags.get("site"),
+            file: flags.get("output"),
         }
     }
 

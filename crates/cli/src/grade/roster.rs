@@ -15,14 +15,16 @@ use std::path::PathBuf;
 #[derive(Clone, Debug)]
 pub(crate) struct RosterArgs {
     /// None if it is among the hand-ins.
-    file: Option<PathBuf>,
+    pub(super) file: Option<PathBuf>,
     choices: Vec<RosterChoice>,
     /// Whether it is printed with scores, instead of the gradebook.
     pub(super) upload: bool,
+    /// Whether scores replace the different grades that it has.
+    pub(super) overwrite: bool,
 }
 
 impl RosterArgs {
-    pub(crate) fn args() -> [Arg; 6] {
+    pub(crate) fn args() -> [Arg; 7] {
         [
             path(option("roster", "FILE", "The expected students: CSV, .xlsx, or one per line")),
             repeated("column", "ROLE=HEADER", "Choose a roster column, such as id=3; repeatable")
@@ -32,6 +34,11 @@ impl RosterArgs {
                 .value_parser(value_parser!(usize))
                 .requires("has-roster"),
             switch("upload", "Print the roster with scores, for Moodle or Canvas"),
+            switch(
+                "overwrite",
+                "Replace the roster's grades that differ from the scores in --upload",
+            )
+            .requires("upload"),
             option(
                 "points",
                 "N",
@@ -61,7 +68,12 @@ impl RosterArgs {
         let levels = levels.map(|(level, percent)| RosterChoice::Threshold(level, Some(percent)));
         let choices =
             header.into_iter().chain(flags.all("column")).chain(points).chain(levels).collect();
-        let args = RosterArgs { file: flags.get("roster"), choices, upload: flags.value("upload") };
+        let args = RosterArgs {
+            file: flags.get("roster"),
+            choices,
+            upload: flags.value("upload"),
+            overwrite: flags.value("overwrite"),
+        };
         (args.file.is_some() || args.upload).then_some(args)
     }
 

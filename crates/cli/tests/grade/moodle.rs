@@ -26,7 +26,7 @@ fn upload(status: i32, roster: &str, words: &str) -> (String, String) {
 }
 
 /// The cells without their quotes. None of them has a line break.
-fn cells(csv: &str) -> Vec<Vec<String>> {
+pub(super) fn cells(csv: &str) -> Vec<Vec<String>> {
     let row = |line: &str| {
         let mut is_quoted = false;
         let is_end = move |it| {

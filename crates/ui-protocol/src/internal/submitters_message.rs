@@ -1,4 +1,4 @@
-//! The teacher's decisions on whose work a hand-in is.
+//! The teacher's decisions on whose work a hand-in is, and on which grade counts.
 
 use serde::{Deserialize, Serialize};
 
@@ -11,6 +11,8 @@ pub enum SubmittersMessage {
     LeaveOutUnmatched,
     /// Removes the hand-ins in this row of the gradebook.
     RemoveRow(usize),
+    /// Replaces the roster's different grades with these ids, or keeps them.
+    ReplaceGrades(Vec<u64>, bool),
 }
 
 /// For whom a hand-in counts.

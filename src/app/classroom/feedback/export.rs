@@ -5,6 +5,7 @@ use super::{columns_of, feedback_for};
 use crate::app::classroom::gradebook::scoring::Scoring;
 use crate::app::classroom::gradebook::{CommonMistake, Grader, ScoreTable, StudentScores};
 use crate::app::classroom::labels::titles;
+use crate::app::classroom::owner_prompts::group_obstacle;
 use crate::protocol::view::feedback::WrongAnswerRow;
 use crate::say::{Lang, text, word};
 use crate::table_text::csv_of;
@@ -65,7 +66,8 @@ pub(crate) fn link_obstacle(
         return Some(word(lang, "feedback-no-scores"));
     }
     let is_ungraded = columns.iter().any(|it| grader.has_ungraded(table, *it));
-    missing_assignment(lang, grader, table, columns)
+    group_obstacle(lang, grader)
+        .or_else(|| missing_assignment(lang, grader, table, columns))
         .or_else(|| is_ungraded.then(|| word(lang, "feedback-ungraded")))
 }
 
@@ -107,7 +109,7 @@ pub(crate) fn result_sentence(
 }
 
 /// Each student's score, comment and feedback link for the assignment with this index, or for all exercises. `site` is
-/// the address of the page that opens the links.
+/// the address of the page that opens the links. A student with unread work or an extension has neither score nor link.
 ///
 /// # Errors
 /// A sentence, if a score is not known.
@@ -131,11 +133,12 @@ pub fn feedback_csv(
         "feedback-comment",
         "feedback-link",
     ];
-    let roster = grader.roster();
+    let (roster, unknown) = (grader.roster(), grader.unknown_scores(&table, &columns));
     let line = |(row, student): (usize, &StudentScores<'_>)| {
         let email = roster.students.get(row).map(|it| it.email.clone()).unwrap_or_default();
         let score = student.mean(&columns).unwrap_or(0).to_string();
         let link = site.to_owned() + &feedback_for(grader, student, &titles, &columns).into_link();
+        let (score, link) = if unknown[row].is_some() { Default::default() } else { (score, link) };
         vec![student.name.clone(), student.id.clone(), email, score, student.comment.clone(), link]
     };
     let mut lines = vec![head.map(|id| word(lang, id)).to_vec()];

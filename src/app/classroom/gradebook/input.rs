@@ -83,8 +83,13 @@ impl Grader {
         let mut ids: BTreeSet<u64> = self.book.entries.iter().map(|entry| entry.id).gather();
         for (upload, Upload { path, text }) in uploads.iter().enumerate() {
             let before = self.report.items.len();
+            let file = receipt_for(path);
+            // A later download has the student's newer file at this path, but Canvas reuses it in other assignments.
+            if file.submitter.account.is_some() && self.book.assignments.len() <= 1 {
+                self.book.unreadable.retain(|it| it.0.split(':').next() != Some(&file.path));
+            }
             if let Ok(text) = text {
-                self.add_text(upload, &receipt_for(path), text, &mut ids);
+                self.add_text(upload, &file, text, &mut ids);
             }
             if self.report.items.len() == before && !path.is_empty() {
                 let error = text.clone().map_or_else(InputError::File, |_| InputError::NoHandIn);

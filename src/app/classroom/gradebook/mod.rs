@@ -10,6 +10,7 @@ mod authors;
 mod catalog;
 mod directory;
 mod findings;
+mod groups;
 mod input;
 pub(crate) mod outside_work;
 mod owners;
@@ -22,6 +23,7 @@ pub(crate) mod scoring;
 mod senders;
 mod submission_path;
 mod table;
+mod unknown_scores;
 mod wrong_answers;
 
 pub(crate) use adjustments::{AdjustedValue, Adjustment};
@@ -40,6 +42,7 @@ pub(crate) use roster::{
 pub(crate) use roster_input::RosterFile;
 pub(crate) use submission_path::receipt_for;
 pub(crate) use table::{ScoreTable, StudentScores, percent, student_key};
+pub(crate) use unknown_scores::UnknownScore;
 pub(crate) use wrong_answers::CommonMistake;
 
 use super::grading_job::{GradedPaper, LentPaper};
@@ -64,6 +67,8 @@ pub struct Grader {
     roster_cache: roster_input::RosterCache,
     owners_cache: owners::OwnersCache,
     pub(crate) roster_file: Option<RosterFile>,
+    /// Whether the teacher replaces each different grade in the roster, by `GradeConflict::id`. It is not saved.
+    pub(crate) replaces_grades: BTreeMap<u64, bool>,
     /// Whether a score changed since the gradebook was saved.
     pub(crate) has_new_scores: bool,
 }

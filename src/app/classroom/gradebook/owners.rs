@@ -5,6 +5,7 @@
 
 use super::authors::{Claim, Evidence, rows_of};
 use super::directory::Directory;
+use super::groups::find_groups;
 use super::receipt::{Decision, Identity, OwnerChoice, Receipt, Sender, Subject};
 use super::senders::{Received, Sent, find_senders};
 use super::{GradebookEntry, Grader, student_key};
@@ -23,6 +24,8 @@ pub(crate) struct Owners {
     /// For each row, its receipts by index, with their senders.
     pub(crate) receipts: Vec<Vec<(usize, Sender)>>,
     pub(crate) questions: Vec<OwnerQuestion>,
+    /// The groups that submitted work. Each has a row, and its work counts for no student.
+    pub(crate) groups: BTreeSet<String>,
     /// By the entry's id.
     counted: BTreeMap<u64, BTreeSet<usize>>,
 }
@@ -84,19 +87,23 @@ impl Owners {
         }
     }
 
-    /// The row of the student whose submission has the file at this path.
-    pub(crate) fn submitter_of(&self, path: &str) -> Option<usize> {
-        self.directory.locate(&super::submission_path::receipt_for(path).submitter)
-    }
-
     fn new(directory: Directory, all: &[Received<'_>], choices: &[OwnerChoice]) -> Owners {
         let decisions: Decisions<'_> =
             choices.iter().filter_map(|it| Some((&it.subject, it.decision.as_ref()?))).gather();
-        let mut sent = find_senders(&directory, all);
+        let groups = find_groups(&directory, all);
+        let (of_groups, mut sent): (Vec<_>, Vec<_>) = find_senders(&directory, all)
+            .into_iter()
+            .partition(|it| groups.contains_key(&it.received.index));
         let mut owners = Owners { directory, ..Owners::default() };
         if !owners.directory.students.is_empty() {
             owners.ask_for_senders(&mut sent, &decisions);
         }
+        for mut work in of_groups {
+            (work.row, work.label) = (None, groups[&work.received.index].clone());
+            owners.groups.insert(work.label.clone());
+            sent.push(work);
+        }
+        sent.arrange_by(|it| it.received.index);
         let placed = owners.place(sent);
         owners.find_authors(&placed, &decisions);
         let mut labels = BTreeSet::new();

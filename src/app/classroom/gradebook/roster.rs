@@ -10,6 +10,7 @@ mod feedback_cell;
 pub(super) mod matching;
 mod scale;
 mod sheet;
+mod status;
 mod student;
 mod system;
 mod target;
@@ -17,7 +18,7 @@ mod vocabulary;
 
 pub(crate) use columns::column_choice;
 pub(crate) use composition::composed;
-pub(crate) use export::{ExportLayout, ExportedScore};
+pub(crate) use export::{ExportLayout, ExportedScore, GradeCell};
 pub(crate) use feedback_cell::{ExportedFeedback, RESULT_START};
 pub(crate) use scale::GradeScale;
 pub(crate) use sheet::{

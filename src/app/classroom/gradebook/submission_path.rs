@@ -22,6 +22,12 @@ pub(crate) fn receipt_for(path: &str) -> Receipt {
     Receipt { path: path.replace(char::is_control, " "), submitter, is_late, ..Receipt::default() }
 }
 
+/// The name of Moodle's folder for the students without a group, which has no number.
+pub(super) fn default_group(path: &str) -> Option<&str> {
+    let (name, _) = path.split(['/', '\\']).find_map(|part| part.split_once(MOODLE_MARK))?;
+    (!name.contains('_')).then_some(name)
+}
+
 /// `Ann Lee_101_assignsubmission_file`, as a folder or as the start of a file's name.
 fn moodle(part: &str) -> Option<(Identity, bool)> {
     let (name, participant) = part.split_once(MOODLE_MARK)?.0.rsplit_once('_')?;

@@ -26,6 +26,9 @@ pub(super) fn target_error(
         TargetError::ReadOnly(it) => {
             text(lang, "roster-read-only", &[("column", label(it).into())])
         }
+        TargetError::Levels(it) => {
+            text(lang, "roster-unknown-levels", &[("column", label(it).into())])
+        }
         TargetError::Maximum(it) => {
             text(lang, "roster-unknown-maximum", &[("column", label(it).into())])
         }

@@ -108,6 +108,9 @@ fn an_existing_column_is_never_filled_on_an_assumed_scale() {
         teacher.load_roster(&roster);
         assert!(teacher.obstacle().contains("Give the points"), "{roster}");
         teacher.type_points("8");
+        if roster.starts_with("Name") {
+            teacher.answer_prompt("already has", "Replace");
+        }
         assert!(
             teacher.asked() == "Points" && teacher.upload().concat().contains(",4,"),
             "{roster}"

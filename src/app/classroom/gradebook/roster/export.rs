@@ -10,9 +10,19 @@ use super::{ClassRoster, ColumnRole, GradeScale, RosterSystem, vocabulary};
 /// What is written into a student's row.
 #[derive(Debug)]
 pub(crate) struct ExportedScore {
-    /// None if they have neither a hand-in nor an override.
-    pub(crate) percent: Option<usize>,
+    pub(crate) percent: usize,
+    /// Their rows whose grade stays as it is.
+    pub(crate) kept_rows: Vec<usize>,
     pub(crate) feedback: ExportedFeedback,
+}
+
+/// What a row's grade cell holds, compared with the student's score.
+pub(crate) enum GradeCell<'a> {
+    /// No grade, or the same one.
+    Writable,
+    /// It is locked in Moodle, or the student is excused or not assigned in Canvas.
+    Locked,
+    Different(&'a str),
 }
 
 /// Where scores and feedback are written, and how.
@@ -27,22 +37,22 @@ pub(crate) struct ExportLayout<'a> {
 }
 
 impl ClassRoster {
-    /// The students whose grade is locked in Moodle, or who are excused or not assigned in Canvas.
-    pub(crate) fn locked_students(&self, column: Option<usize>) -> Vec<String> {
-        let locked = self.students.iter().filter(|it| self.is_locked(it.rows[0], column));
-        locked.map(|it| it.name.clone()).collect()
-    }
-
-    /// Whether the export leaves a row's grade alone: it is locked, or there is no score to replace it.
-    pub(crate) fn keeps_grade(
+    pub(crate) fn grade_cell(
         &self,
         row: usize,
         column: Option<usize>,
+        scale: &GradeScale,
         percent: Option<usize>,
-    ) -> bool {
-        let grade = column.and_then(|it| self.sheet.rows[row].get(it));
-        let has_grade = grade.is_some_and(|it| !matches!(it.trim(), "" | "-"));
-        self.is_locked(row, column) || (percent.is_none() && has_grade)
+    ) -> GradeCell<'_> {
+        let cell = column.and_then(|it| self.sheet.rows[row].get(it)).map_or("", |it| it.trim());
+        if self.is_locked(row, column) {
+            GradeCell::Locked
+        } else if matches!(cell, "" | "-") || percent.is_some_and(|it| scale.is_grade_for(cell, it))
+        {
+            GradeCell::Writable
+        } else {
+            GradeCell::Different(cell)
+        }
     }
 
     fn is_locked(&self, row: usize, column: Option<usize>) -> bool {
@@ -79,12 +89,14 @@ impl ClassRoster {
         }
         let is_html = self.has_participants() || matches!(self.system, RosterSystem::MoodleExport);
         let format = FeedbackFormat { is_html, labels: link_labels };
-        for (student, ExportedScore { percent, feedback }) in self.students.iter().zip(scores) {
+        for (student, ExportedScore { percent, kept_rows, feedback }) in
+            self.students.iter().zip(scores)
+        {
             for &row in &student.rows {
                 let cells = &mut rows[row];
-                let is_kept = self.keeps_grade(row, column, *percent);
+                let is_kept = kept_rows.contains(&row);
                 if !is_kept {
-                    cells[score_column] = scale.grade(percent.unwrap_or(0));
+                    cells[score_column] = scale.grade(*percent);
                 }
                 if let Some(cell) = feedback_column.and_then(|it| cells.get_mut(it)) {
                     // The result would contradict a grade that is kept.

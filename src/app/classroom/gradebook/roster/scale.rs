@@ -22,9 +22,7 @@ impl MaxPoints {
 
     /// A positive number in a system's file, which always has decimals: its `20.000` is twenty.
     pub(super) fn stated(text: &str) -> Option<MaxPoints> {
-        // Before the last mark, the other one groups thousands: 1,000.00 and 1.000,00.
-        let (whole, fraction) = text.trim().rsplit_once(['.', ',']).unwrap_or((text.trim(), "0"));
-        let value: f64 = format!("{}.{fraction}", whole.replace(['.', ','], "")).parse().ok()?;
+        let value = number(text)?;
         let mark = text.chars().rfind(|it| matches!(it, '.' | ','));
         (0.0 < value && value.is_finite()).then_some(MaxPoints { value, mark })
     }
@@ -59,6 +57,14 @@ impl GradeScale {
             .then(|| GradeScale::Levels(starts.into_iter().zip(levels.iter().cloned()).collect()))
     }
 
+    /// Whether a cell holds the grade for this percentage. A system writes `8.4` back as `8.40` or `8,40`.
+    pub(super) fn is_grade_for(&self, cell: &str, percent: usize) -> bool {
+        let grade = self.grade(percent);
+        cell == grade
+            || matches!(self, GradeScale::Points(_))
+                && number(&super::clean_cell(cell)) == number(&grade)
+    }
+
     pub(crate) fn grade(&self, percent: usize) -> String {
         match self {
             GradeScale::Points(maximum) => maximum.share(percent),
@@ -67,4 +73,16 @@ impl GradeScale {
             }
         }
     }
+}
+
+/// The levels in a worksheet's cell. Moodle puts each on a line, and its export turns a line break into three spaces.
+pub(super) fn level_names(cell: &str) -> Vec<String> {
+    let names = cell.split(['\r', '\n']).flat_map(|line| line.split("   ")).map(str::trim);
+    names.filter(|it| !it.is_empty()).map(str::to_owned).collect()
+}
+
+/// Before the last decimal mark, the other one groups thousands: 1,000.00 and 1.000,00.
+fn number(text: &str) -> Option<f64> {
+    let (whole, fraction) = text.trim().rsplit_once(['.', ',']).unwrap_or((text.trim(), "0"));
+    format!("{}.{fraction}", whole.replace(['.', ','], "")).parse().ok()
 }

@@ -65,21 +65,19 @@ impl RosterStudent {
 }
 
 impl ClassRoster {
-    /// Whether a worksheet says that this student has submitted something.
-    pub(crate) fn has_submitted(&self, student: usize) -> bool {
-        self.status(student).split(" - ").any(|part| vocabulary::is(part, "submitted"))
+    /// A student's group; empty if the roster has none.
+    pub(crate) fn group_of(&self, student: usize) -> String {
+        cell_at(self.cells_of(student), self.sheet.column_of("group"))
     }
 
-    /// Moodle's status is then `Submitted for grading - 2 hours late`.
-    pub(crate) fn is_late(&self, student: usize) -> bool {
-        self.status(student).split(' ').any(|word| vocabulary::is(word, "late"))
-    }
-
-    fn status(&self, student: usize) -> String {
-        let Some(student) = self.students.get(student).filter(|_| self.is_worksheet()) else {
-            return String::new();
-        };
-        cell_at(&self.sheet.rows[student.rows[0]], self.sheet.column_of("status"))
+    /// Whether a name is in the column of groups, or has a word such as "Team". Canvas writes it without spaces.
+    pub(crate) fn is_group_name(&self, name: &str) -> bool {
+        let (key, column) = (vocabulary::fold(name), self.sheet.column_of("group"));
+        vocabulary::contains(name, "group")
+            || self
+                .sheet
+                .body()
+                .any(|(_, row)| !key.is_empty() && vocabulary::fold(&cell_at(row, column)) == key)
     }
 }
 

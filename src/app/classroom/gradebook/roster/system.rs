@@ -4,6 +4,7 @@
 //! (unless marking is anonymous), status, grade, maximum or scale, an optional workflow state, whether the grade can be
 //! changed, the submission's date and text, the grade's date, and feedback.
 
+use super::scale::level_names;
 use super::sheet::{RosterSheet, cell_at, participant_column, participant_number};
 use super::vocabulary;
 
@@ -26,8 +27,11 @@ pub(crate) struct WorksheetColumns {
     pub(super) participant: Option<usize>,
     pub(super) name: Option<usize>,
     pub(super) email: Option<usize>,
+    pub(super) status: Option<usize>,
+    /// The submission's date, if any row has one.
+    pub(super) submitted_at: Option<usize>,
     pub(super) grade: Option<usize>,
-    /// The maximum, or a named scale with a level on each line.
+    /// The maximum, or the levels of a named scale.
     pub(super) scale: Option<usize>,
     pub(super) can_change: Option<usize>,
     pub(super) feedback: Option<usize>,
@@ -124,6 +128,7 @@ fn worksheet(sheet: &RosterSheet) -> Option<WorksheetColumns> {
     let shape = shape.unwrap_or_default();
     Some(WorksheetColumns {
         participant,
+        status: sheet.column_of("status").or(shape.status),
         grade: sheet.column_of("score").or(shape.grade),
         scale: maximum.or(shape.scale).or(sheet.column_of("scale")),
         can_change: sheet.column_of("can-change").or(shape.can_change),
@@ -140,7 +145,7 @@ fn worksheet_shape(rows: &[&[String]], first: usize, width: usize) -> Option<Wor
         |cell: &str| cell.contains(char::is_alphabetic) && !cell.contains(char::is_numeric);
     let is_number = |cell: &str| cell.replace([',', '.'], "").parse::<u64>().is_ok();
     let mut found = (first + 3..width).filter_map(|column| {
-        let scale = cells(column).next().filter(|it| is_number(it) || it.contains('\n'))?;
+        let scale = cells(column).next().filter(|it| is_number(it) || 1 < level_names(it).len())?;
         let is_grade = |it: &str| is_number(it) || scale.contains(it) || it == "-";
         let date = (column + 2..=column + 3).find(|it| cells(*it).all(is_date))?;
         let fits = cells(column).all(|it| it == scale)
@@ -158,6 +163,11 @@ fn worksheet_shape(rows: &[&[String]], first: usize, width: usize) -> Option<Wor
         participant: Some(first),
         name: has_names.then_some(first + 1),
         email: (first..scale).find(|it| cells(*it).all(|cell| cell.contains('@'))),
+        // A group or a marker may stand between the status and the grade.
+        status: (first + 1..scale - 1)
+            .find(|it| cells(*it).any(|cell| cell.contains(" - ") && has_date(cell)))
+            .or(Some(scale - 2)),
+        submitted_at: cells(date).any(has_date).then_some(date),
         // Otherwise the teacher may have inserted a column, and either can be the grade.
         grade: cells(scale - 2).any(|it| it.contains(char::is_alphabetic)).then_some(scale - 1),
         scale: Some(scale),
@@ -166,11 +176,13 @@ fn worksheet_shape(rows: &[&[String]], first: usize, width: usize) -> Option<Wor
     })
 }
 
-/// A date with a year and a time in any language, or Moodle's `-` for none.
+/// A date, or Moodle's `-` for none.
 fn is_date(cell: &str) -> bool {
-    let numbers = || cell.split(|it: char| !it.is_numeric()).filter(|it| !it.is_empty());
-    cell == "-"
-        || (cell.len() < 100
-            && 4 <= numbers().count()
-            && numbers().any(|it| it.chars().count() == 4))
+    cell == "-" || (cell.len() < 100 && has_date(cell))
+}
+
+/// Whether a text has a date with a year and a time, in any language.
+pub(super) fn has_date(text: &str) -> bool {
+    let numbers = || text.split(|it: char| !it.is_numeric()).filter(|it| !it.is_empty());
+    4 <= numbers().count() && numbers().any(|it| it.chars().count() == 4)
 }

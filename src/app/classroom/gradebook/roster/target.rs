@@ -2,7 +2,7 @@
 //!
 //! Invariant: an existing column is never filled on an assumed scale. Only a new one holds percentages by default.
 
-use super::scale::{GradeScale, MaxPoints};
+use super::scale::{GradeScale, MaxPoints, level_names};
 use super::system::{RosterSystem, canvas_title, moodle_title};
 use super::{ClassRoster, ColumnRole, composed, vocabulary};
 
@@ -24,6 +24,8 @@ pub(crate) enum TargetError {
     AboveMaximum(MaxPoints),
     /// The percentages at which these levels begin.
     Thresholds(Vec<String>),
+    /// This column has a named scale whose levels cannot be told apart.
+    Levels(usize),
 }
 
 impl ClassRoster {
@@ -100,6 +102,10 @@ impl ClassRoster {
             let scale = GradeScale::named(&levels, &self.options.thresholds);
             return scale.ok_or(TargetError::Thresholds(levels));
         }
+        let scale_column = self.system.worksheet().and_then(|it| it.scale);
+        if let Some(named) = self.sheet.column_of("scale").filter(|it| Some(*it) == scale_column) {
+            return Err(TargetError::Levels(named));
+        }
         let Some(mut points) = typed.or_else(|| self.stated_maximum(column)) else {
             return Err(TargetError::Maximum(column));
         };
@@ -120,9 +126,7 @@ impl ClassRoster {
 
     /// The levels of the column's named scale, from the lowest.
     pub(crate) fn levels(&self, column: usize) -> Option<Vec<String>> {
-        let lines = self.scale_cells(column).first()?.split(['\r', '\n']).map(str::trim);
-        let levels: Vec<String> = lines.filter(|it| !it.is_empty()).map(str::to_owned).collect();
-        (1 < levels.len()).then_some(levels)
+        self.scale_cells(column).into_iter().map(level_names).find(|it| 1 < it.len())
     }
 
     /// The cells in which the system states this column's scale.

@@ -64,7 +64,7 @@ pub(super) fn headline(lang: Lang, grader: &Grader) -> String {
     }
 }
 
-/// Those of the last input, then earlier unreadable ones that the teacher has not dismissed.
+/// Those of the last input, then earlier unreadable ones that the teacher has not dismissed and no row names.
 pub(super) fn problems(lang: Lang, grader: &Grader) -> Vec<String> {
     let items = grader.report.items.iter().zip(grader.statuses());
     let line = |((source, outcome), (status, entry)): (&(String, InputOutcome), _)| {
@@ -73,9 +73,12 @@ pub(super) fn problems(lang: Lang, grader: &Grader) -> Vec<String> {
     let unreadable =
         grader.report.items.iter().filter(|it| matches!(it.1, InputOutcome::Unreadable(_)));
     let listed: BTreeSet<&String> = unreadable.map(|(source, _)| source).gather();
-    let earlier = grader.book.unreadable.iter().filter(|(source, _)| !listed.contains(source));
+    let table = grader.table();
+    let earlier = grader.book.unreadable.iter().zip(grader.unread_inputs());
+    let earlier = earlier
+        .filter(|((source, _), input)| !listed.contains(source) && !input.is_outstanding(&table));
     // A later input with the same source may be another student's, so it removes no warning.
-    let earlier = earlier.map(|(source, error)| {
+    let earlier = earlier.map(|((source, error), _)| {
         format!("{source}: {} {}", input_error(lang, error), word(lang, "account-earlier"))
     });
     items.filter_map(line).chain(earlier).collect()

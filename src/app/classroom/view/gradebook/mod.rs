@@ -2,6 +2,7 @@
 
 mod account;
 pub(super) mod feedback;
+pub(crate) mod kept_grades;
 pub(crate) mod roster;
 pub(crate) mod roster_messages;
 mod submitters;
@@ -18,7 +19,7 @@ pub(crate) use submitters::prompts;
 use super::results::trouble;
 use crate::app::Session;
 use crate::app::classroom::gradebook::{
-    Grader, ScoreTable, StudentScores, excerpt, exercise_key, student_key,
+    Grader, ScoreTable, StudentScores, UnknownScore, excerpt, exercise_key, student_key,
 };
 use crate::app::classroom::labels::{names, title, titles};
 use crate::app::classroom::roster_upload::UploadPlan;
@@ -51,7 +52,13 @@ pub(crate) fn draw(session: &Session) -> GradebookView {
     };
     let books = classroom.books.iter().enumerate();
     let is_loading = session.class.library().is_empty() && !session.class.failed;
-    let is_complete = !is_loading && !rows.is_empty() && rows.iter().all(|it| it.total.is_some());
+    let owners = grader.owners();
+    let is_decided = owners.groups.is_empty()
+        && owners.questions.iter().all(|it| it.counts_for.is_some() || it.is_unmatched());
+    let is_complete = !is_loading
+        && is_decided
+        && !rows.is_empty()
+        && table.students.iter().all(|it| it.total.is_some());
     let is_unknown = table.columns.iter().any(|(_, exercise)| exercise.is_none()) && !is_loading;
     let warnings =
         [("gradebook-not-saved", session.storage.has_unsaved()), ("desk-unknown", is_unknown)];
@@ -86,11 +93,18 @@ fn with_kept_grades(
     mut rows: Vec<StudentRow>,
 ) -> Vec<StudentRow> {
     if table.has_roster {
-        let listed = rows.iter_mut().zip(&table.students).filter(|it| it.1.is_on_roster);
-        for ((row, _), _) in
-            listed.zip(UploadPlan::new(lang, grader).kept_grades()).filter(|it| it.1)
-        {
-            row.notes = format!("{} {}", row.notes, word(lang, "roster-kept")).trim_start().into();
+        let plan = UploadPlan::new(lang, grader);
+        let (mut kept, unknown) = (plan.cells(), plan.unknown_scores());
+        // The other reasons for an unknown score have their note already.
+        kept.retain(|it| {
+            it.is_kept() && matches!(unknown[it.student], None | Some(UnknownScore::Unidentified))
+        });
+        kept.dedup_by_key(|it| it.student);
+        for cell in kept {
+            let row = &mut rows[cell.student];
+            let id =
+                unknown[cell.student].map_or("roster-kept", |_| "submitters-note-unidentified");
+            row.notes = format!("{} {}", row.notes, word(lang, id)).trim_start().into();
         }
     }
     rows
@@ -165,6 +179,7 @@ fn rows(lang: Lang, grader: &Grader, table: &ScoreTable<'_>, titles: &[String]) 
                 None => match submitted.withheld.get(&column) {
                     Some(true) => "submitters-cell-open",
                     Some(false) => "submitters-cell-copy",
+                    None if submitted.is_unknown => "gradebook-not-graded",
                     None => "gradebook-missing",
                 },
                 Some(Some(_)) if grader.score(entries[0]).is_none() => "gradebook-pending",
@@ -194,7 +209,10 @@ fn rows(lang: Lang, grader: &Grader, table: &ScoreTable<'_>, titles: &[String]) 
             id: student.id.clone(),
             handed_in_as: handed_in_as.into_iter().chain(submitted.typed).collect(),
             scores: student.scores.iter().enumerate().map(score).collect(),
-            total: student.total.filter(|_| !submitted.withheld.values().any(|is_open| *is_open)),
+            total: student
+                .total
+                .filter(|_| !submitted.withheld.values().any(|is_open| *is_open))
+                .filter(|total| 0 < *total || !submitted.is_unknown),
             notes: notes.join(" "),
         }
     };

@@ -5,6 +5,7 @@ use crate::app::classroom::gradebook::{
     ClassRoster, Grader, MAX_ROSTER_BYTES, RosterError, RosterFile, clean_cell,
 };
 use crate::app::classroom::roster_upload::UploadPlan;
+use crate::app::classroom::roster_upload::cells::CellOutcome;
 use crate::app::classroom::roster_upload::wording::{column_label, list};
 use crate::protocol::msg::roster::ColumnRole;
 use crate::say::{Lang, text, upload_error, word};
@@ -92,7 +93,23 @@ pub(crate) fn upload_summary(
             &[("column", column_label(lang, roster, item).into())],
         ));
     }
-    sentences.extend(listing(lang, "roster-locked", roster.locked_students(column)));
+    let mut cells = plan.cells();
+    // A worksheet states who submitted nothing, so its zeros need no check.
+    cells
+        .retain(|it| it.outcome != CellOutcome::Zero || roster.has_submitted(it.student).is_none());
+    cells.dedup_by_key(|it| it.student);
+    for (id, outcome) in [
+        ("roster-zeros", CellOutcome::Zero),
+        ("roster-graded-elsewhere", CellOutcome::GradedElsewhere),
+        ("roster-locked", CellOutcome::Locked),
+    ] {
+        let found = cells.iter().filter(|it| it.outcome == outcome);
+        sentences.extend(listing(
+            lang,
+            id,
+            found.map(|it| roster.students[it.student].name.clone()).collect(),
+        ));
+    }
     Some(sentences.join(" "))
 }
 

@@ -1,9 +1,8 @@
 //! Whose work the hand-ins are: the teacher's choices, and the notes in the gradebook's rows.
 
+use super::kept_grades;
 use crate::app::classroom::gradebook::{Grader, OwnerQuestion, Owners, ScoreTable, student_key};
-use crate::app::classroom::owner_prompts::{
-    row_names, sentence, unread_submissions, unread_warning,
-};
+use crate::app::classroom::owner_prompts::{row_names, sentence};
 use crate::protocol::internal::Message;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::submitters_message::{OwnerAnswer, SubmittersMessage};
@@ -17,6 +16,9 @@ const MAX_UNMATCHED: usize = 10;
 
 pub(crate) fn prompts(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Vec<Prompt> {
     let owners = grader.owners();
+    if !owners.groups.is_empty() {
+        return Vec::new();
+    }
     let (unmatched, others): (Vec<_>, Vec<_>) =
         owners.questions.iter().partition(|it| it.is_unmatched());
     let all = (1 < unmatched.len()).then(|| {
@@ -37,10 +39,12 @@ pub(crate) fn prompts(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Ve
         choices: choices(lang, &owners, table, question),
         is_settled: question.is_answered,
     };
-    let unread =
-        unread_warning(lang, grader, &owners).map(|text| Prompt { text, ..Prompt::default() });
     let first = unmatched.iter().take(MAX_UNMATCHED).map(prompt);
-    first.chain(all).chain(others.iter().map(prompt)).chain(unread).collect()
+    first
+        .chain(all)
+        .chain(others.iter().map(prompt))
+        .chain(kept_grades::prompts(lang, grader))
+        .collect()
 }
 
 fn choices(
@@ -84,6 +88,8 @@ pub(super) struct SubmissionNotes {
     pub(super) withheld: BTreeMap<usize, bool>,
     /// The names in that work.
     pub(super) typed: Vec<String>,
+    /// Whether work is unread or not due yet.
+    pub(super) is_unknown: bool,
 }
 
 /// One for each row.
@@ -104,9 +110,7 @@ pub(super) fn notes(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Vec<
             }
         }
     }
-    for row in unread_submissions(grader, &owners) {
-        rows[row].notes.push(word(lang, "submitters-note-unread"));
-    }
+    note_unknown_scores(lang, grader, table, &mut rows);
     let mut users: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
     for (row, student) in table.students.iter().enumerate() {
         let receipts = owners.receipts[row].iter().map(|it| &grader.book.receipts[it.0]);
@@ -131,4 +135,22 @@ pub(super) fn notes(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Vec<
         group.iter().for_each(|row| rows[*row].notes.push(note.clone()));
     }
     rows
+}
+
+fn note_unknown_scores(
+    lang: Lang,
+    grader: &Grader,
+    table: &ScoreTable<'_>,
+    rows: &mut [SubmissionNotes],
+) {
+    let columns: Vec<usize> = (0..table.columns.len()).collect();
+    for (row, reason) in rows.iter_mut().zip(grader.unknown_scores(table, &columns)) {
+        let note = reason.and_then(|it| kept_grades::unknown_note(lang, it));
+        row.is_unknown = note.is_some();
+        row.notes.extend(note);
+    }
+    for input in grader.unread_inputs().iter().filter(|it| it.is_outstanding(table)) {
+        let note = text(lang, "submitters-note-file", &[("file", input.source.into())]);
+        input.rows.iter().for_each(|row| rows[*row].notes.push(note.clone()));
+    }
 }

@@ -1,0 +1,169 @@
+//! What `--upload` leaves as it is or refuses: unknown scores, different grades, unreadable scales and groups.
+
+use super::moodle::cells;
+use super::{Action, ContainerIx, grade_with_status, hand_in};
+
+const CANVAS: &str = "Student,ID,SIS User ID,Week (9)\nPoints Possible,,,10.00\n\
+    \"Lee, Ada\",11,,\n\"Ray, Bob\",12,,";
+const BOB: &str = "Bob Ray_12_assignsubmission_file/a.txt";
+
+fn solved(name: &str) -> String {
+    hand_in(name, Some(Action::Start(ContainerIx(0))))
+}
+
+/// With this status and grade for Bob.
+fn worksheet(status: &str, grade: &str) -> String {
+    format!(
+        "Identifier,Full name,Status,Grade,Maximum grade,Grade can be changed,Submitted,Graded,Feedback comments\n\
+        Participant 11,Ada Lee,Submitted for grading,,10.00,Yes,4 May 2027 9:15,-,\n\
+        Participant 12,Bob Ray,{status},{grade},10.00,Yes,-,-,"
+    )
+}
+
+/// Bob's row and stderr. Ada's work is always there.
+fn upload(
+    status: i32,
+    roster: &str,
+    work: &[(&str, &str)],
+    words: &[&str],
+) -> (Vec<String>, String) {
+    let mut files = vec![("r.csv", roster.into()), ("mail.txt", solved("Ada Lee").into_bytes())];
+    files.extend(work.iter().map(|(path, text)| (*path, text.as_bytes().to_vec())));
+    let words = [
+        &[".", "--roster", "r.csv", "--upload", "--column", "score=4", "--exercise", "two-masters"],
+        words,
+    ]
+    .concat();
+    let (csv, report) =
+        grade_with_status(status, &format!("{:?}", std::thread::current().id()), &files, &words);
+    (cells(&csv).pop().unwrap_or_default(), report)
+}
+
+fn assert_left_alone(roster: &str, work: &[(&str, &str)], reason: &str) {
+    let (row, report) = upload(0, roster, work, &["--overwrite"]);
+    assert_eq!(Some(row), cells(roster).pop(), "{report}");
+    let is_list =
+        |line: &str| ["Bob", reason, "leaves their grades"].iter().all(|it| line.contains(it));
+    assert!(report.lines().any(is_list), "{report}");
+}
+
+#[test]
+fn unread_and_damaged_work_leaves_its_cell_alone() {
+    let link = solved("Bob Ray");
+    let cut = &link[..link.len() - 12];
+    for (roster, path) in [
+        (&*worksheet("No submission", ""), BOB),
+        (&*worksheet("Submitted for grading", "7.00"), BOB),
+        (CANVAS, "raybob_12_90_work.docx"),
+        (CANVAS, "raybob_LATE_12_text.html"),
+        (CANVAS, "Bob Ray.txt"),
+    ] {
+        for text in ["\0\u{1}\u{2}", "See my email.", "", cut] {
+            assert_left_alone(roster, &[(path, text)], "no hand-in of theirs");
+        }
+    }
+    assert_left_alone(CANVAS, &[("chat.txt", cut)], "may belong");
+    let earlier = hand_in("Bob Ray", None);
+    assert_left_alone(
+        CANVAS,
+        &[("raybob_12_90_a.txt", &earlier), ("raybob_12_91_b.txt", cut)],
+        "Some work",
+    );
+    let with_picture = [("raybob_12_90_a.txt", &*earlier), ("raybob_12_91_b.png", "\0\u{1}")];
+    assert_eq!(upload(0, CANVAS, &with_picture, &[]).0[3], "0");
+}
+
+#[test]
+fn a_worksheet_gets_0_only_where_nothing_was_submitted_or_is_due() {
+    for (status, reason) in [
+        ("Submitted for grading - 2 hours late", "no hand-in"),
+        ("Draft (not submitted)", "no hand-in"),
+        ("No submission - Extension granted until: Friday", "extension"),
+        ("Geen inzending - Extra tijd gegeven tot: 8 mei 2027 09:00", "extension"),
+    ] {
+        assert_left_alone(&worksheet(status, ""), &[], reason);
+        assert_left_alone(&worksheet(status, "").replace("Status", "状態"), &[], reason);
+    }
+    assert_left_alone(
+        &worksheet("Ingestuurd", "").replace("Yes,-", "Yes,5 mei 2027 09:00"),
+        &[],
+        "no hand-in",
+    );
+    for status in ["No submission - Assignment is overdue by: 2 days", "Geen inzending"] {
+        assert_eq!(upload(0, &worksheet(status, ""), &[], &[]).0[3], "0");
+    }
+}
+
+#[test]
+fn a_different_grade_is_kept_without_overwrite() {
+    let link = solved("Bob Ray");
+    for (grade, differs) in [
+        ("7.50", true),
+        ("0", true),
+        ("B+", true),
+        ("10.00", false),
+        ("\"10,00\"", false),
+        ("-", false),
+    ] {
+        for (roster, path) in [
+            (worksheet("Submitted for grading", grade), BOB),
+            (format!("{CANVAS}{grade}"), "raybob_12_text.html"),
+        ] {
+            let (row, report) = upload(0, &roster, &[(path, &link)], &[]);
+            assert_eq!(
+                [Some(row) == cells(&roster).pop(), report.contains("--overwrite")],
+                [differs; 2],
+                "{report}"
+            );
+            assert_eq!(upload(0, &roster, &[(path, &link)], &["--overwrite"]).0[3], "10");
+        }
+    }
+}
+
+#[test]
+fn a_named_scale_gets_names_and_never_points() {
+    let named = |header, levels| {
+        worksheet("No submission", "").replace("Maximum grade", header).replace("10.00", levels)
+    };
+    for roster in [named("Scale", "Not yet   Competent"), named("Barème", "Not yet    Competent")]
+    {
+        assert_eq!(upload(0, &roster, &[], &["--thresholds", "50"]).0[3], "Not yet");
+        assert!(upload(1, &roster, &[], &["--points", "2"]).1.contains("--thresholds"));
+    }
+    assert!(
+        upload(1, &named("Scale", "Fail Pass"), &[], &["--points", "2"])
+            .1
+            .contains("names of this scale")
+    );
+}
+
+#[test]
+fn a_group_download_is_refused() {
+    let (link, plain) = (solved("Dee"), worksheet("Submitted for grading", ""));
+    let grouped = "Identifier,Full name,Group,Grade,Maximum grade,Online text\n\
+        Participant 11,Ada Lee,Owls,,10,TEXT\nParticipant 12,Bob Ray,Owls,,10,TEXT";
+    for (roster, path) in [
+        (grouped, "Owls_3_assignsubmission_file/a.txt"),
+        (&grouped.replace("TEXT", &link), "a.txt"),
+        (&plain, "Team B_12_assignsubmission_onlinetext/onlinetext.html"),
+        (&plain, "Owls_12_assignsubmission_file_a.txt"),
+        (&plain, "Default group_assignsubmission_file/a.txt"),
+        (CANVAS, "owls_12_text.html"),
+    ] {
+        let (row, error) = upload(1, roster, &[(path, &link)], &[]);
+        assert!(row.is_empty() && error.contains("Group submissions cannot"), "{path}: {error}");
+    }
+    assert_eq!(upload(0, grouped, &[(BOB, &link)], &[]).0[3], "10");
+}
+
+#[test]
+fn output_writes_utf_8_and_replaces_no_input() {
+    let file = std::env::temp_dir().join(format!("slotlab-output-{}.csv", std::process::id()));
+    let (words, roster) =
+        (["--output", file.to_str().expect("UTF-8")], CANVAS.replace("Bob", "나다"));
+    assert!(upload(0, &roster, &[], &words).0.is_empty());
+    upload(1, &roster.replace("10.00", ""), &[], &words);
+    assert!(std::fs::read_to_string(&file).expect("it is kept").ends_with("나다\",12,,0\r\n"));
+    std::fs::remove_file(&file).expect("it was written");
+    assert!(upload(1, CANVAS, &[], &["--output", "r.csv"]).1.contains("also an input"));
+}

@@ -1,0 +1,54 @@
+//! What Moodle's worksheet says about a student's submission.
+//!
+//! A status has parts, as in `No submission - Extension granted until: DATE`. Where its words are unknown, dates decide.
+
+use super::sheet::{cell_at, holds_hand_in};
+use super::system::has_date;
+use super::{ClassRoster, vocabulary};
+
+impl ClassRoster {
+    /// Whether the student has submitted something; None if the roster does not say.
+    pub(crate) fn has_submitted(&self, student: usize) -> Option<bool> {
+        let (columns, row) = (self.system.worksheet()?, self.cells_of(student));
+        if self.has_status(student, "submitted")
+            || self.is_draft(student)
+            || row.iter().any(|it| holds_hand_in(it))
+        {
+            Some(true)
+        } else if self.has_status(student, "unsubmitted") {
+            Some(false)
+        } else if columns.submitted_at.is_some() {
+            Some(cell_at(row, columns.submitted_at) != "-")
+        } else {
+            // An unknown status is no evidence that nothing was submitted.
+            self.status(student).any(|it| it.contains(char::is_alphabetic)).then_some(true)
+        }
+    }
+
+    pub(crate) fn is_draft(&self, student: usize) -> bool {
+        self.has_status(student, "draft")
+    }
+
+    pub(crate) fn has_extension(&self, student: usize) -> bool {
+        self.status(student).any(|it| vocabulary::contains(it, "extension") || has_date(it))
+    }
+
+    /// Moodle's status is then `Submitted for grading - 2 hours late`.
+    pub(crate) fn is_late(&self, student: usize) -> bool {
+        self.status(student).flat_map(str::split_whitespace).any(|it| vocabulary::is(it, "late"))
+    }
+
+    fn has_status(&self, student: usize, kind: &str) -> bool {
+        self.status(student).any(|part| vocabulary::is(part, kind))
+    }
+
+    fn status(&self, student: usize) -> impl Iterator<Item = &str> {
+        let cell = self.system.worksheet().and_then(|it| self.cells_of(student).get(it.status?));
+        cell.into_iter().flat_map(|it| it.split(" - "))
+    }
+
+    /// Empty for a student who is not on the roster.
+    pub(super) fn cells_of(&self, student: usize) -> &[String] {
+        self.students.get(student).map_or(&[], |it| &self.sheet.rows[it.rows[0]])
+    }
+}

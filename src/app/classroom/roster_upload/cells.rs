@@ -1,0 +1,100 @@
+//! Which grade cells the file for upload fills, and why it leaves the others as they are.
+
+use super::UploadPlan;
+use crate::app::classroom::gradebook::UnknownScore;
+use crate::app::classroom::gradebook::roster::GradeCell;
+use crate::protocol::storage::checksum;
+
+/// The grade cell in one row of the roster.
+pub(crate) struct PlannedCell {
+    /// The student's row in the gradebook.
+    pub(crate) student: usize,
+    /// The row in the roster's sheet.
+    pub(super) row: usize,
+    pub(crate) outcome: CellOutcome,
+}
+
+#[derive(PartialEq)]
+pub(crate) enum CellOutcome {
+    Score,
+    /// Nothing was handed in, and the cell is empty.
+    Zero,
+    Locked,
+    /// Nothing was handed in, and the cell has a grade.
+    GradedElsewhere,
+    Unknown,
+    Conflict(GradeConflict),
+}
+
+/// A grade in the roster that differs from the student's score.
+#[derive(PartialEq)]
+pub(crate) struct GradeConflict {
+    /// It changes with either grade and with the roster, so an answer applies only to what the teacher saw.
+    pub(crate) id: u64,
+    pub(crate) existing: String,
+    pub(crate) computed: String,
+    /// None until the teacher answers.
+    pub(crate) is_replaced: Option<bool>,
+}
+
+impl PlannedCell {
+    pub(crate) fn is_kept(&self) -> bool {
+        match &self.outcome {
+            CellOutcome::Score | CellOutcome::Zero => false,
+            CellOutcome::Locked | CellOutcome::GradedElsewhere | CellOutcome::Unknown => true,
+            CellOutcome::Conflict(it) => it.is_replaced != Some(true),
+        }
+    }
+}
+
+impl UploadPlan<'_> {
+    /// For each student, why the exported score is not known.
+    pub(crate) fn unknown_scores(&self) -> Vec<Option<UnknownScore>> {
+        self.grader.unknown_scores(&self.table, &self.source.columns)
+    }
+
+    /// Empty while the score, the column or the scale is open.
+    pub(crate) fn cells(&self) -> Vec<PlannedCell> {
+        let (roster, columns) = (self.grader.roster(), &self.source.columns);
+        let (Ok((column, scale)), false) = (self.target(), columns.is_empty()) else {
+            return Vec::new();
+        };
+        let unknown = self.unknown_scores();
+        let plan = |student: usize, row: usize| {
+            let percent = self.table.students[student].mean(columns);
+            let outcome = match (roster.grade_cell(row, column, &scale, percent), percent) {
+                (GradeCell::Locked, _) => CellOutcome::Locked,
+                _ if unknown[student].is_some() => CellOutcome::Unknown,
+                (GradeCell::Writable, Some(_)) => CellOutcome::Score,
+                (GradeCell::Writable, None) => CellOutcome::Zero,
+                (GradeCell::Different(_), None) => CellOutcome::GradedElsewhere,
+                (GradeCell::Different(existing), Some(percent)) => {
+                    CellOutcome::Conflict(self.conflict(row, existing, scale.grade(percent)))
+                }
+            };
+            PlannedCell { student, row, outcome }
+        };
+        let students = roster.students.iter().enumerate();
+        let rows = students.flat_map(|(nth, it)| it.rows.iter().map(move |row| (nth, *row)));
+        rows.map(|(student, row)| plan(student, row)).collect()
+    }
+
+    /// Each different grade, with its student.
+    pub(crate) fn conflicts(&self) -> Vec<(usize, GradeConflict)> {
+        let conflict = |cell: PlannedCell| {
+            let CellOutcome::Conflict(conflict) = cell.outcome else { return None };
+            Some((cell.student, conflict))
+        };
+        self.cells().into_iter().filter_map(conflict).collect()
+    }
+
+    fn conflict(&self, row: usize, existing: &str, computed: String) -> GradeConflict {
+        let book = &self.grader.book;
+        let id = checksum(&format!(
+            "{} {} {row} {existing} {computed}",
+            book.id, book.roster_options.date
+        ));
+        let is_replaced = self.grader.replaces_grades.get(&id).copied();
+        GradeConflict { id, existing: existing.to_owned(), computed, is_replaced }
+    }
+}

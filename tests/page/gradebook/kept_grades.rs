@@ -1,0 +1,84 @@
+//! The grades that the page leaves as they are. `crates/cli/tests/grade/kept_grades.rs` has more kinds of input.
+
+use super::downloads::roster_message;
+use super::{Teacher, set};
+use slotlab::protocol::internal::Message;
+use slotlab::protocol::internal::submitters_message::SubmittersMessage;
+use slotlab::protocol::msg::roster::RosterMsg;
+use slotlab::session::Msg;
+use slotlab::session::classroom::{ClassroomMsg, GradebookMsg};
+use slotlab::shapes::files::Upload;
+
+fn add(teacher: &mut Teacher, path: &str, text: &str) {
+    teacher.classroom(ClassroomMsg::Files(Upload::read(path, text.as_bytes())));
+}
+
+/// Ann and Bob have this grade in Canvas, and Ann's work earns 5.
+fn class(grade: &str) -> Teacher {
+    let mut teacher = Teacher::new();
+    let roster = format!(
+        "Student,ID,SIS User ID,Week 1 (9)\nPoints Possible,,,10\nAnn,11,,{grade}\nBob,12,,{grade}"
+    );
+    add(&mut teacher, "grades.csv", &roster);
+    add(&mut teacher, "ann_11_text.html", &set("Ann", &[true, false]));
+    teacher
+}
+
+fn grades(teacher: &mut Teacher) -> Vec<String> {
+    let csv = teacher.download(Msg::Desk(roster_message(RosterMsg::Download)));
+    csv.lines().skip(2).filter_map(|it| it.rsplit(',').next()).map(str::to_owned).collect()
+}
+
+#[test]
+fn a_different_grade_is_kept_until_the_teacher_replaces_it() {
+    let mut teacher = class("7.00");
+    add(&mut teacher, "bob_12_text.html", &set("Bob", &[true, true]));
+    assert!(
+        teacher.open_prompts()[1]
+            .starts_with("Ann already has the grade 7.00, but the work earns 5.")
+    );
+    assert_eq!(grades(&mut teacher), ["7.00", "7.00"]);
+    teacher.answer_prompt("2 grades", "Replace all");
+    teacher.answer_prompt("Bob", "Keep");
+    assert_eq!(grades(&mut teacher), ["5", "7.00"]);
+    assert!(teacher.open_prompts().is_empty());
+    add(&mut teacher, "ann_11_text.html", &set("Ann", &[true, true]));
+    assert_eq!(grades(&mut teacher), ["7.00", "7.00"], "the answer was for another score");
+}
+
+#[test]
+fn unread_work_has_no_score_until_it_is_read() {
+    let (mut teacher, link) = (class(""), set("Bob", &[false, true]));
+    add(&mut teacher, "bob_12_text.html", &link[..link.len() - 12]);
+    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::DismissProblems));
+    let mut teacher = Teacher::of(teacher.0.window());
+    assert_eq!(grades(&mut teacher), ["5", ""]);
+    let book = teacher.view().gradebook;
+    assert!(
+        book.problems.is_empty()
+            && book.rows[1].total.is_none()
+            && book.csv.contains("bob_12_text.html")
+    );
+    add(&mut teacher, "bob_12_text.html", &link);
+    assert_eq!(grades(&mut teacher), ["5", "5"]);
+}
+
+#[test]
+fn a_damaged_link_without_a_name_holds_back_zeros_until_it_is_dismissed() {
+    let mut teacher = class("");
+    teacher.paste(&set("Bob", &[true])[..60]);
+    assert_eq!(grades(&mut teacher), ["5", ""]);
+    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::DismissProblems));
+    assert_eq!(grades(&mut teacher), ["5", "0"]);
+}
+
+#[test]
+fn a_group_s_work_counts_for_no_student_and_stops_the_upload_until_it_is_removed() {
+    let mut teacher = class("");
+    add(&mut teacher, "teamb_12_text.html", &set("Dee", &[true, true]));
+    let export = slotlab::internal::page::view(&teacher.1).roster.export.expect("a roster");
+    assert!(export.obstacle.expect("a reason").starts_with("Group submissions cannot"));
+    assert!(teacher.view().gradebook.rows[1].handed_in_as.is_empty());
+    teacher.deliver(Message::Submitters(SubmittersMessage::RemoveRow(2)));
+    assert_eq!(grades(&mut teacher), ["5", "0"]);
+}
