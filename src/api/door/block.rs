@@ -6,6 +6,7 @@
 mod activity;
 pub(super) mod delay;
 mod execution;
+mod join;
 mod later_log;
 mod pause;
 

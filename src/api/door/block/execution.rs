@@ -1,7 +1,7 @@
 //! One run of a command in a session: typing it, answering its questions and comparing its output.
 
 use super::activity::Activity;
-use super::delay::has_join_since;
+use super::join::has_join_since;
 use super::later_log::{LaterLog, confirmed_exits};
 use super::{BlockCommand, BlockReply, is_fault};
 use crate::app::Session;
