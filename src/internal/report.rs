@@ -3,3 +3,4 @@
 pub use crate::what_if::output::columns::Layout;
 pub use crate::what_if::output::terminal::Stage;
 pub use crate::what_if::output::wrap::wrap;
+pub use crate::what_if::size::is_large_cluster;

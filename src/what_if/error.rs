@@ -57,6 +57,8 @@ pub enum Error {
     /// The client library, its version or an option is unknown or invalid. Holds the reason in
     /// each language of `Lang::ALL`.
     Client(Vec<String>),
+    /// The project's files have an error. Holds it in each language of `Lang::ALL`.
+    Project(Vec<String>),
 }
 
 impl Error {
@@ -72,6 +74,7 @@ impl Error {
             Error::Down(_) | Error::DownWithSettings(_) => Some("down"),
             Error::Differs(_) => Some("copy-differs"),
             Error::NoWrites(_) => Some("no-writes"),
+            Error::Project(_) => Some("project-error"),
             Error::Script(_) => Some("script"),
             Error::InFile { error, .. } => error.no_verdict_reason(),
             Error::TooManyWrites => Some("too-many-writes"),
@@ -134,9 +137,10 @@ impl Error {
             Error::ValueCount(max) => count("what-if-value-count", *max as u64),
             Error::InvalidCheck(reasons) => with_reason("what-if-invalid-check", reasons),
             Error::TooManyPairs(max) => count("what-if-too-many-pairs", *max as u64),
-            Error::Differs(reasons) | Error::NoWrites(reasons) | Error::Script(reasons) => {
-                with_reason("what-if-no-verdict", reasons)
-            }
+            Error::Differs(reasons)
+            | Error::NoWrites(reasons)
+            | Error::Script(reasons)
+            | Error::Project(reasons) => with_reason("what-if-no-verdict", reasons),
             Error::Client(reasons) => reasons.get(lang as usize).cloned().unwrap_or_default(),
             Error::TooManyWrites => word(lang, "what-if-too-many-writes"),
             Error::FixedAddress(node) => with("what-if-fixed-address", "node", node),

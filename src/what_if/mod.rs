@@ -68,6 +68,7 @@ pub(crate) mod secrets;
 mod service;
 mod settings;
 mod simulation;
+pub(crate) mod size;
 pub(crate) mod survival;
 mod tally;
 mod thresholds;

@@ -65,6 +65,7 @@ fn is_shown(world: &World, evidence: &Evidence) -> bool {
         Statement::Importing(slot) => text.contains(&format!("[{slot}-<-")),
         Statement::StateFail => text.contains("cluster_state:fail"),
         Statement::SlotsAssigned(count) => text.contains(&format!("slots_assigned:{count}\r")),
+        Statement::ListsSlots(_) | Statement::Reports(_) => panic!("only a listing has it"),
         Statement::LinkDown => text.contains("master_link_status:down"),
         Statement::NeverSynced => text.contains("master_link_down_since_seconds:-1"),
         Statement::GoodReplicas(count) => text.contains(&format!("good_slaves:{count}\r")),

@@ -121,12 +121,30 @@ pub(crate) fn read(words: &[OsString]) -> Result<Subcommand, Rejection> {
         Some(Some("version" | "--version" | "-V" | "-v")) => return Ok(Subcommand::Version),
         Some(_) => {}
     }
-    let matches = commands::slotlab().no_binary_name(true).try_get_matches_from(words);
+    let mut root = commands::slotlab();
+    if words[0] == "check" && words.iter().any(|word| word == "-h") {
+        root = root.mut_subcommand("check", what_if::args::with_short_help);
+    }
+    if words.windows(3).any(is_unquoted_directive) {
+        // The value is not repeated, as it may be a password.
+        let advice = "put the directive and its value in quotes: --conf 'NAME VALUE'";
+        return Err(Rejection::Other(advice.into()));
+    }
+    let matches = root.no_binary_name(true).try_get_matches_from(words);
     let matches = matches.map_err(|error| {
         stray_word_advice(&error, words).map_or(Rejection::Usage(error), Rejection::Other)
     })?;
     let Some((name, flags)) = matches.subcommand() else { return Ok(Subcommand::Version) };
     subcommand(name, Flags(flags)).map_err(Rejection::Other)
+}
+
+/// Whether three words are `--conf NAME VALUE`.
+fn is_unquoted_directive(words: &[OsString]) -> bool {
+    let [name, value] = [1, 2].map(|index| words[index].to_string_lossy());
+    words[0] == "--conf"
+        && !name.contains([' ', '='])
+        && !conf::is_path(&name)
+        && !value.starts_with('-')
 }
 
 /// What was probably meant by a word that belongs to no flag.
@@ -135,14 +153,6 @@ fn stray_word_advice(error: &clap::Error, words: &[OsString]) -> Option<String> 
     let takes_cluster = words[0] == "serve" || what_if::COMMANDS.iter().any(|it| words[0] == *it);
     if error.kind() != ErrorKind::UnknownArgument || word.starts_with('-') || !takes_cluster {
         return None;
-    }
-    // The word is not repeated, as it may be a password.
-    let is_name = |text: &str| !text.contains(' ') && !conf::is_path(text);
-    if words
-        .windows(3)
-        .any(|it| it[0] == "--conf" && is_name(&it[1].to_string_lossy()) && it[2] == *word)
-    {
-        return Some("put the directive and its value in quotes: --conf 'NAME VALUE'".into());
     }
     Some(format!("say what {word} is: --state {word} for a cluster's listing, or --lab {word}"))
 }

@@ -16,7 +16,7 @@ use crate::state;
 use slotlab::cli::pins;
 use slotlab::compose::server_choice::{self, ServerChoice};
 use slotlab::compose::{self, Files, Severity};
-use slotlab::internal::diagnostic::{Diagnostic, LoadedProject, mask_args};
+use slotlab::internal::diagnostic::{LoadedProject, mask_args};
 use slotlab::say::Lang;
 use slotlab::script;
 use slotlab::shapes::Profile;
@@ -173,9 +173,7 @@ pub(crate) fn read_lab(
     let setup = Setup::read_for_project(setup, &mut files, &caller, lang)?;
     let LoadedProject { reading, mut diagnostics } = LoadedProject::read_for(&caller, &files, None);
     mask_args(diagnostics.iter_mut().flat_map(|it| &mut it.args), reading.spec.as_ref());
-    for diagnostic in diagnostics.iter().filter(|_| !lab.quiet || reading.spec.is_none()) {
-        note(diagnostic, lang, notes);
-    }
+    diagnostics.into_iter().for_each(|diagnostic| notes.add_diagnostic(diagnostic, lang));
     if let (None, Some(setup)) = (&reading.spec, &setup) {
         // The script may have failed before it generated the project.
         setup.run_without_servers()?;
@@ -185,19 +183,6 @@ pub(crate) fn read_lab(
         publish(&mut spec);
     }
     Ok(Lab { spec, files, caller, setup })
-}
-
-/// `compose.yaml:12: warning: what is wrong. What it means. How to mend it.`
-fn note(diagnostic: &Diagnostic, lang: Lang, notes: &Notes) {
-    let place = match (&*diagnostic.at.file, diagnostic.at.line) {
-        ("", _) => String::new(),
-        (file, 0) => format!("{file}: "),
-        (file, line) => format!("{file}:{line}: "),
-    };
-    let severity = format!("{:?}", diagnostic.severity()).to_lowercase();
-    let told = diagnostic.told(lang);
-    let text = format!("{} {}", told.says, told.more.join(" "));
-    notes.add_at(place + &severity, diagnostic.severity(), text);
 }
 
 /// The ports of the host that lead to a server's client port, with the address that they have there.

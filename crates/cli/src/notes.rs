@@ -1,6 +1,8 @@
 //! Remarks on the input. `serve` prints them at once; an analysis holds them back until it has answered.
 
 use slotlab::compose::Severity;
+use slotlab::internal::diagnostic::Diagnostic;
+use slotlab::say::Lang;
 use std::sync::{Arc, Mutex, PoisonError};
 
 #[derive(Debug)]
@@ -9,6 +11,8 @@ pub(crate) struct Note {
     /// `slotlab`, or a place in a file with the severity.
     prefix: String,
     pub(crate) text: String,
+    /// The diagnostic of a project that it stands for.
+    diagnostic: Option<Diagnostic>,
 }
 
 impl Note {
@@ -30,7 +34,28 @@ impl Notes {
     }
 
     pub(crate) fn add_at(&self, prefix: String, severity: Severity, text: String) {
-        let note = Note { severity, prefix, text };
+        self.push(Note { severity, prefix, text, diagnostic: None });
+    }
+
+    pub(crate) fn add_diagnostic(&self, diagnostic: Diagnostic, lang: Lang) {
+        let (prefix, text) = (diagnostic.label(), diagnostic.sentences(lang));
+        self.push(Note {
+            severity: diagnostic.severity(),
+            prefix,
+            text,
+            diagnostic: Some(diagnostic),
+        });
+    }
+
+    /// Removes the project's errors from those that were held back.
+    pub(crate) fn take_errors(&self) -> Vec<Diagnostic> {
+        let (errors, others): (Vec<_>, Vec<_>) =
+            self.take().into_iter().partition(|note| note.severity == Severity::Error);
+        others.into_iter().for_each(|note| self.push(note));
+        errors.into_iter().filter_map(|note| note.diagnostic).collect()
+    }
+
+    fn push(&self, note: Note) {
         match self {
             Notes::Printed => eprintln!("{}", note.line()),
             Notes::Held(all) => all.lock().unwrap_or_else(PoisonError::into_inner).push(note),

@@ -14,7 +14,7 @@ use std::{env, fs};
 /// The most files of a project.
 const MAX: usize = 2000;
 /// The largest file; a compose file of a thousand services is smaller.
-const LARGEST: u64 = 2 << 20;
+pub(crate) const LARGEST: u64 = 2 << 20;
 /// Folders that no compose project reads, and that hold more than all others together.
 const SKIPPED: [&str; 5] = [".git", "node_modules", "target", ".venv", "__pycache__"];
 
@@ -108,7 +108,7 @@ fn on_disk(lab: &LabArgs, mut caller: Caller) -> Result<Project, String> {
 }
 
 /// What compose finds by itself in a folder.
-fn usual(folder: &Path) -> Vec<PathBuf> {
+pub(crate) fn usual(folder: &Path) -> Vec<PathBuf> {
     let first = |names: &[&str]| names.iter().map(|name| folder.join(name)).find(|p| p.is_file());
     let file = first(&["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"]);
     let over = first(&[
@@ -233,7 +233,7 @@ impl Found {
     }
 }
 
-fn is_yaml(path: &Path) -> bool {
+pub(crate) fn is_yaml(path: &Path) -> bool {
     path.extension().is_some_and(|ext| ext == "yml" || ext == "yaml")
 }
 

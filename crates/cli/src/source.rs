@@ -1,7 +1,10 @@
-//! The flags that say which cluster is meant: `--nodes`, `--lab`, `-f` or `--state`.
+//! The flags that say which cluster is meant: `--nodes`, `--lab`, `-f` or `--state`, or a path.
+
+mod input_path;
 
 use crate::flags::{Flags, number, option, path, repeated, switch};
 use clap::{Arg, ValueHint};
+use input_path::Input;
 use slotlab::shapes::Profile;
 use slotlab::timeline::check::MAX_SERVERS;
 
@@ -29,8 +32,6 @@ pub(crate) struct LabArgs {
     pub(crate) env_files: Vec<String>,
     /// Whether servers that publish no port get one.
     pub(crate) publish: bool,
-    /// Whether diagnostics are printed only if the project cannot be simulated.
-    pub(crate) quiet: bool,
 }
 
 impl LabArgs {
@@ -93,22 +94,34 @@ pub(crate) fn args() -> impl Iterator<Item = Arg> {
 
 /// What the flags mean together. An error is a sentence.
 pub(crate) fn read(command: &str, flags: Flags<'_>) -> Result<Simulated, String> {
-    let lab = LabArgs {
+    let mut lab = LabArgs {
         what: flags.get("lab"),
         files: flags.all("file"),
         profiles: flags.all("profile"),
         env_files: flags.all("env-file"),
         publish: flags.value("publish"),
-        quiet: false,
     };
-    let state: Vec<String> = flags.all("state");
+    let mut state: Vec<String> = flags.all("state");
+    for path in flags.all::<String>("PATH") {
+        match input_path::recognize(&path)? {
+            Input::Listing => state.push(path),
+            Input::ComposeFile(file) => lab.files.push(file),
+            Input::Project(_) if lab.what.is_some() => return Err("name only one project".into()),
+            Input::Project(what) => lab.what = Some(what),
+        }
+    }
     let (replicas, empty): (u16, bool) = (flags.value("replicas"), flags.value("empty"));
     let port = flags.get("port").unwrap_or(DEFAULT_PORT);
     match (flags.get::<u16>("nodes"), lab.is_named()) {
         (None, false) if !state.is_empty() => Ok(Simulated::State(state)),
-        _ if !state.is_empty() => Err("--state cannot be combined with --nodes or --lab".into()),
+        _ if !state.is_empty() => {
+            Err("a listing (--state) cannot be combined with --nodes or a project (--lab)".into())
+        }
         (None, false) => {
-            Err(format!("{command} needs --nodes, --lab or --state (slotlab {command} --help)"))
+            let path = if command == "check" { "a file or folder, or " } else { "" };
+            Err(format!(
+                "{command} needs {path}--nodes, --lab or --state (slotlab {command} --help)"
+            ))
         }
         (Some(_), true) => Err("use --nodes or --lab, not both".into()),
         (Some(_), false) if lab.has_options() => {

@@ -5,6 +5,7 @@
 
 use crate::notes::Notes;
 use slotlab::compose::{self, Files, Severity};
+use slotlab::paste::internal::outage_assumptions;
 use slotlab::paste::{self, Listing, Summary};
 use slotlab::say::Lang;
 use slotlab::shapes::files::decode_text;
@@ -13,8 +14,7 @@ use std::fs;
 use std::io::{self, Read};
 
 /// The notes whose facts a diagnosis or a report states itself.
-const DIAGNOSED: [&str; 4] =
-    ["paste-down", "paste-no-majority", "paste-closed-port", "quarrel-state"];
+const DIAGNOSED: [&str; 3] = ["paste-down", "paste-no-majority", "paste-closed-port"];
 
 /// The cluster in these files, and its project, as the page has them; `-` is standard input. An error is a sentence.
 pub(crate) fn read(
@@ -49,12 +49,17 @@ fn listing(
 
 fn build(listing: &Listing, lang: Lang, notes: &Notes) -> Result<(Spec, Files), String> {
     let project = listing.project(lang);
-    for note in paste::quarrels(&listing.pasted).iter().chain(&project.notes) {
-        let severity =
-            if DIAGNOSED.contains(&note.id) { Severity::Hint } else { Severity::Warning };
-        notes.add(severity, note.told(lang));
-    }
     let built = project.files.and_then(|files| Some((compose::read(&files).spec?, files)));
+    let specs = built.iter().map(|(spec, _)| spec);
+    let stated: Vec<_> =
+        specs.flat_map(|it| [paste::gaps(it), outage_assumptions(it)].concat()).collect();
+    for note in paste::quarrels(&listing.pasted) {
+        notes.add(Severity::Hint, note.told(lang));
+    }
+    for note in &project.notes {
+        let is_stated = DIAGNOSED.contains(&note.id) || stated.contains(note);
+        notes.add(if is_stated { Severity::Hint } else { Severity::Warning }, note.told(lang));
+    }
     built.ok_or_else(|| "none of its nodes can be simulated".into())
 }
 

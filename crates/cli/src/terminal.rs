@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 const DEFAULT_COLUMNS: usize = 80;
 const MIN_COLUMNS: usize = 20;
 
-static WARNED_LINES: AtomicUsize = AtomicUsize::new(0);
+static PRINTED_LINES: AtomicUsize = AtomicUsize::new(0);
 
 /// The terminal's width or `COLUMNS`, whichever is less.
 pub(crate) fn columns() -> usize {
@@ -38,17 +38,23 @@ pub(crate) fn print(text: &str) {
 
 /// A reader that closed the pipe has read enough.
 pub(crate) fn print_verbatim(text: &str) {
+    PRINTED_LINES.fetch_add(text.lines().count(), Ordering::Relaxed);
     _ = stdout().write_all(text.as_bytes());
 }
 
 /// Writes to standard error, after the program's name.
 pub(crate) fn warn(text: &str) {
-    let text = wrapped(&format!("slotlab: {text}"));
-    WARNED_LINES.fetch_add(text.lines().count(), Ordering::Relaxed);
+    print_to_stderr(&format!("slotlab: {text}"));
+}
+
+/// Writes to standard error.
+pub(crate) fn print_to_stderr(text: &str) {
+    let text = wrapped(text);
+    PRINTED_LINES.fetch_add(text.lines().count(), Ordering::Relaxed);
     eprint!("{text}");
 }
 
-/// How many lines of the screen [`warn`] has used.
-pub(crate) fn warned_lines() -> usize {
-    WARNED_LINES.load(Ordering::Relaxed)
+/// How many lines of the screen these functions have used.
+pub(crate) fn printed_lines() -> usize {
+    PRINTED_LINES.load(Ordering::Relaxed)
 }

@@ -9,7 +9,9 @@ mod threads;
 use crate::{record, terminal};
 use args::{Format, Tool, WhatIfOptions};
 use diagnosis::Diagnosed;
-use slotlab::internal::report::Stage;
+use printing::Answer;
+use slotlab::internal::outage::project_error;
+use slotlab::internal::report::{Stage, is_large_cluster};
 use slotlab::timeline::Recording;
 use slotlab::what_if::{
     Analysis, Cluster, Comparison, Error, Rehearsal, Report, Search, Thresholds, parse_seeds,
@@ -60,7 +62,7 @@ pub(crate) fn run(options: &WhatIfOptions) -> ExitCode {
     let (said, status) = match analyse(options, &mut diagnosed) {
         Ok((output, status)) => {
             // Only a script can end an outage that the cluster begins with.
-            let stays_down = diagnosed.is_down && options.during.is_none();
+            let stays_down = diagnosed.findings.is_down() && options.during.is_none();
             let status = if stays_down { Status::Failed } else { status };
             let output = diagnosed.add_to(output, matches!(status, Status::Passed));
             terminal::print_verbatim(&output);
@@ -77,7 +79,7 @@ pub(crate) fn run(options: &WhatIfOptions) -> ExitCode {
             (message, Status::NoVerdict)
         }
     };
-    printing::remarks(options, &(diagnosed.text + &said));
+    printing::remarks(options, &said);
     ExitCode::from(status as u8)
 }
 
@@ -110,38 +112,45 @@ fn analyse(
     let mut thresholds =
         Thresholds::parse(options.max_downtime.as_deref().unwrap_or_default(), "")?;
     thresholds.max_lost_writes = options.max_lost_writes;
-    let mut outage = None;
-    let input = cluster::read(options, &mut outage);
-    // A report shows what only puts the cluster at risk.
-    let outage = outage.filter(|outage| match &input {
-        Ok(_) => outage.is_down(),
-        Err(Failure::Analysis(error)) => error.no_verdict_reason().is_some(),
-        Err(Failure::Other(_)) => false,
-    });
-    *diagnosed = outage.map(|it| Diagnosed::print(&it, options)).unwrap_or_default();
-    let (cluster, script) = input?;
-    if diagnosed.is_down && printing::is_full_text(options) {
-        terminal::print_verbatim("\n");
+    let input = cluster::read(options, &mut diagnosed.findings.outage);
+    // A comparison has no pass to withhold.
+    if !matches!(options.tool, Tool::Compare { .. }) {
+        diagnosed.findings.errors = options.notes.take_errors();
     }
+    let error = project_error(&diagnosed.findings.errors);
+    // A report shows what only puts the cluster at risk.
+    if error.is_some() || diagnosed.findings.is_down() {
+        diagnosed.print(options);
+    }
+    let (cluster, script) = input.map_err(|failure| match (failure, error) {
+        (Failure::Analysis(Error::NoCluster), Some(error)) => error.into(),
+        (Failure::Other(message), Some(error)) => {
+            terminal::warn(&message);
+            error.into()
+        }
+        (failure, _) => failure,
+    })?;
     if let Some(script) = script {
-        return rehearse(
-            Rehearsal::new(cluster, seeds, script)?.with_thresholds(thresholds),
-            options,
-        );
+        let rehearsal = Rehearsal::new(cluster, seeds, script)?.with_thresholds(thresholds);
+        return rehearse(rehearsal, diagnosed, options);
     }
     match &options.tool {
-        &Tool::Check { pairs, isolates, fixes } => {
+        &Tool::Check { pairs, isolates, fix } => {
+            // A fix would rest on the same guesses as the remedies.
+            let outage = diagnosed.findings.outage.as_ref().filter(|it| it.is_down());
+            let fixes = fix.runs(is_large_cluster(&cluster))
+                && outage.is_none_or(|it| it.remedies().is_some());
             let report = Report::new(cluster, seeds, pairs)?.with_thresholds(thresholds);
             let report = if isolates { report } else { report.without_isolation() };
             let report = if options.every_case { report.without_sharing() } else { report };
             let report = report.with_faults(&options.also.join(","))?.with_only(&options.cases)?;
-            check(if fixes { report.with_fix() } else { report }, options)
+            check(if fixes { report.with_fix() } else { report }, diagnosed, options)
         }
         Tool::Compare { vary, case, pause } => {
             compare(cluster, seeds, [vary, case, pause], options)
         }
         Tool::Search { goal, faults, page } => {
-            search(Search::new(cluster, seeds, goal, faults)?, page, options)
+            search(Search::new(cluster, seeds, goal, faults)?, page, diagnosed, options)
         }
     }
 }
@@ -162,20 +171,30 @@ fn finish(analysis: &mut (impl Analysis + Send), options: &WhatIfOptions) -> Res
     start(analysis, options, |_| true)
 }
 
-fn check(mut report: Report, options: &WhatIfOptions) -> Result<(String, Status), Failure> {
+fn check(
+    mut report: Report,
+    diagnosed: &Diagnosed,
+    options: &WhatIfOptions,
+) -> Result<(String, Status), Failure> {
     let (folder, layout) = (record_folder(options)?, printing::layout(options));
-    let (is_full_text, is_json) = (printing::is_full_text(options), options.format == Format::Json);
+    // After findings, the cases only decide the exit status, unless more was asked for.
+    let is_shown = !diagnosed.is_printed || options.verbose || options.save_fix.is_some();
+    let is_full_text = is_shown && printing::is_full_text(options);
+    let is_json = options.format == Format::Json;
     // Client options are part of a headline, and of a pass.
     start(&mut report, options, |it| match Stage::of(it) {
         Stage::ClientOptions => !is_full_text || it.passes(),
         stage => stage == Stage::Cases,
     })?;
+    diagnosed.check_pass(report.passes())?;
     if let Some(path) = options.save_fix.as_ref().filter(|_| report.passes()) {
         save_fix(&report, path)?;
     }
     if is_full_text {
-        printing::answer(options, |lines| layout.report(&report, lines));
-    } else {
+        printing::answer(options, Answer::of(report.passes()), |lines| {
+            layout.report(&report, lines)
+        });
+    } else if is_shown {
         printing::headline(options, &report.headline(options.lang));
     }
     if !report.is_done() && (is_full_text || is_json || options.save_fix.is_some()) {
@@ -196,20 +215,22 @@ fn check(mut report: Report, options: &WhatIfOptions) -> Result<(String, Status)
     Ok((output, Status::of(report.passes())))
 }
 
-/// Runs the stages after the verdict. A text report names each, and ends with what was found.
+/// Runs the stages after the verdict. A verbose report names each, and a text report ends with what was found.
 fn find_fix(report: &mut Report, options: &WhatIfOptions) -> Result<(), String> {
     let (pool, is_shown) = (threads::pool(options.threads)?, printing::is_full_text(options));
     while !report.is_done() {
         let stage = Stage::of(report);
-        if let Some(label) = stage.label(options.lang).filter(|_| is_shown) {
+        if let Some(label) = stage.label(options.lang).filter(|_| is_shown && options.verbose) {
             terminal::warn(&label);
         }
         threads::run_while(&pool, report, |it| Stage::of(it) == stage);
     }
     if is_shown {
-        terminal::print_verbatim(
-            &printing::layout(options).fix(report, options.save_fix.is_some()),
-        );
+        terminal::print_verbatim(&printing::layout(options).fix(
+            report,
+            options.save_fix.is_some(),
+            printing::room(),
+        ));
     }
     Ok(())
 }
@@ -222,13 +243,20 @@ fn save_fix(report: &Report, path: &Path) -> Result<(), String> {
     fs::write(path, script).map_err(|error| format!("{}: {error}", path.display()))
 }
 
-fn rehearse(rehearsal: Rehearsal, options: &WhatIfOptions) -> Result<(String, Status), Failure> {
+fn rehearse(
+    rehearsal: Rehearsal,
+    diagnosed: &Diagnosed,
+    options: &WhatIfOptions,
+) -> Result<(String, Status), Failure> {
     let rehearsal = if options.undisturbed { rehearsal.without_failures() } else { rehearsal };
     let mut rehearsal = if options.every_case { rehearsal.without_sharing() } else { rehearsal };
     let folder = record_folder(options)?;
     finish(&mut rehearsal, options)?;
+    diagnosed.check_pass(rehearsal.passes())?;
     if printing::is_full_text(options) {
-        printing::answer(options, |lines| printing::layout(options).rehearsal(&rehearsal, lines));
+        printing::answer(options, Answer::of(rehearsal.passes()), |lines| {
+            printing::layout(options).rehearsal(&rehearsal, lines)
+        });
     } else {
         printing::headline(options, &rehearsal.headline(options.lang));
     }
@@ -295,9 +323,11 @@ fn compare(
 fn search(
     mut search: Search,
     page: &str,
+    diagnosed: &Diagnosed,
     options: &WhatIfOptions,
 ) -> Result<(String, Status), Failure> {
     finish(&mut search, options)?;
+    diagnosed.check_pass(!search.has_hit())?;
     let recording = search.recording();
     if let Some((recording, path)) = recording.as_ref().zip(options.record.as_ref()) {
         save(recording, path)?;

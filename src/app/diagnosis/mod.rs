@@ -13,6 +13,8 @@ pub(crate) struct DiagnosisCard {
     pub(crate) subject: (u64, Option<usize>),
     /// Whether the learner has asked for the card since the cluster was last healthy.
     pub(crate) is_requested: bool,
+    /// Whether the user has asked for the remedies of a large pasted cluster.
+    pub(crate) are_trials_requested: bool,
     pub(crate) shown: Option<EvidenceId>,
     pub(crate) selected: Option<u32>,
     pub(crate) trials: Option<Box<Trials>>,

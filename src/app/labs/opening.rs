@@ -55,7 +55,7 @@ impl Opening {
 }
 
 /// Whether a text is a compose file: it names services at its left edge.
-pub(crate) fn is_compose(text: &str) -> bool {
+pub fn is_compose(text: &str) -> bool {
     crate::shapes::files::split_encoding(text)
         .1
         .lines()

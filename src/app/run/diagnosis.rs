@@ -5,7 +5,8 @@ use super::action_impact::changes_cluster;
 use super::keys::Position;
 use crate::internal::diagnosis::{Diagnosis, Waiting};
 use crate::what_if::is_pasted;
-use crate::what_if::outage::listed;
+use crate::what_if::outage::next_step::{NextStep, is_listed_down};
+use crate::what_if::outage::pasted;
 use std::sync::{Arc, Mutex, PoisonError};
 
 #[derive(Debug, Default)]
@@ -21,7 +22,19 @@ impl Run {
 
     fn diagnose(&self) -> Diagnosis {
         let diagnosis = Diagnosis::of(self.world());
-        if self.is_as_pasted() { listed::shown(self.world(), diagnosis) } else { diagnosis }
+        if self.is_as_pasted() { pasted::diagnose(self.world(), diagnosis) } else { diagnosis }
+    }
+
+    /// What takes the place of remedies while the outage is that of a pasted text, and not one that the user caused.
+    pub(crate) fn next_step(&self) -> Option<NextStep> {
+        if !self.is_pasted() {
+            return None;
+        }
+        let (spec, world) = (self.built(), self.world());
+        let step = NextStep::of(spec, &self.diagnosis())?;
+        let is_still_down = |ix| is_listed_down(spec, ix) && !world.is_up(ix);
+        (self.is_as_pasted() || world.service().owners().into_iter().any(is_still_down))
+            .then_some(step)
     }
 
     /// Whether the cluster is down, and waiting may end that.

@@ -16,6 +16,7 @@ use crate::protocol::page::Topic;
 use crate::protocol::view::navigation::SideTab;
 use crate::sim::Action;
 use crate::teach::Task;
+use crate::what_if::size::is_large_outage;
 use crate::words::Millis;
 
 const TITLE_ID: &str = "diagnosis-title";
@@ -108,7 +109,9 @@ pub(crate) fn sync(session: &mut Session) {
     }
     let is_wanted = has_panel(session)
         && !session.hides_remedies()
-        && visibility(session) == Some(Visibility::Open);
+        && visibility(session) == Some(Visibility::Open)
+        && run.next_step().is_none()
+        && !awaits_request(session, run);
     let is_playing = session.playback.playing && !session.is_held();
     let (card, wall) = (&mut session.diagnosis, session.playback.wall);
     card.press.take_if(|_| is_playing || !is_wanted);
@@ -117,6 +120,13 @@ pub(crate) fn sync(session: &mut Session) {
         Some(trials) => trials.follow(run, wall, is_playing),
         None => card.trials = Some(Box::new(Trials::new(run, wall))),
     }
+}
+
+/// Whether a pasted cluster is too large for its remedies to be tried unasked.
+pub(crate) fn awaits_request(session: &Session, run: &Run) -> bool {
+    run.is_pasted()
+        && !session.diagnosis.are_trials_requested
+        && is_large_outage(run.world(), &run.diagnosis())
 }
 
 /// Tries the remedies for one slice. Returns whether the card has changed.
@@ -144,6 +154,10 @@ pub(super) fn update(session: &mut Session, message: DiagnosisMessage) {
     session.controls().close_menu();
     match message {
         DiagnosisMessage::Open => open(session),
+        DiagnosisMessage::Try => {
+            session.diagnosis.are_trials_requested = true;
+            session.effects.push(Effect::Focus(TITLE_ID));
+        }
         DiagnosisMessage::Show(evidence) => session.diagnosis.shown = evidence,
         DiagnosisMessage::Select(id) => select(session, id),
         DiagnosisMessage::Watch(id) | DiagnosisMessage::Apply(id) => press(session, id, message),

@@ -32,7 +32,10 @@ impl TaskError {
     pub(super) fn message(&self, lang: Lang) -> String {
         match self {
             TaskError::Analysis(
-                Error::Differs(texts) | Error::NoWrites(texts) | Error::Script(texts),
+                Error::Differs(texts)
+                | Error::NoWrites(texts)
+                | Error::Script(texts)
+                | Error::Project(texts),
             )
             | TaskError::Hosts(texts) => texts.get(lang as usize).cloned().unwrap_or_default(),
             TaskError::Analysis(error) => error.message(lang),

@@ -6,6 +6,7 @@ use crate::client::ClientConfig;
 use crate::compose::Files;
 use crate::protocol::view::navigation::what_if_option;
 use crate::say::Lang;
+use crate::what_if::size::is_large_cluster;
 use crate::what_if::{
     Analysis, CLIENT, CLIENT_OPTION, Cluster, Comparison, Goal, Host, LATENCY, NODE_TIMEOUT,
     RUNS_PER_SEED, Rehearsal, Report, Script, Search, Thresholds, WAIT, WRITE_RATE, option_setting,
@@ -51,7 +52,7 @@ impl Tool {
     /// The options that only this tool reads.
     const fn own_options(self) -> &'static [&'static str] {
         match self {
-            Tool::Report => &["seeds", "pairs", "also", "max-downtime", "max-lost-writes"],
+            Tool::Report => &["seeds", "pairs", "also", "fix", "max-downtime", "max-lost-writes"],
             Tool::Compare => &["seeds", "vary", "directive", "values", "case", "pause"],
             Tool::Search => &["goal", "check", "faults", "runs"],
             Tool::Rehearse => {
@@ -244,12 +245,13 @@ impl Options {
         };
         let seeds = number("seeds", self.default_seeds(&cluster), 1..=MAX_SEEDS);
         Ok(match self.tool() {
-            Tool::Report => ToolAnalysis::Report(
-                Report::new(cluster, 0..seeds?, !self.get("pairs").is_empty())?
+            Tool::Report => {
+                let has_fix = !is_large_cluster(&cluster) || !self.get("fix").is_empty();
+                let report = Report::new(cluster, 0..seeds?, !self.get("pairs").is_empty())?
                     .with_faults(self.get("also"))?
-                    .with_thresholds(limits?)
-                    .with_fix(),
-            ),
+                    .with_thresholds(limits?);
+                ToolAnalysis::Report(if has_fix { report.with_fix() } else { report })
+            }
             Tool::Rehearse => {
                 let script = Script::new(script, files).map_err(TaskError::Script)?;
                 let all = Rehearsal::new(cluster, 0..seeds?, script)?.with_thresholds(limits?);

@@ -1,7 +1,10 @@
 //! The cluster of the open run, as the input of an analysis.
 
 use crate::app::run::Run;
+use crate::compose::Files;
+use crate::internal::diagnostic::LoadedProject;
 use crate::sim::World;
+use crate::what_if::outage::project_error;
 use crate::what_if::{Cluster, Error, check_listing};
 use crate::words::Millis;
 
@@ -15,6 +18,12 @@ pub(super) fn capture(run: Option<&Run>) -> Result<Cluster, Error> {
         check_listing(run.world())?;
     }
     Cluster::capture(run.world(), &run.hosts())
+}
+
+/// The first error in the files of the run's project. Slotlab itself has written those of a pasted cluster.
+pub(super) fn file_error(run: &Run, files: &Files) -> Option<Error> {
+    let project = (!run.is_pasted()).then(|| LoadedProject::read(files))?;
+    project.spec.as_ref().and_then(|_| project_error(&project.diagnostics))
 }
 
 /// Runs until the project's own job has created the cluster, and starts the clock there.

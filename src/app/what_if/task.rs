@@ -2,7 +2,7 @@
 
 use super::error::TaskError;
 use super::options::{Options, Tool, ToolAnalysis};
-use super::source::capture;
+use super::source::{capture, file_error};
 use crate::app::run::Run;
 use crate::compose::Files;
 use crate::what_if::{Cluster, Error, Job, Output};
@@ -24,7 +24,7 @@ pub(super) struct Task {
     pub(super) link: Option<String>,
     /// The signature of the cluster, or why there was none, and the options that it was made with.
     source: (Result<u64, Error>, Options),
-    /// For a rehearsal, the script and the lab's files that it was made with.
+    /// For a rehearsal or an error in the lab's files: the script and the files that it was made with.
     script: Option<(String, Files)>,
     /// By id: the jobs that are running elsewhere.
     lent: BTreeMap<u64, Job>,
@@ -35,7 +35,10 @@ pub(super) struct Task {
 impl Task {
     pub(super) fn new(run: Option<&Run>, options: &Options, script: &str, files: &Files) -> Task {
         let source = signature(&capture(run));
-        let analysis = match (&source, run) {
+        let has_verdict = options.tool() != Tool::Compare;
+        let error = run.filter(|_| has_verdict).and_then(|run| file_error(run, files));
+        let reads_files = options.tool() == Tool::Rehearse || error.is_some();
+        let analysis = match (&error.map_or(source.clone(), Err), run) {
             // How many slots are down depends on the assumed settings.
             (Ok(_) | Err(Error::Down(_)), Some(run)) => options.analysis(run, script, files),
             (Err(error), _) => Err(error.clone().into()),
@@ -43,7 +46,7 @@ impl Task {
         };
         Task {
             source: (source, options.relevant()),
-            script: (options.tool() == Tool::Rehearse).then(|| (script.into(), files.clone())),
+            script: reads_files.then(|| (script.into(), files.clone())),
             analysis,
             state: TaskState::Started,
             link: None,

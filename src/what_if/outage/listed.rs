@@ -1,6 +1,6 @@
 //! The evidence for a pasted cluster. It comes from the text, since the nodes of a copy have only just started.
 
-use crate::internal::diagnosis::{Diagnosis, Evidence, Finding, Statement};
+use crate::internal::diagnosis::{Cause, Evidence, Finding, Statement};
 use crate::internal::variables::{ListedLink, ListedServer};
 use crate::shapes::Spec;
 use crate::shapes::message::Flags;
@@ -10,7 +10,7 @@ use crate::sim::World;
 use crate::what_if::listing;
 
 /// A node whose own `CLUSTER NODES` was pasted, with that view.
-type View = (ContainerIx, Topology);
+pub(super) type View = (ContainerIx, Topology);
 
 /// `host:port` as listed, the start of the ID if no address is, or else the name of the service.
 pub(crate) fn name(spec: &Spec, ix: ContainerIx) -> String {
@@ -25,28 +25,18 @@ pub(crate) fn name(spec: &Spec, ix: ContainerIx) -> String {
     }
 }
 
-/// The diagnosis of a pasted cluster, with only the evidence that its text shows.
-#[inline(never)]
-pub(crate) fn shown(world: &World, mut diagnosis: Diagnosis) -> Diagnosis {
-    if diagnosis.is_healthy() {
-        return diagnosis;
-    }
-    let spec = world.spec();
-    let asked = spec.servers().filter(|(ix, _)| listed(spec, *ix).has_view);
-    let views: Vec<View> = asked.map(|(ix, _)| (ix, initial_view(spec, ix))).collect();
-    for finding in &mut diagnosis.findings {
-        let mut evidence = flags(world, &views, finding);
-        evidence.extend(finding.evidence.iter().filter_map(|it| confirmed(spec, &views, it)));
-        finding.evidence = evidence;
-    }
-    diagnosis
+/// The evidence for a finding that the text shows.
+pub(super) fn evidence(world: &World, views: &[View], finding: &Finding) -> Vec<Evidence> {
+    let mut evidence = flags(world, views, finding);
+    evidence.extend(finding.evidence.iter().filter_map(|it| confirmed(world.spec(), views, it)));
+    evidence
 }
 
 pub(super) fn listed(spec: &Spec, ix: ContainerIx) -> ListedServer {
     spec.container(ix).map(ListedServer::of).unwrap_or_default()
 }
 
-fn initial_view(spec: &Spec, ix: ContainerIx) -> Topology {
+pub(super) fn initial_view(spec: &Spec, ix: ContainerIx) -> Topology {
     let own = spec.servers().find(|it| it.0 == ix).and_then(|it| it.1.nodes_conf.as_deref());
     let lines = own.or(spec.known.as_deref()).unwrap_or_default().lines();
     Topology { nodes: lines.filter_map(|line| line.parse().ok()).collect() }
@@ -54,7 +44,12 @@ fn initial_view(spec: &Spec, ix: ContainerIx) -> Topology {
 
 /// For each failure flag, the first view that gives it to nodes of a finding.
 fn flags(world: &World, views: &[View], finding: &Finding) -> Vec<Evidence> {
-    let concerned = finding.cause.nodes();
+    let mut concerned = finding.cause.nodes();
+    if let Cause::Partition { .. } = finding.cause {
+        // What one of the isolated nodes suspects is the other group.
+        let others = views.iter().map(|it| it.0).filter(|ix| !concerned.contains(ix));
+        concerned.extend(Vec::from_iter(others));
+    }
     let first_with = |flag: Flags, statement: fn(Vec<ContainerIx>) -> Statement| {
         let own = views.iter().filter(|(node, _)| concerned.first() == Some(node));
         own.chain(views).find_map(|(node, view)| {
@@ -77,7 +72,9 @@ fn confirmed(spec: &Spec, views: &[View], Evidence { node, says }: &Evidence) ->
     let (own, mut says) = (listed(spec, *node), says.clone());
     let node = match says {
         Statement::ListsNoReplica(_) => views.first()?.0,
-        Statement::SlotsAssigned(count) => {
+        Statement::Reports(_) => *node,
+        Statement::SlotsAssigned(count) | Statement::ListsSlots(count) => {
+            says = Statement::ListsSlots(count);
             let assigned = |view: &Topology| -> usize {
                 view.nodes.iter().map(|it| usize::from(it.slots.len())).sum()
             };

@@ -1,19 +1,26 @@
 //! A pasted cluster or a project that is broken before any fault: its diagnosis, in the user's addresses.
 
-pub(crate) mod listed;
+mod faults;
+mod findings;
+mod listed;
+pub(crate) mod next_step;
 mod output;
+pub(crate) mod pasted;
+mod terminal;
+
+pub use findings::{Findings, project_error};
 
 use super::remedy::{Remedies, Source};
 use super::service::DowntimeMeter;
 use super::settings::client::is_client_setting;
 use super::settings::{LATENCY, SERVER, WAIT, WRITE_RATE, configure};
 use super::simulation::wait_for;
-use crate::internal::diagnosis::{Cause, Diagnosis, Finding, Waiting};
-use crate::paste::internal::{has_whole_layout, shows_outage};
+use crate::internal::diagnosis::{Cause, Diagnosis, Waiting};
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::words::{Millis, Slot};
+use next_step::NextStep;
 
 /// A master serves 2 s after its start, and counts a replica a second after its sync.
 const STARTUP: Millis = Millis(2200);
@@ -26,32 +33,30 @@ pub struct Outage {
     world: World,
     source: Source,
     diagnosis: Diagnosis,
-    /// False if the text shows a failure that its copy does not have.
-    is_reproduced: bool,
+    /// None if remedies can be tried.
+    next_step: Option<NextStep>,
 }
 
 impl Outage {
-    /// Diagnoses a world from [`start_cluster`](super::start_cluster). `None` if nothing is wrong,
-    /// no node has slots, or a listing lacks part of the cluster.
+    /// Diagnoses a world from [`start_cluster`](super::start_cluster). `None` if nothing is wrong or no node has slots.
     pub fn of(world: &World) -> Option<Outage> {
         let spec = world.spec();
         let (mut world, mut diagnosis) = (world.clone(), Diagnosis::of(world));
-        if !has_whole_layout(spec) || world.service().owners().is_empty() {
+        if world.service().owners().is_empty() {
             return None;
         }
         let is_pasted = super::is_pasted(spec);
         if is_pasted && !diagnosis.is_healthy() {
             world = after_startup(world);
-            diagnosis = listed::shown(&world, Diagnosis::of(&world));
+            diagnosis = Diagnosis::of(&world);
         }
-        let is_reproduced = !diagnosis.is_healthy();
-        if !is_reproduced {
-            let waiting = shows_outage(spec).then_some(Waiting::Uncertain)?;
-            let findings = vec![Finding { cause: Cause::Unknown, evidence: Vec::new(), waiting }];
-            diagnosis = Diagnosis { findings, is_down: false, waiting };
-        }
-        let source = if is_pasted { Source::Listing } else { Source::Project };
-        Some(Outage { world, source, diagnosis, is_reproduced })
+        let (source, next_step) = if is_pasted {
+            diagnosis = pasted::diagnose(&world, diagnosis);
+            (Source::Listing, NextStep::of(spec, &diagnosis))
+        } else {
+            (Source::Project, None)
+        };
+        (!diagnosis.is_healthy()).then_some(Outage { world, source, diagnosis, next_step })
     }
 
     /// Whether requests fail in the copy. Otherwise the findings only put the cluster at risk.
@@ -59,9 +64,14 @@ impl Outage {
         self.diagnosis.is_down
     }
 
-    /// The candidates, which are yet to be tried.
-    pub fn remedies(&self) -> Remedies {
-        Remedies::new(&self.world, self.source)
+    /// The candidates, which are yet to be tried. None if a trial would rest on a guess.
+    pub fn remedies(&self) -> Option<Remedies> {
+        self.next_step.is_none().then(|| Remedies::new(&self.world, self.source))
+    }
+
+    /// Whether remedies are tried only on request.
+    pub fn is_large(&self) -> bool {
+        super::size::is_large_outage(&self.world, &self.diagnosis)
     }
 
     /// How many slots take no writes once every node has noticed the failure.

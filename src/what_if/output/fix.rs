@@ -179,25 +179,55 @@ fn step_text(lang: Lang, fixed: &Cluster, step: &Step) -> (String, String) {
 }
 
 /// The script is shown only if the layout is verbose, and its warnings also if it `is_saved`.
-pub(super) fn to_text(layout: Layout, report: &Report, is_saved: bool) -> String {
+pub(super) fn to_text(layout: Layout, report: &Report, is_saved: bool, max_lines: usize) -> String {
     let Layout { lang, columns, is_verbose } = layout;
     let Some(fix) = describe(lang, report) else { return String::new() };
-    let mut lines = vec![fix.title];
-    for (index, (what, effect)) in fix.steps.iter().enumerate() {
-        lines.push(format!("{}. {what}\n   {effect}", index + 1));
+    if !is_verbose && !is_saved {
+        return short_text(layout, &fix, max_lines);
     }
-    lines.extend(fix.result);
-    if !fix.warnings.is_empty() && (is_verbose || is_saved) {
+    let mut lines = [vec![fix.title], numbered(&fix.steps, true), fix.result].concat();
+    if !fix.warnings.is_empty() {
         lines.push(format!("\n{}", word(lang, "what-if-fix-read-first")));
         lines.extend(fix.warnings.iter().map(|warning| format!("- {warning}")));
     }
-    let has_script = !fix.script.is_empty();
-    if has_script && is_verbose {
+    if !fix.script.is_empty() && is_verbose {
         lines.push(format!("\n{}\n", word(lang, "what-if-fix-how-to-run")));
-    } else if has_script && !is_saved {
-        lines.push(text(lang, "what-if-fix-on-request", &[("count", fix.warnings.len().into())]));
     }
     wrap(&format!("\n{}\n", lines.join("\n")), columns) + if is_verbose { &fix.script } else { "" }
+}
+
+/// The longest text that fits. It omits the later results first, then the steps' effects, and then the later steps.
+fn short_text(Layout { lang, columns, .. }: Layout, fix: &FixText, max_lines: usize) -> String {
+    let compose = |steps: usize, has_effects: bool, results: usize| {
+        let mut lines = numbered(&fix.steps[..steps], has_effects);
+        if let more @ 1.. = fix.steps.len() - steps {
+            lines.push(text(lang, "what-if-more.steps", &[("count", more.into())]));
+        }
+        lines.extend(fix.result.iter().take(results).cloned());
+        if !fix.script.is_empty() {
+            lines.push(text(
+                lang,
+                "what-if-fix-on-request",
+                &[("count", fix.warnings.len().into())],
+            ));
+        }
+        wrap(&format!("\n{}\n{}\n", fix.title, lines.join("\n")), columns)
+    };
+    let all = fix.steps.len();
+    let with_effects = (1..=fix.result.len()).rev().map(|results| compose(all, true, results));
+    let mut texts = with_effects.chain((0..=all).rev().map(|steps| compose(steps, false, 1)));
+    texts.find(|it| it.lines().count() <= max_lines).unwrap_or_else(|| compose(0, false, 0))
+}
+
+fn numbered(steps: &[(String, String)], has_effects: bool) -> Vec<String> {
+    let line = |(number, (what, effect)): (u32, &(String, String))| {
+        if has_effects {
+            format!("{number}. {what}\n   {effect}")
+        } else {
+            format!("{number}. {what}")
+        }
+    };
+    (1..).zip(steps).map(line).collect()
 }
 
 #[derive(Serialize)]

@@ -165,7 +165,7 @@ impl Report {
     pub fn to_text(&self, lang: Lang) -> String {
         self.headline(lang)
             + &columns::with_causes(lang, &tables(lang, self, !self.selection.is_exhaustive))
-            + &fix::to_text(Layout::unlimited(lang), self, false)
+            + &fix::to_text(Layout::unlimited(lang), self, false, usize::MAX)
             + &assumptions_text(lang, &self.cluster, &[intro(lang, self)])
     }
 

@@ -6,10 +6,15 @@ use super::table::{self, Row, Table};
 use super::wrap::wrap;
 use super::{assumptions_text, fix, rehearsal, report, settings};
 use crate::say::{Lang, text, word};
+use crate::what_if::size::{MAX_AUTOMATIC, is_large_cluster};
 use crate::what_if::{Analysis, Cluster, FixState, Rehearsal, Report, Tally, Verdict};
 
 /// A short table has no more rows.
 const MAX_ROWS: usize = 12;
+/// A short report explains no more causes.
+const MAX_CAUSES: usize = 2;
+/// The lines that a short report leaves for its fix.
+const FIX_LINES: usize = 10;
 
 /// What a report is working on.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -58,33 +63,37 @@ impl Stage {
 struct Answer<'a> {
     cluster: &'a Cluster,
     headline: Headline,
-    next_step: Option<&'static str>,
+    next_step: Option<String>,
+    has_failed: bool,
     tables: Vec<Table>,
     assumptions: Vec<String>,
-    /// The most lines of a pass that is not verbose; None for a failure.
+    /// The most lines of a text that is not verbose.
     max_lines: Option<usize>,
 }
 
 impl Layout {
-    /// A report that has its verdict, without the fix. If it passes, it has at most `max_lines`.
+    /// A report that has its verdict, without the fix. Unless it is verbose, it leaves room for that in `max_lines`.
     pub fn report(self, report: &Report, max_lines: usize) -> String {
         let advice = report::advice(self.lang, report).filter(|_| report.is_done());
         self.answer(&Answer {
             cluster: &report.cluster,
             headline: report::headline_with(self.lang, report, advice),
-            next_step: next_step(report),
+            next_step: next_step(report)
+                .map(|id| text(self.lang, id, &[("max", MAX_AUTOMATIC.into())])),
+            has_failed: !report.passes(),
             tables: report::tables(self.lang, report, !report.selection.is_exhaustive),
             assumptions: vec![report::intro(self.lang, report)],
-            max_lines: report.passes().then_some(max_lines),
+            max_lines: Some(max_lines.saturating_sub(if report.is_done() { 0 } else { FIX_LINES })),
         })
     }
 
-    /// The same for a rehearsal.
+    /// A rehearsal. If it passes, it has at most `max_lines`.
     pub fn rehearsal(self, it: &Rehearsal, max_lines: usize) -> String {
         self.answer(&Answer {
             cluster: &it.cluster,
             headline: rehearsal::headline(self.lang, it),
             next_step: None,
+            has_failed: !it.passes(),
             tables: rehearsal::tables(self.lang, it),
             assumptions: vec![rehearsal::intro(self.lang, it), rehearsal::assumptions(self.lang)],
             max_lines: it.passes().then_some(max_lines),
@@ -92,18 +101,22 @@ impl Layout {
     }
 
     /// What was found after the verdict: client options, and the fix. Only its script is not wrapped.
-    pub fn fix(self, report: &Report, is_saved: bool) -> String {
+    pub fn fix(self, report: &Report, is_saved: bool, max_lines: usize) -> String {
         let advice = report::advice(self.lang, report).map(|it| format!("\n{it}\n"));
-        wrap(&advice.unwrap_or_default(), self.columns) + &fix::to_text(self, report, is_saved)
+        let advice = wrap(&advice.unwrap_or_default(), self.columns);
+        let room = max_lines.saturating_sub(advice.lines().count());
+        advice + &fix::to_text(self, report, is_saved, room)
     }
 
     fn answer(self, answer: &Answer<'_>) -> String {
         let (lang, Answer { cluster, headline, tables, .. }) = (self.lang, answer);
         let mut first = vec![headline.title.clone()];
-        if answer.max_lines.is_none() {
-            first.extend(table::causes_text(tables));
+        if answer.has_failed {
+            let max =
+                if self.is_verbose || answer.max_lines.is_none() { usize::MAX } else { MAX_CAUSES };
+            first.extend(table::causes_text(tables).into_iter().take(max));
         }
-        first.extend(answer.next_step.map(|id| word(lang, id)));
+        first.extend(answer.next_step.clone());
         let compose = |details: &[String], table: &str, end: &str| {
             let details: String = details.iter().map(|it| format!("- {it}\n")).collect();
             wrap(&format!("{}\n{details}{table}{end}", first.join("\n")), self.columns)
@@ -159,6 +172,7 @@ fn next_step(report: &Report) -> Option<&'static str> {
     match report.fix {
         _ if report.passes() => None,
         _ if !report.is_done() => Some("what-if-next"),
+        FixState::Off if has_fix && is_large_cluster(&report.cluster) => Some("what-if-next.large"),
         FixState::Off if has_fix => Some("what-if-next.no-fix"),
         _ => Some("what-if-next.compare"),
     }

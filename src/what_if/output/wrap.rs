@@ -3,7 +3,7 @@
 use crate::table_text::width;
 
 /// A line with this indentation is a command, which must stay one line to be copied.
-pub(super) const COMMAND_INDENT: &str = "    ";
+pub(crate) const COMMAND_INDENT: &str = "    ";
 
 /// Breaks each line at spaces so that it has at most `columns` cells. Commands, which are indented
 /// by four spaces, and single words are never broken.

@@ -124,6 +124,12 @@ impl Needs {
             Cause::Unknown => add(&mut self.missed, &servers()),
             Cause::NotCreated
             | Cause::SnapshotVersion { .. }
+            | Cause::FailedSave { .. }
+            | Cause::MemoryFull { .. }
+            | Cause::NotMember { .. }
+            | Cause::Forgotten { .. }
+            | Cause::NoPod { .. }
+            | Cause::Gap { .. }
             | Cause::Restarting { .. }
             | Cause::Recovering { .. } => {}
         }

@@ -15,7 +15,7 @@ pub(crate) fn slotlab() -> Command {
         "slotlab",
         "Slotlab: a Redis Cluster simulator, tested against Redis 7.0, 7.4 and 8.8 and Valkey 9.1.",
         "'slotlab COMMAND --help' describes one command, and 'slotlab help' all of them.",
-        &["check --state nodes.txt", "serve --nodes 6 --replicas 1"],
+        &["check nodes.txt", "serve --nodes 6 --replicas 1"],
     )
     .bin_name("slotlab")
     .styles(STYLES)

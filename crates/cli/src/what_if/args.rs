@@ -7,7 +7,7 @@ use crate::notes::Notes;
 use crate::record::PAGE;
 use crate::source::{self, Simulated};
 use clap::builder::{PossibleValue, StringValueParser, TypedValueParser};
-use clap::{Arg, Command};
+use clap::{Arg, ArgAction, Command, ValueHint};
 use slotlab::client::Preset;
 use slotlab::say::Lang;
 use slotlab::what_if::{Search, parse_directives};
@@ -25,10 +25,24 @@ pub(super) enum Format {
     Svg,
 }
 
+/// When a fix or a remedy is looked for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum FixSearch {
+    Never,
+    UnlessLarge,
+    Always,
+}
+
+impl FixSearch {
+    pub(super) fn runs(self, is_large: bool) -> bool {
+        self == FixSearch::Always || self == FixSearch::UnlessLarge && !is_large
+    }
+}
+
 /// A command with its own flags.
 #[derive(Debug)]
 pub(super) enum Tool {
-    Check { pairs: bool, isolates: bool, fixes: bool },
+    Check { pairs: bool, isolates: bool, fix: FixSearch },
     Compare { vary: String, case: String, pause: String },
     Search { goal: String, faults: String, page: String },
 }
@@ -104,16 +118,20 @@ pub(crate) fn commands() -> [Command; 3] {
 fn check() -> Command {
     command(
         "check",
-        "Find the failures that a cluster or a procedure does not survive",
-        "Exits with 1 if the cluster is or can stay down, loses data or exceeds a limit, or the client does not recover,\n\
-         and with 2 if the input is invalid or there is no verdict. --during excludes --pairs, --also and --case.",
+        "Diagnose a broken cluster and try remedies, or find the failures that it does not survive",
+        "Exits with 0 for a pass, 1 for a failure, and 2 for invalid input or no verdict.\n\
+         A cluster that is down now, or a project with an error, never passes: it exits with 1 or 2.",
         &[
-            "check --state nodes.txt --conf redis.conf --max-downtime 20s",
-            "check --lab . --during rolling-restart.sh",
-            "check --lab three-zones --also pause --client lettuce:6.8",
+            "check nodes.txt",
+            "check compose.yaml --max-downtime 20s",
+            "check . --during rolling-restart.sh",
         ],
     )
     .args([
+        Arg::new("PATH")
+            .help("Output of CLUSTER NODES (- for stdin), a Compose file, or a folder with one")
+            .action(ArgAction::Append)
+            .value_hint(ValueHint::AnyPath),
         path(option("during", "SCRIPT", "Rehearse a shell script, with each failure at each step"))
             .conflicts_with_all(["pairs", "also", "case"]),
         switch("undisturbed", "With --during: inject no failures").requires("during"),
@@ -129,6 +147,7 @@ fn check() -> Command {
         option("max-downtime", "TIME", "Fail if a case is down for longer: 8000 (ms) or 8s"),
         option("max-lost-writes", "N", "Fail if a case loses more acknowledged writes")
             .value_parser(number(0, u32::MAX)),
+        switch("fix", "Look for a fix even above 100 nodes or 100 open slots").conflicts_with("no-fix"),
         switch("no-fix", "Do not look for a fix"),
         path(option("save-fix", "FILE", "Save the fix as a shell script")).conflicts_with("no-fix"),
         path(option(
@@ -139,6 +158,19 @@ fn check() -> Command {
         option("seeds", "N|A..B", "The seeds from 0 or A, up to but excluding N or B [default: 20, with --during 5]"),
         switch("csv", "Print CSV"),
     ])
+}
+
+/// `check` as `-h` shows it: with only the common options.
+pub(crate) fn with_short_help(check: Command) -> Command {
+    const COMMON: [&str; 8] =
+        ["PATH", "conf", "during", "max-downtime", "save-fix", "json", "verbose", "korean"];
+    let end = check.get_after_help().map(|it| it.ansi().to_string()).unwrap_or_default();
+    check
+        .mut_args(|arg| {
+            let is_common = COMMON.contains(&arg.get_id().as_str());
+            arg.hide(!is_common).help_heading(None)
+        })
+        .after_help(format!("{end}\n\n'slotlab check --help' lists all options."))
 }
 
 fn compare() -> Command {
@@ -204,9 +236,12 @@ fn shared() -> impl Iterator<Item = Arg> {
     let general = [
         switch("json", "Print JSON"),
         switch("quiet", "Print only the headline").short('q'),
-        switch("verbose", "Also print every row, assumption and remark, and the script of a fix")
-            .short('v')
-            .conflicts_with("quiet"),
+        switch(
+            "verbose",
+            "Also print every finding, remedy, row and assumption, and the script of a fix",
+        )
+        .short('v')
+        .conflicts_with("quiet"),
         switch("korean", "Print in Korean"),
         option("seed", "N", "Run only this seed")
             .value_parser(number(0, u32::MAX))
@@ -234,10 +269,7 @@ fn shared() -> impl Iterator<Item = Arg> {
 
 /// An error is a sentence.
 pub(crate) fn read(command: &str, flags: Flags<'_>) -> Result<WhatIfOptions, String> {
-    let (mut source, quiet) = (source::read(command, flags)?, flags.value("quiet"));
-    if let Simulated::Lab(lab) = &mut source {
-        lab.quiet = quiet;
-    }
+    let source = source::read(command, flags)?;
     let during: Option<PathBuf> = flags.get("during");
     let seed = flags.get::<u32>("seed").map(|seed| format!("{seed}..={seed}"));
     let default_seeds = if during.is_some() { "5" } else { "20" };
@@ -263,7 +295,7 @@ pub(crate) fn read(command: &str, flags: Flags<'_>) -> Result<WhatIfOptions, Str
         format: format(flags),
         lang: if flags.value("korean") { Lang::Ko } else { language() },
         setup: flags.get("setup"),
-        quiet,
+        quiet: flags.value("quiet"),
         verbose: flags.value("verbose") || flags.value("every-case"),
         notes: Notes::Held(Arc::default()),
         during,
@@ -283,7 +315,14 @@ fn tool(command: &str, flags: Flags<'_>) -> Tool {
         "check" => Tool::Check {
             pairs: is_set("pairs"),
             isolates: !is_set("no-isolate"),
-            fixes: !is_set("no-fix"),
+            fix: match (
+                is_set("no-fix"),
+                is_set("fix") || flags.get::<PathBuf>("save-fix").is_some(),
+            ) {
+                (true, _) => FixSearch::Never,
+                (false, true) => FixSearch::Always,
+                (false, false) => FixSearch::UnlessLarge,
+            },
         },
         "compare" => Tool::Compare { vary: text("vary"), case: text("case"), pause: text("pause") },
         _ => {

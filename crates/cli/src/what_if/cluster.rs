@@ -14,6 +14,9 @@ use slotlab::shapes::Spec;
 use slotlab::sim::{Action, World};
 use slotlab::what_if::{Cluster, Host, Script, check_listing, start_cluster};
 
+/// `redis-cli --cluster create` refuses fewer.
+const MIN_MASTERS: u32 = 3;
+
 /// The cluster, and the script of `--during`. For `check`, `outage` gets what is wrong with the cluster, also on an error.
 pub(super) fn read(
     options: &WhatIfOptions,
@@ -26,6 +29,13 @@ pub(super) fn read(
     };
     let (Lab { mut spec, mut files, caller, setup }, create) = match &options.source {
         Simulated::Nodes { count, replicas, empty, port } => {
+            let needed = MIN_MASTERS * (u32::from(*replicas) + 1);
+            if !empty && setup.is_none() && u32::from(*count) < needed {
+                return Err(Failure::Other(format!(
+                    "--nodes {count} is too few: create needs at least {MIN_MASTERS} masters, \
+                     which is {needed} nodes with --replicas {replicas}"
+                )));
+            }
             let spec = script::loopback_of(server.unwrap_or_default(), *port, *count, &[])?;
             (
                 generated((spec, Files::new()))?,

@@ -1,57 +1,64 @@
-//! Prints why a cluster is broken now. The causes are printed before the remedies are tried.
+//! Prints what is wrong before any failure is tried.
 
 use super::args::{Format, Tool, WhatIfOptions};
-use super::printing;
+use super::printing::{self, Answer};
 use crate::{progress, terminal};
 use serde_json::Value;
-use slotlab::internal::outage::Outage;
+use slotlab::internal::outage::{Findings, Outage, project_error};
 use slotlab::internal::remedy::{Remedies, SLICE};
 use slotlab::say::text;
 use slotlab::what_if::Error;
 
-/// What was said of the cluster's present state; nothing by default.
+/// The findings, and what has been done with them.
 #[derive(Default)]
 pub(super) struct Diagnosed {
-    pub(super) is_down: bool,
-    /// The remarks on the input that it has dealt with.
-    pub(super) text: String,
+    pub(super) findings: Findings,
+    pub(super) is_printed: bool,
     pub(super) json: Value,
 }
 
 impl Diagnosed {
-    /// Prints an outage, or keeps it for the JSON.
-    pub(super) fn print(outage: &Outage, options: &WhatIfOptions) -> Diagnosed {
-        let wants_remedies = matches!(options.tool, Tool::Check { fixes: true, .. });
-        let remedies = || wants_remedies.then(|| try_remedies(outage));
-        let lang = options.lang;
+    /// Prints the findings, or keeps them for the JSON.
+    pub(super) fn print(&mut self, options: &WhatIfOptions) {
+        let findings = &self.findings;
+        let is_wanted = |outage: &&Outage| matches!(options.tool, Tool::Check { fix, .. } if fix.runs(outage.is_large()));
+        let remedies = || findings.outage.as_ref().filter(is_wanted)?.remedies().map(tried);
         if printing::is_full_text(options) {
-            terminal::print(&outage.causes_text(lang, options.verbose));
-            if let Some(remedies) = remedies() {
-                terminal::print(&outage.remedies_text(lang, &remedies));
-            }
-            terminal::print(&outage.assumptions_text(lang, options.verbose));
+            let (layout, remedies) = (printing::layout(options), remedies());
+            let kind =
+                if findings.outage.is_some() { Answer::Failure } else { Answer::InputErrors };
+            printing::answer(options, kind, |lines| {
+                findings.to_text(layout, remedies.as_ref(), lines)
+            });
         } else if options.format == Format::Text {
-            terminal::print(&outage.headline(lang));
+            terminal::print(&findings.headline(options.lang));
         } else {
-            terminal::warn(&outage.headline(lang));
+            terminal::warn(&findings.headline(options.lang));
         }
-        let json = (options.format == Format::Json).then(|| outage.json(remedies().as_ref()));
-        Diagnosed {
-            is_down: outage.is_down(),
-            text: outage.assumptions_text(lang, true),
-            json: json.into(),
+        if options.format == Format::Json {
+            self.json = findings.json(remedies().as_ref());
         }
+        self.is_printed = true;
     }
 
-    /// Says why there is no verdict, unless the diagnosis has.
-    pub(super) fn print_error(&self, error: &Error, options: &WhatIfOptions) {
-        if !self.is_down || error.no_verdict_reason().is_none() || matches!(error, Error::Script(_))
+    /// Says why there is no verdict, as one of the findings if there are others.
+    pub(super) fn print_error(&mut self, error: &Error, options: &WhatIfOptions) {
+        if !self.is_printed && self.findings.outage.is_some() && error.no_verdict_reason().is_some()
         {
+            self.findings.no_verdict = Some(error.clone());
+            self.print(options);
+        } else if !self.is_printed || !self.findings.explains(error) {
             terminal::warn(&error.message(options.lang));
-        } else if let Some(path) = &options.save_fix {
+        }
+        if let Some(path) = options.save_fix.as_ref().filter(|_| self.is_printed) {
             let file = path.display().to_string();
             terminal::warn(&text(options.lang, "outage-not-saved", &[("file", file.into())]));
         }
+    }
+
+    /// Fails if an analysis would pass although the project has an error.
+    pub(super) fn check_pass(&self, would_pass: bool) -> Result<(), Error> {
+        project_error(&self.findings.errors).filter(|_| would_pass).map_or(Ok(()), Err)
     }
 
     /// Adds the field `diagnosis` to the JSON of a result. Other output stays as it is.
@@ -66,8 +73,7 @@ impl Diagnosed {
     }
 }
 
-fn try_remedies(outage: &Outage) -> Remedies {
-    let mut remedies = outage.remedies();
+fn tried(mut remedies: Remedies) -> Remedies {
     while !remedies.is_done() {
         if remedies.advance(SLICE) {
             let tried = remedies.list().iter().filter(|it| it.outcome.is_some()).count();

@@ -7,8 +7,23 @@ use slotlab::compose::Severity;
 use slotlab::internal::report::Layout;
 use slotlab::say::text;
 
-/// The height of a terminal, which the output of a pass does not exceed.
+/// The height of a terminal, which the default output exceeds only by its commands.
 const SCREEN_LINES: usize = 24;
+
+/// What a text report says.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Answer {
+    Pass,
+    Failure,
+    /// It goes to standard error, as all errors do.
+    InputErrors,
+}
+
+impl Answer {
+    pub(super) const fn of(has_passed: bool) -> Answer {
+        if has_passed { Answer::Pass } else { Answer::Failure }
+    }
+}
 
 pub(super) fn layout(options: &WhatIfOptions) -> Layout {
     Layout { lang: options.lang, columns: terminal::columns(), is_verbose: options.verbose }
@@ -19,8 +34,14 @@ pub(super) fn is_full_text(options: &WhatIfOptions) -> bool {
     options.format == Format::Text && !options.quiet
 }
 
-/// Prints the text that `within` makes for a number of lines, and the remarks for which there is room.
-pub(super) fn answer(options: &WhatIfOptions, within: impl Fn(usize) -> String) {
+/// How many lines of the screen are left.
+pub(super) fn room() -> usize {
+    SCREEN_LINES.saturating_sub(terminal::printed_lines())
+}
+
+/// Prints the text that `within` makes for a number of lines. The remarks are printed in full with `--verbose`, or after a
+/// pass that leaves room for them, and are otherwise counted.
+pub(super) fn answer(options: &WhatIfOptions, kind: Answer, within: impl Fn(usize) -> String) {
     let rest =
         |count: usize| text(options.lang, "what-if-more.remarks", &[("count", count.into())]);
     let height = |text: &str| terminal::wrapped(text).lines().count();
@@ -28,18 +49,15 @@ pub(super) fn answer(options: &WhatIfOptions, within: impl Fn(usize) -> String) 
     notes.retain(|note| options.verbose || note.severity < Severity::Hint);
     let reserved =
         if notes.is_empty() { 0 } else { height(&format!("slotlab: {}", rest(notes.len()))) };
-    let mut room = SCREEN_LINES.saturating_sub(terminal::warned_lines() + reserved);
-    let answer = within(room);
-    terminal::print_verbatim(&answer);
-    let is_short = answer.lines().count() <= room;
-    room = room.saturating_sub(answer.lines().count());
+    let answer = within(room().saturating_sub(reserved));
+    match kind {
+        Answer::InputErrors => terminal::print_to_stderr(&answer),
+        Answer::Pass | Answer::Failure => terminal::print_verbatim(&answer),
+    }
     let mut omitted = 0;
     for note in unsaid(notes, &answer) {
-        let lines = height(&note.line());
-        // An error in the input may be why the cluster fails.
-        if options.verbose || lines <= room || !is_short && note.severity == Severity::Error {
-            room = room.saturating_sub(lines);
-            eprint!("{}", terminal::wrapped(&note.line()));
+        if options.verbose || kind == Answer::Pass && height(&note.line()) + reserved <= room() {
+            terminal::print_to_stderr(&note.line());
         } else {
             omitted += 1;
         }
@@ -54,7 +72,7 @@ pub(super) fn headline(options: &WhatIfOptions, headline: &str) {
     match options.format {
         Format::Json => return,
         Format::Csv => eprint!("{}", terminal::wrapped(headline)),
-        Format::Text | Format::Svg => terminal::print(headline),
+        Format::Text | Format::Svg => terminal::print(headline.lines().next().unwrap_or_default()),
     }
     remarks(options, headline);
 }
@@ -63,7 +81,12 @@ pub(super) fn headline(options: &WhatIfOptions, headline: &str) {
 pub(super) fn remarks(options: &WhatIfOptions, said: &str) {
     let has_hints = options.verbose || options.format != Format::Text;
     for note in unsaid(options.notes.take(), said) {
-        if has_hints || note.severity < Severity::Hint {
+        let is_shown = match note.severity {
+            Severity::Error => true,
+            Severity::Warning => !options.quiet,
+            Severity::Hint => has_hints && !options.quiet,
+        };
+        if is_shown {
             eprint!("{}", terminal::wrapped(&note.line()));
         }
     }

@@ -28,11 +28,16 @@ fn invisible_in(line: &str, at: &FilePlace) -> Option<Diagnostic> {
 /// Replaces errors by their causes.
 pub(super) fn name_causes(files: &Files, diagnostics: &mut Diagnostics) {
     name_manifests(files, diagnostics);
+    remove_consequences(diagnostics);
     diagnostics.refine(|diagnostic| {
         let DiagnosticCode::Released(code) = diagnostic.code else { return Some(diagnostic) };
         let cause = match code {
             Code::ConfigFatal => {
-                diagnostic.arg("line").and_then(|line| invisible_in(line, &diagnostic.at))
+                let line = diagnostic.arg("line").unwrap_or_default();
+                let has_variable = line.contains("${") || line.contains(" $");
+                let code = DiagnosticCode::ConfigVariable;
+                invisible_in(line, &diagnostic.at)
+                    .or_else(|| has_variable.then(|| Diagnostic { code, ..diagnostic.clone() }))
             }
             Code::EnvLineBroken => {
                 diagnostic.arg("text").and_then(|line| invisible_in(line, &diagnostic.at))
@@ -52,6 +57,17 @@ pub(super) fn name_causes(files: &Files, diagnostics: &mut Diagnostics) {
     if diagnostics.has(Code::InvisibleCharacter) {
         diagnostics.refine(|diagnostic| Some(diagnostic).filter(|it| it.code != Code::NoRedis));
     }
+}
+
+/// Removes what only follows from a server that does not start, or from a command that has lost its arguments.
+fn remove_consequences(diagnostics: &mut Diagnostics) {
+    let split = diagnostics.places(DiagnosticCode::CommandSplit);
+    let lacks_server = diagnostics.has(Code::ConfigFatal);
+    diagnostics.refine(|it| {
+        let follows = it.is_about_creation() && split.contains(&it.at)
+            || lacks_server && it.code.is_any(&[Code::PortUnused, Code::CreateUnknownNode]);
+        (!follows).then_some(it)
+    });
 }
 
 /// Replaces all that is said about a Kubernetes manifest by one error.

@@ -5,7 +5,9 @@ use super::diagnostics::{Code, Remark};
 use super::model::CREATE_OUTPUT;
 
 /// Diagnostics that were released as another code with a fixed argument. New codes need no row.
-const RELEASED_AS: [(DiagnosticCode, Code, &str, &str); 5] = [
+const RELEASED_AS: [(DiagnosticCode, Code, &str, &str); 7] = [
+    (DiagnosticCode::ConfigVariable, Code::ConfigFatal, "cause", "variable"),
+    (DiagnosticCode::CommandSplit, Code::WrongType, "wanted", "one-line"),
     (DiagnosticCode::KubernetesManifest, Code::NoServices, "format", "kubernetes"),
     (DiagnosticCode::CreateOutputMissing, Code::SourceMissing, "key", CREATE_OUTPUT),
     (DiagnosticCode::CreateOutputIncomplete, Code::WrongType, "wanted", "create-output"),

@@ -53,6 +53,10 @@ diagnostic_codes! {
     CreateOutputPairs = Error "create-output-pairs";
     /// `{address}`, an argument of `--cluster create`, is not `host:port`.
     CreateInvalidAddress = Error "create-invalid-address";
+    /// A line break ends a command, so `{word}`, one of its arguments, is run as a command.
+    CommandSplit = Error "command-split";
+    /// The server rejects the directive `{line}`, which has a shell variable.
+    ConfigVariable = Error "config-variable";
 }
 
 impl DiagnosticCode {
@@ -94,6 +98,27 @@ impl Diagnostic {
     /// The severity, which depends only on the code.
     pub fn severity(&self) -> Severity {
         self.code.severity()
+    }
+
+    /// `compose.yaml:12: warning`
+    pub fn label(&self) -> String {
+        let severity = format!("{:?}", self.severity()).to_lowercase();
+        match (&*self.at.file, self.at.line) {
+            ("", _) => severity,
+            (file, 0) => format!("{file}: {severity}"),
+            (file, line) => format!("{file}:{line}: {severity}"),
+        }
+    }
+
+    /// Whether it is about the job that creates the cluster, which runs after the servers have started.
+    pub fn is_about_creation(&self) -> bool {
+        matches!(self.code, DiagnosticCode::CreateInvalidAddress)
+            || self.code.is_any(&[
+                Code::CreateUnknownNode,
+                Code::CreateTooFewMasters,
+                Code::CreateUnconfirmed,
+                Code::CreateLeavesOut,
+            ])
     }
 
     /// The path of a file that the project names and lacks.

@@ -139,6 +139,10 @@ impl Diagnostics {
             self.add(at, code, args);
         }
     }
+    /// The places of the diagnostics with this code.
+    pub(super) fn places(&self, code: DiagnosticCode) -> Vec<FilePlace> {
+        self.0.iter().filter(|it| it.code == code).map(|it| it.at.clone()).collect()
+    }
     /// Replaces each diagnostic by the one that `precise` makes of it, or drops it.
     pub(super) fn refine(&mut self, mut precise: impl FnMut(Diagnostic) -> Option<Diagnostic>) {
         for diagnostic in std::mem::take(&mut self.0).into_iter().filter_map(&mut precise) {

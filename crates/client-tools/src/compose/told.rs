@@ -21,6 +21,14 @@ impl Remark {
 }
 
 impl Diagnostic {
+    /// Its message, consequence and fix as one text.
+    pub fn sentences(&self, lang: Lang) -> String {
+        let DiagnosticText { says, more } = self.told(lang);
+        // A message may end with a program's own words.
+        let stop = if says.ends_with(char::is_alphanumeric) { "." } else { "" };
+        format!("{says}{stop} {}", more.join(" "))
+    }
+
     /// Its message, consequence and fix.
     pub fn told(&self, lang: Lang) -> DiagnosticText {
         let args: Vec<(&str, Arg)> =

@@ -60,6 +60,16 @@ fn is_one_place(origin: &Origin) -> bool {
     origin.names().any(|name| !is_local(name))
 }
 
+/// Whether a request went to the address or the pod under which a node is listed.
+pub(super) fn is_at(listing: &Listing, node: &NodeLine, origin: &Origin) -> bool {
+    let is_pod = |name: &str| {
+        listing.pod_of(node).is_some_and(|pod| pod.name == name && pod.ip == node.address.ip)
+    };
+    origin.port.is_none_or(|port| port == node.address.port)
+        && (origin.names().any(|name| is_called(node, name) || is_pod(name))
+            || !is_one_place(origin) && is_local(&node.address.ip))
+}
+
 fn is_called(node: &NodeLine, name: &str) -> bool {
     let is_short_for = |host: &str| {
         name.starts_with(char::is_alphabetic)

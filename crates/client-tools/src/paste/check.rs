@@ -154,11 +154,13 @@ fn open_slots(words: &[PastedWord<'_>], view: &mut PastedView, notes: &mut Vec<P
             }
         }
     }
+    let half_open = open.iter().filter(|(_, ends)| ends.contains(&None));
+    let slots = super::list(half_open.map(|(slot, _)| slot.to_string()));
+    if !slots.is_empty() {
+        notes.push(PasteNote::new(0, "paste-half-open", [("slot", slots)]));
+    }
     for (slot, ends) in open {
-        let [Some(from), Some(to)] = ends else {
-            notes.push(PasteNote::new(0, "paste-half-open", [("slot", slot.to_string())]));
-            continue;
-        };
+        let [Some(from), Some(to)] = ends else { continue };
         let ids = [from, to].map(|place| view.known.nodes[place].id);
         let mut add = |place: usize, way, peer| {
             view.known.nodes[place].open.push(OpenSlot { slot, way, peer });

@@ -249,7 +249,8 @@ impl Gaps {
                 Status::Down if looks_up => self.add(Gap::Down, ""),
                 Status::Refuses(what) if looks_up => self.add(Gap::Refuses, what),
                 Status::KnownNodes(count)
-                    if best.source == PasteSource::Nodes && nodes.len() < *count =>
+                    if best.source == PasteSource::Nodes
+                        && listing.pasted.views.iter().all(|it| it.known.nodes.len() < *count) =>
                 {
                     self.add(Gap::Incomplete, "");
                 }

@@ -48,9 +48,9 @@ pub fn has_whole_layout(spec: &Spec) -> bool {
     notes(spec, &|gap| matches!(gap, Gap::UnreadLines | Gap::Incomplete | Gap::NoMaster)).is_empty()
 }
 
-/// Whether the text shows an outage that its layout may not explain.
-pub fn shows_outage(spec: &Spec) -> bool {
-    !notes(spec, &|gap| matches!(gap, Gap::Down | Gap::Refuses | Gap::Partitioned)).is_empty()
+/// The gaps that withhold a verdict, each with the nodes, lines or slots that it is about.
+pub fn blocking_gaps(spec: &Spec) -> Vec<(Gap, String)> {
+    read(spec).into_iter().filter(|(gap, _)| withholds_verdict(*gap)).collect()
 }
 
 pub(super) fn withholds_verdict(gap: Gap) -> bool {
@@ -75,7 +75,8 @@ fn read(spec: &Spec) -> Vec<(Gap, String)> {
         .unwrap_or_else(|| vec![(Gap::Incomplete, String::new())])
 }
 
-pub(super) fn gap_note(gap: Gap, detail: String) -> PasteNote {
+/// The sentence for a gap.
+pub fn gap_note(gap: Gap, detail: String) -> PasteNote {
     let id = match gap {
         Gap::UnreadLines | Gap::Skipped => "listing-unread",
         Gap::Incomplete => "listing-incomplete",

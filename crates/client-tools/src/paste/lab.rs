@@ -10,8 +10,8 @@ use super::listing::Listing;
 use super::members::{Member, hostname, members, own_views, playable, teller};
 use super::note::{PasteNote, list};
 use super::{
-    MOMENTS_MS, PasteSource, Pasted, PastedView, addresses, attribution, conf, placement, quarrels,
-    servers, settings, summary::Summary,
+    MOMENTS_MS, PasteSource, Pasted, PastedView, addresses, attribution, conf, faults, placement,
+    quarrels, servers, settings, summary::Summary,
 };
 use crate::compose::lab::LAB_FILE;
 use crate::compose::server_choice::{self, ServerChoice};
@@ -71,6 +71,7 @@ impl Listing {
         settings::assign(&replies, self.profile(), &mut members, &mut gaps);
         servers::record_info(&replies, &mut members, &mut gaps);
         servers::record_reachability(pasted, moved, &mut members, &mut gaps);
+        faults::record(self, &replies, &mut members);
         servers::record_outage(pasted, &mut members, &mut gaps, &mut notes);
         for member in &mut members {
             member.listed.pod = self.pod_of(member.line).map(|pod| pod.name.clone());
@@ -111,7 +112,8 @@ impl Listing {
 
     fn version_note(&self) -> Option<PasteNote> {
         let shown = list(self.versions().into_iter().map(str::to_owned));
-        (!shown.is_empty()).then(|| {
+        let simulated = format!("{}:{}", self.profile().product(), self.profile().version());
+        (!shown.is_empty() && !shown.eq_ignore_ascii_case(&simulated)).then(|| {
             PasteNote::new(
                 0,
                 "paste-version",

@@ -1,15 +1,16 @@
 //! All that a pasted text shows: the views of the cluster, a table of pods, and the servers' status and version.
 
-use super::homes::is_local;
 use super::origin::Origin;
 use super::platform::KUBERNETES;
 use super::pods::{self, Pod};
 use super::replies::{self, Reply};
+use super::requests::{self, Requests};
 use super::status::{self, Status};
-use super::{PasteSource, Pasted, cleaned, read_views, shards, values, zones};
+use super::{Pasted, cleaned, outdated, read_views, shards, values, zones};
 use crate::shapes::Profile;
 use crate::shapes::topology::NodeLine;
 use crate::words::NodeId;
+use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A cluster listing with the other output around it: `kubectl get pods -o wide`, `INFO`, `CLUSTER INFO` and `CONFIG GET`.
@@ -27,6 +28,8 @@ pub struct Listing {
     pub(super) replies: Vec<Reply>,
     /// Where each node was asked for its view.
     pub(super) asked: BTreeMap<NodeId, Origin>,
+    /// The servers that were asked and did not answer.
+    pub(super) unanswered: Vec<Origin>,
 }
 
 impl From<Pasted> for Listing {
@@ -40,17 +43,29 @@ impl Listing {
     #[inline(never)]
     pub fn read(text: &str) -> Listing {
         let (text, notes) = cleaned(text);
-        let mut lines: Vec<&str> = text.lines().collect();
-        let (pods, mut status) = (pods::take(&mut lines), status::take(&mut lines));
+        let original: Vec<&str> = text.lines().collect();
+        let mut lines = original.clone();
+        let pods = pods::take(&mut lines);
+        let mut current = lines.clone();
+        status::clear_restart_policies(&mut lines);
         let zones = zones::take(&mut lines);
-        let replies = replies::take(&mut lines);
-        let (pasted, unwrapped) = read_views(lines.join("\n"), notes);
+        let mut replies = replies::take(&mut lines);
+        outdated::remove_replies(&mut replies).into_iter().for_each(|index| current[index] = "");
+        let mut status = status::read(&current);
+        requests::clear(&mut lines);
+        let pairs = (1..).zip(original.iter().zip(&lines));
+        let emptied = pairs.filter(|(_, (before, now))| before != now).map(|it| it.0).gather();
+        let (mut pasted, unwrapped) = read_views(lines.join("\n"), &emptied, notes);
+        let requests = Requests::read(&original, &pasted);
+        let asked = requests.origins(&pasted);
+        outdated::remove_views(&mut pasted.views, &|view| requests.is_filtered(view));
         if unwrapped.contains("loading") {
             let loading = shards::loading(&values::of(&unwrapped));
             status.extend(loading.into_iter().map(Status::Loading));
         }
         Listing {
-            asked: asked(&pasted, &lines),
+            asked,
+            unanswered: requests.unanswered(),
             replies,
             pasted,
             server: None,
@@ -62,7 +77,12 @@ impl Listing {
 
     /// Adds another text about the same cluster.
     pub fn join(&mut self, other: Listing) {
+        let have_views = !self.pasted.views.is_empty() && !other.pasted.views.is_empty();
         self.pasted.join(other.pasted);
+        if have_views {
+            outdated::remove_views(&mut self.pasted.views, &|_| false);
+        }
+        self.unanswered.extend(other.unanswered);
         self.pods.extend(other.pods);
         self.zones.extend(other.zones);
         self.status.extend(other.status);
@@ -126,18 +146,4 @@ impl Listing {
         let shown = self.versions().into_iter().filter_map(Profile::of_image).min();
         self.server.or(shown).unwrap_or_default()
     }
-}
-
-fn asked(pasted: &Pasted, lines: &[&str]) -> BTreeMap<NodeId, Origin> {
-    let (mut all, mut start) = (BTreeMap::new(), 0);
-    for view in &pasted.views {
-        let end = view.line as usize;
-        let above = lines.get(std::mem::replace(&mut start, end)..end).unwrap_or_default();
-        let is_entry =
-            |it: &&NodeLine| view.source == PasteSource::Check && is_local(&it.address.ip);
-        let node = view.teller().or_else(|| view.known.nodes.first().filter(is_entry));
-        let origin = above.iter().rev().find_map(|line| Origin::of_command(line));
-        all.extend(node.map(|node| node.id).zip(origin));
-    }
-    all
 }

@@ -51,7 +51,7 @@ pub(super) fn teller(view: &PastedView) -> Option<NodeId> {
     view.teller().map(|node| node.id)
 }
 
-/// The first view of each node that has answered.
+/// The view of each node that has answered.
 pub(super) fn own_views(pasted: &Pasted) -> BTreeMap<NodeId, &PastedView> {
     pasted.views.iter().rev().filter_map(|view| Some((teller(view)?, view))).gather()
 }
@@ -71,7 +71,11 @@ pub(super) fn playable<'a>(
             // A node that one view suspects and another reaches is running.
             let is_reached = node.connected && !node.flags.has(Flags::FAIL.with(Flags::PFAIL));
             let lacks_address = before.address.ip.is_empty() && node.address.port != 0;
-            if lacks_address || before.flags.has(Flags::PFAIL) && is_reached {
+            // Only a replica itself still knows a master that the others have forgotten.
+            let lacks_master = before.flags.has(Flags::REPLICA)
+                && before.master.is_none()
+                && node.master.is_some();
+            if lacks_address || lacks_master || before.flags.has(Flags::PFAIL) && is_reached {
                 *before = node;
             }
         }

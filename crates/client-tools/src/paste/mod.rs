@@ -16,6 +16,7 @@ mod check;
 mod clean;
 mod conf;
 mod directives;
+mod faults;
 mod gaps;
 mod homes;
 mod ids;
@@ -27,11 +28,13 @@ mod members;
 mod nodes;
 mod note;
 mod origin;
+mod outdated;
 mod placement;
 mod platform;
 mod pods;
 mod quarrel;
 mod replies;
+mod requests;
 mod servers;
 mod settings;
 mod shards;
@@ -140,7 +143,7 @@ impl Pasted {
 /// Reads the views in a text. For a failure analysis use [`Listing::read`], which also reads placement and sync state.
 pub fn read(text: &str) -> Pasted {
     let (text, notes) = cleaned(text);
-    read_views(text, notes).0
+    read_views(text, &BTreeSet::new(), notes).0
 }
 
 fn cleaned(text: &str) -> (String, Vec<PasteNote>) {
@@ -154,10 +157,14 @@ fn cleaned(text: &str) -> (String, Vec<PasteNote>) {
     (clean::clean(read), notes)
 }
 
-/// The views, and the text with its wrapped lines joined.
-fn read_views(text: String, mut notes: Vec<PasteNote>) -> (Pasted, String) {
+/// The views, and the text with its wrapped lines joined. `emptied` has the numbers of the lines that held other output.
+fn read_views(
+    text: String,
+    emptied: &BTreeSet<u32>,
+    mut notes: Vec<PasteNote>,
+) -> (Pasted, String) {
     let mut unwrapped = None;
-    let mut best = read_any_format(&text);
+    let mut best = read_any_format(&text, emptied);
     let is_nodes = best.best().is_some_and(|view| view.source == PasteSource::Nodes);
     let is_flawless = is_nodes
         && best.notes.is_empty()
@@ -165,7 +172,7 @@ fn read_views(text: String, mut notes: Vec<PasteNote>) -> (Pasted, String) {
     if !is_flawless && text.len() <= MAX_WRAPPED_BYTES {
         for width in wrap::likely_widths(&text) {
             let joined = wrap::unwrap(&text, width);
-            let other = read_any_format(&joined);
+            let other = read_any_format(&joined, emptied);
             if quality(&best) < quality(&other) {
                 (best, unwrapped) = (other, Some(joined));
             }
@@ -176,10 +183,10 @@ fn read_views(text: String, mut notes: Vec<PasteNote>) -> (Pasted, String) {
     (Pasted { views: best.views, notes }, unwrapped.unwrap_or(text))
 }
 
-fn read_any_format(text: &str) -> Pasted {
+fn read_any_format(text: &str, emptied: &BTreeSet<u32>) -> Pasted {
     let text = &clean::join_placeholders(text);
     let mut notes = Vec::new();
-    let mut views = nodes::read(text, &mut notes);
+    let mut views = nodes::read(text, emptied, &mut notes);
     if views.is_empty() {
         views = check::read(text, &mut notes);
     }

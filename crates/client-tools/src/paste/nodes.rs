@@ -2,7 +2,8 @@
 //!
 //! A node is found by its id, an address and flags that follow each other, wherever that is in a line: so it does
 //! not matter what stands before, nor whether the ends of lines are still there. A new view begins where a node is
-//! told a second time, or where a second one says `myself`; in that case already below its command or heading.
+//! told a second time, or where a second one says `myself`; in that case already below a command, a heading
+//! or other output.
 
 use super::ids::Ids;
 use super::note::{self, PasteNote};
@@ -17,12 +18,19 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The link state is an entry's eighth field.
 const LINK_STATE: usize = 7;
 
-pub(super) fn read(text: &str, notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
+pub(super) fn read(
+    text: &str,
+    emptied: &BTreeSet<u32>,
+    notes: &mut Vec<PasteNote>,
+) -> Vec<PastedView> {
     let words = words::of(text);
     let mut reader = Reader { words: &words, ..Reader::default() };
     let is_heading =
         |line: &str| Origin::of_command(line).or_else(|| Origin::of_heading(line.trim())).is_some();
-    let mut headings = (1_u32..).zip(text.lines()).filter(|it| is_heading(it.1)).peekable();
+    let mut headings = (1_u32..)
+        .zip(text.lines())
+        .filter(|it| emptied.contains(&it.0) || is_heading(it.1))
+        .peekable();
     let mut first_line = None;
     for at in (0..words.len()).filter(|at| begins(&words, *at)) {
         reader.ids.declare(words[at].text, words[at + 1].text);
@@ -47,6 +55,7 @@ pub(super) fn read(text: &str, notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
         return Vec::new();
     }
     reader.find_masters_by_epoch();
+    reader.separate_lone_nodes();
     notes.extend(note::about_lines(note::BROKEN, reader.broken));
     notes.extend(note::skipped(text, |number, _| used.contains(&number)));
     notes.extend(reader.ids.note());
@@ -184,6 +193,24 @@ impl<'a> Reader<'a> {
         let nodes = &mut self.views[view].known.nodes;
         self.unresolved.extend(unresolved_master.map(|master| (view, nodes.len(), master)));
         nodes.push(node);
+    }
+
+    /// With nothing between two replies, a node that lists only itself has taken the next view's lines above `myself`.
+    fn separate_lone_nodes(&mut self) {
+        let has_no_role = |node: &NodeLine| node.slots.is_empty() && node.master.is_none();
+        for index in 1..self.views.len() {
+            let [first, next] = &mut self.views[index - 1..=index] else { continue };
+            let (own, others) = (&first.known.nodes, &next.known.nodes);
+            if [own, others].iter().all(|nodes| nodes[0].flags.has(Flags::MYSELF))
+                && has_no_role(&own[0])
+                && !has_no_role(&others[0])
+                && first.known.node(others[0].id).is_none()
+                && next.line == first.line + own.len() as u32
+            {
+                next.known.nodes.extend(first.known.nodes.drain(1..));
+                next.line = first.line + 1;
+            }
+        }
     }
 
     /// A replica shows its master's config epoch, which tells the master even where all ids are masked alike.

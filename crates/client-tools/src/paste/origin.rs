@@ -3,7 +3,7 @@
 use super::words;
 use crate::shell::prompt::{Prompt, split_prompt};
 
-const DEFAULT_PORT: u16 = 6379;
+pub(super) const DEFAULT_PORT: u16 = 6379;
 
 /// What the text says of the server that answered. Any part may be missing.
 #[derive(Clone, PartialEq, Debug, Default)]

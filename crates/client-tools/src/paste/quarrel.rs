@@ -23,7 +23,13 @@ pub fn quarrels(pasted: &Pasted) -> Vec<PasteNote> {
         return Vec::new();
     }
     let names = names(pasted);
-    let name = |id: &NodeId| names.get(id).cloned().unwrap_or_else(|| id.to_string()[..8].into());
+    let name = |id: &NodeId| {
+        names
+            .get(id)
+            .filter(|it| !it.is_empty())
+            .cloned()
+            .unwrap_or_else(|| id.to_string()[..8].into())
+    };
     let tellers: Vec<String> = views
         .iter()
         .map(|view| match view.teller() {
@@ -46,7 +52,8 @@ pub fn quarrels(pasted: &Pasted) -> Vec<PasteNote> {
         };
         compare("quarrel-role", &|node| {
             let master = node.master.map(|master| format!("slave {}", name(&master)));
-            Some(master.unwrap_or_else(|| "master".into()))
+            let role = if node.flags.has(Flags::REPLICA) { "slave" } else { "master" };
+            Some(master.unwrap_or_else(|| role.into()))
         });
         compare("quarrel-state", &|node| {
             let failed = [(Flags::FAIL, "fail"), (Flags::PFAIL, "fail?")];

@@ -7,18 +7,25 @@ use crate::shapes::Config;
 
 /// The beginnings of the directives that can change a verdict.
 const RELEVANT: &str = "aclfile appendfsync appendonly client-output- cluster-allow- cluster-manual- \
-    cluster-migration- cluster-node- cluster-replica- cluster-require- masterauth masteruser maxmemory \
+    cluster-migration- cluster-node- cluster-preferred- cluster-replica- cluster-require- masterauth masteruser maxmemory \
     maxclients min-replicas- repl- replica-ignore- replica-read- replica-serve- requirepass save shutdown- \
     stop-writes- timeout tls-cluster tls-replication";
-/// The fields of `INFO` that are kept.
-const FIELDS: [&str; 12] = [
+/// The fields of `INFO` that are kept, and the directives that describe a server without being set on its copy.
+const FIELDS: [&str; 19] = [
+    "aof_last_write_status",
+    "cluster-announce-bus-port",
+    "cluster-announce-ip",
+    "cluster-port",
+    "cluster_state",
     "connected_slaves",
     "db0",
     "master_host",
     "master_link_down_since_seconds",
     "master_link_status",
     "master_port",
+    "paused_actions",
     "process_supervised",
+    "rdb_last_bgsave_status",
     "role",
     "slave0",
     "slave_repl_offset",
@@ -32,12 +39,22 @@ const MAX_REPLIES: usize = 3000;
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(super) struct Reply {
     pub(super) origin: Origin,
+    /// Whether it follows another reply without a command or heading between them.
+    pub(super) is_from_loop: bool,
+    /// The indices of the lines at which its parts begin.
+    lines: Vec<usize>,
     fields: Vec<(&'static str, String)>,
     /// A directive has no value if the text only suggests that it is not the default.
     pub(super) settings: Vec<(&'static str, Option<String>)>,
 }
 
 impl Reply {
+    /// Keeps only the settings, and returns the indices of its lines.
+    pub(super) fn remove_fields(&mut self) -> Vec<usize> {
+        self.fields.clear();
+        std::mem::take(&mut self.lines)
+    }
+
     pub(super) fn field(&self, name: &str) -> Option<&str> {
         self.fields.iter().find(|it| it.0 == name).map(|it| it.1.as_str())
     }
@@ -82,6 +99,7 @@ pub(super) fn take(lines: &mut [&str]) -> Vec<Reply> {
         let len = reader.read(&lines[at..]);
         lines[at] = line;
         if 0 < len {
+            reader.current.lines.push(at);
             lines[heading.take().unwrap_or(at)..at + len].fill("");
         } else if !line.trim().is_empty() {
             let origin = Origin::of_heading(line.trim());
@@ -113,6 +131,11 @@ impl Reader {
         if !last.fields.is_empty() || !last.settings.is_empty() {
             self.replies.push(last);
         }
+    }
+
+    fn continue_loop(&mut self) {
+        self.begin(self.current.origin.clone());
+        self.current.is_from_loop = true;
     }
 
     /// Reads what begins with the first line; how many lines need no further reading.
@@ -205,7 +228,10 @@ impl Reader {
             )) => {
                 self.setting(&name.replace('_', "-"), Some(value));
             }
-            Some(("cluster_state", state)) => self.is_state_ok = state == "ok",
+            Some((name @ "cluster_state", state)) => {
+                self.field(name, state);
+                self.is_state_ok = state == "ok";
+            }
             Some(("cluster_slots_assigned", "16384") | ("cluster_slots_fail", "0")) => {}
             Some(("cluster_slots_assigned" | "cluster_slots_fail", count))
                 if self.is_state_ok && count.parse::<u16>().is_ok() =>
@@ -223,7 +249,7 @@ impl Reader {
     fn field(&mut self, name: &str, value: &str) {
         let Some(name) = FIELDS.into_iter().find(|it| *it == name) else { return };
         if self.current.field(name).is_some() {
-            self.begin(self.current.origin.clone());
+            self.continue_loop();
         }
         self.current.fields.push((name, value.into()));
     }
@@ -231,8 +257,8 @@ impl Reader {
     fn setting(&mut self, name: &str, value: Option<&str>) {
         let Some(name) = directives::known(name).map(|it| it.name) else { return };
         let value = value.filter(|it| directives::is_valid(name, it));
-        if let ("supervised", Some(value)) = (name, value) {
-            self.field("process_supervised", value);
+        if let Some(value) = value {
+            self.field(if name == "supervised" { "process_supervised" } else { name }, value);
         }
         let setting = (name, value.map(String::from));
         // `CONFIG GET *` repeats a directive under its old name.
@@ -240,7 +266,7 @@ impl Reader {
             && !self.current.settings.contains(&setting)
         {
             if value.is_some() && self.current.setting(name).is_some() {
-                self.begin(self.current.origin.clone());
+                self.continue_loop();
             }
             self.current.settings.push(setting);
         }

@@ -2,9 +2,11 @@
 
 use super::addresses;
 use super::attribution::{Attributed, closest};
+use super::faults::full_memory;
 use super::gaps::Gaps;
 use super::members::{Member, own_views};
 use super::note::PasteNote;
+use super::outdated::is_failing;
 use super::replies::Reply;
 use super::{MOMENTS_MS, Pasted};
 use crate::internal::variables::{ListedLink, ListingGap as Gap};
@@ -32,13 +34,12 @@ pub(super) fn record_info(replies: &[Attributed<'_>], members: &mut [Member<'_>]
         if let Some(count) = count.filter(|count| possible.iter().all(|at| *count < counts[*at])) {
             gaps.add(Gap::NotSynced, &format!("connected_slaves:{count}"));
         }
-        let limit = reply.setting("maxmemory").and_then(|it| it.parse::<u64>().ok());
-        let is_full = Some(0) < limit && limit < reply.number("used_memory");
-        if is_full && reply.setting("maxmemory-policy") == Some("noeviction") {
+        if full_memory(reply).is_some() {
             gaps.add(Gap::Refuses, "used_memory > maxmemory");
         }
         if let [at] = possible[..] {
             let listed = &mut members[at].listed;
+            listed.has_info |= reply.field("role").is_some();
             listed.offset = reply.number("slave_repl_offset").or(listed.offset);
             listed.has_data |= reply.field("db0").is_some() || Some(1) < listed.offset;
             listed.link = match reply.field("master_link_down_since_seconds") {
@@ -105,14 +106,13 @@ pub(super) fn record_reachability(
     gaps: &mut Gaps,
 ) {
     let views = own_views(pasted);
-    let is_suspected = |node: &NodeLine| node.flags.has(Flags::FAIL.with(Flags::PFAIL));
     for member in members {
         let (me, listed) = (member.line.id, &mut member.listed);
         let suspects_me =
-            |id: &NodeId| views.get(id).and_then(|it| it.known.node(me)).is_some_and(is_suspected);
+            |id: &NodeId| views.get(id).and_then(|it| it.known.node(me)).is_some_and(is_failing);
         let seen = views.get(&me).into_iter().flat_map(|view| &view.known.nodes);
         member.unreachable =
-            seen.filter(|it| is_suspected(it)).map(|it| it.id).filter(suspects_me).collect();
+            seen.filter(|it| is_failing(it)).map(|it| it.id).filter(suspects_me).collect();
         listed.has_view = views.contains_key(&me);
         listed.has_moved = moved.contains(&me);
         listed.has_no_address = addresses::is_unknown(member.line);

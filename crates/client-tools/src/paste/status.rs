@@ -39,16 +39,22 @@ pub(super) enum Status {
     Provider(&'static str),
 }
 
-/// Reads the statements, and empties the lines that are only a restart policy.
-pub(super) fn take(lines: &mut [&str]) -> BTreeSet<Status> {
+/// Empties the lines that are only a restart policy.
+pub(super) fn clear_restart_policies(lines: &mut [&str]) {
+    for line in lines.iter_mut().filter(|line| line.split_whitespace().count() <= 2) {
+        if platform::restart_policy(&line.to_ascii_lowercase()).is_some() {
+            *line = "";
+        }
+    }
+}
+
+/// Reads the statements.
+pub(super) fn read(lines: &[&str]) -> BTreeSet<Status> {
     let mut all = BTreeSet::new();
-    for line in lines.iter_mut() {
+    for line in lines {
         let lower = line.to_ascii_lowercase();
         all.extend(platform::supervisor(&lower).map(Status::Supervisor));
         all.extend(platform::provider(&lower).map(Status::Provider));
-        if platform::restart_policy(&lower).is_some() && line.split_whitespace().count() <= 2 {
-            *line = "";
-        }
         for word in words::of(line) {
             let word = word.text.trim_end_matches("\\r");
             all.extend(
@@ -116,6 +122,7 @@ fn field(word: &str) -> Option<Status> {
         ("valkey_version", it) if is_version(it) => Status::Version(format!("valkey:{it}")),
         ("cluster_state", "fail") => Status::Down,
         (name, "err") if name.ends_with("_status") => Status::Refuses(word.into()),
+        ("paused_actions", "write" | "all") => Status::Refuses(word.into()),
         ("cluster_known_nodes", count) => Status::KnownNodes(count.parse().ok()?),
         ("master_link_status", "down") | ("master_sync_in_progress" | "loading", "1") => {
             Status::NotSynced(word.into())

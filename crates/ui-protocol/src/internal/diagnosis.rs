@@ -12,6 +12,8 @@ pub enum DiagnosisMessage {
     Select(u32),
     Watch(u32),
     Apply(u32),
+    /// Tries the remedies for a large cluster.
+    Try,
 }
 
 /// The index of a finding, and that of its evidence.
@@ -34,7 +36,13 @@ pub struct CardView {
     pub waiting: String,
     /// What is left out, and what a listing did not show.
     pub notes: Vec<String>,
-    /// None where they would give away an exercise.
+    /// What to do where remedies are not tried.
+    pub next_step: Vec<String>,
+    /// The command that collects the missing output.
+    pub command: Option<String>,
+    /// Whether a button starts the trials.
+    pub offers_trials: bool,
+    /// None where they are not tried, or would give away an exercise.
     pub remedies: Option<RemediesView>,
 }
 
@@ -48,6 +56,8 @@ pub struct FindingView {
 pub struct EvidenceView {
     pub id: EvidenceId,
     pub text: String,
+    /// False for a pasted text: the reply of a simulated node is no evidence about it.
+    pub has_output: bool,
     /// The command with its prompt, and the reply, while they are shown.
     pub output: Option<String>,
 }

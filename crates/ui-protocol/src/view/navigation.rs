@@ -29,8 +29,9 @@ pub const WHAT_IF_NAMES: [&str; 17] = [
 ];
 
 /// Further options of that topic. The length of [`WHAT_IF_NAMES`] is part of its public type.
-const MORE_WHAT_IF_NAMES: [&str; 11] = [
+const MORE_WHAT_IF_NAMES: [&str; 12] = [
     "also",
+    "fix",
     "max-downtime",
     "max-lost-writes",
     "host",

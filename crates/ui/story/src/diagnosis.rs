@@ -10,6 +10,7 @@ use slotlab_protocol::internal::diagnosis::{
     RemedyRow,
 };
 use slotlab_protocol::msg::Msg;
+use slotlab_protocol::page::Dialog;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_ui_kit::internal::{ActionButton, use_context_parts, use_dispatch};
 use yew::prelude::*;
@@ -69,8 +70,28 @@ impl Card<'_> {
                 }
                 <p class="cause"><b>{ &card.waiting }</b></p>
                 <>{ for card.notes.iter().map(|it| html! { <p class="panel-note">{ it }</p> }) }</>
+                <>{ for card.next_step.iter().map(|it| html! { <p class="cause">{ it }</p> }) }</>
+                if let Some(command) = &card.command { { self.command(command) } }
+                if card.offers_trials {
+                    <button class="btn" onclick={self.press(DiagnosisMessage::Try)}>{ word(self.lang, "down-try") }</button>
+                }
                 if let Some(view) = &card.remedies { { self.remedies(view) } }
             </section>
+        }
+    }
+
+    fn command(&self, command: &str) -> Html {
+        let copy = Button::new(word(self.lang, "down-copy-command"), Msg::Copy(command.into()));
+        let paste =
+            Button::new(word(self.lang, "down-paste-output"), Msg::Dialog(Some(Dialog::Paste)));
+        html! {
+            <>
+                <pre tabindex="0" role="group" aria-label={word(self.lang, "down-command")}>{ command }</pre>
+                <div class="collect-buttons">
+                    <ActionButton button={copy} class="btn pri" icon={Icon::Copy} on_msg={self.on_msg} />
+                    <ActionButton button={paste} class="btn" on_msg={self.on_msg} />
+                </div>
+            </>
         }
     }
 
@@ -84,9 +105,11 @@ impl Card<'_> {
         html! {
             <div class="evidence">
                 <span>{ &view.text }</span>
-                <button aria-expanded={is_open.to_string()} aria-description={view.text.clone()} {onclick}>
-                    { word(self.lang, if is_open { "down-hide" } else { "down-show" }) }
-                </button>
+                if view.has_output {
+                    <button aria-expanded={is_open.to_string()} aria-description={view.text.clone()} {onclick}>
+                        { word(self.lang, if is_open { "down-hide" } else { "down-show" }) }
+                    </button>
+                }
                 if let Some(output) = &view.output { <pre tabindex="0" role="group" aria-label={view.text.clone()}>{ output }</pre> }
             </div>
         }

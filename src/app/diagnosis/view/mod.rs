@@ -5,7 +5,7 @@ mod remedies;
 
 use crate::app::Session;
 use crate::app::run::Run;
-use crate::app::session::diagnosis::{Visibility, is_watching, visibility};
+use crate::app::session::diagnosis::{Visibility, awaits_request, is_watching, visibility};
 use crate::cli::args::ReplyFormat;
 use crate::cli::format::{as_received, format};
 use crate::internal::diagnosis::{Cause, Evidence, Waiting, Wording};
@@ -17,6 +17,7 @@ use crate::say::{Lang, text, word};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Place;
 use crate::what_if::credentials;
+use crate::what_if::size::MAX_AUTOMATIC;
 use crate::words::order::Arrange;
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Reply};
@@ -43,11 +44,13 @@ pub(crate) fn leave_copy(session: &Session) -> Option<Msg> {
 fn card(session: &Session, run: &Run) -> CardView {
     let (lang, diagnosis) = (session.page.lang, run.diagnosis());
     let wording = Wording { lang, name: &|ix| run.name_of(ix) };
+    let (step, has_output) = (run.next_step(), !run.is_as_pasted());
     let evidence = |id: (usize, usize), it: &Evidence| {
-        let is_shown = session.diagnosis.shown == Some(id);
+        let is_shown = has_output && session.diagnosis.shown == Some(id);
         EvidenceView {
             id,
             text: wording.evidence(it),
+            has_output,
             output: is_shown.then(|| output(lang, run, it)),
         }
     };
@@ -75,13 +78,24 @@ fn card(session: &Session, run: &Run) -> CardView {
     if session.class.at.is_none() && session.class.assignment_withholds_solutions() {
         notes.push(word(lang, "down-withheld"));
     }
-    notes.extend(outage_assumptions(run.built()).iter().map(|it| it.told(lang)));
+    if step.is_none() {
+        notes.extend(outage_assumptions(run.built()).iter().map(|it| it.told(lang)));
+    }
+    let offers_trials = step.is_none() && !session.hides_remedies() && awaits_request(session, run);
+    notes.extend(
+        offers_trials.then(|| text(lang, "what-if-fix-large", &[("max", MAX_AUTOMATIC.into())])),
+    );
     let trials = session.diagnosis.trials.as_ref().filter(|it| !it.listed().list().is_empty());
     CardView {
         findings: findings.collect(),
         further: text(lang, "down-further", &[("causes", titles.join(", ").into())]),
         waiting: wording.waiting(diagnosis.waiting),
         notes,
+        next_step: step
+            .map(|it| it.sentences(wording, run.built(), &diagnosis))
+            .unwrap_or_default(),
+        command: step.and_then(|it| it.command(run.built())),
+        offers_trials,
         remedies: trials.map(|it| remedies::draw(session, run, it)),
     }
 }

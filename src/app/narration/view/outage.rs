@@ -25,7 +25,7 @@ fn lasts(run: &Run, diagnosis: &Diagnosis) -> bool {
 }
 
 #[inline(never)]
-fn sentences(lang: Lang, run: &Run, diagnosis: &Diagnosis) -> String {
+pub(crate) fn sentences(lang: Lang, run: &Run, diagnosis: &Diagnosis) -> String {
     let wording = Wording { lang, name: &|ix| run.name_of(ix) };
     let causes = diagnosis.causes().take(MAX_CAUSES).map(|it| wording.cause(it));
     // A start takes a moment, after which the diagnosis can tell.

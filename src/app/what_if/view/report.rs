@@ -8,11 +8,12 @@ use crate::protocol::msg::what_if::WhatIfMsg;
 use crate::protocol::page::Topic;
 use crate::protocol::view::partition::Choice;
 use crate::protocol::view::what_if::{FixCard, WhatIfView};
-use crate::say::{Lang, word};
+use crate::say::{Lang, text, word};
 use crate::what_if::output::fix::FixText;
 use crate::what_if::output::headline::Headline;
 use crate::what_if::output::report::{headline, intro, tables};
 use crate::what_if::output::{self, case_title};
+use crate::what_if::size::MAX_AUTOMATIC;
 use crate::what_if::{Analysis, CLIENT_OPTION, Cluster, FixState, Report};
 
 /// With more nodes, cases with the same result share a row.
@@ -70,6 +71,14 @@ pub(super) fn add<'a>(
 }
 
 fn add_fix(view: &mut WhatIfView, lang: Lang, report: &Report, has_builder: bool) {
+    if matches!(report.fix, FixState::Off) && report.is_done() && report.has_fatal_case() {
+        view.notes.push(text(lang, "what-if-fix-large", &[("max", MAX_AUTOMATIC.into())]));
+        view.run.push(button(
+            lang,
+            "what-if-find-fix",
+            WhatIfMsg::Choose("fix".into(), "1".into()),
+        ));
+    }
     let Some(FixText { title, steps, result, warnings, script }) =
         output::fix::describe(lang, report)
     else {

@@ -73,9 +73,16 @@ fn add_error(view: &mut WhatIfView, session: &Session, error: &TaskError) {
         view.title = word(lang, "what-if-title-no-verdict");
     }
     let (TaskError::Analysis(error), Some(run)) = (error, &session.run) else { return };
-    let next = match outage::cause(lang, run).filter(|_| error.no_verdict_reason().is_some()) {
+    let is_listed = run.is_as_pasted() && !crate::paste::gaps(run.built()).is_empty();
+    let cause = if is_listed {
+        Some(outage::sentences(lang, run, &run.diagnosis()))
+    } else {
+        outage::cause(lang, run)
+    };
+    let next = match cause.filter(|_| error.no_verdict_reason().is_some()) {
         Some(cause) => {
-            view.status = format!("{} {cause}", view.status);
+            // The diagnosis of a listing includes its reasons for no verdict.
+            view.status = if is_listed { cause } else { format!("{} {cause}", view.status) };
             link(lang, "open-diagnosis", Msg::Topic(Topic::Failover))
         }
         None if may_pass(run, error) => button(lang, "what-if-wait", WhatIfMsg::Wait),

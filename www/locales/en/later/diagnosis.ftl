@@ -103,6 +103,18 @@ diagnosis-recovering = Every slot has a running master, but { $nodes } { $count 
        *[other] do
     } not serve yet.
     .title = Recovering
+diagnosis-failed-save = { $nodes } could not write its snapshot or append-only file. By default, a master then refuses writes (MISCONF).
+    .title = Failed save
+diagnosis-memory-full = { $nodes } has reached maxmemory and evicts nothing. A master then refuses writes (OOM).
+    .title = Full memory
+diagnosis-not-member = No other node lists { $nodes }. Such a server has restarted without its nodes.conf, was removed, or has never joined.
+    .title = Server outside the cluster
+diagnosis-forgotten-master = The other masters have forgotten { $node } (CLUSTER FORGET), although { $nodes } had not replaced it.
+    .title = Forgotten master
+diagnosis-no-pod = No pod has the address of { $nodes }, but pods run at addresses that the listing lacks. The nodes may have moved there.
+    .title = Addresses that no pod has
+diagnosis-no-verdict = The text allows no verdict.
+    .title = No verdict
 diagnosis-unknown = Some slots are not served, and Slotlab does not know why.
     .title = Unknown cause
 
@@ -125,4 +137,5 @@ evidence-no-replica = { $node } lists no replica of { $nodes }.
 evidence-no-failover = { $node } has the flag nofailover.
 evidence-migrating = { $node } lists slot { $value } as migrating.
 evidence-importing = { $node } lists slot { $value } as importing.
+evidence-lists-slots = { $node } lists an owner for { $value } of 16384 slots.
 evidence-reports = { $node } reports { $value }.

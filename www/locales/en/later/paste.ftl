@@ -54,7 +54,7 @@ paste-skipped = { $count ->
 paste-short-ids = Node IDs are shortened or masked; the missing digits are made up.
 paste-tls = TLS is not simulated; the TLS ports accept plain connections here.
 paste-too-many = Only the first { $most } nodes were read.
-paste-half-open = Slot { $slot } is open on only one node, and the other node is unknown; it is closed here.
+paste-half-open = Slots that are open on only one node are closed here, because the other node is unknown: { $slot }.
 
 ## What is otherwise in the lab
 
@@ -85,17 +85,17 @@ paste-conf-no-migration = A master has no replica although another has a spare o
 
 ## Why the simulation may differ from the listed cluster
 
-listing-unread = Node entries are truncated or unreadable (lines: { $names }). Paste the complete, unedited output of CLUSTER NODES.
-listing-incomplete = The listing lacks some of the cluster’s nodes or slots. Paste the complete output of CLUSTER NODES.
+listing-unread = Node entries are truncated or unreadable (lines: { $names }).
+listing-incomplete = The listing lacks some of the cluster’s nodes or slots.
 listing-partitioned = Some nodes answer, but other nodes cannot reach them: { $names }.
 listing-suspected = A node that is suspected (fail?) or disconnected may be down, or only one link to it may be: { $names }.
-listing-no-address = A node whose address is missing (noaddr) or used by another node may or may not be running: { $names }. Paste CLUSTER NODES from every node.
-listing-no-master = The listing does not show the master of { $names }. Paste the complete output of CLUSTER NODES.
+listing-no-address = A node whose address is missing (noaddr) or used by another node may or may not be running: { $names }.
+listing-no-master = The listing does not show the master of { $names }. Either lines are missing, or that master was forgotten (CLUSTER FORGET).
 listing-handshake = The handshake with { $names } has not finished, so role and slots are unknown. Paste a new listing once it has.
-listing-disagreement = The nodes disagree about members, roles or slots ({ $names }). Paste a new listing of one cluster once redis-cli --cluster check passes.
-listing-half-open = The listing shows only one side of a slot migration ({ $names }). Paste CLUSTER NODES from every master.
+listing-disagreement = The nodes disagree about members, roles or slots ({ $names }).
+listing-half-open = The listing shows only one side of a slot migration ({ $names }).
 listing-not-synced = A replica is not in sync ({ $names }) and may be unable to take over.
-listing-down = The text shows cluster_state:fail, but every slot has a master that is listed as up. Paste CLUSTER NODES from every node.
+listing-down = The text shows cluster_state:fail, but every slot has a master that is listed as up.
 listing-refuses = The text shows a server that refuses writes ({ $names }).
 listing-pod-stopped = The listing shows { $names } as up, but the pod table does not say Running. Paste both again, taken at the same time.
 listing-mixed-versions = The servers run different versions ({ $names }), but a pasted cluster is simulated with one. Describe it as a Compose project, or paste it again after the upgrade.
@@ -124,7 +124,7 @@ listing-assumed-stopped = Assumed to be stopped: { $names }. A listing cannot te
 listing-assumed-running = Masters without an address (noaddr) that are not marked as failed are assumed to be running: { $names }.
 listing-assumed-in-sync = Assumed to have been in sync until the master stopped answering: { $names }. INFO replication shows whether that is so.
 listing-unexplained = The text does not show why { $names } did not take over. It is simulated as never synced, but it may be stale or about to be elected. Add its INFO replication.
-listing-cut-off = These nodes answer but cannot reach each other: { $names }. The text does not show whether the network or changed addresses are the cause.
+listing-cut-off = These nodes answer but cannot all reach each other: { $names }.
 
 ## Errors in --host and --zone
 

@@ -59,7 +59,10 @@ remedy-service = Every slot is served.
     .keys = All { $keys } keys are served after { $time }.
     .slots = Every slot is served after { $time }.
     .partial = { $slots } of 16384 slots take writes.
-    .uncertain = The result depends on timing. Service returned in { $restored } of { $runs } runs.
+    .uncertain = { $restored ->
+        [0] Service did not return in { $runs } runs, but it might with other timing.
+       *[other] Service returned in { $restored } of { $runs } runs, but other timing can give another result.
+    }
 
 remedy-remains = Unchanged: { $cause }.
 remedy-needs-votes = FORCE also needs { $count ->

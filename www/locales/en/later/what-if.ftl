@@ -142,7 +142,8 @@ what-if-tried = Tried on a simulated copy, { $runs ->
     .crash = crash and restart
     .pause = pause
     .new-address = new address
-what-if-next = Next: a fix is being looked for, and is tried on a copy (--no-fix skips it).
+what-if-next = Looking for a fix, and trying it on a copy (--no-fix skips this).
+    .large = Next: add --fix to look for a fix. Above { $max } nodes or { $max } open slots, that can take minutes.
     .no-fix = Next: run this without --no-fix, to look for a fix and try it on a copy.
     .compare = Next: try other values of a setting with “slotlab compare --vary NAME”.
 what-if-stage = Trying client options…
@@ -155,6 +156,7 @@ what-if-more = --verbose shows every row and the assumptions{ $count ->
        *[other] , and { $count } more notes.
     }
     .rows = Further rows that fail: { $count }.
+    .steps = Further steps (--verbose): { $count }.
     .remarks = Warnings about the input, shown with --verbose: { $count }.
 
 what-if-stays-up = Stays up
@@ -268,6 +270,8 @@ what-if-fix-no-gain = It does not reduce the number of cases that stay down or l
 what-if-fix-no-port = There is no network or free port for a new node.
 what-if-fix-read-first = Before you run it
 what-if-fix-how-to-run = Save this script (--save-fix FILE), and run it with bash:
+what-if-find-fix = Look for a fix
+what-if-fix-large = Above { $max } nodes or { $max } open slots, looking for a fix can take minutes, so it starts only on request.
 what-if-fix-on-request = Next: --save-fix FILE saves the script{ $count ->
         [0] .
        *[other] , and lists its risks and prerequisites ({ $count }). Read them before you take any step.

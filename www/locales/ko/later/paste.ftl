@@ -30,7 +30,7 @@ paste-skipped = { $lines }번째 줄은 노드 정보를 읽을 수 없어 건�
 paste-short-ids = 노드 ID가 줄여져 있거나 가려져 있어, 빠진 자리는 임의로 채웠습니다.
 paste-tls = TLS는 시뮬레이션하지 않습니다. 여기서는 TLS 포트가 일반 연결을 받습니다.
 paste-too-many = 처음 { $most }개 노드만 읽었습니다.
-paste-half-open = 슬롯 { $slot }의 이동 상태가 한 노드에만 있고 상대 노드를 알 수 없어, 여기서는 이동 중이 아닌 것으로 처리합니다.
+paste-half-open = 이동 상태가 한 노드에만 있는 슬롯은 상대 노드를 알 수 없어, 여기서는 이동 중이 아닌 것으로 처리합니다: { $slot }.
 
 ## What is otherwise in the lab
 
@@ -58,17 +58,17 @@ paste-conf-no-migration = 여분의 레플리카가 있는데도 레플리카 �
 
 ## Why the simulation may differ from the listed cluster
 
-listing-unread = 노드 정보가 잘렸거나 읽을 수 없습니다({ $names }번째 줄). CLUSTER NODES 출력 전체를 고치지 말고 붙여 넣으세요.
-listing-incomplete = 출력에 클러스터의 노드나 슬롯 일부가 빠져 있습니다. CLUSTER NODES 출력 전체를 붙여 넣으세요.
+listing-unread = 노드 정보가 잘렸거나 읽을 수 없습니다({ $names }번째 줄).
+listing-incomplete = 출력에 클러스터의 노드나 슬롯 일부가 빠져 있습니다.
 listing-partitioned = 응답은 하지만 다른 노드가 연결하지 못하는 노드가 있습니다: { $names }.
 listing-suspected = 장애가 의심되거나(fail?) 연결이 끊긴 노드는 내려간 것인지 링크 하나만 끊긴 것인지 알 수 없습니다: { $names }.
-listing-no-address = 주소가 없거나(noaddr) 다른 노드와 겹치는 노드는 실행 중인지 알 수 없습니다: { $names }. 모든 노드의 CLUSTER NODES를 붙여 넣으세요.
-listing-no-master = 출력에 { $names } 노드의 마스터가 없습니다. CLUSTER NODES 출력 전체를 붙여 넣으세요.
+listing-no-address = 주소가 없거나(noaddr) 다른 노드와 겹치는 노드는 실행 중인지 알 수 없습니다: { $names }.
+listing-no-master = 출력에 { $names } 노드의 마스터가 없습니다. 줄이 빠졌거나, CLUSTER FORGET으로 마스터를 지운 경우입니다.
 listing-handshake = { $names } 노드와의 핸드셰이크가 끝나지 않아 역할과 슬롯을 알 수 없습니다. 끝난 뒤 새 출력을 붙여 넣으세요.
-listing-disagreement = 노드 구성, 역할 또는 슬롯 정보가 서로 맞지 않습니다({ $names }). redis-cli --cluster check를 통과한 뒤 한 클러스터의 출력만 새로 붙여 넣으세요.
-listing-half-open = 출력에 슬롯 이동의 한쪽 노드만 나와 있습니다({ $names }). 모든 마스터의 CLUSTER NODES를 붙여 넣으세요.
+listing-disagreement = 노드 구성, 역할 또는 슬롯 정보가 서로 맞지 않습니다({ $names }).
+listing-half-open = 출력에 슬롯 이동의 한쪽 노드만 나와 있습니다({ $names }).
 listing-not-synced = 동기화되지 않아 승격하지 못할 수 있는 레플리카가 있습니다({ $names }).
-listing-down = 텍스트에는 cluster_state:fail이 있지만, 모든 슬롯의 마스터가 정상으로 나와 있습니다. 모든 노드의 CLUSTER NODES를 붙여 넣으세요.
+listing-down = 텍스트에는 cluster_state:fail이 있지만, 모든 슬롯의 마스터가 정상으로 나와 있습니다.
 listing-refuses = 텍스트에 쓰기를 거부하는 서버가 있습니다({ $names }).
 listing-pod-stopped = { $names } 노드는 출력에서는 정상이지만 파드 목록에서는 Running이 아닙니다. 두 출력을 같은 시점에 다시 받아 붙여 넣으세요.
 listing-mixed-versions = 서버마다 버전이 다르지만({ $names }) 붙여 넣은 클러스터는 한 버전으로만 시뮬레이션합니다. Compose 프로젝트로 작성하거나, 업그레이드를 마친 뒤 다시 붙여 넣으세요.
@@ -97,7 +97,7 @@ listing-assumed-stopped = 종료된 것으로 가정한 마스터: { $names }. �
 listing-assumed-running = 주소는 없지만(noaddr) 장애로 표시되지 않은 마스터는 실행 중인 것으로 봅니다: { $names }.
 listing-assumed-in-sync = 마스터의 응답이 끊길 때까지 동기화되어 있었다고 가정한 레플리카: { $names }. INFO replication으로 확인할 수 있습니다.
 listing-unexplained = 텍스트만으로는 { $names } 노드가 승격하지 않은 이유를 알 수 없습니다. 동기화된 적이 없는 것으로 시뮬레이션하지만, 데이터가 오래되었거나 선출 직전일 수도 있습니다. 이 노드의 INFO replication을 추가하세요.
-listing-cut-off = 응답은 하지만 서로 연결하지 못하는 노드: { $names }. 텍스트만으로는 원인이 네트워크인지 주소 변경인지 알 수 없습니다.
+listing-cut-off = 응답은 하지만 서로 연결하지 못하는 노드: { $names }.
 
 ## Errors in --host and --zone
 

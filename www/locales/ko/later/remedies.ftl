@@ -53,7 +53,10 @@ remedy-service = 모든 슬롯이 서비스됩니다.
     .keys = { $time } 뒤에 키 { $keys }개가 모두 서비스됩니다.
     .slots = { $time } 뒤에 모든 슬롯이 서비스됩니다.
     .partial = 슬롯 16384개 중 { $slots }개에 쓸 수 있습니다.
-    .uncertain = 타이밍에 따라 결과가 달라집니다. { $runs }번 중 { $restored }번 서비스가 복구되었습니다.
+    .uncertain = { $restored ->
+        [0] { $runs }번 모두 서비스가 복구되지 않았지만, 타이밍이 다르면 복구될 수도 있습니다.
+       *[other] { $runs }번 중 { $restored }번 서비스가 복구되었지만, 타이밍에 따라 결과가 달라질 수 있습니다.
+    }
 
 remedy-remains = 그대로 남는 원인: { $cause }.
 remedy-needs-votes = FORCE에도 { $count }표가 필요합니다.

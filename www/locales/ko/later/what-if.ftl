@@ -124,7 +124,8 @@ what-if-tried = 시뮬레이션 복사본에서 { $runs }번씩 시험한 장애
     .crash = 비정상 종료 후 재시작
     .pause = 일시 정지
     .new-address = 주소 변경
-what-if-next = 다음 단계: 해결 방법을 찾아 복사본에서 시험합니다(건너뛰려면 --no-fix).
+what-if-next = 해결 방법을 찾아 복사본에서 시험합니다(건너뛰려면 --no-fix).
+    .large = 다음 단계: 해결 방법을 찾으려면 --fix를 추가하세요. 노드나 열린 슬롯이 { $max }개를 넘으면 몇 분이 걸릴 수 있습니다.
     .no-fix = 다음 단계: --no-fix 없이 실행하면 해결 방법을 찾아 복사본에서 시험합니다.
     .compare = 다음 단계: “slotlab compare --vary NAME” 명령으로 다른 설정값을 시험하세요.
 what-if-stage = 클라이언트 옵션을 시험하는 중…
@@ -136,6 +137,7 @@ what-if-more = 전체 표와 가정은 --verbose 옵션으로 볼 수 있습니�
        *[other] (참고 사항 { $count }개 포함).
     }
     .rows = 실패한 행이 { $count }개 더 있습니다.
+    .steps = 나머지 { $count }단계는 --verbose 옵션으로 볼 수 있습니다.
     .remarks = 입력에 대한 경고 { $count }개는 --verbose 옵션으로 볼 수 있습니다.
 
 what-if-stays-up = 정상 유지
@@ -243,6 +245,8 @@ what-if-fix-no-gain = 중단이 지속되거나 데이터를 잃는 경우가 �
 what-if-fix-no-port = 새 노드가 쓸 네트워크나 빈 포트가 없습니다.
 what-if-fix-read-first = 실행하기 전에
 what-if-fix-how-to-run = 이 스크립트를 저장한 뒤(--save-fix FILE) bash로 실행하세요.
+what-if-find-fix = 해결 방법 찾기
+what-if-fix-large = 노드나 열린 슬롯이 { $max }개를 넘으면 해결 방법을 찾는 데 몇 분이 걸릴 수 있어, 요청할 때만 찾습니다.
 what-if-fix-on-request = 다음 단계: --save-fix FILE 옵션으로 스크립트를 저장하세요{ $count ->
         [0] .
        *[other] . 함께 표시되는 위험과 준비 사항 { $count }가지를 작업 전에 꼭 읽으세요.

@@ -5,6 +5,7 @@
 
 use super::rehearse::{Called, ContainerFiles, Rehearsal, Served, matters, rehearse};
 use crate::compose::contents::Contents;
+use crate::compose::diagnostic::DiagnosticCode;
 use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::compose::env::shorten;
 use crate::compose::model::ComposeService;
@@ -315,6 +316,16 @@ impl Recipe {
             found.last.is_some() || !found.servers.is_empty() || !found.calls.is_empty();
         if found.spent {
             diagnostics.add(at, Code::ScriptSpent, [("service", service.name.clone())]);
+        }
+        let is_argument = |word: &&String| {
+            word.starts_with("--")
+                || word.rsplit_once(':').is_some_and(|it| it.1.parse::<u16>().is_ok())
+        };
+        if let Some(word) = found.unknown.iter().find(is_argument).filter(|_| does_redis)
+            && !diagnostics.has(Code::ScriptLineEnds)
+        {
+            let args = vec![("key", "command".into()), ("word", shorten(word))];
+            return diagnostics.report(at, DiagnosticCode::CommandSplit, args);
         }
         // A script that fails in an unknown image may need that image's files.
         if found.unknown.is_empty() && (does_redis || !self.may_be_redis()) {

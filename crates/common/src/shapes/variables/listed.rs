@@ -29,6 +29,15 @@ pub struct ListedServer {
     /// Whether the text has its own `CLUSTER NODES`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub has_view: bool,
+    /// Whether the text has its own `INFO replication`.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub has_info: bool,
+    /// Whether it was asked, and did not answer.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_silent: bool,
+    /// What the text shows to be wrong with it, and its copy does not have.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub faults: Vec<ListedFault>,
     /// Whether it answered at another address than the one that its peers know.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub has_moved: bool,
@@ -41,6 +50,28 @@ pub struct ListedServer {
     /// The directives for which the text has several values that may be its own.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub ambiguous: Vec<String>,
+}
+
+/// A fault of one pasted server.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ListedFault {
+    /// It cannot write a file. Holds the fields of `INFO` that show it, as do the next two.
+    FailedSave(String),
+    /// It has reached `maxmemory`, and evicts nothing.
+    MemoryFull(String),
+    /// It has paused its clients.
+    WritesPaused(String),
+    /// It announces this address, where a peer does not reach it, and has answered at another.
+    WrongAddress(String),
+    /// It and a peer suspect each other, although both answer at their listed addresses.
+    Partitioned,
+    /// It answers, but no other node lists it.
+    NotMember,
+    /// It is down, and only replicas still list it as the owner of its slots.
+    Forgotten,
+    /// No pod has its address. Holds the IP address of one of the running pods that no node has.
+    NoPod(String),
 }
 
 /// A replication link that is down. Times are in seconds.

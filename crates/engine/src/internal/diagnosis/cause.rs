@@ -1,5 +1,6 @@
 //! The causes of an outage. A master is *lost* if it is stopped, frozen, cut off, or has another node ID.
 
+use crate::internal::variables::ListingGap;
 use crate::shapes::spec::ContainerIx;
 use crate::words::{NodeId, Slot};
 use serde::{Deserialize, Serialize};
@@ -60,6 +61,18 @@ pub enum Cause {
     WritesPaused { masters: Vec<ContainerIx> },
     /// The fault is over, but these masters do not serve yet.
     Recovering { nodes: Vec<ContainerIx> },
+    /// A listing shows that these nodes cannot write their snapshot or append-only file.
+    FailedSave { nodes: Vec<ContainerIx> },
+    /// A listing shows that these nodes have reached `maxmemory`.
+    MemoryFull { nodes: Vec<ContainerIx> },
+    /// A listing has the views of these nodes, but no other view has them.
+    NotMember { nodes: Vec<ContainerIx> },
+    /// A listing shows that only these replicas still know a lost master.
+    Forgotten { master: ContainerIx, replicas: Vec<ContainerIx> },
+    /// No pod has the listed addresses of these nodes, and other pods run.
+    NoPod { nodes: Vec<ContainerIx> },
+    /// A listing allows no verdict, and no other cause explains that.
+    Gap { gap: ListingGap, detail: String },
     /// None of the other causes explains the outage.
     Unknown,
 }
@@ -98,7 +111,13 @@ impl Cause {
             Cause::Restarting { .. } => "diagnosis-restarting",
             Cause::WritesPaused { .. } => "diagnosis-writes-paused",
             Cause::Recovering { .. } => "diagnosis-recovering",
-            Cause::Unknown => "diagnosis-unknown",
+            Cause::FailedSave { .. } => "diagnosis-failed-save",
+            Cause::MemoryFull { .. } => "diagnosis-memory-full",
+            Cause::NotMember { .. } => "diagnosis-not-member",
+            Cause::Forgotten { .. } => "diagnosis-forgotten-master",
+            Cause::NoPod { .. } => "diagnosis-no-pod",
+            Cause::Unknown | Cause::Gap { gap: ListingGap::Down, .. } => "diagnosis-unknown",
+            Cause::Gap { .. } => "diagnosis-no-verdict",
         }
     }
 
@@ -111,13 +130,17 @@ impl Cause {
     /// The node that it is mainly about, if there is one, and the others.
     pub(super) fn parts(&self) -> (Option<ContainerIx>, &[ContainerIx]) {
         match self {
-            Cause::NotCreated | Cause::UncoveredSlots { .. } | Cause::Unknown => (None, &[]),
+            Cause::NotCreated
+            | Cause::UncoveredSlots { .. }
+            | Cause::Gap { .. }
+            | Cause::Unknown => (None, &[]),
             Cause::FailingOver { master, replicas }
             | Cause::NoReplica { master, lost: replicas }
             | Cause::StaleReplica { master, replicas }
             | Cause::UnsyncedReplica { master, replicas }
             | Cause::FailoverDisabled { master, replicas }
             | Cause::NotDetected { master, replicas }
+            | Cause::Forgotten { master, replicas }
             | Cause::NotReplaced { master, replicas }
             | Cause::WrongCredentials { master, replicas }
             | Cause::SnapshotVersion { master, replicas }
@@ -133,6 +156,10 @@ impl Cause {
             | Cause::ClientsCutOff { masters: nodes }
             | Cause::AddressesChanged { nodes }
             | Cause::Unreachable { nodes }
+            | Cause::FailedSave { nodes }
+            | Cause::MemoryFull { nodes }
+            | Cause::NotMember { nodes }
+            | Cause::NoPod { nodes }
             | Cause::Frozen { nodes }
             | Cause::Restarting { nodes }
             | Cause::WritesPaused { masters: nodes }

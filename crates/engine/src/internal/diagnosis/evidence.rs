@@ -49,6 +49,10 @@ pub enum Statement {
     NeverSynced,
     /// `min_slaves_good_slaves`
     GoodReplicas(u32),
+    /// Its view has an owner for so many slots.
+    ListsSlots(u16),
+    /// A field of a pasted `INFO`, with its value.
+    Reports(String),
 }
 
 impl Evidence {
@@ -60,9 +64,11 @@ impl Evidence {
             | Statement::HasNoAddress(_)
             | Statement::ListsAt(..)
             | Statement::ListsNoReplica(_)
+            | Statement::ListsSlots(_)
             | Statement::NoFailover
             | Statement::Migrating(_)
             | Statement::Importing(_) => "CLUSTER NODES",
+            Statement::Reports(_) => "INFO",
             Statement::StateFail | Statement::SlotsAssigned(_) => "CLUSTER INFO",
             Statement::LinkDown | Statement::NeverSynced | Statement::GoodReplicas(_) => {
                 "INFO replication"
@@ -125,6 +131,12 @@ pub(super) fn of(survey: &Survey<'_>, cause: &Cause) -> Vec<Evidence> {
             all.flags(observers, &survey.masters);
         }
         Cause::ClientsCutOff { .. }
+        | Cause::FailedSave { .. }
+        | Cause::MemoryFull { .. }
+        | Cause::NotMember { .. }
+        | Cause::Forgotten { .. }
+        | Cause::NoPod { .. }
+        | Cause::Gap { .. }
         | Cause::Frozen { .. }
         | Cause::Restarting { .. }
         | Cause::WritesPaused { .. } => {}

@@ -1,6 +1,7 @@
 //! A diagnosis as sentences, with the caller's names for nodes.
 
 use super::{Cause, Diagnosis, Evidence, Statement, Waiting};
+use crate::paste::internal::gap_note;
 use crate::say::{Arg, Lang, text, word};
 use crate::shapes::spec::ContainerIx;
 use crate::words::Slot;
@@ -52,6 +53,7 @@ impl Wording<'_> {
             Cause::WrongAddress { announced, .. } => {
                 args.push(("address", announced.as_str().into()))
             }
+            Cause::Gap { gap, detail } => return gap_note(*gap, detail.clone()).told(self.lang),
             _ => {}
         }
         text(self.lang, cause.message(), &args)
@@ -69,6 +71,8 @@ impl Wording<'_> {
             Statement::NoFailover => ("evidence-no-failover", &[], None),
             Statement::Migrating(slot) => ("evidence-migrating", &[], Some(slot.to_string())),
             Statement::Importing(slot) => ("evidence-importing", &[], Some(slot.to_string())),
+            Statement::ListsSlots(count) => ("evidence-lists-slots", &[], Some(count.to_string())),
+            Statement::Reports(field) => ("evidence-reports", &[], Some(field.clone())),
             Statement::StateFail => field("cluster_state", &"fail"),
             Statement::SlotsAssigned(count) => field("cluster_slots_assigned", count),
             Statement::LinkDown => field("master_link_status", &"down"),

@@ -1,0 +1,56 @@
+//! What the `PATH` of `slotlab check` is.
+
+use crate::{project, text_file};
+use slotlab::compose::labs;
+use slotlab::internal::outage::is_compose;
+use std::path::Path;
+
+pub(super) enum Input {
+    Listing,
+    /// The path itself, or the only Compose file in that folder.
+    ComposeFile(String),
+    /// A folder in which Compose finds its file, or a built-in lab, as `--lab` takes it.
+    Project(String),
+}
+
+/// An error is a sentence.
+pub(super) fn recognize(name: &str) -> Result<Input, String> {
+    let path = Path::new(name);
+    match path.metadata() {
+        _ if name == "-" => Ok(Input::Listing),
+        Err(_) if labs::find(name).is_some() => Ok(Input::Project(name.into())),
+        Err(error) => Err(format!("{name}: {error}")),
+        Ok(it) if it.is_dir() => in_folder(path),
+        // A pipe can be read only once.
+        Ok(it) if it.is_file() && (project::is_yaml(path) || has_services(path)) => {
+            Ok(Input::ComposeFile(name.into()))
+        }
+        Ok(_) => Ok(Input::Listing),
+    }
+}
+
+fn in_folder(folder: &Path) -> Result<Input, String> {
+    // With the dot, a folder that is named like a built-in lab is still read from the disk.
+    let whole = Input::Project(folder.join(".").display().to_string());
+    if !project::usual(folder).is_empty() {
+        return Ok(whole);
+    }
+    let entries = folder.read_dir().map_err(|error| format!("{}: {error}", folder.display()))?;
+    let paths = entries.flatten().map(|entry| entry.path());
+    let files = paths.filter(|path| project::is_yaml(path) && has_services(path));
+    let mut names: Vec<String> = files.map(|path| path.display().to_string()).collect();
+    names.sort();
+    match &names[..] {
+        // A script of `--setup` may yet write one.
+        [] => Ok(whole),
+        [only] => {
+            crate::terminal::warn(&format!("reading {only}"));
+            Ok(Input::ComposeFile(only.clone()))
+        }
+        _ => Err(format!("name one of these Compose files: {}", names.join(", "))),
+    }
+}
+
+fn has_services(path: &Path) -> bool {
+    text_file::read(path, project::LARGEST).is_ok_and(|text| is_compose(&text))
+}

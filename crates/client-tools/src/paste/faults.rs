@@ -1,0 +1,109 @@
+//! The faults that a text shows of single servers, and that their restarted copies do not have.
+
+use super::attribution::{Attributed, is_at};
+use super::homes::is_local;
+use super::listing::Listing;
+use super::members::{Member, own_views};
+use super::note::shortened;
+use super::outdated::is_failing;
+use super::pods::Pod;
+use super::replies::Reply;
+use crate::internal::variables::ListedFault;
+use crate::shapes::message::Flags;
+use crate::words::NodeId;
+use std::collections::BTreeMap;
+
+const BUS_PORT_OFFSET: u64 = 10_000;
+const MAX_ADDRESS_BYTES: usize = 255;
+
+/// Call it after `servers::record_reachability`.
+pub(super) fn record(listing: &Listing, replies: &[Attributed<'_>], members: &mut [Member<'_>]) {
+    // For each node that a peer lists, whether any of those peers misses it.
+    let mut is_missed: BTreeMap<NodeId, bool> = BTreeMap::new();
+    let lines = listing.pasted.views.iter().flat_map(|view| &view.known.nodes);
+    for node in lines.filter(|node| !node.flags.has(Flags::MYSELF)) {
+        *is_missed.entry(node.id).or_default() |= is_failing(node) || !node.connected;
+    }
+    for Attributed { reply, members: possible } in replies {
+        let [at] = possible[..] else { continue };
+        let Member { line, listed, is_down: false, .. } = &mut members[at] else { continue };
+        let address = wrong_address(reply).filter(|_| is_missed.get(&line.id) == Some(&true));
+        let found = [address, failed_save(reply), full_memory(reply), pause(reply)];
+        listed.faults.extend(found.into_iter().flatten());
+    }
+    let views = own_views(&listing.pasted);
+    let has_joined_view = views.keys().any(|id| is_missed.contains_key(id));
+    let answers_as_listed = |member: &Member<'_>| {
+        listing.asked.get(&member.line.id).is_some_and(|it| is_at(listing, member.line, it))
+    };
+    let is_partition = members.iter().filter(|it| it.listed.is_cut_off).all(answers_as_listed);
+    let masters =
+        || views.values().filter(|view| view.teller().is_some_and(|it| !it.slots.is_empty()));
+    for Member { line, listed, is_down, .. } in members.iter_mut() {
+        let is_forgotten = |slot| {
+            let mut lines = masters().flat_map(|view| &view.known.nodes).peekable();
+            lines.peek().is_some() && lines.all(|it| it.id != line.id && !it.slots.contains(slot))
+        };
+        if *is_down && line.slots.iter().next().is_some_and(is_forgotten) {
+            listed.faults.push(ListedFault::Forgotten);
+        }
+        listed.is_silent = listing.unanswered.iter().any(|origin| is_at(listing, line, origin));
+        if listed.is_cut_off && is_partition {
+            listed.faults.push(ListedFault::Partitioned);
+        }
+        if has_joined_view && !is_missed.contains_key(&line.id) {
+            listed.faults.push(ListedFault::NotMember);
+        }
+    }
+    record_pods(listing, members);
+}
+
+fn failed_save(reply: &Reply) -> Option<ListedFault> {
+    let mut names = ["rdb_last_bgsave_status", "aof_last_write_status"].into_iter();
+    let name = names.find(|name| reply.field(name) == Some("err"))?;
+    Some(ListedFault::FailedSave(format!("{name}:err")))
+}
+
+pub(super) fn full_memory(reply: &Reply) -> Option<ListedFault> {
+    let limit: u64 = reply.setting("maxmemory")?.parse().ok()?;
+    let used = reply.number("used_memory")?;
+    (0 < limit && limit < used && reply.setting("maxmemory-policy") == Some("noeviction"))
+        .then(|| ListedFault::MemoryFull(format!("used_memory:{used}")))
+}
+
+fn pause(reply: &Reply) -> Option<ListedFault> {
+    let actions = reply.field("paused_actions").filter(|it| ["write", "all"].contains(it))?;
+    Some(ListedFault::WritesPaused(format!("paused_actions:{actions}")))
+}
+
+/// What a server announces, if that is not where it has answered.
+fn wrong_address(reply: &Reply) -> Option<ListedFault> {
+    let (host, port) = (reply.origin.host.as_deref()?, u64::from(reply.origin.port?));
+    let ip = reply.field("cluster-announce-ip").filter(|ip| !ip.is_empty()).unwrap_or(host);
+    let number = |name| reply.number(name).filter(|number| *number != 0);
+    let bus = number("cluster-announce-bus-port");
+    let is_ip = |text: &str| text.parse::<std::net::IpAddr>().is_ok();
+    // A name and an IP address may stand for the same machine.
+    let announced = if ip != host && !is_local(host) && is_ip(ip) == is_ip(host) {
+        ip.to_owned()
+    } else {
+        let listening = number("cluster-port").unwrap_or(port + BUS_PORT_OFFSET);
+        format!("{ip}:{port}@{}", bus.filter(|bus| *bus != listening)?)
+    };
+    Some(ListedFault::WrongAddress(shortened(&announced, MAX_ADDRESS_BYTES)))
+}
+
+/// Notes the unreachable nodes whose address no pod has, while pods run at addresses that no node has.
+fn record_pods(listing: &Listing, members: &mut [Member<'_>]) {
+    // Kubernetes names the pods of a StatefulSet `NAME-ORDINAL`.
+    let set = |pod: &Pod| pod.name.rsplit_once('-').map(|(name, _)| name.to_owned());
+    let matched: Vec<&Pod> = members.iter().filter_map(|it| listing.pod_of(it.line)).collect();
+    let sets: Vec<_> = matched.iter().map(|pod| set(pod)).collect();
+    let others = listing.pods.iter().filter(|pod| {
+        pod.is_running && !matched.contains(pod) && (sets.is_empty() || sets.contains(&set(pod)))
+    });
+    let missing = members.iter_mut().filter(|it| it.is_down && listing.pod_of(it.line).is_none());
+    for (member, pod) in missing.zip(others) {
+        member.listed.faults.push(ListedFault::NoPod(pod.ip.clone()));
+    }
+}

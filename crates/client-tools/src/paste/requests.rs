@@ -1,0 +1,114 @@
+//! Which servers a text has asked: where each view came from, and which requests had no answer.
+
+use super::homes::is_local;
+use super::nodes::is_link_state;
+use super::origin::Origin;
+use super::{PasteSource, Pasted, PastedView};
+use crate::shapes::topology::NodeLine;
+use crate::words::NodeId;
+use std::collections::BTreeMap;
+
+/// The commands and headings of a text.
+pub(super) struct Requests<'a> {
+    all: Vec<Request<'a>>,
+    /// Whether each heading stands between a node's view and its `INFO`, and not above both.
+    are_headings_below: bool,
+}
+
+struct Request<'a> {
+    /// Its line, from 1.
+    line: u32,
+    origin: Origin,
+    /// None for a heading.
+    command: Option<&'a str>,
+    /// The first line of the output; empty if there is none.
+    output: &'a str,
+}
+
+impl<'a> Requests<'a> {
+    pub(super) fn read(lines: &[&'a str], pasted: &Pasted) -> Requests<'a> {
+        let mut all: Vec<Request<'a>> = Vec::new();
+        for (line, text) in (1..).zip(lines.iter().map(|it| it.trim())) {
+            if let Some(origin) = Origin::of_command(text) {
+                all.push(Request { line, origin, command: Some(text), output: "" });
+            } else if let Some(origin) = Origin::of_heading(text) {
+                all.push(Request { line, origin, command: None, output: "" });
+            } else if let Some(last) = all.last_mut().filter(|it| it.output.is_empty())
+                && !is_connection_error(text)
+                && !text.starts_with("Warning: Using a password")
+            {
+                last.output = text;
+            }
+        }
+        let mut requests = Requests { all, are_headings_below: false };
+        requests.are_headings_below = pasted.views.iter().all(|view| {
+            let next = requests.around(view).1.first();
+            next.is_some_and(|it| it.command.is_none() && it.output == "# Server")
+        }) && 1 < pasted.views.len();
+        requests
+    }
+
+    /// The requests above the first line of a view, and those below it.
+    fn around(&self, view: &PastedView) -> (&[Request<'a>], &[Request<'a>]) {
+        self.all.split_at(self.all.partition_point(|it| it.line <= view.line))
+    }
+
+    /// Where each node was asked for its view.
+    pub(super) fn origins(&self, pasted: &Pasted) -> BTreeMap<NodeId, Origin> {
+        let mut origins = BTreeMap::new();
+        for (index, view) in pasted.views.iter().enumerate() {
+            let is_entry =
+                |it: &&NodeLine| view.source == PasteSource::Check && is_local(&it.address.ip);
+            let node = view.teller().or_else(|| view.known.nodes.first().filter(is_entry));
+            let origin = self.of_view(&pasted.views, index).map(|it| it.origin.clone());
+            origins.extend(node.map(|node| node.id).zip(origin));
+        }
+        origins
+    }
+
+    fn of_view(&self, views: &[PastedView], index: usize) -> Option<&Request<'a>> {
+        let (above, below) = self.around(&views[index]);
+        let start = index.checked_sub(1).map_or(0, |previous| views[previous].line);
+        let end = views.get(index + 1).map_or(u32::MAX, |next| next.line);
+        if self.are_headings_below {
+            return below.first().filter(|it| it.line < end);
+        }
+        let mut own = above.iter().rev().take_while(|it| start < it.line);
+        own.find(|it| it.command.is_some() || is_view(it.output))
+    }
+
+    /// Whether a view went through a program such as `grep`, and so may lack nodes.
+    pub(super) fn is_filtered(&self, view: &PastedView) -> bool {
+        let command = self.around(view).0.last().and_then(|it| it.command?.split_once("-cli "));
+        command.is_some_and(|(_, arguments)| arguments.contains('|'))
+    }
+
+    /// The servers that were asked and printed nothing, or refused the connection.
+    pub(super) fn unanswered(&self) -> Vec<Origin> {
+        let is_silent = |it: &&Request<'_>| {
+            it.output.is_empty() || self.are_headings_below && is_view(it.output)
+        };
+        self.all.iter().filter(is_silent).map(|it| it.origin.clone()).collect()
+    }
+}
+
+/// Empties the headings of the collecting command, and the errors of the servers that it could not reach.
+pub(super) fn clear(lines: &mut [&str]) {
+    let mut is_below_heading = false;
+    for line in lines.iter_mut().filter(|line| !line.trim().is_empty()) {
+        let text = line.trim();
+        is_below_heading = text.starts_with("== ") && Origin::of_heading(text).is_some()
+            || is_below_heading && is_connection_error(text);
+        if is_below_heading {
+            *line = "";
+        }
+    }
+}
+
+fn is_connection_error(line: &str) -> bool {
+    line.starts_with("Could not connect to ")
+}
+
+fn is_view(line: &str) -> bool {
+    line.split_whitespace().any(is_link_state)
+}

@@ -1,0 +1,174 @@
+//! What to do about a pasted cluster if remedies cannot be tried: its text lacks a deciding fact, or its copy the fault.
+
+use super::faults::is_only_in_text;
+use super::listed::{initial_view, listed};
+use crate::internal::diagnosis::{Cause, Diagnosis, Wording};
+use crate::internal::variables::{ListedFault, ListingGap as Gap};
+use crate::paste::internal::has_whole_layout;
+use crate::say::{text, word};
+use crate::shapes::Spec;
+use crate::shapes::message::Flags;
+use crate::shapes::spec::ContainerIx;
+use crate::what_if::listing;
+use crate::words::quote::for_shell;
+
+/// The body of the collecting command. A frozen server accepts the connection and never replies, so it needs `timeout`.
+const COLLECT: &str = r#"  echo "== $node"
+  printf '%s\n' 'cluster nodes' 'cluster info' info \
+    'config get cluster-* min-* repl-* append* save stop-*' |
+    timeout 5 redis-cli -h "${node%:*}" -p "${node##*:}"
+done > cluster.txt 2>&1"#;
+
+/// What takes the place of tried remedies.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum NextStep {
+    /// Ask every node.
+    Collect,
+    /// End the first cause, which the copy does not have.
+    Repair,
+    /// The text is complete, and shows a state that is changing or is not simulated.
+    CheckAgain,
+}
+
+impl NextStep {
+    /// None if the remedies can be tried on the copy.
+    pub(crate) fn of(spec: &Spec, diagnosis: &Diagnosis) -> Option<NextStep> {
+        let is_unclear = |it: &Cause| matches!(it, Cause::Unreachable { .. } | Cause::NoPod { .. });
+        match diagnosis.causes().next()? {
+            cause if is_only_in_text(cause) => Some(NextStep::Repair),
+            Cause::Gap { gap: Gap::MixedVersions | Gap::Settings | Gap::Zones, .. } => {
+                Some(NextStep::CheckAgain)
+            }
+            _ if !has_deciding_facts(spec, diagnosis) || diagnosis.causes().any(is_unclear) => {
+                Some(NextStep::Collect)
+            }
+            Cause::Gap { .. } | Cause::NotMember { .. } if !diagnosis.is_down => {
+                Some(NextStep::CheckAgain)
+            }
+            _ => None,
+        }
+    }
+
+    /// The possible causes, the usual remedies, and last the step itself.
+    pub(crate) fn sentences(
+        self,
+        wording: Wording<'_>,
+        spec: &Spec,
+        diagnosis: &Diagnosis,
+    ) -> Vec<String> {
+        let lang = wording.lang;
+        match (self, diagnosis.causes().next()) {
+            (NextStep::Collect, _) => {
+                let mut all = possible_causes(wording, spec, diagnosis);
+                all.extend(diagnosis.causes().find_map(usual_remedies).map(|id| word(lang, id)));
+                let nodes = missing_output(spec);
+                let args = [("count", nodes.len().into()), ("nodes", wording.names(&nodes).into())];
+                all.push(text(lang, "outage-next.collect", &args));
+                all
+            }
+            (NextStep::Repair, Some(cause)) => {
+                vec![word(lang, &["outage-next", cause.name()].join("."))]
+            }
+            _ => vec![word(lang, "outage-next")],
+        }
+    }
+
+    /// The shell command that carries it out, if there is one.
+    pub(crate) fn command(self, spec: &Spec) -> Option<String> {
+        (self == NextStep::Collect).then(|| {
+            let address = |(ix, _)| {
+                let server = Some(listed(spec, ix)).filter(|it| !it.has_no_address)?;
+                let (host, port) = listing::address(spec, ix)?;
+                let pod = server.faults.iter().find_map(|fault| match fault {
+                    ListedFault::NoPod(ip) => Some(ip),
+                    _ => None,
+                });
+                let host = pod.unwrap_or(&host).trim_matches(['[', ']']);
+                Some(for_shell(&format!("{host}:{port}")))
+            };
+            let nodes: Vec<String> = spec.servers().filter_map(address).collect();
+            format!("for node in {}; do\n{COLLECT}", nodes.join(" "))
+        })
+    }
+}
+
+/// Whether the text shows which nodes run and which have the data.
+pub(super) fn has_deciding_facts(spec: &Spec, diagnosis: &Diagnosis) -> bool {
+    has_whole_layout(spec)
+        && (missing_output(spec).is_empty()
+            || diagnosis.causes().all(|it| shows_all_candidates(spec, it)))
+}
+
+/// Whether a cause is about a master that a majority has marked as failed, and the text has the `INFO` of all its replicas.
+fn shows_all_candidates(spec: &Spec, cause: &Cause) -> bool {
+    let (Cause::FailingOver { master, replicas }
+    | Cause::StaleReplica { master, replicas }
+    | Cause::UnsyncedReplica { master, replicas }
+    | Cause::FailoverDisabled { master, replicas }) = cause
+    else {
+        return false;
+    };
+    let own_line = |ix| initial_view(spec, ix).myself().cloned();
+    let Some(id) = own_line(*master).map(|it| it.id) else { return false };
+    let marks_failed = |ix: &ContainerIx| {
+        initial_view(spec, *ix).node(id).is_some_and(|it| it.flags.has(Flags::FAIL))
+    };
+    let is_replica = |ix| own_line(ix).is_none_or(|it| it.master == Some(id));
+    replicas.iter().all(marks_failed)
+        && spec.servers().all(|(ix, _)| listed(spec, ix).has_info || !is_replica(ix))
+}
+
+/// Whether the text lists a node as failed or suspected, so that its copy begins stopped.
+pub(crate) fn is_listed_down(spec: &Spec, ix: ContainerIx) -> bool {
+    spec.container(ix).is_some_and(|it| it.down)
+}
+
+/// The nodes whose output is needed. A majority of the masters speaks for the nodes that it cannot reach, because
+/// those cannot take writes. A minority does not: the others may be serving behind a partition.
+fn missing_output(spec: &Spec) -> Vec<ContainerIx> {
+    let servers: Vec<_> = spec.servers().map(|(ix, _)| (ix, listed(spec, ix))).collect();
+    let (mut masters, mut answering) = (0, 0);
+    for view in servers.iter().filter(|it| it.1.has_view).map(|it| initial_view(spec, it.0)) {
+        masters = masters.max(view.nodes.iter().filter(|it| !it.slots.is_empty()).count());
+        answering += usize::from(view.myself().is_some_and(|it| !it.slots.is_empty()));
+    }
+    let missing = servers.into_iter().filter(|(ix, server)| {
+        if is_listed_down(spec, *ix) {
+            2 * answering <= masters && !server.is_silent && !server.has_no_address
+        } else {
+            !(server.has_view && server.has_info && server.ambiguous.is_empty())
+        }
+    });
+    missing.map(|(ix, _)| ix).collect()
+}
+
+fn possible_causes(wording: Wording<'_>, spec: &Spec, diagnosis: &Diagnosis) -> Vec<String> {
+    let named: Vec<ContainerIx> = diagnosis.causes().flat_map(Cause::nodes).collect();
+    let nodes = || spec.servers().map(|(ix, _)| ix).filter(|ix| named.contains(ix));
+    let lacks_address = |ix: &ContainerIx| listed(spec, *ix).has_no_address;
+    let silent = nodes().filter(|ix| is_listed_down(spec, *ix) && !lacks_address(ix));
+    let groups: [(&str, Vec<ContainerIx>); 2] = [
+        ("outage-possible", silent.collect()),
+        ("outage-possible.noaddr", nodes().filter(lacks_address).collect()),
+    ];
+    let groups = groups.iter().filter(|(_, nodes)| !nodes.is_empty());
+    groups
+        .map(|(id, nodes)| text(wording.lang, id, &[("nodes", wording.names(nodes).into())]))
+        .collect()
+}
+
+fn usual_remedies(cause: &Cause) -> Option<&'static str> {
+    Some(match cause {
+        Cause::Gap { gap: Gap::HalfOpen, .. } | Cause::OpenSlot { .. } => "outage-usual.open-slot",
+        Cause::Gap { gap: Gap::NoMaster, .. }
+        | Cause::UncoveredSlots { .. }
+        | Cause::NoReplica { .. } => "outage-usual.slots",
+        Cause::NoPod { .. }
+        | Cause::AddressesChanged { .. }
+        | Cause::Unreachable { .. }
+        | Cause::NoAddress { .. } => "outage-usual.address",
+        Cause::TooFewReplicas { .. } | Cause::WrongCredentials { .. } => "outage-usual.replicas",
+        Cause::Gap { .. } | Cause::NotMember { .. } | Cause::Unknown => return None,
+        _ => "outage-usual",
+    })
+}
