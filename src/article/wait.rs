@@ -23,6 +23,10 @@ const CHANGES: &str = "stop,kill,pkill,killall,pause,unpause,start,restart,up,do
     create,add-node,del-node,reshard,rebalance,fix,bgsave,bgrewriteaof,ex,px,setex,psetex,expire,pexpire";
 /// A comment such as "wait 5 seconds for a reply" describes a command with one of these words.
 const BLOCKING: &str = "wait,waitaof,blpop,brpop,blmove,blmpop,bzpopmin,bzpopmax,block,until,while";
+/// The words after one of these are only data, as in `grep Up`.
+const READERS: &str = "get,mget,hget,hgetall,exists,ttl,keyslot,grep,egrep";
+/// The longest wait that can pass at once.
+pub(crate) const MAX_WAIT_S: u64 = 600;
 
 /// When a command runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -53,7 +57,7 @@ pub(super) struct PendingWait {
 
 impl PendingWait {
     pub(super) fn add_comment(&mut self, comment: &WaitComment) {
-        if comment.is_stated {
+        if comment.is_stated && (comment.is_explicit || comment.length.0 <= MAX_WAIT_S * 1000) {
             let earlier = self.stated.filter(|_| comment.is_additional).unwrap_or_default();
             self.stated = self.stated.max(Some(Millis(earlier.0.saturating_add(comment.length.0))));
         } else {
@@ -75,24 +79,47 @@ impl PendingWait {
         }
     }
 
+    /// Adds the comments on the time before a command, and puts those on the time after it into `later`.
+    fn add_comments(&mut self, command: &Command, later: &mut Vec<WaitComment>) {
+        let text = without_comment(&command.text);
+        let is_sleep = sleep_us(text).is_some();
+        let is_blocking = !is_sleep && has_word(text, BLOCKING);
+        let follows = |comment: &WaitComment| {
+            comment.earlier_commands.is_some_and(|it| has_word(text, it)) && is_change(text)
+        };
+        // "Stop both and wait" may stand above several commands.
+        if !(later.iter().all(follows)
+            && command.wait_comments.is_empty()
+            && command.wait_remark.is_none())
+        {
+            later.drain(..).for_each(|it| self.add_comment(&it));
+        }
+        let remark = command.wait_remark.iter().filter(|_| !is_sleep).map(|it| {
+            let is_next = it.is_instruction || it.is_next_step && has_word(text, comment::STOPS);
+            (it, is_next && is_change(text))
+        });
+        for (comment, is_later) in command.wait_comments.iter().map(|it| (it, false)).chain(remark)
+        {
+            if describes_argument(comment, text) {
+                self.mentioned = self.mentioned.max(Some(comment.length));
+            } else if is_later || follows(comment) {
+                later.push(comment.clone());
+            } else if !(is_blocking && comment.is_instruction && comment.has_other_words) {
+                self.add_comment(comment);
+            }
+        }
+    }
+
     /// Sets [`Command::timing`] for the commands of a block.
     #[inline(never)]
     pub(super) fn schedule(&mut self, commands: &mut [Command]) {
         // The commands for which the last stated wait has held.
         let mut timed: Vec<String> = Vec::new();
+        let mut later = Vec::new();
         for command in commands {
             let text = without_comment(&command.text);
             let is_sleep = sleep_us(text).is_some();
-            let remark = command.wait_remark.as_ref().filter(|_| !is_sleep);
-            let later_remark = remark.filter(|it| it.is_instruction && is_change(text));
-            let comments =
-                command.wait_comments.iter().chain(remark.filter(|_| later_remark.is_none()));
-            let is_blocking = !is_sleep && has_word(text, BLOCKING);
-            for comment in comments {
-                if !(is_blocking && comment.is_instruction && comment.has_other_words) {
-                    self.add_comment(comment);
-                }
-            }
+            self.add_comments(command, &mut later);
             let parts = || text.split([';', '&', '\n']);
             self.add_sleeps(parts());
             if is_sleep || command.skip_reason.is_some() {
@@ -114,9 +141,17 @@ impl PendingWait {
                 timed.push(text.to_owned());
                 self.add_sleeps(parts().rev().take(1));
             }
-            later_remark.into_iter().for_each(|it| self.add_comment(it));
         }
+        later.iter().for_each(|it| self.add_comment(it));
     }
+}
+
+/// Whether a comment only explains a number in a command, as "give it a minute" does for `EXPIRE a 60`.
+fn describes_argument(comment: &WaitComment, text: &str) -> bool {
+    let mut numbers = text.split(' ').filter_map(|it| it.parse::<u64>().ok());
+    !comment.is_explicit
+        && is_change(text)
+        && numbers.any(|it| 0 < it && [it, it.saturating_mul(1000)].contains(&comment.length.0))
 }
 
 /// The comments on time among the remarks with which `lines` end.
@@ -131,9 +166,18 @@ pub(super) fn final_comments(lines: &[String]) -> Vec<WaitComment> {
 /// Whether a command starts something that takes time. A script may.
 pub(crate) fn is_change(text: &str) -> bool {
     let name = text.split_whitespace().next().unwrap_or_default();
-    has_word(text, CHANGES)
+    // What `echo` prints into a pipe may be a command.
+    let is_message = |part: &str| part.trim_start().starts_with("echo ") && !text.contains('|');
+    text.split([';', '&', '|', '(', ')', '`', '\n'])
+        .any(|it| !is_message(it) && has_change_word(it))
         || text.contains(".sh")
         || !is_redis(name) && DIRECTIVES.iter().any(|it| it.name == name && it.is_live())
+}
+
+fn has_change_word(command: &str) -> bool {
+    let command = command.to_ascii_lowercase().replace("config get", "get");
+    let words = command.split(' ').take_while(|word| !READERS.split(',').any(|it| it == *word));
+    has_word(&words.collect::<Vec<_>>().join(" "), CHANGES)
 }
 
 fn has_word(text: &str, names: &str) -> bool {

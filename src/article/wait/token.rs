@@ -14,12 +14,26 @@ pub(super) enum Token {
     Wait,
     /// A verb that does so only beside a duration, unlike in "pause the master for 5 seconds".
     Pause,
+    /// A verb that may also describe a setting, as in "give the key 5 seconds".
+    Give,
     /// A word that makes the next duration a time that has passed.
     After,
     /// A word that does so for the previous duration.
     Later,
+    /// The same in languages that also use it for "expires after 5 seconds".
+    AfterSuffix,
+    /// A word that makes the next duration a time that has not passed.
+    Before,
     /// A word that says that no time passes.
     Now,
+    /// A word that says that no time passes after some event.
+    RightAfter,
+    /// An event that the cluster takes time to reach.
+    Recovery,
+    /// A verb for stopping a server.
+    Stop,
+    /// A verb for starting one.
+    Start,
     /// A verb that tells the reader to run the command.
     Check,
     /// A word that adds a wait to the previous one.
@@ -54,6 +68,13 @@ impl Token {
             "pause" => Token::Pause,
             "after" => Token::After,
             "later" => Token::Later,
+            "give" => Token::Give,
+            "after-suffix" => Token::AfterSuffix,
+            "before" => Token::Before,
+            "right-after" => Token::RightAfter,
+            "recovery" => Token::Recovery,
+            "stop" => Token::Stop,
+            "start" => Token::Start,
             "now" => Token::Now,
             "check" => Token::Check,
             "more" => Token::More,

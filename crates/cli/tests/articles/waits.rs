@@ -30,6 +30,9 @@ fn a_comment_states_a_wait_in_many_wordings() {
             Wait for 7002 to fail (about 30 seconds)|The timeout is 5 seconds, so wait 30 seconds|Wait 30,000 ms|\
             It is still up after 30 seconds|Let 30 seconds pass|After a 30-second wait|Try again in 30 seconds|\
             After 30 seconds the cluster will be down|30 seconds after the stop|Wait 30 seconds (timeout: 60 s)|\
+            Wait for the node timeout (30 seconds)|Wait for the timeout to expire, about 30 seconds|Check in 30 seconds|\
+            After the node timeout (30 s)|Wait 30 seconds if you can|30 seconds later the cluster will be down|\
+            Give it 30 seconds before you check|30초 후 설정 확인|타임아웃(30초) 대기|노드 타임아웃(30초)이 지나면|잠시(30초) 후|30여 초 후|\
             30초 대기|30초 후|약 30초 뒤에 확인|30초간 기다립니다|2. 30초가 지난 뒤|삼십 초 정도 기다린다|30초 경과|\
             30초 동안 페일오버를 기다린 다음|타임아웃이 5초이므로 30초 대기|페일오버 대기 (30초)|30초 이후|等待30秒|30秒後",
         ),
@@ -43,12 +46,19 @@ fn a_comment_states_a_wait_in_many_wordings() {
         ),
         (Some(25_000), "Wait twenty-five seconds|Wait 25 more seconds|이십오 초 후"),
         (Some(500), "Wait 0.5 seconds|500ms later|0.5초 후|Wait half a second"),
-        (Some(0), "Immediately, with no downtime|Read it right away|즉시 확인"),
+        (
+            Some(0),
+            "Immediately, with no downtime|Read it right away|즉시 확인|Right after the stop|중지 직후|중지하자마자",
+        ),
         (
             None,
             "Wait a few seconds|After the failover|The key expires after 30 seconds|Lock for 5 seconds|\
             Do not wait 30 seconds|Pause the master for 30 seconds|After a second failover|After 1M writes|\
             The client will wait 5 seconds|The password lasts 30 seconds|It does not fail immediately|\
+            Right after the failover|Immediately after the replica is promoted|승격 직후|Get all keys at once|바로 이 키|\
+            The key is deleted after 10 seconds|Before 10 seconds have passed|Less than 10 seconds later|10초 후 삭제된다|\
+            10초 뒤에 사라지는 키|10초가 지나기 전|Sessions end after an hour|Allow 5 requests a minute|\
+            Wait for the failover (timeout: 5 s)|TTL(10초) 후 만료|\
             Wait for the 5 second timeout|잠시 후|몇 초 대기|30초 후 만료|노드 2 초기화 후|30초 기다리지 않고",
         ),
     ] {
@@ -69,6 +79,19 @@ fn a_wait_counts_once_and_holds_until_the_next_change() {
         ("$ sleep 1\n7001> ping\n# After the failover", None),
         ("$ sleep 1\n$ docker stop a", None),
         ("$ sleep 1\n> crash 7001", None),
+        (
+            "$ sleep 1\n> config get port\n> get start\n$ docker ps | grep Up\n$ echo it is up",
+            Some(0),
+        ),
+        ("$ sleep 1\n$ echo cluster failover | redis-cli -p 7004", None),
+        ("# Stop both and wait 30 seconds\n$ docker stop a\n$ docker stop b", Some(30_000)),
+        ("# Stop it and wait 30 seconds\n$ docker stop a\n$ sleep 30", Some(0)),
+        ("# 재시작 후 30초 대기\n$ docker start a", Some(30_000)),
+        ("# 중지 후 30초 대기\n$ docker start a", None),
+        ("# Wait 30 seconds and stop it\n$ docker stop a", None),
+        ("$ docker stop a # then check after 30 seconds", Some(30_000)),
+        ("$ docker stop a # 30초 대기 후 확인", Some(30_000)),
+        ("$ docker stop a # 30초 대기 후 중지", None),
     ] {
         assert_eq!(stated(&format!("{lines}\n{INFO}")), length, "{lines}");
     }
@@ -159,4 +182,16 @@ fn every_kind_of_join_settles_before_the_next_command() {
     }
     let lines = "7001> cluster meet 127.0.0.1 7999\n$ redis-cli -p 7001 cluster nodes | grep -c handshake\n1";
     passes("join", &block(lines), &[]);
+}
+
+#[test]
+fn a_comment_that_explains_an_expiry_is_no_wait() {
+    for lines in [
+        "# 1시간 후 삭제\n> set b 1 ex 3600",
+        "> set b 1 ex 60 # give it 60 seconds",
+        "> set b 1 ex 5\n# Let it live for a minute\n> expire b 60",
+    ] {
+        passes("explained-expiry", &block(&format!("{lines}\n> get b\n\"1\"")), &[]);
+    }
+    assert_eq!(stated("# Wait 10 seconds for the lock\n> set b 1 nx ex 10"), Some(10_000));
 }

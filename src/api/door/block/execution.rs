@@ -16,7 +16,7 @@ use crate::app::session::block_command::{
 use crate::article::compare::{self, Source};
 use crate::article::plain_line;
 use crate::article::skipped::unpacked_folder;
-use crate::article::wait::{is_change, sleep_us, without_comment};
+use crate::article::wait::{MAX_WAIT_S, is_change, sleep_us, without_comment};
 use crate::protocol::msg::Msg;
 use crate::say;
 use crate::sim::ClientId;
@@ -29,7 +29,6 @@ const SLEEP_STEP: Millis = Millis(250);
 /// A command that takes longer keeps running, and the next one starts.
 const TIMEOUT: Millis = Millis::from_s(120);
 const MAX_LOG_WAIT: Millis = Millis::from_s(60);
-const MAX_SLEEP_S: u64 = 600;
 /// The narration skips to the end of a longer command.
 const MAX_NARRATED: Millis = Millis::from_s(1);
 /// How a terminal shows Ctrl-C.
@@ -61,8 +60,8 @@ pub(super) struct Execution {
 }
 
 pub(super) fn check_wait_limit(span_us: u64) -> Result<(), String> {
-    if MAX_SLEEP_S * 1_000_000 < span_us {
-        return Err(format!("a line can wait for at most {MAX_SLEEP_S} seconds"));
+    if MAX_WAIT_S * 1_000_000 < span_us {
+        return Err(format!("a line can wait for at most {MAX_WAIT_S} seconds"));
     }
     Ok(())
 }
