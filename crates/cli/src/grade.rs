@@ -59,7 +59,7 @@ pub(crate) fn grade(options: &GradeOptions) -> Result<(String, ExitCode), String
         .chain(roster);
     if file
         .canonicalize()
-        .is_ok_and(|file| inputs.flat_map(Path::canonicalize).any(|it| it == file))
+        .is_ok_and(|file| inputs.flat_map(Path::canonicalize).any(|it| file.starts_with(it)))
     {
         return Err(format!("{} is also an input: give --output another name", file.display()));
     }

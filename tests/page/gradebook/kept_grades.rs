@@ -82,3 +82,15 @@ fn a_group_s_work_counts_for_no_student_and_stops_the_upload_until_it_is_removed
     teacher.deliver(Message::Submitters(SubmittersMessage::RemoveRow(2)));
     assert_eq!(grades(&mut teacher), ["5", "0"]);
 }
+
+#[test]
+fn a_damaged_link_beside_a_good_one_holds_back_the_grade_until_it_is_resent() {
+    let (mut teacher, link) = (class(""), set("Bob", &[false, true]));
+    add(&mut teacher, "bob_12_90_a.txt", &set("Bob", &[false, false]));
+    add(&mut teacher, "bob_12_91_b.txt", &link[..link.len() - 12]);
+    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::DismissProblems));
+    assert!(teacher.view().gradebook.problems.is_empty());
+    assert_eq!(grades(&mut teacher), ["5", ""]);
+    teacher.paste(&link);
+    assert_eq!(grades(&mut teacher), ["5", "5"]);
+}

@@ -167,3 +167,54 @@ fn output_writes_utf_8_and_replaces_no_input() {
     std::fs::remove_file(&file).expect("it was written");
     assert!(upload(1, CANVAS, &[], &["--output", "r.csv"]).1.contains("also an input"));
 }
+
+#[test]
+fn output_replaces_no_file_in_an_input_folder() {
+    assert!(upload(1, CANVAS, &[], &["--output", "mail.txt"]).1.contains("also an input"));
+}
+
+#[test]
+fn unread_work_counts_as_handed_in() {
+    for (roster, work, missing) in [
+        (&*worksheet("Submitted for grading", ""), &[][..], 0),
+        (CANVAS, &[("raybob_12_90_work.pdf", "\0\u{1}")], 0),
+        (CANVAS, &[], 1),
+    ] {
+        let report = upload(0, roster, work, &[]).1;
+        assert!(report.contains(&format!(", {missing} with nothing handed in")), "{report}");
+    }
+}
+
+#[test]
+fn work_with_an_extension_is_graded_only_if_it_is_known_to_be_final() {
+    let work = [(BOB, &*hand_in("Bob Ray", None))];
+    let extended = |status| worksheet(&format!("{status} - 8 mei 2027 09:00"), "");
+    assert_left_alone(&extended("Concept (niet ingestuurd)"), &work, "extension");
+    for status in ["Submitted for grading", "Remis pour évaluation"] {
+        assert_eq!(upload(0, &extended(status), &work, &[]).0[3], "0");
+    }
+}
+
+#[test]
+fn a_good_link_does_not_replace_a_damaged_one_in_the_same_file() {
+    let link = solved("Bob Ray");
+    let both = format!("{}\n\n{}", hand_in("Bob Ray", None), &link[..link.len() - 12]);
+    assert_left_alone(CANVAS, &[("Bob Ray.txt", &both)], "Some work");
+}
+
+#[test]
+fn a_minus_is_a_grade_on_a_scale_that_has_it() {
+    let roster = worksheet("Submitted for grading", "-").replace("Maximum grade", "Scale");
+    let roster = roster.replace("10.00", "-   o   +");
+    let (row, report) =
+        upload(0, &roster, &[(BOB, &solved("Bob Ray"))], &["--thresholds", "50,80"]);
+    assert!(row[3] == "-" && report.contains("--overwrite"), "{report}");
+}
+
+#[test]
+fn every_zero_in_canvas_is_listed() {
+    let rows: Vec<_> =
+        ('a'..='z').zip(20..).map(|(it, id)| format!("\"K{it}, Cy\",{id},,")).collect();
+    let report = upload(0, &format!("{CANVAS}\n{}", rows.join("\n")), &[], &[]).1;
+    assert!(report.contains("Ky, Cy; Kz, Cy."), "{report}");
+}

@@ -34,10 +34,20 @@ impl UnreadInput<'_> {
         *self.error != InputError::NoHandIn && !PICTURES.iter().any(|it| name.ends_with(it))
     }
 
+    fn is_line_of(&self, path: &str) -> bool {
+        !path.is_empty() && self.source.strip_prefix(path).is_some_and(|it| it.starts_with(':'))
+    }
+
     /// Whether its student still lacks a score, so that their row names it.
-    pub(crate) fn is_outstanding(&self, table: &ScoreTable<'_>) -> bool {
-        let mut scores = self.rows.iter().map(|row| &table.students[*row].scores);
-        scores.any(|it| it.is_empty() || it.contains(&None))
+    pub(crate) fn is_outstanding(
+        &self,
+        table: &ScoreTable<'_>,
+        unknown: &[Option<UnknownScore>],
+    ) -> bool {
+        self.rows.iter().any(|row| {
+            let scores = &table.students[*row].scores;
+            scores.is_empty() || scores.contains(&None) || unknown[*row].is_some()
+        })
     }
 }
 
@@ -64,14 +74,20 @@ impl Grader {
         inputs.collect()
     }
 
-    /// Forgets the unreadable inputs, except those that keep a student from getting 0.
+    /// Forgets the unreadable inputs, except those that leave a student's score unknown.
     pub(crate) fn dismiss_unreadable(&mut self) {
         let table = self.table();
+        let unknown = self.unknown_totals(&table);
         let is_needed = |it: &UnreadInput<'_>| {
-            it.is_outstanding(&table) || (it.has_account && !table.has_roster)
+            it.is_outstanding(&table, &unknown) || (it.has_account && !table.has_roster)
         };
         let needed = self.unread_inputs().into_iter().filter(is_needed);
         self.book.unreadable = needed.map(|it| (it.source.to_owned(), it.error.clone())).collect();
+    }
+
+    /// For each row, why its mean of all columns is not known.
+    pub(crate) fn unknown_totals(&self, table: &ScoreTable<'_>) -> Vec<Option<UnknownScore>> {
+        self.unknown_scores(table, &(0..table.columns.len()).collect::<Vec<_>>())
     }
 
     /// For each row, why its mean of these columns is not known.
@@ -91,11 +107,15 @@ impl Grader {
                 && columns.iter().all(|it| student.scores[*it].is_some());
             if is_decided || student.mean(columns) == Some(100) {
                 None
-            } else if (!has_work || roster.is_draft(row)) && roster.has_extension(row) {
+            } else if roster.has_extension(row) && !(has_work && roster.is_final(row)) {
                 Some(UnknownScore::Extension)
             } else if has_work {
-                let mut receipts = owners.receipts[row].iter().map(|it| &self.book.receipts[it.0]);
-                let is_resent = receipts.any(|it| it.submitter.account.is_none());
+                let receipts = owners.receipts[row].iter().map(|it| &self.book.receipts[it.0]);
+                let entries = || columns.iter().flat_map(|it| &student.entries[*it]);
+                let is_resent = receipts
+                    .filter(|it| it.submitter.account.is_none())
+                    .filter(|it| !own.iter().any(|input| input.is_line_of(&it.path)))
+                    .any(|it| entries().any(|entry| it.entries.contains(&entry.id)));
                 self.is_incomplete(student, columns, &own, is_resent)
                     .then_some(UnknownScore::Incomplete)
             } else {
@@ -123,7 +143,7 @@ impl Grader {
             .any(|it| columns.contains(&it))
     }
 
-    /// With `is_resent`, a hand-in came from outside the learning system and replaces what was unreadable there.
+    /// With `is_resent`, a hand-in for these columns was sent separately and replaces what was unreadable.
     fn is_incomplete(
         &self,
         student: &StudentScores<'_>,

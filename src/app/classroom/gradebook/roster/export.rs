@@ -47,7 +47,7 @@ impl ClassRoster {
         let cell = column.and_then(|it| self.sheet.rows[row].get(it)).map_or("", |it| it.trim());
         if self.is_locked(row, column) {
             GradeCell::Locked
-        } else if matches!(cell, "" | "-") || percent.is_some_and(|it| scale.is_grade_for(cell, it))
+        } else if scale.is_ungraded(cell) || percent.is_some_and(|it| scale.is_grade_for(cell, it))
         {
             GradeCell::Writable
         } else {

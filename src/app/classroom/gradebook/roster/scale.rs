@@ -57,6 +57,12 @@ impl GradeScale {
             .then(|| GradeScale::Levels(starts.into_iter().zip(levels.iter().cloned()).collect()))
     }
 
+    /// Moodle writes `-` for no grade, but a named scale can have it as a level.
+    pub(super) fn is_ungraded(&self, cell: &str) -> bool {
+        matches!(cell, "" | "-")
+            && !matches!(self, GradeScale::Levels(all) if all.iter().any(|it| it.1 == cell))
+    }
+
     /// Whether a cell holds the grade for this percentage. A system writes `8.4` back as `8.40` or `8,40`.
     pub(super) fn is_grade_for(&self, cell: &str, percent: usize) -> bool {
         let grade = self.grade(percent);

@@ -10,8 +10,8 @@ impl ClassRoster {
     /// Whether the student has submitted something; None if the roster does not say.
     pub(crate) fn has_submitted(&self, student: usize) -> Option<bool> {
         let (columns, row) = (self.system.worksheet()?, self.cells_of(student));
-        if self.has_status(student, "submitted")
-            || self.is_draft(student)
+        if self.is_final(student)
+            || self.has_status(student, "draft")
             || row.iter().any(|it| holds_hand_in(it))
         {
             Some(true)
@@ -25,8 +25,9 @@ impl ClassRoster {
         }
     }
 
-    pub(crate) fn is_draft(&self, student: usize) -> bool {
-        self.has_status(student, "draft")
+    /// Whether the work is submitted for grading. A status in an unknown language may mean a draft.
+    pub(crate) fn is_final(&self, student: usize) -> bool {
+        self.has_status(student, "submitted")
     }
 
     pub(crate) fn has_extension(&self, student: usize) -> bool {

@@ -74,9 +74,11 @@ pub(super) fn problems(lang: Lang, grader: &Grader) -> Vec<String> {
         grader.report.items.iter().filter(|it| matches!(it.1, InputOutcome::Unreadable(_)));
     let listed: BTreeSet<&String> = unreadable.map(|(source, _)| source).gather();
     let table = grader.table();
+    let unknown = grader.unknown_totals(&table);
     let earlier = grader.book.unreadable.iter().zip(grader.unread_inputs());
-    let earlier = earlier
-        .filter(|((source, _), input)| !listed.contains(source) && !input.is_outstanding(&table));
+    let earlier = earlier.filter(|((source, _), input)| {
+        !listed.contains(source) && !input.is_outstanding(&table, &unknown)
+    });
     // A later input with the same source may be another student's, so it removes no warning.
     let earlier = earlier.map(|((source, error), _)| {
         format!("{source}: {} {}", input_error(lang, error), word(lang, "account-earlier"))

@@ -149,11 +149,16 @@ fn cells(lang: Lang, titles: &[String], rows: &[StudentRow], in_words: bool) -> 
 }
 
 fn summary(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> String {
-    let owners = grader.owners();
+    let (owners, roster, unread) = (grader.owners(), grader.roster(), grader.unread_inputs());
+    let is_missing = |row: &usize| {
+        owners.receipts[*row].is_empty()
+            && roster.has_submitted(*row) != Some(true)
+            && !unread.iter().any(|it| it.rows.contains(row))
+    };
     let args = [
         ("students", Arg::from(table.students.len())),
         ("roster", (table.students.len() - owners.others.len()).into()),
-        ("missing", owners.receipts.iter().filter(|it| it.is_empty()).count().into()),
+        ("missing", (0..owners.receipts.len()).filter(is_missing).count().into()),
         ("others", owners.others.len().into()),
     ];
     match table.students.len() {

@@ -104,11 +104,11 @@ pub(crate) fn upload_summary(
         ("roster-locked", CellOutcome::Locked),
     ] {
         let found = cells.iter().filter(|it| it.outcome == outcome);
-        sentences.extend(listing(
-            lang,
-            id,
-            found.map(|it| roster.students[it.student].name.clone()).collect(),
-        ));
+        let names: Vec<&str> = found.map(|it| &*roster.students[it.student].name).collect();
+        if !names.is_empty() {
+            // The teacher has to check every one, and Canvas's names contain commas.
+            sentences.push(text(lang, id, &[("list", names.join("; ").into())]));
+        }
     }
     Some(sentences.join(" "))
 }

@@ -143,13 +143,13 @@ fn note_unknown_scores(
     table: &ScoreTable<'_>,
     rows: &mut [SubmissionNotes],
 ) {
-    let columns: Vec<usize> = (0..table.columns.len()).collect();
-    for (row, reason) in rows.iter_mut().zip(grader.unknown_scores(table, &columns)) {
+    let unknown = grader.unknown_totals(table);
+    for (row, reason) in rows.iter_mut().zip(&unknown) {
         let note = reason.and_then(|it| kept_grades::unknown_note(lang, it));
         row.is_unknown = note.is_some();
         row.notes.extend(note);
     }
-    for input in grader.unread_inputs().iter().filter(|it| it.is_outstanding(table)) {
+    for input in grader.unread_inputs().iter().filter(|it| it.is_outstanding(table, &unknown)) {
         let note = text(lang, "submitters-note-file", &[("file", input.source.into())]);
         input.rows.iter().for_each(|row| rows[*row].notes.push(note.clone()));
     }
