@@ -153,6 +153,19 @@ fn the_last_command_takes_effect_before_the_task_is_left() {
 }
 
 #[test]
+fn a_hand_in_right_after_closing_the_gap_has_the_settled_score() {
+    let file = include_str!("../../www/lessons/en/exercise-missing-slots.md");
+    let week = link(Handout::File(file.into()), 1, true);
+    let mut ada = Tab::student_of(&week, &[]);
+    let task = ada.session.class.lesson().expect("a lesson").0.parts[0].task.clone();
+    let Task::Exercise(task) = task else { panic!("it is an exercise") };
+    ada.class(ClassMsg::Do(task.solution[0].clone()));
+    assert_eq!(view::of(&ada.session).class.expect("a task").place, "Student: Ada");
+    let (code, shown) = ada.scored_hand_in();
+    assert_eq!([shown, score(&graded(Vec::new(), &[&week, &code]), 0)], [Some(50); 2]);
+}
+
+#[test]
 fn a_wrong_answer_costs_one_point_and_a_restart_costs_none() {
     let lines = ["=1", "$ set b 1", "$ set f 1", "wait 30 s"];
     let mut ada = Tab::student_of(&week(1), &lines);
