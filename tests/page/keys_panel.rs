@@ -55,6 +55,28 @@ fn traffic_mode(tab: &mut Tab) -> String {
 }
 
 #[test]
+fn the_preview_of_a_list_in_another_format_says_that_each_line_is_one_key() {
+    let mut tab = Tab::new();
+    let mut preview = |text: &str| {
+        send(&mut tab, KeysMessage::Type(text.into()));
+        panel(&mut tab).add
+    };
+    for (text, format) in [
+        ("[\n\"user:1\"\n]", "JSON"),
+        ("key,type\nuser:1,string\nuser:2,hash", "CSV"),
+        ("127.0.0.1:7001: user:1\nuser:2\n127.0.0.1:7002: user:3", "--cluster call"),
+    ] {
+        let add = preview(text);
+        assert_has(&add.note, &format!("{format}, but each line was taken as one key"));
+        assert_eq!(add.button.label, "Add 3");
+    }
+    for text in ["{a}:1\n{a}:2", "a,b c,d", "a,b:1..3\nc,d:1..3"] {
+        let note = preview(text).note;
+        assert!(note.starts_with("Preview") && !note.contains("each line"), "{text}: {note}");
+    }
+}
+
+#[test]
 fn the_preview_says_where_the_keys_then_go_and_undo_removes_them() {
     let mut tab = Tab::new();
     send(&mut tab, KeysMessage::Type("user:1..300".into()));
