@@ -10,7 +10,8 @@ use crate::server::say;
 use crate::support::{programs, side};
 use serde_json::Value;
 use slotlab::compose;
-use slotlab::internal::outage::Outage;
+use slotlab::internal::outage::{Findings, Outage};
+use slotlab::internal::report::Layout;
 use slotlab::paste::Listing;
 use slotlab::say::Lang;
 use slotlab::what_if::start_cluster;
@@ -178,11 +179,12 @@ fn diagnose(pasted: &str) -> (String, Value) {
     let world = start_cluster(&compose::read(&files).spec.expect("a spec"), None);
     let outage = Outage::of(&world).unwrap_or_else(|| panic!("nothing is wrong with {pasted}"));
     let mut remedies = outage.remedies();
-    while !remedies.is_done() {
+    while let Some(remedies) = remedies.as_mut().filter(|it| !it.is_done()) {
         remedies.advance(u32::MAX);
     }
-    let text = outage.causes_text(Lang::En, true) + &outage.remedies_text(Lang::En, &remedies);
-    (text, outage.json(Some(&remedies)))
+    let findings = Findings { outage: Some(outage), ..Findings::default() };
+    let layout = Layout { lang: Lang::En, columns: 80, is_verbose: false };
+    (findings.to_text(layout, remedies.as_ref(), 24), findings.json(remedies.as_ref()))
 }
 
 fn check(&(cause, variant, fault): &Case) {
@@ -191,7 +193,14 @@ fn check(&(cause, variant, fault): &Case) {
     let keys = cluster.stored_keys();
     fault(&mut cluster);
     wait_until("writes fail", || !cluster.takes_writes());
-    let (text, diagnosis) = diagnose(&cluster.listing());
+    let (mut text, mut diagnosis) = diagnose(&cluster.listing());
+    // Only a majority speaks for the nodes that were not asked.
+    if cause == "no-majority" {
+        let command = diagnosis["collect"].as_str().expect("the collecting command");
+        // The real `timeout` would not find the function that stands for redis-cli.
+        let script = format!("set +e; timeout() {{ shift; \"$@\"; }}\n{command}\ncat cluster.txt");
+        (text, diagnosis) = diagnose(&cluster.run(&script));
+    }
     let remedy = &diagnosis["remedies"][0];
     assert_eq!(diagnosis["findings"][0]["cause"], cause, "{text}");
     assert!(diagnosis["waiting_helps"] == "no" && !text.contains(PASSWORD), "{text}");

@@ -214,19 +214,60 @@ fn the_backend_tries_remedies_in_slices_while_time_is_paused() {
     assert_eq!(sent.expect("the last frame is drawn").rows[0].result, RemedyResult::Works);
 }
 
+fn pasted(listing: &str) -> Tab {
+    let mut tab = Tab::new();
+    tab.send(Msg::Cluster(PasteMsg::Text(listing.into())));
+    tab.send(Msg::Cluster(PasteMsg::Open));
+    tab
+}
+
+#[test]
+fn one_view_gets_the_collecting_command_even_after_another_action() {
+    let mut tab = pasted(include_str!("../cases/pasted/two-candidates/state.txt"));
+    let first = card(&tab);
+    assert!(!first.findings[0].evidence[0].has_output, "a simulated reply is not the user's");
+    assert_has(&first.next_step.concat(), "TAKEOVER");
+    tab.kill("10.4.1.9");
+    tab.skip(1000);
+    for card in [first, card(&tab)] {
+        assert!(card.remedies.is_none());
+        assert_has(&card.command.expect("a command"), "10.4.1.7:6379");
+    }
+}
+
+#[test]
+fn a_fault_that_the_copy_lacks_opens_the_card() {
+    for (listing, cause) in [
+        (include_str!("../cases/pasted/failed-save/state.txt"), "10.4.8.1 could not write"),
+        (include_str!("../cases/pasted/split-network/state.txt"), "network partition"),
+    ] {
+        let mut tab = pasted(listing);
+        tab.skip(30_000);
+        let card = card(&tab);
+        assert_has(&card.findings[0].cause, cause);
+        assert!(card.remedies.is_none() && card.command.is_none(), "{card:?}");
+    }
+}
+
+#[test]
+fn remedies_for_a_large_listing_wait_for_a_press() {
+    let text = include_str!("../cases/what-if/faults/crash-during-reshard.txt");
+    let peer = text.split_once("-<-").expect("an open slot").1.split_at(40).0;
+    let open: Vec<String> = (0..101).map(|slot| format!("[{slot}-<-{peer}]")).collect();
+    let mut tab = pasted(&text.replacen(" [", &format!(" {} [", open.join(" ")), 1));
+    assert!(card(&tab).offers_trials && card(&tab).remedies.is_none());
+    send(&mut tab, DiagnosisMessage::Try);
+    assert!(!card(&tab).offers_trials && is_trying(&tab));
+}
+
 #[test]
 fn a_broken_listing_opens_with_the_card_in_its_own_addresses() {
-    let listing = std::fs::read_to_string("tests/pasted/nodes-failed.txt").expect("a recording");
-    let mut tab = Tab::new();
-    tab.send(Msg::Cluster(PasteMsg::Text(listing.replace("127.0.0.1", "10.9.8.7"))));
-    tab.send(Msg::Cluster(PasteMsg::Open));
+    let listing = include_str!("../cases/what-if/faults/two-frozen.txt");
+    let mut tab = pasted(&listing.replace("127.0.1.", "10.9.8."));
     let best = tried(&mut tab)[0].id;
     send(&mut tab, DiagnosisMessage::Select(best));
-    send(&mut tab, DiagnosisMessage::Show(Some((0, 0))));
-    let evidence = card(&tab).findings.into_iter().flat_map(|it| it.evidence);
-    assert_eq!(evidence.filter(|it| it.output.is_some()).count(), 1, "two have the same command");
     let view = remedies(&tab);
-    assert_has(&view.commands.join("\n"), "10.9.8.7");
+    assert_has(&view.commands.join("\n"), "10.9.8.4");
     assert_eq!(view.preview.expect("it is selected").center.0, "", "a listing shows no keys");
     let labels = format!("{:?}", tab.view().stage.labels);
     assert!(labels.contains("keys unknown") && !labels.contains("0 keys"), "{labels}");
@@ -289,10 +330,7 @@ fn reassigning_a_dead_shard_is_no_migration() {
 
 #[test]
 fn a_listing_without_a_majority_is_neither_empty_nor_half_healthy() {
-    let path = "tests/cases/pasted/two-masters-one-down/state.txt";
-    let mut tab = Tab::new();
-    tab.send(Msg::Cluster(PasteMsg::Text(std::fs::read_to_string(path).expect("a listing"))));
-    tab.send(Msg::Cluster(PasteMsg::Open));
+    let mut tab = pasted(include_str!("../cases/pasted/two-masters-one-down/state.txt"));
     assert_has(&card(&tab).notes.concat(), "stop serving too");
     assert_has(&format!("{:?}", tab.page().data), "A listing shows no keys");
     tab.skip(30_000);

@@ -21,7 +21,7 @@ fn unwrapped(text: &str) -> String {
 }
 
 #[test]
-fn each_listing_gets_its_cause_and_a_remedy() {
+fn each_listing_gets_its_cause_and_a_remedy_if_it_is_complete() {
     for (flags, status, cause) in [
         ("no-majority.one.txt", 2, "no-majority"),
         ("no-replica.one.txt", 1, "no-replica"),
@@ -41,6 +41,7 @@ fn each_listing_gets_its_cause_and_a_remedy() {
     ] {
         let (code, report) = json_of(&format!("check --state broken/{flags}"));
         let found = &report["diagnosis"];
+        let is_complete = !flags.contains(".one.") && !flags.contains(".views.");
         let (finding, remedy) = (&found["findings"][0], &found["remedies"][0]);
         assert_eq!(
             json!([
@@ -50,7 +51,7 @@ fn each_listing_gets_its_cause_and_a_remedy() {
                 found["waiting_helps"],
                 remedy["service"]
             ]),
-            json!([status, false, cause, "no", "restored"]),
+            json!([status, false, cause, "no", is_complete.then_some("restored")]),
             "{flags}: {found}"
         );
         assert!(finding["evidence"][0].is_object() && remedy["lost_keys"].is_null(), "{found}");
@@ -66,8 +67,9 @@ fn the_cause_comes_first_and_nothing_twice() {
     for part in [
         "Waiting does not help",
         "127.0.0.13:7303 suspects",
-        "redis-cli -h 127.0.0.14 -p 7304 CLUSTER FAILOVER TAKEOVER",
-        "TAKEOVER gives its slots two masters",
+        "may be stopped, frozen, cut off",
+        "TAKEOVER",
+        "for node in 127.0.0.11:7301 127.0.0.12:7302",
     ] {
         assert_eq!(unwrapped(&out).matches(part).count(), 1, "{part}: {out}");
     }
@@ -82,10 +84,7 @@ fn sentences_are_wrapped_in_both_languages_and_commands_are_not() {
             .args(NO_MAJORITY.split(' '))
             .output();
         let out = text(&output.expect("it runs").stdout);
-        assert!(
-            out.starts_with(start) && out.contains("-p 7304 CLUSTER FAILOVER TAKEOVER\n"),
-            "{out}"
-        );
+        assert!(out.starts_with(start) && out.contains("7305 127.0.0.16:7306; do\n"), "{out}");
         assert!(out.lines().all(|it| it.chars().count() <= 50 || it.starts_with("    ")), "{out}");
     }
 }
@@ -113,7 +112,8 @@ fn evidence_is_only_what_the_text_shows() {
     }]);
     assert_eq!(found["findings"][0]["evidence"], evidence);
     assert_eq!(found["findings"][0]["cause"], "not-replaced");
-    assert!(found["waiting_helps"] == "uncertain" && has(&found, "INFO replication"), "{found}");
+    assert!(found["waiting_helps"] == "uncertain" && found["collect"].is_string(), "{found}");
+    assert!(!has(&diagnosis("uncovered-slots.one.txt")["findings"], "CLUSTER INFO"));
     assert!(has(&diagnosis("stale-replica.txt")["findings"], "master_link_status:down"));
 }
 
@@ -151,7 +151,7 @@ fn a_project_without_keys_or_aof_is_not_told_that_a_restart_works() {
         "unsaved.sh",
         "for p in 7001 7002; do redis-cli -p $p shutdown nosave; done\nsleep 20\n",
     );
-    let (_, out, err) = slotlab("check --nodes 6 --replicas 1 --setup $TMP/unsaved.sh");
+    let (_, out, err) = slotlab("check --nodes 6 --replicas 1 --setup $TMP/unsaved.sh -v");
     assert!(out.contains("2. Start both masters: May lose data"), "{out}{err}");
 }
 
@@ -177,19 +177,21 @@ fn a_short_view_does_not_take_the_first_lines_of_the_next() {
 #[test]
 fn a_master_with_a_new_id_gets_no_made_up_address_and_no_promise_of_its_data() {
     let found = diagnosis("new-id.views.txt");
-    assert!(has(&found["headline"], "5461 of 16384") && has(&found, "CLUSTER MYID"), "{found}");
-    let all = remedies("new-id.views.txt");
+    assert!(
+        has(&found["headline"], "5461 of 16384") && has(&found, "without its files"),
+        "{found}"
+    );
+    let all = remedies("../faults/master-lost-files.txt");
     assert!(all[0]["service"] == "restored" && all[0]["works"] == false, "{all}");
-    let all = remedies("new-id.one.txt");
-    assert!(has(&all, "CLUSTER MEET") && !has(&all, "noaddr#"), "{all}");
-    assert_eq!(remedies("new-id-met.views.txt")[0]["kinds"], json!(["forget"]));
+    assert!(!has(&diagnosis("new-id.one.txt"), "noaddr#"));
+    assert_eq!(diagnosis("new-id-met.views.txt")["findings"][0]["cause"], "no-replica");
 }
 
 #[test]
 fn slots_that_cluster_check_cannot_reach_are_not_called_unassigned() {
     let (code, report) = json_of("check --state broken/dead-shard.check.txt");
-    assert!(code == 2 && report["diagnosis"].is_null(), "{report}");
-    assert!(has(&report, "CLUSTER NODES"), "{report}");
+    assert!(code == 2 && !has(&report, "unassigned-slots"), "{report}");
+    assert!(report["diagnosis"]["collect"].is_string(), "{report}");
 }
 
 #[test]
@@ -206,6 +208,7 @@ fn an_election_that_may_be_pending_is_worth_waiting_for() {
 
 #[test]
 fn starting_a_replaced_master_is_not_said_to_fail() {
-    let all = remedies("replaced-master.one.txt --conf min-replicas-to-write+1");
+    let all = remedies("../faults/host-lost-min-replicas.txt");
     assert!(all[1]["kinds"] == json!(["start"]) && all[1]["service"] == "uncertain", "{all}");
+    assert!(remedies("replaced-master.one.txt --conf min-replicas-to-write+1")[0].is_null());
 }

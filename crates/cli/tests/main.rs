@@ -12,6 +12,7 @@ mod diagnosis;
 mod encodings;
 mod example_article;
 mod exported;
+mod findings;
 mod gaps;
 mod grade;
 mod hostile;

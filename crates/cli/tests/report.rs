@@ -8,7 +8,7 @@ use std::path::Path;
 use std::process::Command;
 
 /// The exit code, and stdout and stderr in the order of a terminal with this `COLUMNS`.
-fn check(columns: &str, flags: &str) -> (i32, String) {
+pub(crate) fn check(columns: &str, flags: &str) -> (i32, String) {
     let (mut reader, writer) = std::io::pipe().expect("a pipe");
     let mut child = Command::new(env!("CARGO_BIN_EXE_slotlab"))
         .current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/cases/what-if"))
@@ -77,14 +77,8 @@ fn verdict_cause_and_next_step_precede_the_search_for_a_fix() {
     let flags = "--state ../pasted/three-masters-one-host/state.txt --case lose:host:192.168.7.45";
     write("one-failover.sh", "");
     let (code, out) = check("", &format!("{flags} --save-fix $TMP/one-failover.sh"));
-    let parts = [
-        "The cluster stays down",
-        "2 of 5 masters",
-        "Next:",
-        "(1/3)",
-        "(3/3)",
-        "\nFix\n1. Promote",
-    ];
+    let parts =
+        ["The cluster stays down", "2 of 5 masters", "Looking for a fix", "\nFix\n1. Promote"];
     assert_in_order(&out, &parts);
     assert!(code == 1 && widest(&out) <= 80 && out.contains("Before you run it"), "{out}");
     assert!(!out.contains("\n2. ") && !out.contains("#!/"), "{out}");

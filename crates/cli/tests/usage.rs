@@ -16,9 +16,19 @@ fn each_command_has_its_own_help_with_an_example() {
         let (code, help, _) = slotlab(&format!("{name} --help"));
         assert!(code == 0 && help.contains(&format!("Examples:\n  slotlab {name} ")), "{help}");
         assert!(help.contains(&format!("Usage: slotlab {name} ")), "{help}");
-        assert!(help.lines().count() < 60 && all.contains(&help), "{help}");
+        assert!(help.lines().count() < 64 && all.contains(&help), "{help}");
         assert_eq!(slotlab(&format!("help {name}")).1, help);
     }
+}
+
+#[test]
+fn the_short_help_of_check_has_three_examples_and_the_common_options() {
+    let (code, help, _) = slotlab("check -h");
+    assert!(code == 0 && help.matches("\n  slotlab check ").count() == 3, "{help}");
+    assert!(
+        help.contains("--json") && !help.contains("--threads") && help.lines().count() < 30,
+        "{help}"
+    );
 }
 
 #[test]
@@ -32,6 +42,7 @@ fn a_usage_error_names_its_cause_and_never_looks_like_a_verdict() {
         ("check --nodes 3 --undisturbed", 2, "--during"),
         ("check --nodes 3 --conf requirepass secret", 2, "in quotes"),
         ("check --state -missing", 2, "slotlab: -missing: "),
+        ("check --nodes 5 --replicas 1", 2, "3 masters, which is 6 nodes"),
         ("search --nodes 3 --csv", 2, "--csv"),
         ("serve --nodes", 1, "--nodes"),
         ("serve --nodes 3 --what", 1, "--what"),

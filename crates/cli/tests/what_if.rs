@@ -91,7 +91,7 @@ fn results_do_not_depend_on_threads_and_seeds_can_be_shared_out() {
 
 #[test]
 fn the_tutorial_shares_one_network_namespace() {
-    let (code, out, _) = slotlab("check --lab tutorial-6 --seeds 1", "");
+    let (code, out, _) = slotlab("check tutorial-6 --seeds 1 --verbose", "");
     assert_eq!(code, 1);
     assert!(
         out.contains("Stays down: shared network namespace") && out.contains("No fix was found"),
@@ -113,7 +113,7 @@ fn a_cluster_that_is_down_says_so() {
 fn bad_input_exits_with_2_and_names_its_cause() {
     for (line, cause) in [
         ("check", "--state"),
-        ("check nodes.txt", "--state nodes.txt"),
+        ("check nodes.txt", "nodes.txt: "),
         ("check --state missing.txt", "missing.txt"),
         ("check --state -", "No cluster recognized"),
         ("check --lab three-zones --seeds 9..3", "9..3"),

@@ -73,6 +73,11 @@ pub(super) fn add(world: &World, views: &[View], diagnosis: &mut Diagnosis) {
         let nodes = minority(world, views, &partitioned);
         roots.push(Cause::Partition { nodes, is_one_way: false });
     }
+    let nodes = Vec::from_iter(world.container_ixs().filter(|ix| listed(spec, *ix).is_cut_off));
+    // Gossip may reconnect the copy's nodes.
+    if roots.is_empty() && !nodes.is_empty() && !diagnosis.is_down {
+        roots.push(Cause::Unreachable { nodes });
+    }
     let findings = &mut diagnosis.findings;
     findings.retain(|it| match &it.cause {
         // The copy makes up the view of a node without an address.

@@ -8,7 +8,8 @@ use crate::paste::internal::has_whole_layout;
 use crate::say::{text, word};
 use crate::shapes::Spec;
 use crate::shapes::message::Flags;
-use crate::shapes::spec::ContainerIx;
+use crate::shapes::spec::{ContainerIx, Server};
+use crate::shapes::topology::NodeLine;
 use crate::what_if::listing;
 use crate::words::quote::for_shell;
 
@@ -26,6 +27,10 @@ pub(crate) enum NextStep {
     Collect,
     /// End the first cause, which the copy does not have.
     Repair,
+    /// Find out whether the nodes that gave no reply still serve clients behind a partition.
+    CheckSilentNodes,
+    /// Find out which node of a stopped shard has its data on disk.
+    CheckFiles,
     /// The text is complete, and shows a state that is changing or is not simulated.
     CheckAgain,
 }
@@ -44,6 +49,10 @@ impl NextStep {
             }
             Cause::Gap { .. } | Cause::NotMember { .. } if !diagnosis.is_down => {
                 Some(NextStep::CheckAgain)
+            }
+            _ if may_serve_elsewhere(spec) => Some(NextStep::CheckSilentNodes),
+            _ if diagnosis.causes().any(|it| may_have_better_files(spec, it)) => {
+                Some(NextStep::CheckFiles)
             }
             _ => None,
         }
@@ -66,6 +75,11 @@ impl NextStep {
                 all.push(text(lang, "outage-next.collect", &args));
                 all
             }
+            (NextStep::CheckSilentNodes, _) => {
+                [possible_causes(wording, spec, diagnosis), vec![word(lang, "outage-next.silent")]]
+                    .concat()
+            }
+            (NextStep::CheckFiles, _) => vec![word(lang, "outage-next.files")],
             (NextStep::Repair, Some(cause)) => {
                 vec![word(lang, &["outage-next", cause.name()].join("."))]
             }
@@ -75,7 +89,7 @@ impl NextStep {
 
     /// The shell command that carries it out, if there is one.
     pub(crate) fn command(self, spec: &Spec) -> Option<String> {
-        (self == NextStep::Collect).then(|| {
+        matches!(self, NextStep::Collect | NextStep::CheckSilentNodes).then(|| {
             let address = |(ix, _)| {
                 let server = Some(listed(spec, ix)).filter(|it| !it.has_no_address)?;
                 let (host, port) = listing::address(spec, ix)?;
@@ -116,6 +130,33 @@ fn shows_all_candidates(spec: &Spec, cause: &Cause) -> bool {
     let is_replica = |ix| own_line(ix).is_none_or(|it| it.master == Some(id));
     replicas.iter().all(marks_failed)
         && spec.servers().all(|(ix, _)| listed(spec, ix).has_info || !is_replica(ix))
+}
+
+/// Whether the nodes that neither answered nor refused the connection are enough for a working cluster.
+fn may_serve_elsewhere(spec: &Spec) -> bool {
+    let Some((asked, server)) = spec.servers().find(|it| listed(spec, it.0).has_view) else {
+        return false;
+    };
+    let view = initial_view(spec, asked);
+    let may_run = spec.servers().filter(|(ix, _)| {
+        let server = listed(spec, *ix);
+        is_listed_down(spec, *ix) && !server.is_refused && !server.has_no_address
+    });
+    let id = |(ix, server): (_, &Server)| {
+        server.node_id.or_else(|| Some(initial_view(spec, ix).myself()?.id))
+    };
+    let silent: Vec<&NodeLine> = may_run.filter_map(|it| view.node(id(it)?)).collect();
+    let masters = || view.nodes.iter().filter(|it| !it.slots.is_empty());
+    let is_covered =
+        |master: &NodeLine| silent.iter().any(|it| it.master.unwrap_or(it.id) == master.id);
+    masters().count() < 2 * silent.iter().filter(|it| !it.slots.is_empty()).count()
+        && (masters().all(is_covered) || !server.config.require_full_coverage)
+}
+
+/// Whether a whole shard is stopped, and only its replicas seem to have an append-only file.
+fn may_have_better_files(spec: &Spec, cause: &Cause) -> bool {
+    let has_aof = |ix: &ContainerIx| spec.servers().any(|it| it.0 == *ix && it.1.config.appendonly);
+    matches!(cause, Cause::NoReplica { master, lost } if !has_aof(master) && lost.iter().any(has_aof))
 }
 
 /// Whether the text lists a node as failed or suspected, so that its copy begins stopped.

@@ -135,7 +135,7 @@ impl Baseline {
     }
 }
 
-/// Gives each master a key, and each of its replicas too, unless the listing shows neither a sync nor data.
+/// Gives each master a key, and each of its replicas too, unless the listing shows it to be empty or behind.
 fn insert_probes(world: &mut World, service: &Service) -> Vec<String> {
     let open = open_slots(world);
     let stable_slot = |span: &SlotSpan| {
@@ -152,7 +152,10 @@ fn insert_probes(world: &mut World, service: &Service) -> Vec<String> {
             let may_be_empty = listed.link == Some(ListedLink::NeverUp) && !listed.has_data;
             // One that has synced in the copy since would never be sent the key.
             let is_synced = world.node(ix).is_some_and(|it| it.replication().link_is_up());
-            if ix == master || is_synced || !may_be_empty {
+            // The master's append-only file has the writes that the replica has missed.
+            let is_outdated =
+                listed.is_behind && world.server(master).is_some_and(|it| it.config.appendonly);
+            if ix == master || is_synced || !(may_be_empty || is_outdated) {
                 insert_probe(world, ix, key);
             }
         }

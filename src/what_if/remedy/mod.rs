@@ -20,6 +20,7 @@ pub use step::{Setting, Step};
 
 use crate::internal::diagnosis::{Cause, Diagnosis, master_of, replicas_of};
 use crate::internal::key_census::KeyCensus;
+use crate::internal::variables::ListedServer;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, World};
 use crate::words::Millis;
@@ -387,5 +388,10 @@ fn doubtful_replicas(world: &World, diagnosis: &Diagnosis, source: Source) -> Ve
         let more = candidates::select(&replicas_of(world, master), &|ix| !all.contains(&ix));
         all.extend(more);
     }
+    let is_behind = |ix: &ContainerIx| {
+        world.spec().container(*ix).is_some_and(|it| ListedServer::of(it).is_behind)
+    };
+    let behind = world.container_ixs().filter(|ix| is_behind(ix) && !all.contains(ix));
+    all.extend(Vec::from_iter(behind));
     if source == Source::Listing { all } else { Vec::new() }
 }

@@ -31,7 +31,9 @@ fn every_built_in_cluster_gets_a_report_at_once() {
         tab.send(Msg::OpenLab(lab.into()));
         assert_reported(&report(&mut tab));
     }
-    for (lab, reason) in [("by-hand", "no cluster yet"), ("bus-port-forgotten", "down already")] {
+    for (lab, reason) in
+        [("by-hand", "no cluster yet"), ("bus-port-forgotten", "port is not published")]
+    {
         let mut tab = Tab::new();
         tab.send(Msg::OpenLab(lab.into()));
         assert_has(&report(&mut tab).status, reason);
@@ -92,11 +94,14 @@ fn a_rejoining_node_withholds_the_verdict_until_time_has_passed() {
 #[test]
 fn an_unhealthy_listing_has_no_verdict_until_the_cluster_is_changed() {
     let mut tab = pasted(include_str!("../../cases/pasted/all-suspected/state.txt"));
-    assert_has(&report(&mut tab).status, "other nodes cannot reach them");
+    assert_has(&report(&mut tab).status, "cannot all reach each other");
     let mut tab = pasted(include_str!("../../cases/what-if/loading-replica.json"));
     let view = report(&mut tab);
     assert_withheld(&view);
-    assert!(view.buttons.is_empty() && !view.status.contains("down already"), "{view:?}");
+    assert!(
+        view.status.contains("not in sync") && !view.status.contains("down already"),
+        "{view:?}"
+    );
     tab.say("set a 1");
     tab.send(Msg::Application(true));
     tab.skip(20_000);

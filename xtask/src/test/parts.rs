@@ -87,7 +87,7 @@ const LIVE: &str = "live";
 const SERVE: &str = "serve";
 
 /// The modules of the target `serve` that need no socket and no other program, and so run on every system.
-const CLI_MODULES: &str = "articles:: diagnosis:: encodings:: gaps:: grade:: pasted_settings:: picture:: \
+const CLI_MODULES: &str = "articles:: diagnosis:: encodings:: findings:: gaps:: grade:: pasted_settings:: picture:: \
     rehearsal:: released:: report:: usage:: verdicts:: what_if:: what_if_clients::";
 
 /// For tests that mostly wait for real clocks.

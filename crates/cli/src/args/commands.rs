@@ -158,7 +158,7 @@ fn test() -> Command {
     )
     .args([
         path(Arg::new("FILE").help("A Markdown file").required(true).action(ArgAction::Append)),
-        switch("update", "Correct the wrong output in articles, which must be UTF-8"),
+        switch("update", "Correct the output in UTF-8 articles, and add the waits that it needs"),
         option(
             "server",
             "NAME",

@@ -1,6 +1,6 @@
 //! Prints what is wrong before any failure is tried.
 
-use super::args::{Format, Tool, WhatIfOptions};
+use super::args::{FixSearch, Format, Tool, WhatIfOptions};
 use super::printing::{self, Answer};
 use crate::{progress, terminal};
 use serde_json::Value;
@@ -37,6 +37,12 @@ impl Diagnosed {
         }
         if options.format == Format::Json {
             self.json = findings.json(remedies().as_ref());
+            // Programs may rely on a list unless they pass --no-fix.
+            let is_asked =
+                matches!(options.tool, Tool::Check { fix, .. } if fix != FixSearch::Never);
+            if is_asked && self.json["remedies"].is_null() {
+                self.json["remedies"] = Value::Array(Vec::new());
+            }
         }
         self.is_printed = true;
     }

@@ -13,6 +13,9 @@ use crate::shapes::message::Flags;
 use crate::words::NodeId;
 use std::collections::BTreeMap;
 
+/// These evict only keys that have an expiry.
+const VOLATILE_POLICIES: [&str; 4] =
+    ["volatile-lru", "volatile-lfu", "volatile-random", "volatile-ttl"];
 const BUS_PORT_OFFSET: u64 = 10_000;
 const MAX_ADDRESS_BYTES: usize = 255;
 
@@ -27,7 +30,10 @@ pub(super) fn record(listing: &Listing, replies: &[Attributed<'_>], members: &mu
     for Attributed { reply, members: possible } in replies {
         let [at] = possible[..] else { continue };
         let Member { line, listed, is_down: false, .. } = &mut members[at] else { continue };
-        let address = wrong_address(reply).filter(|_| is_missed.get(&line.id) == Some(&true));
+        // Without a peer's view, it is enough that the listed addresses gave no answer.
+        let is_missed = is_missed.get(&line.id).copied().unwrap_or(!listing.unanswered.is_empty());
+        let address =
+            wrong_address(reply).filter(|_| is_missed).or_else(|| wrong_port(listing, reply));
         let found = [address, failed_save(reply), full_memory(reply), pause(reply)];
         listed.faults.extend(found.into_iter().flatten());
     }
@@ -47,7 +53,8 @@ pub(super) fn record(listing: &Listing, replies: &[Attributed<'_>], members: &mu
         if *is_down && line.slots.iter().next().is_some_and(is_forgotten) {
             listed.faults.push(ListedFault::Forgotten);
         }
-        listed.is_silent = listing.unanswered.iter().any(|origin| is_at(listing, line, origin));
+        let request = listing.unanswered.iter().rfind(|it| is_at(listing, line, &it.0));
+        (listed.is_silent, listed.is_refused) = (request.is_some(), request.is_some_and(|it| it.1));
         if listed.is_cut_off && is_partition {
             listed.faults.push(ListedFault::Partitioned);
         }
@@ -67,7 +74,10 @@ fn failed_save(reply: &Reply) -> Option<ListedFault> {
 pub(super) fn full_memory(reply: &Reply) -> Option<ListedFault> {
     let limit: u64 = reply.setting("maxmemory")?.parse().ok()?;
     let used = reply.number("used_memory")?;
-    (0 < limit && limit < used && reply.setting("maxmemory-policy") == Some("noeviction"))
+    let policy = reply.setting("maxmemory-policy")?;
+    let evicts_nothing = policy == "noeviction"
+        || VOLATILE_POLICIES.contains(&policy) && reply.part("db0", "expires=") == Some("0");
+    (0 < limit && limit < used && evicts_nothing)
         .then(|| ListedFault::MemoryFull(format!("used_memory:{used}")))
 }
 
@@ -91,6 +101,18 @@ fn wrong_address(reply: &Reply) -> Option<ListedFault> {
         format!("{ip}:{port}@{}", bus.filter(|bus| *bus != listening)?)
     };
     Some(ListedFault::WrongAddress(shortened(&announced, MAX_ADDRESS_BYTES)))
+}
+
+/// The client port that a master announces, if it has answered at another and a replica cannot connect to that one.
+fn wrong_port(listing: &Listing, reply: &Reply) -> Option<ListedFault> {
+    let (host, own) = (reply.origin.host.as_deref()?, u64::from(reply.origin.port?));
+    let port = reply.number("cluster-announce-port").filter(|port| *port != own)?;
+    let cannot_connect = |replica: &Reply| {
+        (replica.field("master_host"), replica.number("master_port")) == (Some(host), Some(port))
+            && replica.field("master_link_status") == Some("down")
+    };
+    let announced = shortened(&format!("{host}:{port}"), MAX_ADDRESS_BYTES);
+    listing.replies.iter().any(cannot_connect).then_some(ListedFault::WrongAddress(announced))
 }
 
 /// Notes the unreachable nodes whose address no pod has, while pods run at addresses that no node has.

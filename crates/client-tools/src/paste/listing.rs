@@ -28,8 +28,8 @@ pub struct Listing {
     pub(super) replies: Vec<Reply>,
     /// Where each node was asked for its view.
     pub(super) asked: BTreeMap<NodeId, Origin>,
-    /// The servers that were asked and did not answer.
-    pub(super) unanswered: Vec<Origin>,
+    /// The servers that were asked and did not answer, and whether each refused the connection.
+    pub(super) unanswered: Vec<(Origin, bool)>,
 }
 
 impl From<Pasted> for Listing {
@@ -57,6 +57,7 @@ impl Listing {
         let emptied = pairs.filter(|(_, (before, now))| before != now).map(|it| it.0).gather();
         let (mut pasted, unwrapped) = read_views(lines.join("\n"), &emptied, notes);
         let requests = Requests::read(&original, &pasted);
+        pasted.notes.extend(requests.failure(&pasted));
         let asked = requests.origins(&pasted);
         outdated::remove_views(&mut pasted.views, &|view| requests.is_filtered(view));
         if unwrapped.contains("loading") {

@@ -143,7 +143,10 @@ impl Pasted {
 /// Reads the views in a text. For a failure analysis use [`Listing::read`], which also reads placement and sync state.
 pub fn read(text: &str) -> Pasted {
     let (text, notes) = cleaned(text);
-    read_views(text, &BTreeSet::new(), notes).0
+    let (mut pasted, text) = read_views(text, &BTreeSet::new(), notes);
+    let requests = requests::Requests::read(&Vec::from_iter(text.lines()), &pasted);
+    outdated::remove_views(&mut pasted.views, &|view| requests.is_filtered(view));
+    pasted
 }
 
 fn cleaned(text: &str) -> (String, Vec<PasteNote>) {

@@ -11,10 +11,11 @@ const RELEVANT: &str = "aclfile appendfsync appendonly client-output- cluster-al
     maxclients min-replicas- repl- replica-ignore- replica-read- replica-serve- requirepass save shutdown- \
     stop-writes- timeout tls-cluster tls-replication";
 /// The fields of `INFO` that are kept, and the directives that describe a server without being set on its copy.
-const FIELDS: [&str; 19] = [
+const FIELDS: [&str; 20] = [
     "aof_last_write_status",
     "cluster-announce-bus-port",
     "cluster-announce-ip",
+    "cluster-announce-port",
     "cluster-port",
     "cluster_state",
     "connected_slaves",

@@ -2,6 +2,7 @@
 
 use super::homes::is_local;
 use super::nodes::is_link_state;
+use super::note::{PasteNote, shortened};
 use super::origin::Origin;
 use super::{PasteSource, Pasted, PastedView};
 use crate::shapes::topology::NodeLine;
@@ -23,6 +24,8 @@ struct Request<'a> {
     command: Option<&'a str>,
     /// The first line of the output; empty if there is none.
     output: &'a str,
+    /// Why redis-cli could not connect; empty if it does not say.
+    error: &'a str,
 }
 
 impl<'a> Requests<'a> {
@@ -30,14 +33,15 @@ impl<'a> Requests<'a> {
         let mut all: Vec<Request<'a>> = Vec::new();
         for (line, text) in (1..).zip(lines.iter().map(|it| it.trim())) {
             if let Some(origin) = Origin::of_command(text) {
-                all.push(Request { line, origin, command: Some(text), output: "" });
+                all.push(Request { line, origin, command: Some(text), output: "", error: "" });
             } else if let Some(origin) = Origin::of_heading(text) {
-                all.push(Request { line, origin, command: None, output: "" });
-            } else if let Some(last) = all.last_mut().filter(|it| it.output.is_empty())
-                && !is_connection_error(text)
-                && !text.starts_with("Warning: Using a password")
-            {
-                last.output = text;
+                all.push(Request { line, origin, command: None, output: "", error: "" });
+            } else if let Some(last) = all.last_mut().filter(|it| it.output.is_empty()) {
+                if is_connection_error(text) {
+                    last.error = text;
+                } else if !text.starts_with("Warning: Using a password") {
+                    last.output = text;
+                }
             }
         }
         let mut requests = Requests { all, are_headings_below: false };
@@ -83,12 +87,26 @@ impl<'a> Requests<'a> {
         command.is_some_and(|(_, arguments)| arguments.contains('|'))
     }
 
-    /// The servers that were asked and printed nothing, or refused the connection.
-    pub(super) fn unanswered(&self) -> Vec<Origin> {
+    /// The servers that were asked and did not answer, and whether each refused the connection.
+    pub(super) fn unanswered(&self) -> Vec<(Origin, bool)> {
         let is_silent = |it: &&Request<'_>| {
             it.output.is_empty() || self.are_headings_below && is_view(it.output)
         };
-        self.all.iter().filter(is_silent).map(|it| it.origin.clone()).collect()
+        let silent = self.all.iter().filter(is_silent);
+        silent.map(|it| (it.origin.clone(), it.error.ends_with("Connection refused"))).collect()
+    }
+
+    /// Quotes the first request that failed for want of a password, or for any reason if no node has answered.
+    pub(super) fn failure(&self, pasted: &Pasted) -> Option<PasteNote> {
+        const MAX_QUOTED_BYTES: usize = 120;
+        self.all.iter().filter(|it| it.command.is_none()).find_map(|request| {
+            let reply = [request.output, request.error].into_iter().find(|it| !it.is_empty())?;
+            let is_failure = ["NOAUTH", "WRONGPASS", "DENIED"].iter().any(|it| reply.contains(it))
+                || pasted.views.is_empty()
+                    && (request.output.is_empty() || reply.contains("not found"));
+            let args = [("reply", shortened(reply, MAX_QUOTED_BYTES))];
+            is_failure.then(|| PasteNote::new(request.line, "paste-request-failed", args))
+        })
     }
 }
 

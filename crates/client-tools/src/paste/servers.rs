@@ -14,6 +14,9 @@ use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;
 use crate::words::NodeId;
 
+/// The times in a view and in `INFO` may differ by this much, because they are rounded and read one after the other.
+const CLOCK_TOLERANCE_S: u64 = 3;
+
 /// Records memory use and key counts, and the replies that show a server unlike its copy.
 pub(super) fn record_info(replies: &[Attributed<'_>], members: &mut [Member<'_>], gaps: &mut Gaps) {
     let largest = |at: usize, read: &dyn Fn(&Reply) -> Option<u64>| {
@@ -72,11 +75,15 @@ pub(super) fn record_outage(
     for master in lost {
         gaps.add_node(Gap::AssumedStopped, master.id);
         let is_replica = |it: &&mut Member<'_>| !it.is_down && it.line.master == Some(master.id);
+        let silence = silence_s(pasted, master.id);
+        for Member { listed, .. } in members.iter_mut().filter(is_replica).filter(|_| 0 < silence) {
+            listed.is_behind = matches!(listed.link, Some(ListedLink::DownFor(it)) if silence + CLOCK_TOLERANCE_S < it);
+        }
         for replica in members.iter_mut().filter(is_replica).filter(|it| it.listed.link.is_none()) {
             let (gap, link) = if !has_majority || replica.no_failover {
                 // It goes on replicating from whichever server has taken its master's address.
                 let is_linked = addresses::is_unknown(master);
-                let seconds = if is_linked { 0 } else { silence_s(pasted, master.id) };
+                let seconds = if is_linked { 0 } else { silence };
                 (Gap::AssumedInSync, ListedLink::AssumedDownFor(seconds))
             } else if master.flags.has(Flags::FAIL) {
                 (Gap::Unexplained, ListedLink::Unexplained)

@@ -22,6 +22,8 @@ outage-next = Next: resolve this or wait for it to end, and then check new outpu
         [one] {" "}(the text lacks output from { $nodes })
        *[other] {""}
     }. This command only reads. Run it where the nodes can be reached, with any password in REDISCLI_AUTH, and add any address that has changed.
+    .silent = Next: find out whether the silent nodes still run, for example with this read-only command on one of their machines. They are enough to serve clients behind a partition, and TAKEOVER, the usual remedy if they are off, would then lose their writes.
+    .files = Next: compare the data files of the stopped master and its replicas before you start any of them. In this cluster only replicas have an append-only file, and a master that starts empty empties its replicas.
     .check = Then run “slotlab check cluster.txt”.
     .remedy = Next: { $title } ({ $result })
     .no-remedy = No remedy restored a copy in every run, so none is recommended.

@@ -51,6 +51,7 @@ paste-skipped = { $count ->
     [one] Line { $lines } was skipped: no node could be read from it.
    *[other] Lines { $lines } were skipped: no node could be read from them.
 }
+paste-request-failed = The request in line { $line } failed: { $reply }
 paste-short-ids = Node IDs are shortened or masked; the missing digits are made up.
 paste-tls = TLS is not simulated; the TLS ports accept plain connections here.
 paste-too-many = Only the first { $most } nodes were read.

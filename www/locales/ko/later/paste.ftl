@@ -27,6 +27,7 @@ paste-views = 노드 { $count }개가 본 상태입니다.
 paste-too-long = 텍스트가 { $most }MB를 넘어 { $line }번째 줄까지만 읽었습니다.
 paste-line-broken = { $lines }번째 줄은 잘렸거나 읽을 수 없습니다. 빠진 값은 알 수 없는 것으로 처리합니다.
 paste-skipped = { $lines }번째 줄은 노드 정보를 읽을 수 없어 건너뛰었습니다.
+paste-request-failed = { $line }번째 줄의 요청이 실패했습니다: { $reply }
 paste-short-ids = 노드 ID가 줄여져 있거나 가려져 있어, 빠진 자리는 임의로 채웠습니다.
 paste-tls = TLS는 시뮬레이션하지 않습니다. 여기서는 TLS 포트가 일반 연결을 받습니다.
 paste-too-many = 처음 { $most }개 노드만 읽었습니다.

@@ -35,6 +35,12 @@ pub struct ListedServer {
     /// Whether it was asked, and did not answer.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_silent: bool,
+    /// Whether it refused the connection, and so is known not to run.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_refused: bool,
+    /// Whether its replication link went down while its master still answered other nodes.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_behind: bool,
     /// What the text shows to be wrong with it, and its copy does not have.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub faults: Vec<ListedFault>,
