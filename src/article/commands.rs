@@ -147,6 +147,17 @@ impl Command {
             || !is_shell && next.trim_start().starts_with("(error)")
     }
 
+    /// At `not connected>`, redis-cli tries the server of its previous prompt again.
+    fn keep_lost_server(&mut self, previous: Option<&Command>) {
+        if let Some(previous) =
+            previous.filter(|it| !it.is_shell() && !it.text.starts_with("connect "))
+            && self.prompt.trim() == "not connected>"
+            && is_redis(split_word(&self.text).0)
+        {
+            self.target.clone_from(&previous.target);
+        }
+    }
+
     fn opens_editor(&self) -> bool {
         file_command(&self.text).is_some_and(|(program, _)| program != "cat")
     }
@@ -230,6 +241,7 @@ fn split(
         let [prompt, text, target, source] = [prompt, text, target, source].map(str::to_owned);
         let mut command =
             Command { line, prompt, text, target, source, source_line: line, ..Command::default() };
+        command.keep_lost_server(commands.last());
         let previous_end = commands.last().map_or(0, |it: &Command| it.output_line - offset);
         command.wait_comments = final_comments(&lines[previous_end..next - 1]);
         if command.is_shell() {

@@ -88,11 +88,8 @@ impl Error {
         let with = |id, name, value: &str| text(lang, id, &[(name, quoted(value))]);
         let count = |id, count: u64| text(lang, id, &[("count", count.into())]);
         let with_reason = |id, reasons: &[String]| {
-            text(
-                lang,
-                id,
-                &[("reason", reasons.get(lang as usize).map_or("", String::as_str).into())],
-            )
+            let reason = reasons.get(lang as usize).map_or("", String::as_str);
+            text(lang, id, &[("reason", reason.into())])
         };
         match self {
             Error::NoCluster => word(lang, "what-if-no-cluster"),

@@ -272,6 +272,8 @@ fn a_broken_listing_opens_with_the_card_in_its_own_addresses() {
     let labels = format!("{:?}", tab.view().stage.labels);
     assert!(labels.contains("keys unknown") && !labels.contains("0 keys"), "{labels}");
     send(&mut tab, DiagnosisMessage::Apply(best));
+    send(&mut tab, DiagnosisMessage::Open);
+    assert!(card(&tab).remedies.is_none(), "with the command in flight, even waiting would work");
     tab.skip(30_000);
     assert_eq!(tab.world().service().served(), 16384);
 }

@@ -4,6 +4,7 @@ use super::Run;
 use super::action_impact::changes_cluster;
 use super::keys::Position;
 use crate::internal::diagnosis::{Diagnosis, Waiting};
+use crate::sim::Action;
 use crate::what_if::is_pasted;
 use crate::what_if::outage::next_step::{NextStep, is_listed_down};
 use crate::what_if::outage::pasted;
@@ -35,6 +36,17 @@ impl Run {
         let is_still_down = |ix| is_listed_down(spec, ix) && !world.is_up(ix);
         (self.is_as_pasted() || world.service().owners().into_iter().any(is_still_down))
             .then_some(step)
+    }
+
+    /// Whether a command was sent at exactly this moment. It has had no effect yet, so a trial would credit its effect to
+    /// each remedy.
+    pub(crate) fn has_command_in_flight(&self) -> bool {
+        let now = self.world().now();
+        let mut latest = self.timeline.actions_played().iter().rev().take_while(|it| it.0 == now);
+        latest.any(|(_, action)| {
+            matches!(action, Action::Command { .. } | Action::RunJob { .. })
+                && changes_cluster(action)
+        })
     }
 
     /// Whether the cluster is down, and waiting may end that.

@@ -111,6 +111,7 @@ pub(crate) fn sync(session: &mut Session) {
         && !session.hides_remedies()
         && visibility(session) == Some(Visibility::Open)
         && run.next_step().is_none()
+        && !(run.is_pasted() && run.has_command_in_flight())
         && !awaits_request(session, run);
     let is_playing = session.playback.playing && !session.is_held();
     let (card, wall) = (&mut session.diagnosis, session.playback.wall);

@@ -83,7 +83,7 @@ pub(super) fn add(world: &World, views: &[View], diagnosis: &mut Diagnosis) {
         // The copy makes up the view of a node without an address.
         Cause::NoAddress { node, .. } => !listed(spec, *node).has_no_address,
         Cause::OpenSlot { .. } | Cause::UncoveredSlots { .. } => true,
-        Cause::FailingOver { .. } => roots.is_empty(),
+        Cause::FailingOver { .. } | Cause::NotReplaced { .. } => roots.is_empty(),
         cause => roots.is_empty() || cause.nodes().iter().any(|ix| !world.is_up(*ix)),
     });
     if diagnosis.is_down && !without_pod.is_empty() {
@@ -98,7 +98,7 @@ pub(super) fn add(world: &World, views: &[View], diagnosis: &mut Diagnosis) {
         }
     }
     let roots = roots.into_iter().map(|cause| match cause {
-        // Real nodes accept a forgotten one again after 60 s, when its replica may be too stale. The copy does so at once.
+        // Real nodes accept a forgotten one again after 60 s, when its replica may be too stale.
         Cause::Forgotten { .. } => finding(cause, Waiting::Uncertain),
         _ => finding(cause, Waiting::No),
     });

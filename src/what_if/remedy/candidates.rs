@@ -55,6 +55,10 @@ pub(super) fn of(world: &World, diagnosis: &Diagnosis) -> Vec<Vec<Step>> {
     distinct
 }
 
+fn servers(world: &World) -> Vec<ContainerIx> {
+    world.spec().servers().map(|(ix, _)| ix).collect()
+}
+
 /// The cluster nodes that take commands.
 pub(super) fn running(world: &World) -> Vec<ContainerIx> {
     let runs = |ix: &_| running_node(world, *ix).is_some_and(|it| it.config().cluster_enabled);
@@ -68,7 +72,6 @@ pub(super) fn has_no_address(world: &World, ix: ContainerIx) -> bool {
 
 impl Needs {
     fn add(&mut self, world: &World, cause: &Cause) {
-        let servers = || world.spec().servers().map(|(ix, _)| ix).collect::<Vec<_>>();
         match cause {
             Cause::NoMajority { lost, .. } => {
                 self.has_no_majority = true;
@@ -97,14 +100,10 @@ impl Needs {
                 add(&mut self.lost, &[*master]);
             }
             Cause::WrongCredentials { replicas, .. } => add(&mut self.password, replicas),
-            Cause::TooFewReplicas { master, lost, .. } => {
-                add(&mut self.min_replicas, &[*master]);
-                // A master that it has replaced returns as its replica.
-                add(&mut self.missed, &if lost.is_empty() { servers() } else { lost.clone() });
-            }
+            Cause::TooFewReplicas { master, lost, .. } => self.add_refusing(world, *master, lost),
             Cause::UncoveredSlots { .. } => {
                 self.has_uncovered_slots = true;
-                add(&mut self.lost, &select(&servers(), &|ix| is_forgotten_master(world, ix)));
+                add(&mut self.lost, &select(&servers(world), &|ix| is_forgotten_master(world, ix)));
             }
             Cause::OpenSlot { .. } => add(&mut self.open, &cause.nodes()),
             Cause::Partition { nodes, .. } => add(&mut self.cut_off, nodes),
@@ -121,7 +120,7 @@ impl Needs {
                 add(&mut self.offline, nodes);
             }
             Cause::WritesPaused { masters } => add(&mut self.paused, masters),
-            Cause::Unknown => add(&mut self.missed, &servers()),
+            Cause::Unknown => add(&mut self.missed, &servers(world)),
             Cause::NotCreated
             | Cause::SnapshotVersion { .. }
             | Cause::FailedSave { .. }
@@ -133,6 +132,13 @@ impl Needs {
             | Cause::Restarting { .. }
             | Cause::Recovering { .. } => {}
         }
+    }
+
+    /// Adds a master that refuses writes without its `lost` replicas.
+    fn add_refusing(&mut self, world: &World, master: ContainerIx, lost: &[ContainerIx]) {
+        add(&mut self.min_replicas, &[master]);
+        // A master that it has replaced returns as its replica.
+        add(&mut self.missed, &if lost.is_empty() { servers(world) } else { lost.to_vec() });
     }
 
     /// The replica with the most of its master's data, among those that the cluster reaches.

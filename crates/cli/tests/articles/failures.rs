@@ -64,6 +64,22 @@ fn only_the_server_that_a_prompt_names_answers_among_an_articles_own() {
 }
 
 #[test]
+fn no_other_node_answers_a_redis_cli_that_has_lost_its_server() {
+    let text = |reply: &str| {
+        block(&format!(
+            "# redis-cluster lab=empty\n$ for p in 7000 7001; do redis-server --port $p --daemonize yes; done\n\
+             127.0.0.1:7000> shutdown\nnot connected> ping\n{reply}"
+        ))
+    };
+    assert_eq!(test("lost-server", &text("PONG"), &[]).0, 1);
+    passes(
+        "lost-server",
+        &text("Could not connect to Redis at 127.0.0.1:7000: Connection refused"),
+        &[],
+    );
+}
+
+#[test]
 fn no_other_node_answers_in_the_frame_of_such_an_article() {
     let mut send = page(&[("embed", ""), ("lab", "empty")]);
     let text = "# redis-cluster lab=empty\n$ for p in 7000 7001; do redis-server --port $p --daemonize yes; done\n\

@@ -8,7 +8,7 @@ use super::note::shortened;
 use super::outdated::is_failing;
 use super::pods::Pod;
 use super::replies::Reply;
-use crate::internal::variables::ListedFault;
+use crate::internal::variables::{ListedFault, ListedLink};
 use crate::shapes::message::Flags;
 use crate::words::NodeId;
 use std::collections::BTreeMap;
@@ -62,7 +62,17 @@ pub(super) fn record(listing: &Listing, replies: &[Attributed<'_>], members: &mu
             listed.faults.push(ListedFault::NotMember);
         }
     }
+    prevent_elections(members);
     record_pods(listing, members);
+}
+
+/// Real masters refuse a forgotten node for 60 s. Their copies would learn it again at once, and elect its replica.
+fn prevent_elections(members: &mut [Member<'_>]) {
+    let forgotten = members.iter().filter(|it| it.listed.faults.contains(&ListedFault::Forgotten));
+    let masters: Vec<_> = forgotten.map(|it| Some(it.line.id)).collect();
+    for replica in members.iter_mut().filter(|it| masters.contains(&it.line.master)) {
+        replica.listed.link = Some(ListedLink::Unexplained);
+    }
 }
 
 fn failed_save(reply: &Reply) -> Option<ListedFault> {

@@ -49,7 +49,7 @@ fn named_after_groups(directory: &Directory, all: &[Received<'_>]) -> Vec<(usize
 
 /// A worksheet, and the download of an older Moodle, repeat a group's work for each member.
 fn shared_by_members(directory: &Directory, all: &[Received<'_>]) -> Vec<(usize, String)> {
-    let mut copies: BTreeMap<(String, &[u64]), Vec<(usize, usize)>> = BTreeMap::new();
+    let mut copies: BTreeMap<_, Vec<(usize, usize)>> = BTreeMap::new();
     for Received { index, receipt, .. } in all.iter().filter(|_| directory.roster.is_worksheet()) {
         let Some(row) = directory.by_account(&receipt.submitter) else { continue };
         let group = directory.roster.group_of(row);

@@ -62,7 +62,7 @@ pub(super) fn draw(lang: Lang, panel: &KeysPanel, run: &Run, owners: &Owners) ->
                 let is_list =
                     list_lines(&panel.text).nth(1).is_some() && !panel.text.contains("..");
                 match is_list.then(|| list_format::remark(&panel.text)).flatten() {
-                    Some(id) => format!("{preview} {}", word(lang, id)),
+                    Some(id) => format!("{} {preview}", word(lang, id)),
                     None => preview,
                 }
             }

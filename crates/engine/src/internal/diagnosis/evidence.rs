@@ -79,7 +79,6 @@ impl Evidence {
 
 pub(super) fn of(survey: &Survey<'_>, cause: &Cause) -> Vec<Evidence> {
     let mut all = Collector { survey, evidence: Vec::new() };
-    let view = |ix| survey.node(ix).cluster();
     let observers = &[survey.available_masters(), survey.available.clone()].concat();
     match cause {
         Cause::NoMajority { lost, .. } => {
@@ -111,14 +110,7 @@ pub(super) fn of(survey: &Survey<'_>, cause: &Cause) -> Vec<Evidence> {
             all.flags(&[*master], lost);
         }
         Cause::NotCreated | Cause::UncoveredSlots { .. } => all.coverage(observers),
-        &Cause::OpenSlot { slot, source, target } => {
-            all.first(source.as_slice(), &|ix| {
-                view(ix).migrating(slot).map(|_| Statement::Migrating(slot))
-            });
-            all.first(target.as_slice(), &|ix| {
-                view(ix).importing(slot).map(|_| Statement::Importing(slot))
-            });
-        }
+        &Cause::OpenSlot { slot, source, target } => all.open_slot(slot, source, target),
         Cause::IdentityLost { node, .. } => all.flags(observers, &[*node]),
         Cause::NoAddress { node, peer } => all.flags(&[*node], &[*peer]),
         Cause::Partition { nodes, .. } => all.flags(nodes, &survey.available_masters()),
@@ -151,6 +143,17 @@ struct Collector<'a> {
 }
 
 impl Collector<'_> {
+    fn open_slot(&mut self, slot: Slot, source: Option<ContainerIx>, target: Option<ContainerIx>) {
+        let survey = self.survey;
+        let view = |ix| survey.node(ix).cluster();
+        self.first(source.as_slice(), &|ix| {
+            view(ix).migrating(slot).map(|_| Statement::Migrating(slot))
+        });
+        self.first(target.as_slice(), &|ix| {
+            view(ix).importing(slot).map(|_| Statement::Importing(slot))
+        });
+    }
+
     /// Adds the statement of the first running node that makes one.
     fn first(&mut self, nodes: &[ContainerIx], says: &dyn Fn(ContainerIx) -> Option<Statement>) {
         let mut running = nodes.iter().filter(|ix| self.survey.runs(**ix));
