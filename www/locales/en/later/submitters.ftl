@@ -15,8 +15,8 @@ submitters-extension = These students have an extension and have not submitted w
 submitters-unidentified = A file or link could not be read, and may belong to one of these students: { $list }. Until it is removed or dismissed, the file for upload leaves their grades as they are.
 submitters-groups = Group submissions cannot be graded: { $list }. A group’s download does not identify each member, so grades could go to the wrong students. Remove these submissions, and collect one link per student in an individual assignment.
 submitters-obstacle = First decide whose work this is: { $list }.
-submitters-roster-replaced = { $file } replaced the roster. Your comments, overrides and matches are kept.
-submitters-roster-pasted = The pasted table replaced the roster. Your comments, overrides and matches are kept.
+submitters-roster-replaced = { $file } replaced the roster. Your comments, overrides and matches are kept. Grades that were only in the earlier roster are not.
+submitters-roster-pasted = The pasted table replaced the roster. Your comments, overrides and matches are kept. Grades that were only in the earlier roster are not.
 
 submitters-this-is = This is…
 submitters-counts-for = It counts for…

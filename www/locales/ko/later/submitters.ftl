@@ -15,8 +15,8 @@ submitters-extension = 제출 기한이 연장되었고 아직 채점할 제출�
 submitters-unidentified = 읽지 못한 파일이나 링크가 다음 학생의 것일 수 있습니다: { $list }. 그 항목을 빼거나 목록에서 지우기 전까지 업로드용 파일에서 이 학생들의 성적은 그대로 둡니다.
 submitters-groups = 그룹 제출물은 채점할 수 없습니다: { $list }. 내려받은 파일로는 그룹 구성원을 구분할 수 없어 다른 학생에게 성적이 들어갈 수 있습니다. 이 제출물을 빼고, 개인 과제로 학생마다 링크를 받으세요.
 submitters-obstacle = 누구의 제출물인지 먼저 정하세요: { $list }.
-submitters-roster-replaced = { $file } 파일로 명단을 바꿨습니다. 의견, 직접 입력한 점수, 학생 지정은 그대로입니다.
-submitters-roster-pasted = 붙여 넣은 표로 명단을 바꿨습니다. 의견, 직접 입력한 점수, 학생 지정은 그대로입니다.
+submitters-roster-replaced = { $file } 파일로 명단을 바꿨습니다. 여기서 입력한 의견과 점수, 학생 지정은 그대로이지만, 이전 명단에만 있던 성적은 남지 않습니다.
+submitters-roster-pasted = 붙여 넣은 표로 명단을 바꿨습니다. 여기서 입력한 의견과 점수, 학생 지정은 그대로이지만, 이전 명단에만 있던 성적은 남지 않습니다.
 
 submitters-this-is = 이 학생은…
 submitters-counts-for = 점수를 받을 학생
