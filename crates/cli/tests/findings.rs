@@ -186,3 +186,13 @@ fn remedies_for_many_open_slots_are_tried_only_on_request() {
     assert!(check("", "$TMP/open-slots.txt").1.contains("add --fix"));
     assert!(diagnosis("$TMP/open-slots.txt --fix")["remedies"][0].is_object());
 }
+
+#[test]
+fn a_split_command_keeps_its_released_remarks() {
+    use slotlab::compose::{self, Code, Files};
+    let text = read("../compose/indented-create/compose.yaml");
+    let remarks = compose::read(&Files::new().with("compose.yaml", text)).remarks;
+    let has = |code| remarks.iter().any(|it| it.code == code);
+    assert!(has(Code::CommandNotUnderstood) && has(Code::CreateTooFewMasters), "{remarks:?}");
+    assert!(!has(Code::WrongType));
+}

@@ -28,7 +28,6 @@ fn invisible_in(line: &str, at: &FilePlace) -> Option<Diagnostic> {
 /// Replaces errors by their causes.
 pub(super) fn name_causes(files: &Files, diagnostics: &mut Diagnostics) {
     name_manifests(files, diagnostics);
-    remove_consequences(diagnostics);
     diagnostics.refine(|diagnostic| {
         let DiagnosticCode::Released(code) = diagnostic.code else { return Some(diagnostic) };
         let cause = match code {
@@ -59,15 +58,14 @@ pub(super) fn name_causes(files: &Files, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Removes what only follows from a server that does not start, or from a command that has lost its arguments.
-fn remove_consequences(diagnostics: &mut Diagnostics) {
+/// A test for what only follows from a server that does not start, or from a command that has lost its arguments.
+pub(super) fn consequences(diagnostics: &Diagnostics) -> impl Fn(&Diagnostic) -> bool + use<> {
     let split = diagnostics.places(DiagnosticCode::CommandSplit);
     let lacks_server = diagnostics.has(Code::ConfigFatal);
-    diagnostics.refine(|it| {
-        let follows = it.is_about_creation() && split.contains(&it.at)
-            || lacks_server && it.code.is_any(&[Code::PortUnused, Code::CreateUnknownNode]);
-        (!follows).then_some(it)
-    });
+    move |it| {
+        it.is_about_creation() && split.contains(&it.at)
+            || lacks_server && it.code.is_any(&[Code::PortUnused, Code::CreateUnknownNode])
+    }
 }
 
 /// Replaces all that is said about a Kubernetes manifest by one error.

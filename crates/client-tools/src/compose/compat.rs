@@ -7,7 +7,7 @@ use super::model::CREATE_OUTPUT;
 /// Diagnostics that were released as another code with a fixed argument. New codes need no row.
 const RELEASED_AS: [(DiagnosticCode, Code, &str, &str); 7] = [
     (DiagnosticCode::ConfigVariable, Code::ConfigFatal, "cause", "variable"),
-    (DiagnosticCode::CommandSplit, Code::WrongType, "wanted", "one-line"),
+    (DiagnosticCode::CommandSplit, Code::CommandNotUnderstood, "cause", "line-break"),
     (DiagnosticCode::KubernetesManifest, Code::NoServices, "format", "kubernetes"),
     (DiagnosticCode::CreateOutputMissing, Code::SourceMissing, "key", CREATE_OUTPUT),
     (DiagnosticCode::CreateOutputIncomplete, Code::WrongType, "wanted", "create-output"),

@@ -173,9 +173,12 @@ fn read_with(caller: &Caller, files: &Files, running: Option<&Spec>) -> LoadedPr
         hosts::check(&files, spec, &mut found_diagnostics);
         server_choice::check(&files, spec, &mut found_diagnostics);
     }
+    let is_consequence = causes::consequences(&found_diagnostics);
     causes::name_causes(&files, &mut found_diagnostics);
-    let diagnostics = found_diagnostics.into_diagnostics();
+    let mut diagnostics = found_diagnostics.into_diagnostics();
     let found_diagnostics = diagnostics.iter().filter_map(Diagnostic::to_released).collect();
+    // The released remarks keep the consequences, which may be their only errors.
+    diagnostics.retain(|it| !is_consequence(it));
     let reading =
         Reading { spec, configs: configs.unwrap_or_default(), remarks: found_diagnostics, lab };
     LoadedProject { reading, diagnostics }

@@ -317,6 +317,7 @@ impl Recipe {
         if found.spent {
             diagnostics.add(at, Code::ScriptSpent, [("service", service.name.clone())]);
         }
+        let command = ("command", shorten(&found.unknown.join(", ")));
         let is_argument = |word: &&String| {
             word.starts_with("--")
                 || word.rsplit_once(':').is_some_and(|it| it.1.parse::<u16>().is_ok())
@@ -324,7 +325,7 @@ impl Recipe {
         if let Some(word) = found.unknown.iter().find(is_argument).filter(|_| does_redis)
             && !diagnostics.has(Code::ScriptLineEnds)
         {
-            let args = vec![("key", "command".into()), ("word", shorten(word))];
+            let args = vec![command, ("word", shorten(word))];
             return diagnostics.report(at, DiagnosticCode::CommandSplit, args);
         }
         // A script that fails in an unknown image may need that image's files.
@@ -332,8 +333,7 @@ impl Recipe {
             return;
         }
         if does_redis || self.image.has_redis {
-            let command = [("command", shorten(&found.unknown.join(", ")))];
-            diagnostics.add(at, Code::CommandNotUnderstood, command);
+            diagnostics.add(at, Code::CommandNotUnderstood, [command]);
         } else {
             self.tell_image(service, diagnostics);
         }
