@@ -10,8 +10,8 @@ use crate::{record, terminal};
 use args::{Format, Tool, WhatIfOptions};
 use diagnosis::Diagnosed;
 use printing::Answer;
-use slotlab::internal::outage::project_error;
-use slotlab::internal::report::{Stage, is_large_cluster};
+use slotlab::internal::outage::{Outage, project_error};
+use slotlab::internal::report::{Stage, is_large_cluster, rehearsal_headline, report_headline};
 use slotlab::timeline::Recording;
 use slotlab::what_if::{
     Analysis, Cluster, Comparison, Error, Rehearsal, Report, Search, Thresholds, parse_seeds,
@@ -138,8 +138,8 @@ fn analyse(
         &Tool::Check { pairs, isolates, fix } => {
             // A fix would rest on the same guesses as the remedies.
             let outage = diagnosed.findings.outage.as_ref().filter(|it| it.is_down());
-            let fixes = fix.runs(is_large_cluster(&cluster))
-                && outage.is_none_or(|it| it.remedies().is_some());
+            let fixes =
+                fix.runs(is_large_cluster(&cluster)) && outage.is_none_or(Outage::can_try_remedies);
             let report = Report::new(cluster, seeds, pairs)?.with_thresholds(thresholds);
             let report = if isolates { report } else { report.without_isolation() };
             let report = if options.every_case { report.without_sharing() } else { report };
@@ -195,7 +195,7 @@ fn check(
             layout.report(&report, lines)
         });
     } else if is_shown {
-        printing::headline(options, &report.headline(options.lang));
+        printing::headline(options, &report_headline(options.lang, &report));
     }
     if !report.is_done() && (is_full_text || is_json || options.save_fix.is_some()) {
         find_fix(&mut report, options)?;
@@ -258,7 +258,7 @@ fn rehearse(
             printing::layout(options).rehearsal(&rehearsal, lines)
         });
     } else {
-        printing::headline(options, &rehearsal.headline(options.lang));
+        printing::headline(options, &rehearsal_headline(options.lang, &rehearsal));
     }
     match folder {
         Some(folder) => save_all(folder, rehearsal.recordings())?,

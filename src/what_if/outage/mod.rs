@@ -64,9 +64,14 @@ impl Outage {
         self.diagnosis.is_down
     }
 
+    /// Whether the copy has the fault, and the input has the facts that decide between remedies.
+    pub fn can_try_remedies(&self) -> bool {
+        self.next_step.is_none()
+    }
+
     /// The candidates, which are yet to be tried. None if a trial would rest on a guess.
     pub fn remedies(&self) -> Option<Remedies> {
-        self.next_step.is_none().then(|| Remedies::new(&self.world, self.source))
+        self.can_try_remedies().then(|| Remedies::new(&self.world, self.source))
     }
 
     /// Whether remedies are tried only on request.

@@ -13,13 +13,16 @@ const MAX_HOSTS: usize = 4;
 const TLS: [&str; 3] = ["tls-port", "tls-cluster", "tls-replication"];
 
 /// A verdict in one line, and the sentences that belong with it.
-pub(crate) struct Headline {
-    pub(crate) title: String,
+#[derive(Debug)]
+pub struct Headline {
+    /// The verdict.
+    pub title: String,
     pub(crate) details: Vec<String>,
 }
 
 impl Headline {
-    pub(super) fn to_text(&self) -> String {
+    /// The title and the sentences, one on each line.
+    pub fn to_text(&self) -> String {
         [&self.title].into_iter().chain(&self.details).map(|line| format!("{line}\n")).collect()
     }
 }

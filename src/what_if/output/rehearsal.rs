@@ -95,7 +95,8 @@ fn title(lang: Lang, rehearsal: &Rehearsal) -> String {
     qualified(lang, &rehearsal.cluster, title)
 }
 
-pub(crate) fn headline(lang: Lang, rehearsal: &Rehearsal) -> Headline {
+/// The verdict and the sentences that qualify it.
+pub fn headline(lang: Lang, rehearsal: &Rehearsal) -> Headline {
     let (cluster, secrets, undisturbed) =
         (&*rehearsal.cluster, rehearsal.secrets(), &rehearsal.undisturbed);
     let mut details = Vec::from_iter(

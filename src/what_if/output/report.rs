@@ -59,7 +59,8 @@ fn title(lang: Lang, report: &Report) -> String {
     qualified(lang, &report.cluster, title)
 }
 
-pub(crate) fn headline(lang: Lang, report: &Report) -> Headline {
+/// The verdict and the sentences that qualify it.
+pub fn headline(lang: Lang, report: &Report) -> Headline {
     headline_with(lang, report, advice(lang, report))
 }
 

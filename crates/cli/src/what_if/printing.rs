@@ -4,7 +4,7 @@ use super::args::{Format, WhatIfOptions};
 use crate::notes::Note;
 use crate::terminal;
 use slotlab::compose::Severity;
-use slotlab::internal::report::Layout;
+use slotlab::internal::report::{Headline, Layout};
 use slotlab::say::text;
 
 /// The height of a terminal, which the default output exceeds only by its commands.
@@ -68,13 +68,14 @@ pub(super) fn answer(options: &WhatIfOptions, kind: Answer, within: impl Fn(usiz
 }
 
 /// Prints the headline of `--quiet` or `--csv`, and the remarks.
-pub(super) fn headline(options: &WhatIfOptions, headline: &str) {
+pub(super) fn headline(options: &WhatIfOptions, headline: &Headline) {
+    let all = headline.to_text();
     match options.format {
         Format::Json => return,
-        Format::Csv => eprint!("{}", terminal::wrapped(headline)),
-        Format::Text | Format::Svg => terminal::print(headline.lines().next().unwrap_or_default()),
+        Format::Csv => eprint!("{}", terminal::wrapped(&all)),
+        Format::Text | Format::Svg => terminal::print(&headline.title),
     }
-    remarks(options, headline);
+    remarks(options, &all);
 }
 
 /// Prints the remarks that are still held back, except those in the text that was `said`.
