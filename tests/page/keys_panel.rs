@@ -70,7 +70,12 @@ fn the_preview_of_a_list_in_another_format_says_that_each_line_is_one_key() {
         assert_has(&add.note, &format!("{format}, but each line was taken as one key"));
         assert_eq!(add.button.label, "Add 3");
     }
-    for text in ["{a}:1\n{a}:2", "a,b c,d", "a,b:1..3\nc,d:1..3"] {
+    for text in [r#"["a","b"]"#, "key,type\n../a,string"] {
+        assert_has(&preview(text).note, "each line was taken as one key");
+    }
+    assert_has(&preview("key,ids\na,1..3").note, "read as key names and patterns");
+    assert_has(&preview(r#"["a", "b"]"#).error.expect("a stray bracket"), "looks like JSON");
+    for text in ["{a}:1\n{a}:2", "a,b c,d", "a,", "{", "a:1..3\nc:1..3"] {
         let note = preview(text).note;
         assert!(note.starts_with("Preview") && !note.contains("each line"), "{text}: {note}");
     }

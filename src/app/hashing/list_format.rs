@@ -34,6 +34,11 @@ fn is_call_line(line: &str) -> bool {
         })
 }
 
+/// Whether a line looks like a whole JSON array or object.
+pub(crate) fn is_json_line(line: &str) -> bool {
+    begins_json(line) && line.ends_with([']', '}'])
+}
+
 /// A key may begin with a hash tag or a bracket too.
 fn begins_json(line: &str) -> bool {
     let rest = line.trim_start_matches(['[', '{', ' ']);

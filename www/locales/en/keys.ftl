@@ -19,6 +19,7 @@ add-keys-duplicates = Repeated names, left out: { $number }.
 key-list-like-json = This looks like JSON, but each line was taken as one key. Keep only the key names, one per line.
 key-list-like-csv = This looks like CSV, but each line was taken as one key. Keep only the key names, one per line.
 key-list-like-call = This looks like the output of --cluster call, but each line was taken as one key. Keep only the key names, one per line.
+add-keys-other-format = This looks like JSON, CSV or command output, but it was read as key names and patterns. Keep only the key names, one per line.
 add-keys-skipped = Lines of redis-cli that are not keys: { $number }.
 add-keys-running = { $count ->
     [one] Adding 1 key…

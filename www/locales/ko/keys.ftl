@@ -19,6 +19,7 @@ add-keys-duplicates = 중복된 이름 { $number }개는 제외합니다.
 key-list-like-json = JSON 형식으로 보이지만 각 줄을 키 하나로 읽었습니다. 한 줄에 키 이름 하나씩만 남겨 주세요.
 key-list-like-csv = CSV 형식으로 보이지만 각 줄을 키 하나로 읽었습니다. 한 줄에 키 이름 하나씩만 남겨 주세요.
 key-list-like-call = --cluster call의 출력으로 보이지만 각 줄을 키 하나로 읽었습니다. 한 줄에 키 이름 하나씩만 남겨 주세요.
+add-keys-other-format = JSON, CSV 또는 명령 출력으로 보이지만 키 이름과 패턴으로 읽었습니다. 한 줄에 키 이름 하나씩만 남겨 주세요.
 add-keys-skipped = 키가 아닌 redis-cli 출력 { $number }줄은 제외합니다.
 add-keys-running = 키 { $number }개를 추가하는 중…
 add-keys-written = { $count ->

@@ -57,19 +57,28 @@ pub(super) fn draw(lang: Lang, panel: &KeysPanel, run: &Run, owners: &Owners) ->
         note: match (result, &panel.parsed) {
             (Some(progress), _) => result_text(lang, progress),
             (None, Ok(keys)) if !panel.preview.is_empty() => {
-                let preview = preview_text(lang, keys, &panel.preview, owners);
-                // A single line, or one with a range, is split into words.
-                let is_list =
-                    list_lines(&panel.text).nth(1).is_some() && !panel.text.contains("..");
-                match is_list.then(|| list_format::remark(&panel.text)).flatten() {
-                    Some(id) => format!("{} {preview}", word(lang, id)),
-                    None => preview,
-                }
+                with_remark(lang, panel, preview_text(lang, keys, &panel.preview, owners))
             }
             (None, _) => String::new(),
         },
-        error: error.map(|error| actions::error_text(lang, error)),
+        error: error.map(|error| with_remark(lang, panel, actions::error_text(lang, error))),
         failures: result.map(|it| actions::failure_texts(lang, it)).unwrap_or_default(),
+    }
+}
+
+/// Begins the message with how the text was read, if the text seems to have another format.
+fn with_remark(lang: Lang, panel: &KeysPanel, message: String) -> String {
+    let lines = list_lines(&panel.text).count();
+    let has_key_per_line = panel.parsed.as_ref().is_ok_and(|keys| {
+        lines.checked_sub(keys.skipped_lines())
+            == Some(keys.count().saturating_add(keys.duplicates()) as usize)
+    });
+    // Names that are being typed may have commas between them, or an open brace.
+    let may_be_pasted = 1 < lines || list_format::is_json_line(panel.text.trim());
+    let remark = list_format::remark(&panel.text).filter(|_| may_be_pasted);
+    match remark.map(|id| if has_key_per_line { id } else { "add-keys-other-format" }) {
+        Some(id) => format!("{} {message}", word(lang, id)),
+        None => message,
     }
 }
 
