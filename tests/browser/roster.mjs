@@ -36,6 +36,7 @@ for (const viewport of [desktop, phone]) {
     const unmatched = page.locator('#open-prompts li', { hasText: '=1+1' });
     await unmatched.getByLabel('This is').selectOption(await unmatched.locator('option', { hasText: 'Écho Five' }).getAttribute('value'));
     await expect(save).toBeDisabled();
+    await expect(unmatched.getByRole('alert')).toContainText('until you press Confirm');
     await unmatched.getByRole('button', { name: 'Confirm' }).click();
     await expect(page.locator('#settled-prompts')).toContainText('=1+1');
     await page.getByText('Column and scale').click();

@@ -233,7 +233,8 @@ fn wrong_answers_and_feedback_links_are_printed() {
         "{list}"
     );
     assert!(run(0, "in --wrong-answers --csv").0.contains(r#""4","5","From a key to its slot""#));
-    for (option, links) in [("--feedback", 6), ("--upload --match *=", 5)] {
+    // Beta Two has no hand-in, and so no link.
+    for (option, links) in [("--feedback", 5), ("--upload --match *=", 4)] {
         let (csv, _) = run(
             0,
             &format!("in --roster r.csv {option} --site https://example.org/lab/#exercise=moved"),

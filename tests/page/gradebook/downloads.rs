@@ -8,8 +8,6 @@ use slotlab::session::classroom::{ClassroomMsg, GradebookMsg};
 use slotlab::shapes::files::{Upload, zip};
 use slotlab::words::{Rng, Seed};
 
-const EXPECTED: [f64; 6] = [10.0, 0.0, 1.7, 5.0, 10.0, 0.0];
-
 fn case(names: &[&str]) -> Vec<Upload> {
     let read = |name| std::fs::read(format!("tests/cases/moodle/{name}")).expect("it exists");
     names.iter().flat_map(|name| Upload::read(name, &read(name))).collect()
@@ -27,7 +25,7 @@ pub(super) fn roster_message(msg: RosterMsg) -> ClassroomMsg {
 }
 
 /// The students' scores in this column of the file for upload; None if no file is saved.
-pub(super) fn uploaded(teacher: &mut Teacher, column: &str) -> Option<Vec<f64>> {
+pub(super) fn uploaded(teacher: &mut Teacher, column: &str) -> Option<Vec<String>> {
     teacher.send(Msg::Desk(roster_message(RosterMsg::Download)));
     let (_, text) = teacher.0.files.pop_first()?;
     let mut reader = csv::Reader::from_reader(text.as_bytes());
@@ -38,11 +36,14 @@ pub(super) fn uploaded(teacher: &mut Teacher, column: &str) -> Option<Vec<f64>> 
     );
     let column = header.iter().position(|it| it == column).expect(column);
     let rows = reader.records().flatten().filter(|row| !row[0].contains("Points Possible"));
-    Some(rows.map(|row| row[column].replace(',', ".").parse().expect(&text)).collect())
+    Some(rows.map(|row| row[column].replace(',', ".")).collect())
 }
 
 fn check(teacher: &mut Teacher, column: &str) {
-    assert_eq!(uploaded(teacher, column), Some(EXPECTED.into()), "{:#?}", teacher.open_prompts());
+    // Only a worksheet says that the last student submitted nothing.
+    let last = if ["Grade", "Bewertung"].contains(&column) { "0" } else { "" };
+    let scores = uploaded(teacher, column).unwrap_or_default();
+    assert_eq!(scores, ["10", "0", "1.7", "5", "10", last], "{:#?}", teacher.open_prompts());
     let book = teacher.view().gradebook;
     assert_eq!(book.summary, "6 on the roster, 1 with nothing handed in");
     assert_eq!((book.rows.len(), book.problems), (6, vec![]));

@@ -29,6 +29,11 @@ fn grades(teacher: &mut Teacher) -> Vec<String> {
     csv.lines().skip(2).filter_map(|it| it.rsplit(',').next()).map(str::to_owned).collect()
 }
 
+/// The text beside "Save file for upload".
+fn summary(teacher: &Teacher) -> String {
+    slotlab::internal::page::view(&teacher.1).roster.export.expect("a roster").writes
+}
+
 #[test]
 fn a_different_grade_is_kept_until_the_teacher_replaces_it() {
     let mut teacher = class("7.00");
@@ -64,12 +69,22 @@ fn unread_work_has_no_score_until_it_is_read() {
 }
 
 #[test]
-fn a_damaged_link_without_a_name_holds_back_zeros_until_it_is_dismissed() {
+fn a_student_without_a_file_is_listed_and_gets_no_grade() {
     let mut teacher = class("");
-    teacher.paste(&set("Bob", &[true])[..60]);
     assert_eq!(grades(&mut teacher), ["5", ""]);
-    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::DismissProblems));
-    assert_eq!(grades(&mut teacher), ["5", "0"]);
+    assert!(summary(&teacher).contains("No hand-in was found for these students: Bob."));
+}
+
+#[test]
+fn an_unanswered_different_grade_is_named_beside_save_and_again_after_a_reload() {
+    let is_asked = |teacher: &Teacher| summary(teacher).contains("“Replace grade” above: 1.");
+    let mut teacher = class("7.00");
+    assert!(is_asked(&teacher));
+    teacher.answer_prompt("Ann", "Replace");
+    assert!(!is_asked(&teacher));
+    let mut teacher = Teacher::of(teacher.0.window());
+    assert_eq!(grades(&mut teacher), ["7.00", "7.00"]);
+    assert!(is_asked(&teacher));
 }
 
 #[test]
@@ -80,7 +95,7 @@ fn a_group_s_work_counts_for_no_student_and_stops_the_upload_until_it_is_removed
     assert!(export.obstacle.expect("a reason").starts_with("Group submissions cannot"));
     assert!(teacher.view().gradebook.rows[1].handed_in_as.is_empty());
     teacher.deliver(Message::Submitters(SubmittersMessage::RemoveRow(2)));
-    assert_eq!(grades(&mut teacher), ["5", "0"]);
+    assert_eq!(grades(&mut teacher), ["5", ""]);
 }
 
 #[test]

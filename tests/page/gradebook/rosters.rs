@@ -162,7 +162,7 @@ fn moodle_gets_its_own_rows_back_with_the_chosen_score() {
     teacher.select("Score to export", "Average");
     let lines = teacher.upload();
     assert_eq!(lines.len(), 6, "Moodle refuses a file with an unknown user");
-    for ((line, own), added) in lines.iter().zip(MOODLE.lines()).zip(["Slotlab", "67", "0"]) {
+    for ((line, own), added) in lines.iter().zip(MOODLE.lines()).zip(["Slotlab", "67", ""]) {
         assert!(line.starts_with(&format!("{},{added}", own.replace('"', ""))), "{line}");
     }
     teacher.load_roster(&lines.join("\n"));
@@ -183,7 +183,7 @@ fn canvas_keeps_its_points_row_and_the_grades_that_were_not_earned_here() {
     let mut teacher = Teacher::with_roster(CANVAS);
     teacher.paste(&[set("Alpha One", &[true, false]), set("dfour", &[true, true])].join("\n"));
     teacher.select("Score column", "A new column");
-    let added = CANVAS.lines().zip(["Slotlab", "", "100", "50", "0", "100", ""]);
+    let added = CANVAS.lines().zip(["Slotlab", "", "100", "50", "", "100", ""]);
     assert_eq!(teacher.upload(), added.map(|(own, it)| format!("{own},{it}")).collect::<Vec<_>>());
     teacher.select("Score column", "Week 1");
     let expected = CANVAS.replace("aone,CS,", "aone,CS,7.5");
@@ -344,7 +344,7 @@ fn no_score_goes_to_the_owner_of_a_mistyped_id_or_to_a_partner() {
     teacher.leave_out_unmatched();
     let lines = teacher.upload();
     let scores: Vec<_> = lines[1..].iter().filter_map(|it| it.split(',').nth(3)).collect();
-    assert_eq!(scores, ["0", "100", "0"]);
+    assert_eq!(scores, ["", "100", ""]);
 }
 
 #[test]

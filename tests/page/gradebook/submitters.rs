@@ -25,12 +25,16 @@ fn upload(path: &str, text: &str) -> Upload {
     Upload { path: path.into(), text: Ok(text.into()) }
 }
 
-/// These students of the class, numbered from `first`.
+/// These students of the class, numbered from `first`, before any has submitted.
 fn worksheet(first: usize, students: &[usize]) -> Upload {
-    let row =
-        |(number, nth): (usize, &usize)| format!("Participant {number},{},,10.00", CLASS[*nth]);
+    let row = |(number, nth): (usize, &usize)| {
+        format!("Participant {number},{},No submission,,10.00", CLASS[*nth])
+    };
     let rows = (first..).zip(students).map(row).collect::<Vec<_>>().join("\n");
-    upload("sheet.csv", &format!("Identifier,Full name,Email address,Grade,Maximum Grade\n{rows}"))
+    upload(
+        "sheet.csv",
+        &format!("Identifier,Full name,Email address,Status,Grade,Maximum Grade\n{rows}"),
+    )
 }
 
 fn folder(submitter: &str, text: &str) -> Upload {
@@ -56,8 +60,7 @@ fn scores(teacher: &mut Teacher) -> String {
     // A worksheet with other participant numbers does not say which score it is for.
     teacher
         .classroom(roster_message(RosterMsg::Choose(RosterChoice::Source(ScoreSource::Average))));
-    let join = |all: Vec<f64>| all.iter().map(f64::to_string).collect::<Vec<_>>().join(" ");
-    uploaded(teacher, "Grade").map_or("asks".into(), join)
+    uploaded(teacher, "Grade").map_or("asks".into(), |all| all.join(" "))
 }
 
 #[test]

@@ -62,7 +62,7 @@ fn unread_and_damaged_work_leaves_its_cell_alone() {
             assert_left_alone(roster, &[(path, text)], "no hand-in of theirs");
         }
     }
-    assert_left_alone(CANVAS, &[("chat.txt", cut)], "may belong");
+    assert_eq!(upload(0, CANVAS, &[("chat.txt", cut)], &[]).0[3], "");
     let earlier = hand_in("Bob Ray", None);
     assert_left_alone(
         CANVAS,
@@ -80,6 +80,8 @@ fn a_worksheet_gets_0_only_where_nothing_was_submitted_or_is_due() {
         ("Draft (not submitted)", "no hand-in"),
         ("No submission - Extension granted until: Friday", "extension"),
         ("Geen inzending - Extra tijd gegeven tot: 8 mei 2027 09:00", "extension"),
+        ("Geen inzending - Extra tijd gegeven tot: 8 mei 2027", "extension"),
+        ("未提出 - 27/05/08", "extension"),
     ] {
         assert_left_alone(&worksheet(status, ""), &[], reason);
         assert_left_alone(&worksheet(status, "").replace("Status", "状態"), &[], reason);
@@ -89,7 +91,11 @@ fn a_worksheet_gets_0_only_where_nothing_was_submitted_or_is_due() {
         &[],
         "no hand-in",
     );
-    for status in ["No submission - Assignment is overdue by: 2 days", "Geen inzending"] {
+    for status in [
+        "No submission - Assignment is overdue by: 2 days",
+        "Geen inzending",
+        "Geen inzending - 364 dagen 23 uren te laat",
+    ] {
         assert_eq!(upload(0, &worksheet(status, ""), &[], &[]).0[3], "0");
     }
 }
@@ -144,6 +150,7 @@ fn a_group_download_is_refused() {
         Participant 11,Ada Lee,Owls,,10,TEXT\nParticipant 12,Bob Ray,Owls,,10,TEXT";
     for (roster, path) in [
         (grouped, "Owls_3_assignsubmission_file/a.txt"),
+        (grouped, "Owls-Dee Ray_12_assignsubmission_file/a.txt"),
         (&grouped.replace("TEXT", &link), "a.txt"),
         (&plain, "Team B_12_assignsubmission_onlinetext/onlinetext.html"),
         (&plain, "Owls_12_assignsubmission_file_a.txt"),
@@ -163,7 +170,7 @@ fn output_writes_utf_8_and_replaces_no_input() {
         (["--output", file.to_str().expect("UTF-8")], CANVAS.replace("Bob", "나다"));
     assert!(upload(0, &roster, &[], &words).0.is_empty());
     upload(1, &roster.replace("10.00", ""), &[], &words);
-    assert!(std::fs::read_to_string(&file).expect("it is kept").ends_with("나다\",12,,0\r\n"));
+    assert!(std::fs::read_to_string(&file).expect("it is kept").ends_with("나다\",12,,\r\n"));
     std::fs::remove_file(&file).expect("it was written");
     assert!(upload(1, CANVAS, &[], &["--output", "r.csv"]).1.contains("also an input"));
 }
@@ -212,9 +219,10 @@ fn a_minus_is_a_grade_on_a_scale_that_has_it() {
 }
 
 #[test]
-fn every_zero_in_canvas_is_listed() {
+fn every_canvas_student_without_a_file_is_listed_and_gets_no_grade() {
     let rows: Vec<_> =
         ('a'..='z').zip(20..).map(|(it, id)| format!("\"K{it}, Cy\",{id},,")).collect();
-    let report = upload(0, &format!("{CANVAS}\n{}", rows.join("\n")), &[], &[]).1;
+    let (row, report) = upload(0, &format!("{CANVAS}\n{}", rows.join("\n")), &[], &["--overwrite"]);
+    assert_eq!(row[3], "");
     assert!(report.contains("Ky, Cy; Kz, Cy."), "{report}");
 }

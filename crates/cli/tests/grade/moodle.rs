@@ -79,7 +79,7 @@ fn canvas_gets_scores_of_10_in_its_own_column() {
     let roster = text("canvas-gradebook.csv");
     let (csv, report) = upload(0, &roster, "canvas-submissions.zip --roster r.csv");
     let [mut rows, mut own] = [cells(&csv), cells(&roster)];
-    assert_eq!(take(&mut rows, "Week 2 (902)"), SCORES);
+    assert_eq!(take(&mut rows, "Week 2 (902)"), ["10", "0", "1.7", "5", "10", ""]);
     take(&mut own, "Week 2 (902)");
     assert_eq!(rows, own);
     assert!(
@@ -93,7 +93,7 @@ fn a_grade_export_gets_a_new_column_of_percentages() {
     let roster = text("grade-export.csv");
     let (csv, report) = upload(0, &roster, "submissions.zip --roster r.csv");
     let mut rows = cells(&csv);
-    assert_eq!(take(&mut rows, "Week 2"), ["100", "0", "17", "50", "100", "0"]);
+    assert_eq!(take(&mut rows, "Week 2"), ["100", "0", "17", "50", "100", ""]);
     assert_eq!(rows, cells(&roster));
     assert!(report.contains("new grade item") && report.contains("--points"), "{report}");
 }
@@ -199,8 +199,8 @@ fn the_link_of_another_assignment_is_refused_instead_of_giving_everybody_0() {
     let inputs = "2/assignment.txt 1/Ada_11_assignsubmission_file";
     let (grades, error) = first_week(1, inputs);
     assert!(grades.is_empty() && error.contains("Everybody would get 0"), "{error}");
-    assert_eq!(first_week(0, &format!("{inputs} --accept-outside all")).0, "10 0 0");
-    assert_eq!(first_week(0, "2/assignment.txt 1/Cy_13_assignsubmission_file").0, "0 0 0");
+    assert_eq!(first_week(0, &format!("{inputs} --accept-outside all")).0, "10  ");
+    assert_eq!(first_week(0, "2/assignment.txt 1/Cy_13_assignsubmission_file").0, "  0");
 }
 
 #[test]

@@ -109,7 +109,7 @@ pub(crate) fn result_sentence(
 }
 
 /// Each student's score, comment and feedback link for the assignment with this index, or for all exercises. `site` is
-/// the address of the page that opens the links. A student with unread work or an extension has neither score nor link.
+/// the address of the page that opens the links. A student whose score is unknown has neither score nor link.
 ///
 /// # Errors
 /// A sentence, if a score is not known.

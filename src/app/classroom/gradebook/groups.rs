@@ -21,6 +21,10 @@ pub(super) fn find_groups(directory: &Directory, all: &[Received<'_>]) -> BTreeM
         unnumbered.filter_map(|it| Some((it.index, default_group(&it.receipt.path)?.to_owned())));
     unnumbered
         .chain(named_after_groups(directory, all))
+        .chain(
+            all.iter()
+                .filter_map(|it| Some((it.index, group_prefix(directory, &it.receipt.submitter)?))),
+        )
         .chain(shared_by_members(directory, all))
         .gather()
 }
@@ -47,15 +51,23 @@ fn named_after_groups(directory: &Directory, all: &[Received<'_>]) -> Vec<(usize
     unlisted.into_iter().map(|(it, who)| (it.index, who.name.clone())).collect()
 }
 
-/// A worksheet, and the download of an older Moodle, repeat a group's work for each member.
+/// The group in `Owls-Ann Lee`, as an older Moodle names each member's copy of a group's work.
+fn group_prefix(directory: &Directory, who: &Identity) -> Option<String> {
+    let row = directory.by_account(who).filter(|_| directory.roster.is_worksheet())?;
+    let group = directory.roster.group_of(row);
+    let prefix = format!("{}-", group.replace('_', " "));
+    let is_added =
+        who.name.starts_with(&prefix) && !directory.students[row].name.starts_with(&prefix);
+    (is_added && !group.is_empty()).then_some(group)
+}
+
+/// A worksheet repeats a group's work for each member.
 fn shared_by_members(directory: &Directory, all: &[Received<'_>]) -> Vec<(usize, String)> {
     let mut copies: BTreeMap<_, Vec<(usize, usize)>> = BTreeMap::new();
     for Received { index, receipt, .. } in all.iter().filter(|_| directory.roster.is_worksheet()) {
         let Some(row) = directory.by_account(&receipt.submitter) else { continue };
         let group = directory.roster.group_of(row);
-        if !group.is_empty()
-            && (receipt.path.is_empty() || receipt.submitter.name.starts_with(&format!("{group}-")))
-        {
+        if !group.is_empty() && receipt.path.is_empty() {
             copies.entry((group, &receipt.entries)).or_default().push((*index, row));
         }
     }

@@ -15,8 +15,8 @@ pub(crate) enum UnknownScore {
     /// Some of their work cannot be read or replayed.
     Incomplete,
     Extension,
-    /// They have no hand-in, and an unreadable input names no student.
-    Unidentified,
+    /// They have no hand-in, and the roster does not say whether they submitted one or have more time.
+    NoHandIn,
 }
 
 /// An input that gave no hand-in.
@@ -97,8 +97,6 @@ impl Grader {
         columns: &[usize],
     ) -> Vec<Option<UnknownScore>> {
         let (roster, owners, unread) = (self.roster(), self.owners(), self.unread_inputs());
-        let has_unidentified =
-            unread.iter().any(|it| it.rows.is_empty() && (it.has_account || it.may_hold_work()));
         let reason = |(row, student): (usize, &StudentScores<'_>)| {
             let own: Vec<_> = unread.iter().filter(|it| it.rows.contains(&row)).collect();
             let has_work = columns.iter().any(|it| !student.entries[*it].is_empty())
@@ -122,7 +120,7 @@ impl Grader {
                 match roster.has_submitted(row) {
                     _ if !own.is_empty() => Some(UnknownScore::Unread),
                     Some(has_submitted) => has_submitted.then_some(UnknownScore::Unread),
-                    None => has_unidentified.then_some(UnknownScore::Unidentified),
+                    None => Some(UnknownScore::NoHandIn),
                 }
             }
         };

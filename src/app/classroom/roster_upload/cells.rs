@@ -16,13 +16,12 @@ pub(crate) struct PlannedCell {
 
 #[derive(PartialEq)]
 pub(crate) enum CellOutcome {
+    /// It is 0 for a copy, and if the roster says that nothing was submitted.
     Score,
-    /// Nothing was handed in, and the cell is empty.
-    Zero,
     Locked,
     /// Nothing was handed in, and the cell has a grade.
     GradedElsewhere,
-    Unknown,
+    Unknown(UnknownScore),
     Conflict(GradeConflict),
 }
 
@@ -40,8 +39,8 @@ pub(crate) struct GradeConflict {
 impl PlannedCell {
     pub(crate) fn is_kept(&self) -> bool {
         match &self.outcome {
-            CellOutcome::Score | CellOutcome::Zero => false,
-            CellOutcome::Locked | CellOutcome::GradedElsewhere | CellOutcome::Unknown => true,
+            CellOutcome::Score => false,
+            CellOutcome::Locked | CellOutcome::GradedElsewhere | CellOutcome::Unknown(_) => true,
             CellOutcome::Conflict(it) => it.is_replaced != Some(true),
         }
     }
@@ -62,13 +61,15 @@ impl UploadPlan<'_> {
         let unknown = self.unknown_scores();
         let plan = |student: usize, row: usize| {
             let percent = self.table.students[student].mean(columns);
-            let outcome = match (roster.grade_cell(row, column, &scale, percent), percent) {
-                (GradeCell::Locked, _) => CellOutcome::Locked,
-                _ if unknown[student].is_some() => CellOutcome::Unknown,
-                (GradeCell::Writable, Some(_)) => CellOutcome::Score,
-                (GradeCell::Writable, None) => CellOutcome::Zero,
-                (GradeCell::Different(_), None) => CellOutcome::GradedElsewhere,
-                (GradeCell::Different(existing), Some(percent)) => {
+            let cell = roster.grade_cell(row, column, &scale, percent);
+            let outcome = match (cell, unknown[student], percent) {
+                (GradeCell::Locked, ..) => CellOutcome::Locked,
+                (GradeCell::Different(_), None | Some(UnknownScore::NoHandIn), None) => {
+                    CellOutcome::GradedElsewhere
+                }
+                (_, Some(reason), _) => CellOutcome::Unknown(reason),
+                (GradeCell::Writable, None, _) => CellOutcome::Score,
+                (GradeCell::Different(existing), None, Some(percent)) => {
                     CellOutcome::Conflict(self.conflict(row, existing, scale.grade(percent)))
                 }
             };

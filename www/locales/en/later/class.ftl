@@ -140,6 +140,7 @@ teacher-drop-what = From Moodle or Canvas: the zip of submissions, and the gradi
 teacher-paste = Or paste hand-ins
 teacher-attention = Check before you save
 teacher-confirm = Confirm
+teacher-unconfirmed = This choice does not count until you press Confirm.
 teacher-show-all = Show all { $count }
 teacher-needs-roster = For a file to upload, also add the grading worksheet or gradebook export from Moodle or Canvas. Your own roster works too.
 teacher-settled = Your earlier choices

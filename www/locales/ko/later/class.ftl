@@ -139,6 +139,7 @@ teacher-drop-what = Moodle이나 Canvas의 제출물 zip과 함께, 채점 워�
 teacher-paste = 또는 제출물 붙여넣기
 teacher-attention = 저장하기 전에 확인하세요
 teacher-confirm = 확인
+teacher-unconfirmed = ‘확인’을 눌러야 이 선택이 반영됩니다.
 teacher-show-all = { $count }개 모두 보기
 teacher-needs-roster = 업로드용 파일을 만들려면 Moodle이나 Canvas의 채점 워크시트나 내보낸 성적부도 추가하세요. 직접 만든 명단도 됩니다.
 teacher-settled = 이전에 선택한 내용

@@ -92,6 +92,9 @@ fn Row(RowProps { id, prompt, lang, on_answer }: &RowProps) -> Html {
                     { for placeholder.into_iter().chain(options) }
                 </select>
                 { button(&word(*lang, "teacher-confirm"), shown.and_then(|it| prompt.choices[it].message.clone())) }
+                if chosen.is_some_and(|it| !prompt.choices[it].is_on) {
+                    <p class="desk-warning" role="alert">{ word(*lang, "teacher-unconfirmed") }</p>
+                }
             }
         </li>
     }

@@ -3,7 +3,7 @@
 //! A status has parts, as in `No submission - Extension granted until: DATE`. Where its words are unknown, dates decide.
 
 use super::sheet::{cell_at, holds_hand_in};
-use super::system::has_date;
+use super::system::{has_date, has_deadline};
 use super::{ClassRoster, vocabulary};
 
 impl ClassRoster {
@@ -31,7 +31,8 @@ impl ClassRoster {
     }
 
     pub(crate) fn has_extension(&self, student: usize) -> bool {
-        self.status(student).any(|it| vocabulary::contains(it, "extension") || has_date(it))
+        self.status_cell(student).is_some_and(has_deadline)
+            || self.status(student).any(|it| vocabulary::contains(it, "extension") || has_date(it))
     }
 
     /// Moodle's status is then `Submitted for grading - 2 hours late`.
@@ -44,8 +45,11 @@ impl ClassRoster {
     }
 
     fn status(&self, student: usize) -> impl Iterator<Item = &str> {
-        let cell = self.system.worksheet().and_then(|it| self.cells_of(student).get(it.status?));
-        cell.into_iter().flat_map(|it| it.split(" - "))
+        self.status_cell(student).into_iter().flat_map(|it| it.split(" - "))
+    }
+
+    fn status_cell(&self, student: usize) -> Option<&str> {
+        self.cells_of(student).get(self.system.worksheet()?.status?).map(String::as_str)
     }
 
     /// Empty for a student who is not on the roster.

@@ -164,9 +164,7 @@ fn worksheet_shape(rows: &[&[String]], first: usize, width: usize) -> Option<Wor
         name: has_names.then_some(first + 1),
         email: (first..scale).find(|it| cells(*it).all(|cell| cell.contains('@'))),
         // A group or a marker may stand between the status and the grade.
-        status: (first + 1..scale - 1)
-            .find(|it| cells(*it).any(|cell| cell.contains(" - ") && has_date(cell)))
-            .or(Some(scale - 2)),
+        status: (first + 1..scale - 1).find(|it| cells(*it).any(has_deadline)).or(Some(scale - 2)),
         submitted_at: cells(date).any(has_date).then_some(date),
         // Otherwise the teacher may have inserted a column, and either can be the grade.
         grade: cells(scale - 2).any(|it| it.contains(char::is_alphabetic)).then_some(scale - 1),
@@ -183,6 +181,21 @@ fn is_date(cell: &str) -> bool {
 
 /// Whether a text has a date with a year and a time, in any language.
 pub(super) fn has_date(text: &str) -> bool {
-    let numbers = || text.split(|it: char| !it.is_numeric()).filter(|it| !it.is_empty());
-    4 <= numbers().count() && numbers().any(|it| it.chars().count() == 4)
+    4 <= numbers(text).count() && has_year(text)
+}
+
+/// Whether a later part of a status has a day. Moodle's durations there have at most two numbers, and no year.
+pub(super) fn has_deadline(status: &str) -> bool {
+    status.split(" - ").skip(1).any(|part| {
+        let count = numbers(part).count();
+        2 < count || count == 2 && has_year(part)
+    })
+}
+
+fn has_year(text: &str) -> bool {
+    numbers(text).any(|it| it.chars().count() == 4)
+}
+
+fn numbers(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|it: char| !it.is_numeric()).filter(|it| !it.is_empty())
 }

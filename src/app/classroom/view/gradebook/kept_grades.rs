@@ -10,22 +10,23 @@ use crate::protocol::internal::teacher::Prompt;
 use crate::say::{Lang, text, word};
 use std::collections::BTreeMap;
 
-fn list_id(reason: UnknownScore) -> &'static str {
-    match reason {
+/// The students without a hand-in are listed in the summary of the file for upload instead.
+fn list_id(reason: UnknownScore) -> Option<&'static str> {
+    Some(match reason {
         UnknownScore::Unread => "submitters-unread",
         UnknownScore::Incomplete => "submitters-incomplete",
         UnknownScore::Extension => "submitters-extension",
-        UnknownScore::Unidentified => "submitters-unidentified",
-    }
+        UnknownScore::NoHandIn => return None,
+    })
 }
 
-/// The note in a student's row. An input that names nobody changes no row of the gradebook.
+/// The note in a student's row. A row without a hand-in says so already.
 pub(super) fn unknown_note(lang: Lang, reason: UnknownScore) -> Option<String> {
     let id = match reason {
         UnknownScore::Unread => "submitters-note-unread",
         UnknownScore::Incomplete => "submitters-note-incomplete",
         UnknownScore::Extension => "submitters-note-extension",
-        UnknownScore::Unidentified => return None,
+        UnknownScore::NoHandIn => return None,
     };
     Some(word(lang, id))
 }
@@ -42,7 +43,9 @@ pub(crate) fn unknown_lists(lang: Lang, grader: &Grader, plan: &UploadPlan<'_>) 
     // Canvas's names contain commas.
     students
         .iter()
-        .map(|(reason, names)| text(lang, list_id(*reason), &[("list", names.join("; ").into())]))
+        .filter_map(|(reason, names)| {
+            Some(text(lang, list_id(*reason)?, &[("list", names.join("; ").into())]))
+        })
         .collect()
 }
 
@@ -58,6 +61,12 @@ pub(crate) fn conflict_sentence(lang: Lang, name: String, conflict: &GradeConfli
         id,
         &[("name", name.into()), ("existing", existing.into()), ("computed", computed.into())],
     )
+}
+
+/// The reminder beside the button that saves the file, while a different grade has no answer.
+pub(super) fn unanswered(lang: Lang, plan: &UploadPlan<'_>) -> Option<String> {
+    let count = plan.conflicts().iter().filter(|it| it.1.is_replaced.is_none()).count();
+    (0 < count).then(|| text(lang, "roster-conflicts-open", &[("count", count.into())]))
 }
 
 pub(super) fn prompts(lang: Lang, grader: &Grader) -> Vec<Prompt> {

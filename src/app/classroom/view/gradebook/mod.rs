@@ -19,10 +19,11 @@ pub(crate) use submitters::prompts;
 use super::results::trouble;
 use crate::app::Session;
 use crate::app::classroom::gradebook::{
-    Grader, ScoreTable, StudentScores, UnknownScore, excerpt, exercise_key, student_key,
+    Grader, ScoreTable, StudentScores, excerpt, exercise_key, student_key,
 };
 use crate::app::classroom::labels::{names, title, titles};
 use crate::app::classroom::roster_upload::UploadPlan;
+use crate::app::classroom::roster_upload::cells::CellOutcome;
 use crate::say::{Arg, Lang, text, word};
 use crate::table_text::{aligned, csv_of};
 use crate::words::order::Gather;
@@ -93,18 +94,13 @@ fn with_kept_grades(
     mut rows: Vec<StudentRow>,
 ) -> Vec<StudentRow> {
     if table.has_roster {
-        let plan = UploadPlan::new(lang, grader);
-        let (mut kept, unknown) = (plan.cells(), plan.unknown_scores());
-        // The other reasons for an unknown score have their note already.
-        kept.retain(|it| {
-            it.is_kept() && matches!(unknown[it.student], None | Some(UnknownScore::Unidentified))
-        });
+        let mut kept = UploadPlan::new(lang, grader).cells();
+        // An unknown score has its note already.
+        kept.retain(|it| it.is_kept() && !matches!(it.outcome, CellOutcome::Unknown(_)));
         kept.dedup_by_key(|it| it.student);
         for cell in kept {
             let row = &mut rows[cell.student];
-            let id =
-                unknown[cell.student].map_or("roster-kept", |_| "submitters-note-unidentified");
-            row.notes = format!("{} {}", row.notes, word(lang, id)).trim_start().into();
+            row.notes = format!("{} {}", row.notes, word(lang, "roster-kept")).trim_start().into();
         }
     }
     rows

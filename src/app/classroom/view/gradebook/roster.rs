@@ -1,5 +1,6 @@
 //! The roster in the teacher's dialog: a preview with a selector for each column, and the export's options.
 
+use super::kept_grades;
 use super::roster_messages::{
     role_label, roster_errors, row_label, summary, upload_summary, warnings,
 };
@@ -76,6 +77,8 @@ fn export(
     if has_links && is_only_here(address) {
         help = format!("{} {help}", word(lang, "roster-only-here"));
     }
+    let writes =
+        kept_grades::unanswered(lang, plan).into_iter().chain(upload_summary(lang, roster, plan));
     build!(RosterExportView {
         selects,
         questions,
@@ -86,7 +89,7 @@ fn export(
         } else {
             maximum.map(|it| it.share(100)).unwrap_or_default()
         },
-        writes: upload_summary(lang, roster, plan).unwrap_or_default(),
+        writes: writes.collect::<Vec<_>>().join(" "),
         help,
         obstacle: plan.checked(lang).err(),
     })

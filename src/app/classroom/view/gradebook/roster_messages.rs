@@ -2,7 +2,7 @@
 
 use crate::app::classroom::gradebook::roster::GradeScale;
 use crate::app::classroom::gradebook::{
-    ClassRoster, Grader, MAX_ROSTER_BYTES, RosterError, RosterFile, clean_cell,
+    ClassRoster, Grader, MAX_ROSTER_BYTES, RosterError, RosterFile, UnknownScore, clean_cell,
 };
 use crate::app::classroom::roster_upload::UploadPlan;
 use crate::app::classroom::roster_upload::cells::CellOutcome;
@@ -94,12 +94,9 @@ pub(crate) fn upload_summary(
         ));
     }
     let mut cells = plan.cells();
-    // A worksheet states who submitted nothing, so its zeros need no check.
-    cells
-        .retain(|it| it.outcome != CellOutcome::Zero || roster.has_submitted(it.student).is_none());
     cells.dedup_by_key(|it| it.student);
     for (id, outcome) in [
-        ("roster-zeros", CellOutcome::Zero),
+        ("roster-no-hand-in", CellOutcome::Unknown(UnknownScore::NoHandIn)),
         ("roster-graded-elsewhere", CellOutcome::GradedElsewhere),
         ("roster-locked", CellOutcome::Locked),
     ] {
