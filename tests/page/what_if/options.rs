@@ -1,6 +1,6 @@
 //! Options in the browser's storage, in the address and in links.
 
-use super::{cases, column, follow, open, report, send, text_area, three_zones, type_in};
+use super::{cases, column, follow, open, press, report, send, text_area, three_zones, type_in};
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
 use slotlab::protocol::effect::Effect;
@@ -82,4 +82,28 @@ fn the_results_of_a_lab_with_a_password_are_shared_without_it() {
         follow(&mut other, query.split_once('?').expect("options").1);
         assert_eq!(cases(&mut other).title, title);
     }
+}
+
+#[test]
+fn above_the_size_limit_a_fix_is_looked_for_only_on_request() {
+    let mut tab = Tab::new();
+    tab.send(Msg::OpenLab("three-masters".into()));
+    let [source, target] = [0, 1].map(|it| tab.world().service().spans[it].owner.expect("served"));
+    for (node, state, peer) in [(target, "importing", source), (source, "migrating", target)] {
+        let peer = tab.world().node_id(peer).expect("it runs");
+        for slot in 0..=100 {
+            let line = format!("cluster setslot {slot} {state} {peer}");
+            let argv = line.split(' ').map(String::from).collect();
+            tab.send(Msg::Act(Action::Command { node, argv }));
+        }
+    }
+    tab.skip(1000);
+    let view = report(&mut tab);
+    assert!(view.progress.is_none() && view.fix.is_none(), "{view:?}");
+    assert_has(&view.notes.join(" "), "only on request");
+    press(&mut tab, &view.run, "Look for a fix");
+    let asked = cases(&mut tab);
+    assert_eq!(asked.title, view.title);
+    assert!(asked.progress.is_some() || asked.fix.is_some(), "{asked:?}");
+    assert!(asked.run.iter().all(|it| it.label != "Look for a fix"));
 }
