@@ -3,7 +3,7 @@
 use super::commands::{self, Command, SHELL};
 use super::file_block::{PrintedFile, expand};
 use super::header::{BlockOptions, Header};
-use super::wait::{PendingWait, WaitComment, final_comments};
+use super::wait::{PendingWait, WaitComment, final_comments, mark_comments};
 use super::{ReadError, plain_line};
 
 /// Also in `embed/blocks.js`.
@@ -47,16 +47,20 @@ pub fn push_block(blocks: &mut Vec<Block>, text: &str, offset: usize) -> Result<
     if blocks.len() == MAX_BLOCKS {
         return Err(ReadError::over_limit(offset, "article", MAX_BLOCKS, "live blocks"));
     }
-    let lines: Vec<String> = text.trim_end().split('\n').map(plain_line).collect();
+    let mut lines: Vec<String> = text.trim_end().split('\n').map(plain_line).collect();
     let first = lines.iter().position(|line| !line.is_empty()).unwrap_or(0);
     let header = Header::read(&lines[first]);
     let (line, start) = (offset + first, first + usize::from(header.is_some()));
-    let (Header { mut options, stray_word }, body) = (header.unwrap_or_default(), &lines[start..]);
+    let Header { mut options, stray_word } = header.unwrap_or_default();
     let ignored = |word| (line, format!("`{word}` is ignored: write options as name=\"value\""));
     let mut warnings: Vec<_> = stray_word.map(ignored).into_iter().collect();
     // The topic "What if" has an option `file` of its own.
     let is_topic = options.contains_key("topic") || options.contains_key("tool");
     let file = if is_topic { None } else { options.remove("file") };
+    if file.is_none() {
+        mark_comments(&mut lines);
+    }
+    let body = &lines[start..];
     let (mut commands, mut files) = (Vec::new(), Vec::new());
     let kind = match (file, options.remove("output")) {
         (Some(_), Some(_)) => {
@@ -84,12 +88,8 @@ pub fn push_block(blocks: &mut Vec<Block>, text: &str, offset: usize) -> Result<
             BlockKind::Commands
         }
     };
-    let final_waits = match (&kind, commands.last()) {
-        (BlockKind::File(_), _) => Vec::new(),
-        (_, Some(last)) => final_comments(&lines[last.output_line - offset..]),
-        (_, None) => final_comments(body),
-    };
-    let (bytes, earlier_wait) = (text.len(), PendingWait::default());
+    let rest = commands.last().map_or(body, |last| &lines[last.output_line - offset..]);
+    let final_waits = final_comments(if matches!(kind, BlockKind::File(_)) { &[] } else { rest });
     blocks.push(Block {
         line,
         options,
@@ -97,8 +97,8 @@ pub fn push_block(blocks: &mut Vec<Block>, text: &str, offset: usize) -> Result<
         commands,
         warnings,
         files,
-        bytes,
-        earlier_wait,
+        bytes: text.len(),
+        earlier_wait: PendingWait::default(),
         final_waits,
     });
     Ok(())

@@ -87,6 +87,10 @@ pub struct Command {
     pub skip_reason: Option<&'static str>,
     /// When it runs.
     pub timing: Timing,
+    /// Whether a comment before it resembles a wait, although none is stated.
+    pub has_unclear_wait: bool,
+    /// Whether the host in its prompt cannot be the author's machine. It may still be a container.
+    pub(crate) is_other_host: bool,
     /// The comments on time right above it, such as `# After 10 seconds`.
     pub(super) wait_comments: Vec<WaitComment>,
     /// Such a comment at the end of its line.
@@ -96,6 +100,11 @@ pub struct Command {
 }
 
 impl Command {
+    /// The first line of its text, by which a report names it.
+    pub fn first_line(&self) -> &str {
+        self.text.lines().next().unwrap_or_default()
+    }
+
     /// The command with its waits and its prompt, and the lines of its output that answer questions.
     pub(super) fn editable(&self) -> String {
         let answers = self.output.iter().filter(|line| ANSWER.is_match(line));

@@ -1,9 +1,15 @@
 //! Reads what an article's commands and output say about its author's machine.
 
 use super::Command;
+use super::block::Block;
+use crate::app::console::shell::address::LOCAL_HOSTS;
 use crate::app::console::shell::direct::docker_call;
 use crate::internal::pins::ArticleHost;
+use std::collections::BTreeSet;
 use std::net::{Ipv4Addr, SocketAddrV4};
+
+/// Without one of these in the article, its servers are in protected mode and answer only on loopback.
+const REMOTE_ACCESS: [&str; 5] = ["protected-mode", "bind", "requirepass", "docker", "image"];
 
 /// None if the article starts no servers in a terminal of its own, so that its run needs no record of the machine.
 pub(super) fn read(commands: &[&Command], is_empty_lab: bool) -> Option<ArticleHost> {
@@ -16,6 +22,34 @@ pub(super) fn read(commands: &[&Command], is_empty_lab: bool) -> Option<ArticleH
         let pids = listings.flat_map(|it| &it.output).filter_map(|line| process(line)).collect();
         ArticleHost { address: address(commands), pids }
     })
+}
+
+/// Sets [`Command::is_other_host`]. A host that appears only in prompts can be the author's machine if it is the first
+/// such host, and the article gives that machine no other address.
+pub(super) fn mark_other_hosts(blocks: &mut [Block]) {
+    let commands: Vec<&Command> = blocks.iter().flat_map(|it| &it.commands).collect();
+    let files = blocks.iter().flat_map(|it| &it.files).map(|it| &it.text);
+    let lines =
+        commands.iter().flat_map(|it| it.typed_lines.iter().chain(&it.output).chain([&it.text]));
+    let texts = files.chain(lines).filter(|it| !it.contains("Could not connect"));
+    let words =
+        texts.flat_map(|text| text.split(|it: char| !it.is_alphanumeric() && !"._-".contains(it)));
+    let words: BTreeSet<&str> = words.map(|it| it.trim_matches(['-', '.'])).collect();
+    let is_loopback_only = LOCAL_HOSTS.iter().any(|it| words.contains(it))
+        && !REMOTE_ACCESS.iter().any(|it| words.contains(it));
+    let unnamed = commands.iter().map(|command| {
+        let (host, _) = command.target.rsplit_once(':')?;
+        (!words.contains(host) && !LOCAL_HOSTS.contains(&host)).then_some(host)
+    });
+    let own = unnamed
+        .clone()
+        .flatten()
+        .next()
+        .filter(|_| !is_loopback_only && address(&commands).is_none());
+    let marks: Vec<bool> = unnamed.map(|host| host.is_some() && host != own).collect();
+    for (command, is_other) in blocks.iter_mut().flat_map(|it| &mut it.commands).zip(marks) {
+        command.is_other_host = is_other;
+    }
 }
 
 /// The only address that the commands use with several ports. Two such addresses are two machines.

@@ -98,6 +98,9 @@ impl Project {
         link_answers(project.blocks.iter_mut().flat_map(|block| &mut block.commands));
         link_clients(project.blocks.iter_mut().flat_map(|block| &mut block.commands));
         link_waits(&mut project.blocks);
+        if project.starts_servers() {
+            super::host::mark_other_hosts(&mut project.blocks);
+        }
         Ok(project)
     }
 

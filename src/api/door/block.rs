@@ -57,6 +57,8 @@ pub(super) struct BlockCommand {
     #[serde(skip)]
     refusals: Refusals,
     #[serde(skip)]
+    is_other_host: bool,
+    #[serde(skip)]
     skip_reason: Option<&'static str>,
     #[serde(skip)]
     is_v1_table: bool,
@@ -141,6 +143,7 @@ impl BlockCommand {
             skip_reason: command.skip_reason,
             timing: command.timing,
             refusals,
+            is_other_host: command.is_other_host,
             output: command.output.clone(),
             strict,
             may_pause: command.skip_reason.is_none(),

@@ -12,10 +12,46 @@ use crate::node::commands;
 use crate::protocol::msg::Msg;
 use crate::shapes::files::clean;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::Place;
+use crate::sim::{Action, Place, What};
 
 pub(crate) fn is_redis(name: &str) -> bool {
     commands::find(name.as_bytes()).is_some()
+}
+
+fn is_request(text: &str) -> bool {
+    let name = text.split_whitespace().next().unwrap_or_default();
+    name != "echo" && is_redis(name) && !is_for_a_shell(text)
+}
+
+/// The address of the redis-cli at which a request without an address is typed, if no server runs there.
+pub(crate) fn lost_server(run: &Run, text: &str) -> Option<String> {
+    let (world, front) = (run.world(), run.foreground().filter(|_| is_request(text))?);
+    let is_stopped = |node: &ContainerIx| world.node(*node).is_none();
+    match (ended_terminal(run).filter(is_stopped), front) {
+        (Some(node), _) | (None, Foreground::Fresh(node)) => {
+            let (host, port) = address::inside(world.spec(), node)?;
+            is_stopped(&node).then(|| format!("{host}:{port}"))
+        }
+        (None, Foreground::Cli(client)) => {
+            let (host, port) = world.clients().find(|it| it.id == client)?.address?;
+            let server = availability::asks(run, client);
+            server.as_ref().is_none_or(is_stopped).then(|| format!("{host}:{port}"))
+        }
+        (None, Foreground::Shell(_)) => None,
+    }
+}
+
+/// The node of the redis-cli that got the last line, if that has ended. One in a server's container ends with it.
+fn ended_terminal(run: &Run) -> Option<ContainerIx> {
+    let client = run.log().iter().rev().find_map(|entry| match &entry.what {
+        What::Action(Action::Type { client, line }) => {
+            Some((!matches!(line.trim(), "exit" | "quit")).then_some(*client))
+        }
+        What::Action(Action::Shell { .. }) => Some(None),
+        _ => None,
+    })??;
+    let node = run.book().terminals.get(client)?.node;
+    run.world().clients().all(|it| it.id != client).then_some(node)
 }
 
 /// Types a command where its prompt says. A node that answers gets it instead if the prompt names none, or names a
@@ -27,11 +63,18 @@ pub(crate) fn type_command(
     is_strict: bool,
     ignores_redirects: bool,
 ) {
-    let name = text.split_whitespace().next().unwrap_or_default();
-    let is_command = name != "echo" && is_redis(name) && !is_for_a_shell(&text);
+    let is_command = is_request(&text);
     let in_shell = matches!(session.foreground(), Some(Foreground::Shell(_)));
     // Some articles put `$` before Redis commands too.
     if target == "shell" && !is_command || target.is_empty() && in_shell && is_docker(&text) {
+        // The console starts a redis-cli beside its last server. Without networks, any running one is the same machine.
+        if let (Some(Foreground::Fresh(node)), Some(run)) = (session.foreground(), &session.run)
+            && run.world().node(node).is_none()
+            && run.world().spec().networks.is_empty()
+            && text.contains("-cli")
+        {
+            session.asked = suggest::home(run);
+        }
         return enter(session, Command { text, reader: Reader::Shell });
     }
     let Some(run) = &session.run else { return };
@@ -74,6 +117,7 @@ pub(crate) fn connection_error(
     target: &str,
     text: &str,
     includes_stopped: bool,
+    is_other_host: bool,
 ) -> Option<String> {
     let (host, port) = host_and_port(target)?;
     let is_local = ["exit", "quit", "clear"].iter().any(|it| text.eq_ignore_ascii_case(it));
@@ -84,7 +128,7 @@ pub(crate) fn connection_error(
     };
     let exists = node_at(run, target)
         .filter(is_reached)
-        .is_some_and(|it| address::may_name(run.world().spec(), it, host, port));
+        .is_some_and(|it| address::may_name(run.world().spec(), it, host, port, is_other_host));
     (!exists && !is_local)
         .then(|| format!("Could not connect to Redis at {host}:{port}: Connection refused"))
 }

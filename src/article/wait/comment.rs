@@ -15,8 +15,9 @@ pub(crate) struct WaitComment {
     pub(crate) text: String,
     /// The duration that it names, or zero.
     pub(super) length: Millis,
-    /// Whether the reader waits for exactly that long, unlike in "wait a moment" or "it expires after 5 seconds".
-    pub(super) is_stated: bool,
+    pub(super) meaning: Meaning,
+    /// Whether it has a duration, or a word such as "wait" or "immediately", unlike "after the failover".
+    pub(super) resembles_wait: bool,
     /// Whether it adds to the wait before it.
     pub(super) is_additional: bool,
     /// Whether it tells the reader to wait, rather than that time has passed.
@@ -31,7 +32,38 @@ pub(crate) struct WaitComment {
     pub(super) earlier_commands: Option<&'static str>,
 }
 
+/// What the duration in a comment means.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Meaning {
+    /// The reader waits for that long.
+    Exact,
+    /// The reader waits for that long or longer.
+    LowerBound,
+    /// It is a point on the article's timeline, as in `t+30s`.
+    Offset,
+    /// Time may pass, as in "wait a moment" or "it expires after 5 seconds".
+    Mentioned,
+    /// Nothing says that time passes, as in "lock for 5 seconds".
+    Unrelated,
+}
+
 impl WaitComment {
+    /// Reads a comment on a line of its own, where a duration alone is a wait.
+    pub(crate) fn read_line(text: &str) -> Option<WaitComment> {
+        let mut comment = WaitComment::read(text)?;
+        let mut tokens = token::read(text);
+        tokens.retain(|it| !matches!(it, Token::Break | Token::More));
+        if let [Token::Duration(..)] = tokens[..] {
+            (comment.meaning, comment.is_explicit) = (Meaning::Exact, false);
+        }
+        Some(comment)
+    }
+
+    /// Whether it says how long the reader waits.
+    pub(super) fn is_stated(&self) -> bool {
+        matches!(self.meaning, Meaning::Exact | Meaning::LowerBound | Meaning::Offset)
+    }
+
     #[inline(never)]
     pub(crate) fn read(text: &str) -> Option<WaitComment> {
         if MAX_COMMENT_BYTES < text.len() {
@@ -41,7 +73,9 @@ impl WaitComment {
         let is_additional = tokens.windows(2).any(|pair| {
             matches!(pair, [Token::More, Token::Duration(..)] | [Token::Duration(..), Token::More])
         });
-        tokens.retain(|it| *it != Token::More);
+        tokens.retain(|it| !matches!(it, Token::More | Token::Estimate));
+        let lower_bounds = lower_bounds(&tokens);
+        tokens.retain(|it| *it != Token::AtLeast);
         if let [Token::Wait | Token::Pause, Token::Number(seconds)] = tokens[..] {
             tokens[1] = Token::Duration(seconds, 1000.0);
         }
@@ -49,12 +83,28 @@ impl WaitComment {
         let (is_stated, length) = duration(&basic).unwrap_or((is_now(&tokens), Millis(0)));
         let is_instruction =
             !has(&basic, &[Token::After, Token::Later, Token::AfterSuffix, Token::Now]);
-        (!is_instruction || has(&basic, &[Token::Wait, Token::Pause])).then(|| WaitComment {
+        let mut words = tokens.iter().filter(|it| **it != Token::Break);
+        let (meaning, length) = match (words.next(), words.next().and_then(length_of)) {
+            (Some(Token::Clock), Some(offset)) => (Meaning::Offset, offset),
+            _ if is_stated && lower_bounds.contains(&length) => (Meaning::LowerBound, length),
+            _ if is_stated => (Meaning::Exact, length),
+            _ if !is_instruction || has(&basic, &[Token::Wait, Token::Pause]) => {
+                (Meaning::Mentioned, length)
+            }
+            _ => (Meaning::Unrelated, length),
+        };
+        let resembles_wait = 0 < length.0
+            || has(&tokens, &[Token::Wait, Token::Now])
+            || tokens
+                .windows(2)
+                .any(|it| matches!(it, [Token::Unit(_), Token::Later | Token::AfterSuffix]));
+        (resembles_wait || meaning != Meaning::Unrelated).then(|| WaitComment {
             text: text.trim().to_owned(),
             length,
-            is_stated,
+            meaning,
+            resembles_wait,
             is_additional,
-            is_instruction,
+            is_instruction: is_instruction && meaning != Meaning::Offset,
             has_other_words: has(&basic, &[Token::Other]),
             is_explicit: is_explicit(&tokens),
             is_next_step: has(&tokens, &[Token::Wait, Token::Check])
@@ -69,14 +119,44 @@ fn has(tokens: &[Token], kinds: &[Token]) -> bool {
     tokens.iter().any(|it| kinds.contains(it))
 }
 
+fn length_of(token: &Token) -> Option<Millis> {
+    let Token::Duration(amount, unit) = token else { return None };
+    Some(Millis((amount * unit).round() as u64))
+}
+
+/// The durations that a wait may exceed. Whoever waits for a timeout waits for its consequences too.
+fn lower_bounds(tokens: &[Token]) -> Vec<Millis> {
+    use Token::{AtLeast, Before, Break, Check, Timeout, Until};
+    let is_retried = tokens.windows(2).any(|it| matches!(it, [Check, Until] | [Until, Check]));
+    let is_bound = |at: &usize| match (&tokens[..*at], &tokens[at + 1..]) {
+        ([.., AtLeast], _) | (_, [AtLeast, ..]) => true,
+        ([.., Timeout] | [.., Timeout, Break], _) | (_, [Timeout, ..]) => !tokens.contains(&Before),
+        _ => is_retried,
+    };
+    (0..tokens.len()).filter(is_bound).filter_map(|at| length_of(&tokens[at])).collect()
+}
+
 /// The tokens without the distinctions that do not affect the length of a wait.
 fn basic_tokens(tokens: &[Token]) -> Vec<Token> {
     let basic = |at: usize| match tokens[at..] {
-        // "Allow 5 requests a minute".
-        [Token::Give, Token::Number(_), Token::Other, ..] => Token::Other,
+        // "Allow 5 requests a minute", "allow 100 ms of latency", "the timeout of 5 seconds has passed".
+        [Token::Give, Token::Number(_) | Token::Duration(_, 1.0), Token::Other, ..]
+        | [Token::Timeout, Token::Duration(..), Token::AfterSuffix | Token::Later, ..] => {
+            Token::Other
+        }
+        // "After the timeout of 5 seconds".
+        [Token::Timeout, Token::Duration(..), ..]
+            if matches!(tokens[..at], [.., Token::After | Token::Wait]) =>
+        {
+            tokens[at - 1]
+        }
+        [Token::Timeout, ..] => Token::Description,
+        [Token::Stop | Token::Start, ..] if at == 0 => Token::Check,
         [Token::Give, ..] => Token::Wait,
         [Token::RightAfter, ..] => Token::Now,
-        [Token::Recovery | Token::Stop | Token::Start, ..] => Token::Other,
+        [Token::Recovery | Token::Stop | Token::Start | Token::Until | Token::Clock, ..] => {
+            Token::Other
+        }
         _ => tokens[at],
     };
     (0..tokens.len()).map(basic).collect()
@@ -85,11 +165,11 @@ fn basic_tokens(tokens: &[Token]) -> Vec<Token> {
 /// The longest duration, preferably one that the reader waits for, and whether it is such a one.
 fn duration(tokens: &[Token]) -> Option<(bool, Millis)> {
     let durations = tokens.iter().enumerate().filter_map(|(at, token)| {
-        let Token::Duration(amount, unit) = token else { return None };
+        let length = length_of(token)?;
         let (before, after) = (&tokens[..at], &tokens[at + 1..]);
         let is_stated =
             has_verb(before, after) || has_passed(before, after) || explains_wait(before, after);
-        Some((is_stated, Millis((amount * unit).round() as u64)))
+        Some((is_stated, length))
     });
     durations.max()
 }
@@ -100,8 +180,12 @@ fn is_now(tokens: &[Token]) -> bool {
         return false;
     }
     match tokens.split(|it| *it == Token::Break).find(|it| it.contains(&Token::RightAfter)) {
-        Some(clause) => !has(clause, &[Token::Recovery, Token::Description]),
-        None => matches!(tokens, [Token::Now | Token::Check, ..]) && tokens.contains(&Token::Now),
+        Some(clause) => !has(clause, &[Token::Recovery, Token::Description, Token::Timeout]),
+        None => {
+            let is_order = |words: &[Token]| matches!(words, [Token::Now | Token::Check, ..]);
+            let mut clauses = tokens.split(|it| *it == Token::Break);
+            is_order(tokens) && clauses.any(|it| is_order(it) && it.contains(&Token::Now))
+        }
     }
 }
 
@@ -151,9 +235,13 @@ fn has_verb(before: &[Token], after: &[Token]) -> bool {
 /// Whether the duration between these tokens has passed, as in "after 5 seconds" or "5 seconds later".
 fn has_passed(before: &[Token], after: &[Token]) -> bool {
     let (before, after) = (last_clause(before), first_clause(after));
+    // A subject and a verb make a description, as in "the master fails after 5 seconds".
+    let is_sentence = 1 < before.iter().filter(|it| **it == Token::Other).count()
+        && !has(before, &[Token::Check, Token::Pause]);
     let is_marked = match (before, after) {
+        ([Token::After], _) => true,
         ([.., Token::Before], _) | (_, [Token::Description, ..]) => false,
-        ([.., Token::After | Token::Pause], _) | (_, [Token::Later, ..]) => true,
+        ([.., Token::After | Token::Pause], _) | (_, [Token::Later, ..]) => !is_sentence,
         (_, [Token::AfterSuffix | Token::After | Token::Pause, rest @ ..]) => {
             !rest.contains(&Token::Description) || rest.contains(&Token::Check)
         }

@@ -34,12 +34,22 @@ pub(super) enum Token {
     Stop,
     /// A verb for starting one.
     Start,
-    /// A verb that tells the reader to run the command.
+    /// A word that refers to running the command.
     Check,
     /// A word that adds a wait to the previous one.
     More,
     /// A word that shows a duration to be something other than the reader's wait.
     Description,
+    /// A word that makes the duration beside it a lower bound.
+    AtLeast,
+    /// A word that says how long something may take.
+    Estimate,
+    /// A word that puts a condition on the end of a wait.
+    Until,
+    /// The `t` of `t+30s`.
+    Clock,
+    /// The name of a timeout.
+    Timeout,
     /// A word that changes nothing.
     Filler,
     /// "A" or "an", which is 1 before a unit.
@@ -79,6 +89,12 @@ impl Token {
             "check" => Token::Check,
             "more" => Token::More,
             "description" => Token::Description,
+            "at-least" => Token::AtLeast,
+            "estimate" => Token::Estimate,
+            "until" => Token::Until,
+            "clock" => Token::Clock,
+            "timeout" => Token::Timeout,
+            "minutes" => Token::Duration(value, 60_000.0),
             "filler" => Token::Filler,
             "article" => Token::Article,
             "half" => Token::Half,
@@ -97,6 +113,9 @@ pub(super) fn read(comment: &str) -> Vec<Token> {
     while let Some((length, token)) = first(&text[at..]) {
         let is_within_word = text[..at].ends_with(char::is_alphabetic);
         match (token, tokens.last()) {
+            (_, Some(Token::Number(_) | Token::Duration(..))) if text[at..].starts_with('+') => {
+                tokens.push(Token::AtLeast)
+            }
             (Token::Filler, _) => {}
             // Korean numerals are also particles, and syllables of other words.
             (Token::Numeral(_), last)
@@ -147,15 +166,15 @@ fn first(text: &str) -> Option<(usize, Token)> {
 
 /// Joins the last tokens if they are parts of one number or duration. A range becomes its upper end.
 fn combine(tokens: &mut Vec<Token>) -> bool {
-    use Token::{Article, Duration, Half, More, Number, Numeral, Other, Unit};
+    use Token::{Article, AtLeast, Duration, Half, More, Number, Numeral, Other, Unit};
     let (count, new) = match tokens[..] {
         [.., Numeral(tens), Numeral(ones)] if 10.0 <= tens && ones < 10.0 => {
             (2, vec![Numeral(tens + ones)])
         }
         [.., Number(amount) | Numeral(amount), Half] => (2, vec![Number(amount + 0.5)]),
         [.., Number(amount) | Numeral(amount), Unit(unit)] => (2, vec![Duration(amount, unit)]),
-        [.., Number(amount) | Numeral(amount), More, Unit(unit)] => {
-            (3, vec![More, Duration(amount, unit)])
+        [.., Number(amount) | Numeral(amount), word @ (More | AtLeast), Unit(unit)] => {
+            (3, vec![word, Duration(amount, unit)])
         }
         // "A second" is a figure of speech, or a second node.
         [.., Article, Unit(1000.0), Token::Later] => (3, vec![Duration(1.0, 1000.0), Token::Later]),

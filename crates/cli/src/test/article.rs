@@ -56,7 +56,12 @@ pub(super) fn run<'a>(
                     .any(|it: &Mismatch<'_>| !options.update || it.update_error.is_some());
                 let earlier_warnings = findings.warnings.len();
                 mismatches.extend(match result {
-                    Ok(reply) => findings.check(command, &reply, unshared.is_some(), options),
+                    Ok(reply) => {
+                        let wait_comment = findings.check_wait(command, &reply, options);
+                        let mismatch =
+                            findings.check_output(command, &reply, unshared.is_some(), options);
+                        diff::with_wait_comment(mismatch, command, wait_comment)
+                    }
                     Err(_) if has_failed => Some(diff::not_started(command)),
                     Err(error) => {
                         return Err(Problem::at(
@@ -97,43 +102,37 @@ impl<'a> Findings<'a> {
         }
     }
 
-    fn check(
+    /// Warns of a wait that is missing or unclear, unless `--update` writes it. Then it returns the comment to write.
+    fn check_wait(
         &mut self,
-        command: &'a Command,
+        command: &Command,
         reply: &BlockReply,
-        is_unshared: bool,
         options: &TestOptions,
-    ) -> Option<Mismatch<'a>> {
-        let name = command.text.lines().next().unwrap_or_default();
-        let wait_comment = diff::wait_comment(command, reply, options.lang);
-        if reply.lacks_wait && !(options.update && wait_comment.is_some()) {
-            let advice = if wait_comment.is_some() {
-                "--update writes this wait"
-            } else {
-                "state this wait in the block before"
-            };
-            let seconds = reply.waited / 1000;
-            self.warnings.push((
-                command.line,
-                format!("waited {seconds} s for the cluster before `{name}`; {advice}"),
-            ));
-        }
-        let wait_comment = wait_comment.filter(|_| options.update);
-        let mut mismatch = self
-            .compare(command, reply, is_unshared, options)
-            .or_else(|| wait_comment.as_ref().map(|_| Mismatch::unchanged(command)))?;
-        mismatch.wait_comment = wait_comment;
-        Some(mismatch)
+    ) -> Option<String> {
+        let (name, seconds) = (command.first_line(), reply.waited / 1000);
+        let waited =
+            |advice| format!("waited {seconds} s for the cluster before `{name}`; {advice}");
+        let warning = match diff::wait_comment(command, reply, options.lang) {
+            Some(comment) if options.update => return Some(comment),
+            Some(_) => waited("--update writes this wait"),
+            None if reply.lacks_wait => waited("state this wait in the block before"),
+            None if command.has_unclear_wait => format!(
+                "the comment at `{name}` is not read as a wait; if it is one, write `# Wait N seconds`"
+            ),
+            None => return None,
+        };
+        self.warnings.push((command.line, warning));
+        None
     }
 
-    fn compare(
+    fn check_output(
         &mut self,
         command: &'a Command,
         reply: &BlockReply,
         is_unshared: bool,
         options: &TestOptions,
     ) -> Option<Mismatch<'a>> {
-        let name = command.text.lines().next().unwrap_or_default();
+        let name = command.first_line();
         let skipped = command.skip_reason.map(|it| format!(". {}", word(Lang::En, it)));
         let unknown = reply.comparison.is_unchecked && !reply.hangs;
         if let Some(why) = skipped.or_else(|| unknown.then(|| " depends on your machine".into())) {

@@ -105,6 +105,17 @@ pub(super) fn wait_comment(command: &Command, reply: &BlockReply, lang: Lang) ->
     })
 }
 
+/// Adds the comment that `--update` writes, also where the output is right.
+pub(super) fn with_wait_comment<'a>(
+    mismatch: Option<Mismatch<'a>>,
+    command: &'a Command,
+    wait_comment: Option<String>,
+) -> Option<Mismatch<'a>> {
+    let mismatch =
+        mismatch.or_else(|| wait_comment.is_some().then(|| Mismatch::unchanged(command)))?;
+    Some(Mismatch { wait_comment, ..mismatch })
+}
+
 /// The output of a command for which the article has none, if it has printed any.
 pub(super) fn missing_output<'a>(command: &'a Command, reply: &BlockReply) -> Option<Mismatch<'a>> {
     let mut lines: Vec<String> = reply.lines.iter().map(|it| plain_line(it)).collect();
@@ -116,7 +127,7 @@ pub(super) fn missing_output<'a>(command: &'a Command, reply: &BlockReply) -> Op
 
 /// What the test has assumed or could not check, each with the index of its line.
 pub(super) fn warnings(command: &Command, reply: &BlockReply) -> Vec<(usize, String)> {
-    let name = command.text.lines().next().unwrap_or_default();
+    let name = command.first_line();
     let mut found = Vec::new();
     if reply.assumed_yes {
         found.push(format!("answered `yes`, which the block does not show, to `{name}`"));
@@ -167,7 +178,7 @@ fn shortened(edits: &[Edit], reply: &BlockReply) -> Vec<Edit> {
 
 impl<'a> Mismatch<'a> {
     /// Keeps the command's output as it is.
-    pub(super) fn unchanged(command: &'a Command) -> Mismatch<'a> {
+    fn unchanged(command: &'a Command) -> Mismatch<'a> {
         let edits = (0..command.output.len()).map(Edit::Keep).collect();
         Mismatch { command, edits, wait_comment: None, problems: Vec::new(), update_error: None }
     }

@@ -63,20 +63,43 @@ fn only_the_server_that_a_prompt_names_answers_among_an_articles_own() {
     }
 }
 
+/// A block that starts three servers with `options`, and makes a cluster of them at `host`.
+fn own_cluster(options: &str, host: &str, lines: &str) -> String {
+    block(&format!(
+        "# redis-cluster lab=empty\n$ for p in 7000 7001 7002; do redis-server --port $p {options} \
+         --cluster-enabled yes --cluster-config-file $p.conf --daemonize yes; done\n\
+         $ redis-cli --cluster create {host}:7000 {host}:7001 {host}:7002 --cluster-yes\n{lines}"
+    ))
+}
+
 #[test]
 fn no_other_node_answers_a_redis_cli_that_has_lost_its_server() {
-    let text = |reply: &str| {
-        block(&format!(
-            "# redis-cluster lab=empty\n$ for p in 7000 7001; do redis-server --port $p --daemonize yes; done\n\
-             127.0.0.1:7000> shutdown\nnot connected> ping\n{reply}"
-        ))
-    };
-    assert_eq!(test("lost-server", &text("PONG"), &[]).0, 1);
-    passes(
-        "lost-server",
-        &text("Could not connect to Redis at 127.0.0.1:7000: Connection refused"),
-        &[],
-    );
+    for lines in [
+        "127.0.0.1:7000> shutdown\nnot connected>",
+        "7000> shutdown\n>",
+        "$ redis-cli -p 7000\n> shutdown\nredis>",
+        "7000> ping\n$ redis-cli -p 7000 shutdown\n>",
+    ] {
+        let text = |reply: &str| own_cluster("", "127.0.0.1", &format!("{lines} ping\n{reply}"));
+        assert_eq!(test("lost-server", &text("PONG"), &[]).0, 1, "{lines}");
+        let error = "Could not connect to Redis at 127.0.0.1:7000: Connection refused";
+        passes("lost-server", &text(&format!("{error}\n$ redis-cli -p 7001\n> ping\nPONG")), &[]);
+    }
+}
+
+#[test]
+fn a_running_port_answers_only_at_the_authors_machine() {
+    const OPEN: &str = "--protected-mode no";
+    for (options, host, prompt, code) in [
+        ("", "127.0.0.1", "10.0.0.9:7000>", 1),
+        (OPEN, "127.0.0.1", "10.0.0.9:7000>", 0),
+        (OPEN, "127.0.0.1", "10.0.0.8:7000> ping\n10.0.0.9:7000>", 1),
+        (OPEN, "10.0.0.8", "10.0.0.8:7000>", 0),
+        (OPEN, "10.0.0.8", "10.0.0.9:7000>", 1),
+    ] {
+        let text = own_cluster(options, host, &format!("{prompt} ping\nPONG"));
+        assert_eq!(test("other-host", &text, &[]).0, code, "{text}");
+    }
 }
 
 #[test]

@@ -33,6 +33,7 @@ fn a_comment_states_a_wait_in_many_wordings() {
             Wait for the node timeout (30 seconds)|Wait for the timeout to expire, about 30 seconds|Check in 30 seconds|\
             After the node timeout (30 s)|Wait 30 seconds if you can|30 seconds later the cluster will be down|\
             Give it 30 seconds before you check|30초 후 설정 확인|타임아웃(30초) 대기|노드 타임아웃(30초)이 지나면|잠시(30초) 후|30여 초 후|\
+            After the 30-second timeout|After the timeout of 30 s|타임아웃 30초가 지난 후|t+30s|(30 seconds)|In 30 seconds:|\
             30초 대기|30초 후|약 30초 뒤에 확인|30초간 기다립니다|2. 30초가 지난 뒤|삼십 초 정도 기다린다|30초 경과|\
             30초 동안 페일오버를 기다린 다음|타임아웃이 5초이므로 30초 대기|페일오버 대기 (30초)|30초 이후|等待30秒|30秒後",
         ),
@@ -59,7 +60,8 @@ fn a_comment_states_a_wait_in_many_wordings() {
             The key is deleted after 10 seconds|Before 10 seconds have passed|Less than 10 seconds later|10초 후 삭제된다|\
             10초 뒤에 사라지는 키|10초가 지나기 전|Sessions end after an hour|Allow 5 requests a minute|\
             Wait for the failover (timeout: 5 s)|TTL(10초) 후 만료|\
-            Wait for the 5 second timeout|잠시 후|몇 초 대기|30초 후 만료|노드 2 초기화 후|30초 기다리지 않고",
+            The master is marked failed after 5 seconds|5초 후 장애로 표시된다|Allow 100 ms of latency|This takes 30 seconds|\
+            Read it: the new master answers immediately|잠시 후|몇 초 대기|30초 후 만료|노드 2 초기화 후|30초 기다리지 않고",
         ),
     ] {
         let found = comments.split('|').map(|it| (it, stated(&format!("# {it}\n{INFO}"))));
@@ -78,6 +80,13 @@ fn a_wait_counts_once_and_holds_until_the_next_change() {
         ("$ sleep 1\n7001> ping", Some(0)),
         ("$ sleep 1\n7001> ping\n# After the failover", None),
         ("$ sleep 1\n$ docker stop a", None),
+        ("# t+10s\n> ping\n# t+30s", Some(20_000)),
+        ("# Wait a few minutes", Some(180_000)),
+        ("> blpop a 5\n(nil)\n(5.02s)", None),
+        ("> expire a 60 # 1 minute", None),
+        ("$ echo '(wait 5 seconds)'\n(wait 5 seconds)", None),
+        ("> set a 1 ex 5\n# Wait at least 5 seconds", Some(5000)),
+        ("$ docker stop a\n# Wait at least 5 seconds\n$ sleep 6", Some(0)),
         ("$ sleep 1\n> crash 7001", None),
         (
             "$ sleep 1\n> config get port\n> get start\n$ docker ps | grep Up\n$ echo it is up",
@@ -106,6 +115,12 @@ fn of_two_opposite_claims_after_a_wait_only_the_true_one_passes() {
         (format!("{STOP}\n$ sleep 1; redis-cli -p 7001 cluster info"), "ok"),
         (format!("{STOP}\n# 1초 후\n7001> ping\n{INFO}"), "ok"),
         (format!("{STOP}\n// Wait 30 s\n{NEXT_BLOCK}\n{INFO}"), "fail"),
+        (format!("{STOP}\n$ /bin/sleep 1\n{INFO}"), "ok"),
+        (format!("{STOP}\n$ for i in 1 2; do sleep 1; done\n{INFO}"), "ok"),
+        (format!("{STOP}\n(wait 30 seconds)\n{INFO}"), "fail"),
+        (format!("{STOP}\n... 30 seconds later ...\n{INFO}"), "fail"),
+        (format!("{STOP}\nredis-master-2\nredis-master-3 # wait 30 s\n{INFO}"), "fail"),
+        (format!("{STOP}\n# Wait at least 1 second\n{INFO}"), "fail"),
         (format!("{STOP} # wait 30 s\n{INFO}"), "fail"),
         (format!("{STOP}\n{INFO} # 30 s later"), "fail"),
         (format!("{STOP}\n$ # wait 30 s\n{INFO}"), "fail"),
@@ -194,4 +209,26 @@ fn a_comment_that_explains_an_expiry_is_no_wait() {
         passes("explained-expiry", &block(&format!("{lines}\n> get b\n\"1\"")), &[]);
     }
     assert_eq!(stated("# Wait 10 seconds for the lock\n> set b 1 nx ex 10"), Some(10_000));
+}
+
+#[test]
+fn a_changed_cluster_settles_after_a_lower_bound() {
+    let comments = "Wait at least 5 seconds|5초 이상 대기|After more than 5 seconds|Wait 5+ seconds|\
+        Wait 5 seconds and retry until it works|Wait for the 5 second timeout";
+    for comment in comments.split('|') {
+        assert_eq!(stated(&format!("{STOP}\n# {comment}\n{INFO}")), Some(35_000), "{comment}");
+    }
+}
+
+#[test]
+fn a_comment_that_only_resembles_a_wait_gets_a_warning() {
+    for (lines, is_unclear) in [
+        ("# Make tea for 30 seconds\n> ping", true),
+        ("# Wait a bit\n> ping", true),
+        ("# Wait a bit\n$ sleep 1\n> ping", false),
+        ("# It expires after 10 seconds\n> set b 1 ex 10", false),
+    ] {
+        let (code, printed, _) = test("unclear-wait", &block(lines), &[]);
+        assert_eq!((code, printed.contains("not read as a wait")), (0, is_unclear), "{lines}");
+    }
 }

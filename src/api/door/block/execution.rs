@@ -11,7 +11,8 @@ use crate::app::console::terminal::Foreground;
 use crate::app::console::{input::Press, view};
 use crate::app::run::Run;
 use crate::app::session::block_command::{
-    connection_error, enforce_log_limit, enter, is_unknown_node, skip_narration, type_command,
+    connection_error, enforce_log_limit, enter, is_unknown_node, lost_server, skip_narration,
+    type_command,
 };
 use crate::article::compare::{self, Source};
 use crate::article::plain_line;
@@ -91,6 +92,21 @@ fn advance(
     Some(true)
 }
 
+/// Among an article's own servers, a prompt without an address stays with a server that has stopped.
+fn with_lost_server(command: &BlockCommand, run: &Run) -> BlockCommand {
+    let mut command = command.clone();
+    if command.refusals.stopped_node && command.target.is_empty() {
+        command.target = lost_server(run, &command.text).unwrap_or_default();
+    }
+    command
+}
+
+fn refusal_at_prompt(command: &BlockCommand, run: &Run) -> Option<String> {
+    let BlockCommand { target, text, refusals, is_other_host, .. } = command;
+    connection_error(run, target, text, refusals.stopped_node, *is_other_host)
+        .filter(|_| refusals.unknown_node)
+}
+
 fn type_at_prompt(command: &BlockCommand, session: &mut Session) {
     let first = command.output.iter().map(|it| it.trim()).find(|it| !it.is_empty()).unwrap_or("");
     let expects_error = CONNECTION_ERRORS.iter().any(|it| first.starts_with(it));
@@ -122,6 +138,7 @@ impl Execution {
         session: &mut Session,
     ) -> Result<Execution, String> {
         let run = session.run.as_ref().ok_or("nothing runs")?;
+        let command = with_lost_server(command, run);
         let (world, log_start) = (run.world(), run.log().len());
         let unknown_node = !command.refusals.unknown_node && is_unknown_node(run, &command.target);
         let mut refusal = None;
@@ -134,7 +151,7 @@ impl Execution {
                 (started.plus_micros(span), false, Vec::new())
             }
             None if command.skip_reason.is_some() => {
-                (started + STEP, false, skip(command, session))
+                (started + STEP, false, skip(&command, session))
             }
             None if is_fault(run, &command.text) => (
                 started + STEP,
@@ -142,23 +159,16 @@ impl Execution {
                 super::super::fault_output(without_comment(&command.text), session)?,
             ),
             None => {
-                refusal = connection_error(
-                    run,
-                    &command.target,
-                    &command.text,
-                    command.refusals.stopped_node,
-                )
-                .filter(|_| command.refusals.unknown_node);
+                refusal = refusal_at_prompt(&command, run);
                 if let Some(error) = &refusal {
                     (started + STEP, false, vec![error.clone()])
                 } else {
-                    type_at_prompt(command, session);
+                    type_at_prompt(&command, session);
                     (started + TIMEOUT, true, Vec::new())
                 }
             }
         };
         Ok(Execution {
-            command: command.clone(),
             started,
             deadline,
             log_start,
@@ -170,6 +180,7 @@ impl Execution {
             refusal,
             later_log: LaterLog::new(&command.text, &command.output, log_start),
             reply: BlockReply { lines: printed, unknown_node, ..BlockReply::default() },
+            command,
         })
     }
 

@@ -7,7 +7,7 @@ use crate::shapes::spec::{ContainerIx, Namespace, NamespaceIx, Program};
 use crate::sim::Place;
 use std::net::Ipv4Addr;
 
-const LOCAL_HOSTS: [&str; 3] = ["localhost", "127.0.0.1", "0.0.0.0"];
+pub(crate) const LOCAL_HOSTS: [&str; 3] = ["localhost", "127.0.0.1", "0.0.0.0"];
 
 /// The port of a container's server.
 pub fn port(spec: &Spec, ix: ContainerIx) -> Option<u16> {
@@ -64,8 +64,14 @@ pub fn server_at(spec: &Spec, from: Place, host: &str, port: u16) -> Option<Cont
 }
 
 /// Whether an address can mean the server that [`server_at`] has found, which goes by the port alone for an unknown
-/// host. Such a host may be the user's machine, unless it is in a network of containers.
-pub(crate) fn may_name(spec: &Spec, ix: ContainerIx, host: &str, port: u16) -> bool {
+/// host. Such a host may be the user's machine, unless it is in a network of containers or `is_other_host` rules that out.
+pub(crate) fn may_name(
+    spec: &Spec,
+    ix: ContainerIx,
+    host: &str,
+    port: u16,
+    is_other_host: bool,
+) -> bool {
     let Some(own) = namespace(spec, ix) else { return true };
     let is_container = host.parse::<Ipv4Addr>().is_ok_and(|ip| {
         spec.networks
@@ -74,7 +80,9 @@ pub(crate) fn may_name(spec: &Spec, ix: ContainerIx, host: &str, port: u16) -> b
     });
     let is_on_host =
         own.owner.is_none() || spec.networks.is_empty() || forwarded(spec, port).is_some();
-    LOCAL_HOSTS.contains(&host) || is(own, host) || is_on_host && !is_container
+    let is_gateway = spec.networks.iter().any(|it| it.gateway.to_string() == host);
+    let is_machine = is_gateway || !is_container && !is_other_host;
+    LOCAL_HOSTS.contains(&host) || is(own, host) || is_on_host && is_machine
 }
 
 /// Where a port of the host leads: into a container, or to the host's own network.
