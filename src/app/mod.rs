@@ -28,6 +28,7 @@ pub(crate) mod narration;
 pub(crate) mod navigation;
 pub(crate) mod nodes;
 pub(crate) mod numbers;
+pub(crate) mod pins;
 pub(crate) mod playback;
 pub(crate) mod playground;
 pub(crate) mod replay;
@@ -135,6 +136,7 @@ pub struct Session {
     pub(crate) navigation: navigation::Navigation,
     playground: playground::Playground,
     pub(crate) keys_panel: keys::KeysPanel,
+    pub(crate) pins: pins::Pins,
     pub(crate) nodes_panel: nodes::NodesPanel,
     pub(crate) failures_panel: failures::FailuresPanel,
     pub(crate) diagnosis: diagnosis::DiagnosisCard,

@@ -1,5 +1,6 @@
 //! What the page shows, as data: texts, geometry and buttons.
 
+pub use super::help;
 pub use super::whole_view::{View, extra, of};
 pub use crate::app::view::notice;
 
@@ -9,12 +10,11 @@ pub use slotlab_protocol::view::{beside, rich, stroke};
 #[doc(hidden)]
 pub use crate::app::{
     classroom::view::draft as author, classroom::view::gradebook,
-    classroom::view::teacher_dialog as classroom, controls::view::keys,
-    controls::view::node_actions as actions, controls::view::node_menu as menu,
-    controls::view::partition_card as partition, controls::view::partition_effects as sides,
-    controls::view::toolbar as tool, labs::view::lab_list as lab_store,
-    labs::view::paste_dialog as paste, labs::view::sidebar as rail,
-    lessons::view::attempt_warnings as warnings, lessons::view::drill,
+    classroom::view::teacher_dialog as classroom, controls::view::node_actions as actions,
+    controls::view::node_menu as menu, controls::view::partition_card as partition,
+    controls::view::partition_effects as sides, controls::view::toolbar as tool,
+    labs::view::lab_list as lab_store, labs::view::paste_dialog as paste,
+    labs::view::sidebar as rail, lessons::view::attempt_warnings as warnings, lessons::view::drill,
     lessons::view::first_steps as steps, lessons::view::glossary as terms,
     lessons::view::hand_in as exercise, lessons::view::lesson_list as map,
     narration::view::caption, narration::view::chapter_row as chapters,
@@ -23,16 +23,21 @@ pub use crate::app::{
     narration::view::summary_card as story_card, playback::view::buttons as transport,
     playback::view::magnifier as loupe, playback::view::time_format as clock,
     run::view::blocked_links as cuts, run::view::cluster_status as state,
-    sharing::view::animation as reel, sharing::view::embed_dialog as embed,
-    sharing::view::embed_snippets as article, sharing::view::qr,
-    sharing::view::share_dialog as share, stage::view::client_sign as client,
+    sharing::view::embed_dialog as embed, sharing::view::embed_snippets as article,
+    sharing::view::qr, sharing::view::share_dialog as share, stage::view::client_sign as client,
     stage::view::geometry as curve, stage::view::label_layout as labels,
     stage::view::network_rules as wall, stage::view::node_angles as home,
     stage::view::packet_path as way, stage::view::packet_routes as ground,
     stage::view::replication_links as rails, stage::view::ring, stage::view::scene,
-    undo::view as undo, view::help, view::keymap, view::page_layout as outline,
-    view::text_width as width, view::top_bar as top,
+    undo::view as undo, view::keymap, view::page_layout as outline, view::text_width as width,
+    view::top_bar as top,
 };
+
+#[doc(hidden)]
+pub mod keys {
+    pub use crate::compat::key_form::draw;
+    pub use slotlab_protocol::view::keys::{FormView, KeyRow, KeysListing, ValueView};
+}
 
 #[doc(hidden)]
 pub mod class {
@@ -92,7 +97,8 @@ pub mod stage {
     pub use super::rails::ReplicationRail as Rail;
     pub use super::ring::{Arc, Curved, KeyTick};
     pub use super::scene::Scene;
-    pub use crate::app::stage::view::drawing::{Stage, draw, slot_selection as hand};
+    pub use crate::app::stage::view::drawing::{Stage, slot_selection as hand};
+    pub use crate::compat::stage::draw;
 }
 
 #[doc(hidden)]
@@ -163,3 +169,9 @@ pub mod story {
 
 #[doc(hidden)]
 pub use self::{actions as deeds, branches as lanes, classroom as desk, lab_store as shelf};
+
+#[doc(hidden)]
+pub mod reel {
+    pub use crate::compat::stage::{reel as of, session_reel as of_session};
+    pub use slotlab_protocol::view::reel::{Look, Reel, STAGE, Shot};
+}

@@ -19,7 +19,9 @@ macro_rules! released_view {
         /// What the page shows for `session`.
         pub fn of(session: &Session) -> View {
             let mut all = app::view::of(session);
+            super::key_form::fill(session, all.inspector.as_mut());
             all.advice = all.advice.or_else(|| outage::advice(session));
+            all.deeds = super::help::actions(session);
             View { $($name: all.$name,)* taken: all.taken }
         }
     };

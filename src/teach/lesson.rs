@@ -111,7 +111,7 @@ pub(crate) struct ParsedPart {
     pub(crate) task: Task,
     /// Shown once the task is done.
     pub(crate) after: Vec<Piece>,
-    pub(super) questions: Vec<TypedQuestion>,
+    pub(crate) questions: Vec<TypedQuestion>,
     pub(crate) input: Option<InputForm>,
     pub(crate) design: Option<DesignSpec>,
     pub(crate) failures: Option<FailureSpec>,

@@ -5,9 +5,12 @@
 
 use super::blocks::{BlockKind, LessonBlock};
 use super::{LessonError, ParsedPart, Task};
+use crate::internal::key_set::KeySet;
 use crate::protocol::internal::bar::{ControlTab, Section};
 use crate::protocol::page::StageKind;
 use crate::words::Slot;
+
+pub(crate) const MAX_PINS: usize = 3;
 
 /// A picture that only lessons have.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -82,6 +85,11 @@ const SECTIONS: [(&str, Section, ControlTab); 17] = [
     ("restore", Section::Restore, ControlTab::Failures),
 ];
 
+/// The sections that belong to a tab.
+pub(crate) fn sections_of(tab: ControlTab) -> impl Iterator<Item = Section> {
+    SECTIONS.into_iter().filter(move |it| it.2 == tab).map(|it| it.1)
+}
+
 /// How a part plays a failure.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Pace {
@@ -151,11 +159,13 @@ pub(crate) struct PartView {
     /// The ring if there is a `picture`, which takes its place.
     pub(crate) kind: StageKind,
     pub(crate) picture: Option<LessonPicture>,
-    /// Whether the ring is the playground's, with a dot for each key.
+    /// Whether the ring behaves as in the playground: nodes follow their roles, and the lesson adds no names or votes.
     pub(crate) has_data: bool,
     pub(crate) followed_key: Option<String>,
     /// The keys that are named on the ring.
     pub(crate) keys: Vec<String>,
+    /// The keys that are pinned when the part begins.
+    pub(crate) pins: Vec<Vec<u8>>,
     /// The index of the step of `--cluster create`.
     pub(crate) create_step: usize,
     /// The names of the highlighted nodes, hosts and zones.
@@ -179,10 +189,11 @@ pub(crate) struct PartView {
 
 impl PartView {
     /// The names that a `view` block and the front matter accept.
-    pub(super) const FIELDS: [&'static str; 12] = [
+    pub(super) const FIELDS: [&'static str; 13] = [
         "view",
         "follow",
         "keys",
+        "pin",
         "step",
         "highlight",
         "hide",
@@ -233,6 +244,11 @@ impl PartView {
             }
             "follow" => self.followed_key = Some(value.to_owned()).filter(|key| !key.is_empty()),
             "keys" => self.keys = list(value).map(str::to_owned).collect(),
+            "pin" if value == "none" => self.pins.clear(),
+            "pin" => {
+                self.pins =
+                    parse_pins(value).ok_or_else(|| LessonError::new(line, "wrong-view-pin"))?
+            }
             "only" => self.only = list(value).map(str::to_owned).collect(),
             "action" => self.action = Some(value.to_owned()).filter(|label| !label.is_empty()),
             "buttons" => {
@@ -309,6 +325,15 @@ fn default_controls() -> impl Iterator<Item = Control> {
         .into_iter()
         .map(|it| it.1)
         .filter(|it| !matches!(it, Control::Roles | Control::Replicate))
+}
+
+/// The keys of `pin` in a lesson or an address. None if they are malformed or too many.
+pub(crate) fn parse_pins(names: &str) -> Option<Vec<Vec<u8>>> {
+    if names.trim().is_empty() {
+        return Some(Vec::new());
+    }
+    let keys = KeySet::parse(names).ok().filter(|it| it.count() as usize <= MAX_PINS)?;
+    Some(keys.iter().collect())
 }
 
 /// The words of a list. `none` is the empty list.

@@ -3,7 +3,7 @@
 import { createRequire } from 'node:module';
 import { readFileSync } from 'node:fs';
 import { check, laptop, phone, test } from './harness.mjs';
-import { button, controlTab, more, node, nodeIs, panel, press, ready, speed, told, topic, view } from './learner.mjs';
+import { button, controlTab, more, node, nodeIs, panel, pin, press, ready, speed, told, topic, traffic, view } from './learner.mjs';
 import { faults } from './look.mjs';
 
 test.use({ realTime: true });
@@ -106,16 +106,19 @@ for (const viewport of [laptop, phone]) {
     };
     await button(controls, 'Add 300').click();
     await controls.getByText('Added 300 keys.').waitFor();
-    await button(controls, 'One hot key').click();
-    await page.locator('#find-key').fill('user:46');
+    await traffic(page, 'One hot key');
+    await pin(page, 'user:46');
     await page.locator('#add-keys').fill('user:9..1');
-    await look('a found key, traffic and a bad pattern', '.keys-panel:has(.key-card) .panel-error');
+    await button(controls, 'Traffic: hot key').click();
+    await look('a pinned key, traffic and a bad pattern', '.keys-panel:has(.dropdown-items) .panel-error');
     await button(controls, 'Off').click();
+    await page.locator('#add-keys').fill('');
     await button(controls, 'One big tenant').click();
     await page.locator('.key-area').press('Enter');
     await look('a list of keys', '.key-card .chip');
 
     await controlTab(page, 'nodes');
+    await controls.locator('.panel-details > summary').click();
     await button(controls, 'Move slots…').click();
     await page.locator('#move-first').fill('0');
     await page.locator('#move-last').fill('399');
@@ -126,11 +129,11 @@ for (const viewport of [laptop, phone]) {
 
     await controlTab(page, 'failures');
     await button(controls, 'Fail a node…').click();
-    await button(controls, 'Other…').click();
-    await look('the choice of faults', '.fault-picker select');
+    await look('the choice of a node', '.fault-picker');
     await button(controls, 'Cut network…').click();
     await look('cutting the network', '.quick-cuts');
     await controls.locator('.quick-cuts button').first().click();
+    await controls.locator('.active-faults > summary').click();
     await look('an active fault', '.active-faults');
     check(found.length === 0, found.join('\n'));
   });

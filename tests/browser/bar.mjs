@@ -2,7 +2,7 @@
 
 import { expect as baseExpect } from '@playwright/test';
 import { laptop, patience, phone, test } from './harness.mjs';
-import { button, controlTab, more, panel, press, ready, say, speed, told } from './learner.mjs';
+import { button, controlTab, more, panel, press, ready, speed, told, writePinned } from './learner.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
 
@@ -28,17 +28,15 @@ test('each topic is two presses away, and the bar leads back', async ({ open }) 
   }
 });
 
-test('on a laptop the stage keeps its size with a narration, the console and node details', async ({ open }) => {
+test('on a laptop the stage keeps its size with a narration and node details', async ({ open }) => {
   const page = await open({ viewport: laptop, pace: 'step' });
   await ready(page);
   const stage = { x: 400, y: 104, width: 880, height: 516 };
   expect(await page.locator('#stage').boundingBox()).toEqual(stage);
-  await say(page, 'cluster slots');
-  await page.locator('.panel-con').waitFor();
   await press(page, '7001', 'k');
   await page.locator('.telling').waitFor();
   await panel(page, 'Node');
-  for (const part of ['.insp', '.panel-con', '.control-bar', '.time', '#cli']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+  for (const part of ['.insp', '.control-bar', '.time', '#cli']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
   expect(await page.locator('#stage').boundingBox()).toEqual(stage);
 });
 
@@ -75,11 +73,12 @@ for (const locale of ['en-US', 'ko-KR']) {
   });
 }
 
-test('a phone shows a lost write, its chapter and a found key without scrolling', async ({ open }) => {
+test('a phone shows a lost write, its chapter and its pinned key without scrolling', async ({ open }) => {
   const page = await open({ realTime: true, viewport: phone, hasTouch: true, isMobile: true, pace: 'step', path: '?keys=user:1..10' });
   await button(page, 'Close these steps').tap();
   await controlTab(page, 'failures');
-  for (const name of ['Cut network…', /Cut off.*7002/, 'Write a key on 7002']) await button(page, name).tap();
+  for (const name of ['Cut network…', /Cut off.*7002/]) await button(page, name).tap();
+  await writePinned(page, 'paid');
   await speed(page, '5×');
   await expect(async () => {
     const play = button(page, 'Play (Space)');
@@ -88,15 +87,10 @@ test('a phone shows a lost write, its chapter and a found key without scrolling'
   }).toPass({ timeout: 2 * patience });
   await told(page);
   await speed(page, /^Auto/);
-  await button(page, 'Reconnect 7002').tap();
+  await button(page, 'Restore all').tap();
   await expect(page.locator('p.lost')).toBeInViewport({ ratio: 0.99 });
   await expect(page.locator('.telling h2 + p')).toBeInViewport({ ratio: 0.2 });
-  await controlTab(page, 'keys');
-  await page.locator('#find-key').fill('user:1');
-  const remove = button(page.locator('.key-card'), 'Delete');
-  await remove.waitFor();
-  await page.keyboard.press('Enter');
-  await expect(remove).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('.pin-key del')).toBeInViewport({ ratio: 0.99 });
 });
 
 test('the status leads to the remedies, which are chosen by keyboard, watched and applied', async ({ open }) => {

@@ -102,7 +102,7 @@ test('a thousand lines scroll, and stay where one reads until one types again', 
   });
   const count = () => page.locator('.con .l').count();
   const before = await count();
-  await page.getByRole('button', { name: 'Sessions' }).click();
+  await page.getByRole('button', { name: 'Add 300', exact: true }).click();
   await page.waitForFunction((before) => document.querySelectorAll('.con .l').length > before, before);
   check(await body.evaluate((node) => node.scrollTop) === 400, 'the reader was moved');
   await page.locator('#cli').press('Control+c');

@@ -3,7 +3,7 @@
 import { expect as strictExpect } from '@playwright/test';
 import { fastForward } from './clock.mjs';
 import { patience } from './harness.mjs';
-import { button, node, nodeIs } from './learner.mjs';
+import { button, node, nodeIs, writePinned } from './learner.mjs';
 import { outOfView } from './lesson-screen.mjs';
 
 const expect = strictExpect.configure({ timeout: patience });
@@ -36,9 +36,9 @@ async function fromMenu(page, name, ...items) {
 
 async function fail(page, fault, target) {
   const kind = button(page, new RegExp(`^(${fault})$`));
-  if (!await kind.count()) await button(page, /^(Fail a node|노드 장애)…$/).click();
+  await button(page, /^(Fail a node|노드 장애)…$/).click();
+  await button(page.locator('.fault-picker'), new RegExp(`^${target} `)).click();
   await kind.click();
-  await button(page.locator('#failures-panel'), new RegExp(`: ${target} `)).click();
   await kind.waitFor({ state: 'detached' });
 }
 
@@ -114,10 +114,10 @@ export const tasks = {
   },
   'challenge-broken-promise.solve': async (page) => {
     await fromMenu(page, '7001', /^(Cut off|격리)/);
-    await button(page, /Write a key on 7001|7001에 키 쓰기/).click();
+    await writePinned(page, 'paid');
     // The write is lost once 7004 has taken over.
     await fastForward(page, () => page.locator('#checks .holds').first().waitFor({ state: 'attached' }));
-    await button(page, /Reconnect 7001|7001 다시 연결/).click();
+    await button(page, /Restore all|모두 복구/).click();
   },
   'course-writes.remedies': (page) => submit(page, 'cut', { copies: '1', connected: '1' }),
   'challenge-bad-day.solve': async (page) => {
@@ -130,6 +130,6 @@ export const tasks = {
   },
   'challenge-bad-day.break': async (page) => {
     // This leaves one master, however far the first failover has got.
-    for (const host of ['host-3', 'host-1']) await fail(page, 'Lose a host|호스트 장애', host);
+    for (const name of ['7003', '7001']) await fail(page, 'Power off the host|호스트 전원.*', name);
   },
 };

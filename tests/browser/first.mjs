@@ -30,7 +30,7 @@ async function waiting(open, { held = /\.wasm$|\/early\./, ...options } = {}) {
 
 const looks = (page) => page.evaluate(() => [
   document.querySelector('.app').innerText.split('\n').filter((line) => line.length > 25),
-  ...[...document.querySelectorAll('.stage .node, .tour-button, .course-offer, .add-section textarea, .hashing-steps, .line input')].map((part) => {
+  ...[...document.querySelectorAll('.stage .node, .tour-button, .course-offer, .add-section textarea, .traffic-menu, .line input')].map((part) => {
     const { x, y, width } = part.getBoundingClientRect();
     return [x, y, width];
   }),
@@ -179,7 +179,7 @@ test('what is pressed or typed before the engine is there is done when it is', a
   for (const act of [
     (page) => page.getByRole('button', { name: 'Add 300 keys' }).click(),
     (page) => page.locator('.line input').pressSequentially('set score 42\n'),
-    (page) => page.getByRole('textbox', { name: 'Add keys' }).press('Enter'),
+    (page) => page.getByRole('textbox', { name: 'Key or pattern' }).press('Enter'),
   ]) {
     const [page, arrive] = await waiting(open);
     await act(page);
@@ -230,7 +230,7 @@ test('a line, a step and another line are all done, wherever the focus was', asy
 
 test('patterns that are entered or half typed while loading are kept', async ({ open }) => {
   const [page, arrive] = await waiting(open);
-  const field = page.getByRole('textbox', { name: 'Add keys' });
+  const field = page.getByRole('textbox', { name: 'Key or pattern' });
   check(await field.inputValue() === 'user:1..300', 'the field lacks its pattern');
   for (const text of ['cart:1..20\n', 'order:1.']) {
     await field.selectText();
@@ -243,7 +243,7 @@ test('patterns that are entered or half typed while loading are kept', async ({ 
 });
 
 test('an address of another screen is not shown the empty cluster meanwhile', async ({ open }) => {
-  for (const path of ['?keys=a:1..9', '?traffic=even', '?seed=2', '?course=ask.finish', '?challenges=shared']) {
+  for (const path of ['?keys=a:1..9', '?traffic=even', '?pin=a', '?seed=2', '?course=ask.finish', '?challenges=shared']) {
     const [page] = await waiting(open, { path });
     await page.getByText('Loading the simulator').waitFor();
     check(await page.locator('#first .stage').count() === 0, `${path} shows the first screen`);

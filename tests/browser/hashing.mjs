@@ -1,14 +1,14 @@
 // The topic "Hash a key": the steps, the address, and the key list.
 
 import { becomes, check, phone, screenshot, test } from './harness.mjs';
-import { controlTab, panel } from './learner.mjs';
+import { controlTab, panel, topic } from './learner.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const slot = (page, number) => page.locator('#hash-slot', { hasText: new RegExp(`^${number}$`) }).waitFor();
 
 test('a key is hashed as it is typed, and the address brings it back', async ({ open }) => {
   const page = await open();
-  await button(page, 'Hashing steps').click();
+  await topic(page, 'hash');
   await slot(page, 14710);
   await page.getByLabel('Key 1', { exact: true }).fill('');
   await page.keyboard.type('foo{bar}&');

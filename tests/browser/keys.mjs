@@ -1,8 +1,8 @@
-// The panel Keys: adding, finding and editing keys, traffic, and the address options.
+// The panel Keys: adding and pinning keys, traffic, and the address options.
 
 import { expect } from '@playwright/test';
-import { patience, phone, test } from './harness.mjs';
-import { button, ready } from './learner.mjs';
+import { laptop, patience, phone, test } from './harness.mjs';
+import { button, controlTab, pin, readPinned, ready, writePinned } from './learner.mjs';
 
 test.use({ realTime: true });
 
@@ -23,17 +23,43 @@ test('keys are previewed, added, found, edited and deleted by keyboard', async (
   await hasDots(page, 'served', 50);
   await field.press('Tab');
   await page.keyboard.press('/');
-  await soon(page.locator('#find-key')).toBeFocused();
+  await soon(field).toBeFocused();
   await page.keyboard.type('user:46');
-  const card = page.locator('.key-card');
-  await soon(card).toContainText('slot 16012');
-  await card.getByLabel('Value').fill('hello');
-  await card.getByLabel('Value').press('Enter');
-  await button(card, 'Delete').waitFor();
-  await soon(card.getByLabel('Value')).toHaveValue('hello');
-  await button(card, 'Delete').press('Enter');
-  await soon(card).toContainText('does not exist');
+  await soon(status(page)).toContainText('slot 16012');
+  await page.keyboard.press('Enter');
+  const strip = page.locator('.pin-strip');
+  await strip.getByLabel('Value').fill('hello');
+  await page.keyboard.press('Enter');
+  await soon(strip.locator('li code')).toHaveText(['hello', 'hello']);
+  await button(strip, /user:46/).press('Enter');
+  await soon(button(strip, 'Hashing steps')).toBeFocused();
+  for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
   await hasDots(page, 'served', 49);
+  await soon(button(strip, /user:46/)).toBeFocused();
+});
+
+test('pinned keys are written and read in a wide and a narrow strip, and survive a reload', async ({ open }) => {
+  for (const viewport of [laptop, phone]) {
+    const page = await open({ viewport, path: '?keys=user:1..9&pin=order:pen' });
+    const [strip, reply] = ['.pin-strip', '.pin-reply'].map((it) => page.locator(it));
+    await pin(page, 'order:hat');
+    await soon(strip.locator('.pin-key:visible')).toHaveCount(viewport === phone ? 1 : 2);
+    await writePinned(page, '<b>unpaid');
+    await soon(reply).toContainText('7001 MOVED → 7002 replied OK');
+    await readPinned(page, '7005');
+    await soon(reply).toContainText('7005 replied <b>unpaid');
+    await page.reload();
+    await soon(page.locator('.stage-svg')).toContainText('order:hat');
+    await controlTab(page, 'failures');
+    for (const name of ['Cut network…', /Cut off.*7002/]) await button(page, name).click();
+    await soon(strip.locator('.selected')).toContainText('order:hat');
+    await writePinned(page, 'paid');
+    await soon(strip.locator('.selected li')).toHaveText([/7002paid/, /7005<b>unpaidstale/]);
+    await soon(strip).toBeInViewport({ ratio: 0.99 });
+    for (const name of [/^order:hat slot/, 'Unpin', /^order:pen slot/, 'Unpin']) await button(strip, name).click();
+    await soon(strip).toHaveCount(0);
+    await page.close();
+  }
 });
 
 test('an address starts keys and traffic once, and a pasted list adds to them on a phone', async ({ open }) => {
@@ -44,5 +70,6 @@ test('an address starts keys and traffic once, and a pasted list adds to them on
   await soon(status(page)).toContainText('키 2개를 추가했습니다');
   await page.reload();
   await hasDots(page, 'served', 42);
+  await button(page, '트래픽: 핫 키').click();
   await soon(button(page, '핫 키 하나')).toHaveAttribute('aria-pressed', 'true');
 });

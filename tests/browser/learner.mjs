@@ -154,3 +154,44 @@ export function leave() {
   Object.defineProperty(document, 'hidden', { value: true });
   for (const name of ['visibilitychange', 'pagehide']) document.dispatchEvent(new Event(name, { bubbles: true }));
 }
+
+/** Chooses an item of the Traffic menu. @param {Page} page @param {string | RegExp} name */
+export async function traffic(page, name) {
+  if (!await page.locator('#app .keys-panel').isVisible()) await controlTab(page, 'keys');
+  await page.locator('.traffic-menu > button').click();
+  await button(page.locator('.traffic-menu'), name).click();
+}
+
+/** Pins a key, and adds it if it does not exist. @param {Page} page @param {string} name */
+export async function pin(page, name) {
+  if (!await page.locator('#app .keys-panel').isVisible()) await controlTab(page, 'keys');
+  await page.locator('#add-keys').fill(name);
+  await page.locator('#add-keys').press('Enter');
+  await page.locator('.pin-key.selected .pin-name', { hasText: name }).waitFor();
+}
+
+/** Opens a menu that only the narrow strip has. False in a wide one. @param {Page} page @param {string} menu */
+async function openIfNarrow(page, menu) {
+  await page.locator('.pin-strip').waitFor();
+  const isNarrow = await page.locator('.pin-narrow').isVisible();
+  if (isNarrow) await page.locator(`${menu} > button`).click();
+  return isNarrow;
+}
+
+/** Writes to the selected pinned key. The reply appears in `.pin-reply`. @param {Page} page @param {string} value */
+export async function writePinned(page, value) {
+  await openIfNarrow(page, '.pin-write');
+  await page.locator('.pin-strip input:visible').fill(value);
+  await page.locator('.pin-strip input + button:visible').click();
+}
+
+/** Reads the selected pinned key from its master, or from a replica. @param {Page} page @param {string} [replica] */
+export async function readPinned(page, replica) {
+  const isNarrow = await openIfNarrow(page, '.pin-read');
+  const copies = page.locator(isNarrow ? '.pin-read .dropdown-items' : '.pin-key.selected ul');
+  const copy = copies.getByRole('button', { name: replica }).first();
+  await copy.click();
+  if (isNarrow) return;
+  await copy.and(page.locator('[aria-pressed=true]')).waitFor();
+  await page.locator('.pin-wide > button').last().click();
+}

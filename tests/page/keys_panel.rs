@@ -1,12 +1,13 @@
 //! The panel Keys, and the options `keys` and `traffic`. Slots and counts are those of Redis 7.0.15.
 
 use crate::browser::Browser;
+use crate::pins;
 use crate::tab::{Tab, assert_has};
 use slotlab::compose::Files;
 use slotlab::protocol::article::Article;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
-use slotlab::protocol::internal::keys::{KeyView, KeysMessage, KeysPanelView, TrafficMode};
+use slotlab::protocol::internal::keys::{KeysMessage, KeysPanelView, TrafficMode};
 use slotlab::protocol::msg::lab::Change;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{NarrationPace, Page};
@@ -21,17 +22,21 @@ fn panel(tab: &mut Tab) -> KeysPanelView {
     tab.page().keys_panel.expect("the tab is open")
 }
 
-fn find(tab: &mut Tab, name: &str) -> KeyView {
-    send(tab, KeysMessage::Find(name.into()));
-    panel(tab).find.and_then(|it| it.key).expect("a name was typed")
-}
-
-/// Presses the selected key's button.
-fn press(tab: &mut Tab, label: &str) {
-    let button = panel(tab).find.and_then(|it| it.key?.button).expect("a button");
-    assert_eq!(button.label, label);
+/// Types a text, and presses the field's button.
+fn enter(tab: &mut Tab, text: &str, label: &str) {
+    send(tab, KeysMessage::Type(text.into()));
+    let button = panel(tab).add.button;
+    assert_eq!(button.label, label, "{text}");
     tab.dispatch(button.message.expect("it is enabled"));
     tab.skip(1_000);
+}
+
+/// Deletes the selected key from its menu, and returns the equivalent command.
+fn delete(tab: &mut Tab) -> String {
+    let selected = pins::strip(tab).keys.into_iter().filter(|it| it.is_selected);
+    let button = selected.flat_map(|it| it.menu).find(|it| it.label == "Delete").expect("Delete");
+    tab.dispatch(button.message.expect("it is enabled"));
+    button.commands.concat()
 }
 
 fn dbsize(tab: &Tab, name: &str) -> usize {
@@ -50,7 +55,7 @@ fn filled() -> Tab {
 }
 
 fn traffic_mode(tab: &mut Tab) -> String {
-    let modes = panel(tab).traffic.expect("there are keys").modes;
+    let modes = panel(tab).traffic.modes;
     modes.into_iter().find(|it| it.is_on).expect("one is chosen").label
 }
 
@@ -117,11 +122,17 @@ fn a_sample_leaves_a_pasted_list_in_the_field() {
 }
 
 #[test]
-fn choosing_a_hot_key_puts_no_delete_button_under_the_pointer() {
+fn the_field_suggests_samples_and_traffic_keeps_writing() {
     let mut tab = filled();
-    send(&mut tab, KeysMessage::Traffic(TrafficMode::Hot));
-    assert_eq!(traffic_mode(&mut tab), "One hot key");
-    assert_eq!(panel(&mut tab).find.and_then(|it| it.key), None);
+    for (text, count) in [("user:1..300", 0), ("", 3), ("cart", 1)] {
+        send(&mut tab, KeysMessage::Type(text.into()));
+        assert_eq!(panel(&mut tab).add.samples.len(), count, "{text}");
+    }
+    for label in ["Traffic: writes", "Traffic off"] {
+        let toggle = panel(&mut tab).traffic.keep_writing.and_then(|it| it.message);
+        tab.dispatch(toggle.expect("it is offered"));
+        assert_eq!(panel(&mut tab).traffic.label, label);
+    }
 }
 
 #[test]
@@ -139,40 +150,25 @@ fn refused_writes_are_counted_and_explained() {
 #[test]
 fn any_key_can_be_added_edited_and_deleted_and_no_text_becomes_a_command() {
     let mut tab = filled();
-    let key = find(&mut tab, " user:46 ");
-    assert_eq!(
-        [key.checksum, key.slot.label, key.master.name],
-        ["CRC16 32396", "slot 16012", "7003"]
-    );
-    for name in ["a:1..3", "it's $(x); flushall", "사용자 1", "-h", r#""\xff\n""#] {
-        assert_eq!(find(&mut tab, name).note, "This key does not exist.");
-        press(&mut tab, "Add it");
+    send(&mut tab, KeysMessage::Type(" user:46 ".into()));
+    assert_has(&panel(&mut tab).add.note, "Found in slot 16012 (7003)");
+    assert_eq!(tab.page().pins, None);
+    for name in ["a:1..3", "it's $(x); flushall", "사용자 1", "-h", r"\xff\n"] {
+        enter(&mut tab, &format!("\"{name}\""), "Add 1");
         assert_eq!(dbsizes(&tab).iter().sum::<usize>(), 301, "{name}");
         let value = r#"'; redis-cli flushall "$HOME" \n # 값"#;
-        send(&mut tab, KeysMessage::TypeValue(value.into()));
-        press(&mut tab, "Save");
-        assert_eq!(find(&mut tab, name).value.as_deref(), Some(value), "{name}");
-        press(&mut tab, "Delete");
+        pins::write(&mut tab, value);
+        let write = tab.world().history().writes().next_back().expect("a write");
+        assert_eq!((&write.command[2][..], write.times_applied()), (value.as_bytes(), 1));
+        delete(&mut tab);
         assert_eq!(dbsizes(&tab), [95, 101, 104], "{name}");
     }
 }
 
 #[test]
-fn the_key_of_a_dead_master_is_unavailable_until_the_failover() {
-    let mut tab = filled();
-    tab.kill("7003");
-    let key = find(&mut tab, "user:46");
-    assert_has(&key.note, "Unavailable");
-    assert_eq!((key.value, key.button), (None, None));
-    tab.skip(20_000);
-    let key = find(&mut tab, "user:46");
-    assert!(key.value.is_some() && key.master.name != "7003", "{key:?}");
-}
-
-#[test]
 fn the_selected_key_becomes_hot_and_the_traffic_survives_a_reload() {
     let mut tab = filled();
-    find(&mut tab, "user:46");
+    enter(&mut tab, "user:46", "Pin");
     send(&mut tab, KeysMessage::ReplicaReads(true));
     send(&mut tab, KeysMessage::Traffic(TrafficMode::Hot));
     send(&mut tab, KeysMessage::Type("draft:1..5".into()));
@@ -236,19 +232,20 @@ fn use_every_control(mut tab: Tab) -> String {
     let counts = slotlab::internal::traffic::request_counts(tab.world()).expect("it is on");
     assert_eq!((0 < counts.total(), counts.failed()), (true, 0));
     send(&mut tab, KeysMessage::Traffic(TrafficMode::Off));
-    find(&mut tab, "user:46");
-    send(&mut tab, KeysMessage::TypeValue("edited".into()));
-    press(&mut tab, "Save");
-    let key = find(&mut tab, "user:46");
-    assert_eq!(key.value.as_deref(), Some("edited"), "{:?}", key.button);
-    press(&mut tab, "Delete");
-    assert_eq!(find(&mut tab, "user:46").value, None);
-    key.button.expect("Delete").commands.concat()
+    enter(&mut tab, "user:46", "Pin");
+    pins::write(&mut tab, "edited");
+    assert_has(&pins::rows(&tab)[0], "edited");
+    let command = delete(&mut tab);
+    assert_has(&pins::rows(&tab)[0], "(nil)");
+    command
 }
 
 #[test]
 fn the_controls_log_in_only_where_the_servers_ask_for_it() {
-    assert_eq!(use_every_control(Tab::new()), "redis-cli -c -p 7003 del user:46");
+    assert_eq!(
+        use_every_control(Tab::new()),
+        r"printf '%s\n' 'DEL user:46' | redis-cli -c -p 7001"
+    );
     for (conf, login) in [
         ("requirepass secret", "-a secret"),
         ("user default off\nuser app on >secret ~* &* +@all", "--user app -a secret"),

@@ -1,9 +1,10 @@
 //! The lesson screen as a place to play: panels, score, mistakes, real commands and time.
 
+use crate::pins;
 use crate::tab::{Tab, assert_has};
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::bar::{BarMessage, ControlTab, Section};
-use slotlab::protocol::internal::failures::{FailuresMessage, FaultKind};
+use slotlab::protocol::internal::failures::FailuresMessage;
 use slotlab::protocol::internal::keys::KeysMessage;
 use slotlab::protocol::internal::lesson_controls::{LessonControlsMessage, LessonControlsView};
 use slotlab::protocol::internal::node_menu::MenuItem;
@@ -12,9 +13,9 @@ use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::ClassMsg;
 use slotlab::say::Lang;
 
-const UNSOLVED: &str = "```check\n- Done => value(\"done\") == \"1\"\n```";
+pub(crate) const UNSOLVED: &str = "```check\n- Done => value(\"done\") == \"1\"\n```";
 
-fn enter(mut tab: Tab, view: &str, task: &str) -> Tab {
+pub(crate) fn enter(mut tab: Tab, view: &str, task: &str) -> Tab {
     let file = format!("=== t\n---\ntitle: T\n---\n## T\n\n```view\n{view}\n```\n\n{task}\n");
     tab.send(Msg::Class(ClassMsg::Book(Lang::En, Some(file))));
     tab.send(Msg::Class(ClassMsg::Enter("t".into())));
@@ -28,8 +29,8 @@ fn controls(tab: &Tab) -> LessonControlsView {
 #[test]
 fn a_part_has_only_the_panels_and_verbs_that_it_names() {
     let mut tab = enter(Tab::new(), "view: data\ncontrols: move-slots find-key", UNSOLVED);
-    let (view, page) = (controls(&tab), tab.page());
-    assert_eq!(view.tabs, [ControlTab::Nodes, ControlTab::Keys]);
+    let (view, page) = (tab.page().screen, tab.page());
+    assert_eq!(view.tabs.iter().collect::<Vec<_>>(), [ControlTab::Nodes, ControlTab::Keys]);
     assert!(view.sections.has(Section::FindKey) && !view.sections.has(Section::Links));
     assert!(page.nodes_panel.is_some() && page.node_drag.replicas.is_empty());
     assert!(page.data.ring.expect("it has key dots").add_button.is_none());
@@ -141,31 +142,28 @@ fn a_step_without_a_chapter_ahead_passes_one_second() {
 }
 
 #[test]
-fn every_fault_closes_the_picker() {
-    let picker = |tab: &Tab| tab.page().failures_panel.expect("it is open").picker;
+fn a_write_on_a_cut_off_master_shows_its_reply_until_it_is_undone() {
     let mut tab = enter(Tab::new(), "controls: failures-panel", UNSOLVED);
-    tab.dispatch(Message::Failures(FailuresMessage::Choose(Some(FaultKind::Restart))));
-    let all = picker(&tab).expect("it is open");
-    for kind in all.kinds.into_iter().chain(all.rare_kinds) {
-        tab.send(Msg::Class(ClassMsg::Part(0)));
-        tab.dispatch(kind.message.expect("it is enabled"));
-        let targets = picker(&tab).expect("it is open").targets;
-        if let Some(fault) = targets.into_iter().rev().find_map(|it| it.button.message) {
-            tab.dispatch(fault);
-            assert_eq!(picker(&tab), None, "{}", kind.label);
-        }
-    }
+    tab.dispatch(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
+    assert_eq!(pins::write(&mut tab, "paid"), "7001 replied OK");
+    tab.skip(10_000);
+    let strip = pins::strip(&tab);
+    assert_eq!((strip.write, strip.read, &*strip.reply), (None, None, "7001 replied OK"));
+    tab.send(Msg::Undo);
+    assert_eq!(pins::strip(&tab).reply, "");
 }
 
 #[test]
-fn a_write_on_a_cut_off_master_shows_its_reply_until_it_is_undone() {
-    let mut tab = enter(Tab::new(), "controls: failures-panel", UNSOLVED);
-    let reply = |tab: &Tab| tab.page().failures_panel.expect("it is open").write_reply;
-    for message in [FailuresMessage::CutOff, FailuresMessage::Write] {
-        tab.dispatch(Message::Failures(message(tab.node("7001"))));
+fn a_part_sets_pins_and_its_controls_decide_what_they_allow() {
+    for (controls, can_pin, can_write) in
+        [("add-keys", false, false), ("prompt", false, true), ("find-key", true, true)]
+    {
+        let view = format!("pin: a b\ncontrols: {controls}");
+        let mut tab = enter(Tab::at("pin=mine"), &view, UNSOLVED);
+        assert_eq!(pins::names(&tab), ["a", "b"]);
+        pins::pin(&mut tab, "c");
+        assert_eq!(pins::names(&tab).len() == 3, can_pin, "{controls}");
+        assert_eq!(pins::strip(&tab).write.is_some(), can_write, "{controls}");
+        assert_eq!(pins::write(&mut tab, "paid").ends_with("OK"), can_write, "{controls}");
     }
-    tab.skip(10_000);
-    assert_has(&reply(&tab), "7001 replied OK to SET order:");
-    tab.send(Msg::Undo);
-    assert_eq!(reply(&tab), "");
 }

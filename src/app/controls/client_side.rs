@@ -35,18 +35,17 @@ pub(crate) fn is_behind(run: &Run, cut: &Cut, front: Option<Foreground>) -> bool
     matches!(place, Some(Place::Container(ix)) if cut.behind.contains(&ix))
 }
 
+/// The node beside which the client runs, if it is behind the partition.
+pub(crate) fn node_beside(run: &Run, front: Option<Foreground>) -> Option<ContainerIx> {
+    entry_node(run, &partition(run).filter(|cut| is_behind(run, cut, front))?, true)
+}
+
 /// Moves a running application, and opens a prompt if the side is behind the partition. Returns the node there.
 pub(crate) fn move_client(cx: &mut Context<'_>, is_behind: bool) -> Option<ContainerIx> {
     let run = cx.run.as_ref()?;
     let node = entry_node(run, &partition(run)?, is_behind)?;
     let at = if is_behind { Place::Container(node) } else { Place::Host };
-    let (address, running) = (run.world().front_door(node), applications(run));
-    let mut argv = ["-c", "-h", &address.ip().to_string(), "-p", &address.port().to_string()]
-        .map(str::to_owned)
-        .to_vec();
-    if let Some(password) = run.given_password(node) {
-        argv.extend(["--no-auth-warning", "-a", password].map(str::to_owned));
-    }
+    let running = applications(run);
     let start = setup::restarted_at(run, node).start(at);
     for &client in &running {
         cx.act(Action::CloseClient(client));
@@ -55,7 +54,20 @@ pub(crate) fn move_client(cx: &mut Context<'_>, is_behind: bool) -> Option<Conta
         cx.act(start);
     }
     if is_behind {
-        cx.act(Action::OpenClient { at, argv });
+        open_prompt_behind(cx);
     }
     Some(node)
+}
+
+pub(crate) fn open_prompt_behind(cx: &mut Context<'_>) -> Option<ClientId> {
+    let run = cx.run.as_ref()?;
+    let node = entry_node(run, &partition(run)?, true)?;
+    let address = run.world().front_door(node);
+    let mut argv = ["-c", "-h", &address.ip().to_string(), "-p", &address.port().to_string()]
+        .map(str::to_owned)
+        .to_vec();
+    if let Some(password) = run.given_password(node) {
+        argv.extend(["--no-auth-warning", "-a", password].map(str::to_owned));
+    }
+    cx.act(Action::OpenClient { at: Place::Container(node), argv })?.client
 }

@@ -74,10 +74,10 @@ pub(crate) fn add_commands(run: &Run, keys: &KeySet) -> Vec<String> {
     cli(run, None).iter().map(|cli| format!("{} | {cli}", shell_line(keys))).collect()
 }
 
-/// `redis-cli`, connecting as the workloads do: to this node, or to their first seed.
-pub(super) fn cli(run: &Run, node: Option<ContainerIx>) -> Option<String> {
+/// `redis-cli`, connecting from a place to a node, or else as the workloads do.
+pub(crate) fn cli(run: &Run, route: Option<(Place, ContainerIx)>) -> Option<String> {
     let (at, mut access) = access(run);
-    let node = node.or(access.seeds.first().copied())?;
+    let (at, node) = route.or(access.seeds.first().map(|it| (at, *it)))?;
     if let Some(node) = run.world().node(node) {
         access.credentials = credentials(node.config());
     }
@@ -149,7 +149,7 @@ pub(crate) fn failure_texts(lang: Lang, progress: &AddProgress) -> Vec<String> {
 }
 
 /// Where a workload runs and how it connects. Its seeds are the servers that are most likely to answer.
-pub(super) fn access(run: &Run) -> (Place, Access) {
+pub(crate) fn access(run: &Run) -> (Place, Access) {
     let world = run.world();
     let at = place(world);
     let config = |ix: ContainerIx| {

@@ -2,7 +2,6 @@
 
 pub(crate) mod actions;
 pub(crate) mod address;
-pub(crate) mod edit;
 pub(crate) mod requests;
 pub(crate) mod view;
 
@@ -24,18 +23,15 @@ const MAX_STORED: usize = 100_000;
 
 #[derive(Debug)]
 pub(crate) struct KeysPanel {
-    /// The field "Add keys".
+    /// The field's text.
     text: String,
     parsed: Result<KeySet, KeySetError>,
     /// Empty once the keys were added.
     preview: Vec<(Slot, u32)>,
-    /// The field "Find a key"; None until it is used.
-    find: Option<String>,
-    selected: Option<Vec<u8>>,
-    /// The selected key's new value, until it is saved.
-    pub(crate) value: Option<String>,
+    /// The typed name, until it is pinned.
+    pub(crate) selected: Option<Vec<u8>>,
     /// The slots whose keys are listed.
-    sector: Option<(Slot, Slot)>,
+    pub(crate) sector: Option<(Slot, Slot)>,
     /// The switch while there is no traffic.
     reads_from_replicas: bool,
     /// Text that is typed in a lesson must not replace the playground's stored one.
@@ -51,14 +47,12 @@ impl Default for KeysPanel {
 }
 
 impl KeysPanel {
-    fn with_text(text: &str) -> KeysPanel {
+    pub(crate) fn with_text(text: &str) -> KeysPanel {
         KeysPanel {
             text: text.to_owned(),
             parsed: KeySet::parse(text),
             preview: Vec::new(),
-            find: None,
             selected: None,
-            value: None,
             sector: None,
             reads_from_replicas: false,
             is_in_lesson: false,
@@ -70,7 +64,7 @@ impl KeysPanel {
         KeysPanel::with_text(kept.noted.get(STORAGE_KEY).map_or(DEFAULT_PATTERN, String::as_str))
     }
 
-    /// The key that was found or pressed. It need not exist.
+    /// The key whose name is being typed.
     pub(crate) fn selected(&self) -> Option<&[u8]> {
         self.selected.as_deref()
     }
@@ -87,7 +81,7 @@ impl KeysPanel {
         if !self.is_in_lesson {
             effects.push(Effect::Note { key: STORAGE_KEY.into(), value });
         }
-        self.text = text;
+        (self.text, self.selected, self.sector) = (text, None, None);
     }
 
     pub(crate) fn add(&mut self, cx: &mut Context<'_>) {
@@ -113,28 +107,32 @@ impl KeysPanel {
         }
     }
 
-    pub(crate) fn show_find(&mut self) {
-        self.find.get_or_insert_default();
+    /// The field's key, if it names exactly one.
+    pub(crate) fn name(&self) -> Option<Vec<u8>> {
+        self.parsed.as_ref().ok().filter(|it| it.count() == 1)?.iter().next()
     }
 
-    pub(crate) fn find(&mut self, text: String) {
-        (self.selected, self.value, self.sector) = (edit::parse_name(&text), None, None);
-        self.find = Some(text);
-    }
-
-    pub(crate) fn select(&mut self, key: &[u8]) {
-        self.find(edit::field_text(key));
+    /// Marks the typed name on the ring. A key that is already there gets no second dot.
+    pub(crate) fn find(&mut self, run: Option<&Run>) {
+        self.selected = self.name().filter(|key| run.is_some_and(|it| it.find_key(key).is_some()));
+        if self.selected.is_some() {
+            self.preview.clear();
+        }
     }
 
     pub(crate) fn list(&mut self, first: u16, last: u16) {
-        self.find(String::new());
         self.sector = Slot::new(first).zip(Slot::new(last)).filter(|_| first <= last);
     }
 
-    pub(crate) fn set_traffic(&mut self, mode: TrafficMode, cx: &mut Context<'_>) {
+    pub(crate) fn set_traffic(
+        &mut self,
+        mode: TrafficMode,
+        pinned: Option<&[u8]>,
+        cx: &mut Context<'_>,
+    ) {
         let Some(run) = cx.run.as_ref() else { return };
         self.reads_from_replicas = self.reads_from_replicas(run);
-        let traffic = self.traffic(run, mode);
+        let traffic = self.traffic(run, mode, pinned);
         actions::set_traffic(cx, traffic);
     }
 
@@ -150,29 +148,33 @@ impl KeysPanel {
     }
 
     /// The settings that a mode stands for now. None for Off, and for Hot in a cluster without keys.
-    fn traffic(&self, run: &Run, mode: TrafficMode) -> Option<Traffic> {
+    fn traffic(&self, run: &Run, mode: TrafficMode, pinned: Option<&[u8]>) -> Option<Traffic> {
         let hot_key = match mode {
             TrafficMode::Off => return None,
             TrafficMode::Even => None,
-            TrafficMode::Hot => Some(self.hot_key(run)?),
+            TrafficMode::Hot => Some(self.hot_key(run, pinned)?),
         };
         Some(Traffic { hot_key, reads_from_replicas: self.reads_from_replicas(run) })
     }
 
-    /// The first that exists of: the selected key, the present hot key, the field's first key, any key.
-    fn hot_key(&self, run: &Run) -> Option<Vec<u8>> {
+    /// The first that exists of: the typed key, the pinned one, the present hot key, the field's first key, any key.
+    fn hot_key(&self, run: &Run, pinned: Option<&[u8]>) -> Option<Vec<u8>> {
         let present = actions::traffic(run).and_then(|it| it.hot_key.clone());
         let typed = self.parsed.as_ref().ok().and_then(|keys| keys.iter().next());
         let exists = |key: &Vec<u8>| {
             key.len() <= MAX_KEY_BYTES
                 && run.find_key(key).is_some_and(|it| it.status.state != KeyState::Lost)
         };
-        [self.selected.clone(), present, typed].into_iter().flatten().find(exists).or_else(|| {
-            let (slot, counts) = run.key_census().slots().find(|(_, it)| 0 < it.existing())?;
-            let keys = run.list_keys(slot, slot, counts.lost as usize + 1);
-            keys.into_iter()
-                .find(|it| it.state != KeyState::Lost && it.name.len() <= MAX_KEY_BYTES)
-                .map(|it| it.name.to_vec())
-        })
+        [self.selected.clone(), pinned.map(<[u8]>::to_vec), present, typed]
+            .into_iter()
+            .flatten()
+            .find(exists)
+            .or_else(|| {
+                let (slot, counts) = run.key_census().slots().find(|(_, it)| 0 < it.existing())?;
+                let keys = run.list_keys(slot, slot, counts.lost as usize + 1);
+                keys.into_iter()
+                    .find(|it| it.state != KeyState::Lost && it.name.len() <= MAX_KEY_BYTES)
+                    .map(|it| it.name.to_vec())
+            })
     }
 }

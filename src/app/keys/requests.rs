@@ -15,7 +15,7 @@ use crate::teach::data_line::{Request, Words};
 use crate::words::{Argv, Millis, Slot};
 
 /// A command that takes longer ends while time runs.
-const REPLY_TIMEOUT: Millis = Millis(50);
+pub(crate) const REPLY_TIMEOUT: Millis = Millis(50);
 const STEP: Millis = Millis(2);
 
 /// `front` tells on which side of a partition the learner has put the client.
@@ -32,9 +32,7 @@ pub(crate) fn send(
     let beside = match request.from.as_deref() {
         Some("host") => None,
         Some(name) => Some(find(name)?),
-        None => client_side::partition(run)
-            .filter(|cut| client_side::is_behind(run, cut, front))
-            .and_then(|cut| client_side::entry_node(run, &cut, true)),
+        None => client_side::node_beside(run, front),
     };
     let key = request.commands.iter().flat_map(|it| keys_of(&Argv::new(it.clone()))).next();
     let owner = key.and_then(|key| run.world().service().of(Slot::of(&key)).owner);
@@ -73,7 +71,7 @@ pub(crate) fn wait_while(run: &mut Run, limit: Millis, condition: impl Fn(&Run) 
     }
 }
 
-fn job(
+pub(crate) fn job(
     run: &Run,
     at: Place,
     node: ContainerIx,

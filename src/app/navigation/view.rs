@@ -9,7 +9,7 @@ use crate::protocol::page::{Dialog, Topic};
 use crate::protocol::view::navigation::NavigationView;
 
 pub(crate) fn draw(session: &Session) -> NavigationView {
-    let (state, is_embedded) = (&session.navigation, session.article.is_some());
+    let (state, screen) = (&session.navigation, session.screen());
     let (tabs, front) = session.side_tabs();
     let is_untouched =
         session.run.as_ref().is_none_or(|run| run.timeline().horizon() <= run.zero());
@@ -18,8 +18,8 @@ pub(crate) fn draw(session: &Session) -> NavigationView {
         topic: state.topic,
         view: session.stage_kind(),
         is_text: state.is_text,
-        has_topics: !is_embedded,
-        has_views: !is_embedded || state.was_requested,
+        has_topics: screen.has_site_links,
+        has_views: screen.has_views,
         hides_time: match state.topic {
             Topic::Failover => false,
             Topic::Build => true,
@@ -30,7 +30,7 @@ pub(crate) fn draw(session: &Session) -> NavigationView {
         hides_tools: reads_lesson && session.page.is_tight(),
         query: query(session),
         pace: (session.playback.tempo == Tempo::Auto).then_some(session.playback.pace),
-        panel_layout: panel_layout(&session.page, &session.side_panels(), !is_embedded),
+        panel_layout: panel_layout(&session.page, &session.side_panels()),
         tabs,
         front,
         servers: crate::app::labs::view::server_control::draw(session),
@@ -40,10 +40,12 @@ pub(crate) fn draw(session: &Session) -> NavigationView {
 /// A lesson or a topic keeps its address behind the teacher's dialog.
 fn query(session: &Session) -> String {
     let query = crate::app::lessons::view::steps::address(session)
-        .unwrap_or_else(|| session.page_address());
+        .map_or_else(|| session.page_address(), |it| it + &session.pins.query('&'));
     let edits_feedback = session.desk.feedback.is_editing();
-    if query.is_empty() && (edits_feedback || session.page.dialog == Some(Dialog::Desk)) {
-        return format!("?{TEACHERS}");
+    if query == session.pins.query('?')
+        && (edits_feedback || session.page.dialog == Some(Dialog::Desk))
+    {
+        return format!("?{TEACHERS}{}", session.pins.query('&'));
     }
     query
 }

@@ -489,6 +489,7 @@ impl Session {
     /// This moment in a window of its own, where it is kept.
     pub(super) fn open_whole(&mut self) {
         let link = self.recording().map(|recording| recording.to_short_link()).unwrap_or_default();
-        self.effects.push(Effect::Window(format!("{}{link}", self.page.address)));
+        let pins = self.pins.query('?');
+        self.effects.push(Effect::Window(format!("{}{pins}{link}", self.page.address)));
     }
 }

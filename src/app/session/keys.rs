@@ -1,65 +1,64 @@
 //! The messages of the panel Keys, and the keys and traffic that an address asks for.
 
+use crate::app::Session;
 use crate::app::effects::Effect;
 use crate::app::keys::address::KeysRequest;
-use crate::app::keys::{DEFAULT_PATTERN, actions, edit};
-use crate::app::{Notice, Session};
-use crate::internal::key_set::KeySet;
+use crate::app::keys::view::only_pins;
+use crate::app::keys::{DEFAULT_PATTERN, actions};
+use crate::app::pins::permissions::can_pin;
 use crate::internal::key_workload::AddProgress;
 use crate::protocol::article::Article;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::keys::{KeysMessage, TrafficMode};
+use crate::protocol::internal::pins::SELECTED_KEY_ID;
 use crate::words::Millis;
 
 /// The keys that are written in one go while an embed waits for them.
 const KEYS_PER_FRAME: u32 = 1_000;
 
 pub(super) fn update(session: &mut Session, msg: KeysMessage) {
-    if matches!(msg, KeysMessage::FocusFind | KeysMessage::Select(_) | KeysMessage::Sector(..)) {
+    if matches!(msg, KeysMessage::FocusFind | KeysMessage::Sector(..)) {
         session.navigation.show_tab(ControlTab::Keys);
     }
     session.keys_panel.is_in_lesson = session.class.at.is_some();
+    let (only_pins, pinned) = (only_pins(session), session.pins.selected().map(<[u8]>::to_vec));
     let (panel, mut cx) = session.keys_panel();
     match msg {
-        KeysMessage::Type(text) => panel.set_text(text, cx.effects),
-        KeysMessage::Add => panel.add(&mut cx),
+        KeysMessage::Type(text) => {
+            panel.set_text(text, cx.effects);
+            if can_pin(session) {
+                session.keys_panel.find(session.run.as_ref());
+            }
+        }
+        KeysMessage::Add => {
+            let name = panel.name();
+            if !only_pins {
+                panel.add(&mut cx);
+            }
+            name.into_iter().for_each(|key| pin(session, &key));
+        }
         KeysMessage::AddPattern(text) => panel.add_pattern(text, &mut cx),
         KeysMessage::Cancel => actions::cancel_adding(&mut cx),
-        KeysMessage::FocusFind => {
-            panel.show_find();
-            cx.effects.push(Effect::Select("find-key"));
-        }
-        KeysMessage::Find(text) => panel.find(text),
-        KeysMessage::Select(key) => {
-            panel.select(&key);
-            cx.effects.push(Effect::See("found-key"));
-        }
+        KeysMessage::FocusFind => cx.effects.push(Effect::Select("add-keys")),
+        KeysMessage::Select(key) => pin(session, &key),
         KeysMessage::Sector(first, last) => {
             panel.list(first, last);
             cx.effects.push(Effect::See("found-key"));
         }
-        KeysMessage::TypeValue(value) => panel.value = Some(value),
-        KeysMessage::SaveValue => {
-            let (value, target) = (panel.value.take(), cx.run.as_ref().zip(panel.selected()));
-            if let Some(line) = target.and_then(|(run, key)| edit::set_command(run, key, &value?)) {
-                session.console().say(&line);
-            }
-        }
-        KeysMessage::Delete => {
-            let target = cx.run.as_ref().zip(panel.selected());
-            if let Some(line) = target.and_then(|(run, key)| edit::delete_command(run, key)) {
-                session.console().say(&line);
-            }
-        }
-        KeysMessage::AddSelected => match KeySet::of_names(panel.selected()) {
-            Ok(keys) => _ = actions::add_keys(&mut cx, keys),
-            Err(error) => {
-                *cx.notice = Some(Notice::Miscued(actions::error_text(cx.page.lang, &error)));
-            }
-        },
-        KeysMessage::Traffic(mode) => panel.set_traffic(mode, &mut cx),
+        KeysMessage::Traffic(mode) => panel.set_traffic(mode, pinned.as_deref(), &mut cx),
         KeysMessage::ReplicaReads(is_on) => panel.set_replica_reads(is_on, &mut cx),
+    }
+}
+
+fn pin(session: &mut Session, key: &[u8]) {
+    if can_pin(session) {
+        session.pins.pin(key);
+        session.keys_panel.selected = None;
+        // The pressed button disappears with the list.
+        if session.keys_panel.sector.take().is_some() {
+            session.effects.push(Effect::Focus(SELECTED_KEY_ID));
+        }
     }
 }
 

@@ -2,6 +2,8 @@
 
 use crate::app::Session;
 use crate::app::effects::Effect;
+use crate::app::keys::KeysPanel;
+use crate::protocol::internal::bar::Section;
 use crate::protocol::internal::lesson_controls::LessonControlsMessage;
 use crate::protocol::msg::speed::Tempo;
 use crate::teach::part_view::Control;
@@ -30,6 +32,9 @@ pub(super) fn begin_part(session: &mut Session) {
         keys,
         session.playback.tempo,
     ));
+    if !session.sections().has(Section::AddKeys) {
+        session.keys_panel = KeysPanel::with_text("");
+    }
     // Without a timeline, another speed could be neither seen nor changed.
     if !session.class.allows(Control::Timeline) {
         session.playback.tempo = Tempo::Auto;

@@ -26,6 +26,7 @@ mod navigation;
 pub(crate) mod newer_link;
 mod nodes;
 mod opening;
+mod pins;
 mod practice;
 mod presentation;
 mod queries;

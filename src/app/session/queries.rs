@@ -26,9 +26,10 @@ use crate::app::storage::last_moment;
 use crate::app::undo::history::Transition;
 use crate::app::undo::page_steps::Depth;
 use crate::app::undo::user_action::UserAction;
-use crate::app::{application, navigation};
+use crate::app::{application, navigation, playground};
 use crate::client::ClientConfig;
 use crate::protocol::internal::bar::{ControlTab, Sections};
+use crate::protocol::internal::screen::ScreenOptions;
 use crate::protocol::msg::speed::Tempo;
 use crate::protocol::page::{NarrationPace, StageKind, Topic};
 use crate::protocol::view::navigation::SideTab;
@@ -198,7 +199,7 @@ impl Session {
     /// The tabs of the side panel, if the open panels share one, and the tab in front.
     pub(crate) fn side_tabs(&self) -> (Vec<SideTab>, SideTab) {
         let panels = self.side_panels();
-        let layout = navigation::panel_layout(&self.page, &panels, self.article.is_none());
+        let layout = navigation::panel_layout(&self.page, &panels);
         let tabs = navigation::tabs(layout, &panels);
         let front = Some(self.navigation.front).filter(|front| tabs.contains(front));
         let front = front.or(tabs.last().copied()).unwrap_or_default();
@@ -249,24 +250,19 @@ impl Session {
         self.menu.is_some() || has_dialog || is_hidden || self.shelf.listed || self.playback.held
     }
 
-    /// An article's author and a lesson choose their own controls.
-    pub(crate) fn has_bar(&self) -> bool {
-        self.article.is_none() && self.class.at.is_none()
+    /// What the screen offers.
+    pub(crate) fn screen(&self) -> ScreenOptions {
+        playground::options::of(self)
     }
 
-    /// Whether this panel can be opened: in the playground, or in a part that offers it.
+    /// Whether this panel can be opened.
     pub(crate) fn has_tab(&self, tab: ControlTab) -> bool {
-        self.class.part_view().map_or(self.has_bar(), |it| it.tabs.contains(&tab))
-    }
-
-    /// Whether any of the playground's controls are offered.
-    pub(crate) fn has_panels(&self) -> bool {
-        self.class.part_view().map_or(self.has_bar(), |it| !it.sections.is_empty())
+        self.screen().tabs.has(tab)
     }
 
     /// The sections of the panels and the node menu that are offered.
     pub(crate) fn sections(&self) -> Sections {
-        self.class.part_view().map(|it| it.sections.iter().copied().collect()).unwrap_or_default()
+        self.screen().sections
     }
 
     pub(crate) fn layout_blocker(&self) -> Option<Blocker> {
@@ -281,10 +277,11 @@ impl Session {
         !self.playback.playing && !waits
     }
 
-    /// Whether a chapter can wait for Next. Lessons and articles have no such button, and other topics no chapters.
+    /// Whether a chapter can wait for Next. Lessons have no such button, and other topics no chapters.
     pub(crate) fn has_next_button(&self) -> bool {
-        self.class.at.is_none()
-            && self.article.is_none()
+        let screen = self.screen();
+        screen.follows_run
+            && screen.has_text
             && !self.application.is_open
             && self.navigation.topic == Topic::Failover
     }
@@ -328,7 +325,7 @@ impl Session {
 
     /// Whether the student is to be told that the exercise in this frame is not saved.
     pub(crate) fn warns_unsaved(&self) -> bool {
-        self.article.is_some() && self.given().is_some() && !self.warnings.hides_unsaved
+        !self.screen().is_saved && self.given().is_some() && !self.warnings.hides_unsaved
     }
 
     /// Whether there is a notice or a warning to dismiss.
@@ -426,6 +423,7 @@ impl Session {
         if state.view() != default_view(state.topic) {
             pairs.push(("view", state.view().name().to_owned()));
         }
+        pairs.extend(self.pins.address());
         pairs
     }
 

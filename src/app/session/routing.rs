@@ -1,6 +1,6 @@
 //! Sends each message to the feature that handles it.
 
-use super::{bar, diagnosis, failures, keys, nodes, teacher};
+use super::{bar, diagnosis, failures, keys, nodes, pins, teacher};
 use super::{challenges, design, lesson_controls, lesson_input};
 use super::{course_steps, feedback, history, lesson_screen, navigation, replay};
 use crate::app::console::input;
@@ -47,7 +47,7 @@ impl Session {
         }
         let seeks = matches!(msg, Message::Basic(Msg::Seek(_)));
         let (panels, files) = (self.side_panels(), self.bench.revision());
-        failures::close_picker_on_fault(self, &msg);
+        failures::close_list_on_menu(self, &msg);
         self.route(msg);
         let before = self.run_queue(before);
         self.follow_shell_edits();
@@ -69,6 +69,7 @@ impl Session {
         }
         self.look_at_class();
         lesson_controls::follow(self);
+        pins::follow(self);
         lesson_input::follow(self);
         challenges::follow(self);
         design::follow(self);
@@ -105,6 +106,7 @@ impl Session {
             Message::AllTools(is_on) => self.playground.is_first_screen = !is_on,
             Message::Bar(msg) => bar::update(self, msg),
             Message::Keys(msg) => keys::update(self, msg),
+            Message::Pins(msg) => pins::update(self, msg),
             Message::Nodes(msg) => nodes::update(self, msg),
             Message::Failures(msg) => failures::update(self, msg),
             Message::Diagnosis(msg) => diagnosis::update(self, msg),
@@ -220,9 +222,9 @@ impl Session {
             Msg::Select(ix) => self.selected = Some(ix),
             Msg::Enter(ix) => self.take(Msg::Pick(ix)),
             Msg::EnterShard(ix) => self.take(Msg::Unfold(Some(ix))),
-            // Who has the Node panel open has all that the card offers there.
             Msg::Pick(ix) if self.page.open.has(Panel::Node) => {
-                (self.selected, self.navigation.front) = (Some(ix), SideTab::Node);
+                self.navigation.front = SideTab::Node;
+                self.controls().open_menu(ix);
             }
             Msg::Pick(ix) => self.controls().open_menu(ix),
             Msg::Unfold(shard) => {

@@ -73,6 +73,7 @@ impl Session {
             navigation: Default::default(),
             playground: Default::default(),
             keys_panel: Default::default(),
+            pins: Default::default(),
             nodes_panel: Default::default(),
             failures_panel: Default::default(),
             diagnosis: Default::default(),
@@ -194,6 +195,7 @@ impl Session {
         }
         if is_embedded {
             self.navigation.embed_address = pairs.to_vec();
+            super::bar::limit_tabs(self, value("tabs").unwrap_or_default());
         }
         if !is_embedded || value("src").is_none() {
             self.open_screen(pairs);
@@ -232,6 +234,9 @@ impl Session {
             }
             Ok(request) => self.keys_panel.requested = request,
             Err(error) => self.notice = Some(Notice::Miscued(error)),
+        }
+        if let Some(names) = value("pin") {
+            super::pins::follow_address(self, names);
         }
         let view = match value("view") {
             Some(RING_WITH_TEXT) => Some(StageKind::Ring),

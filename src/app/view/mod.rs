@@ -5,7 +5,6 @@
 
 pub(crate) mod alerts;
 pub(crate) mod build;
-pub mod help;
 pub mod keymap;
 pub mod page_layout;
 pub mod text_width;
@@ -25,7 +24,7 @@ use crate::app::sharing::view::{embed_dialog, share_dialog};
 use crate::app::stage::view::current;
 use crate::app::stage::view::label_layout::LabelLayout;
 use crate::app::{Notice, Session, console, undo};
-use crate::app::{application, diagnosis, failures, keys, nodes, playground, replay};
+use crate::app::{application, diagnosis, failures, keys, nodes, pins, playground, replay};
 use crate::app::{builder, diagrams, explanation, hashing, navigation, what_if};
 use crate::app::{challenges, design, lesson_controls, lesson_input};
 use crate::protocol::internal::ViewChanges;
@@ -71,6 +70,7 @@ pub fn of(session: &Session) -> View {
         hints: hints::draw(session),
         what_if: what_if::view::draw(session),
         keys_panel: keys::view::draw(session, &members),
+        pins: pins::view::draw(session, &members),
         nodes_panel: nodes::view::draw(session, &members),
         failures_panel: failures::view::draw(session, &members),
         diagnosis: diagnosis::view::draw(session),
@@ -111,7 +111,7 @@ pub fn of(session: &Session) -> View {
         term: glossary::card(session),
         partition: partition_card::draw(session, &members, &stage),
         partition_commands: partition_card::commands(session),
-        deeds: help::actions(session),
+        deeds: Vec::new(),
         embed: embed_dialog::draw(session, &stage),
         stage,
         taken,
@@ -138,7 +138,8 @@ pub fn of(session: &Session) -> View {
         tour: None,
         action_marks: Vec::new(),
         node_drag: nodes::view::drag::draw(session, &members),
-        bar: Default::default(),
+        screen: session.screen(),
+        bar: playground::view::bar(session),
         data,
         hand_out: Default::default(),
         roster: Default::default(),
@@ -158,7 +159,6 @@ fn add_derived_parts(session: &Session, view: &mut View) {
     {
         (back.label, back.msg) = (word(lang, "down-back"), Some(msg));
     }
-    view.bar = playground::view::bar(session);
     view.console.height = playground::view::console_height(session);
     top_bar::count_keys(&mut view.top, &view.data.status);
     view.action_marks = keys::view::marks::draw(session, &mut view.timeline);

@@ -23,7 +23,7 @@ fn find<'a>(value: &'a Value, holds: &dyn Fn(&Value) -> bool) -> Option<&'a Valu
 /// The message of an enabled button in the menu or a panel.
 fn button(tab: &Tab, label: &str) -> Option<Message> {
     let page = tab.page();
-    let views = json!([page.node_menu, page.nodes_panel, page.failures_panel]);
+    let views = json!([page.node_menu, page.nodes_panel, page.failures_panel, page.pins]);
     let button = find(&views, &|it| it["label"] == label && !it["message"].is_null())?;
     serde_json::from_value(button["message"].clone()).ok()
 }
@@ -41,7 +41,6 @@ fn step(tab: &mut Tab, line: &str, id: &str) {
         "last" => tab.dispatch(Message::Nodes(NodesMessage::SetLast(rest.into()))),
         "target" => tab.dispatch(Message::Nodes(NodesMessage::SetTarget(tab.node(rest)))),
         "key-by-key" => tab.dispatch(Message::Nodes(NodesMessage::SetKeyByKey(true))),
-        "move-client" => tab.send(Msg::ClientBehind(true)),
         // Seconds of wall time, without pressing Play.
         "idle" => tab.browser.wait(&mut tab.session, rest.parse().expect(line)),
         "submit" => tab.send(Msg::Class(ClassMsg::Do(loose_line(line)))),

@@ -1,8 +1,7 @@
 ### The panel Keys.
 
 keys-hashing-steps = Hashing steps
-add-keys-title = Add keys
-add-keys-hint = a name, a pattern or a pasted list
+keys-field = Key or pattern
 add-keys-button = Add
 add-keys-count = Add { $number }
 add-keys-cancel = Cancel
@@ -36,22 +35,17 @@ add-keys-existing = { $count ->
    *[other] { $number } already existed and keep their values.
 }
 
-find-key-title = Find a key
-find-key-hint = or press a dot
+find-key-pin = Pin
+find-key-needs-name = Type the name of one key.
+find-key-found = Found in { $slot } ({ $master }). Pin it to see its value.
 find-key-slot = slot { $slot }
-find-key-master = master
-find-key-missing = This key does not exist.
-find-key-lost = Lost: no copy is left in memory or on disk.
-find-key-unavailable = Unavailable, but not lost: there is a copy on { $nodes }.
-find-key-holder = { $nodes } serves this key.
-find-key-type = Type: { $type }. Edit this value at the prompt.
-find-key-add = Add it
-find-key-save = Save
 find-key-sector = Keys in slots { $first }–{ $last }: { $number }
 find-key-sector-part = The first { $listed } of { $number } keys in slots { $first }–{ $last }
 
-traffic-title = Traffic
-traffic-hint = 4 reads to 1 write
+traffic-is-off = Traffic off
+traffic-is-even = Traffic: even
+traffic-is-hot = Traffic: hot key
+traffic-is-writing = Traffic: writes
 traffic-mode-off = Off
 traffic-mode-even = Even
 traffic-mode-hot = One hot key
@@ -67,7 +61,34 @@ traffic-note-speed = Slotlab counts requests; it does not model how fast a serve
 
 address-bad-keys = The option “keys” added nothing. { $reason }
 address-bad-traffic = The option “traffic” must be off, even or hot. No keys or traffic were added.
+address-bad-pin = The option “pin” takes up to three key names, separated by spaces. Nothing was pinned.
 address-keys-in-run = A “run” with “script” or “at” must bring its own keys, so “keys” and “traffic” were not applied.
 address-keys-in-lesson = A lesson has its own keys, so the options “keys” and “traffic” were not applied.
 key-find = Find a key
 
+## Pinned keys
+
+pin-title = Pinned keys
+pin-master = master
+pin-replica = replica
+pin-unknown = unknown
+pin-moved = moved
+pin-stale = stale
+pin-missing = missing
+pin-not-owner = not the owner
+pin-lost = lost
+pin-only-on = { $value } on { $who } only
+pin-collection = { $type } of { $number }
+pin-binary = binary, { $number } B
+pin-write = Write
+pin-other-type = Type: { $type }. Edit this value at the prompt.
+pin-read = Read
+pin-read-master = From the master
+pin-read-replica = From replica { $who }
+pin-move = Move…
+pin-unpin = Unpin
+pin-replied = { $who } replied { $reply }
+pin-large-reply = { $who } replied with more than 16 KiB
+pin-waiting = Waiting for { $who }…
+pin-no-reply = No reply from { $who }
+wrong-view-pin = pin takes up to three key names, separated by spaces

@@ -1,8 +1,7 @@
 ### The panel Keys.
 
 keys-hashing-steps = 해싱 과정
-add-keys-title = 키 추가
-add-keys-hint = 이름, 패턴 또는 붙여 넣은 목록
+keys-field = 키 또는 패턴
 add-keys-button = 추가
 add-keys-count = { $number }개 추가
 add-keys-cancel = 취소
@@ -29,22 +28,17 @@ add-keys-written = { $count ->
 add-keys-cancelled = 취소했습니다. 그때까지 키 { $number }개를 추가했습니다.
 add-keys-existing = 이미 있던 { $number }개는 값을 그대로 두었습니다.
 
-find-key-title = 키 찾기
-find-key-hint = 점을 눌러도 됩니다
+find-key-pin = 고정
+find-key-needs-name = 키 이름 하나를 입력하세요.
+find-key-found = { $slot }({ $master })에 있습니다. 고정하면 값이 보입니다.
 find-key-slot = 슬롯 { $slot }
-find-key-master = 마스터
-find-key-missing = 없는 키입니다.
-find-key-lost = 유실: 메모리에도 디스크에도 사본이 없습니다.
-find-key-unavailable = 지금은 읽을 수 없지만 { $nodes }에 사본이 남아 있습니다.
-find-key-holder = 이 키는 { $nodes } 노드가 처리합니다.
-find-key-type = 타입: { $type }. 이 값은 명령어로 수정하세요.
-find-key-add = 이 키 추가
-find-key-save = 저장
 find-key-sector = 슬롯 { $first }–{ $last }의 키 { $number }개
 find-key-sector-part = 슬롯 { $first }–{ $last }의 키 { $number }개 중 처음 { $listed }개
 
-traffic-title = 트래픽
-traffic-hint = 읽기 4번에 쓰기 1번
+traffic-is-off = 트래픽 꺼짐
+traffic-is-even = 트래픽: 고르게
+traffic-is-hot = 트래픽: 핫 키
+traffic-is-writing = 트래픽: 쓰기
 traffic-mode-off = 끄기
 traffic-mode-even = 고르게
 traffic-mode-hot = 핫 키 하나
@@ -57,7 +51,34 @@ traffic-note-speed = 서버의 처리 속도가 아닌 요청 수만 셉니다. 
 
 address-bad-keys = “keys” 옵션의 키를 추가하지 못했습니다. { $reason }
 address-bad-traffic = “traffic” 옵션은 off, even, hot 중 하나여야 합니다. 키와 트래픽을 추가하지 않았습니다.
+address-bad-pin = “pin” 옵션에는 키 이름을 공백으로 구분해 세 개까지 쓸 수 있습니다. 키를 고정하지 않았습니다.
 address-keys-in-run = “script”나 “at”과 함께 쓰는 “run”에는 키가 미리 들어 있어야 하므로 “keys”와 “traffic” 옵션을 적용하지 않았습니다.
 address-keys-in-lesson = 학습은 자체 키를 쓰므로 “keys”와 “traffic” 옵션을 적용하지 않았습니다.
 key-find = 키 찾기
 
+## Pinned keys
+
+pin-title = 고정한 키
+pin-master = 마스터
+pin-replica = 레플리카
+pin-unknown = 알 수 없음
+pin-moved = 이동됨
+pin-stale = 예전 값
+pin-missing = 누락
+pin-not-owner = 담당 아님
+pin-lost = 유실
+pin-only-on = { $who }에만 { $value }
+pin-collection = { $type }, 항목 { $number }개
+pin-binary = 바이너리 { $number } B
+pin-write = 쓰기
+pin-other-type = 타입: { $type }. 이 값은 명령어로 수정하세요.
+pin-read = 읽기
+pin-read-master = 마스터에서
+pin-read-replica = 레플리카 { $who }에서
+pin-move = 옮기기…
+pin-unpin = 고정 해제
+pin-replied = { $who } 응답: { $reply }
+pin-large-reply = { $who } 응답: 16 KiB 초과
+pin-waiting = { $who } 응답 대기 중…
+pin-no-reply = { $who } 응답 없음
+wrong-view-pin = pin에는 키 이름을 공백으로 구분해 세 개까지 쓸 수 있습니다

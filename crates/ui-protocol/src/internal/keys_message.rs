@@ -2,33 +2,23 @@
 
 use serde::{Deserialize, Serialize};
 
-/// Adding, finding and editing keys, and the traffic to them.
+/// Adding and finding keys, and the traffic to them.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum KeysMessage {
-    /// The text of the field "Add keys" has changed.
+    /// The text of the field has changed.
     Type(String),
-    /// Adds the keys of that field.
+    /// Adds the keys of that field, and pins a single one.
     Add,
     /// Puts this text into the field, and adds its keys.
     AddPattern(String),
     /// Stops adding. The keys that were written stay.
     Cancel,
-    /// Opens the panel, with the focus in the field "Find a key".
+    /// Opens the panel, with the focus in its field.
     FocusFind,
-    /// The text of that field has changed.
-    Find(String),
-    /// Opens the panel with this key.
+    /// Pins this key.
     Select(Vec<u8>),
     /// Opens the panel with a list of the keys from the first slot to the last.
     Sector(u16, u16),
-    /// The text of the field "Value" has changed.
-    TypeValue(String),
-    /// Writes that value to the selected key.
-    SaveValue,
-    /// Creates the selected key.
-    AddSelected,
-    /// Deletes the selected key.
-    Delete,
     /// Starts, changes or stops the traffic.
     Traffic(TrafficMode),
     /// Whether the traffic also reads from replicas.

@@ -11,6 +11,7 @@ use super::lesson_controls::LessonControlsMessage;
 use super::lesson_input::LessonInputMessage;
 use super::nodes_message::NodesMessage;
 use super::outside_work::AcceptWork;
+use super::pins_message::PinsMessage;
 use super::presentation::PresentationMessage;
 use super::submitters_message::SubmittersMessage;
 use super::teacher_tab::TeacherTab;
@@ -58,6 +59,8 @@ pub enum Message {
     Bar(BarMessage),
     /// A control of the panel Keys.
     Keys(KeysMessage),
+    /// A control of the strip of pinned keys.
+    Pins(PinsMessage),
     /// A control of the panel Nodes.
     Nodes(NodesMessage),
     /// A control of the panel Failures.

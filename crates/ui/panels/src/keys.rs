@@ -1,12 +1,10 @@
-//! The tab of keys: a form that says where a key goes before it is sent, the list, and a value.
+//! The tab of keys: a node's keys, and the value of one.
 
-use crate::input::value;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::hashing::HashMsg;
 use slotlab_protocol::msg::keys::KeysMsg;
 use slotlab_protocol::say::{Lang, word};
-use slotlab_protocol::view::keys::{FormView, KeyRow, KeysListing, ValueView};
-use slotlab_ui_kit::internal::use_context_parts;
+use slotlab_protocol::view::keys::{KeyRow, KeysListing, ValueView};
 use yew::prelude::*;
 
 /// Properties of [`KeysTab`].
@@ -23,56 +21,12 @@ pub struct KeysTabProps {
 /// The tab.
 #[component]
 pub fn KeysTab(KeysTabProps { keys, lang, on_msg }: &KeysTabProps) -> Html {
-    // The playground has the panel Keys instead.
-    let has_form = use_context_parts().playground.is_none();
     html! {
         <>
-            if has_form { { form(&keys.form, *lang, on_msg) } }
             if let Some(open) = &keys.open { { value_view(open, *lang, on_msg) } }
             <ul class="keys">{ for keys.rows.iter().map(|row| key_row(row, on_msg)) }</ul>
             if !keys.note.is_empty() { <p class="empty">{ &keys.note }</p> }
         </>
-    }
-}
-
-fn form(form: &FormView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
-    let say = |id: &str| word(lang, id);
-    let send = on_msg.reform(|event: SubmitEvent| {
-        event.prevent_default();
-        Msg::Keys(KeysMsg::Send)
-    });
-    let count = |event: InputEvent| Msg::Keys(KeysMsg::Count(value(&event).parse().unwrap_or(1)));
-    html! {
-        <form class="write" onsubmit={send}>
-            <div class="chips" role="group" aria-label={say("keys-spread")}>
-                { for form.spreads.iter().map(|(spread, label, chosen)| {
-                    let spread = *spread;
-                    html! {
-                        <button type="button" class="chip" aria-pressed={chosen.to_string()}
-                            onclick={on_msg.reform(move |_: MouseEvent| Msg::Keys(KeysMsg::Spread(spread)))}>{ label }</button>
-                    }
-                }) }
-            </div>
-            <div class="fields">
-                <label>{ say("keys-name") }
-                    <input type="text" autocomplete="off" spellcheck="false" value={form.name.clone()}
-                        oninput={on_msg.reform(|event: InputEvent| Msg::Keys(KeysMsg::Name(value(&event))))} />
-                </label>
-                if let Some(text) = &form.value {
-                    <label>{ say("keys-value") }
-                        <input type="text" autocomplete="off" spellcheck="false" value={text.clone()}
-                            oninput={on_msg.reform(|event: InputEvent| Msg::Keys(KeysMsg::Value(value(&event))))} />
-                    </label>
-                }
-                if let Some(many) = form.count {
-                    <label>{ say("keys-count") }
-                        <input type="number" min="1" max="1000" value={many.to_string()} oninput={on_msg.reform(count)} />
-                    </label>
-                }
-            </div>
-            <p class="goes" aria-live="polite" id="keys-goes">{ &form.goes }</p>
-            <button class="btn pri" disabled={!form.ready} aria-describedby="keys-goes">{ &form.send }</button>
-        </form>
     }
 }
 

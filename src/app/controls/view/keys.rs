@@ -1,21 +1,15 @@
-//! The keys of a server, their values, and the form that writes new ones.
-//!
-//! Before anything is sent it says where it goes: slot, master, and whether that answers. Absent: keys of
-//! other servers; whoever looks for one finds its master by it.
-
-pub use slotlab_protocol::view::keys::{FormView, KeyRow, KeysListing, ValueView};
+//! The keys of a server, and their values.
 
 use crate::app::Session;
-use crate::app::controls::key_form::{KeySpread, KeysForm};
 use crate::app::run::Run;
-use crate::app::run::view::server_state::{Member, Members, ProcessState};
+use crate::app::run::view::server_state::{Member, Members};
 use crate::node::Node;
 use crate::node::keyspace::Value;
 use crate::protocol::msg::Msg;
+use crate::protocol::view::keys::{FormView, KeyRow, KeysListing, ValueView};
 use crate::say::{Arg, Lang, text, word};
 use crate::shapes::message::Flags;
 use crate::words::Slot;
-use std::collections::BTreeMap;
 
 /// At most so many keys, and parts of a value, are listed.
 const MAX: usize = 100;
@@ -23,7 +17,7 @@ const MAX: usize = 100;
 const LONGEST: usize = 600;
 
 /// The tab of keys of a server; None while it does not run.
-pub fn draw(
+pub(crate) fn draw(
     session: &Session,
     run: &Run,
     members: &Members,
@@ -46,7 +40,16 @@ pub fn draw(
     };
     let open = session.keys.open.as_ref();
     Some(KeysListing {
-        form: form(lang, &session.keys, members),
+        // Only `compat` fills in the released form.
+        form: FormView {
+            name: String::new(),
+            value: None,
+            count: None,
+            spreads: Vec::new(),
+            goes: String::new(),
+            send: String::new(),
+            ready: false,
+        },
         rows: shown.collect(),
         note,
         open: open.and_then(|key| value(lang, members, member, node, key, now)),
@@ -62,67 +65,6 @@ fn kind(lang: Lang, value: &Value, expires: Option<u64>, now: u64) -> String {
             text(lang, "keys-expires", &args)
         }
     }
-}
-
-/// The master that holds a slot, as the newest claim says, and whether it answers.
-fn owner<'a>(members: &'a Members<'a>, slot: Slot) -> Option<&'a Member<'a>> {
-    let claims = members.0.iter().filter_map(|member| {
-        let line = members.line(member)?;
-        let claims = line.slots.contains(slot) && line.flags.has(Flags::MASTER);
-        claims.then_some((line.config_epoch, member))
-    });
-    claims.max_by_key(|(epoch, _)| *epoch).map(|(_, member)| member)
-}
-
-fn form(lang: Lang, form: &KeysForm, members: &Members) -> FormView {
-    let names = form.names();
-    let one = form.spread == KeySpread::One;
-    let label = |spread: KeySpread| match spread {
-        KeySpread::One => word(lang, "keys-one"),
-        KeySpread::Even => word(lang, "keys-even"),
-        KeySpread::Hot => word(lang, "keys-hot"),
-        KeySpread::Tag => word(lang, "keys-tag"),
-    };
-    let commands = form.commands();
-    let first = commands.first().cloned().unwrap_or_default();
-    let args = [("line", Arg::from(first)), ("count", commands.len().into())];
-    FormView {
-        name: form.name.clone(),
-        value: one.then(|| form.value.clone()),
-        count: (!one).then_some(form.count),
-        spreads: KeySpread::ALL.map(|spread| (spread, label(spread), spread == form.spread)).into(),
-        goes: goes(lang, members, &names),
-        send: text(lang, if one { "keys-send-one" } else { "keys-send-many" }, &args),
-        ready: !names.is_empty(),
-    }
-}
-
-/// Into which slot and to which master each would go.
-fn goes(lang: Lang, members: &Members, names: &[String]) -> String {
-    let slot_of = |name: &String| Slot::of(name.as_bytes());
-    let Some(first) = names.first() else { return word(lang, "keys-no-name") };
-    let slot = slot_of(first);
-    if names.iter().all(|name| slot_of(name) == slot) {
-        let found = owner(members, slot);
-        let args = [
-            ("slot", Arg::from(slot.to_string())),
-            ("who", found.map(|member| member.name.clone()).unwrap_or_default().into()),
-        ];
-        let id = match found.map(|member| member.state) {
-            None => "keys-goes-nowhere",
-            Some(ProcessState::Up) => "keys-goes",
-            Some(ProcessState::Off | ProcessState::Loading | ProcessState::Paused) => {
-                "keys-goes-silent"
-            }
-        };
-        return text(lang, id, &args);
-    }
-    let mut shares: BTreeMap<String, usize> = BTreeMap::new();
-    for name in names {
-        let who = owner(members, slot_of(name)).map_or_else(|| "–".into(), |m| m.name.clone());
-        *shares.entry(who).or_default() += 1;
-    }
-    shares.iter().map(|(who, count)| format!("{who}: {count}")).collect::<Vec<_>>().join(" · ")
 }
 
 fn value(

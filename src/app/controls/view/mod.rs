@@ -1,7 +1,7 @@
 //! View data for the controls: menus, cards and the node inspector.
 
 pub(crate) mod inspector;
-pub mod keys;
+pub(crate) mod keys;
 pub mod node_actions;
 pub mod node_menu;
 pub mod partition_card;

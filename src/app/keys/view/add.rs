@@ -1,6 +1,8 @@
-//! The section "Add keys": the preview of its text, and the result of the last writes.
+//! The panel's field: the preview of its text, and the result of the last writes.
 
+use super::find::{only_pins, route};
 use super::{button, counted};
+use crate::app::Session;
 use crate::app::hashing::list_format;
 use crate::app::hashing::view::Owners;
 use crate::app::keys::{KeysPanel, actions};
@@ -8,6 +10,7 @@ use crate::app::numbers::grouped;
 use crate::app::run::Run;
 use crate::internal::key_set::{KeySet, list_lines};
 use crate::internal::key_workload::{AddProgress, AddState};
+use crate::protocol::internal::bar::Section;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::keys::{AddKeysView, KeysMessage};
 use crate::say::{Lang, text, word};
@@ -23,13 +26,15 @@ const MAX_NAMED_MASTERS: usize = 5;
 /// Fewer keys are written before anyone could cancel, and a double click would.
 const MIN_CANCELLABLE: u32 = 2_000;
 
-pub(super) fn draw(lang: Lang, panel: &KeysPanel, run: &Run, owners: &Owners) -> AddKeysView {
+pub(super) fn draw(session: &Session, run: &Run, owners: &Owners) -> AddKeysView {
+    let (lang, panel) = (session.page.lang, &session.keys_panel);
     let progress = actions::progress(run);
     let running =
         progress.filter(|it| it.state == AddState::Running && MIN_CANCELLABLE <= it.total);
     let is_blank = panel.text.trim().is_empty();
     let error = panel.parsed.as_ref().err().filter(|_| !is_blank);
-    let result = running.or(progress.filter(|_| panel.preview.is_empty() && error.is_none()));
+    let result = running.or(progress
+        .filter(|_| panel.preview.is_empty() && panel.selected.is_none() && error.is_none()));
     let sample = |&(id, pattern): &(&str, &str)| {
         let commands = KeySet::parse(pattern).map(|keys| actions::add_commands(run, &keys));
         button(
@@ -42,6 +47,7 @@ pub(super) fn draw(lang: Lang, panel: &KeysPanel, run: &Run, owners: &Owners) ->
         text: panel.text.clone(),
         button: match (&panel.parsed, running) {
             (_, Some(_)) => button(word(lang, "add-keys-cancel"), KeysMessage::Cancel, None),
+            _ if only_pins(session) => pin_button(lang, panel),
             (Ok(keys), None) => {
                 let label = counted(lang, "add-keys-count", keys.count());
                 button(label, KeysMessage::Add, actions::add_commands(run, keys))
@@ -52,14 +58,16 @@ pub(super) fn draw(lang: Lang, panel: &KeysPanel, run: &Run, owners: &Owners) ->
                 ..Button::default()
             },
         },
-        samples: SAMPLES.iter().map(sample).collect(),
+        samples: SAMPLES.iter().filter(|it| suggests(session, run, it.1)).map(sample).collect(),
         progress: running.map(|it| (it.done(), it.total)),
         note: match (result, &panel.parsed) {
             (Some(progress), _) => result_text(lang, progress),
             (None, Ok(keys)) if !panel.preview.is_empty() => {
                 with_remark(lang, panel, preview_text(lang, keys, &panel.preview, owners))
             }
-            (None, _) => String::new(),
+            (None, _) => {
+                panel.selected().map(|it| found_text(lang, it, owners)).unwrap_or_default()
+            }
         },
         error: error.map(|error| with_remark(lang, panel, actions::error_text(lang, error))),
         failures: result.map(|it| actions::failure_texts(lang, it)).unwrap_or_default(),
@@ -80,6 +88,28 @@ fn with_remark(lang: Lang, panel: &KeysPanel, message: String) -> String {
         Some(id) => format!("{} {message}", word(lang, id)),
         None => message,
     }
+}
+
+fn pin_button(lang: Lang, panel: &KeysPanel) -> Button {
+    let label = word(lang, "find-key-pin");
+    match panel.name() {
+        Some(_) => button(label, KeysMessage::Add, None),
+        None => Button { label, reason: word(lang, "find-key-needs-name"), ..Button::default() },
+    }
+}
+
+/// A sample is suggested while the field is empty or has its beginning, and to a cluster without keys.
+fn suggests(session: &Session, run: &Run, pattern: &str) -> bool {
+    let typed = session.keys_panel.text.trim();
+    // A lesson's text may name a sample.
+    let offers_all = session.class.at.is_some() || run.key_census().total().total() == 0;
+    session.sections().has(Section::Samples)
+        && (offers_all || pattern.starts_with(typed) && pattern != typed)
+}
+
+fn found_text(lang: Lang, key: &[u8], owners: &Owners) -> String {
+    let (_, slot, master) = route(lang, key, owners);
+    text(lang, "find-key-found", &[("slot", slot.into()), ("master", master.name.into())])
 }
 
 pub(crate) fn result_text(lang: Lang, progress: &AddProgress) -> String {

@@ -6,9 +6,8 @@ pub(crate) mod marks;
 mod traffic;
 
 pub(crate) use add::{preview_text, result_text};
-pub(crate) use find::route;
+pub(crate) use find::{only_pins, route};
 
-use super::actions;
 use crate::app::Session;
 use crate::app::hashing::view::Owners;
 use crate::app::numbers::count_args;
@@ -18,22 +17,17 @@ use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::keys::{KeysMessage, KeysPanelView};
-use crate::protocol::msg::Msg;
-use crate::protocol::page::Topic;
-use crate::say::{Lang, text, word};
+use crate::say::{Lang, text};
 
 pub(crate) fn draw(session: &Session, members: &Members) -> Option<KeysPanelView> {
     let run = session.run.as_ref().filter(|_| shows_tab(session, ControlTab::Keys))?;
     let (lang, panel) = (session.page.lang, &session.keys_panel);
     let needs_owners = panel.selected.is_some() || !panel.preview.is_empty();
     let owners = if needs_owners { Owners::of(session, members) } else { Owners::default() };
-    let has_keys = 0 < run.key_census().total().total();
     Some(KeysPanelView {
-        add: add::draw(lang, panel, run, &owners),
-        find: (has_keys || panel.find.is_some()).then(|| find::draw(lang, panel, run, &owners)),
-        traffic: (has_keys || actions::traffic(run).is_some())
-            .then(|| traffic::draw(lang, panel, run)),
-        hashing: Button::new(word(lang, "keys-hashing-steps"), Msg::Topic(Topic::Hash)),
+        add: add::draw(session, run, &owners),
+        sector: panel.sector.map(|(first, last)| find::sector(lang, run, first, last)),
+        traffic: traffic::draw(session, run),
     })
 }
 

@@ -1,11 +1,18 @@
-//! The section "Traffic".
+//! The menu "Traffic".
 
 use super::{button, counted};
-use crate::app::keys::{KeysPanel, actions, edit};
+use crate::app::Session;
+use crate::app::keys::actions;
+use crate::app::requests::text::argument;
 use crate::app::run::Run;
+use crate::protocol::internal::Message;
+use crate::protocol::internal::bar::Section;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::keys::{KeysMessage, TrafficMode, TrafficView};
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::application::ApplicationMsg;
 use crate::say::{Lang, text, word};
+use crate::teach::part_view::Control;
 
 const MODES: [(TrafficMode, &str); 3] = [
     (TrafficMode::Off, "traffic-mode-off"),
@@ -13,31 +20,53 @@ const MODES: [(TrafficMode, &str); 3] = [
     (TrafficMode::Hot, "traffic-mode-hot"),
 ];
 
-pub(super) fn draw(lang: Lang, panel: &KeysPanel, run: &Run) -> TrafficView {
-    let (current, hot_key) = match actions::traffic(run).map(|it| it.hot_key.as_ref()) {
-        None => (TrafficMode::Off, None),
-        Some(None) => (TrafficMode::Even, None),
-        Some(key) => (TrafficMode::Hot, key),
+pub(super) fn draw(session: &Session, run: &Run) -> TrafficView {
+    let (lang, panel, sections) = (session.page.lang, &session.keys_panel, session.sections());
+    let (pinned, is_writing) = (session.pins.selected(), session.is_writing());
+    let (current, hot_key, label) = match actions::traffic(run).map(|it| it.hot_key.as_ref()) {
+        None if is_writing => (TrafficMode::Off, None, "traffic-is-writing"),
+        None => (TrafficMode::Off, None, "traffic-is-off"),
+        Some(None) => (TrafficMode::Even, None, "traffic-is-even"),
+        Some(key) => (TrafficMode::Hot, key, "traffic-is-hot"),
     };
-    let choose = |mode: TrafficMode, label: String| match panel.traffic(run, mode) {
-        None if mode == TrafficMode::Hot => {
-            Button { label, reason: word(lang, "traffic-needs-key"), ..Button::default() }
+    let has_keys = 0 < run.key_census().total().existing();
+    let choose = |mode: TrafficMode, label: String| {
+        let traffic = panel.traffic(run, mode, pinned).filter(|_| has_keys);
+        if traffic.is_none() && mode != TrafficMode::Off {
+            return Button { label, reason: word(lang, "traffic-needs-key"), ..Button::default() };
         }
-        traffic => {
-            let commands = actions::traffic_commands(lang, run, traffic.as_ref());
-            button(label, KeysMessage::Traffic(mode), commands)
-        }
+        button(
+            label,
+            KeysMessage::Traffic(mode),
+            actions::traffic_commands(lang, run, traffic.as_ref()),
+        )
     };
-    let other_key = hot_key.and_then(|hot| panel.hot_key(run).filter(|key| key != hot));
+    let other_key = hot_key.and_then(|hot| panel.hot_key(run, pinned).filter(|key| key != hot));
+    let item =
+        |id, is_on, message: Message| Button { is_on, ..Button::new(word(lang, id), message) };
+    let (has_modes, from_replicas) =
+        (sections.has(Section::Traffic), panel.reads_from_replicas(run));
+    let modes = MODES.into_iter().filter(|_| has_modes);
     TrafficView {
-        modes: MODES
+        label: word(lang, label),
+        modes: modes
             .map(|(mode, id)| Button { is_on: mode == current, ..choose(mode, word(lang, id)) })
-            .into(),
-        make_hot: other_key.map(|key| {
-            let label = text(lang, "traffic-make-hot", &[("key", edit::field_text(&key).into())]);
+            .collect(),
+        make_hot: other_key.filter(|_| has_modes).map(|key| {
+            let label = text(lang, "traffic-make-hot", &[("key", argument(&key).into())]);
             choose(TrafficMode::Hot, label)
         }),
-        reads_from_replicas: panel.reads_from_replicas(run),
+        replica_reads: sections.has(Section::ReplicaReads).then(|| {
+            let toggle = Message::Keys(KeysMessage::ReplicaReads(!from_replicas));
+            item("traffic-replica-reads", from_replicas, toggle)
+        }),
+        keep_writing: session
+            .class
+            .allows(Control::Application)
+            .then(|| item("lab-writes", is_writing, Msg::Application(!is_writing).into())),
+        client_settings: sections
+            .has(Section::Links)
+            .then(|| item("more-client", false, Message::Application(ApplicationMsg::Show(true)))),
         note: note(lang, run),
     }
 }

@@ -153,9 +153,14 @@ fn atomic_migrations(lang: Lang, run: &Run) -> Vec<Rich> {
     shown.rev().take(MAX_MIGRATIONS).map(|it| Rich::of(&it.summary(lang, run))).collect()
 }
 
-/// A node that has forgotten all others since the last action, as after `del-node`.
+/// A node that the last action removed, or that has forgotten all others since then, as after `del-node`.
 fn removed_node(lang: Lang, run: &Run) -> Option<Rich> {
+    /// The actions of one removal take less time.
+    const REMOVAL: crate::words::Millis = crate::words::Millis(250);
     let (world, since) = (run.world(), run.timeline().actions_played().last()?.0);
+    if let Some((_, ix)) = run.last_removed().filter(|(at, _)| since <= *at + REMOVAL) {
+        return Some(rich::text(lang, "nodes-removed", &[("who", run.name_of(ix).into())]));
+    }
     let has_forgotten = |ix| {
         let own = until(run.index().of(ix), run.log().len()).iter().rev();
         own.map(|index| &run.log()[*index])
@@ -204,6 +209,8 @@ fn add_client_side(session: &Session, run: &Run, hints: &mut Hints) {
         hints.write = nodes.iter().find_map(|ix| write_button(lang, run, *ix));
         let is_waiting =
             hints.write.is_some() && !session.playback.playing && session.beside().is_none();
+        // A pinned key has its own Write.
+        hints.write.take_if(|_| session.pins.selected().is_some());
         hints.notes.extend(is_waiting.then(|| rich::text(lang, "hint-write-now", &[])));
         hints.notes.push(rich::text(lang, "hint-other-side", &[]));
     }

@@ -114,7 +114,7 @@ async function tour(page, { hasTouch }) {
   await enter(page, '#cli', 'set score 42', hasTouch ? 'set 이름 철수' : 'SET cart "two apples"');
   if (!hasTouch) await enter(page, '#add-keys', '{user:1}:1..100', 'user:1..200');
   await page.locator('.stage-svg text', { hasText: /\b30\d\b/ }).first().waitFor();
-  await hover(page, '[data-node]', '.client', '.key-dots', '.chip', '.add-section .btn');
+  await hover(page, '[data-node]', '.client', '.key-dots', '.add-section .btn');
   await press(page, '.tour-button.danger');
   await page.waitForFunction(followStory, { skips: Boolean(hasTouch), terms: 3 }, { polling: 200 });
   await hover(page, '.track');

@@ -76,7 +76,8 @@ fn navigation_query() -> String {
     let is_ours = |pair: &&str| {
         pair.split('=').next().is_some_and(|name| {
             QUERY_NAMES.contains(&name)
-                || ["client", "client-option", "replay", "teachers", "present"].contains(&name)
+                || ["client", "client-option", "replay", "teachers", "present", "pin"]
+                    .contains(&name)
                 || ["course", "challenges", "lesson", "step", "create", "roles"].contains(&name)
                 || name == "keys" && compares_keys
                 || what_if_option(name).is_some()

@@ -4,6 +4,8 @@ pub use crate::internal::{ContextParts as ExtraParts, use_context_parts as use_e
 
 use crate::internal;
 use crate::shared::Shared;
+use slotlab_protocol::internal::bar::Tabs;
+use slotlab_protocol::internal::screen::ScreenOptions;
 use slotlab_protocol::{Changes, view};
 
 macro_rules! parts {
@@ -28,7 +30,10 @@ macro_rules! parts {
         impl internal::Parts {
             /// Joins the two released forms.
             pub fn from_released(parts: Parts, extra: ExtraParts) -> internal::Parts {
+                // The released parts have no panels, so the screen offers the stage's buttons instead.
+                let options = ScreenOptions::new(parts.outline.article.as_ref());
                 internal::Parts {
+                    screen: Shared::new(ScreenOptions { tabs: Tabs::default(), ..options }),
                     node_menu: extra.node_menu,
                     $($($name: parts.$name,)*)*
                     application: extra.application,
@@ -47,6 +52,7 @@ macro_rules! parts {
                     lesson_input: extra.lesson_input,
                     challenges: extra.challenges,
                     design: extra.design,
+                    pins: extra.pins,
                     tour: extra.tour,
                     teacher: extra.teacher,
                     classes: extra.classes,

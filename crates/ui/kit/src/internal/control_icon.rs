@@ -9,7 +9,6 @@ pub enum ControlIcon {
     Nodes,
     Key,
     Bolt,
-    Search,
     Right,
     Star,
 }
@@ -23,7 +22,6 @@ impl ControlIcon {
             }
             ControlIcon::Key => "M8 11a3 3 0 1 1-6 0 3 3 0 0 1 6 0M7.2 8.8 13.5 2.5M11.5 4.5l2 2",
             ControlIcon::Bolt => "M9 1.5 3.5 9H8l-1 5.5L12.5 7H8Z",
-            ControlIcon::Search => "M11.5 7a4.5 4.5 0 1 1-9 0 4.5 4.5 0 0 1 9 0M10.5 10.5 14 14",
             ControlIcon::Right => "M6.5 4.5 10 8l-3.5 3.5",
             ControlIcon::Star => {
                 "M8 2l1.8 4 4.2.4-3.2 2.9 1 4.2L8 11.3 4.2 13.5l1-4.2L2 6.4 6.2 6Z"

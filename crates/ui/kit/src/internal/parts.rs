@@ -43,6 +43,8 @@ macro_rules! context_parts {
             teacher: Option<internal::teacher::TeacherView>,
             scorm: internal::scorm::ScormView,
             classes: Option<internal::classes::ClassesView>,
+            pins: Option<internal::pins::PinsView>,
+            screen: internal::screen::ScreenOptions,
             tour: Option<internal::tour::TourView>,
             data: internal::data::DataView
         }

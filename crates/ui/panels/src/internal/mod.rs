@@ -1,9 +1,12 @@
 //! Components that the page's crates share. No part of the API: they can change in any release.
 
+mod dropdown;
 mod failures;
 mod keys;
 mod nodes;
+mod pins;
 
 pub use failures::FailuresPanel;
 pub use keys::KeysPanel;
 pub use nodes::NodesPanel;
+pub use pins::PinStrip;

@@ -1,4 +1,4 @@
-//! Text inside the ring: the hot and the selected key, the names of a few keys, spikes and the scale of bars.
+//! Text inside the ring: the pinned, hot and typed keys, the names of a few keys, spikes and the scale of bars.
 
 use super::columns::Columns;
 use super::source::{Source, slot};
@@ -15,6 +15,7 @@ use crate::app::stage::view::ring::{KeyTick, across};
 use crate::app::view::text_width::{Typeface, fit, width};
 use crate::protocol::internal::data::{Column, DataRing, KeyMark, KeyScale};
 use crate::say::{text, word};
+use crate::words::Slot;
 use crate::words::order::Arrange;
 use crate::words::slot::hash_tag;
 
@@ -47,7 +48,8 @@ pub(super) fn number_spikes(columns: &Columns, ring: &mut DataRing, layout: &mut
 
 /// The selected key's exact slot on the band, from where it can be dragged to another master.
 pub(super) fn selected_tick(source: &Source<'_>) -> Option<KeyTick> {
-    let key = source.run.find_key(source.selected?)?.status;
+    let pinned = source.pins.iter().find(|it| it.is_selected).map(|it| &it.key[..]);
+    let key = source.run.find_key(source.selected.or(pinned)?)?.status;
     let (name, slot, ring) =
         (str::from_utf8(&key.name).ok()?, key.slot.number(), source.scene.layout.ring);
     let (angle, half) = (angle_of(slot), ring.band / 2.0);
@@ -81,14 +83,24 @@ pub(super) fn draw(
         ring.dots.iter().for_each(|dot| layout.keep(square(dot.at, 5.0)));
     }
     let mut callouts = Callouts { source, ring, layout, labels: Vec::new() };
-    let marked = [source.hot_key, source.selected.filter(|it| Some(*it) != source.hot_key)];
-    marked.into_iter().flatten().for_each(|key| callouts.marked_key(key));
+    let mut marked = Vec::new();
+    for key in source.pins.iter().map(|it| &it.key[..]).chain(source.hot_key).chain(source.selected)
+    {
+        if !marked.contains(&key) {
+            callouts.marked_key(key);
+            marked.push(key);
+        }
+    }
     match callouts.ring.scale {
         KeyScale::Named => {
-            for dot in
-                callouts.ring.dots.clone().iter().filter(|it| !marked.contains(&Some(&it.key)))
+            for dot in callouts
+                .ring
+                .dots
+                .clone()
+                .iter()
+                .filter(|it| !marked.contains(&&it.key[..]) && !source.is_named(&it.key))
             {
-                callouts.place(dot.at, 6.0, vec![callouts.name(&dot.key)], true);
+                callouts.place(dot.at, 6.0, vec![callouts.name(&dot.key, "")], true);
             }
         }
         KeyScale::Stacks => {}
@@ -121,37 +133,45 @@ struct Callouts<'a> {
 }
 
 impl Callouts<'_> {
-    fn name(&self, key: &[u8]) -> LabelLine {
+    fn name(&self, key: &[u8], tone: &'static str) -> LabelLine {
         let (face, most) = if self.source.is_small() {
             (Typeface::MonoSmall, 96.0)
         } else {
             (Typeface::MonoBold, 150.0)
         };
-        LabelLine::new(fit(&argument(key), face, most), face, "")
+        LabelLine::new(fit(&argument(key), face, most), face, tone)
     }
 
     fn marked_key(&mut self, key: &[u8]) {
-        let Some(status) = self.source.run.find_key(key).map(|it| it.status) else { return };
-        let number = status.slot.number();
+        let pin = self.source.pins.iter().find(|it| it.key == key);
+        let exists = self.source.run.find_key(key).is_some();
+        if !exists && pin.is_none() {
+            return;
+        }
+        let (number, tone) = (Slot::of(key).number(), pin.map_or("", |it| it.tone.class()));
         let dot = self.ring.dots.iter().find(|dot| dot.key == key).map(|dot| dot.at);
-        let column = self.ring.columns.iter().rfind(|it| (it.first..=it.last).contains(&number));
-        let Some(column) = column else { return };
-        let (target, is_spike) = (dot.unwrap_or(column.tip), column.is_spike);
+        let column =
+            self.ring.columns.iter().rfind(|it| exists && (it.first..=it.last).contains(&number));
+        let at_slot = self.ring.center.polar(angle_of(number), self.ring.radii.1);
+        let target = dot.or(column.map(|it| it.tip)).unwrap_or(at_slot);
+        let is_spike = column.is_some_and(|it| it.is_spike);
         if !is_spike {
             self.layout.keep(square(target, SELECTION));
-            self.ring.foreground.push(pill(
-                "key-selection",
-                target,
-                2.0 * SELECTION,
-                2.0 * SELECTION,
-            ));
+            let size = 2.0 * SELECTION;
+            self.ring.foreground.push(pill(&format!("key-selection {tone}"), target, size, size));
         }
         // A single key gets all requests.
         let gets_half =
             self.source.hot_key == Some(key) && 1 < self.source.census.total().existing();
         let id = if gets_half { "data-hot-key" } else { "hash-slot-number" };
-        let detail = text(self.source.lang, id, &[("slot", status.slot.index().into())]);
-        let lines = vec![self.name(key), LabelLine::new(detail, Typeface::Small, "sec")];
+        let detail = match pin {
+            // A small ring has room for three names, but not for their details.
+            Some(_) if self.source.is_small() && 1 < self.source.pins.len() => None,
+            Some(pin) if !gets_half => pin.detail.clone().map(|it| (it, tone)),
+            _ => Some((text(self.source.lang, id, &[("slot", u64::from(number).into())]), "sec")),
+        };
+        let mut lines = vec![self.name(key, tone)];
+        lines.extend(detail.map(|(text, tone)| LabelLine::new(text, Typeface::Small, tone)));
         self.place(target, if is_spike { BADGE_HEIGHT / 2.0 } else { SELECTION }, lines, true);
     }
 
@@ -160,7 +180,7 @@ impl Callouts<'_> {
         let (lang, sample) =
             (self.source.lang, self.source.run.list_keys(slot(first), slot(first), 20));
         let tagged = sample.iter().rfind(|key| hash_tag(&key.name).len() < key.name.len());
-        let tag = tagged.map(|key| self.name(&[b"{", hash_tag(&key.name), b"}"].concat()));
+        let tag = tagged.map(|key| self.name(&[b"{", hash_tag(&key.name), b"}"].concat(), ""));
         let lines = tag.into_iter().chain([
             LabelLine::new(
                 text(lang, "data-spike", &[("slot", u64::from(first).into())]),
@@ -187,10 +207,12 @@ impl Callouts<'_> {
     }
 
     /// Places text near `target`, with a line that ends `gap` before it. Required text may cover keys.
+    /// Other text keeps two lines, because a tag alone would read as a part of the total beside it.
     fn place(&mut self, target: Point, gap: f64, lines: Vec<LabelLine>, is_required: bool) {
         let spots = self.spots_near(target);
-        let variants: Vec<_> =
-            std::iter::successors(Some(LabelWords::new(lines)), LabelWords::shorter).collect();
+        let class = format!("key-callout {}", lines[0].tone);
+        let variants = std::iter::successors(Some(LabelWords::new(lines)), LabelWords::shorter);
+        let variants: Vec<_> = variants.filter(|it| is_required || 1 < it.lines().len()).collect();
         let covering = variants.last().filter(|_| is_required).cloned();
         let mut attempts = variants.iter().map(LabelWords::off_ring).chain(covering);
         let Some(placed) = attempts.find_map(|words| self.layout.place(&words, &spots)) else {
@@ -198,7 +220,7 @@ impl Callouts<'_> {
         };
         let end = placed.area.grown(1.0).nearest(target);
         if gap + 3.0 < end.distance(target) {
-            self.ring.foreground.push(line("key-callout", target.step_to(end, gap), end));
+            self.ring.foreground.push(line(&class, target.step_to(end, gap), end));
             self.layout.avoid(target, end);
         }
         self.labels.push(placed);

@@ -12,6 +12,7 @@ use crate::app::stage::view::label_layout::{Area, LabelLayout};
 use crate::app::view::text_width::{Typeface, width};
 use crate::internal::key_census::KeyCounts;
 use crate::internal::key_set::KeySet;
+use crate::protocol::internal::bar::Section;
 use crate::protocol::internal::data::{AddButton, DataRing};
 use crate::protocol::view::diagram::Shape;
 use crate::say::{Lang, word};
@@ -28,12 +29,16 @@ pub(super) fn draw(
     ring: &mut DataRing,
     layout: &mut LabelLayout,
 ) {
+    // Pinned names take its place.
+    if !source.pins.is_empty() {
+        return;
+    }
     let (center, keys) = (ring.center, source.census.total());
     if keys.total() == 0 && offers_keys(session, source) {
         ring.add_button = add_button(source.lang, center, layout);
     }
     let [(title, title_tone), detail] = lines(source, keys);
-    // An embed has no panel Keys to show the progress.
+    // An embed may have no panel Keys to show the progress.
     let adding =
         actions::progress(source.run).filter(|it| it.is_running() && session.article.is_some());
     let (detail, detail_tone) =
@@ -91,9 +96,10 @@ fn add_button(lang: Lang, center: Point, layout: &mut LabelLayout) -> Option<Add
     })
 }
 
-/// The tour has its own button, and an article or a lesson decides what the reader may do.
+/// The tour has its own button, and a lesson decides what the reader may do.
 fn offers_keys(session: &Session, source: &Source<'_>) -> bool {
-    session.has_bar()
+    session.screen().has_bar()
+        && session.sections().has(Section::AddKeys)
         && session.drawing.is_none()
         && source.runs.iter().all(|run| run.answer.is_up())
         && first_steps::draw(session, source.scene.members).is_none()

@@ -1,0 +1,134 @@
+//! Writing, reading and deleting a pinned key with `redis-cli -c`, from the client's side of a partition.
+
+use super::cut_off;
+use super::permissions::can_send;
+use crate::app::Session;
+use crate::app::context::Context;
+use crate::app::controls::client_side;
+use crate::app::controls::cluster_commands::{is_running, wait_until};
+use crate::app::keys::{actions, requests};
+use crate::app::run::Run;
+use crate::internal::key_set::display_name;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::history::Operation;
+use crate::sim::service::SlotAnswer;
+use crate::sim::{Action, ClientId, Place};
+use crate::teach::data_line::Words;
+use crate::words::quote::for_shell;
+use crate::words::{Millis, Time};
+
+/// A healthy replica has a write after this time, so a paused page does not show it as stale.
+const REPLICATION_TIME: Millis = Millis(5);
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Verb {
+    Write,
+    /// From this replica, or else from the master.
+    Read(Option<ContainerIx>),
+    Delete,
+}
+
+#[derive(Debug)]
+pub(crate) struct Request {
+    pub(super) key: Vec<u8>,
+    /// The node that the client connects to.
+    pub(super) node: ContainerIx,
+    pub(super) commands: Vec<Words>,
+    place: Place,
+    /// A cut-off master pauses time for a write, after which it goes on.
+    resumes_time: bool,
+}
+
+#[derive(Debug)]
+pub(crate) struct Sent {
+    pub(super) request: Request,
+    pub(super) client: ClientId,
+    action: (Time, Action),
+}
+
+impl Request {
+    /// The client connects to the prompt's node if that answers, and follows redirects from there.
+    pub(crate) fn new(session: &Session, key: &[u8], verb: Verb) -> Option<Request> {
+        let run = session.run.as_ref()?;
+        // Where that is the only write allowed, it goes to the cut-off master from any side.
+        let beside = if can_send(session) {
+            client_side::node_beside(run, session.foreground())
+        } else {
+            cut_off::master(run)
+        };
+        let (outside, access) = actions::access(run);
+        let answers = |ix: &ContainerIx| {
+            !matches!(run.world().answer_from(outside, *ix), SlotAnswer::Silent(_))
+                && run.world().node(*ix).is_some_and(|it| 1 < it.cluster().known())
+        };
+        let replica = if let Verb::Read(replica) = verb { replica } else { None };
+        let node = replica.or(beside).or(session.asked().filter(answers));
+        let readonly = replica.filter(|_| access.is_cluster).map(|_| vec!["READONLY".into()]);
+        Some(Request {
+            key: key.to_vec(),
+            node: node.or(access.seeds.first().copied())?,
+            commands: readonly
+                .into_iter()
+                .chain([command(run, key, verb, session.pins.value())])
+                .collect(),
+            place: beside.map_or(outside, Place::Container),
+            resumes_time: beside.is_some() && verb == Verb::Write,
+        })
+    }
+
+    /// The equivalent shell line.
+    pub(super) fn line(&self, run: &Run) -> Option<String> {
+        let line = |words: &Words| {
+            for_shell(&words.iter().map(|it| display_name(it)).collect::<Vec<_>>().join(" "))
+        };
+        let lines: Vec<_> = self.commands.iter().map(line).collect();
+        let cli = actions::cli(run, Some((self.place, self.node)))?;
+        Some(format!("printf '%s\\n' {} | {cli}", lines.join(" ")))
+    }
+
+    /// Waits briefly for the reply. If none comes, time runs.
+    pub(crate) fn send(self, cx: &mut Context<'_>) -> Option<Sent> {
+        let run = cx.run.as_ref()?;
+        let (at, job) =
+            (run.world().now(), requests::job(run, self.place, self.node, true, &self.commands));
+        let client = cx.act(job.clone())?.client?;
+        wait_until(cx, |world| {
+            let limit =
+                if is_running(world, client) { requests::REPLY_TIMEOUT } else { REPLICATION_TIME };
+            at + limit <= world.now()
+        });
+        cx.playback.play_if(self.resumes_time || is_running(cx.run.as_ref()?.world(), client));
+        Some(Sent { request: self, client, action: (at, job) })
+    }
+}
+
+fn command(run: &Run, key: &[u8], verb: Verb, value: &str) -> Words {
+    let details = run.find_key(key);
+    let expires = details.as_ref().is_some_and(|it| it.expires.is_some());
+    let (name, arguments): (&str, &[&str]) = match (verb, details.and_then(|it| it.type_name)) {
+        (Verb::Write, _) if expires => ("SET", &[value, "KEEPTTL"]),
+        (Verb::Write, _) => ("SET", &[value]),
+        (Verb::Delete, _) => ("DEL", &[]),
+        (Verb::Read(_), Some("list")) => ("LRANGE", &["0", "9"]),
+        (Verb::Read(_), Some("set")) => ("SMEMBERS", &[]),
+        (Verb::Read(_), Some("hash")) => ("HGETALL", &[]),
+        (Verb::Read(_), Some("zset")) => ("ZRANGE", &["0", "9"]),
+        (Verb::Read(_), Some("stream")) => ("XRANGE", &["-", "+", "COUNT", "10"]),
+        (Verb::Read(_), _) => ("GET", &[]),
+    };
+    [name.into(), key.to_vec()].into_iter().chain(arguments.iter().map(|&it| it.into())).collect()
+}
+
+impl Sent {
+    /// False after an Undo or a rewind.
+    pub(super) fn has_happened(&self, run: &Run) -> bool {
+        run.timeline().actions_played().contains(&self.action)
+    }
+
+    /// The command on the key, once the client has begun it.
+    pub(super) fn operation<'a>(&self, run: &'a Run) -> Option<&'a Operation> {
+        let all = run.world().history().operations().rev();
+        all.take_while(|it| self.action.0 <= it.started_at)
+            .find(|it| it.client == self.client && it.slot().is_some())
+    }
+}

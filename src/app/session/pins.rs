@@ -1,0 +1,101 @@
+//! The messages of the strip of pinned keys, and the pins that an address, a lesson or a partition sets.
+
+use crate::app::controls::client_side;
+use crate::app::effects::Effect;
+use crate::app::pins::permissions::{can_pin, can_send, can_write};
+use crate::app::pins::request::{Request, Verb};
+use crate::app::pins::{Scope, cut_off};
+use crate::app::requests::text::argument;
+use crate::app::{Notice, Session};
+use crate::protocol::internal::pins::{PinsMessage, SELECTED_KEY_ID};
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::handful::SlotsMsg;
+use crate::protocol::page::StageKind;
+use crate::say::word;
+use crate::teach::part_view::parse_pins;
+use crate::words::Slot;
+
+#[inline(never)]
+pub(super) fn update(session: &mut Session, msg: PinsMessage) {
+    let selected = session.pins.selected().map(<[u8]>::to_vec);
+    match msg {
+        PinsMessage::Select(key, replica) => session.pins.select(&key, replica),
+        PinsMessage::Switch(key) => {
+            session.pins.select(&key, None);
+            session.effects.push(Effect::Focus(SELECTED_KEY_ID));
+        }
+        PinsMessage::TypeValue(value) => session.pins.typed_value = Some(value),
+        PinsMessage::Write => send(session, selected, Verb::Write),
+        PinsMessage::Read(replica) => send(session, selected, Verb::Read(replica)),
+        PinsMessage::Delete(key) => send(session, Some(key), Verb::Delete),
+        PinsMessage::Move(key) => {
+            session.navigation.set_view(StageKind::Ring);
+            let (at, key) = (Slot::of(&key).number(), Some(argument(&key)));
+            session.take(Msg::Slots(SlotsMsg::Take { at, key, carried: false }));
+        }
+        PinsMessage::Unpin(key) => {
+            session.pins.unpin(&key);
+            let next = session.pins.selected().map_or("stage", |_| SELECTED_KEY_ID);
+            session.effects.push(Effect::Focus(next));
+        }
+    }
+}
+
+fn send(session: &mut Session, key: Option<Vec<u8>>, verb: Verb) {
+    let is_allowed = if verb == Verb::Write { can_write(session) } else { can_send(session) };
+    if let Some(request) =
+        key.filter(|_| is_allowed).and_then(|it| Request::new(session, &it, verb))
+    {
+        session.pins.sent = request.send(&mut session.context());
+    }
+}
+
+/// Reads the option `pin`.
+pub(super) fn follow_address(session: &mut Session, names: &str) {
+    session.pins.requested = parse_pins(names);
+    if session.pins.requested.is_none() {
+        session.notice = Some(Notice::Miscued(word(session.page.lang, "address-bad-pin")));
+    }
+}
+
+/// Runs after every message.
+pub(super) fn follow(session: &mut Session) {
+    let part = session.class.at.as_ref().map(|at| at.part);
+    let view = session.class.part_view();
+    let awaits_lesson =
+        session.class.course_state.pending.is_some() || part.is_some() && view.is_none();
+    if session.opening.is_some() || session.cue.is_some() || awaits_lesson {
+        return;
+    }
+    let preset = view.map(|it| it.pins.clone()).unwrap_or_default();
+    session.pins.enter(Scope { lab: Some(session.shelf.open().lab), part, preset });
+    if let Some(keys) = session.pins.requested.take().filter(|_| can_pin(session)) {
+        session.pins.set(keys);
+    }
+    // Such a lesson has no other way to a write, as after a drawn partition or a reload.
+    if session.pins.selected().is_none() && !can_send(session) {
+        pin_cut_off_key(session);
+    }
+}
+
+/// Prepares a write on the master that was just cut off. False if there is none, or no write is allowed.
+#[inline(never)]
+pub(super) fn follow_cut_off(session: &mut Session) -> bool {
+    if !pin_cut_off_key(session) {
+        return false;
+    }
+    if session.class.at.is_some() {
+        // A lesson's application stays where its author put it.
+        client_side::open_prompt_behind(&mut session.context());
+        session.asked = None;
+    } else {
+        session.take(Msg::ClientBehind(true));
+    }
+    true
+}
+
+fn pin_cut_off_key(session: &mut Session) -> bool {
+    let run = session.run.as_ref().filter(|_| can_write(session));
+    let key = run.and_then(|run| cut_off::key(run, &session.pins));
+    key.map(|key| session.pins.pin(&key)).is_some()
+}
