@@ -1,7 +1,7 @@
 // Measures the playground with keys: adding them, frames with traffic, and memory.
 
 import { expect } from '@playwright/test';
-import { button, controlTab, speed, traffic, view } from '../../../tests/browser/learner.mjs';
+import { button, controlTab, speed, traffic as chooseTraffic, view } from '../../../tests/browser/learner.mjs';
 import { createHundredNodes } from './topics.mjs';
 
 /** @typedef {import('@playwright/test').Page} Page */
@@ -96,7 +96,7 @@ async function timePress(page, name) {
  */
 async function traffic(page, frames) {
   await speed(page, '1×');
-  await traffic(page, 'Even');
+  await chooseTraffic(page, 'Even');
   await page.getByText('Shares of the last').waitFor();
   await page.waitForTimeout(WARM_UP_MS);
   const cdp = await page.context().newCDPSession(page);

@@ -358,8 +358,10 @@ pub fn focus(id: &str) {
 
 fn select(id: &str) {
     focus(id);
-    let element = document().and_then(|document| document.get_element_by_id(id));
-    if let Some(field) = element.and_then(|it| it.dyn_into::<web_sys::HtmlInputElement>().ok()) {
+    let Some(element) = document().and_then(|it| it.get_element_by_id(id)) else { return };
+    if let Some(field) = element.dyn_ref::<web_sys::HtmlInputElement>() {
+        field.select();
+    } else if let Some(field) = element.dyn_ref::<web_sys::HtmlTextAreaElement>() {
         field.select();
     }
 }

@@ -155,10 +155,8 @@ fn atomic_migrations(lang: Lang, run: &Run) -> Vec<Rich> {
 
 /// A node that the last action removed, or that has forgotten all others since then, as after `del-node`.
 fn removed_node(lang: Lang, run: &Run) -> Option<Rich> {
-    /// The actions of one removal take less time.
-    const REMOVAL: crate::words::Millis = crate::words::Millis(250);
     let (world, since) = (run.world(), run.timeline().actions_played().last()?.0);
-    if let Some((_, ix)) = run.last_removed().filter(|(at, _)| since <= *at + REMOVAL) {
+    if let Some((_, ix)) = run.removal_since(since) {
         return Some(rich::text(lang, "nodes-removed", &[("who", run.name_of(ix).into())]));
     }
     let has_forgotten = |ix| {

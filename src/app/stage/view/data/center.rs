@@ -7,11 +7,13 @@ use crate::app::Session;
 use crate::app::diagrams::view::canvas::rounded;
 use crate::app::keys::{DEFAULT_PATTERN, actions};
 use crate::app::lessons::view::first_steps;
+use crate::app::playground::view::shows_tab;
 use crate::app::stage::view::geometry::Point;
 use crate::app::stage::view::label_layout::{Area, LabelLayout};
 use crate::app::view::text_width::{Typeface, width};
 use crate::internal::key_census::KeyCounts;
 use crate::internal::key_set::KeySet;
+use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::bar::Section;
 use crate::protocol::internal::data::{AddButton, DataRing};
 use crate::protocol::view::diagram::Shape;
@@ -38,9 +40,9 @@ pub(super) fn draw(
         ring.add_button = add_button(source.lang, center, layout);
     }
     let [(title, title_tone), detail] = lines(source, keys);
-    // An embed may have no panel Keys to show the progress.
-    let adding =
-        actions::progress(source.run).filter(|it| it.is_running() && session.article.is_some());
+    // Otherwise the panel Keys shows the progress.
+    let adding = actions::progress(source.run)
+        .filter(|it| it.is_running() && !shows_tab(session, ControlTab::Keys));
     let (detail, detail_tone) =
         adding.map_or(detail, |it| (counted(source.lang, "add-keys-running", it.total), "sec"));
     let fitting = |&(large, small): &(f64, f64)| {
