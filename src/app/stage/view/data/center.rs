@@ -40,9 +40,10 @@ pub(super) fn draw(
         ring.add_button = add_button(source.lang, center, layout);
     }
     let [(title, title_tone), detail] = lines(source, keys);
-    // Otherwise the panel Keys shows the progress.
-    let adding = actions::progress(source.run)
-        .filter(|it| it.is_running() && !shows_tab(session, ControlTab::Keys));
+    // The progress is here while a script waits for it, or the panel Keys cannot show it.
+    let adding = actions::progress(source.run).filter(|it| {
+        it.is_running() && (session.awaits_keys() || !shows_tab(session, ControlTab::Keys))
+    });
     let (detail, detail_tone) =
         adding.map_or(detail, |it| (counted(source.lang, "add-keys-running", it.total), "sec"));
     let fitting = |&(large, small): &(f64, f64)| {
