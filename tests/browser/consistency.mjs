@@ -111,7 +111,7 @@ test('the tour, a lost write and What if show no contradiction', async ({ open }
   await takeTour(page);
   const first = await summaryCounts(page);
   expect(await timelineCounts(page)).toEqual(first);
-  await button(page, 'Try every failure').click();
+  await button(page, 'What if…').click();
   await page.locator('.what-if .seg button').first().click();
   await expect(page).toHaveURL(/seeds=2\b/);
   await whatIfWorks(page);
@@ -123,11 +123,11 @@ test('the tour, a lost write and What if show no contradiction', async ({ open }
   });
   expect(summary.lost).toBeGreaterThan(0);
 
-  await button(page, 'Reconnect 7002').click();
+  await button(page, 'Restore all').click();
   await speed(page, '5×');
   if (await button(page, 'Play (Space)').isVisible()) await button(page, 'Play (Space)').click();
   await nodeIs(page, '7002', 'replica');
   await say(page, 'redis-cli -p 7005 get name', '(nil)');
-  await button(page, 'Try every failure').click();
+  await button(page, 'What if…').click();
   await whatIfWorks(page);
 });

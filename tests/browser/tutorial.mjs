@@ -102,9 +102,7 @@ test('killing the container of redis-master-1 takes the shared network along', a
   await ready(page);
   await controlTab(page, 'failures');
   await button(page, 'Fail a node…').click();
-  await button(page, 'Other…').click();
-  await page.getByLabel('Other faults').selectOption({ label: 'Kill the container' });
-  await page.getByRole('button', { name: /^Kill the container: 7001/ }).click();
+  for (const name of ['7001 master', 'More…', /^Kill the container/]) await button(page, name).click();
   await say(page, 'redis-cli -p 7002 ping', 'Could not connect to Redis at 127.0.0.1:7002');
   await screenshot(page, 'tutorial-network-gone-1440x900');
 });

@@ -1,5 +1,6 @@
 //! The Failures panel and the node menu, used through the buttons that they show.
 
+use crate::lesson_controls::{UNSOLVED, enter};
 use crate::tab::{Tab, assert_has};
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
@@ -7,6 +8,7 @@ use slotlab::protocol::internal::button::Button;
 use slotlab::protocol::internal::failures::FailuresPanelView;
 use slotlab::protocol::internal::keys::KeysMessage;
 use slotlab::protocol::internal::node_menu::MenuItem;
+use slotlab::protocol::internal::pins::PinsMessage;
 use slotlab::protocol::msg::partition::{Harm, PartitionMsg};
 use slotlab::session::Msg;
 use slotlab::session::speed::Tempo;
@@ -27,14 +29,9 @@ fn panel(tab: &Tab) -> FailuresPanelView {
 fn button(tab: &Tab, label: &str) -> Button {
     let view = panel(tab);
     let mut all = vec![view.fail_node, view.cut_network];
-    all.extend(view.faults.into_iter().map(|it| it.restore).chain(view.restore_all));
-    all.extend(
-        view.quick_cuts.into_iter().map(|it| it.button).chain(view.write.map(|it| it.write)),
-    );
-    if let Some(picker) = view.picker {
-        all.extend(picker.kinds.into_iter().chain(picker.rare_kinds));
-        all.extend(picker.targets.into_iter().map(|it| it.button));
-    }
+    all.extend(view.faults.into_iter().map(|it| it.restore).chain([view.restore_all]));
+    all.extend(view.quick_cuts.into_iter().map(|it| it.button));
+    all.extend(view.nodes.into_iter().map(|it| it.button));
     all.into_iter().find(|it| it.label == label).expect(label)
 }
 
@@ -57,7 +54,26 @@ fn menu(tab: &mut Tab, node: &str) -> Vec<MenuItem> {
     items
 }
 
-fn labels(tab: &mut Tab, node: &str) -> Vec<String> {
+/// The buttons on all pages of a menu.
+fn buttons(items: Vec<MenuItem>) -> Vec<Button> {
+    let of = |item| match item {
+        MenuItem::Action(button, _) => vec![*button],
+        MenuItem::Submenu(_, items) => buttons(items),
+        MenuItem::Separator | MenuItem::ShowCommands => Vec::new(),
+    };
+    items.into_iter().flat_map(of).collect()
+}
+
+#[track_caller]
+pub(crate) fn choose(tab: &mut Tab, node: &str, label: &str) -> Message {
+    let button = buttons(menu(tab, node)).into_iter().find(|it| it.label == label).expect(label);
+    let message = button.message.expect(&button.reason);
+    tab.dispatch(message.clone());
+    message
+}
+
+/// The first page of a menu.
+pub(crate) fn labels(tab: &mut Tab, node: &str) -> Vec<String> {
     let label = |item| match item {
         MenuItem::Action(button, _) => Some(button.label),
         MenuItem::Submenu(label, _) => Some(label),
@@ -75,9 +91,10 @@ fn is_served(tab: &Tab) -> bool {
 }
 
 #[test]
-fn two_masters_are_killed_and_recovered_in_five_presses() {
+fn restore_all_ends_all_faults_in_one_undo_step() {
     let mut tab = lab();
-    press(&mut tab, &["Fail a node…", "7001", "7002"]);
+    assert_eq!(panel(&tab).restore_all.reason, "No fault is active.");
+    ["7001", "7002"].into_iter().for_each(|node| tab.kill(node));
     tab.skip(20_000);
     assert_eq!(tab.world().service().served(), 0);
     press(&mut tab, &["Restore all"]);
@@ -93,11 +110,10 @@ fn a_write_is_lost_in_a_partition_in_five_presses() {
     tab.send(Msg::Tempo(Tempo::Auto));
     press(&mut tab, &["Cut network…", "7001"]);
     assert!(tab.session.is_paused(), "the node timeout waits for the write");
-    press(&mut tab, &["Write a key on 7001"]);
+    tab.dispatch(Message::Pins(PinsMessage::Write));
     assert!(!tab.session.is_paused());
     tab.skip(20_000);
-    assert_eq!(panel(&tab).write, None);
-    press(&mut tab, &["Reconnect 7001"]);
+    press(&mut tab, &["Restore all"]);
     tab.skip(20_000);
     assert_eq!(tab.world().history().lost_writes().count(), 1);
     assert!(is_served(&tab) && !is_master(&tab, "7001"));
@@ -111,14 +127,14 @@ fn every_lasting_fault_ends_with_one_press() {
         ("Cut off", "7005", "Reconnect 7005"),
         ("Cut replication", "7005", "Heal"),
         ("Slow replication", "7005", "Heal"),
-        ("Lose a host", "host-1", "Power on"),
+        ("Power off the host", "7002", "Power on"),
         ("Stop the container", "7002", "Start 7002"),
         ("Kill the container", "7001", "Restore all"),
         ("Clock one minute back", "7002", "Correct the clock"),
     ];
     for (kind, target, restore) in cases {
         let mut tab = lab();
-        press(&mut tab, &["Fail a node…", "Other…", kind, target]);
+        choose(&mut tab, target, kind);
         tab.skip(12_000);
         assert!(!button(&tab, restore).commands.is_empty(), "{kind}");
         press(&mut tab, &[restore]);
@@ -143,12 +159,9 @@ fn an_older_partition_is_healed_alone() {
 fn a_double_press_does_not_end_the_fault() {
     for kind in ["Freeze", "Cut off", "Cut replication"] {
         let mut tab = lab();
-        press(&mut tab, &["Fail a node…", kind]);
-        let message = button(&tab, "7004").message.expect("it runs");
-        tab.dispatch(message.clone());
+        let message = choose(&mut tab, "7004", kind);
         tab.dispatch(message);
         assert_eq!(faults(&tab).len(), 1);
-        assert_has(&button(&tab, "7004").reason, "already");
     }
 }
 
@@ -164,16 +177,62 @@ fn the_menu_has_at_most_six_verbs() {
             "Kill",
             "Freeze",
             "Cut off",
+            "More…",
             "Details"
         ]
     );
     assert_eq!(
         labels(&mut tab, "7005"),
-        ["Promote…", "Move to another master…", "Remove", "Kill", "Freeze", "Cut off", "Details"]
+        [
+            "Promote…",
+            "Move to another master…",
+            "Remove",
+            "Kill",
+            "Freeze",
+            "Cut off",
+            "More…",
+            "Details"
+        ]
     );
     tab.send(Msg::Isolate(tab.node("7002")));
     tab.kill("7002");
-    assert_eq!(labels(&mut tab, "7002"), ["Start", "Reconnect", "Details"]);
+    assert_eq!(labels(&mut tab, "7002"), ["Remove", "Start", "Reconnect", "More…", "Details"]);
+}
+
+#[test]
+fn fail_a_node_opens_the_same_menu() {
+    let mut tab = lab();
+    press(&mut tab, &["Fail a node…", "7005"]);
+    assert_eq!(panel(&tab).nodes, []);
+    assert_eq!(tab.page().node_menu.expect("it is open").items, menu(&mut tab, "7005"));
+}
+
+#[test]
+fn a_part_that_names_no_section_allows_the_released_actions_and_no_more() {
+    for controls in ["nodes", "nodes roles", "nodes replicate"] {
+        let mut tab = enter(Tab::new(), &format!("controls: {controls}"), UNSOLVED);
+        tab.kill("7003");
+        for node in ["7001", "7003", "7004", "7006"] {
+            tab.send(Msg::Menu(tab.node(node)));
+            let released = tab.view().menu.expect("it is open").deeds;
+            let released = [released.first, released.more].concat();
+            let released: Vec<Message> =
+                released.into_iter().filter_map(|it| Some(it.msg?.into())).collect();
+            let mut offered = buttons(menu(&mut tab, node));
+            for message in &released {
+                assert!(
+                    offered.iter().any(|it| it.message.as_ref() == Some(message)),
+                    "{message:?}"
+                );
+            }
+            // The released menu added these to its list of actions.
+            offered.retain(|it| {
+                !["Forced", "Without a vote", "Open a terminal", "Details"].contains(&&*it.label)
+            });
+            offered.retain(|it| it.message.as_ref().is_some_and(|it| !released.contains(it)));
+            assert_eq!(offered, [], "{controls}: {node}");
+        }
+    }
 }
 
 #[test]
@@ -203,7 +262,8 @@ fn each_promotion_needs_what_its_description_says() {
 #[test]
 fn starting_one_killed_node_leaves_the_other_down() {
     let mut tab = lab();
-    press(&mut tab, &["Fail a node…", "7001", "7002", "Start 7002"]);
+    ["7001", "7002"].into_iter().for_each(|node| tab.kill(node));
+    press(&mut tab, &["Start 7002"]);
     tab.skip(2_000);
     assert_eq!(faults(&tab), ["7001 is down"]);
 }
@@ -214,29 +274,15 @@ fn controls(tab: &mut Tab) -> Vec<Button> {
     tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Keys)));
     let keys = tab.page().keys_panel.expect("it is open");
     all.extend(keys.add.samples.into_iter().chain([keys.add.button]));
-    all.extend(keys.traffic.expect("there are keys").modes);
+    all.extend(keys.traffic.modes);
     tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Nodes)));
     let nodes = tab.page().nodes_panel.expect("it is open");
     all.extend([nodes.add_master, nodes.add_replica, nodes.rebalance]);
     tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Failures)));
-    press(tab, &["Fail a node…", "Other…"]);
-    let picker = panel(tab).picker.expect("it is open");
-    for kind in picker.kinds.into_iter().chain(picker.rare_kinds) {
-        tab.dispatch(kind.message.expect("it is enabled"));
-        all.extend(panel(tab).picker.expect("it stays").targets.into_iter().map(|it| it.button));
-    }
-    press(tab, &["Fail a node…"]);
     all.extend(panel(tab).faults.into_iter().map(|it| it.restore));
-    let mut items: Vec<_> =
-        tab.view().stage.discs.iter().flat_map(|it| menu(tab, &it.name)).collect();
-    while let Some(item) = items.pop() {
-        match item {
-            MenuItem::Action(button, _) => all.push(*button),
-            MenuItem::Submenu(_, more) => items.extend(more),
-            MenuItem::Separator | MenuItem::ShowCommands => {}
-        }
-    }
-    all.retain(|it| it.message.is_some() && !it.label.ends_with('…') && it.label != "Details");
+    all.extend(tab.view().stage.discs.iter().flat_map(|it| buttons(menu(tab, &it.name))));
+    let only_opens = |it: &str| it.ends_with('…') || ["Details", "Open a terminal"].contains(&it);
+    all.retain(|it| it.message.is_some() && !only_opens(&it.label));
     all
 }
 
@@ -291,7 +337,7 @@ fn a_partition_previews_the_addresses_of_its_other_side() {
 #[test]
 fn the_toast_names_all_that_one_press_restored() {
     let mut tab = lab();
-    press(&mut tab, &["Fail a node…", "7001", "7002", "7003", "7004"]);
+    ["7001", "7002", "7003", "7004"].into_iter().for_each(|node| tab.kill(node));
     press(&mut tab, &["Start 7004", "Restore all"]);
     assert_has(&tab.view().undo.toast.expect("a toast").says, "You started 7001, 7002, 7003");
 }

@@ -12,12 +12,12 @@ use slotlab::sim::{Action, Place};
 use slotlab::words::Slot;
 use slotlab::words::slot::checksum;
 
-fn names() -> impl Iterator<Item = String> {
+pub(crate) fn names() -> impl Iterator<Item = String> {
     (1..=300).map(|n| format!("user:{n}"))
 }
 
 /// At the speed Auto, with chapters that wait for Next.
-fn lab(keys: impl Iterator<Item = String>) -> Tab {
+pub(crate) fn lab(keys: impl Iterator<Item = String>) -> Tab {
     let mut tab = Tab::new();
     let stdin = Some(keys.map(|key| format!("set {key} 1\n")).collect());
     let argv = ["-c", "-p", "7001"].map(str::to_owned).into();
@@ -28,7 +28,7 @@ fn lab(keys: impl Iterator<Item = String>) -> Tab {
     tab
 }
 
-fn panel(tab: &mut Tab) -> NodesPanelView {
+pub(crate) fn panel(tab: &mut Tab) -> NodesPanelView {
     tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Nodes)));
     tab.page().nodes_panel.expect("its tab is open")
 }
@@ -38,14 +38,14 @@ fn send(tab: &mut Tab, message: NodesMessage) {
 }
 
 #[track_caller]
-fn press(tab: &mut Tab, button: impl Fn(NodesPanelView) -> Button) {
+pub(crate) fn press(tab: &mut Tab, button: impl Fn(NodesPanelView) -> Button) {
     let button = button(panel(tab));
     tab.dispatch(button.message.expect(&button.reason));
 }
 
 /// Returns the milliseconds of frames that it took.
 #[track_caller]
-fn until(tab: &mut Tab, holds: impl Fn(&mut Tab) -> bool) -> u64 {
+pub(crate) fn until(tab: &mut Tab, holds: impl Fn(&mut Tab) -> bool) -> u64 {
     for frame in 0..1_000 {
         tab.send(Msg::Frame { elapsed: 30_000 });
         if holds(tab) {
@@ -56,7 +56,7 @@ fn until(tab: &mut Tab, holds: impl Fn(&mut Tab) -> bool) -> u64 {
 }
 
 #[track_caller]
-fn settle(tab: &mut Tab) -> u64 {
+pub(crate) fn settle(tab: &mut Tab) -> u64 {
     let millis = until(tab, |tab| panel(tab).note.is_empty());
     assert_eq!(panel(tab).error, "");
     millis
@@ -69,7 +69,7 @@ fn with_fourth_master() -> Tab {
     tab
 }
 
-fn reloaded(tab: Tab) -> Tab {
+pub(crate) fn reloaded(tab: Tab) -> Tab {
     let mut tab = tab.reopened();
     tab.send(Msg::Pace(NarrationPace::Quick));
     tab
@@ -83,13 +83,13 @@ fn slots(tab: &Tab, name: &str) -> u16 {
     node(tab, name).cluster().me().slots().len()
 }
 
-fn follows(tab: &Tab, replica: &str, master: &str) -> bool {
+pub(crate) fn follows(tab: &Tab, replica: &str, master: &str) -> bool {
     node(tab, replica).cluster().my_master() == Some(node(tab, master).cluster().myself())
 }
 
 /// No slot is open, and so many keys are on the owners of their slots.
 #[track_caller]
-fn assert_whole(tab: &Tab, keys: usize) {
+pub(crate) fn assert_whole(tab: &Tab, keys: usize) {
     let mut found = 0;
     for (_, node) in tab.world().nodes() {
         let cluster = node.cluster();
@@ -127,7 +127,7 @@ fn a_rebalance_plays_in_seconds_and_ends_as_it_was_predicted() {
     press(&mut tab, |it| it.rebalance);
     let mut millis = until(&mut tab, |tab| 100 < slots(tab, "7007"));
     let during = panel(&mut tab);
-    assert_has(&during.add_master.reason, "wait until the slots have moved");
+    assert_has(&during.move_slots.reason, "wait until the slots have moved");
     millis += settle(&mut tab);
     assert!((2_000..7_000).contains(&millis), "{millis} ms");
     assert_whole(&tab, 300);
@@ -281,7 +281,7 @@ fn an_embed_drains_and_removes_a_master() {
     let mut tab = crate::keys_panel::embed(&[("keys", "user:1..300")]);
     tab.skip(2_000);
     tab.send(Msg::Drain(tab.node("7003")));
-    until(&mut tab, |tab| node(tab, "7003").cluster().known() == 1);
+    until(&mut tab, |tab| tab.world().nodes().count() == 5);
     assert_whole(&tab, 300);
 }
 
@@ -294,7 +294,7 @@ fn a_reload_brings_no_advice_to_rebalance() {
 fn a_fault_blocks_changes_with_its_reason_until_the_cluster_has_recovered() {
     let mut tab = lab(names());
     tab.send(Msg::Act(Action::Pause(tab.node("7005"))));
-    assert_has(&panel(&mut tab).add_master.reason, "7005 cannot be reached");
+    assert_has(&panel(&mut tab).rebalance.reason, "7005 cannot be reached");
     tab.send(Msg::Undo);
     tab.kill("7001");
     assert_has(&panel(&mut tab).add_replica.reason, "every slot is served");
@@ -376,4 +376,49 @@ fn a_prompt_without_a_connection_names_none() {
     let tab = reloaded(tab);
     assert_eq!(tab.session.asked(), None);
     assert_eq!(tab.view().stage.client.says, "redis-cli: your commands come from here.");
+}
+
+#[test]
+fn quick_presses_run_in_turn_and_each_is_an_undo_step() {
+    let mut tab = lab(names());
+    (0..5).for_each(|_| press(&mut tab, |it| it.add_master));
+    press(&mut tab, |it| it.rebalance);
+    assert_has(&panel(&mut tab).note, "5 more changes are queued");
+    settle(&mut tab);
+    assert_eq!((tab.world().service().owners().len(), slots(&tab, "7011")), (8, 2048));
+    assert_whole(&tab, 300);
+    tab.send(Msg::Undo);
+    assert_eq!(slots(&tab, "7011"), 0);
+    tab.send(Msg::Undo);
+    assert_eq!(tab.world().nodes().count(), 10);
+}
+
+#[test]
+fn undo_a_rewind_and_an_outage_cancel_queued_presses() {
+    let kill = Msg::Act(Action::KillProcess(Tab::new().node("7002")));
+    for (msg, servers, is_told) in
+        [(Msg::Undo, 6, false), (Msg::Nudge(-1_000_000), 7, false), (kill, 7, true)]
+    {
+        let mut tab = lab(names());
+        (0..3).for_each(|_| press(&mut tab, |it| it.add_master));
+        tab.send(msg);
+        tab.skip(2_000);
+        tab.play(3);
+        assert_eq!(tab.world().spec().servers().count(), servers);
+        assert_eq!(panel(&mut tab).error.contains("cancelled the queued"), is_told);
+    }
+}
+
+#[test]
+fn nodes_join_once_a_cut_off_master_is_replaced() {
+    let mut tab = lab(names());
+    tab.send(Msg::Isolate(tab.node("7001")));
+    assert_has(&panel(&mut tab).add_master.reason, "every slot is served");
+    tab.skip(20_000);
+    press(&mut tab, |it| it.add_replica);
+    press(&mut tab, |it| it.add_master);
+    settle(&mut tab);
+    assert!(follows(&tab, "7007", "7004"));
+    assert_eq!(node(&tab, "7002").cluster().known(), 8);
+    assert_has(&panel(&mut tab).rebalance.reason, "7001 cannot be reached");
 }

@@ -67,7 +67,7 @@ fn the_card_says_what_became_of_the_old_master() {
     let first = server(&session, "7001");
     session.update(Msg::Act(Action::KillProcess(first)));
     pass(&mut session, 30);
-    assert!(card(&session).returned.is_empty() && card(&session).help.is_some());
+    assert!(card(&session).returned.is_empty() && card(&session).help.is_none());
     session.update(Msg::Act(Action::Start(first)));
     pass(&mut session, 30);
     let card = card(&session);

@@ -48,6 +48,7 @@ impl Prompt<'_> {
         let home = || suggest::home(run).filter(|_| !run.built().containers.is_empty());
         let front = run
             .foreground()
+            .filter(|front| !is_removed(run, *front))
             .or_else(|| home().map(Foreground::Fresh))
             .unwrap_or(Foreground::Shell(Place::Host));
         Some(self.heir(run, front).map_or(front, Foreground::Fresh))
@@ -136,6 +137,17 @@ impl Prompt<'_> {
         let typed = until(run.index().typed(), log.len()).last().map(|&place| log[place].at);
         let is_new = at <= run.world().now() && typed.is_none_or(|typed| typed < at);
         (is_new && availability::why_fresh(run, by).is_none()).then_some(by)
+    }
+}
+
+/// Whether an idle prompt talks to a removed server, or is a shell in its container.
+fn is_removed(run: &Run, front: Foreground) -> bool {
+    match front {
+        Foreground::Cli(client) => {
+            run.is_at_prompt(client) && asks(run, client).is_some_and(|ix| run.is_removed(ix))
+        }
+        Foreground::Fresh(ix) | Foreground::Shell(Place::Container(ix)) => run.is_removed(ix),
+        Foreground::Shell(Place::Host) => false,
     }
 }
 

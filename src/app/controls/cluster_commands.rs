@@ -10,6 +10,7 @@ use crate::sim::{Action, ClientId, Place, World};
 use crate::what_if::credentials;
 use crate::words::quote::{for_shell, quoted};
 use crate::words::{Millis, Slot, SlotSet};
+use std::net::SocketAddrV4;
 
 /// As many keys as `redis-cli` moves at once.
 const KEYS_AT_ONCE: usize = 10;
@@ -30,6 +31,11 @@ fn auth_options(world: &World, node: ContainerIx) -> String {
 /// `redis-cli` with the options that connect it to a node.
 pub(crate) fn cli(world: &World, node: ContainerIx) -> String {
     shell_to(world, node) + &auth_options(world, node)
+}
+
+/// `redis-cli` for a server at this address that has the password of `model`.
+pub(crate) fn cli_at(world: &World, model: ContainerIx, at: SocketAddrV4) -> String {
+    format!("redis-cli -h {} -p {}{}", at.ip(), at.port(), auth_options(world, model))
 }
 
 /// `redis-cli --cluster` for the cluster of a node.
@@ -118,6 +124,12 @@ pub(crate) fn start(cx: &mut Context<'_>, line: String) -> Option<ClientId> {
     };
     cx.act(Action::Shell { at: Place::Host, line })?;
     actions.into_iter().fold(None, |_, action| cx.act(action)?.client)
+}
+
+/// Runs a command line to its end.
+pub(crate) fn finish(cx: &mut Context<'_>, line: String) -> Option<()> {
+    let client = start(cx, line)?;
+    wait_until(cx, |world| !is_running(world, client))
 }
 
 pub(crate) fn is_running(world: &World, client: ClientId) -> bool {

@@ -1,6 +1,6 @@
 //! "Drain and remove": `rebalance` with weight 0 for a node, other masters for its replicas, then `del-node`.
 
-use super::cluster_commands::{self, is_running, manager, replicate, wait_until};
+use super::cluster_commands::{self, manager, replicate};
 use crate::app::context::Context;
 use crate::app::run::Run;
 use crate::app::run::host_access::address;
@@ -39,8 +39,7 @@ pub(crate) fn advance(cx: &mut Context<'_>, node: ContainerIx) -> Option<ClientI
     }
     let last = commands.pop()?;
     for command in commands {
-        let client = cluster_commands::start(cx, command)?;
-        wait_until(cx, |world| !is_running(world, client))?;
+        cluster_commands::finish(cx, command)?;
     }
     cluster_commands::start(cx, last)
 }

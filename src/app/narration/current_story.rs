@@ -82,6 +82,14 @@ pub fn goes_on(story: &Story, now: Time) -> bool {
 impl ToldStory {
     /// What stands beside the stage, if a failure has anything to say.
     pub(crate) fn beside(&self, run: &Run, playback: &Playback) -> Option<Beside> {
+        self.latest(run, playback).filter(|&(Beside::Chapter(story, _) | Beside::Card(story))| {
+            let failed = run.stories().all().nth(story).map(|it| it.of);
+            let node = failed.or_else(|| Some(run.operations().get(story)?.node));
+            node.is_none_or(|ix| !run.is_removed(ix))
+        })
+    }
+
+    fn latest(&self, run: &Run, playback: &Playback) -> Option<Beside> {
         let stories = run.stories();
         let now = run.world().now();
         // Who went back to before it was known reads of what was before.

@@ -1,17 +1,17 @@
 //! The cluster as `redis-cli --cluster` would find it: whether its layout can change now, and the commands for that.
 
-use crate::app::controls::cluster_commands::manager;
+use crate::app::controls::cluster_commands::{cli_at, manager};
 use crate::app::controls::drain::{has_slots, replicas};
 use crate::app::run::Run;
-use crate::app::run::host_access::address;
+use crate::app::run::host_access::{address, is_reachable};
 use crate::app::run::operations::sample::{open_transfers, running_manager};
 use crate::manager::balance::{SlotShare, weigh};
 use crate::node::cluster::Cluster;
 use crate::protocol::internal::nodes::Role;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::service::{Silence, SlotAnswer};
-use crate::sim::{Place, World};
+use crate::sim::World;
 use crate::words::Slot;
+use std::net::{Ipv4Addr, SocketAddrV4};
 
 /// `rebalance` leaves a difference of so many percent as it is.
 const THRESHOLD: f32 = 2.0;
@@ -40,6 +40,15 @@ impl Blocker {
 
 /// `is_moving_range`: the commands that move a range of slots have not all been sent.
 pub(crate) fn blocker(run: &Run, is_moving_range: bool) -> Option<Blocker> {
+    blocker_among(run, is_moving_range, false)
+}
+
+/// Why no node can join or leave now. Unlike moving slots, that does not need the nodes that cannot be reached.
+pub(crate) fn membership_blocker(run: &Run, is_moving_range: bool) -> Option<Blocker> {
+    blocker_among(run, is_moving_range, true)
+}
+
+fn blocker_among(run: &Run, is_moving_range: bool, only_connected: bool) -> Option<Blocker> {
     let world = run.world();
     let is_migrating = run.operations().is_migrating(world.now());
     let has_manager = running_manager(world).is_some();
@@ -49,9 +58,10 @@ pub(crate) fn blocker(run: &Run, is_moving_range: bool) -> Option<Blocker> {
     if world.nodes().all(|(_, node)| node.cluster().assigned() == 0) {
         return Some(Blocker::NoCluster);
     }
-    let members: Vec<(ContainerIx, &Cluster)> = members(world).collect();
+    let members: Vec<_> =
+        if only_connected { connected(world).collect() } else { members(world).collect() };
     let slots: u32 = members.iter().map(|(_, it)| u32::from(it.me().slots().len())).sum();
-    if let Some(node) = unreachable(world, &members) {
+    if !only_connected && let Some(node) = unreachable(world) {
         Some(Blocker::Unreachable(node))
     } else if has_manager {
         Some(Blocker::Busy)
@@ -72,17 +82,22 @@ fn members(world: &World) -> impl Iterator<Item = (ContainerIx, &Cluster)> {
     all.filter(|(_, cluster)| 1 < cluster.known() || 0 < cluster.assigned())
 }
 
-/// Whether a command from the host gets a reply.
-pub(crate) fn is_reachable(world: &World, node: ContainerIx) -> bool {
-    !matches!(world.answer_from(Place::Host, node), SlotAnswer::Silent(why) if why != Silence::Held)
+/// The members that both the host and the majority can reach.
+pub(super) fn connected(world: &World) -> impl Iterator<Item = (ContainerIx, &Cluster)> {
+    let cut_off = world.service().cut_off;
+    members(world).filter(move |(ix, _)| is_reachable(world, *ix) && !cut_off.contains(ix))
+}
+
+pub(crate) fn is_connected(world: &World, node: ContainerIx) -> bool {
+    connected(world).any(|(ix, _)| ix == node)
 }
 
 /// A running node that the host or the first master cannot reach. redis-cli skips one that is down.
-fn unreachable(world: &World, members: &[(ContainerIx, &Cluster)]) -> Option<ContainerIx> {
-    members.iter().map(|(ix, _)| *ix).find(|ix| !is_reachable(world, *ix)).or_else(|| {
+pub(crate) fn unreachable(world: &World) -> Option<ContainerIx> {
+    members(world).map(|(ix, _)| ix).find(|ix| !is_reachable(world, *ix)).or_else(|| {
         let entry = world.node(entry(world)?)?.cluster();
         let mut missed = entry.missed().filter_map(|it| world.container_of(entry.peer(it).id()));
-        missed.find(|ix| members.iter().any(|(member, _)| member == ix))
+        missed.find(|ix| members(world).any(|(member, _)| member == *ix))
     })
 }
 
@@ -115,6 +130,11 @@ pub(super) fn is_balanced(slots: impl Iterator<Item = u16>) -> bool {
     !weigh(&mut shares, total, THRESHOLD)
 }
 
+pub(crate) fn needs_rebalance(world: &World) -> bool {
+    let masters = masters(world).filter_map(|ix| world.node(ix));
+    !is_balanced(masters.map(|it| it.cluster().me().slots().len()))
+}
+
 pub(crate) fn rebalance_command(world: &World) -> Option<String> {
     let entry = entry(world)?;
     let (manager, entry) = (manager(world, entry), address(world, entry));
@@ -124,36 +144,51 @@ pub(crate) fn rebalance_command(world: &World) -> Option<String> {
 /// The node that a newcomer meets, and whose configuration a new server copies. A replica meets its master,
 /// because it has to know that one before CLUSTER REPLICATE.
 pub(crate) fn contact(world: &World, role: Role) -> Option<ContainerIx> {
+    let mut masters = connected(world).filter(|(_, it)| !it.is_replica()).map(|(ix, _)| ix);
     match role {
-        Role::Master => entry(world),
+        Role::Master => masters.find(|ix| has_slots(world, *ix)),
         Role::Replica(Some(master)) => Some(master),
-        Role::Replica(None) => masters(world).min_by_key(|ix| replicas(world, *ix).count()),
+        Role::Replica(None) => masters.min_by_key(|ix| replicas(world, *ix).count()),
     }
 }
 
-pub(crate) fn join_command(world: &World, newcomer: &str, role: Role) -> Option<String> {
+/// `add-node` would wait for a node that cannot be reached, so its commands are then sent directly.
+pub(crate) fn join_commands(
+    world: &World,
+    newcomer: SocketAddrV4,
+    role: Role,
+) -> Option<Vec<String>> {
     let contact = contact(world, role)?;
-    let add =
-        format!("{} add-node {newcomer} {}", manager(world, contact), address(world, contact));
-    Some(match role {
-        Role::Master => add,
-        Role::Replica(_) => {
-            format!("{add} --cluster-slave --cluster-master-id {}", world.node_id(contact)?)
-        }
-    })
+    let master = world.node_id(contact).filter(|_| role != Role::Master);
+    if unreachable(world).is_none() {
+        let (manager, entry) = (manager(world, contact), address(world, contact));
+        let option = master.map(|id| format!(" --cluster-slave --cluster-master-id {id}"));
+        return Some(vec![format!(
+            "{manager} add-node {newcomer} {entry}{}",
+            option.unwrap_or_default()
+        )]);
+    }
+    let (cli, peer) = (cli_at(world, contact, newcomer), world.node(contact)?.cluster().me());
+    let meet = format!("{cli} cluster meet {} {} {}", peer.ip()?, peer.port(), peer.bus_port());
+    Some(
+        [meet]
+            .into_iter()
+            .chain(master.map(|id| format!("{cli} cluster replicate {id}")))
+            .collect(),
+    )
 }
 
 /// Where the host will reach a server that is added for this role; None if there is no room for one.
-pub(super) fn next_address(world: &World, role: Role) -> Option<String> {
+pub(super) fn next_address(world: &World, role: Role) -> Option<SocketAddrV4> {
     let mut spec = world.spec().clone();
     let new = spec.add_beside(contact(world, role)?)?;
     let port = spec.servers().find(|(ix, _)| *ix == new)?.1.config.port;
     let namespace = spec.namespaces.get(usize::from(spec.container(new)?.namespace.0))?;
     let published = namespace.published.iter().find(|it| it.container_port == port);
     Some(match (published, namespace.owner.and(namespace.addresses.first())) {
-        (Some(published), _) => format!("127.0.0.1:{}", published.host_port),
-        (None, Some((_, ip))) => format!("{ip}:{port}"),
-        (None, None) => format!("127.0.0.1:{port}"),
+        (Some(published), _) => SocketAddrV4::new(Ipv4Addr::LOCALHOST, published.host_port),
+        (None, Some((_, ip))) => SocketAddrV4::new(*ip, port),
+        (None, None) => SocketAddrV4::new(Ipv4Addr::LOCALHOST, port),
     })
 }
 

@@ -2,6 +2,8 @@
 
 pub(crate) mod cluster;
 pub(crate) mod form;
+pub(crate) mod removal;
+pub(crate) mod request;
 pub(crate) mod speed;
 pub(crate) mod view;
 
@@ -12,6 +14,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::ClientId;
 use crate::timeline::BranchId;
 use crate::words::Time;
+use std::collections::VecDeque;
 
 #[derive(Debug, Default)]
 pub(crate) struct NodesPanel {
@@ -24,6 +27,11 @@ pub(crate) struct NodesPanel {
     /// The table's sorted column, and whether it descends.
     pub(crate) order: (Column, bool),
     pub(crate) change: Option<LayoutChange>,
+    pub(crate) queue: VecDeque<request::Request>,
+    /// Whether a fault or a failed change has emptied the queue.
+    pub(crate) is_cancelled: bool,
+    /// The branch and the time at the last message.
+    seen: Option<(BranchId, Time)>,
 }
 
 /// The latest change that a control has started.
@@ -61,9 +69,9 @@ impl NodesPanel {
         self.held.map(|(replica, _)| replica)
     }
 
-    /// Whether a change that a control has started is under way.
+    /// Whether a change that a control has started is under way or queued.
     pub(crate) fn is_changing(&self) -> bool {
-        self.change.as_ref().is_some_and(|change| !change.is_over)
+        !self.queue.is_empty() || self.change.as_ref().is_some_and(|change| !change.is_over)
     }
 
     /// Whether the console's last command is a control's and has not failed, so that nobody waits for its output.
@@ -80,6 +88,14 @@ impl NodesPanel {
         }
         let (branch, now) = (run.timeline().current_branch(), run.world().now());
         self.change.take_if(|change| change.branch != branch || now < change.began);
+        if self.seen.replace((branch, now)).is_some_and(|(was, at)| was != branch || now < at) {
+            self.queue.clear();
+            self.is_cancelled = false;
+        }
+    }
+
+    pub(crate) fn cancel_queue(&mut self) {
+        self.is_cancelled |= !std::mem::take(&mut self.queue).is_empty();
     }
 
     pub(crate) fn sort(&mut self, column: Column) {

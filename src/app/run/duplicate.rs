@@ -11,6 +11,7 @@ impl Run {
             warnings: self.warnings.clone(),
             servers: self.servers.clone(),
             names: self.names.clone(),
+            removed: self.removed.clone(),
             ids: self.ids.clone(),
             places: self.places.clone(),
             dialed: self.dialed.clone(),

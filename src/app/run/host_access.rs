@@ -1,6 +1,7 @@
 //! How somebody on the host reaches a server.
 
 use crate::shapes::spec::ContainerIx;
+use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Place, World};
 use crate::what_if::credentials;
 use std::net::SocketAddrV4;
@@ -29,4 +30,9 @@ pub(crate) fn login_options(world: &World, node: ContainerIx) -> Vec<String> {
         _ => Vec::new(),
     };
     options.into_iter().map(str::to_owned).collect()
+}
+
+/// Whether a command from the host gets a reply.
+pub(crate) fn is_reachable(world: &World, node: ContainerIx) -> bool {
+    !matches!(world.answer_from(Place::Host, node), SlotAnswer::Silent(why) if why != Silence::Held)
 }

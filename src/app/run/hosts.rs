@@ -62,24 +62,37 @@ impl Run {
         network_owner(self.world().spec(), ix)
     }
 
-    /// All hosts; each server is on exactly one.
+    /// The hosts without removed servers; each other server is on exactly one.
     pub(crate) fn hosts(&self) -> Vec<Host> {
+        let mut hosts = self.hosts_with_removed();
+        hosts.retain(|host| !self.is_emptied(host));
+        hosts.iter_mut().for_each(|host| host.servers.retain(|ix| !self.is_removed(*ix)));
+        hosts
+    }
+
+    fn is_emptied(&self, host: &Host) -> bool {
+        !host.servers.is_empty() && host.servers.iter().all(|ix| self.is_removed(*ix))
+    }
+
+    fn hosts_with_removed(&self) -> Vec<Host> {
         group(self.world().spec(), self.declared_hosts.as_deref(), &|ix| self.model_of(ix))
     }
 
     /// What a directive asks for, given the hosts of this run.
     pub(crate) fn directive(&self, line: &str) -> Result<ScriptRequest, ScriptError> {
-        let hosts = self.hosts().into_iter().map(|host| host.servers).collect();
+        let hosts = self.hosts_with_removed().into_iter().map(|host| host.servers).collect();
         live(&self.world().with_hosts(hosts), line)
     }
 
     /// What `lab.json` has to declare after a server or a host has moved. Added servers follow their models.
     pub(crate) fn regrouped(&self, change: HostMsg) -> Option<Vec<DeclaredHost>> {
-        let mut hosts = self.hosts();
+        let all = self.hosts_with_removed();
+        let unused_name = free_name(&all);
+        let (emptied, mut hosts): (Vec<_>, _) = all.into_iter().partition(|it| self.is_emptied(it));
         let edited = match change {
             HostMsg::Move(server, to) => {
                 let ix = *self.servers().get(server)?;
-                hosts.push(Host::new(free_name(&hosts), Vec::new()));
+                hosts.push(Host::new(unused_name, Vec::new()));
                 hosts.iter_mut().for_each(|host| host.servers.retain(|other| *other != ix));
                 hosts.get_mut(to)?.servers.push(ix);
                 to
@@ -91,13 +104,14 @@ impl Run {
             _ => return None,
         };
         hosts[edited].placement = Placement::Known;
+        hosts.extend(emptied);
         Some(declarations(self.built(), &hosts))
     }
 
     /// What `lab.json` has to declare given a table of pods; `None` if it has no pod of this pasted cluster.
     #[inline(never)]
     pub(crate) fn regrouped_by_pods(&self, table: &Listing) -> Option<Vec<DeclaredHost>> {
-        let (spec, mut hosts, mut is_placed) = (self.built(), self.hosts(), false);
+        let (spec, mut hosts, mut is_placed) = (self.built(), self.hosts_with_removed(), false);
         for (ix, server) in spec.servers() {
             let Some((host, _)) = spec.container(ix)?.listed_address() else { continue };
             let by_hostname = || table.worker_at(&server.config.get("cluster-announce-hostname")?);

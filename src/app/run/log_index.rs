@@ -10,8 +10,8 @@ use crate::app::console::terminal::is_manager;
 use crate::internal::action::{ScriptMode, SimAction};
 use crate::internal::event::LogEvent;
 use crate::internal::sim::{EntryExt, EntryKind};
-use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
+use crate::shapes::{Fact, Spec};
 use crate::sim::docker::{ComposeUp, refusal};
 use crate::sim::entry::Cause;
 use crate::sim::{Action, ClientId, Entry, Life, Place, What, Who};
@@ -66,6 +66,7 @@ pub struct Index {
     open: BTreeMap<ClientId, String>,
     writes: Vec<usize>,
     key_workloads: Vec<usize>,
+    membership: Vec<usize>,
 }
 
 /// The part of a list of places that lies before `end`.
@@ -89,6 +90,7 @@ impl Index {
             open: BTreeMap::new(),
             writes: Vec::new(),
             key_workloads: Vec::new(),
+            membership: Vec::new(),
         }
     }
     /// Entries of at least this weight, which is not the least of all.
@@ -130,6 +132,10 @@ impl Index {
     pub(crate) fn key_workloads(&self) -> &[usize] {
         &self.key_workloads
     }
+    /// Where a node forgot or met another, from the first time that one was forgotten.
+    pub(super) fn membership(&self) -> &[usize] {
+        &self.membership
+    }
     /// With which code one of the learner's programs has ended in a log of so many entries.
     pub fn ended(&self, client: ClientId, end: usize) -> Option<i32> {
         self.ended.get(&client).filter(|(place, _)| *place < end).map(|(_, code)| *code)
@@ -165,6 +171,11 @@ impl Index {
         | EntryKind::Action(SimAction::SetTraffic { .. }) = entry.kind()
         {
             self.key_workloads.push(place);
+        }
+        match entry.fact() {
+            Some(Fact::NodeJoined { .. }) if self.membership.is_empty() => {}
+            Some(Fact::NodeJoined { .. } | Fact::Forgotten { .. }) => self.membership.push(place),
+            _ => {}
         }
         if self.up.hear(spec, entry) {
             self.up_steps.push(place);

@@ -18,8 +18,8 @@ pub(crate) mod log_limit;
 pub(crate) mod operations;
 pub(crate) mod pending_branches;
 pub mod placement;
+mod removed;
 pub mod replay;
-
 pub mod story_steps;
 pub(crate) mod view;
 
@@ -63,6 +63,9 @@ pub struct Run {
     /// Those that exist at the cursor: one can be added to a running lab, and another branch has it not.
     servers: Vec<ContainerIx>,
     names: Vec<String>,
+    /// Whether removed servers are hidden. A lesson shows them.
+    hides_removed: bool,
+    removed: removed::Removed,
     /// How many containers the file names: who comes later was added.
     given: usize,
     /// In which branch, and with how many containers and which revision of the spec, the servers were last looked up.
@@ -136,6 +139,8 @@ impl Run {
             built: spec.clone(),
             warnings,
             servers,
+            hides_removed: false,
+            removed: removed::Removed::default(),
             ids,
             places: ClientPlaces::new(),
             dialed: BTreeMap::new(),
@@ -216,9 +221,9 @@ impl Run {
     pub fn warnings(&self) -> &[String] {
         &self.warnings
     }
-    /// Its servers, in the order of the file.
+    /// Its servers, in the order of the file, without those that the page hides as removed.
     pub fn servers(&self) -> &[ContainerIx] {
-        &self.servers
+        self.removed.remaining.as_ref().map_or(&self.servers, |(servers, _)| servers)
     }
     /// Whether somebody added this server to the running lab.
     pub fn is_added(&self, ix: ContainerIx) -> bool {
@@ -226,11 +231,12 @@ impl Run {
     }
     /// Where its servers belong, and of which shard they are.
     pub fn seats(&self) -> &Seats {
-        &self.book().seats
+        self.removed.remaining.as_ref().map_or(&self.book().seats, |(_, seats)| seats)
     }
     /// The name of the server at this place of the list.
     pub fn name(&self, place: usize) -> &str {
-        &self.names[place]
+        let ix = self.servers()[place];
+        &self.names[self.servers.partition_point(|other| *other < ix)]
     }
     /// The name of whatever runs in a container.
     pub fn name_of(&self, ix: ContainerIx) -> String {
@@ -485,5 +491,6 @@ impl Run {
         self.books[branch].seats.look(self.timeline.world(), &self.servers);
         self.read_operations();
         self.books[branch].read(&self.timeline, &self.places);
+        self.find_removed();
     }
 }

@@ -84,6 +84,26 @@ impl Seats {
         !matches!(self.settled, Settled::No { .. })
     }
 
+    /// The seats of the servers at these places. A replica that stayed in its shard inherits a missing master's role.
+    pub(super) fn only(&self, places: &[usize], now: Time) -> Seats {
+        let role = |(index, &place): (usize, &usize)| {
+            let FutureRole::ReplicaOf(master) = self.parts[place] else { return self.parts[place] };
+            let is_heir = |other: &usize| {
+                self.parts[*other] == self.parts[place] && self.moved_to(*other, now).is_none()
+            };
+            match places.binary_search(&master).ok().or_else(|| places.iter().position(is_heir)) {
+                Some(heir) if heir == index => self.parts[master],
+                Some(master) => FutureRole::ReplicaOf(master),
+                None => FutureRole::Joined,
+            }
+        };
+        Seats {
+            parts: places.iter().enumerate().map(role).collect(),
+            shards: places.iter().map(|place| self.shards[*place].clone()).collect(),
+            settled: self.settled,
+        }
+    }
+
     /// The seats of a branch that parts from this one at `now`.
     pub(crate) fn part(&self, now: Time) -> Seats {
         if let Settled::At(at) = self.settled

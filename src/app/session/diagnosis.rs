@@ -10,7 +10,7 @@ use crate::app::narration::current_story::Beside;
 use crate::app::run::Run;
 use crate::internal::diagnosis::{Cause, Waiting};
 use crate::protocol::internal::Message;
-use crate::protocol::internal::bar::{BarMessage, ControlTab};
+use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::diagnosis::DiagnosisMessage;
 use crate::protocol::page::Topic;
 use crate::protocol::view::navigation::SideTab;
@@ -82,7 +82,13 @@ fn has_panel(session: &Session) -> bool {
     session.navigation.topic == Topic::Failover
         && !session.shows_application()
         && session.drawing.is_none()
-        && (!session.has_bar() || session.navigation.tab == ControlTab::Failures)
+        && (!is_in_failures_tab(session) || session.navigation.tab == ControlTab::Failures)
+}
+
+/// Without that tab, and in a lesson, the card is shown under every tab.
+fn is_in_failures_tab(session: &Session) -> bool {
+    let screen = session.screen();
+    screen.follows_run && screen.tabs.has(ControlTab::Failures)
 }
 
 /// Whether the open lab is a copy that plays a remedy.
@@ -95,7 +101,7 @@ pub(crate) fn sync(session: &mut Session) {
     let Some(run) = &session.run else { return session.diagnosis.trials = None };
     let subject = (run.life(), session.class.at.as_ref().map(|at| at.part));
     if session.diagnosis.subject != subject && !is_watching(session) {
-        let is_new_listing = run.is_as_pasted() && session.has_bar();
+        let is_new_listing = run.is_as_pasted() && is_in_failures_tab(session);
         let is_requested = is_new_listing && !run.diagnosis().is_healthy();
         session.diagnosis = DiagnosisCard { subject, is_requested, ..DiagnosisCard::default() };
         if is_requested {
@@ -167,9 +173,9 @@ pub(super) fn update(session: &mut Session, message: DiagnosisMessage) {
 
 pub(super) fn open(session: &mut Session) {
     session.drawing = None;
-    if session.has_bar() {
-        bar::update(session, BarMessage::Open(ControlTab::Failures));
-        session.failures_panel.chosen = None;
+    if is_in_failures_tab(session) {
+        bar::open(session, ControlTab::Failures);
+        session.failures_panel = Default::default();
     } else {
         session.navigation.open(Topic::Failover);
         session.application.is_open = false;

@@ -3,7 +3,6 @@
 use crate::app::Session;
 use crate::app::effects::Effect;
 use crate::app::failures::active;
-use crate::app::failures::cut_off_write::CutOffWrite;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::failures::FailuresMessage;
@@ -22,23 +21,16 @@ pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
     }
     let (panel, mut cx) = session.failures_panel();
     match msg {
-        FailuresMessage::Choose(kind) => panel.chosen = kind,
-        FailuresMessage::TogglePartition => panel.chosen = None,
+        FailuresMessage::ListNodes(is_open) => panel.lists_nodes = is_open,
+        FailuresMessage::TogglePartition => panel.lists_nodes = false,
         FailuresMessage::CutOff(node) => cut_off(session, node),
         FailuresMessage::AddRule(rule) => {
             if cx.run.as_ref().is_some_and(|run| run.world().rules().all(|it| *it != rule)) {
                 session.take(Msg::Act(Action::Rule(rule)));
             }
         }
-        FailuresMessage::Write(master) => {
-            if let Some(write) = cx.run.as_ref().and_then(|run| CutOffWrite::on(run, master)) {
-                panel.written = write.run(&mut cx);
-            }
-            cx.playback.play();
-            cx.effects.push(Effect::Focus(PANEL_ID));
-        }
         FailuresMessage::Restore(actions) => {
-            panel.chosen = None;
+            panel.lists_nodes = false;
             let is_done = active::apply(&mut cx, actions).is_some();
             cx.playback.play_if(is_done);
             cx.effects.push(Effect::Focus(PANEL_ID));
@@ -46,15 +38,10 @@ pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
     }
 }
 
-/// In a lesson a fault closes the picker, which would cover the task's next control.
-pub(super) fn close_picker_on_fault(session: &mut Session, message: &Message) {
-    let is_fault = matches!(
-        message,
-        Message::Basic(Msg::Act(_) | Msg::Say(_) | Msg::LoseDisk(_))
-            | Message::Failures(FailuresMessage::AddRule(_) | FailuresMessage::CutOff(_))
-    );
-    if is_fault && session.class.at.is_some() && session.failures_panel.chosen.take().is_some() {
-        session.effects.push(Effect::Focus(PANEL_ID));
+/// A node's menu takes the place of the list of nodes.
+pub(super) fn close_list_on_menu(session: &mut Session, message: &Message) {
+    if matches!(message, Message::Basic(Msg::Menu(_) | Msg::Pick(_) | Msg::Enter(_))) {
+        session.failures_panel.lists_nodes = false;
     }
 }
 
@@ -65,11 +52,10 @@ fn cut_off(session: &mut Session, node: ContainerIx) {
         return;
     }
     session.context().act(cut);
-    if session.run.as_ref().and_then(CutOffWrite::offered).is_some() {
+    if super::pins::follow_cut_off(session) {
         // The master accepts writes only until its node timeout ends.
         session.waits = false;
         session.playback.pause();
-        session.failures_panel.chosen = None;
         session.navigation.show_tab(ControlTab::Failures);
         session.effects.push(Effect::Focus(PANEL_ID));
     }

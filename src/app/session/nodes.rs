@@ -8,11 +8,14 @@ use crate::app::controls::cluster_commands::{self, is_running, wait_until};
 use crate::app::controls::{drain, open_slots};
 use crate::app::effects::Effect;
 use crate::app::nodes::LayoutChange;
-use crate::app::nodes::cluster::{self, Blocker, is_reachable};
+use crate::app::nodes::cluster::{self, Blocker};
 use crate::app::nodes::form::MoveForm;
-use crate::app::nodes::speed;
-use crate::app::run::host_access::address;
+use crate::app::nodes::request::Request;
+use crate::app::nodes::{removal, speed};
+use crate::app::run::Run;
+use crate::app::run::host_access::is_reachable;
 use crate::app::run::operations::sample::{Transfer, open_transfers, running_manager};
+use crate::node::Node;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::nodes::{NodesMessage, Role};
 use crate::protocol::msg::Msg;
@@ -20,7 +23,7 @@ use crate::protocol::msg::handful::SlotsMsg;
 use crate::protocol::msg::speed::Tempo;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Silence, SlotAnswer};
-use crate::sim::{Action, ClientId, World};
+use crate::sim::{Action, ClientId, Place, World};
 use crate::words::Millis;
 
 /// How long the last command of an interrupted program may still be on its way.
@@ -32,12 +35,9 @@ pub(super) fn update(session: &mut Session, msg: NodesMessage) {
     follow(session);
     let panel = &mut session.nodes_panel;
     match msg {
-        NodesMessage::Add(role) => change(session, |cx| add(cx, role)),
-        NodesMessage::Join(node, role) => change(session, |cx| join(cx, node, role)),
-        NodesMessage::Rebalance => change(session, |cx| {
-            let command = cluster::rebalance_command(cx.run.as_ref()?.world())?;
-            cluster_commands::start(cx, command)
-        }),
+        NodesMessage::Add(role) => request(session, Request::Add(role)),
+        NodesMessage::Join(node, role) => request(session, Request::Join(node, role)),
+        NodesMessage::Rebalance => request(session, Request::Rebalance),
         NodesMessage::Stop => stop(session),
         NodesMessage::MoveNextKey => step(session, open_slots::move_next_key),
         NodesMessage::FinishMove => {
@@ -69,6 +69,11 @@ pub(super) fn update(session: &mut Session, msg: NodesMessage) {
             }
             drop_replica(session, master);
         }
+        NodesMessage::ShiftBoundary(offset) => session
+            .hand
+            .iter_mut()
+            .zip(&session.run)
+            .for_each(|(hand, run)| hand.shift_boundary(run, offset)),
         NodesMessage::Sort(column) => panel.sort(column),
     }
 }
@@ -92,8 +97,13 @@ pub(super) fn intercept(session: &mut Session, msg: &Msg) -> bool {
 
 /// Forgets what an Undo, a rewind or another run has outdated.
 pub(super) fn follow(session: &mut Session) {
-    if let Some(run) = &session.run {
-        session.nodes_panel.follow(run);
+    let Some(run) = &mut session.run else { return };
+    run.set_hides_removed(session.class.at.is_none());
+    session.nodes_panel.follow(run);
+    session.nodes_panel.held.take_if(|(ix, _)| run.is_removed(*ix));
+    session.selected.take_if(|ix| run.is_removed(*ix));
+    if session.menu.as_ref().is_some_and(|menu| run.is_removed(menu.node)) {
+        session.controls().close_menu();
     }
 }
 
@@ -104,8 +114,19 @@ pub(super) fn speed_percent(session: &Session) -> Option<u64> {
     speed::percent(run, session.nodes_panel.is_changing(), session.moving.is_some())
 }
 
-/// After a frame: removes a node that has been drained, and notes the end of a change.
+/// Runs after a frame.
 pub(super) fn advance(session: &mut Session) {
+    follow_change(session);
+    if !session.nodes_panel.queue.is_empty() {
+        // Each press gets its own undo step.
+        let mark = session.run.as_ref().map(Run::mark);
+        start_next(session);
+        session.note(mark);
+    }
+}
+
+/// Removes a node that has been drained, and notes the end of a change.
+fn follow_change(session: &mut Session) {
     let (Some(run), Some(change)) = (&session.run, &mut session.nodes_panel.change) else { return };
     if change.is_over || change.program.is_some_and(|it| is_running(run.world(), it)) {
         return;
@@ -116,25 +137,71 @@ pub(super) fn advance(session: &mut Session) {
         .draining
         .take()
         .filter(|it| !change.has_failed && !drain::has_slots(run.world(), *it));
+    if change.has_failed {
+        session.nodes_panel.cancel_queue();
+    }
     if let Some(node) = drained {
-        let program = drain::advance(&mut session.context(), node);
-        record(session, program, program.is_some());
-    } else if !session.layout_blocker().is_some_and(Blocker::is_temporary) {
+        remove(session, node);
+    } else if !Request::Add(Role::Master).blocker(session).is_some_and(Blocker::is_temporary) {
         session.nodes_panel.change.iter_mut().for_each(|change| change.is_over = true);
     }
 }
 
-#[inline(never)]
 pub(super) fn drain(session: &mut Session, node: ContainerIx) {
-    if session.has_tab(ControlTab::Nodes) && session.layout_blocker().is_some() {
-        return show_panel(session);
-    }
-    let has_slots = session.run.as_ref().is_some_and(|run| drain::has_slots(run.world(), node));
-    let program = drain::advance(&mut session.context(), node);
-    record(session, program, program.is_some());
-    session.nodes_panel.change.iter_mut().for_each(|it| it.draining = has_slots.then_some(node));
+    request(session, Request::Remove(node));
+    // The menu would give the focus back to a node that disappears.
+    let has_panel = session.has_tab(ControlTab::Nodes);
+    session.effects.push(Effect::Focus(if has_panel { "nodes-panel" } else { "stage" }));
+}
+
+/// Starts a change, or queues it behind those that have not finished.
+#[inline(never)]
+fn request(session: &mut Session, request: Request) {
+    follow(session);
     show_panel(session);
-    session.playback.play();
+    if request.blocker(session).is_none_or(Blocker::is_temporary) {
+        session.nodes_panel.queue.push_back(request);
+        start_next(session);
+        session.playback.play();
+    }
+}
+
+#[inline(never)]
+fn start_next(session: &mut Session) {
+    let panel = &session.nodes_panel;
+    let (Some(run), Some(&request)) = (&session.run, panel.queue.front()) else { return };
+    match request.blocker(session) {
+        Some(blocker) if !blocker.is_temporary() => return session.nodes_panel.cancel_queue(),
+        None if panel.change.as_ref().is_none_or(|it| it.draining.is_none()) => {}
+        _ => return,
+    }
+    // Acting in the past begins a branch, which would empty the queue.
+    let rest = std::mem::take(&mut session.nodes_panel.queue).split_off(1);
+    match request {
+        Request::Add(role) => change(session, |cx| add(cx, role)),
+        Request::Join(node, role) => change(session, |cx| join(cx, node, role)),
+        Request::Rebalance if cluster::needs_rebalance(run.world()) => {
+            let command = cluster::rebalance_command(run.world());
+            change(session, |cx| cluster_commands::start(cx, command?));
+        }
+        Request::Remove(node) if !run.is_removed(node) => remove(session, node),
+        // An earlier press has done it.
+        Request::Rebalance | Request::Remove(_) => {}
+    }
+    session.nodes_panel.queue = rest;
+}
+
+/// Removes a node, or starts the drain after which it is removed.
+#[inline(never)]
+fn remove(session: &mut Session, node: ContainerIx) {
+    let Some(run) = &session.run else { return };
+    let draining = removal::needs_drain(run.world(), node).then_some(node);
+    if draining.is_none() && run.hides_removed() {
+        let result = removal::remove(&mut session.context(), node);
+        return record(session, None, result.is_some());
+    }
+    change(session, |cx| drain::advance(cx, node));
+    session.nodes_panel.change.iter_mut().for_each(|it| it.draining = draining);
 }
 
 /// Starts to move slots. If they have to wait, the form keeps them and gives the reason.
@@ -162,7 +229,7 @@ pub(super) fn move_slots(session: &mut Session, first: u16, last: u16, to: Conta
 fn show_panel(session: &mut Session) {
     if session.has_tab(ControlTab::Nodes) {
         session.navigation.show_tab(ControlTab::Nodes);
-        session.effects.push(if session.has_bar() {
+        session.effects.push(if session.screen().has_bar() {
             Effect::Top
         } else {
             Effect::See("nodes-panel")
@@ -174,16 +241,13 @@ fn record(session: &mut Session, program: Option<ClientId>, is_ok: bool) {
     follow(session);
     let change = |run| LayoutChange::new(run, program, !is_ok);
     session.nodes_panel.change = session.run.as_ref().map(change);
+    session.nodes_panel.is_cancelled = false;
 }
 
-/// Starts a program that changes the layout, unless something blocks that.
+/// Starts a program that changes the layout.
 fn change(session: &mut Session, start: impl FnOnce(&mut Context<'_>) -> Option<ClientId>) {
-    show_panel(session);
-    if session.layout_blocker().is_none() {
-        let program = start(&mut session.context());
-        record(session, program, program.is_some());
-        session.playback.play();
-    }
+    let program = start(&mut session.context());
+    record(session, program, program.is_some());
 }
 
 /// Both actions are recorded in one press, so a reload, a link or Redo never has the server without its `add-node`.
@@ -197,11 +261,22 @@ fn add(cx: &mut Context<'_>, role: Role) -> Option<ClientId> {
 
 fn join(cx: &mut Context<'_>, node: ContainerIx, role: Role) -> Option<ClientId> {
     let world = cx.run.as_ref()?.world();
-    let command = cluster::join_command(world, &address(world, node), role)?;
-    cluster_commands::start(cx, command)
+    let contact = world.node_id(cluster::contact(world, role)?)?;
+    let is_direct = cluster::unreachable(world).is_some();
+    let mut program = None;
+    for command in cluster::join_commands(world, world.door_from(Place::Host, node), role)? {
+        let client = *program.insert(cluster_commands::start(cx, command)?);
+        // Unlike `add-node`, a single command does not hold up the next one until the nodes have met.
+        if is_direct {
+            let has_met = |it: &Node| it.cluster().find(&contact).is_some();
+            wait_until(cx, |it| !is_running(it, client) && it.node(node).is_some_and(has_met))?;
+        }
+    }
+    program
 }
 
 fn stop(session: &mut Session) {
+    session.nodes_panel.queue.clear();
     let job = session.moving.take().and_then(|moving| moving.job);
     let result = interrupt_and_close(&mut session.context(), job);
     record(session, None, result.is_some());

@@ -163,6 +163,9 @@ fn several_actions(session: &Session) -> Option<String> {
         _ => None,
     };
     let (lang, actions) = (session.page.lang, run.actions_since(mark));
+    if let Some((_, node)) = run.last_removed().filter(|(at, _)| main.at <= *at) {
+        return Some(text(lang, "nodes-you-removed", &[("who", run.name_of(node).into())]));
+    }
     let is_command = |entry: &Entry| {
         matches!(entry.action(), Some(SimAction::Command { .. } | SimAction::RunJob { .. }))
     };

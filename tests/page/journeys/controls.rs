@@ -8,6 +8,7 @@ use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::failures::{FailuresMessage, FaultKind};
 use slotlab_protocol::internal::keys::{KeysMessage, TrafficMode};
 use slotlab_protocol::internal::nodes::{NodesMessage, Role};
+use slotlab_protocol::internal::pins::PinsMessage;
 
 /// The name of a key with a deadline is this and the deadline in Unix ms.
 pub(super) const EXPIRING_PREFIX: &str = "until:";
@@ -19,6 +20,9 @@ pub(super) type Node = usize;
 pub(super) enum Control {
     AddKeys(&'static str),
     Delete(&'static str),
+    Pin(&'static str),
+    /// Gives the selected pinned key a new value.
+    WritePinned,
     /// Types `set` for a new key that expires after this many milliseconds.
     Expire(u64),
     /// With or without reads from replicas.
@@ -50,7 +54,12 @@ impl Control {
         let nodes = |all: &[NodesMessage]| all.iter().cloned().map(Message::Nodes).collect();
         match self {
             Control::AddKeys(pattern) => keys(&[KeysMessage::AddPattern(pattern.into())]),
-            Control::Delete(key) => keys(&[KeysMessage::Select(key.into()), KeysMessage::Delete]),
+            Control::Delete(key) => vec![Message::Pins(PinsMessage::Delete(key.into()))],
+            Control::Pin(key) => keys(&[KeysMessage::Select(key.into())]),
+            Control::WritePinned => {
+                let value = PinsMessage::TypeValue(tab.world().now().unix_ms().to_string());
+                [value, PinsMessage::Write].map(Message::Pins).into()
+            }
             Control::Expire(ms) => {
                 let at = tab.world().now().unix_ms() + ms;
                 vec![Msg::Say(format!("set {EXPIRING_PREFIX}{at} 1 pxat {at}")).into()]

@@ -51,13 +51,37 @@ pub(super) fn data_journey(seed: u64) -> Vec<Step> {
     steps
 }
 
+/// A journey that removes running and failed nodes, and injects a fault while slots move.
+pub(super) fn removal_journey(seed: u64) -> Vec<Step> {
+    let rng = &mut Rng::new(Seed(seed), 2);
+    let mut steps =
+        vec![Lab(pick(rng, &LABS[..4])), version(rng), Use(AddKeys("user:1..60")), Wait(7000)];
+    let node = 1 + rng.below(6) as usize;
+    steps.push(pick(rng, &[KillProcess(node), Pause(node), Isolate(node), LoseDisk(node), Now]));
+    steps.extend([
+        Wait(12_000),
+        Use(Drain(node)),
+        Wait(3000),
+        other(rng),
+        Use(AddReplica),
+        Wait(4000),
+    ]);
+    steps.extend(pick(rng, &[[Use(AddMaster), Use(Rebalance)], [Use(Drain(2)), Use(Drain(4))]]));
+    let (fault, repair) = panel_fault(rng);
+    steps.extend([UntilSlotsMove, fault, Wait(12_000), other(rng), repair, Wait(5000)]);
+    steps.extend([Use(StopMoving), Use(Drain(5)), Wait(1000), Rewind(rng.below(30_000) as i64)]);
+    steps
+}
+
 fn change_keys(rng: &mut Rng) -> Step {
     let modes = [TrafficMode::Off, TrafficMode::Even, TrafficMode::Hot];
-    match rng.below(8) {
+    match rng.below(12) {
         0 => Use(AddKeys(pick(rng, &PATTERNS))),
         1 | 2 => Use(Delete(pick(rng, &["user:1", "user:3", "{b}:1"]))),
         3 | 4 => Use(Expire(150 + 100 * rng.below(80))),
         5 | 6 => Use(Traffic(pick(rng, &modes), rng.below(2) == 0)),
+        7 | 8 => Use(Pin(pick(rng, &["user:1", "user:2", "user:3", "{b}:1"]))),
+        9 | 10 => Use(WritePinned),
         _ => write(rng),
     }
 }

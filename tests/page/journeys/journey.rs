@@ -21,6 +21,7 @@ pub(super) struct Journey {
     pub(super) writes: Vec<Write>,
     pub(super) ever_lost: EverLost,
     pub(super) has_shown_summary: bool,
+    pub(super) has_hidden_node: bool,
     pub(super) keys: KeyChecks,
     /// The checks of writes and statuses assume that no key is deleted and no slot moves.
     checks_only_keys: bool,
@@ -35,6 +36,7 @@ impl Journey {
             writes: Vec::new(),
             ever_lost: EverLost::new(),
             has_shown_summary: false,
+            has_hidden_node: false,
             keys: KeyChecks::default(),
             checks_only_keys: false,
         };
@@ -70,6 +72,9 @@ impl Journey {
         let run = self.tab.session.run.as_ref().expect("it runs");
         let cluster = Cluster::observe(run.world(), run.servers());
         self.keys.check(run, &self.tab.page().data, &cluster, &mut self.findings);
+        status::check_nodes(run, &view, &cluster, &mut self.findings);
+        self.has_hidden_node |= run.servers().len() < run.world().spec().servers().count();
+        super::pins::check(&self.tab, &cluster, &mut self.findings);
         if self.checks_only_keys {
             return;
         }

@@ -3,7 +3,7 @@
 //! `SLOTLAB_JOURNEYS=500` plays that many seeds, and `SLOTLAB_JOURNEYS=7..8` a range of them. A failure prints a
 //! shortened journey for each kind of contradiction, which can be pasted into a test here.
 //!
-//! Absent: durations, which nodes are called isolated, and all but the keys once a journey has used a control.
+//! Absent: durations, which nodes are called isolated, and all but keys and roles once a journey has used a control.
 
 mod controls;
 mod counts;
@@ -12,6 +12,7 @@ mod generate;
 mod journey;
 mod key_probe;
 mod keys;
+mod pins;
 mod probe;
 mod status;
 mod step;
@@ -30,6 +31,7 @@ use step::Step::{self, *};
 const DEFAULT_SEEDS: Range<u64> = 0..40;
 /// Fewer, because a rebalance takes seconds to simulate.
 const DEFAULT_DATA_SEEDS: Range<u64> = 0..12;
+const DEFAULT_REMOVAL_SEEDS: Range<u64> = 0..6;
 
 fn seeds(default: Range<u64>) -> Range<u64> {
     let Ok(text) = std::env::var("SLOTLAB_JOURNEYS") else {
@@ -199,6 +201,18 @@ fn random_journeys_draw_the_keys_that_commands_find() {
     assert!(
         seeds != DEFAULT_DATA_SEEDS || marks.is_superset(&expected),
         "only {marks:?} were drawn"
+    );
+}
+
+#[test]
+fn random_journeys_with_removals_show_true_roles() {
+    let (mut removals, seeds) = (0, seeds(DEFAULT_REMOVAL_SEEDS));
+    play_seeds(seeds.clone(), generate::removal_journey, |it| {
+        removals += u64::from(it.has_hidden_node)
+    });
+    assert!(
+        seeds != DEFAULT_REMOVAL_SEEDS || seeds.end <= 2 * removals,
+        "only {removals} removed a node"
     );
 }
 

@@ -5,22 +5,65 @@ use super::probe::{ALL_SLOTS, Answer, Cluster};
 use slotlab::protocol::view::disc::Disc;
 use slotlab::protocol::view::marks::Lack;
 use slotlab::session::run::Run;
-use slotlab::sim::{ContainerState, Verdict};
+use slotlab::shapes::Fact;
+use slotlab::sim::{ContainerState, Entry, Verdict, Who};
 use slotlab::view::View;
 
 pub(super) fn check(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings) {
     header(view, cluster, findings);
     for disc in &view.stage.discs {
-        // A busy server, such as one just resumed, replies late and so describes a later moment.
-        if !matches!(run.world().state(disc.ix), ContainerState::Asleep(_)) {
-            role(run, disc, cluster, findings);
-        }
         suspicion(run, disc, cluster, findings);
     }
     what_if(run, view, cluster, findings);
     if run.zero() <= run.world().now() {
         nodes_down(run, view, cluster, findings);
         outage(run, view, cluster, findings);
+    }
+}
+
+/// The role of each node, and which are hidden.
+pub(super) fn check_nodes(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings) {
+    let world = run.world();
+    for disc in &view.stage.discs {
+        // A busy server, such as one just resumed, replies late and so describes a later moment.
+        if !matches!(world.state(disc.ix), ContainerState::Asleep(_)) {
+            role(run, disc, cluster, findings);
+        }
+    }
+    role_labels(run, view, cluster, findings);
+    for (ix, _) in world.spec().servers().filter(|(ix, _)| !run.servers().contains(ix)) {
+        let id = world.node_id(ix).expect("it has run").to_string();
+        let lists =
+            cluster.tables.values().filter(|it| it.iter().any(|line| line.id == id)).count();
+        let replies = cluster.ask(ix, &["PING".into()]);
+        let is_gone = replies.is_empty() && lists < cluster.tables.len().max(1);
+        findings.require(is_gone, "hidden node", run.name_of(ix), (replies, lists));
+    }
+}
+
+/// A role that is written on the ring is that of the node which the label names, or else of the nearest one.
+fn role_labels(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings) {
+    for label in &view.stage.labels {
+        let words: Vec<_> = label.lines.iter().flat_map(|it| it.text.split(" · ")).collect();
+        let (discs, gap) = (&view.stage.discs, |it: &Disc| label.area.distance(it.at) - it.radius);
+        let named = discs.iter().find(|it| words.contains(&&*it.name));
+        let nearest = discs.iter().min_by(|a, b| gap(a).total_cmp(&gap(b)));
+        let Some(ix) = named.or(nearest).map(|it| it.ix) else { continue };
+        let Some(own) = cluster.myself(ix).filter(|_| !cluster.is_busy(ix)) else { continue };
+        let is_promotion = |it: &Entry| {
+            it.who == Who::Container(ix) && matches!(it.fact(), Some(Fact::Promoted { .. }))
+        };
+        let holds = words.iter().all(|word| match *word {
+            "replica" => own.has("slave"),
+            "master" => own.has("master"),
+            "new master" => own.has("master") && run.log().iter().any(is_promotion),
+            "old master" => own.has("master") && !cluster.owners.contains(&Some(ix)),
+            "not a member" => {
+                cluster.tables[&ix].iter().filter(|it| !it.has("handshake")).count() == 1
+            }
+            _ => true,
+        });
+        findings.require(holds, "label: role", (run.name_of(ix), words), own);
     }
 }
 

@@ -64,6 +64,8 @@ pub(super) enum Step {
 
     /// Plays for this many milliseconds.
     Wait(u64),
+    /// Plays until a slot changes its owner.
+    UntilSlotsMove,
     /// The narration's Next button.
     Next,
     /// Next until the summary is shown, with a check after each.
@@ -95,6 +97,7 @@ impl Step {
                 control.take(tab);
                 play(tab, FRAME_MS);
             }
+            Step::UntilSlotsMove => play_until_slots_move(tab),
             Step::Wait(ms) => play(tab, ms),
             Step::Set(_) | Step::Push(_) => play(tab, FRAME_MS),
             Step::Next | Step::Summary => play_chapter(tab),
@@ -145,7 +148,7 @@ impl Step {
             Step::Start(node) => act(Action::Start, node),
             Step::Resume(node) => act(Action::Resume, node),
             Step::Heal => vec![Msg::Partition(PartitionMsg::Heal)],
-            Step::Wait(_) | Step::Use(_) => Vec::new(),
+            Step::Wait(_) | Step::UntilSlotsMove | Step::Use(_) => Vec::new(),
             Step::Next | Step::Summary => {
                 vec![Msg::Tempo(Tempo::Auto), Msg::Pace(NarrationPace::Step), Msg::Continue]
             }
@@ -183,6 +186,16 @@ fn play(tab: &mut Tab, ms: u64) {
         tab.send(Msg::TogglePlay);
     }
     (0..ms / FRAME_MS).for_each(|_| tab.send(Msg::Frame { elapsed: FRAME_MS * 1000 }));
+}
+
+fn play_until_slots_move(tab: &mut Tab) {
+    let before = tab.world().service().spans;
+    for _ in 0..MAX_FRAMES {
+        play(tab, FRAME_MS);
+        if tab.world().service().spans != before {
+            return;
+        }
+    }
 }
 
 fn play_chapter(tab: &mut Tab) {

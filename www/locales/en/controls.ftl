@@ -45,7 +45,6 @@ node-is = { $role ->
     [cut-off] {" · cut off, local view"}
    *[off] {" · down"}
 }
-deeds-more = Remove, fail over, other failures
 deeds-back = Back
 deeds-details = Details
 deed-kill = Kill
@@ -108,14 +107,11 @@ lab-writes = Keep writing
 lab-writes-says = An application writes four times a second. The timeline shows each write’s result.
 
 ## Keys
-keys-spread = What to write
 keys-one = One key
 keys-even = Many keys
 keys-hot = A hot key
 keys-tag = One hash tag
-keys-name = Key
 keys-value = Value
-keys-count = How many
 keys-no-name = Enter a key name.
 keys-goes = Hashes to slot { $slot }, on node { $who }.
 keys-goes-silent = Hashes to slot { $slot }, on node { $who }, which is not responding.

@@ -2,33 +2,21 @@
 
 failures-fail-node = Fail a node…
 failures-cut-network = Cut network…
-failures-try-all = Try every failure
+failures-what-if = What if…
+failures-nothing-to-restore = No fault is active.
 failures-few-nodes = The lab has too few nodes for this.
 failures-none = No fault is active. Fail a node or cut the network, and watch what happens to the keys.
-failures-kinds = Kind of fault
-failures-other = Other…
-failures-rare-kinds = Other faults
-failures-lose-host = Lose a host
-failures-lose-host-says = All nodes of the host lose power. Other nodes just stop getting replies.
 failures-cut-replication = Cut replication
 failures-cut-replication-says = A replica and its master cannot reach each other. Clients still reach both.
 failures-slow-replication = Slow replication
 failures-slow-replication-says = Packets between a replica and its master take two seconds longer.
 failures-no-replica = Choose a replica.
-failures-crash-says = The server dies, and Docker restarts it if your file has a restart policy.
-failures-shared-network = Nodes that use this container’s network lose it.
 failures-no-container = It does not run in a container.
 failures-already = It has this fault already.
-failures-all-nodes = All nodes
 failures-target-master = master
 failures-target-replica = replica
 failures-target-down = down
 failures-quick-cut = Cut off one master
-failures-write = Write a key on { $who }
-failures-write-says = { $who } still accepts writes from a second client on its own side. They are lost if a replica on the other side takes over, so wait for that before you reconnect.
-failures-write-ok = { $who } replied OK to { $command }.
-failures-write-no-ok = { $who } did not acknowledge { $command }.
-failures-continue = Let time run
 failures-active = Active faults
 failures-restore-all = Restore all
 

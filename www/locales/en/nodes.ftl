@@ -34,6 +34,14 @@ nodes-no-room = No port or address is free for another server.
 nodes-cannot-join = Only a reachable server without keys can join.
 nodes-no-other-master = No other master can be reached.
 nodes-last-master = It is the only master with slots.
+nodes-never-joined = It has not joined the cluster.
+nodes-queued = { $count ->
+    [one] 1 more change is queued.
+   *[other] { $count } more changes are queued.
+}
+nodes-queue-cancelled = A fault or a failed command has cancelled the queued changes.
+nodes-you-removed = You removed { $who }
+nodes-removed = { $who } has left the cluster, and its server is stopped.
 nodes-failed = The last change did not finish. Check that its nodes are running, and read the console’s output.
 
 ## Move slots

@@ -45,7 +45,6 @@ node-is = { $role ->
     [cut-off] {" · 격리됨 (이 노드가 알고 있는 상태)"}
    *[off] {" · 꺼짐"}
 }
-deeds-more = 제거 · 수동 페일오버 · 기타 장애
 deeds-back = 뒤로
 deeds-details = 자세히
 deed-kill = 강제 종료
@@ -108,14 +107,11 @@ lab-writes = 쓰기 반복
 lab-writes-says = 애플리케이션이 1초에 네 번 씁니다. 각 쓰기의 결과가 타임라인에 나타납니다.
 
 ## Keys
-keys-spread = 무엇을 쓸까요
 keys-one = 키 하나
 keys-even = 여러 키
 keys-hot = 핫 키
 keys-tag = 해시 태그 하나
-keys-name = 키
 keys-value = 값
-keys-count = 개수
 keys-no-name = 키 이름을 입력하세요.
 keys-goes = 슬롯 { $slot }에 해시되어 { $who } 노드에 저장됩니다.
 keys-goes-silent = 슬롯 { $slot }에 해시되지만, 담당 노드 { JOSA($who, "이", "가") } 응답하지 않습니다.

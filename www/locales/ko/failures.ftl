@@ -2,33 +2,21 @@
 
 failures-fail-node = 노드 장애…
 failures-cut-network = 네트워크 단절…
-failures-try-all = 모든 장애 시험
+failures-what-if = 장애 분석…
+failures-nothing-to-restore = 복구할 장애가 없습니다.
 failures-few-nodes = 노드 수가 부족합니다.
 failures-none = 지금은 장애가 없습니다. 노드에 장애를 내거나 네트워크를 끊고, 키가 어떻게 되는지 살펴보세요.
-failures-kinds = 장애 종류
-failures-other = 기타…
-failures-rare-kinds = 기타 장애
-failures-lose-host = 호스트 장애
-failures-lose-host-says = 호스트의 모든 노드가 꺼집니다. 다른 노드는 연결이 닫히지 않은 채 응답만 받지 못합니다.
 failures-cut-replication = 복제 끊기
 failures-cut-replication-says = 레플리카와 그 마스터 사이의 통신만 끊습니다. 클라이언트는 둘 다 접속할 수 있습니다.
 failures-slow-replication = 복제 지연
 failures-slow-replication-says = 레플리카와 그 마스터 사이의 패킷이 2초 늦게 도착합니다.
 failures-no-replica = 레플리카를 고르세요.
-failures-crash-says = 서버가 비정상 종료됩니다. 파일에 재시작 정책이 있으면 Docker가 다시 시작합니다.
-failures-shared-network = 이 컨테이너의 네트워크를 쓰는 노드도 연결이 끊깁니다.
 failures-no-container = 컨테이너에서 실행되는 노드가 아닙니다.
 failures-already = 이미 이 장애가 발생한 노드입니다.
-failures-all-nodes = 모든 노드
 failures-target-master = 마스터
 failures-target-replica = 레플리카
 failures-target-down = 꺼짐
 failures-quick-cut = 마스터 하나만 격리
-failures-write = { $who }에 키 쓰기
-failures-write-says = { $who } 노드는 같은 쪽에 있는 다른 클라이언트의 쓰기를 아직 받습니다. 반대쪽 레플리카가 승격되면 이 쓰기는 유실됩니다. 승격을 기다렸다가 다시 연결해 보세요.
-failures-write-ok = { $who }의 응답: OK ({ $command })
-failures-write-no-ok = { $who }에서 OK를 받지 못했습니다({ $command }).
-failures-continue = 시간 진행
 failures-active = 현재 장애
 failures-restore-all = 모두 복구
 

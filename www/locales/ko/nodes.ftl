@@ -34,6 +34,11 @@ nodes-no-room = 새 서버에 쓸 포트나 주소가 없습니다.
 nodes-cannot-join = 연결할 수 있고 키가 없는 서버만 추가할 수 있습니다.
 nodes-no-other-master = 연결할 수 있는 다른 마스터가 없습니다.
 nodes-last-master = 슬롯이 있는 유일한 마스터입니다.
+nodes-never-joined = 클러스터에 참여하지 않은 서버입니다.
+nodes-queued = 변경 { $count }개가 대기 중입니다.
+nodes-queue-cancelled = 장애가 생겼거나 명령이 실패해서 대기 중이던 변경을 취소했습니다.
+nodes-you-removed = { $who } 노드를 제거했습니다
+nodes-removed = { $who } 노드는 클러스터에서 빠졌고, 서버도 중지되었습니다.
 nodes-failed = 마지막 변경을 끝내지 못했습니다. 관련 노드가 실행 중인지 확인하고 콘솔 출력을 살펴보세요.
 
 ## Move slots

@@ -56,7 +56,7 @@ export async function topics(page, address, frames) {
   await page.locator('.builder').waitFor({ state: 'detached' });
   await controlTab(page, 'failures');
   const firstRow = await seconds(async () => {
-    await press('Try every failure');
+    await press('What if…');
     await page.locator('.cases .verdict b').first().waitFor();
   });
   const rest = await seconds(() => page.getByRole('heading', { name: /failure cases|cases tried/ }).waitFor());

@@ -74,6 +74,11 @@ impl House {
         self.early.remove(&ix);
         self.early.extend(master.filter(|_| known.is_none()).map(|id| (ix, id)));
     }
+    /// A replica forgets its master only in CLUSTER RESET, after which it is no replica.
+    pub(super) fn leave(&mut self, world: &World, ix: ContainerIx, forgotten: NodeId) {
+        let master = world.container_of(forgotten);
+        self.get_mut(ix).follows.take_if(|it| Some(*it) == master);
+    }
     /// Something was heard of a server: if it came before its master, that may be there by now.
     pub(super) fn find_master(&mut self, world: &World, ix: ContainerIx) {
         if let Some(&master) = self.early.get(&ix) {

@@ -282,6 +282,7 @@ impl Stories {
         self.house.find_master(world, ix);
         match fact {
             Fact::SyncStarted { master } => self.house.follow(world, ix, Some(*master)),
+            Fact::Forgotten { peer } => self.house.leave(world, ix, *peer),
             Fact::SyncDone { .. } => {
                 let server = self.house.get_mut(ix);
                 (server.copied, server.too_old, server.alone_since) = (true, false, None);

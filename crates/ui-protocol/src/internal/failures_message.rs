@@ -6,16 +6,14 @@ use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum FailuresMessage {
-    /// Lists the nodes for a fault, or closes the list.
-    Choose(Option<FaultKind>),
+    /// Opens or closes the list of nodes, each of which opens its menu.
+    ListNodes(bool),
     /// Cuts off a node. If it is a master, time pauses so that a key can still be written on it.
     CutOff(ContainerIx),
     /// Adds a network rule, unless it is active already.
     AddRule(Rule),
     /// Begins or cancels drawing a partition.
     TogglePartition,
-    /// Writes a new key on a master that is cut off, from its side of the partition.
-    Write(ContainerIx),
     /// Applies the actions that end one or more faults.
     Restore(Vec<Action>),
 }

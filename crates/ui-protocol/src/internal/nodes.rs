@@ -14,7 +14,9 @@ pub struct NodesPanelView {
     pub rebalance: Button,
     pub new_cluster: Button,
     pub move_slots: Button,
-    /// Why the layout cannot change now.
+    /// Whether Move slots… and the keys per master are behind Details. A lesson shows them.
+    pub has_details: bool,
+    /// Why the layout cannot change now, and how many changes are queued.
     pub note: String,
     /// Why the last change failed.
     pub error: String,

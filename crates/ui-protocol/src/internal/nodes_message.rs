@@ -31,6 +31,8 @@ pub enum NodesMessage {
     },
     /// Gives the held replica to this master. Anything else cancels.
     DropReplica(Option<ContainerIx>),
+    /// Moves the boundary at which slots were taken by so many slots, clockwise if positive.
+    ShiftBoundary(i16),
     /// Sorts the table by a column, or reverses it.
     Sort(Column),
 }

@@ -110,7 +110,7 @@ pub struct PartitionNoteProps {
 pub fn PartitionNoteView(PartitionNoteProps { note, on_msg }: &PartitionNoteProps) -> Html {
     let commands = use_context_parts().partition_commands;
     let acts = note.acts.iter().enumerate().map(|(nth, act)| match (nth, act.msg.clone()) {
-        (0, Some(msg)) => {
+        (0, Some(msg)) if 1 < note.acts.len() => {
             let button =
                 Button { commands: commands.to_vec(), ..Button::new(act.label.clone(), msg) };
             html! { <ActionButton {button} class="btn pri" {on_msg} /> }

@@ -1,6 +1,5 @@
-//! The Node panel: what can be done to the selected node, and what is known of it.
+//! The Node panel: what is known of the selected node.
 
-use crate::actions::Rows;
 use crate::focus::{use_cover, use_page};
 use crate::icon::{Icon, IconView};
 use crate::keys::KeysTab;
@@ -50,7 +49,6 @@ pub fn InspectorView(props: &InspectorViewProps) -> Html {
             </aside>
         };
     };
-    let actions = &inspector.deeds;
     html! {
         <aside class="insp" tabindex="-1" aria-label={say("inspector")} ref={frame}>
             <div class="insp-head">
@@ -60,17 +58,6 @@ pub fn InspectorView(props: &InspectorViewProps) -> Html {
                     onclick={on_msg.reform(|_| Msg::Deselect)}><IconView icon={Icon::Menu} /></button>
                 { close }
             </div>
-            if !actions.join.is_empty() {
-                <div class="acts"><Rows deeds={actions.join.clone()} {on_msg} /></div>
-            }
-            <div class="acts usual"><Rows deeds={actions.first.clone()} {on_msg} /></div>
-            <details class="acts-more">
-                <summary>{ say("deeds-more") }</summary>
-                <div class="acts"><Rows deeds={actions.more.clone()} {on_msg} /></div>
-            </details>
-            if let Some(node) = inspector.disc.as_ref().map(|disc| disc.ix) {
-                <button class="btn open-terminal" onclick={on_msg.reform(move |_| Msg::OpenTerminal(node))}>{ say("act-terminal") }</button>
-            }
             if !inspector.whose.is_empty() { <p class="whose">{ &inspector.whose }</p> }
             <dl class="values">
                 { for inspector.values.iter().map(|(name, value)| html! {
@@ -92,7 +79,7 @@ fn entry(node: &ServerChoice, on_msg: &Callback<Msg>) -> Html {
     let ix = node.node;
     html! {
         <li key={ix.0}>
-            <button onclick={on_msg.reform(move |_: MouseEvent| Msg::Pick(ix))}>
+            <button onclick={on_msg.reform(move |_: MouseEvent| Msg::Select(ix))}>
                 { node.disc.as_ref().map(portrait).unwrap_or_default() }
                 <b>{ &node.name }</b><span>{ &node.says }</span>
             </button>

@@ -2,7 +2,7 @@
 //!
 //! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 
-use slotlab_ui_kit::{actions, browser, carry, choose, dialog, focus, icon, input, shared, term};
+use slotlab_ui_kit::{browser, carry, choose, dialog, focus, icon, input, shared, term};
 
 pub mod console;
 pub mod editor;

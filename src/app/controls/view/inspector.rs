@@ -1,4 +1,4 @@
-//! The Node panel: the truth about one server, what it believes, its keys, and what can be done to it.
+//! The Node panel: the truth about one server, what it believes, and its keys.
 
 pub use slotlab_protocol::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
 

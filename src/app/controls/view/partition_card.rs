@@ -15,6 +15,7 @@ use crate::app::run::view::blocked_links::Cuts;
 use crate::app::run::view::server_state::Members;
 use crate::app::stage::view::drawing::Stage;
 use crate::app::stage::view::node::Disc;
+use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::msg::Msg;
 use crate::say::{Arg, Lang, text, word};
 use crate::shapes::spec::ContainerIx;
@@ -136,6 +137,12 @@ fn there(session: &Session, run: &Run, members: &Members, cut: &Cut) -> Partitio
     let pair = pair(run, &cut.behind);
     let speaker = Speaker { lang, run, members, cut, cuts: Cuts::of(run) };
     let (title, text) = speaker.meaning();
+    let mut acts = vec![act("line-move", PartitionMsg::Move)];
+    // The Failures tab has Restore all and Cut network… for these.
+    if !session.has_tab(ControlTab::Failures) {
+        acts.insert(0, act("line-heal", PartitionMsg::Heal));
+        acts.push(act("line-another", PartitionMsg::Draw));
+    }
     PartitionNote {
         drawing: false,
         since: since(session, cut),
@@ -147,11 +154,7 @@ fn there(session: &Session, run: &Run, members: &Members, cut: &Cut) -> Partitio
         does: word(lang, "line-does"),
         choices: choices(lang, (cut.harm, cut.way, cut.scope), pair, false),
         way_says: way_says(lang, cut.way, cut.harm),
-        acts: vec![
-            act("line-heal", PartitionMsg::Heal),
-            act("line-move", PartitionMsg::Move),
-            act("line-another", PartitionMsg::Draw),
-        ],
+        acts,
         clients: speaker.clients(),
     }
 }

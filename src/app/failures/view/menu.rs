@@ -1,46 +1,49 @@
-//! The items of the node menu. The playground has at most six verbs; lessons and embeds without panels keep
-//! the other actions in a submenu.
+//! The node menu: at most six verbs, then More. A lesson or an embed leaves out what it does not allow.
 
 use crate::app::Session;
-use crate::app::controls::view::node_actions::{At, NodeButton, is_offered};
+use crate::app::controls::view::node_actions::{At, NodeButton, allows, is_offered, is_unlimited};
 use crate::app::nodes::cluster::Blocker;
 use crate::app::nodes::view::verbs::verbs;
 use crate::app::numbers::grouped;
+use crate::app::run::Run;
 use crate::app::run::view::server_state::{Member, Members, ProcessState};
-use crate::protocol::internal::bar::{Section, Sections};
+use crate::protocol::internal::bar::{ControlTab, Section};
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::failures::FaultKind;
 use crate::protocol::internal::node_menu::{MenuItem, NodeMenuView};
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Panel;
 use crate::protocol::view::menu::Menu;
-use crate::say::{Lang, text, word};
+use crate::say::{text, word};
+use crate::teach::part_view::Control;
+
+const MAX_VERBS: usize = 6;
+
+/// The most common come first, because they fill a first page that has room.
+const OTHER_FAULTS: [FaultKind; 13] = [
+    FaultKind::CutReplication,
+    FaultKind::Restart,
+    FaultKind::LoseHost,
+    FaultKind::Crash,
+    FaultKind::SlowReplication,
+    FaultKind::StopContainer,
+    FaultKind::KillContainer,
+    FaultKind::WipeDisk,
+    FaultKind::ClockAhead,
+    FaultKind::ClockBack,
+    FaultKind::NewAddress,
+    FaultKind::NewAddressWithoutDisk,
+    FaultKind::NewAddressForAll,
+];
+
+/// Items, each with the section that allows it.
+type Items = Vec<(Section, MenuItem)>;
 
 pub(crate) fn draw(session: &Session, members: &Members, menu: &Menu) -> Option<NodeMenuView> {
     let (lang, run, member) = (session.page.lang, session.run.as_ref()?, members.get(menu.node)?);
-    let at = At::new(lang, run, members, member);
-    let mut view = NodeMenuView::from(menu);
-    if !session.has_panels() {
-        return Some(NodeMenuView { items: without_panels(session, &at, menu), ..view });
-    }
-    let layout = verbs(session, members, menu.node).into_iter().map(|mut verb| {
-        if verb.message.is_none() && session.layout_blocker().is_some_and(Blocker::is_temporary) {
-            verb.reason = format!("{} {}", verb.reason, word(lang, "menu-pauses-time"));
-        }
-        MenuItem::from(verb)
-    });
-    let sections = session.sections();
-    let promote = at.promote().filter(|_| sections.has(Section::Promote));
-    let mut groups =
-        vec![promote.into_iter().chain(layout).collect(), faults(&at, member, sections)];
-    groups.retain(|it: &Vec<MenuItem>| !it.is_empty());
-    view.items = groups.join(&MenuItem::Separator);
+    let node = Node { session, run, member, at: At::new(lang, run, members, member) };
+    let mut view = NodeMenuView { items: node.items(&menu.deeds.join), ..NodeMenuView::from(menu) };
     view.shortcuts.retain(|(_, msg)| is_offered(session, msg));
-    if sections.has(Section::Links) {
-        view.items.extend(footer(lang));
-    } else if view.items.is_empty() {
-        view.items.push(Button { label: word(lang, "menu-empty"), ..Button::default() }.into());
-    }
     let slots = member.myself().map_or(0, |me| usize::from(me.slots.len()));
     if 0 < slots && member.answers() && !run.world().service().is_off(Some(menu.node)) {
         view.summary =
@@ -49,49 +52,127 @@ pub(crate) fn draw(session: &Session, members: &Members, menu: &Menu) -> Option<
     Some(view)
 }
 
-/// The usual faults, or what ends those that the node has.
-fn faults(at: &At<'_>, member: &Member, sections: Sections) -> Vec<MenuItem> {
-    let fault = |kind| (Section::FailNode, MenuItem::from(at.fault_button(kind)));
-    let restore = |button: NodeButton| (Section::Restore, MenuItem::from(button));
-    let mut items = match member.state {
-        ProcessState::Off => vec![restore(at.restart())],
-        ProcessState::Paused => vec![restore(at.pause()), fault(FaultKind::Kill)],
-        ProcessState::Up | ProcessState::Loading => {
-            vec![fault(FaultKind::Kill), fault(FaultKind::Freeze)]
-        }
-    };
-    items.push(if member.isolated {
-        restore(at.isolate())
-    } else {
-        (Section::CutNetwork, at.fault_button(FaultKind::CutOff).into())
-    });
-    items.into_iter().filter(|(section, _)| sections.has(*section)).map(|it| it.1).collect()
+struct Node<'a> {
+    session: &'a Session,
+    run: &'a Run,
+    member: &'a Member<'a>,
+    at: At<'a>,
 }
 
-fn footer(lang: Lang) -> [MenuItem; 3] {
-    let details = Button::new(word(lang, "deeds-details"), Msg::Show(Panel::Node));
-    [MenuItem::Separator, details.into(), MenuItem::ShowCommands]
-}
-
-#[inline(never)]
-fn without_panels(session: &Session, at: &At<'_>, menu: &Menu) -> Vec<MenuItem> {
-    let (lang, failover) = (session.page.lang, at.failover());
-    let item = |it: &NodeButton| {
-        (*it == failover).then(|| at.promote()).flatten().unwrap_or_else(|| it.clone().into())
-    };
-    // Promote has it already.
-    let takeover = at.takeover();
-    let is_listed = |it: &&NodeButton| Some(*it) != takeover.as_ref();
-    let mut first: Vec<_> =
-        menu.deeds.join.iter().chain(&menu.deeds.first).filter(is_listed).map(item).collect();
-    let mut more: Vec<_> = menu.deeds.more.iter().filter(is_listed).map(item).collect();
-    more.push(Button::new(word(lang, "act-terminal"), Msg::OpenTerminal(menu.node)).into());
-    // A lesson keeps the first page short.
-    let mut footer = Vec::from(footer(lang));
-    if session.class.at.is_some() {
-        more.append(&mut footer);
+impl Node<'_> {
+    fn word(&self, id: &str) -> String {
+        word(self.session.page.lang, id)
     }
-    first.push(MenuItem::Submenu(word(lang, "menu-more"), more));
-    first.append(&mut footer);
-    first
+
+    fn items(&self, join: &[NodeButton]) -> Vec<MenuItem> {
+        let (mut first, mut more) = self.pages(join);
+        let mut footer = Vec::new();
+        if is_unlimited(self.session) {
+            more.push(
+                Button::new(self.word("act-terminal"), Msg::OpenTerminal(self.member.ix)).into(),
+            );
+            let details = Button::new(self.word("deeds-details"), Msg::Show(Panel::Node));
+            footer = vec![details.into(), MenuItem::ShowCommands];
+        }
+        // A lesson keeps the first page short.
+        if self.session.class.at.is_some() {
+            more.append(&mut footer);
+        }
+        if !more.is_empty() {
+            first.extend((!first.is_empty()).then_some(MenuItem::Separator));
+            first.push(MenuItem::Submenu(self.word("menu-more"), more));
+        } else if first.is_empty() {
+            first.push(Button { label: self.word("menu-empty"), ..Button::default() }.into());
+        }
+        [first, footer].concat()
+    }
+
+    /// The verbs of the first page, and those under More.
+    fn pages(&self, join: &[NodeButton]) -> (Vec<MenuItem>, Vec<MenuItem>) {
+        let groups = [self.layout(join), self.usual_faults(), self.others()];
+        let leading = self.leading_sections();
+        let (mut first, mut more) = ([Vec::new(), Vec::new()], Vec::new());
+        for (group, items) in groups.into_iter().enumerate() {
+            for (section, item) in items.into_iter().filter(|it| allows(self.session, it.0)) {
+                let is_usual = group < 2 || self.member.answers();
+                let leads = if leading.is_empty() { is_usual } else { leading.contains(&section) };
+                if leads && first[0].len() + first[1].len() < MAX_VERBS {
+                    first[group.min(1)].push(item);
+                } else {
+                    more.push(item);
+                }
+            }
+        }
+        let first: Vec<_> = first.into_iter().filter(|it| !it.is_empty()).collect();
+        (first.join(&MenuItem::Separator), more)
+    }
+
+    /// The sections to which a lesson limits the first page, if it does.
+    fn leading_sections(&self) -> &'static [Section] {
+        match self.session.class.part_view().filter(|_| is_unlimited(self.session)) {
+            Some(part) if part.offers(Control::Roles) => &[Section::Promote, Section::MoveReplica],
+            Some(part) if part.offers(Control::Replicate) => &[Section::MoveReplica],
+            _ => &[],
+        }
+    }
+
+    /// Without the Nodes tab, the menu itself lists a replica's other masters and a new node's next step.
+    fn layout(&self, join: &[NodeButton]) -> Items {
+        let mut items = Items::from_iter(self.at.promote().map(|it| (Section::Promote, it)));
+        if !self.session.has_tab(ControlTab::Nodes) {
+            items.extend(join.iter().map(|it| (Section::AddMaster, it.clone().into())));
+            let mut masters: Vec<_> =
+                self.at.other_masters().into_iter().map(MenuItem::from).collect();
+            if !masters.is_empty() && self.leading_sections().is_empty() {
+                masters = vec![MenuItem::Submenu(self.word("nodes-move-replica"), masters)];
+            }
+            items.extend(masters.into_iter().map(|it| (Section::MoveReplica, it)));
+        }
+        let waits = self.session.layout_blocker().is_some_and(Blocker::is_temporary);
+        for (section, mut verb) in verbs(self.session, self.run, self.member) {
+            if waits && verb.message.is_none() {
+                verb.reason = format!("{} {}", verb.reason, self.word("menu-pauses-time"));
+            }
+            items.push((section, verb.into()));
+        }
+        items
+    }
+
+    /// The usual faults, or what ends those that the node has.
+    fn usual_faults(&self) -> Items {
+        let fault = |kind| (Section::FailNode, self.at.fault_item(kind));
+        let restore = |button: NodeButton| (Section::Restore, MenuItem::from(button));
+        let mut items = match self.member.state {
+            ProcessState::Off => vec![restore(self.at.restart())],
+            ProcessState::Paused => vec![restore(self.at.pause()), fault(FaultKind::Kill)],
+            ProcessState::Up | ProcessState::Loading => {
+                vec![fault(FaultKind::Kill), fault(FaultKind::Freeze)]
+            }
+        };
+        let can_fail = allows(self.session, Section::FailNode);
+        let section = if can_fail { Section::FailNode } else { Section::CutNetwork };
+        items.push(if self.member.isolated {
+            restore(self.at.isolate())
+        } else if self.session.has_tab(ControlTab::Failures) {
+            (section, self.at.fault_item(FaultKind::CutOff))
+        } else {
+            (section, self.at.isolate().into())
+        });
+        items
+    }
+
+    fn others(&self) -> Items {
+        let hand_over = self.at.hand_over().filter(|_| is_unlimited(self.session));
+        let mut items = Items::from_iter(hand_over.map(|it| (Section::Promote, it.into())));
+        if self.run.world().clock_error(self.member.ix) != 0 {
+            items.push((Section::Restore, self.at.correct_clock().into()));
+        }
+        // Only the Failures tab can end a fault of replication.
+        let has_replication = self.session.has_tab(ControlTab::Failures) && self.at.has_master();
+        let kinds = OTHER_FAULTS.into_iter().filter(|it| {
+            has_replication || !matches!(it, FaultKind::CutReplication | FaultKind::SlowReplication)
+        });
+        items.extend(kinds.map(|kind| (Section::FailNode, self.at.fault_item(kind))));
+        items
+    }
 }

@@ -17,7 +17,7 @@ use crate::app::playback::view::time_format::moment;
 use crate::app::run::Run;
 use crate::app::run::log_importance::{Weight, weight};
 use crate::app::run::log_index::until;
-use crate::say::word;
+use crate::say::{text, word};
 use crate::sim::{Entry, Service};
 use crate::words::order::Arrange;
 use crate::words::{Slot, Time};
@@ -82,7 +82,12 @@ fn of_log(session: &Session, run: &Run) -> Option<(Time, String)> {
     let mut news: Vec<&Entry> =
         last(Weight::Plain).take_while(|entry| now.micros_since(entry.at) < NEWS_US).collect();
     news.arrange_by(|entry| std::cmp::Reverse(weight(entry)));
-    news.into_iter().chain(last(Weight::Major)).filter(is_news).find_map(said)
+    let latest = news.into_iter().chain(last(Weight::Major)).filter(is_news).find_map(said);
+    // The commands of a removal would read like a failure.
+    let Some((at, node)) = run.removal_since(latest.as_ref().map_or(run.start(), |it| it.0)) else {
+        return latest;
+    };
+    Some((at, text(session.page.lang, "nodes-you-removed", &[("who", run.name_of(node).into())])))
 }
 
 /// Said at once when it becomes true, and not again while it stays true.

@@ -100,7 +100,7 @@ pub(crate) fn shown(session: &Session) -> Option<(usize, &Story, Option<usize>)>
         return Some((place, run.stories().all().nth(place)?, None));
     }
     let beat = beat?;
-    let story = run.stories().all().nth(beat.of.0)?;
+    let story = run.stories().all().nth(beat.of.0).filter(|it| !run.is_removed(it.of))?;
     let goes_on =
         session.playback.playing && !matches!(session.beside(), Some(Beside::Chapter(..)));
     let current = (!goes_on && beat.of.1 < story.chapters.len()).then_some(beat.of.1);

@@ -10,6 +10,7 @@ use crate::app::narration::current_story::{Beside, goes_on};
 use crate::app::narration::operation_text;
 use crate::app::run::Run;
 use crate::internal::diagnosis::Waiting;
+use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::msg::Msg;
 use crate::protocol::view::rich::Rich;
 use crate::say::{Arg, text};
@@ -18,9 +19,10 @@ use crate::sim::{Action, ContainerState};
 use crate::story::tell::Teller;
 use crate::story::{Chapter, ChapterKind, Story, StoryOutcome, ToldElection};
 
-/// A tried remedy, or the control that brings back a master that was replaced.
+/// A tried remedy. Without the Failures tab, also the control that brings back a master that was replaced.
 pub(crate) fn help(session: &Session, run: &Run, story: &Story) -> Option<Help> {
-    if run.diagnosis().waiting != Waiting::Yes
+    if session.has_tab(ControlTab::Failures)
+        || run.diagnosis().waiting != Waiting::Yes
         || !matches!(story.outcome, StoryOutcome::TookOver { .. })
     {
         return outage::remedy(session, run);

@@ -44,7 +44,8 @@ pub(super) fn draw(
 
 fn title(lang: Lang, run: &Run, progress: &MoveProgress<'_>, transfers: &[Transfer]) -> String {
     let (Transfer { from, to, .. }, count) = (&transfers[0], slot_count(transfers));
-    let has_left = run.world().node(*from).is_some_and(|node| node.cluster().known() == 1);
+    let has_left = run.is_removed(*from)
+        || run.world().node(*from).is_some_and(|node| node.cluster().known() == 1);
     let (id, who) = match progress.end {
         Some(_) if has_left => ("nodes-title-removed", from),
         Some((_, Phase::MoveStopped)) => ("nodes-title-stopped", to),

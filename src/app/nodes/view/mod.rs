@@ -9,6 +9,7 @@ mod move_form;
 pub(crate) mod verbs;
 
 use super::cluster::{self, Blocker};
+use super::request::Request;
 use crate::app::controls::drain::has_slots;
 use crate::app::run::view::server_state::Members;
 use crate::app::run::view::slot_owners;
@@ -18,6 +19,7 @@ use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::nodes::{MastersView, NodesMessage, NodesPanelView, Role};
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Topic;
+use crate::say::text;
 use crate::shapes::spec::ContainerIx;
 use verbs::{Verbs, button};
 
@@ -28,7 +30,6 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<NodesPanelVie
 #[inline(never)]
 fn panel(session: &Session, members: &Members) -> NodesPanelView {
     let verbs = Verbs::new(session);
-    let has_failed = session.nodes_panel.change.as_ref().is_some_and(|change| change.has_failed);
     let mut view = NodesPanelView {
         add_master: verbs.add("nodes-master", Role::Master),
         add_replica: verbs.add("nodes-replica", Role::Replica(None)),
@@ -36,8 +37,9 @@ fn panel(session: &Session, members: &Members) -> NodesPanelView {
         new_cluster: button(verbs.word("nodes-new"), Ok(Msg::Topic(Topic::Build).into()), None),
         move_slots: verbs
             .move_slots(session.run.as_ref().and_then(|it| cluster::entry(it.world()))),
-        note: verbs.blocker.map(|it| it.text(session)).unwrap_or_default(),
-        error: if has_failed { verbs.word("nodes-failed") } else { String::new() },
+        has_details: session.class.at.is_none(),
+        note: note(&verbs),
+        error: error(&verbs),
         form: None,
         choice: None,
         migration: None,
@@ -65,6 +67,24 @@ fn panel(session: &Session, members: &Members) -> NodesPanelView {
     view.migration = progress.as_ref().and_then(|it| migration::draw(&verbs, run, it, &hue));
     view.masters = masters::draw(session, run, members, progress.as_ref(), &hue);
     view
+}
+
+/// What holds up all changes, and how many are queued.
+fn note(verbs: &Verbs<'_>) -> String {
+    let (session, count) = (verbs.session, verbs.session.nodes_panel.queue.len());
+    let reason = Request::Add(Role::Master).blocker(session).map(|it| it.text(session));
+    let queued =
+        (0 < count).then(|| text(session.page.lang, "nodes-queued", &[("count", count.into())]));
+    reason.into_iter().chain(queued).collect::<Vec<_>>().join(" ")
+}
+
+fn error(verbs: &Verbs<'_>) -> String {
+    let panel = &verbs.session.nodes_panel;
+    match &panel.change {
+        _ if panel.is_cancelled => verbs.word("nodes-queue-cancelled"),
+        Some(change) if change.has_failed => verbs.word("nodes-failed"),
+        _ => String::new(),
+    }
 }
 
 /// Rounded to the nearest.

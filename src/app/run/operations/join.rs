@@ -29,8 +29,10 @@ impl Join {
         else {
             return Some(Phase::JoinFailed);
         };
+        let cut_off = world.service().cut_off;
         let members = || {
-            let others = world.nodes().filter(|(other, _)| *other != ix);
+            let others =
+                world.nodes().filter(|(other, _)| *other != ix && !cut_off.contains(other));
             let awake = others.filter(|(other, _)| world.state(*other) != ContainerState::Paused);
             awake.map(|(_, node)| node.cluster()).filter(|cluster| 0 < cluster.assigned())
         };

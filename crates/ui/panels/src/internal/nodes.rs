@@ -34,17 +34,17 @@ pub fn NodesPanel(
     let is_moving = view.migration.as_ref().is_some_and(|it| it.is_active);
     let is_asking = view.form.is_some() || view.choice.is_some();
     let stops = view.rebalance.message == Some(Message::Nodes(NodesMessage::Stop));
-    let is_whole = sections.has(Section::Links);
-    let move_slots =
-        html! { <ActionButton button={view.move_slots.clone()} class="btn" {on_msg} /> };
+    let has_masters = !view.masters.rows.is_empty();
+    let masters = html! { if has_masters && sections.has(Section::KeyCounts) { { charts::masters(&view.masters, *lang, &dispatch) } } };
+    let move_slots = html! { if sections.has(Section::MoveSlots) { <ActionButton button={view.move_slots.clone()} class="btn" {on_msg} /> } };
     html! {
         <div class="control-panel nodes-panel" id="nodes-panel" tabindex="-1">
-            <div class="panel-row">
+            <div class="tab-buttons">
                 if sections.has(Section::AddMaster) { <ActionButton button={view.add_master.clone()} class="btn" icon={Icon::Plus} name={word(*lang, "nodes-add-master")} {on_msg} /> }
                 if sections.has(Section::AddReplica) { <ActionButton button={view.add_replica.clone()} class="btn" icon={Icon::Plus} name={word(*lang, "nodes-add-replica")} {on_msg} /> }
                 if stops || sections.has(Section::Rebalance) { <ActionButton button={view.rebalance.clone()} class={classes!("btn", view.rebalance.is_on.then_some("pri"))} {on_msg} /> }
-                if is_whole { <ActionButton button={view.new_cluster.clone()} class="btn" {on_msg} /> }
-                if !is_whole && !is_asking && sections.has(Section::MoveSlots) { { move_slots.clone() } }
+                if sections.has(Section::Links) { <ActionButton button={view.new_cluster.clone()} class="btn" {on_msg} /> }
+                if !view.has_details && !is_asking { { move_slots.clone() } }
             </div>
             <p class="panel-note" role="status">{ &view.note }</p>
             if !view.error.is_empty() {
@@ -64,19 +64,37 @@ pub fn NodesPanel(
             } else if !is_asking {
                 { children.clone() }
             }
-            if !view.masters.rows.is_empty() {
-                if sections.has(Section::KeyCounts) { { charts::masters(&view.masters, *lang, &dispatch) } }
-                <div class="panel-row">
-                    if let Some(button) = view.migration.as_ref().and_then(|it| it.next_step.clone()) {
-                        <ActionButton {button} class="btn" {on_msg} />
-                    }
-                    if is_whole { { move_slots } }
-                </div>
+            if !view.has_details { { masters.clone() } }
+            if let Some(button) = view.migration.as_ref().and_then(|it| it.next_step.clone()) {
+                <div class="panel-row"><ActionButton {button} class="btn" {on_msg} /></div>
             }
             if view.migration.is_some() && !is_moving {
                 { children.clone() }
             }
+            if view.has_details && has_masters {
+                <Details lang={*lang}>{ masters }<div class="panel-row">{ move_slots }</div></Details>
+            }
         </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct DetailsProps {
+    #[prop_or_default]
+    pub(super) class: Classes,
+    pub(super) lang: Lang,
+    pub(super) children: Html,
+}
+
+/// The secondary content at the end of a panel, which scrolls into view when it opens.
+#[component]
+pub(super) fn Details(DetailsProps { class, lang, children }: &DetailsProps) -> Html {
+    const ID: &str = "panel-details";
+    html! {
+        <details id={ID} class={classes!(ID, class.clone())} ontoggle={|_| crate::browser::scroll_to(ID, true)}>
+            <summary>{ word(*lang, "deeds-details") }</summary>
+            { children.clone() }
+        </details>
     }
 }
 

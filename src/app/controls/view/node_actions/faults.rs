@@ -7,6 +7,7 @@ use crate::app::run::view::server_state::ProcessState;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::failures::{FailuresMessage, FaultKind};
+use crate::protocol::internal::node_menu::MenuItem;
 use crate::protocol::msg::Msg;
 use crate::say::word;
 use crate::sim::{Action, Rule, Verdict};
@@ -15,14 +16,14 @@ use crate::sim::{Action, Rule, Verdict};
 const REPLICATION_DELAY_US: u64 = 2_000_000;
 
 /// The id of a fault's name.
-pub(crate) fn label_id(kind: FaultKind) -> &'static str {
+fn label_id(kind: FaultKind) -> &'static str {
     match kind {
         FaultKind::Kill => "deed-kill",
         FaultKind::Freeze => "act-pause",
         FaultKind::CutOff => "act-isolate",
         FaultKind::CutReplication => "failures-cut-replication",
         FaultKind::SlowReplication => "failures-slow-replication",
-        FaultKind::LoseHost => "failures-lose-host",
+        FaultKind::LoseHost => "deed-power",
         FaultKind::Restart => "act-restart",
         FaultKind::Crash => "deed-crash",
         FaultKind::StopContainer => "deed-stop",
@@ -49,7 +50,10 @@ impl At<'_> {
         })
     }
 
-    /// The playground's button for a fault.
+    pub(crate) fn fault_item(&self, kind: FaultKind) -> MenuItem {
+        MenuItem::Action(Box::new(self.fault_button(kind)), self.fault(kind).says)
+    }
+
     pub(crate) fn fault_button(&self, kind: FaultKind) -> Button {
         let fault = self.fault(kind);
         let mut button = Button::from(fault.clone());

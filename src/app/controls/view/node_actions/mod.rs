@@ -1,4 +1,4 @@
-//! What can be done to a node: one table, which the menu, the Failures panel, the node details and the keyboard read.
+//! What can be done to a node: one table, which the menu, the Failures panel and the keyboard read.
 //!
 //! Each row has the field's word for it, a command with the same effect, and a sentence
 //! on what will come of it here, with the names of all that go down with it. One that cannot be done now
@@ -62,34 +62,6 @@ pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> NodeActi
     }
 }
 
-/// The same actions, with the role changes on the menu's first page and all faults on the second.
-#[inline(never)]
-pub(super) fn roles_first(
-    lang: Lang,
-    run: &Run,
-    members: &Members,
-    member: &Member,
-) -> NodeActions {
-    let at = At::new(lang, run, members, member);
-    let NodeActions { first, mut more, join } = of(lang, run, members, member);
-    let first = more.splice(..at.role_changes().count(), first).collect();
-    NodeActions { first, more, join }
-}
-
-/// The same, with only a replica's other masters on the first page.
-#[inline(never)]
-pub(super) fn replicate_first(
-    lang: Lang,
-    run: &Run,
-    members: &Members,
-    member: &Member,
-) -> NodeActions {
-    let mut actions = roles_first(lang, run, members, member);
-    let failover = actions.first.remove(0);
-    actions.more.insert(0, failover);
-    actions
-}
-
 /// What a key does to the node with this name, if it does anything.
 pub fn for_key(session: &Session, name: &str, key: &str) -> Option<Msg> {
     let run = session.run.as_ref()?;
@@ -107,7 +79,17 @@ pub(crate) fn is_offered(session: &Session, shortcut: &Msg) -> bool {
         Msg::Isolate(_) => Section::CutNetwork,
         _ => Section::Restore,
     };
-    !session.has_panels() || session.sections().has(section)
+    allows(session, section)
+}
+
+/// Whether the node menu has the verbs of a section. A lesson's part that names no section has all.
+pub(crate) fn allows(session: &Session, section: Section) -> bool {
+    session.sections().has(section) || session.class.at.is_some() && is_unlimited(session)
+}
+
+/// Whether no lesson limits the node menu to the sections that it names.
+pub(crate) fn is_unlimited(session: &Session) -> bool {
+    session.class.part_view().is_none_or(|part| part.sections.is_empty())
 }
 
 /// The node whose actions are listed.
@@ -144,6 +126,12 @@ impl<'a> At<'a> {
     fn role_changes(&self) -> impl Iterator<Item = NodeButton> {
         let failover = self.hand_over().unwrap_or_else(|| self.failover());
         std::iter::once(failover).chain(self.takeover()).chain(replicate::buttons(self))
+    }
+    pub(crate) fn other_masters(&self) -> Vec<NodeButton> {
+        replicate::buttons(self)
+    }
+    pub(crate) fn has_master(&self) -> bool {
+        self.members.master_of(self.member).is_some()
     }
     fn is_off(&self) -> Option<&'static str> {
         (self.member.state == ProcessState::Off).then_some("act-why-not-running")
@@ -376,7 +364,7 @@ impl<'a> At<'a> {
     }
 
     /// Whoever wants to relieve a master looks for that at the master; the command goes to its replica all the same.
-    fn hand_over(&self) -> Option<NodeButton> {
+    pub(crate) fn hand_over(&self) -> Option<NodeButton> {
         let follows = |other: &&Member| {
             let master = self.members.master_of(other).map(|place| self.members.0[place].ix);
             master == Some(self.ix()) && other.answers()
@@ -387,7 +375,7 @@ impl<'a> At<'a> {
         Some(self.action_with(Row { key: "", label, says, command, why_not: None, msg }, &[heir]))
     }
 
-    pub(crate) fn failover(&self) -> NodeButton {
+    fn failover(&self) -> NodeButton {
         let replica = self.member.myself().is_some_and(|line| line.flags.has(Flags::REPLICA));
         let master = self.members.master_of(self.member).map(|place| &self.members.0[place]);
         let (label, says, option) = match master {

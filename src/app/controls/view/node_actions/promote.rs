@@ -9,7 +9,7 @@ use crate::say::word;
 
 impl At<'_> {
     /// The button beside FORCE, in lists that have no submenus.
-    pub(crate) fn takeover(&self) -> Option<NodeButton> {
+    pub(super) fn takeover(&self) -> Option<NodeButton> {
         let master = &self.members.0[self.members.master_of(self.member)?];
         (self.member.answers() && !master.answers()).then(|| {
             let command = format!("{} cluster failover takeover", cli(self.run.world(), self.ix()));
