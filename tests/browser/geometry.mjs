@@ -1,7 +1,7 @@
 // Words on the stage as the browser draws them: view/width.rs guesses how wide they are before.
 
 import { check, desktop, phone, screenshot, test } from './harness.mjs';
-import { button, controlTab, press, speed, told } from './learner.mjs';
+import { controlTab, press, speed, told, traffic } from './learner.mjs';
 import { inMatrix } from './matrix.mjs';
 
 /** Every pair of words that touch, every word on a node, and every word that is cut, as they are drawn. */
@@ -83,7 +83,7 @@ for (const [name, viewport] of Object.entries({
       await look('names', total('10'));
       await add('user:11..300 {shop}:1..40');
       await look('spike', total('340'));
-      await button(page, /One hot key|핫 키 하나/).click();
+      await traffic(page, /One hot key|핫 키 하나/);
       await page.getByRole('switch').click();
       await look('traffic', '.stage-svg text:has-text("%")');
       await press(page, '7001', 'k');

@@ -75,6 +75,24 @@ test('by keyboard slots go to another master, too, and what came of it is said',
   check(await page.locator('.answer').getByText(/ASK|MOVED/).count() === 0, 'the prompt answers what nobody typed');
 });
 
+test('a boundary moves by arrow keys and by dragging', async ({ open }) => {
+  const page = await open();
+  await ready(page);
+  const selected = (hasText) => page.locator('.carried').filter({ hasText }).waitFor();
+  await page.getByRole('slider', { name: 'Slot boundary between 7001 and 7002' }).focus();
+  for (const key of ['ArrowLeft', 'Escape', 'ArrowRight', 'Shift+ArrowRight']) await page.keyboard.press(key);
+  await selected('Slots 5461–5561 → 7001');
+  await page.keyboard.press('Enter');
+  await page.getByLabel('Slots 0 to 5561: served by 7001').waitFor();
+  const [from, to] = [await onRing(page, 0), await onRing(page, 0.98)];
+  await page.mouse.move(from.x, from.y);
+  await page.mouse.down();
+  await page.mouse.move(to.x, to.y, { steps: 3 });
+  await selected('Slots 16084–16383 → 7001');
+  await page.mouse.up();
+  await page.getByLabel('Slots 16084 to 16383: served by 7001').waitFor();
+});
+
 test('a finger drags slots on a phone', async ({ open }) => {
   const page = await open({ viewport: phone, hasTouch: true, isMobile: true });
   await ready(page);
@@ -121,6 +139,7 @@ test('a slot that is typed into the form moves key by key', async ({ open }) => 
   await ready(page);
   await say(page, 'mset {score}1 a {score}2 b', 'OK');
   await controlTab(page, 'nodes');
+  await page.locator('.panel-details > summary').click();
   await button(page, 'Move slots…').click();
   await page.getByLabel('First slot').fill('5176');
   await page.locator('.panel-error').getByText('lower than the first').waitFor();

@@ -101,7 +101,7 @@ test('a line drawn around two nodes parts them from the others, and one press he
   for (const name of ['7003', '7006']) await nodeIs(page, name, 'cutoff');
   check(await page.locator('[data-node].cutoff').count() === 2, 'others are cut off as well');
   await screenshot(page, 'stage-parted-1440x900');
-  await button(page, 'Heal').click();
+  await button(page, 'Restore all').click();
   await page.locator('.cutoff').first().waitFor({ state: 'detached' });
 });
 
@@ -120,7 +120,7 @@ test('a line is drawn by keyboard, too: L leads to a node, arrows to others, Spa
   await page.keyboard.press('Space');
   await page.keyboard.press('Enter');
   for (const name of [first, second]) await nodeIs(page, name, 'cutoff');
-  await button(page, 'Heal').last().click();
+  await button(page, 'Restore all').click();
   await page.locator('.cutoff').first().waitFor({ state: 'detached' });
 });
 
@@ -312,6 +312,7 @@ test('a double click does not press the button that takes the place of the first
   await ready(page);
   for (const name of ['7004', '7005', '7006']) await press(page, name, 'p');
   await controlTab(page, 'failures');
+  await page.locator('.active-faults > summary').click();
   await button(page, 'Resume 7004').click();
   await button(page, 'Resume 7004').waitFor({ state: 'detached' });
   await button(page, 'Resume 7005').dispatchEvent('click', { detail: 2 });

@@ -1,6 +1,6 @@
 //! The keys on the ring: what is drawn at each scale and in each state, and the same counts in the other views.
 
-use crate::geometry::faults;
+use crate::geometry::{faults, labels::nearest};
 use crate::layout::Layout;
 use crate::tab::{Tab, assert_has};
 use slotlab::protocol::article::Article;
@@ -12,7 +12,6 @@ use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{NarrationPace, StageKind};
 use slotlab::protocol::view::diagram::Shape;
 use slotlab::say::Lang;
-use slotlab::session::class::ClassMsg;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
@@ -20,6 +19,7 @@ use slotlab::sim::{Action, Place};
 use slotlab::words::Slot;
 
 const LAPTOP: (f64, f64) = (880.0, 515.0);
+const COUNTS: [&str; 3] = ["95", "101", "104"];
 const PHONES: [(f64, f64); 2] = [(390.0, 290.0), (390.0, 264.0)];
 
 fn add(tab: &mut Tab, pattern: &str) {
@@ -57,23 +57,59 @@ fn headline(tab: &Tab) -> String {
     tab.page().data.headline.map(|it| format!("{} {}", it.lead, it.rest)).expect("a headline")
 }
 
-/// Each node has its count, and no text covers another.
+/// Each of the three shards has one figure, beside its master, and no text covers another.
 #[track_caller]
-fn assert_all_counts_fit(tab: &mut Tab) {
-    for size in PHONES.into_iter().chain([LAPTOP]) {
+fn assert_figures(tab: &mut Tab, figures: [&str; 3]) {
+    for size in PHONES.into_iter().chain([(440.0, 330.0), (360.0, 230.0), LAPTOP]) {
         for lang in [Lang::Ko, Lang::En] {
             (tab.session.page.stage, tab.session.page.lang) = (size, lang);
-            let (view, labels) = (tab.page(), tab.labels());
-            assert_eq!(faults(&view.stage), Vec::<String>::new());
-            for count in ["95", "101", "104"] {
-                assert_eq!(
-                    labels.iter().filter(|it| it.contains(count)).count(),
-                    2,
-                    "{size:?}: {labels:?}"
-                );
-            }
+            let stage = tab.page().stage;
+            assert_eq!(faults(&stage), Vec::<String>::new());
+            let figured = stage
+                .labels
+                .iter()
+                .filter(|it| figures.iter().any(|figure| it.lines[0].text.contains(figure)));
+            let mut found: Vec<_> =
+                figured.map(|it| (nearest(&stage, it).name.as_str(), &it.lines[0].text)).collect();
+            found.sort();
+            let names: Vec<_> = found.iter().map(|it| it.0).collect();
+            assert_eq!(names, ["7001", "7002", "7003"], "{size:?}: {:?}", tab.labels());
+            assert!(
+                found.iter().zip(figures).all(|(it, figure)| it.1.contains(figure)),
+                "{found:?}"
+            );
         }
     }
+}
+
+#[test]
+fn a_replica_has_a_count_only_while_it_differs() {
+    let mut tab = with_keys("user:1..300");
+    tab.skip(10_000);
+    assert_figures(&mut tab, COUNTS);
+    tab.send(Msg::Isolate(tab.node("7004")));
+    add(&mut tab, "score");
+    assert_has(&texts(&tab), "96 keys\nmaster");
+    assert_has(&texts(&tab), "95 keys\ncut off");
+}
+
+#[test]
+fn a_master_that_took_the_slots_of_a_removed_one_is_not_new() {
+    let mut tab = with_keys("user:1..300");
+    tab.send(Msg::MoveSlots { first: 0, last: 5460, to: tab.node("7002") });
+    tab.play(60);
+    tab.say("redis-cli -p 7001 cluster reset hard");
+    tab.kill("7001");
+    assert_has(&texts(&tab), "196 keys\nmaster · 10,923 slots");
+    assert!(!texts(&tab).contains("new master"));
+}
+
+#[test]
+fn the_dots_stay_while_a_key_is_hashed() {
+    let mut tab = with_keys("user:1..300");
+    tab.send(Msg::Hash(slotlab::protocol::msg::hashing::HashMsg::Show("score".into())));
+    assert_eq!(drawn(&tab, KeyMark::Served), 300);
+    assert_has(&texts(&tab), "score\nslot 5176");
 }
 
 #[test]
@@ -194,9 +230,8 @@ fn a_hot_key_has_a_callout_and_each_node_its_share() {
     let mut tab = with_keys("user:1..300");
     let geometry = tab.view().stage.ring;
     assert!(400.0 <= 2.0 * geometry.radius + geometry.band);
-    assert_all_counts_fit(&mut tab);
     tab.dispatch(Message::Keys(KeysMessage::Select("user:46".into())));
-    assert_has(&texts(&tab), "user:46\nslot 16012");
+    assert_has(&texts(&tab), "user:46");
     assert_eq!(tab.view().stage.keys[0].slot, 16012);
     tab.dispatch(Message::Keys(KeysMessage::Traffic(TrafficMode::Hot)));
     tab.skip(10_000);
@@ -205,9 +240,9 @@ fn a_hot_key_has_a_callout_and_each_node_its_share() {
         headline(&tab),
         format!("One key keeps one shard busy. 7003 serves {share}% of requests.")
     );
-    assert_has(&texts(&tab), &format!("104 keys\nmaster · {share}% of requests"));
+    assert_has(&texts(&tab), &format!("{share}% of requests\nmaster"));
     assert_has(&texts(&tab), "user:46\nhot");
-    assert_all_counts_fit(&mut tab);
+    assert_figures(&mut tab, ["%"; 3]);
 }
 
 #[test]
@@ -221,12 +256,9 @@ fn without_a_majority_keys_and_the_last_arc_are_hollow_in_every_view() {
         (drawn(&tab, KeyMark::Unavailable), &*tab.page().data.status),
         (300, "no key is served")
     );
-    for part in [
-        "300 unavailable\n0 lost",
-        "master, had 95 keys",
-        "Not serving\nmaster, 104 keys",
-        "a copy exists",
-    ] {
+    for part in
+        ["300 unavailable\n0 lost", "had 95 keys\ndown", "104 keys\nnot serving", "a copy exists"]
+    {
         assert_has(&texts(&tab), part);
     }
     assert!(
@@ -235,7 +267,7 @@ fn without_a_majority_keys_and_the_last_arc_are_hollow_in_every_view() {
             .iter()
             .any(|it| matches!(it, Shape::Path(class, _) if class == "arc-hollow"))
     );
-    assert_all_counts_fit(&mut tab);
+    assert_figures(&mut tab, COUNTS);
     for view in [StageKind::Hosts, StageKind::Slots] {
         tab.show(view);
         assert_eq!(tab.tables().pop().expect("a table").rows[0], ["0–5460", "0", "95", "0"]);
@@ -288,7 +320,7 @@ fn a_large_cluster_has_a_tick_for_each_shard_and_at_most_eight_labels() {
     let counts = |tab: &Tab| tab.labels().iter().filter(|it| it.contains(" key")).count();
     assert_eq!(tab.view().stage.discs.iter().filter(|it| it.class.contains("as-tick")).count(), 20);
     assert_eq!(counts(&tab), 1);
-    assert_has(&texts(&tab), "fullest master");
+    assert_has(&texts(&tab), "fullest");
     tab.page().data.nodes.iter().step_by(4).for_each(|node| tab.kill(&node.name));
     assert!((5..=8).contains(&counts(&tab)), "{:?}", tab.labels());
 }
@@ -322,14 +354,6 @@ fn routine_gossip_is_not_drawn() {
     tab.play(3);
     let packets = slotlab::view::moment::draw(&tab.session, &tab.view()).packets;
     assert!(packets.flights.is_empty() && packets.ghosts.is_empty(), "{packets:?}");
-}
-
-#[test]
-fn a_lesson_shows_no_counts() {
-    let mut tab = with_keys("user:1..300");
-    tab.send(Msg::Dialog(Some(slotlab::session::page::Dialog::Lessons)));
-    tab.send(Msg::Class(ClassMsg::Enter("spare".into())));
-    assert_eq!(tab.page().data, Default::default());
 }
 
 #[test]

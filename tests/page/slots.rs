@@ -1,6 +1,8 @@
 //! Slots that a learner takes from the ring and gives to another master.
 
 use slotlab::compose::labs;
+use slotlab::internal::page;
+use slotlab::protocol::internal::{Message, nodes::NodesMessage};
 use slotlab::session::handful::SlotsMsg;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
@@ -192,4 +194,32 @@ fn slots_that_nobody_answers_for_cannot_be_taken_and_it_says_why() {
     session.update(Msg::Slots(SlotsMsg::Over(Some(server(&session, 1)))));
     session.update(Msg::Slots(SlotsMsg::Drop));
     assert!(session.moving.is_none());
+}
+
+#[test]
+fn a_moved_boundary_gives_the_slots_that_it_passes_to_the_neighbour() {
+    let mut session = lab();
+    let boundaries = page::view(&session).data.ring.expect("a ring").boundaries;
+    assert_eq!(boundaries.iter().map(|it| it.slot).collect::<Vec<_>>(), [0, 5461, 10923]);
+    let shift = |session: &mut Session, at, offset| {
+        session.update(Msg::Slots(SlotsMsg::Take { at, key: None, carried: true }));
+        for offset in [-7, offset] {
+            page::dispatch(session, Message::Nodes(NodesMessage::ShiftBoundary(offset)));
+        }
+        view::of(session).stage.hand.expect("slots are selected").says
+    };
+    shift(&mut session, 5461, 0);
+    session.update(Msg::Slots(SlotsMsg::Drop));
+    assert!(session.moving.is_none());
+    for (at, offset, says) in [
+        (5461, 100, "Slots 5461–5560 → 7001"),
+        (5461, i16::MAX, "Slots 5461–10922 → 7001"),
+        (10923, i16::MIN, "Slots 5461–10922 → 7003"),
+        (0, -100, "Slots 16284–16383 → 7001"),
+    ] {
+        assert_eq!(shift(&mut session, at, offset), says);
+    }
+    session.update(Msg::Slots(SlotsMsg::Drop));
+    pass(&mut session, 15);
+    assert!(owns(&session, 0, 16284) && owns(&session, 0, 16383) && owns(&session, 2, 16283));
 }

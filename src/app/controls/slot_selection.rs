@@ -59,6 +59,22 @@ impl Handful {
             at,
         }
     }
+    /// Selects the slots that change their master if the boundary at which these were taken moves by `offset`.
+    pub(crate) fn shift_boundary(&mut self, run: &Run, offset: i16) {
+        let (after, before) = (self.at, self.at.checked_sub(1).unwrap_or(Slot::COUNT - 1));
+        let (from, to) = if offset < 0 { (before, after) } else { (after, before) };
+        let (taken, more) =
+            (Handful::take(run, from, None), offset.unsigned_abs().saturating_sub(1));
+        let slots = if offset < 0 {
+            (from.saturating_sub(more).max(taken.run.0), from)
+        } else {
+            (from, (from + more).min(taken.run.1))
+        };
+        let target =
+            Slot::new(to).and_then(|slot| owner(run, slot)).filter(|it| taken.takers.contains(it));
+        let (takers, over) = (target.into_iter().collect(), target.filter(|_| offset != 0));
+        *self = Handful { slots, takers, over, carried: true, at: after, ..taken };
+    }
     /// Whether there are more slots beside them that could go with them.
     pub fn is_part(&self) -> bool {
         self.key.is_none() && piece(self.run, self.at) != self.run

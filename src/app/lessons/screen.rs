@@ -43,11 +43,6 @@ impl Class {
         self.part_view().is_none_or(PartView::offers_all)
     }
 
-    /// Whether the ring is a lesson's own, without key dots.
-    pub(crate) fn has_plain_ring(&self) -> bool {
-        self.at.is_some() && self.part_view().is_none_or(|it| !it.has_data)
-    }
-
     /// A lesson explains joins and migrations itself, unless the Nodes panel or the key dots show them.
     pub(crate) fn ignores_operations(&self) -> bool {
         let shows = |view: &PartView| view.has_data || view.tabs.contains(&ControlTab::Nodes);

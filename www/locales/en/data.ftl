@@ -29,13 +29,16 @@ data-spike = all in slot { $slot }
 ## Beside nodes
 
 data-share = { $count }% of requests
-    .short = { $count }% req.
-data-not-serving = Not serving
-data-only-copy = replica, the only copy
-    .short = only copy
+    .unit = of requests
+data-slots = { $number } { $count ->
+    [one] slot
+   *[other] slots
+}
+data-not-serving = not serving
+data-only-copy = only copy
 data-no-slots = no slots
 data-no-member = not a member
-data-fullest = fullest master
+data-fullest = fullest
 
 ## Legend and table
 

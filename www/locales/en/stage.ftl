@@ -2,11 +2,6 @@
 
 ring-title = 16,384 slots
 ring-says = every key hashes to one
-arc-served = { $first }–{ $last }
-arc-silent = { $first }–{ $last } no reply
-arc-held = { $first }–{ $last } writes paused
-arc-read-only = { $first }–{ $last } no writes
-arc-refused = { $first }–{ $last } rejected
 arc-unassigned = { $first }–{ $last } no master
 arc-says-served = Slots { $first } to { $last }: served by { $owner }.
 arc-says-silent = Slots { $first } to { $last }: { $owner } is not responding, so they are unavailable.
@@ -16,8 +11,6 @@ arc-says-cut = Slots { $first } to { $last }: { $owner } is running, but a parti
 arc-says-refused = Slots { $first } to { $last }: { $owner } rejects commands: { $error }.
 arc-says-unowned = Slots { $first } to { $last } are not assigned to a master yet.
 key-says = The key { $key } hashes to slot { $slot }.
-key-says-in = The key { $key } hashes to slot { $slot }, on node { $owner }.
-key-in = { $key }, on { $owner }
 way-to = → { $to }
 way-to-says = { $count ->
     [one] Slot { $first } is
@@ -34,6 +27,8 @@ hand-slots = { $count ->
 hand-part-of = of slots { $first }–{ $last }, on { $owner }
 hand-key-of = a key in slot { $slot }, on { $owner }
 hand-count = { $count } slots
+boundary = Slot boundary between { $before } and { $after }
+    .keys = Arrow keys select slots. Enter moves them.
 hand-to = Move to
 hand-to-whom = Move to { $name }
 hand-says = Keys move with their slot. The old master redirects clients: ASK during the migration, then MOVED.
@@ -43,31 +38,18 @@ hand-no-owner = No node serves these slots, so they cannot be moved.
 
 ## Beside nodes
 
-master = master
-master-says = serves slots { $first }–{ $last }
 master-holds = writes paused
-old-master = Replaced
-old-master-says = unaware of the failover
+old-master = replaced
 master-read-only = rejects writes
-master-refuses = rejects all keys
-master-unreached = unreachable from the host
-master-says-many = serves { $count } slots
+no-replica = no replica
 new-master = new master
 replica-of = replica of { $master }
-replica-says = has a copy of its keys
 replica-alone-says = replication link down
 copying = syncing
-copying-says = full resync from { $master }
 candidate = candidate
 candidate-votes = { $votes } of { $needed } votes counted
 cut-off = cut off
-cut-off-master = running, rejects commands
-cut-off-serves = unaware of the partition
-cut-off-replica = falling behind { $master }
-cut-off-orphan = cannot take over from { $master }
-cut-off-follows = still replicates { $master }
 no-port = unreachable
-no-port-says = announced address unreachable
 tag-fail = FAIL
 tag-fail-one = FAIL: { $who }’s view
 tag-fail-some = FAIL: { $count } nodes’ view

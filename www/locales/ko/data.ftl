@@ -20,13 +20,13 @@ data-spike = 모두 슬롯 { $slot }
 ## 노드 옆
 
 data-share = 요청의 { $count }%
-    .short = 요청 { $count }%
+    .unit = 요청 비율
+data-slots = 슬롯 { $number }개
 data-not-serving = 요청 거부
-data-only-copy = 레플리카, 유일한 사본
-    .short = 유일한 사본
+data-only-copy = 유일한 사본
 data-no-slots = 슬롯 없음
 data-no-member = 클러스터 밖
-data-fullest = 키가 가장 많은 마스터
+data-fullest = 가장 많음
 
 ## 범례와 표
 

@@ -2,11 +2,6 @@
 
 ring-title = 슬롯 16,384개
 ring-says = 모든 키는 그중 하나로 해시됩니다
-arc-served = { $first }–{ $last }
-arc-silent = { $first }–{ $last } 응답 없음
-arc-held = { $first }–{ $last } 쓰기 대기
-arc-read-only = { $first }–{ $last } 쓰기 거부
-arc-refused = { $first }–{ $last } 거부
 arc-unassigned = { $first }–{ $last } 담당 없음
 arc-says-served = 슬롯 { $first }–{ $last }: { JOSA($owner, "이", "가") } 담당합니다.
 arc-says-silent = 슬롯 { $first }–{ $last }: 담당인 { JOSA($owner, "이", "가") } 응답하지 않아 사용할 수 없습니다.
@@ -16,8 +11,6 @@ arc-says-cut = 슬롯 { $first }–{ $last }: { JOSA($owner, "은", "는") } 실
 arc-says-refused = 슬롯 { $first }–{ $last }: { JOSA($owner, "이", "가") } 거부합니다: { $error }.
 arc-says-unowned = 슬롯 { $first }–{ $last }: 아직 담당 마스터가 없습니다.
 key-says = 키 { JOSA($key, "은", "는") } 슬롯 { $slot }에 해시됩니다.
-key-says-in = 키 { JOSA($key, "은", "는") } 슬롯 { $slot }에 해시되며, { $owner } 노드에 있습니다.
-key-in = { $key } · { $owner }
 way-to = → { $to }
 way-to-says = 슬롯 { $count ->
     [one] { JOSA($first, "을", "를") }
@@ -34,6 +27,8 @@ hand-slots = { $count ->
 hand-part-of = { $owner }의 슬롯 { $first }–{ $last } 중 일부
 hand-key-of = { $owner }의 슬롯 { $slot }에 있는 키
 hand-count = { $count }개
+boundary = { JOSA($before, "과", "와") } { $after } 사이의 슬롯 경계
+    .keys = 화살표 키로 슬롯을 고르고 Enter로 옮기세요.
 hand-to = 옮길 마스터
 hand-to-whom = { JOSA($name, "으로", "로") } 옮기기
 hand-says = 슬롯의 키도 함께 옮깁니다. 그동안 이전 마스터에 요청하면 ASK, 다 옮기면 MOVED로 안내합니다.
@@ -43,31 +38,18 @@ hand-no-owner = 이 슬롯을 담당하는 노드가 응답하지 않아 옮길 
 
 ## 노드 옆에
 
-master = 마스터
-master-says = 슬롯 { $first }–{ $last } 담당
 master-holds = 쓰기 일시 중지
 old-master = 교체됨
-old-master-says = 페일오버를 아직 모름
 master-read-only = 쓰기를 거부함
-master-refuses = 모든 키를 거부함
-master-unreached = 호스트의 클라이언트와 끊김
-master-says-many = 슬롯 { $count }개 담당
+no-replica = 레플리카 없음
 new-master = 새 마스터
 replica-of = { $master }의 레플리카
-replica-says = 같은 데이터를 갖고 있음
 replica-alone-says = 마스터와 연결되지 않음
 copying = 동기화 중
-copying-says = { $master }에서 전체 동기화 중
 candidate = 후보
 candidate-votes = { $votes }표 획득({ $needed }표 필요)
 cut-off = 격리됨
-cut-off-master = 살아 있지만 명령을 거부함
-cut-off-serves = 단절을 아직 모름
-cut-off-replica = { $master }의 데이터가 점점 뒤처짐
-cut-off-orphan = { JOSA($master, "을", "를") } 이어받을 수 없음
-cut-off-follows = { JOSA($master, "을", "를") } 계속 복제함
 no-port = 닿지 않음
-no-port-says = 알리는 주소로 접속 불가
 tag-fail = FAIL
 tag-fail-one = FAIL: { $who }의 판단
 tag-fail-some = FAIL: 노드 { $count }개의 판단

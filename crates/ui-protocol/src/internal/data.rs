@@ -7,7 +7,7 @@ use crate::view::labels::Area;
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
-/// Empty while a lesson is open or nothing runs.
+/// Empty while nothing runs, and without counts while a lesson hides the keys.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct DataView {
     pub headline: Option<Headline>,
@@ -15,7 +15,6 @@ pub struct DataView {
     pub status: String,
     pub totals: KeyTotals,
     pub nodes: Vec<NodeData>,
-    /// None in the topic "Hash a key", whose ring shows the typed keys.
     pub ring: Option<DataRing>,
 }
 
@@ -102,14 +101,26 @@ pub struct DataRing {
     pub columns: Vec<Column>,
     pub dots: Vec<Dot>,
     pub paths: Vec<KeyPath>,
-    /// Hollow arcs, shard ticks and the scale.
+    /// Hollow arcs and the scale.
     pub background: Vec<Shape>,
-    /// Totals, callout lines, share bars and the legend.
+    /// Totals, callout lines and the legend.
     pub foreground: Vec<Shape>,
     pub transfers: Vec<Transfer>,
+    pub boundaries: Vec<Boundary>,
     pub add_button: Option<AddButton>,
     /// The summary for a screen reader.
     pub spoken: String,
+}
+
+/// A boundary between the slots of two masters, which can be moved.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Boundary {
+    /// The first slot after it.
+    pub slot: u16,
+    /// The least and the greatest number of slots by which it can move clockwise.
+    pub limits: (i16, i16),
+    pub path: String,
+    pub label: String,
 }
 
 /// A stack, a bar, or the spike of a crowded slot.

@@ -84,9 +84,6 @@ pub fn DiscView(DiscViewProps { disc, on_msg, on_point }: &DiscViewProps) -> Htm
                 }
                 <text class={classes!("port", face.class())} y="4.5">{ &disc.name }</text>
             }
-            if let Some(count) = disc.count {
-                <text class="port t12 mono b" y="4.5">{ count }</text>
-            }
         </g>
     }
 }

@@ -1,18 +1,20 @@
-//! Dragging on the ring: slots, or a replica, onto a master. A press on an arc opens a card with the masters instead.
+//! Dragging on the ring: slots or a replica onto a master, or a boundary along the band. A press on an arc opens a card instead.
 
+use crate::boundary::use_boundaries;
 use crate::browser;
 use crate::focus::{on_left, use_visit};
 use crate::menu::step;
 use crate::place::use_place;
 use crate::shared::Shared;
 use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::data::Boundary;
 use slotlab_protocol::internal::nodes::NodesMessage;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::handful::SlotsMsg;
 use slotlab_protocol::msg::hashing::HashMsg;
 use slotlab_protocol::say::{Lang, text, word};
 use slotlab_protocol::shapes::spec::ContainerIx;
-use slotlab_protocol::view::curve::Point;
+use slotlab_protocol::view::curve::{Point, angle_of};
 use slotlab_protocol::view::hand::{Grip, MoveCard};
 use slotlab_protocol::view::stage::Stage;
 use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
@@ -24,6 +26,8 @@ use yew::prelude::*;
 const STILL: f64 = 8.0;
 /// So far above the pointer stands what it carries: a finger covers what is below it. In pixels.
 const ABOVE: f64 = 26.0;
+/// A dragged boundary moves by multiples of so many slots.
+const BOUNDARY_STEP: i16 = 50;
 
 /// What a pointer does on the ring.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -38,21 +42,49 @@ enum Grasp {
     Dropped,
     PressedReplica(Point, ContainerIx),
     DragsReplica,
+    /// It is pressed on the boundary before this slot.
+    PressedBoundary(Point, u16),
+    /// It has moved that boundary by so many slots.
+    DragsBoundary(u16, i16),
+}
+
+/// The number of slots from `slot` to the angle of a point, clockwise. Of the two ways round, it is the one nearer to `last`.
+fn slots_to(stage: &Stage, slot: u16, at: Point, last: i16) -> i16 {
+    let (center, last) = (stage.ring.center, f64::from(last) * angle_of(1));
+    let angle = (at.x - center.x).atan2(center.y - at.y).to_degrees() - angle_of(slot);
+    ((last + (angle - last + 180.0).rem_euclid(360.0) - 180.0) / angle_of(1)) as i16
+}
+
+/// Whether a point of the band is on a boundary. The middle third of a short arc still drags that arc.
+fn is_on_boundary(stage: &Stage, boundary: &Boundary, at: Point) -> bool {
+    /// In pixels.
+    const REACH: f64 = 14.0;
+    let offset = slots_to(stage, boundary.slot, at, 0);
+    angle_of(offset.unsigned_abs()).to_radians() * stage.ring.radius < REACH
+        && (boundary.limits.0 / 3..=boundary.limits.1 / 3).contains(&offset)
 }
 
 impl Grasp {
-    fn pressed(stage: &Stage, replicas: &[ContainerIx], at: Point) -> Grasp {
+    fn pressed(
+        stage: &Stage,
+        replicas: &[ContainerIx],
+        boundaries: &[Boundary],
+        at: Point,
+    ) -> Grasp {
         let replica =
             stage.disc_at(at).filter(|it| it.count.is_none() && replicas.contains(&it.ix));
         match (stage.grip_at(at), replica) {
-            (Some(grip), _) => Grasp::Pressed(at, grip),
+            (Some(grip), _) => match boundaries.iter().find(|it| is_on_boundary(stage, it, at)) {
+                Some(boundary) if grip.key.is_none() => Grasp::PressedBoundary(at, boundary.slot),
+                _ => Grasp::Pressed(at, grip),
+            },
             (None, Some(disc)) => Grasp::PressedReplica(at, disc.ix),
             (None, None) => Grasp::Nothing,
         }
     }
 
     fn is_dragging(&self) -> bool {
-        matches!(self, Grasp::Carries(_) | Grasp::DragsReplica)
+        matches!(self, Grasp::Carries(_) | Grasp::DragsReplica | Grasp::DragsBoundary(..))
     }
 
     /// The pointer has moved. Returns the messages for that.
@@ -68,7 +100,15 @@ impl Grasp {
                     .push(Message::Nodes(NodesMessage::HoldReplica { replica, is_dragged: true }));
                 *self = Grasp::DragsReplica;
             }
+            Grasp::PressedBoundary(from, slot) if STILL < from.distance(to) => {
+                messages.push(Grip { slot, key: None }.take(true).into());
+                *self = Grasp::DragsBoundary(slot, 0);
+            }
             _ => {}
+        }
+        if let Grasp::DragsBoundary(slot, offset) = self {
+            *offset = slots_to(stage, *slot, to, *offset) / BOUNDARY_STEP * BOUNDARY_STEP;
+            messages.push(Message::Nodes(NodesMessage::ShiftBoundary(*offset)));
         }
         if let Grasp::Carries(over) = self
             && *over != stage.under(to)
@@ -82,8 +122,12 @@ impl Grasp {
     /// The pointer was released at a point, or cancelled.
     fn released(&mut self, stage: &Stage, at: Option<Point>) -> Option<Message> {
         let message = match (&self, at) {
-            (Grasp::Carries(_), Some(_)) => Some(Msg::Slots(SlotsMsg::Drop).into()),
-            (Grasp::Carries(_), None) => Some(Msg::Slots(SlotsMsg::Leave).into()),
+            (Grasp::Carries(_) | Grasp::DragsBoundary(..), Some(_)) => {
+                Some(Msg::Slots(SlotsMsg::Drop).into())
+            }
+            (Grasp::Carries(_) | Grasp::DragsBoundary(..), None) => {
+                Some(Msg::Slots(SlotsMsg::Leave).into())
+            }
             (Grasp::DragsReplica, _) => {
                 Some(Message::Nodes(NodesMessage::DropReplica(at.and_then(|at| stage.under(at)))))
             }
@@ -115,7 +159,7 @@ pub struct Hands {
 pub fn use_hands(layer: &NodeRef, stage: &Shared<Stage>, on_msg: &Callback<Msg>) -> Hands {
     let grasp = use_mut_ref(Grasp::default);
     let dispatch = use_dispatch(on_msg);
-    let drag = use_context_parts().node_drag;
+    let (drag, boundaries) = (use_context_parts().node_drag, use_boundaries());
     let at = use_state_eq(Point::default);
     let place = {
         let (layer, width) = (layer.clone(), stage.width);
@@ -126,8 +170,8 @@ pub fn use_hands(layer: &NodeRef, stage: &Shared<Stage>, on_msg: &Callback<Msg>)
         Callback::from(move |event: PointerEvent| {
             let point = place(event.client_x(), event.client_y());
             let free = event.is_primary() && event.button() == 0 && !stage.drawing;
-            *grasp.borrow_mut() =
-                if free { Grasp::pressed(&stage, &drag.replicas, point) } else { Grasp::Nothing };
+            let pressed = Grasp::pressed(&stage, &drag.replicas, &boundaries, point);
+            *grasp.borrow_mut() = if free { pressed } else { Grasp::Nothing };
         })
     };
     let moved = {

@@ -8,8 +8,8 @@ pub fn label(label: &Label) -> Html {
     let area = label.area;
     html! {
         <>
-            if let (Some(pill), Some((from, to))) = (label.pill, label.tail) {
-                <path class={format!("tail tag-{pill}")} d={format!("M{:.1} {:.1}L{:.1} {:.1}", from.x, from.y, to.x, to.y)} />
+            if let Some((from, to)) = label.tail {
+                <path class={label.pill.map_or("key-callout".into(), |pill| format!("tail tag-{pill}"))} d={format!("M{:.1} {:.1}L{:.1} {:.1}", from.x, from.y, to.x, to.y)} />
             }
             if let Some(pill) = label.pill {
                 <rect class={format!("tag-{pill}")} x={area.x.to_string()} y={area.y.to_string()}

@@ -6,6 +6,7 @@ use slotlab_ui_kit::{
     browser, carry, dialog, focus, glyph, icon, input, partition, parts, picture, shared, term,
 };
 
+mod boundary;
 #[doc(hidden)]
 pub mod controls;
 mod data;

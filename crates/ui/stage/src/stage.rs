@@ -1,5 +1,6 @@
 //! The stage: the ring, its nodes, the client and the packets between them.
 
+use crate::boundary::{Boundaries, FocusedBoundary};
 use crate::data::{KeyLabels, KeyLayer};
 use crate::disc::DiscView;
 use crate::hand::{Carried, ReplicaHint, ReplicaTargets, SlotCard, use_hands};
@@ -10,7 +11,7 @@ use crate::partition::LineLayer;
 use crate::pointed::{Explained, Pointed, Pointing, use_tip};
 use crate::shared::Shared;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::say::Lang;
+use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::client::ClientSign;
 use slotlab_protocol::view::hand::Grip;
 use slotlab_protocol::view::packets::Packets;
@@ -43,6 +44,7 @@ pub fn StageView(props: &StageViewProps) -> Html {
     let layer = use_node_ref();
     let hands = use_hands(&layer, stage, on_msg);
     let fold = on_msg.reform(|_: MouseEvent| Msg::Unfold(None));
+    let focused = use_state_eq(FocusedBoundary::default);
     let opened = use_state_eq(|| None::<u64>);
     let on_open = {
         let opened = opened.clone();
@@ -63,7 +65,8 @@ pub fn StageView(props: &StageViewProps) -> Html {
             onpointerdown={hands.down} onpointermove={hands.moved} onpointerup={hands.up}
             onpointercancel={hands.cancel}>
             <rect class="ground" width="100%" height="100%" onclick={fold} />
-            <Fixed {stage} on_point={&on_point} on_grip={hands.press} {on_msg} />
+            <Fixed {stage} on_point={&on_point} on_grip={&hands.press} {on_msg} />
+            <Boundaries focused={focused.clone()} on_grip={hands.press} {on_msg} />
             <PacketWays packets={packets} />
             { for stage.discs.iter().map(|disc| {
                 html! { <DiscView key={disc.ix.0} disc={disc.clone()} on_msg={on_msg} on_point={&on_point} /> }
@@ -78,6 +81,8 @@ pub fn StageView(props: &StageViewProps) -> Html {
         <ReplicaHint {stage} at={hands.at} />
         if let Some(flight) = chosen {
             <PacketMenu flight={flight.clone()} {on_msg} {on_close} />
+        } else if focused.is_some() {
+            <Carried says={carried.map_or_else(|| word(*lang, "boundary.keys"), |it| it.says.clone())} at={stage.ring.center} width={stage.width} />
         } else if let Some(hand) = carried {
             <Carried says={hand.says.clone()} at={hands.at} width={stage.width} />
         } else if let Some(card) = card {
@@ -118,7 +123,6 @@ fn Fixed(FixedProps { stage, on_point, on_grip, on_msg }: &FixedProps) -> Html {
             <KeyLayer {covered} {on_msg} />
             // Yew matches children from the end: a changing number of them would remount the keys.
             <>
-            { for stage.bounds.iter().map(|path| html! { <path class="bound" d={path.clone()} /> }) }
             { for stage.on_the_way.iter().enumerate().map(|(nth, way)| html! {
                 <Explained what={Pointed::Trip(nth)} says={way.says.clone()} {on_point} {covered}>
                     <path class={classes!("on-the-way", way.hue)} d={way.path.clone()} />

@@ -3,12 +3,9 @@
 //! It is played in a session that nobody sees, and the director says how long each chapter stands. Absent: the
 //! drawing (`ui::still`).
 
-pub use slotlab_protocol::view::reel::{Look, Reel, STAGE, Shot};
+pub(crate) use slotlab_protocol::view::reel::{Look, Reel, STAGE, Shot};
 
 use crate::app::effects::Kept;
-use crate::app::run::view::server_state::Members;
-use crate::app::stage::view::current;
-use crate::app::stage::view::layout::RingStyle;
 use crate::app::{Session, view};
 use crate::protocol::article::Article;
 use crate::protocol::internal::data::DataView;
@@ -21,41 +18,19 @@ const REST: u64 = 3_000;
 /// No failure is told for longer than this, in frames.
 const MAX: usize = 300;
 
-/// Plays a recording: a link, or the text of a file. An error is a sentence.
-pub fn of(recording: &str, look: Look) -> Result<Reel, String> {
-    record(recording, look, RingStyle::Plain).map(|(reel, _)| reel)
-}
-
-/// Also returns the keys of each shot.
+/// Plays a recording, which is a link or the text of a file. Also returns the keys of each shot.
 pub(crate) fn with_data(recording: &str, look: Look) -> Result<(Reel, Vec<DataView>), String> {
-    record(recording, look, RingStyle::Data)
-}
-
-fn record(recording: &str, look: Look, style: RingStyle) -> Result<(Reel, Vec<DataView>), String> {
     let mut session = open(recording, look)?;
-    let shots =
-        if look.moves { failure(&mut session, style)? } else { vec![shot(&session, style)] };
+    let shots = if look.moves { failure(&mut session)? } else { vec![shot(&session)] };
     let (shots, data) = shots.into_iter().unzip();
     Ok((Reel { look, shots }, data))
 }
 
 /// The same for the moment on the page, in the language and theme that were chosen for an article.
-pub fn of_session(session: &Session, moves: bool) -> Option<Reel> {
-    record_session(session, moves, RingStyle::Plain).map(|(reel, _)| reel)
-}
-
 pub(crate) fn session_with_data(session: &Session, moves: bool) -> Option<(Reel, Vec<DataView>)> {
-    record_session(session, moves, RingStyle::Data)
-}
-
-fn record_session(
-    session: &Session,
-    moves: bool,
-    style: RingStyle,
-) -> Option<(Reel, Vec<DataView>)> {
     let page = session.embedding.as_ref()?.article.dress(session.page.clone());
     let look = Look { lang: page.lang, theme: page.theme, moves };
-    record(&session.recording()?.to_json(), look, style).ok()
+    with_data(&session.recording()?.to_json(), look).ok()
 }
 
 /// The run at its last moment, as an article shows it: nothing is kept, and nobody is greeted.
@@ -77,7 +52,7 @@ fn open(recording: &str, look: Look) -> Result<Session, String> {
 }
 
 /// The last failure, as the director tells it.
-fn failure(session: &mut Session, style: RingStyle) -> Result<Vec<(Shot, DataView)>, String> {
+fn failure(session: &mut Session) -> Result<Vec<(Shot, DataView)>, String> {
     let first = view::of(session).chapters.boxes.first().and_then(|chapter| chapter.of);
     let (story, chapter) =
         first.ok_or("nothing failed in this run, so there is nothing that moves")?;
@@ -85,14 +60,14 @@ fn failure(session: &mut Session, style: RingStyle) -> Result<Vec<(Shot, DataVie
     // First what there is to lose.
     session.update(Msg::Nudge(-1_000));
     let title = view::of(session).top.state;
-    let (before, data) = shot(session, style);
+    let (before, data) = shot(session);
     let mut frames = vec![(Shot { title, says: String::new(), lasts: REST / 2, ..before }, data)];
     session.update(Msg::Chapter(story, chapter));
     if !session.playback.playing {
         session.update(Msg::TogglePlay);
     }
     while frames.len() < MAX {
-        frames.push(shot(session, style));
+        frames.push(shot(session));
         if session.playback.director.is_done() {
             break;
         }
@@ -104,11 +79,9 @@ fn failure(session: &mut Session, style: RingStyle) -> Result<Vec<(Shot, DataVie
     Ok(frames)
 }
 
-fn shot(session: &Session, style: RingStyle) -> (Shot, DataView) {
+fn shot(session: &Session) -> (Shot, DataView) {
     let mut view = view::of(session);
-    if let (RingStyle::Plain, Some(run)) = (style, &session.run) {
-        (view.stage, view.taken, view.data) = current::styled(session, &Members::of(run), style);
-    }
+    view.data.ring.iter_mut().for_each(|ring| ring.boundaries.clear());
     let packets =
         crate::app::playback::view::frame::draw(session, &view.stage, &view.taken, &view.timeline)
             .packets;

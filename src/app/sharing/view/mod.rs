@@ -1,6 +1,6 @@
 //! View data for sharing.
 
-pub mod animation;
+pub(crate) mod animation;
 pub mod embed_dialog;
 pub mod embed_snippets;
 pub(crate) mod poster;

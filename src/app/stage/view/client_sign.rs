@@ -65,8 +65,8 @@ pub(crate) fn below(size: (f64, f64), seat: Seat, name: &str) -> ClientSign {
 
 /// Moves the sign to the lower left corner, where it leaves room for key counts. A small stage has none.
 pub(super) fn in_corner(sign: ClientSign, size: (f64, f64), layout: &Layout) -> ClientSign {
-    if layout.seats.iter().any(|seat| seat.at == sign.at) {
-        return sign;
+    if let Some(seat) = layout.seats.iter().find(|seat| seat.at == sign.at) {
+        return ClientSign { frame: clear_of_nodes(sign.frame, seat, size, layout), ..sign };
     }
     let (x, y, wide) = (16.0, size.1 - HIGH - 10.0, sign.frame[2]);
     let area = Area { x, y, width: wide, height: HIGH };
@@ -76,4 +76,22 @@ pub(super) fn in_corner(sign: ClientSign, size: (f64, f64), layout: &Layout) -> 
     }
     let at = Point { x: x + wide / 2.0, y };
     ClientSign { frame: [x, y, wide, HIGH], at, tip_at: (140.0, sign.tip_at.1), ..sign }
+}
+
+/// Moves the frame of a sign at `seat` to where it covers no node, and if possible not the ring.
+fn clear_of_nodes(frame: [f64; 4], seat: &Seat, size: (f64, f64), layout: &Layout) -> [f64; 4] {
+    let ([x, below, width, height], ring) = (frame, layout.ring);
+    let outward =
+        (x + (width / 2.0 + 8.0).copysign(seat.at.x - ring.center.x)).min(size.0 - width).max(0.0);
+    let above = (seat.at.y - seat.radius - 6.0 - height).max(0.0);
+    let areas = [(outward, below), (outward, above), (x, below), (x, above)].map(|(x, y)| Area {
+        x,
+        y,
+        width,
+        height,
+    });
+    let free =
+        areas.iter().filter(|area| layout.seats.iter().all(|it| !area.is_nearer(it.at, it.radius)));
+    let best = free.min_by_key(|area| area.is_nearer(ring.center, ring.radius));
+    best.map_or(frame, |it| [it.x, it.y, width, height])
 }

@@ -84,17 +84,6 @@ impl LabelLayout {
         let nearer = |other: [f64; 2]| mine[0] < other[0] && mine[1] < other[1] + SLACK;
         discs().all(|(at, other)| at.distance(own) < 1.0 || nearer(other))
     }
-    /// Whether text there is level with a nearby disc but not with its own, and so reads as that disc's label.
-    fn is_ambiguous(&self, area: &Area, own: Point) -> bool {
-        /// In pixels.
-        const NEARBY: f64 = 48.0;
-        let is_level = |at: Point| (area.y..=area.y + area.height).contains(&at.y);
-        !is_level(own)
-            && self.things.iter().any(|thing| match *thing {
-                Thing::Disc(at, radius) => is_level(at) && area.is_nearer(at, radius + NEARBY),
-                Thing::Text(_) => false,
-            })
-    }
     /// The way from words to the disc with this middle, if it is long enough to be seen.
     fn tail(&self, area: &Area, own: Point) -> Option<(Point, Point)> {
         /// In pixels.
@@ -120,13 +109,19 @@ impl LabelLayout {
     }
     /// Gives `words` the best of these places; None if none is free.
     pub fn place(&mut self, words: &LabelWords, spots: &[LabelSpot]) -> Option<Label> {
-        let areas = spots.iter().map(|spot| (spot, words.area(spot)));
+        self.place_where(words, spots, &|_| true)
+    }
+    /// Like `place`, among the areas that `fits` accepts.
+    pub(super) fn place_where(
+        &mut self,
+        words: &LabelWords,
+        spots: &[LabelSpot],
+        fits: &dyn Fn(&Area) -> bool,
+    ) -> Option<Label> {
+        let size = words.size();
+        let areas = spots.iter().map(|spot| (spot, words.area(size, spot)));
         let free = areas.filter(|(_, area)| {
-            self.is_free(area)
-                && words.of.is_none_or(|own| {
-                    self.is_beside(area, own)
-                        && (words.may_be_ambiguous || !self.is_ambiguous(area, own))
-                })
+            self.is_free(area) && fits(area) && words.of.is_none_or(|own| self.is_beside(area, own))
         });
         let mut cheapest = None;
         for (spot, area) in free {
@@ -198,11 +193,8 @@ pub struct LabelWords {
     most: u32,
     /// The middle of the disc that they speak of: nobody may think that they speak of another.
     of: Option<Point>,
-    may_be_ambiguous: bool,
     /// What is left of a line that has no room.
     brief: Option<&'static str>,
-    /// Space that is kept free below the lines, in pixels.
-    footer: f64,
     /// The size of the stage, if the text is shifted to stay inside it.
     bounds: Option<(f64, f64)>,
 }
@@ -210,16 +202,7 @@ pub struct LabelWords {
 impl LabelWords {
     /// These lines; they may lie on rails and on the ring if there is no other room.
     pub fn new(lines: Vec<LabelLine>) -> LabelWords {
-        LabelWords {
-            lines,
-            pill: None,
-            most: u32::MAX,
-            of: None,
-            may_be_ambiguous: true,
-            brief: None,
-            footer: 0.0,
-            bounds: None,
-        }
+        LabelWords { lines, pill: None, most: u32::MAX, of: None, brief: None, bounds: None }
     }
     /// A word in a pill.
     pub fn pill(text: String, class: &'static str, tone: &'static str) -> LabelWords {
@@ -265,13 +248,6 @@ impl LabelWords {
     pub(crate) fn lines(&self) -> &[LabelLine] {
         &self.lines
     }
-    /// Left out where it would read as the label of a neighbouring disc.
-    pub(crate) fn unambiguous(self) -> LabelWords {
-        LabelWords { may_be_ambiguous: false, ..self }
-    }
-    pub(crate) fn with_footer(self, footer: f64) -> LabelWords {
-        LabelWords { footer, ..self }
-    }
     /// Shifted where the edge of a stage of this size would cut it.
     pub(crate) fn inside(self, size: (f64, f64)) -> LabelWords {
         LabelWords { bounds: Some(size), ..self }
@@ -280,13 +256,15 @@ impl LabelWords {
     fn around(&self) -> (f64, f64) {
         if self.pill.is_some() { PILL } else { (0.0, 0.0) }
     }
-    fn area(&self, spot: &LabelSpot) -> Area {
+    fn size(&self) -> (f64, f64) {
         let (side, top) = self.around();
         let wide = self.lines.iter().map(|line| width(&line.text, line.face)).fold(0.0, f64::max);
-        let (wide, high) = (
+        (
             wide + 2.0 * side,
-            self.lines.iter().map(|line| line.face.height()).sum::<f64>() + 2.0 * top + self.footer,
-        );
+            self.lines.iter().map(|line| line.face.height()).sum::<f64>() + 2.0 * top,
+        )
+    }
+    fn area(&self, (wide, high): (f64, f64), spot: &LabelSpot) -> Area {
         let x = match spot.anchor {
             Anchor::Start => spot.at.x,
             Anchor::Middle => spot.at.x - wide / 2.0,

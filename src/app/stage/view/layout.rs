@@ -12,133 +12,183 @@ use crate::app::run::forecast::FutureRole;
 
 /// The largest ring, in pixels; a larger stage gives it air.
 const LARGEST: f64 = 420.0;
-/// Beyond so many nodes discs are small,
-const MANY: usize = 12;
-/// and beyond so many a shard is one disc.
-const TOO_MANY: usize = 30;
-/// Discs smaller than this say nothing, in pixels: then a shard is one disc, too.
-const SMALLEST: f64 = 9.0;
+/// A narrower stage is that of a phone or a small embed, in pixels.
+const MIN_WIDE: f64 = 600.0;
+/// A lower stage has no room for replicas above the ring, in pixels.
+const MIN_HIGH: f64 = 340.0;
+/// With more nodes, shards are always ticks.
+const MAX_DISCS: usize = 60;
 /// What stays free between two discs, in pixels.
 const GAP: f64 = 5.0;
-/// Of so few nodes each has its port in its disc, however small the stage is:
-const FEW: usize = 6;
-/// a disc of this radius has room for four digits, in pixels,
-const PORT: f64 = 17.5;
-/// and so far outside the ring it stands beside its master's, not on it.
-const APART: f64 = 35.0;
-
 /// What stays free between a disc and the stage's edge, in pixels.
 const EDGE: f64 = 6.0;
+/// The radius of a disc that has room for four digits, in pixels.
+const PORT: f64 = 17.5;
+/// The radius of a disc without a name, in pixels.
+const SMALL: f64 = 8.0;
 
+/// How much of each shard is drawn.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum RingStyle {
-    /// A wide band with the masters on it.
-    Plain,
-    /// A narrow band with the masters on its outside, which leaves the inside to the keys.
-    Data,
+pub(crate) enum Density {
+    /// Every disc is named.
+    Named,
+    /// Replicas are small discs around their master.
+    SmallReplicas,
+    /// A shard is one tick.
+    Ticks,
 }
 
-/// The largest ring that leaves room for labels. Replicas stand closer to it where the stage ends.
-fn fit_data(width: f64, height: f64, homes: &[Home], nodes: usize) -> Ring {
-    let tight = |radius: f64| {
-        let (plain, band) = (ring_of(radius, nodes), (radius * 0.088).clamp(8.0, 24.0));
-        let master = plain.master.min((radius * 0.132).max(PORT));
-        let replica = plain.replica.min((master * 0.82).max(PORT));
-        Ring { band, master, replica, out: band / 2.0 + replica + 3.0, ..plain }
-    };
-    let extent = |ring: &Ring| {
-        let edge = ring.radius + ring.band / 2.0;
-        homes.iter().fold((edge, edge), |(up, down), &home| {
-            let (at, radius) = (data_point(ring, home, disc(ring, home)), disc(ring, home));
-            (up.max(radius - at.y), down.max(at.y + radius))
-        })
-    };
-    let ring = tight(largest((height * 0.4).min(width * 0.31).min(LARGEST), |radius| {
-        let ring = tight(radius);
-        let (up, down) = extent(&ring);
-        up + down + 2.0 * EDGE <= height && 2.0 * (radius + ring.out + ring.replica + EDGE) <= width
-    }));
-    let ((up, down), out) = (extent(&ring), (ring.radius * 0.3).clamp(44.0, 78.0));
-    // A constant centre keeps the keys in place while nodes move.
-    let y = (height * 0.475).min(height - down - EDGE).max(up + EDGE);
-    Ring { center: Point { x: width / 2.0, y }, out, ..ring }
+pub(crate) fn is_narrow((width, _): (f64, f64)) -> bool {
+    width < MIN_WIDE
 }
 
-/// Like `point`, but a master's disc of this radius ends at the inner edge of the band.
-fn data_point(ring: &Ring, home: Home, radius: f64) -> Point {
-    match home {
-        Home::Ring(angle) => {
-            ring.center.polar(angle, ring.radius + (radius - ring.band / 2.0).max(0.0))
+/// A ring of this radius at the origin.
+fn ring_of(density: Density, radius: f64) -> Ring {
+    let (band, large) = ((radius * 0.088).clamp(8.0, 24.0), (radius * 0.132).clamp(PORT, 32.0));
+    let medium = (large * 0.82).max(PORT);
+    let (master, replica) = match density {
+        Density::Named => (large, medium),
+        Density::SmallReplicas => (medium, SMALL),
+        Density::Ticks => (SMALL, SMALL),
+    };
+    // Around a tiny ring, the angle between a replica and its master needs a longer radius.
+    let out = (radius * 0.3).clamp(52.0, 78.0).max(108.0 - radius);
+    Ring { center: Point::default(), radius, band, master, replica, out }
+}
+
+/// The nodes that have to be placed on a stage.
+struct Placement<'a> {
+    density: Density,
+    size: (f64, f64),
+    parts: &'a [FutureRole],
+    homes: Vec<Home>,
+    host: Vec<usize>,
+}
+
+impl<'a> Placement<'a> {
+    fn new(
+        density: Density,
+        size: (f64, f64),
+        parts: &'a [FutureRole],
+        moved: &[(usize, usize)],
+    ) -> Placement<'a> {
+        let host =
+            |node: usize| if density == Density::Ticks { parts[node].host(node) } else { node };
+        let is_low = size.1 < MIN_HIGH && size.1 < size.0;
+        let mut homes = node_angles::homes(parts, &|node| host(node) == node, is_low);
+        // A home that was left stays empty, because a node in it would be taken for the one that left.
+        let mut left = Vec::new();
+        for &(node, to) in moved {
+            let others = [&homes[..node], &homes[node + 1..], &left].concat();
+            left.extend((parts[node] != FutureRole::Joined).then_some(homes[node]));
+            if let (Home::Outside(_), Some(near)) =
+                (homes[node], node_angles::beside(homes[to], &others))
+            {
+                homes[node] = near;
+            }
         }
-        Home::Outside(_) => point(ring, home),
+        Placement { density, size, parts, homes, host: (0..parts.len()).map(host).collect() }
     }
-}
 
-/// The largest whole radius up to `most` that fits.
-fn largest(most: f64, fits: impl Fn(f64) -> bool) -> f64 {
-    let (mut small, mut large) = (24.0, most.max(24.0));
-    for _ in 0..16 {
-        let middle = (small + large) / 2.0;
-        if fits(middle) { small = middle } else { large = middle }
+    /// The nodes that decide the ring's size. It does not shrink for those that joined later.
+    fn founders(&self) -> impl Iterator<Item = usize> {
+        (0..self.parts.len())
+            .filter(|it| self.host[*it] == *it && self.parts[*it] != FutureRole::Joined)
     }
-    small.floor()
-}
 
-/// A ring of this radius at the origin, with all that follows from it.
-fn ring_of(radius: f64, nodes: usize) -> Ring {
-    let full = if MANY < nodes { 20.0 } else { 32.0 };
-    let master = (12.0 + radius * 0.12).min(radius * 0.27).min(full);
-    let few = nodes <= FEW;
-    let at_least = |size: f64, least: f64| if few { size.max(least) } else { size };
-    let master = at_least(master, PORT);
-    Ring {
-        center: Point::default(),
-        radius,
-        band: (radius * 0.155).clamp(8.0, 26.0),
-        master,
-        replica: at_least(master * 0.85, PORT),
-        out: at_least((radius * 0.585).min(78.0), APART),
+    /// The largest radius that leaves room for labels.
+    fn max_radius(&self) -> f64 {
+        let (width, height) = self.size;
+        let (beside, above) = match self.density {
+            Density::Named => (0.0, 0.0),
+            Density::SmallReplicas => (104.0, 0.0),
+            Density::Ticks => (92.0, (height * 0.2).min(68.0)),
+        };
+        let within_labels = (width / 2.0 - beside).min(height / 2.0 - above);
+        (height * 0.4).min(width * 0.31).min(within_labels).clamp(24.0, LARGEST)
     }
-}
 
-/// Where a node with this home stands.
-fn point(ring: &Ring, home: Home) -> Point {
-    match home {
-        Home::Ring(angle) => ring.center.polar(angle, ring.radius),
-        Home::Outside(angle) => ring.center.polar(angle, ring.radius + ring.out),
+    fn ring(&self, radius: f64) -> Ring {
+        let (ring, (width, height)) = (ring_of(self.density, radius.floor()), self.size);
+        let edge = ring.radius + ring.band / 2.0;
+        // Named replicas move closer to the ring where the stage ends.
+        let seats = self.founders().map(|node| self.seat(&ring, node));
+        let (up, down) = seats
+            .filter(|it| it.on_ring || it.radius < PORT)
+            .fold((edge, edge), |(up, down), it| {
+                (up.max(it.radius - it.at.y), down.max(it.at.y + it.radius))
+            });
+        // A constant centre keeps the keys in place while nodes move.
+        let middle = height * if self.founders().count() <= 6 { 0.475 } else { 0.5 };
+        let y = middle.min(height - down - EDGE).max(up + EDGE);
+        Ring { center: Point { x: width / 2.0, y }, ..ring }
     }
-}
 
-fn disc(ring: &Ring, home: Home) -> f64 {
-    match home {
-        Home::Ring(_) => ring.master,
-        Home::Outside(_) => ring.replica,
+    /// The largest ring on which all discs have their full size, and no replica lies on the band.
+    fn fitting_ring(&self) -> Option<Ring> {
+        let mut rings =
+            (0..20).map(|step| self.ring(self.max_radius() * (1.0 - 0.02 * f64::from(step))));
+        rings.find(|ring| {
+            let seats: Vec<Seat> = self.founders().map(|node| self.seat(ring, node)).collect();
+            let inside: Vec<Seat> = seats.iter().map(|seat| self.inside(*seat)).collect();
+            let fits = |(seat, inside): (&Seat, &Seat)| {
+                if seat.on_ring || seat.radius < PORT {
+                    seat.at.distance(inside.at) < 0.5
+                } else {
+                    ring.radius + ring.band / 2.0 + seat.radius + 2.0
+                        < inside.at.distance(ring.center)
+                }
+            };
+            seats.iter().zip(&inside).all(fits) && 1.0 <= room(&inside)
+        })
     }
-}
 
-/// How far up, down and aside a cluster with these homes reaches from the ring's middle.
-fn reach(ring: &Ring, homes: &[Home]) -> (f64, f64, f64) {
-    let edge = ring.radius + ring.band / 2.0 + 4.0;
-    let aside = ring.radius + ring.out + ring.replica;
-    homes.iter().fold((edge, edge, aside), |(up, down, aside), &home| {
-        let (at, radius) = (point(ring, home), disc(ring, home));
-        (up.max(radius - at.y), down.max(at.y + radius), aside)
-    })
-}
+    /// Where a node stands if the stage is large enough. A master's disc ends at the inner edge of the band.
+    fn seat(&self, ring: &Ring, node: usize) -> Seat {
+        /// The angle between the small replicas of a master, seen from that master.
+        const FAN: f64 = 40.0;
+        let (Home::Ring(angle) | Home::Outside(angle)) = self.homes[node];
+        let lift = if self.density == Density::Ticks { ring.band / 2.0 } else { -ring.band / 2.0 };
+        let on_band = |angle| ring.center.polar(angle, ring.radius + ring.master + lift);
+        if self.homes[node] == Home::Ring(angle) {
+            return Seat { at: on_band(angle), radius: ring.master, angle, on_ring: true };
+        }
+        let outside = ring.center.polar(angle, ring.radius + ring.out);
+        let FutureRole::ReplicaOf(master) = self.parts[node] else {
+            return Seat { at: outside, radius: ring.replica.max(PORT), angle, on_ring: false };
+        };
+        let (Home::Ring(axis) | Home::Outside(axis)) = self.homes[master];
+        let (master, apart) = (on_band(axis), ring.master + ring.replica + 8.0);
+        let at = if self.density == Density::Named {
+            master.toward(outside, (apart / master.distance(outside)).max(1.0))
+        } else {
+            let siblings = |parts: &[FutureRole]| {
+                parts.iter().filter(|it| **it == self.parts[node]).count() as f64
+            };
+            master.polar(
+                axis + FAN * (siblings(&self.parts[..node]) - (siblings(self.parts) - 1.0) / 2.0),
+                apart,
+            )
+        };
+        Seat { at, radius: ring.replica, angle, on_ring: false }
+    }
 
-/// The largest ring for which there is room on a stage.
-fn fit(width: f64, height: f64, homes: &[Home], nodes: usize) -> Ring {
-    let pad = ((height - 200.0) * 0.08).clamp(8.0, 60.0);
-    let fits = |radius: f64| {
-        let (up, down, aside) = reach(&ring_of(radius, nodes), homes);
-        up + down + 2.0 * pad <= height && 2.0 * aside + 16.0 <= width
-    };
-    let ring = ring_of(largest(LARGEST, fits), nodes);
-    let (up, down, aside) = reach(&ring, homes);
-    // A little to the left, for most words stand to the right of what they speak of.
-    let left = ((width - 2.0 * aside) * 0.2).clamp(0.0, 70.0);
-    let center = Point { x: width / 2.0 - left, y: (height + up - down) / 2.0 };
-    Ring { center, ..ring }
+    fn inside(&self, seat: Seat) -> Seat {
+        let inside = |at: f64, size: f64| at.min(size - seat.radius - EDGE).max(seat.radius + EDGE);
+        Seat {
+            at: Point { x: inside(seat.at.x, self.size.0), y: inside(seat.at.y, self.size.1) },
+            ..seat
+        }
+    }
+
+    fn layout(self, ring: Ring) -> Layout {
+        let mut seats: Vec<Seat> =
+            self.host.iter().map(|host| self.inside(self.seat(&ring, *host))).collect();
+        let own = (0..seats.len()).filter(|node| self.host[*node] == *node);
+        let scale = room(&own.map(|node| seats[node]).collect::<Vec<_>>());
+        seats.iter_mut().for_each(|seat| seat.radius *= scale);
+        Layout { ring, seats, host: self.host }
+    }
 }
 
 /// Where a node stands.
@@ -168,25 +218,28 @@ pub struct Layout {
 impl Layout {
     /// For servers with these parts on a stage of so many pixels. `moved`: who has come to whose shard.
     pub fn new(width: f64, height: f64, parts: &[FutureRole], moved: &[(usize, usize)]) -> Layout {
-        Layout::styled(RingStyle::Plain, (width, height), parts, moved)
-    }
-
-    pub(crate) fn styled(
-        style: RingStyle,
-        size: (f64, f64),
-        parts: &[FutureRole],
-        moved: &[(usize, usize)],
-    ) -> Layout {
-        let each: Vec<usize> = (0..parts.len()).collect();
-        if parts.len() <= TOO_MANY {
-            let layout = Layout::with(style, size, parts, moved, each.clone());
-            let smallest = layout.seats.iter().map(|seat| seat.radius).fold(f64::MAX, f64::min);
-            if SMALLEST <= smallest {
-                return layout;
+        let size = (width, height);
+        let shards = parts.iter().filter(|it| matches!(it, FutureRole::Master { .. })).count();
+        let limits = if is_narrow(size) { [4, 6] } else { [6, 12] };
+        for (density, limit) in [Density::Named, Density::SmallReplicas].into_iter().zip(limits) {
+            if shards <= limit && parts.len() <= MAX_DISCS {
+                let placement = Placement::new(density, size, parts, moved);
+                if let Some(ring) = placement.fitting_ring() {
+                    return placement.layout(ring);
+                }
             }
         }
-        let host = |&place: &usize| parts[place].host(place);
-        Layout::with(style, size, parts, &[], each.iter().map(host).collect())
+        let placement = Placement::new(Density::Ticks, size, parts, &[]);
+        let ring = placement.ring(placement.max_radius());
+        placement.layout(ring)
+    }
+
+    pub(crate) fn density(&self) -> Density {
+        match (self.ring.master < PORT, self.ring.replica < PORT) {
+            (true, _) => Density::Ticks,
+            (false, true) => Density::SmallReplicas,
+            (false, false) => Density::Named,
+        }
     }
 
     /// The same, but where shards are one disc the nodes of this server's shard stand inside the ring, beside
@@ -199,10 +252,10 @@ impl Layout {
         let hidden = |place: &usize| *place != master && self.host[*place] == master;
         let replicas: Vec<usize> = (0..self.host.len()).filter(hidden).collect();
         let (ring, seat) = (self.ring, self.seats[master]);
-        let radius = (ring.radius * 0.16).clamp(SMALLEST, PORT);
+        let radius = (ring.radius * 0.16).clamp(SMALL, PORT);
         for (row, replicas) in replicas.chunks(SIDE_BY_SIDE).enumerate() {
             let apart = 2.0 * radius + 2.0 * GAP;
-            let deep = seat.radius + radius + 3.0 * GAP + row as f64 * apart;
+            let deep = ring.band / 2.0 + radius + GAP + row as f64 * apart;
             let inner = (ring.radius - deep).max(radius);
             for (nth, &place) in replicas.iter().enumerate() {
                 let aside = nth as f64 - (replicas.len() - 1) as f64 / 2.0;
@@ -214,72 +267,12 @@ impl Layout {
         }
         self
     }
-
-    fn with(
-        style: RingStyle,
-        (width, height): (f64, f64),
-        parts: &[FutureRole],
-        moved: &[(usize, usize)],
-        host: Vec<usize>,
-    ) -> Layout {
-        let own = |place: usize| host[place] == place;
-        let mut homes = node_angles::homes(parts, &own);
-        let count = (0..parts.len()).filter(|&place| own(place)).count();
-        // Who joined later takes what room there is: the ring does not shrink for them.
-        let founding = |place: &usize| own(*place) && parts[*place] != FutureRole::Joined;
-        let founders: Vec<Home> =
-            (0..parts.len()).filter(founding).map(|place| homes[place]).collect();
-        let ring = match style {
-            RingStyle::Plain => fit(width, height, &founders, founders.len()),
-            RingStyle::Data => fit_data(width, height, &founders, founders.len()),
-        };
-        // A home that was left stays empty: whoever moved up into it would be taken for the one that left.
-        let mut left = Vec::new();
-        for &(place, to) in moved {
-            let others = [&homes[..place], &homes[place + 1..], &left].concat();
-            left.extend((parts[place] != FutureRole::Joined).then_some(homes[place]));
-            if let (Home::Outside(_), Some(near)) =
-                (homes[place], node_angles::beside(homes[to], &others))
-            {
-                homes[place] = near;
-            }
-        }
-        let seat = |&home: &Home| {
-            let radius = disc(&ring, home);
-            let at = match style {
-                RingStyle::Plain => point(&ring, home),
-                RingStyle::Data => data_point(&ring, home, radius),
-            };
-            let inside = |at: f64, size: f64| at.min(size - radius - EDGE).max(radius + EDGE);
-            let at = Point { x: inside(at.x, width), y: inside(at.y, height) };
-            let (angle, on_ring) = match home {
-                Home::Ring(angle) => (angle, true),
-                Home::Outside(angle) => (angle, false),
-            };
-            Seat { at, radius, angle, on_ring }
-        };
-        let mut seats: Vec<Seat> = homes.iter().map(seat).collect();
-        if 1 < count {
-            let scale = room(&seats, &own);
-            seats.iter_mut().for_each(|seat| seat.radius *= scale);
-        }
-        if style == RingStyle::Data {
-            // A disc that has shrunk must still touch its arc.
-            for seat in seats.iter_mut().filter(|seat| seat.on_ring && seat.radius < ring.master) {
-                seat.at =
-                    data_point(&ring, Home::Ring(seat.angle), seat.radius.max(ring.master * 0.5));
-            }
-        }
-        let seats = host.iter().map(|&host| seats[host]).collect();
-        Layout { ring, seats, host }
-    }
 }
 
 /// By how much discs must be smaller for none to touch another.
-fn room(seats: &[Seat], own: &dyn Fn(usize) -> bool) -> f64 {
+fn room(seats: &[Seat]) -> f64 {
     /// So much of the way between two middles their discs may take, however short it is.
     const SHARE: f64 = 0.7;
-    let seats: Vec<Seat> = (0..seats.len()).filter(|at| own(*at)).map(|at| seats[at]).collect();
     let mut scale: f64 = 1.0;
     for (place, seat) in seats.iter().enumerate() {
         for other in &seats[..place] {
@@ -305,14 +298,6 @@ mod tests {
         ];
         parts.extend((0..3).map(FutureRole::ReplicaOf));
         parts
-    }
-
-    #[test]
-    fn the_desktop_ring_has_the_measures_of_the_design() {
-        let layout = Layout::new(1040.0, 660.0, &three_shards(), &[]);
-        let ring = layout.ring;
-        assert!((222.0..240.0).contains(&ring.radius), "{ring:?}");
-        assert_eq!((ring.master, ring.out, ring.band), (32.0, 78.0, 26.0));
     }
 
     #[test]

@@ -15,6 +15,7 @@ pub(crate) mod node;
 pub mod node_angles;
 pub(crate) mod node_facts;
 pub(crate) mod node_labels;
+pub(crate) mod node_text;
 pub mod packet_path;
 pub mod packet_routes;
 pub(crate) mod packets;

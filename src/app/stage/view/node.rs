@@ -32,8 +32,6 @@ pub fn draw(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Disc> {
         let seat = scene.layout.seats[place];
         let count = (1 < sharing.len()).then_some(sharing.len());
         let disc = subject.draw(seat);
-        // A count takes the name's place: the name is a label then.
-        let face = disc.face.filter(|_| count.is_none());
         let spoken = match count {
             Some(count) => {
                 let args = [("is", Arg::from(disc.spoken.as_str())), ("count", count.into())];
@@ -42,7 +40,7 @@ pub fn draw(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Disc> {
             }
             None => disc.spoken.clone(),
         };
-        discs.push((seat.angle, Disc { count, face, spoken, ..disc }));
+        discs.push((seat.angle, Disc { count, spoken, ..disc }));
     }
     discs.arrange(|a, b| a.0.total_cmp(&b.0));
     discs.into_iter().map(|(_, disc)| disc).collect()

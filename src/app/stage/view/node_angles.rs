@@ -23,7 +23,7 @@ const APART: f64 = 34.0;
 const STEP: f64 = 24.0;
 
 /// A home for each server, in the order of the list; those that are not their `own` host need no room.
-pub(crate) fn homes(parts: &[FutureRole], own: &dyn Fn(usize) -> bool) -> Vec<Home> {
+pub(crate) fn homes(parts: &[FutureRole], own: &dyn Fn(usize) -> bool, is_low: bool) -> Vec<Home> {
     let mut homes = vec![Home::Ring(0.0); parts.len()];
     let masters = masters(parts);
     for &(angle, place) in &masters {
@@ -37,6 +37,9 @@ pub(crate) fn homes(parts: &[FutureRole], own: &dyn Fn(usize) -> bool) -> Vec<Ho
         for (offset, &place) in offsets(replicas.len(), sector).iter().zip(&replicas) {
             homes[place] = Home::Outside((angle + offset).rem_euclid(360.0));
         }
+    }
+    if is_low {
+        turn_to_sides(parts, &mut homes);
     }
     let alone: Vec<usize> =
         (0..parts.len()).filter(|&place| parts[place] == FutureRole::Alone).collect();
@@ -62,19 +65,36 @@ pub(crate) fn homes(parts: &[FutureRole], own: &dyn Fn(usize) -> bool) -> Vec<Ho
     homes
 }
 
+/// Moves a replica to the other side of its master if that is free, and farther from the top or bottom of the stage.
+fn turn_to_sides(parts: &[FutureRole], homes: &mut [Home]) {
+    let height = |angle: f64| angle.to_radians().cos().abs();
+    for (node, part) in parts.iter().enumerate() {
+        if let FutureRole::ReplicaOf(master) = *part
+            && let (Home::Ring(axis), Home::Outside(angle)) = (homes[master], homes[node])
+        {
+            let mirrored = (2.0 * axis - angle).rem_euclid(360.0);
+            if height(mirrored) + 0.1 < height(angle) && is_free(mirrored, homes) {
+                homes[node] = Home::Outside(mirrored);
+            }
+        }
+    }
+}
+
+/// Whether an angle outside the ring keeps its distance from the homes that are `taken`.
+fn is_free(angle: f64, taken: &[Home]) -> bool {
+    taken.iter().all(|home| match home {
+        Home::Outside(other) => {
+            (STEP - 1.0..=361.0 - STEP).contains(&(angle - other).rem_euclid(360.0))
+        }
+        Home::Ring(_) => true,
+    })
+}
+
 /// The home nearest to a master's, where replicas stand, that keeps its distance from those that are `taken`.
 pub(crate) fn beside(master: Home, taken: &[Home]) -> Option<Home> {
     let (Home::Ring(angle) | Home::Outside(angle)) = master;
-    let is_free = |at: &f64| {
-        taken.iter().all(|home| match home {
-            Home::Outside(other) => {
-                (STEP - 1.0..=361.0 - STEP).contains(&(at - other).rem_euclid(360.0))
-            }
-            Home::Ring(_) => true,
-        })
-    };
     let near = offsets(3, 360.0).into_iter().map(|offset| (angle + offset).rem_euclid(360.0));
-    near.into_iter().find(is_free).map(Home::Outside)
+    near.into_iter().find(|it| is_free(*it, taken)).map(Home::Outside)
 }
 
 /// The masters along the ring, each at the middle of its largest range or as near as others let it.
@@ -170,7 +190,7 @@ mod tests {
     use super::*;
 
     fn all(parts: &[FutureRole]) -> Vec<Home> {
-        homes(parts, &|_| true)
+        homes(parts, &|_| true, false)
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! The fact that a lesson's `show` line writes beside each node.
+//! Facts for the labels of nodes: a recent promotion, and what a lesson's `show` line asks for.
 
 use crate::app::Session;
 use crate::app::lessons::view::lesson_panel::checks::shown;
@@ -8,10 +8,28 @@ use crate::app::run::log_index::until;
 use crate::node::slot_migration::{JobState, MigrationJob};
 use crate::say::{Arg, Lang, text, word};
 use crate::shapes::Fact;
+use crate::shapes::message::MessageKind;
 use crate::shapes::spec::ContainerIx;
+use crate::sim::What;
 use crate::teach::Evaluated;
 use crate::teach::part_view::{NodeFact, PartView};
-use crate::words::{NodeId, Slot};
+use crate::words::{Millis, NodeId, Slot, Time};
+
+/// For so long a promoted replica is called the new master.
+pub(crate) const NEW_MASTER: Millis = Millis::from_s(60);
+/// So many of a node's latest log entries are searched for its promotion.
+const RECENT_ENTRIES: usize = 256;
+
+/// When a node was promoted, unless it has restarted or changed its role since.
+pub(crate) fn promoted_at(run: &Run, node: ContainerIx, now: Time) -> Option<Time> {
+    let (log, entries) = (run.log(), run.index().of(node));
+    let end = entries.partition_point(|it| log.get(*it).is_some_and(|it| it.at <= now));
+    let latest = entries[..end].iter().rev().take(RECENT_ENTRIES).map(|it| &log[*it]);
+    latest
+        .take_while(|it| !matches!(it.what, What::Life(_) | What::Fact(Fact::BecameReplica { .. })))
+        .find(|it| matches!(it.fact(), Some(Fact::Promoted { .. })))
+        .map(|it| it.at)
+}
 
 pub(crate) struct NodeFacts<'a> {
     lang: Lang,
@@ -56,6 +74,15 @@ impl<'a> NodeFacts<'a> {
             NodeFact::Readded => return None,
         };
         Some(text(self.lang, id, &[("value", value)]))
+    }
+
+    /// The label of a node that sent or received Pub/Sub messages on the cluster bus.
+    pub(super) fn published(&self, ix: ContainerIx) -> Option<String> {
+        let counters = self.run.world().node(ix)?.cluster().counters();
+        let kinds = [MessageKind::Publish, MessageKind::PublishShard];
+        let sent = kinds.iter().any(|it| 0 < counters.sent(*it)).then_some("picture-published");
+        let got = kinds.iter().any(|it| 0 < counters.received(*it)).then_some("picture-received");
+        sent.or(got).map(|id| word(self.lang, id))
     }
 
     /// The label of the entry for `id` in the node table of `observer`.

@@ -1,292 +1,247 @@
-//! Words beside nodes: what each is called, and what it is or does just now.
+//! Places the labels of the nodes: outside the ring, and nearer to their node than to any other.
 //!
-//! What is out of the ordinary always speaks, if there is room. In a calm cluster one master and its
-//! replica say what they are, and whoever is selected.
+//! A label without room loses lines, and is then left out. Those of healthy nodes are placed last.
 
-use super::label_layout::{Label, LabelLayout, LabelLine, LabelSpot, LabelWords, around};
-use super::layout::{Ring, Seat};
-use super::network_rules::Wall;
-use super::node::{Disc, suspected};
-use super::ring::WORDED;
-use super::scene::Scene;
-use crate::app::run::forecast::FutureRole;
-use crate::app::run::view::server_state::{Belief, Member, ProcessState};
-use crate::app::run::view::slot_owners::OwnedSlots;
+use super::drawing::Stage;
+use super::geometry::Point;
+use super::label_layout::{
+    Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords, around,
+};
+use super::layout::{Density, is_narrow};
+use super::node::Disc;
+use super::node_text::{LabelSource, NodeText};
 use crate::app::view::text_width::Typeface;
-use crate::say::{Arg, text, word};
-use crate::sim::service::{Silence, SlotAnswer};
-use crate::words::Millis;
+use crate::words::order::Arrange;
 
-/// Rings smaller than this have no room for sentences, in pixels.
-const SPOKEN: f64 = 64.0;
+/// The most labels among ticks, on a narrow and on a wide stage.
+const MAX_TICK_LABELS: (usize, usize) = (4, 8);
+/// So many letters are left of a name that has no room.
+const SHORT_NAME: usize = 5;
 
-/// Up to so many nodes are all labelled, on a ring of at least this radius that has no keys.
-const ALL_LABELLED: (usize, f64) = (6, 200.0);
-/// For so long a promoted replica is called the new master.
-pub(crate) const NEW_MASTER: Millis = Millis::from_s(60);
-
-/// What is said beside a node.
-#[derive(Clone, PartialEq, Debug)]
-pub(crate) struct Note {
-    seat: Seat,
-    /// With all that is drawn around the disc, in pixels.
-    reach: f64,
-    /// It is out of the ordinary.
-    loud: bool,
-    words: LabelWords,
-}
-
-/// The names that have no room in their discs.
-pub(crate) fn names(discs: &[Disc], ring: &Ring, taken: &mut LabelLayout) -> Vec<Label> {
-    let outside = discs.iter().filter(|disc| disc.face.is_none());
-    let label = |disc: &Disc| {
-        let line = LabelLine::new(disc.name.clone(), Typeface::MonoSmall, "");
-        taken.place(
-            &LabelWords::new(vec![line]).beside(disc.at),
-            &around(disc.at, disc.reach(), ring.center),
-        )
+pub(crate) fn draw(source: &LabelSource<'_>, stage: &mut Stage, layout: &mut LabelLayout) {
+    let (scene, density) = (source.scene, source.scene.layout.density());
+    let nodes = match density {
+        Density::Ticks => notable(source),
+        _ => (0..scene.members.0.len()).collect(),
     };
-    outside.filter_map(label).collect()
-}
-
-/// Places the loud or the quiet ones; where two lines have no room, one may.
-pub(crate) fn place(
-    notes: &[Note],
-    loud: bool,
-    ring: &Ring,
-    taken: &mut LabelLayout,
-    labels: &mut Vec<Label>,
-) {
-    for note in notes.iter().filter(|note| note.loud == loud) {
-        let spots = around(note.seat.at, note.reach, ring.center);
-        labels.extend(place_words(&note.words, &spots, taken));
-    }
-}
-
-/// One line beside the ring reads better than two on it.
-pub(super) fn place_words(
-    words: &LabelWords,
-    spots: &[LabelSpot],
-    layout: &mut LabelLayout,
-) -> Option<Label> {
-    let shorter = words.shorter();
-    let beside = [Some(words.off_ring()), shorter.as_ref().map(LabelWords::off_ring)];
-    let ways = beside.into_iter().chain([Some(words.clone()), shorter]);
-    ways.flatten().find_map(|words| layout.place(&words, spots))
-}
-
-/// The radius that a node's labels stay out of, which includes a partition line around it.
-pub(super) fn reach(disc: &Disc, walls: &[Wall]) -> f64 {
-    let around = walls.iter().flat_map(|wall| &wall.rounds).filter(|(at, _)| *at == disc.at);
-    around.map(|(_, reach)| *reach).fold(disc.reach(), f64::max)
-}
-
-/// What is unusual about the node with this index.
-pub(super) fn state(scene: &Scene<'_>, runs: &[OwnedSlots], place: usize) -> Option<LabelWords> {
-    Speaker { scene, runs, place, member: &scene.members.0[place] }.state()
-}
-
-/// What is to be said beside each node.
-pub(crate) fn all(
-    scene: &Scene<'_>,
-    runs: &[OwnedSlots],
-    discs: &[Disc],
-    walls: &[Wall],
-) -> Vec<Note> {
-    let members = scene.members.0.iter().enumerate();
-    let note = |(place, member): (usize, &Member)| {
-        if scene.layout.host[place] != place {
-            return None;
-        }
-        let speaker = Speaker { scene, runs, place, member };
-        let (loud, words) = match speaker.state() {
-            // In the smallest ones only what is wrong is said, in a word.
-            Some(words) if scene.layout.ring.radius < SPOKEN && !words.is_pill() => return None,
-            Some(words) => (true, words),
-            // Small rings have no room for what is as it should be.
-            None if scene.layout.ring.radius < WORDED => return None,
-            None => {
-                let role = speaker.role().filter(|_| speaker.is_example())?;
-                (false, role.only_where_nothing_is())
-            }
-        };
-        let seat = scene.layout.seats[place];
-        let disc = discs.iter().find(|disc| disc.at == seat.at)?;
-        Some(Note { seat, reach: reach(disc, walls), loud, words: words.beside(seat.at) })
+    let mut texts: Vec<NodeText> = nodes.into_iter().map(|node| source.text(node)).collect();
+    texts.arrange_by(|it| {
+        (it.fact.is_none(), it.badge.is_none(), it.state.is_none(), !it.has_slots)
+    });
+    let disc_of = |node: usize| {
+        let seat = scene.layout.seats.get(scene.layout.host[node])?;
+        stage.discs.iter().find(|disc| disc.at == seat.at)
     };
-    members.filter_map(note).collect()
+    let mut labels = Vec::new();
+    for text in &texts {
+        let Some(disc) = disc_of(text.node) else { continue };
+        // A shard's label may stand beyond those of its replicas that have nothing else to say.
+        let is_quiet_replica = |it: &&NodeText| {
+            scene.members.master_of(&scene.members.0[it.node]) == Some(text.node)
+                && (it.figure.is_none() && it.state.is_none() && it.badge.is_none())
+        };
+        let replicas = texts.iter().filter(is_quiet_replica).filter_map(|it| disc_of(it.node));
+        let shard: Vec<&Disc> = replicas.chain([disc]).collect();
+        let name = &scene.members.0[text.node].name;
+        labels.extend(NodeLabel { stage, density, text, name, disc }.place(&shard, layout));
+    }
+    stage.labels.extend(labels);
 }
 
-struct Speaker<'a> {
-    scene: &'a Scene<'a>,
-    runs: &'a [OwnedSlots],
-    place: usize,
-    member: &'a Member<'a>,
+/// The selected node, those that have failed and the fullest master; one of each shard.
+fn notable(source: &LabelSource<'_>) -> Vec<usize> {
+    let (scene, members) = (source.scene, &source.scene.members.0);
+    let limit = if is_narrow(scene.size) { MAX_TICK_LABELS.0 } else { MAX_TICK_LABELS.1 };
+    let selected = members.iter().position(|it| Some(it.ix) == scene.selected);
+    let masters_first = source.runs.iter().filter_map(|run| run.owner).chain(0..members.len());
+    let failed = masters_first.filter(|node| !members[*node].answers() || scene.is_off(*node));
+    let (host, mut chosen) = (&scene.layout.host, Vec::<usize>::new());
+    for node in selected.into_iter().chain(failed).chain(source.fullest) {
+        if chosen.len() < limit && chosen.iter().all(|it| host[*it] != host[node]) {
+            chosen.push(node);
+        }
+    }
+    chosen
 }
 
-impl Speaker<'_> {
-    fn two(&self, title: &str, says: &str, args: &[(&str, Arg)]) -> LabelWords {
-        let lang = self.scene.lang;
-        LabelWords::new(vec![
-            LabelLine::new(text(lang, title, args), Typeface::Bold, ""),
-            LabelLine::new(text(lang, says, args), Typeface::Small, "sec"),
-        ])
-    }
-    fn pill(&self, id: &str, class: &'static str, tone: &'static str) -> LabelWords {
-        LabelWords::pill(word(self.scene.lang, id), class, tone)
-    }
-    fn slots(&self) -> u32 {
-        self.runs.iter().filter(|run| run.owner == Some(self.place)).map(OwnedSlots::len).sum()
-    }
-    fn master(&self) -> Option<&str> {
-        let master = self.scene.members.master_of(self.member)?;
-        Some(self.scene.members.0[master].name.as_str())
+struct NodeLabel<'a> {
+    stage: &'a Stage,
+    density: Density,
+    text: &'a NodeText,
+    name: &'a str,
+    disc: &'a Disc,
+}
+
+impl NodeLabel<'_> {
+    /// Its badge and its label, as far as they have room.
+    fn place(&self, shard: &[&Disc], layout: &mut LabelLayout) -> Vec<Label> {
+        let (text, own) = (self.text, [self.disc]);
+        if text.badge.is_none() && self.words(text.state.as_ref(), 0, false).is_none() {
+            return Vec::new();
+        }
+        let mut spots = self.spots(self.disc);
+        let long = text.badge.clone().filter(|_| self.density == Density::Named);
+        let brief = text.badge.as_ref().and_then(LabelWords::shorter);
+        // On a narrow stage, the flag is the label's second line.
+        let badge =
+            long.filter(|_| !is_narrow((self.stage.width, self.stage.height))).and_then(|long| {
+                [long]
+                    .into_iter()
+                    .chain(brief.clone())
+                    .find_map(|it| self.beside(&own, it, &spots, layout))
+            });
+        spots.splice(0..0, badge.iter().flat_map(|it| below_or_above(it.area, self.disc.at)));
+        let flag = brief.map(|it| it.lines()[0].clone()).filter(|_| badge.is_none());
+        let state = flag.or(text.state.clone());
+        let shard_spots: Vec<_> = shard.iter().flat_map(|disc| self.spots(disc)).collect();
+        let is_named = self.density == Density::Named;
+        let mut attempt = |level: usize, is_shared: bool| {
+            let state = state.as_ref().filter(|_| badge.is_none() || level != 1);
+            let words = self.words(state, level, is_shared)?;
+            if is_shared {
+                self.beside(shard, words, &shard_spots, layout)
+            } else {
+                self.beside(&own, words, &spots, layout)
+            }
+        };
+        // Beside a named replica, a label may have only the figure of their shard.
+        let is_plain =
+            state.is_none() && badge.is_none() && text.fact.is_none() && self.disc.face.is_some();
+        let is_shared = 1 < shard.len() && (is_plain || !is_named);
+        let label = (0..5).find_map(|level| {
+            attempt(level, false).or_else(|| {
+                (is_shared && (0 < level || !is_named)).then(|| attempt(level, true))?
+            })
+        });
+        // A lesson's text refers to its fact, so that may stand inside the ring.
+        let label = label.or_else(|| {
+            let words = LabelWords::pill(text.fact.clone()?.text, "plain", "").beside(self.disc.at);
+            layout.place(
+                &words,
+                &around(self.disc.at, self.disc.reach() + 6.0, self.stage.ring.center),
+            )
+        });
+        badge.into_iter().chain(label).collect()
     }
 
-    /// What is out of the ordinary.
-    fn state(&self) -> Option<LabelWords> {
-        let member = self.member;
-        let opinions = self.scene.opinions(self.place);
-        if let Some(badge) =
-            self.scene.observers().fail_badge(self.scene.lang, self.place, &opinions)
-        {
-            return Some(LabelWords::pill(badge, "fail", "bad").or_only("FAIL"));
-        }
-        if 0 < opinions.pfail {
-            let words = LabelWords::pill(suspected(self.scene, &opinions), "warn", "wrn");
-            return Some(words.or_only("PFAIL"));
-        }
-        match member.state {
-            ProcessState::Off if member.id.is_some() => {
-                return Some(self.pill("tag-off", "plain", "sec"));
+    /// The label, shorter with each level. One that the shard shares names the node whose state it gives.
+    fn words(
+        &self,
+        state: Option<&LabelLine>,
+        level: usize,
+        is_shared: bool,
+    ) -> Option<LabelWords> {
+        let NodeText { figure, detail, fact, has_slots, .. } = self.text;
+        let is_notable = state.is_some() || fact.is_some();
+        let is_named = match self.density {
+            _ if self.disc.face.is_some() => is_shared && is_notable,
+            Density::SmallReplicas => {
+                *has_slots || is_notable || figure.is_some() || self.disc.selected
             }
-            ProcessState::Off => return None,
-            ProcessState::Paused => return Some(self.pill("tag-paused", "plain", "sec")),
-            ProcessState::Loading => return Some(self.pill("tag-loading", "plain", "sec")),
-            ProcessState::Up => {}
-        }
-        if let Some(candidate) = member.candidate {
-            let args = [
-                ("votes", Arg::from(u64::from(candidate.votes))),
-                ("needed", u64::from(candidate.needed).into()),
-            ];
-            return Some(self.two("candidate", "candidate-votes", &args));
-        }
-        let answer = self.runs.iter().find(|run| run.owner == Some(self.place));
-        if answer.is_some_and(|run| run.answer == SlotAnswer::Silent(Silence::NoPort)) {
-            return Some(self.two("no-port", "no-port-says", &[]));
-        }
-        if self.scene.is_off(self.place) {
-            return Some(self.cut_off());
-        }
-        if answer.is_some_and(|run| run.answer == SlotAnswer::HELD) {
-            return Some(self.two("master", "master-holds", &[]));
-        }
-        let claims = member.myself().is_some_and(|line| !line.slots.is_empty());
-        if claims && answer.is_none() {
-            return Some(self.two("old-master", "old-master-says", &[]));
-        }
-        let copies = self.master().is_some() && !member.linked;
-        if copies && self.scene.members.master_of(member).is_some_and(|at| self.answers(at)) {
-            let args = [("master", Arg::from(self.master().unwrap_or("")))];
-            return Some(self.two("copying", "copying-says", &args));
-        }
-        // Whoever sits where another role belongs says what it is now.
-        let seated = matches!(self.scene.parts[self.place], FutureRole::Master { .. });
-        match (seated, self.master().is_some(), self.slots()) {
-            (true, true, _) => self.role(),
-            (_, false, 1..) if self.has_replaced_master() => {
-                Some(self.two("new-master", self.serves().0, &self.serves().1))
-            }
-            _ => None,
-        }
-    }
-    /// What being cut off means for this one.
-    fn cut_off(&self) -> LabelWords {
-        let master = self.scene.members.master_of(self.member);
-        let follows = master.is_some_and(|at| self.answers(at));
-        let runs = master.is_some_and(|at| self.scene.members.0[at].state == ProcessState::Up);
-        let says = match (self.master(), self.member.cluster_ok) {
-            (Some(_), _) if follows => "cut-off-follows",
-            (Some(_), _) if !runs => "cut-off-orphan",
-            (Some(_), _) => "cut-off-replica",
-            (None, Some(true)) => "cut-off-serves",
-            (None, _) => "cut-off-master",
+            Density::Named | Density::Ticks => true,
         };
-        self.two("cut-off", says, &[("master", self.master().unwrap_or("").into())])
-    }
-    fn answers(&self, place: usize) -> bool {
-        self.scene.members.0[place].state == ProcessState::Up
-            && !self.scene.is_cut(self.place, place)
-    }
-    /// Whether the former master of its shard has not come back as a replica.
-    fn has_replaced_master(&self) -> bool {
-        let Scene { members, shards, .. } = self.scene;
-        let is_former = |(place, other): (usize, &Member)| {
-            let is_away = !other.answers() || self.scene.is_off(place);
-            place != self.place
-                && shards[place] == shards[self.place]
-                && is_away
-                && !self.has_failed_long_ago(other)
-                && members.master_of(other).is_none()
+        let name = match self.name.char_indices().rev().nth(SHORT_NAME - 1) {
+            Some((start @ 2.., _)) if level == 4 => format!("…{}", &self.name[start..]),
+            _ => self.name.to_owned(),
         };
-        members.0.iter().enumerate().any(is_former)
-    }
-    fn has_failed_long_ago(&self, other: &Member) -> bool {
-        let Belief::Of(node, now) = self.member.belief else { return false };
-        let peer =
-            other.id.and_then(|id| node.cluster().find(&id)).map(|ix| node.cluster().peer(ix));
-        peer.is_some_and(|it| it.has_failed() && it.fail_time().ms() + NEW_MASTER.0 < now.unix_ms())
+        let is_only_name = 2 < level && self.disc.face.is_none();
+        let lines = [
+            is_named.then(|| LabelLine::new(name, Typeface::MonoSmall, "")),
+            figure.clone().filter(|_| level < 2),
+            state.cloned().filter(|_| !is_only_name && (level < 3 || fact.is_none())),
+            detail.clone().filter(|_| level == 0 && (state.is_none() || figure.is_none())),
+            fact.clone(),
+        ];
+        let lines: Vec<_> = lines.into_iter().flatten().collect();
+        (!lines.is_empty()).then(|| LabelWords::new(lines))
     }
 
-    /// What it is.
-    fn role(&self) -> Option<LabelWords> {
-        if let Some(master) = self.master() {
-            let says = if self.member.linked { "replica-says" } else { "replica-alone-says" };
-            return Some(self.two("replica-of", says, &[("master", master.into())]));
-        }
-        let (says, args) = self.serves();
-        (0 < self.slots()).then(|| self.two("master", says, &args))
-    }
-    /// The sentence of a master's slots.
-    fn serves(&self) -> (&'static str, [(&'static str, Arg); 3]) {
-        let mine: Vec<&OwnedSlots> =
-            self.runs.iter().filter(|run| run.owner == Some(self.place)).collect();
-        let says = match mine.first().map(|run| run.answer) {
-            Some(answer) if answer.is_read_only() => Some("master-read-only"),
-            Some(SlotAnswer::Refused(_)) => Some("master-refuses"),
-            Some(SlotAnswer::Silent(Silence::Cut)) => Some("master-unreached"),
-            _ => None,
+    /// Places text outside the ring, where the nearest disc is one of `own`.
+    fn beside(
+        &self,
+        own: &[&Disc],
+        words: LabelWords,
+        spots: &[LabelSpot],
+        layout: &mut LabelLayout,
+    ) -> Option<Label> {
+        /// How much farther other discs must be from its edge, and how much nearer they may be to its middle.
+        const MARGINS: (f64, f64) = (3.0, 12.0);
+        let Stage { ring, discs, width, height, .. } = self.stage;
+        let is_tick = self.density == Density::Ticks;
+        let fits = |area: &Area| {
+            let gaps = |it: &Disc| {
+                (area.distance(it.at) - it.radius, area.middle().distance(it.at) - it.radius)
+            };
+            let near = own
+                .iter()
+                .map(|it| gaps(it))
+                .fold((f64::MAX, f64::MAX), |a, b| (a.0.min(b.0), a.1.min(b.1)));
+            let mut others =
+                discs.iter().filter(|it| own.iter().all(|own| own.ix != it.ix)).map(gaps);
+            ring.radius + ring.band / 2.0 + 2.0 < area.distance(ring.center)
+                && (is_tick
+                    || others.all(|it| near.0 + MARGINS.0 < it.0 && near.1 < it.1 + MARGINS.1))
         };
-        let args = |first: u16, last: u16| {
-            [
-                ("first", Arg::from(u64::from(first))),
-                ("last", u64::from(last).into()),
-                ("count", u64::from(self.slots()).into()),
-            ]
+        let is_healthy = self.text.state.is_none() && self.text.badge.is_none();
+        let words = if is_healthy && self.disc.face.is_some() {
+            words.only_where_nothing_is()
+        } else {
+            words
         };
-        match mine[..] {
-            [run] => (says.unwrap_or("master-says"), args(run.first, run.last)),
-            _ => (says.unwrap_or("master-says-many"), args(0, 0)),
-        }
+        let label = layout.place_where(&words.inside((*width, *height)), spots, &fits)?;
+        // Among ticks a label is as near to the neighbours, so a line leads to its own.
+        let end = label.area.nearest(self.disc.at);
+        Some(Label {
+            tail: is_tick.then(|| (end, self.disc.at.step_to(end, self.disc.radius))),
+            ..label
+        })
     }
-    /// The selected one speaks; while none is, the first shard's master and its first replica do.
-    fn is_example(&self) -> bool {
-        if let Some(selected) = self.scene.selected {
-            return selected == self.member.ix;
+
+    /// The places around a disc and around a partition line that encloses it, first on the side away from the ring.
+    fn spots(&self, disc: &Disc) -> Vec<LabelSpot> {
+        let center = self.stage.ring.center;
+        let lines = self.stage.walls.iter().flat_map(|wall| &wall.rounds);
+        let reach = lines.filter(|it| it.0 == disc.at).map(|it| it.1).fold(disc.reach(), f64::max);
+        let (right, down) =
+            ((disc.at.x + 1.0 - center.x).signum(), (disc.at.y - center.y).signum());
+        let mut spots = Vec::new();
+        let farther =
+            [reach + 32.0, reach + 48.0].into_iter().filter(|_| self.density == Density::Ticks);
+        for distance in [reach + 7.0, disc.reach() + 3.5, reach + 16.0].into_iter().chain(farther) {
+            let mut add = |x: f64, y: f64, anchor, down| {
+                let at = Point { x: disc.at.x + x * distance, y: disc.at.y + y * distance };
+                spots.push(LabelSpot { at, anchor, down });
+            };
+            let sides =
+                [right, -right].map(|x| (x, if 0.0 < x { Anchor::Start } else { Anchor::End }));
+            for share in [0.5, 0.25, 0.75, 0.0, 1.0] {
+                sides.iter().for_each(|&(x, anchor)| add(x, 0.0, anchor, share));
+            }
+            for y in [down, -down] {
+                add(0.0, y, Anchor::Middle, 0.5 - y / 2.0);
+                for (across, along) in
+                    [(0.92, 0.4), (0.71, 0.71), (0.4, 0.92), (0.0, 1.0), (-0.5, 1.0)]
+                {
+                    sides
+                        .iter()
+                        .for_each(|&(x, anchor)| add(x * across, y * along, anchor, 0.5 - y / 2.0));
+                }
+            }
         }
-        let Scene { members, keys, layout, .. } = self.scene;
-        if members.0.len() <= ALL_LABELLED.0
-            && ALL_LABELLED.1 <= layout.ring.radius
-            && keys.is_empty()
-        {
-            return true;
-        }
-        let first = self.runs.first().and_then(|run| run.owner);
-        let replica = || {
-            let members = self.scene.members.0.iter();
-            members.into_iter().position(|member| self.scene.members.master_of(member) == first)
-        };
-        first == Some(self.place) || (first.is_some() && replica() == Some(self.place))
+        spots
     }
+}
+
+/// The places next to a badge, aligned with its end that is nearer to the node.
+fn below_or_above(badge: Area, node: Point) -> [LabelSpot; 2] {
+    let (x, anchor) = if node.x < badge.middle().x {
+        (badge.x, Anchor::Start)
+    } else {
+        (badge.x + badge.width, Anchor::End)
+    };
+    [(badge.y + badge.height + 3.5, 0.0), (badge.y - 3.5, 1.0)].map(|(y, down)| LabelSpot {
+        at: Point { x, y },
+        anchor,
+        down,
+    })
 }

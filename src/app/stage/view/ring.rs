@@ -1,28 +1,25 @@
-//! The ring: 16,384 slots as arcs, what each is called, and the keys that fall into them.
+//! The ring: 16,384 slots as arcs, and the numbers along them.
 
 pub use slotlab_protocol::view::ring::{Arc, ArcService, Curved, KeyTick, OnTheWay};
 
 use super::geometry;
 use super::geometry::Point;
-use super::label_layout::{
-    Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords, around,
-};
-use super::layout::{Layout, Ring};
-use super::node::Disc;
+use super::label_layout::{Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords};
+use super::layout::{Density, Ring};
 use super::node_angles::angle_of;
+use super::node_text::LabelSource;
 use super::scene::Scene;
-use crate::app::run::forecast::FutureRole;
 use crate::app::run::view::slot_owners;
 use crate::app::run::view::slot_owners::{OwnedSlots, Trip};
-use crate::app::view::text_width::{Typeface, fit, width};
+use crate::app::view::text_width::{Typeface, width};
+use crate::protocol::view::stage::Stage;
 use crate::say::{Arg, text, word};
 use crate::sim::service::{Silence, SlotAnswer};
-use crate::words::order::Arrange;
 
 /// A hair of stage between two arcs, in degrees.
 const GAP: f64 = 0.35;
-/// The most ticks between arcs: of a shredded ring only the long ones have some.
-const BOUNDS: usize = 16;
+/// With more ranges, only slot 0 is numbered.
+const MAX_NUMBERED_RANGES: usize = 12;
 
 pub(crate) fn service(run: &OwnedSlots) -> ArcService {
     match (run.owner, run.answer) {
@@ -117,10 +114,7 @@ fn says(scene: &Scene<'_>, run: &OwnedSlots, service: ArcService) -> String {
 }
 
 /// What is on its way, and to whom, in words where there is room.
-pub(crate) fn on_the_way(
-    scene: &Scene<'_>,
-    taken: &mut LabelLayout,
-) -> (Vec<OnTheWay>, Vec<Label>) {
+fn on_the_way(scene: &Scene<'_>, taken: &mut LabelLayout) -> (Vec<OnTheWay>, Vec<Label>) {
     let ring = &scene.layout.ring;
     let mut labels = Vec::new();
     let mut way = |trip: &Trip| {
@@ -135,7 +129,9 @@ pub(crate) fn on_the_way(
             ("to", name(trip.to)),
         ];
         let line = LabelLine::new(text(scene.lang, "way-to", &args), Typeface::SmallBold, "");
-        labels.extend(taken.place(&LabelWords::new(vec![line]), &beside_key(ring, middle)));
+        labels.extend(
+            taken.place(&LabelWords::new(vec![line]).off_ring(), &beside_slot(ring, middle)),
+        );
         let (from, to) = (from.min(middle - 0.5), to.max(middle + 0.5));
         OnTheWay {
             hue: slot_owners::hue(scene.shards[trip.to]),
@@ -148,66 +144,65 @@ pub(crate) fn on_the_way(
     (ways, labels)
 }
 
-/// Where arcs meet: ticks across the band.
-pub(crate) fn bounds(ring: &Ring, runs: &[OwnedSlots]) -> Vec<String> {
-    let half = ring.band / 2.0 + 3.0;
-    let many = BOUNDS < runs.len();
-    let long = runs.iter().zip(spans(runs)).filter(|(run, _)| !many || 500 < run.len());
-    long.map(|(_, (from, _))| across(ring, from, -half, half)).collect()
-}
-
 /// A line across the band, from so far inside its middle to so far outside.
 pub(super) fn across(ring: &Ring, angle: f64, inner: f64, outer: f64) -> String {
     let end = |by: f64| ring.center.polar(angle, ring.radius + by).svg();
     format!("M{}L{}", end(inner), end(outer))
 }
 
-/// Rings smaller than this have no words along them, in pixels.
-pub(crate) const WORDED: f64 = 150.0;
-/// From the band to the words along it, in pixels.
-const OFF: f64 = 7.0;
-/// Of all runs only the largest so many have their slots beside them.
-const LABELLED: usize = 8;
-
-/// The slots of each run, along the ring, where there is room.
-pub(crate) fn ranges(
-    scene: &Scene<'_>,
-    runs: &[OwnedSlots],
-    taken: &mut LabelLayout,
-) -> Vec<Curved> {
-    // A small ring labels only the slots that are rejected, which its arcs alone hardly show.
-    let is_large = WORDED <= scene.layout.ring.radius;
-    let mut largest: Vec<&OwnedSlots> =
-        runs.iter().filter(|run| is_large || service(run) == ArcService::Refused).collect();
-    largest.arrange_by(|run| (std::cmp::Reverse(run.len()), run.first));
-    largest.truncate(LABELLED);
-    largest.into_iter().filter_map(|run| range(scene, run, taken)).collect()
-}
-
-fn range(scene: &Scene<'_>, run: &OwnedSlots, taken: &mut LabelLayout) -> Option<Curved> {
-    let (id, class) = match service(run) {
-        ArcService::Unowned => ("arc-unassigned", "t12 mono mut mid"),
-        ArcService::Served => ("arc-served", "t12 mono sec mid"),
-        ArcService::Held => ("arc-held", "t12 mono sec mid"),
-        ArcService::Refused if run.answer.is_read_only() => ("arc-read-only", "t12 mono bad mid"),
-        ArcService::Refused => ("arc-refused", "t12 mono bad mid"),
-        ArcService::Silent => ("arc-silent", "t12 mono bad mid"),
+/// Labels the slots that are migrating or have no master, and the first slot of each other range.
+pub(crate) fn label_slots(source: &LabelSource<'_>, stage: &mut Stage, layout: &mut LabelLayout) {
+    let (scene, runs) = (source.scene, source.runs);
+    let (ways, targets) = on_the_way(scene, layout);
+    stage.on_the_way = ways;
+    stage.labels.extend(targets);
+    let unowned = runs.iter().filter(|run| run.owner.is_none());
+    stage.ranges = unowned.filter_map(|run| unassigned_range(scene, run, layout)).collect();
+    let count = match runs.len() {
+        _ if !source.numbers_boundaries() => 0,
+        count @ ..=MAX_NUMBERED_RANGES if scene.layout.density() == Density::Named => count,
+        _ => 1,
     };
-    let can_shorten = id == "arc-refused" && WORDED <= scene.layout.ring.radius;
-    let mut ids = std::iter::once(id).chain(can_shorten.then_some("arc-served"));
-    ids.find_map(|id| place_range(scene, run, id, class, taken))
+    for run in runs.iter().take(count).filter(|run| run.owner.is_some()) {
+        let number = match run.first {
+            0 => text(scene.lang, "hash-slot-number", &[("slot", 0_u64.into())]),
+            first => first.to_string(),
+        };
+        let words = LabelWords::new(vec![LabelLine::new(number, Typeface::Small, "mut")]);
+        stage.labels.extend(
+            layout.place(&words.only_where_nothing_is(), &boundary_spots(source, run.first)),
+        );
+    }
 }
 
-fn place_range(
+/// Outside the ring at the slot `first`, or a little to the side where no other boundary is nearer.
+fn boundary_spots(source: &LabelSource<'_>, first: u16) -> Vec<LabelSpot> {
+    let (ring, boundary) = (source.scene.layout.ring, angle_of(first));
+    let is_nearest = |angle: &f64| {
+        let distance = |other: f64| ((other - angle + 180.0).rem_euclid(360.0) - 180.0).abs();
+        source.runs.iter().all(|run| distance(boundary) <= distance(angle_of(run.first)))
+    };
+    let spots = |angle| {
+        [11.0, 18.0, 25.0].map(|gap| LabelSpot {
+            at: ring.center.polar(angle, ring.radius + ring.band / 2.0 + gap),
+            anchor: Anchor::Middle,
+            down: 0.5,
+        })
+    };
+    let angles = [0.0, 3.0, -3.0, 6.0, -6.0, 9.0, -9.0].map(|shift| boundary + shift);
+    angles.into_iter().filter(is_nearest).flat_map(spots).collect()
+}
+
+fn unassigned_range(
     scene: &Scene<'_>,
     run: &OwnedSlots,
-    id: &str,
-    class: &'static str,
     taken: &mut LabelLayout,
 ) -> Option<Curved> {
-    let ring = &scene.layout.ring;
+    /// From the band to the text along it, in pixels.
+    const OFF: f64 = 7.0;
+    let (ring, class) = (&scene.layout.ring, "t12 mono mut mid");
     let args = [("first", Arg::from(u64::from(run.first))), ("last", u64::from(run.last).into())];
-    let text = text(scene.lang, id, &args);
+    let text = text(scene.lang, "arc-unassigned", &args);
     let (from, to) = (angle_of(run.first), angle_of(run.last + 1));
     let radius = ring.radius + ring.band / 2.0 + OFF + Typeface::Mono.height() / 2.0;
     let wide = (width(&text, Typeface::Mono) / radius).to_degrees() + 2.0;
@@ -243,96 +238,8 @@ fn pieces(center: Point, radius: f64, middle: f64, wide: f64) -> Vec<Area> {
     (0..=count).map(piece).collect()
 }
 
-/// The name of a key on the ring.
-pub(crate) struct KeyName {
-    /// With its owner, and without.
-    texts: [String; 2],
-    tick_end: Point,
-}
-
-impl KeyName {
-    /// Places it anywhere around the inner end of its tick.
-    pub(crate) fn place_nearby(&self, ring: &Ring, taken: &mut LabelLayout) -> Option<Label> {
-        self.place(
-            &[0.0, 10.0, 24.0].map(|gap| around(self.tick_end, gap, ring.center)).concat(),
-            taken,
-        )
-    }
-
-    fn place(&self, spots: &[LabelSpot], taken: &mut LabelLayout) -> Option<Label> {
-        self.texts.iter().find_map(|text| {
-            let line = LabelLine::new(text.clone(), Typeface::Bold, "");
-            taken.place(&LabelWords::new(vec![line]), spots)
-        })
-    }
-}
-
-/// The keys' ticks, their names inside or outside the ring, and the names that have no room there.
-pub(crate) fn keys(
-    scene: &Scene<'_>,
-    runs: &[OwnedSlots],
-    discs: &[Disc],
-    taken: &mut LabelLayout,
-) -> (Vec<KeyTick>, Vec<Label>, Vec<KeyName>) {
-    let ring = &scene.layout.ring;
-    let half = ring.band / 2.0;
-    let mut labels = Vec::new();
-    let mut crowded = Vec::new();
-    let mut tick = |(key, slot): &(String, u16)| {
-        let angle = angle_of(*slot);
-        let name = fit(key, Typeface::Bold, 120.0);
-        let owner = elsewhere(scene, runs, *slot);
-        let args = [
-            ("key", Arg::from(name.as_str())),
-            ("slot", u64::from(*slot).into()),
-            ("owner", owner.unwrap_or_default().into()),
-        ];
-        let (label, says) = match owner {
-            Some(_) => (text(scene.lang, "key-in", &args), "key-says-in"),
-            None => (name.clone(), "key-says"),
-        };
-        let (inner, outer) = tick_span(ring, angle, discs);
-        let name = KeyName {
-            texts: [label, name],
-            tick_end: ring.center.polar(angle, ring.radius + inner),
-        };
-        let crosses_band = 0.0 < outer;
-        match crosses_band.then(|| name.place(&beside_key(ring, angle), taken)).flatten() {
-            Some(label) => labels.push(label),
-            None => crowded.push(name),
-        }
-        KeyTick {
-            name: key.clone(),
-            slot: *slot,
-            path: across(ring, angle, inner, outer),
-            says: text(scene.lang, says, &args),
-            tip_at: scene.tip_at(ring.center.polar(angle, ring.radius), half),
-        }
-    };
-    let ticks = scene.keys.iter().map(&mut tick).collect();
-    (ticks, labels, crowded)
-}
-
-/// The ends of a key's tick, from the middle of the band. Where a node sits on its slot, it points at that from inside.
-fn tick_span(ring: &Ring, angle: f64, discs: &[Disc]) -> (f64, f64) {
-    let (half, at) = (ring.band / 2.0, ring.center.polar(angle, ring.radius));
-    match discs.iter().find(|disc| disc.at.distance(at) < disc.radius + 4.0) {
-        Some(disc) => (-disc.radius - 16.0, -disc.radius - 3.0),
-        None => (-half - 8.0, half + 2.0),
-    }
-}
-
-/// Who has a slot, if it is not the node that sits there: nobody may think that the key is still in that.
-fn elsewhere<'a>(scene: &Scene<'a>, runs: &[OwnedSlots], slot: u16) -> Option<&'a str> {
-    let owner = runs.iter().find(|run| (run.first..=run.last).contains(&slot))?.owner?;
-    let sits = |part: &FutureRole| matches!(part, FutureRole::Master { first, last } if (*first..=*last).contains(&slot));
-    let seated = scene.parts.iter().position(sits)?;
-    let host = &scene.layout.host;
-    (host[owner] != host[seated]).then(|| scene.members.0[owner].name.as_str())
-}
-
-/// Inside the ring at the tick's end, a little higher or lower, then farther in, then outside.
-fn beside_key(ring: &Ring, angle: f64) -> Vec<LabelSpot> {
+/// Inside the ring at this angle, a little higher or lower, then farther in, then outside.
+fn beside_slot(ring: &Ring, angle: f64) -> Vec<LabelSpot> {
     let half = ring.band / 2.0;
     let spot = |(off, shift): (f64, f64)| {
         let at = ring.center.polar(angle, ring.radius + off);
@@ -360,18 +267,6 @@ fn beside_key(ring: &Ring, angle: f64) -> Vec<LabelSpot> {
     ]
     .map(spot)
     .to_vec()
-}
-
-/// What the ring is, in its middle, while nothing else is there.
-pub(crate) fn middle(scene: &Scene<'_>, layout: &Layout, taken: &mut LabelLayout) -> Option<Label> {
-    let line = |id, face, tone| LabelLine::new(word(scene.lang, id), face, tone);
-    let title = line("ring-title", Typeface::Title, "");
-    let words = LabelWords::new(vec![title, line("ring-says", Typeface::Bold, "sec light")]);
-    let at = layout.ring.center;
-    taken.place(
-        &words.only_where_nothing_is(),
-        &[LabelSpot { at, anchor: Anchor::Middle, down: 0.5 }],
-    )
 }
 
 #[cfg(test)]

@@ -213,7 +213,7 @@ fn places_on_the_ring_do_not_reveal_future_roles() {
     let on_ring = stage
         .discs
         .iter()
-        .filter(|it| (it.at.distance(stage.ring.center) - stage.ring.radius).abs() < 1.0);
+        .filter(|it| (it.at.distance(stage.ring.center) - stage.ring.radius).abs() < it.radius);
     assert_eq!(on_ring.count(), 6);
 }
 
@@ -316,17 +316,29 @@ fn a_fact_of_the_question_is_drawn_before_the_answer() {
 #[test]
 fn the_menu_begins_with_the_actions_that_repair_a_placement() {
     let mut tab = built_in("replica-placement", 3);
-    tab.send(Msg::Pick(tab.node("host-1b")));
-    let actions = tab.view().menu.expect("its menu").deeds;
-    let labels: Vec<_> = actions.first.iter().map(|it| &it.label).collect();
-    assert_eq!(labels, ["Replicate host-2a", "Replicate host-3a"]);
-    assert_eq!(actions.more[0].label, "CLUSTER FAILOVER");
+    let labels = crate::failures_panel::labels(&mut tab, "host-1b");
+    assert_eq!(labels, ["Replicate host-2a", "Replicate host-3a", "More…"]);
 }
 
 #[test]
-fn a_short_rejected_range_keeps_its_label() {
-    let ranges = built_in("slot-allocation", 3).view().stage.ranges;
-    assert!(ranges.iter().any(|it| it.text.starts_with("12000–16382")));
+fn the_ring_does_not_name_the_missing_slot() {
+    let labels = built_in("slot-allocation", 3).labels();
+    assert!(labels.contains(&"12000".into()) && !labels.concat().contains("16383"), "{labels:?}");
+}
+
+#[test]
+fn the_ring_has_its_keys_unless_they_could_answer_a_question() {
+    let begin = "```begin\nadd-keys user:1..300\nwait 5 s\n```\n";
+    for (rest, dots) in [
+        ("```check\n- Done => promotions == 9\n```\n", 300),
+        ("```answer\n- How many? => keys(\"7001\")\n```\n", 0),
+        ("```view\nhide: slots\n```\n", 0),
+        ("```view\nview: data\nfollow: user:1\nhide: result\n```\n", 0),
+    ] {
+        let mut tab = open("tutorial-6", &format!("{begin}{rest}"));
+        assert_eq!(tab.page().data.ring.expect("a ring").dots.len(), dots, "{rest}");
+        assert_eq!(everything(&mut tab).contains("95 keys"), 0 < dots, "{rest}");
+    }
 }
 
 fn run_line(tab: &mut Tab, line: &str) {
@@ -399,33 +411,6 @@ fn on_low_phone(lang: Lang, id: &str, height: f64) -> Tab {
     let (browser, mut session) = crate::lessons::begin(lang, id);
     session.page.stage = (PHONE.0, height);
     Tab { browser, session }
-}
-
-#[test]
-fn on_a_low_phone_a_role_is_not_level_with_a_node_of_the_other_role() {
-    for master in ["7001", "7002", "7003"] {
-        let mut tab = on_low_phone(Lang::Ko, "course-spare", 264.0);
-        run_line(&mut tab, &format!("add-replica {master}"));
-        run_line(&mut tab, "wait 8 s");
-        for height in [239.0, 264.0] {
-            tab.session.page.stage.1 = height;
-            let stage = tab.page().stage;
-            assert!(tab.labels().contains(&"마스터".into()));
-            for label in &stage.labels {
-                let (area, role) = (label.area, &label.lines.last().expect("a line").text);
-                let level = stage
-                    .discs
-                    .iter()
-                    .filter(|it| (area.y..area.y + area.height).contains(&it.at.y));
-                let nearest = level.min_by_key(|it| area.distance(it.at) as u32);
-                if let Some(disc) = nearest.filter(|it| area.distance(it.at) < it.radius + 48.0) {
-                    let other =
-                        if disc.name.as_str() <= "7003" { "레플리카" } else { "마스터" };
-                    assert_ne!(role, other, "{}, spare of {master}, {height}", disc.name);
-                }
-            }
-        }
-    }
 }
 
 #[test]

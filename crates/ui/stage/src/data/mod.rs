@@ -29,9 +29,8 @@ pub(crate) struct KeyLayerProps {
 /// What lies below the nodes: a path for each colour and state, and one button for all keys.
 #[component]
 pub(crate) fn KeyLayer(KeyLayerProps { covered, on_msg }: &KeyLayerProps) -> Html {
-    let ContextParts { data, playground, lesson_controls, .. } = use_context_parts();
-    let can_find =
-        playground.is_some() || lesson_controls.iter().any(|it| it.sections.has(Section::FindKey));
+    let ContextParts { data, screen, .. } = use_context_parts();
+    let can_find = screen.sections.has(Section::FindKey);
     let send = use_dispatch(on_msg).reform(Message::Keys);
     let Some(ring) = &data.ring else { return Html::from("") };
     let path = |it: &KeyPath| {
@@ -61,7 +60,7 @@ pub(crate) fn KeyLayer(KeyLayerProps { covered, on_msg }: &KeyLayerProps) -> Htm
     }
 }
 
-/// What lies above the nodes: totals, callouts, share bars and the legend.
+/// What lies above the nodes: totals, callouts and the legend.
 #[component]
 pub(crate) fn KeyLabels() -> Html {
     let data = use_context_parts().data;

@@ -21,6 +21,8 @@ pub(super) fn KeyMotion(KeyMotionProps { data }: &KeyMotionProps) -> Html {
     let (shown, timer) = (use_mut_ref(|| data.clone()), use_mut_ref(|| None::<Timeout>));
     let playing = use_state(|| None::<Html>);
     let set = playing.setter();
+    let geometry = |data: &DataView| data.ring.as_ref().map(|it| (it.center, it.radii.1));
+    let is_resized = geometry(&shown.borrow()) != geometry(data);
     use_effect_with((data.clone(), playing.is_some()), move |(data, is_playing)| {
         if *is_playing {
             return;
@@ -31,7 +33,7 @@ pub(super) fn KeyMotion(KeyMotionProps { data }: &KeyMotionProps) -> Html {
             timer.replace(Some(Timeout::new(DURATION_MS, move || set.set(None))));
         }
     });
-    non_empty((*playing).clone().unwrap_or_default())
+    non_empty((*playing).clone().filter(|_| !is_resized).unwrap_or_default())
 }
 
 fn changes((before, now): (&DataRing, &DataRing)) -> Option<Html> {

@@ -6,13 +6,11 @@ use super::scene::Scene;
 use super::shards::Shard;
 use crate::app::diagrams::view::canvas::{NodeMark, at, described, line};
 use crate::app::requests::text;
-use crate::app::stage::view::node_labels::NEW_MASTER;
+use crate::app::stage::view::node_facts::{self, NEW_MASTER};
 use crate::app::view::text_width::{Typeface, fit, width};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::requests::RequestsMsg;
-use crate::shapes::Fact;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::What;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::teach::part_view::Detail;
 use crate::words::Time;
@@ -22,23 +20,11 @@ pub(super) const HEADER: f64 = 48.0;
 pub(super) const KEY_ROW: f64 = 26.0;
 /// More replicas than this are counted.
 const MAX_DISCS: usize = 2;
-/// So many of a node's latest log entries are searched for its promotion.
-const RECENT_ENTRIES: usize = 256;
-
 /// When a node was promoted, unless that is long ago or it has restarted or changed its role since.
 fn promoted_at(scene: &Scene, node: ContainerIx) -> Option<Time> {
-    let (log, entries) = (scene.cluster.run.log(), scene.cluster.run.index().of(node));
-    let end =
-        entries.partition_point(|it| log.get(*it).is_some_and(|it| it.at <= scene.world.now()));
-    let latest = entries[..end].iter().rev().take(RECENT_ENTRIES).map(|it| &log[*it]);
-    latest
-        .take_while(|it| !matches!(it.what, What::Life(_) | What::Fact(Fact::BecameReplica { .. })))
-        .find(|it| matches!(it.fact(), Some(Fact::Promoted { .. })))
-        .map(|it| it.at)
-        .filter(|at| {
-            scene.world.now() < *at + NEW_MASTER
-                || scene.state.index.since.is_some_and(|it| it < *at)
-        })
+    node_facts::promoted_at(scene.cluster.run, node, scene.world.now()).filter(|at| {
+        scene.world.now() < *at + NEW_MASTER || scene.state.index.since.is_some_and(|it| it < *at)
+    })
 }
 
 /// The id of what keeps a node from working, and its disc's class.

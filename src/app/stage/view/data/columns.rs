@@ -70,10 +70,13 @@ pub(super) struct Columns {
 }
 
 impl Columns {
+    pub(super) const EMPTY: Columns =
+        Columns { bins: Vec::new(), spikes: Vec::new(), has_few_keys: true };
+
     pub(super) fn of(source: &Source<'_>) -> Columns {
         let total = Bin::of(source, 0, Slot::COUNT - 1).total();
         if total == 0 {
-            return Columns { bins: Vec::new(), spikes: Vec::new(), has_few_keys: true };
+            return Columns::EMPTY;
         }
         let spikes = crowded(source, total);
         let has_few_keys = total - spikes.iter().map(Bin::total).sum::<u32>() <= MAX_DOTS;

@@ -1,12 +1,14 @@
 //! What the keys on the ring are drawn from.
 
 use crate::app::Session;
+use crate::app::pins::view::{RingLabel, ring_labels};
 use crate::app::playground::view::shows_tab;
 use crate::app::run::Run;
 use crate::app::run::keys::MovedKeys;
 use crate::app::run::view::server_state::Member;
 use crate::app::run::view::slot_owners::{self, OwnedSlots};
 use crate::app::stage::view::scene::Scene;
+use crate::app::stage::view::slot_labels::NamedSlot;
 use crate::internal::key_census::{KeyCensus, KeyCounts};
 use crate::internal::traffic;
 use crate::protocol::internal::bar::ControlTab;
@@ -18,14 +20,13 @@ use std::sync::Arc;
 
 /// A smaller ring has fewer stacks and shorter labels, in pixels.
 const MIN_LARGE_RADIUS: f64 = 150.0;
-/// With more nodes, a shard is a tick and only a few are labelled.
-const MAX_LABELLED_NODES: usize = 30;
 
 /// Nodes are given by their index in the scene's members.
 pub(super) struct Source<'a> {
     pub(super) lang: Lang,
     pub(super) run: &'a Run,
     pub(super) scene: &'a Scene<'a>,
+    named: &'a [NamedSlot],
     pub(super) runs: Vec<OwnedSlots>,
     pub(super) census: Arc<KeyCensus>,
     pub(super) has_unknown_keys: bool,
@@ -33,12 +34,18 @@ pub(super) struct Source<'a> {
     pub(super) nodes: Vec<NodeData>,
     /// The number of typed keys in each slot, sorted by slot.
     pub(super) preview: &'a [(Slot, u32)],
+    pub(super) pins: Vec<RingLabel>,
     pub(super) selected: Option<&'a [u8]>,
     pub(super) hot_key: Option<&'a [u8]>,
 }
 
 impl<'a> Source<'a> {
-    pub(super) fn new(session: &'a Session, run: &'a Run, scene: &'a Scene<'a>) -> Source<'a> {
+    pub(super) fn new(
+        session: &'a Session,
+        run: &'a Run,
+        scene: &'a Scene<'a>,
+        named: &'a [NamedSlot],
+    ) -> Source<'a> {
         let census = run.key_census();
         let node = |member: &Member| {
             let keys = census.node(member.ix);
@@ -56,6 +63,7 @@ impl<'a> Source<'a> {
             lang: scene.lang,
             run,
             scene,
+            named,
             runs: slot_owners::runs(scene.members, scene.service),
             nodes: scene.members.0.iter().map(node).collect(),
             census,
@@ -65,6 +73,7 @@ impl<'a> Source<'a> {
                 [] if shows_tab(session, ControlTab::Keys) => session.keys_panel.preview(),
                 typed => typed,
             },
+            pins: ring_labels(session, run, scene.members),
             selected: session.lesson_input.key().or(session.keys_panel.selected()),
             hot_key: traffic::traffic(run.world()).and_then(|it| it.hot_key.as_deref()),
         }
@@ -74,8 +83,9 @@ impl<'a> Source<'a> {
         self.scene.layout.ring.radius < MIN_LARGE_RADIUS
     }
 
-    pub(super) fn has_many_nodes(&self) -> bool {
-        MAX_LABELLED_NODES < self.nodes.len()
+    /// Whether a lesson or "Hash a key" has already named this key on the ring.
+    pub(super) fn is_named(&self, key: &[u8]) -> bool {
+        self.named.iter().any(|it| it.has_key(key))
     }
 
     pub(super) fn index(&self, ix: ContainerIx) -> Option<usize> {

@@ -8,41 +8,19 @@ pub mod slot_selection;
 pub use slotlab_protocol::view::stage::Stage;
 
 use super::label_layout::{Area, LabelLayout};
-use super::node::Disc;
+use super::layout::Density;
+use super::node::{Disc, DiscMark};
+use super::replication_links::Stem;
 use super::scene::Scene;
-use super::{geometry, network_rules, node, node_labels, replication_links, ring};
+use super::{geometry, network_rules, node, replication_links, ring};
 use crate::app::controls::view::toolbar;
 use crate::app::run::view::slot_owners;
 use crate::app::run::view::slot_owners::OwnedSlots;
 use crate::say::{text, word};
 use crate::sim::service::SlotAnswer;
 
-/// Draws the stage; and what is taken on it, which words that come later avoid.
-pub fn draw(scene: &Scene<'_>) -> (Stage, LabelLayout) {
-    let ring = scene.layout.ring;
-    let runs = slot_owners::runs(scene.members, scene.service);
-    let (stage, mut layout) = unlabelled(scene, &runs);
-    let notes = node_labels::all(scene, &runs, &stage.discs, &stage.walls);
-    let mut labels = node_labels::names(&stage.discs, &ring, &mut layout);
-    labels.extend(stage.labels);
-    // What somebody wrote is looked for again after each failure: it yields to nothing but names.
-    let (keys, names, crowded) = ring::keys(scene, &runs, &stage.discs, &mut layout);
-    node_labels::place(&notes, true, &ring, &mut layout, &mut labels);
-    labels.extend(names);
-    labels.extend(crowded.iter().filter_map(|name| name.place_nearby(&ring, &mut layout)));
-    let (on_the_way, to_whom) = ring::on_the_way(scene, &mut layout);
-    labels.extend(to_whom);
-    let ranges = ring::ranges(scene, &runs, &mut layout);
-    node_labels::place(&notes, false, &ring, &mut layout, &mut labels);
-    let whole = runs.iter().all(|run| run.answer == SlotAnswer::Served);
-    let calm = scene.keys.is_empty() && stage.walls.is_empty() && whole;
-    labels.extend(calm.then(|| ring::middle(scene, scene.layout, &mut layout)).flatten());
-    let bounds = ring::bounds(&ring, &runs);
-    (Stage { bounds, ranges, on_the_way, keys, labels, ..stage }, layout)
-}
-
 /// Arcs, nodes, links and network rules, with no other text than that of the rules.
-pub(super) fn unlabelled(scene: &Scene<'_>, runs: &[OwnedSlots]) -> (Stage, LabelLayout) {
+pub(crate) fn unlabelled(scene: &Scene<'_>, runs: &[OwnedSlots]) -> (Stage, LabelLayout) {
     let (ring, discs) = (scene.layout.ring, node::draw(scene, runs));
     let (mut rails, stems) =
         (replication_links::rails(scene), replication_links::stems(scene, runs));
@@ -52,7 +30,7 @@ pub(super) fn unlabelled(scene: &Scene<'_>, runs: &[OwnedSlots]) -> (Stage, Labe
     stems.iter().for_each(|stem| layout.avoid(stem.ends.0, stem.ends.1));
     let walls = network_rules::draw(scene, &mut layout);
     let members = scene.members.0.iter().zip(&scene.layout.seats);
-    let stage = Stage {
+    let mut stage = Stage {
         width: scene.size.0,
         height: scene.size.1,
         ring,
@@ -71,7 +49,34 @@ pub(super) fn unlabelled(scene: &Scene<'_>, runs: &[OwnedSlots]) -> (Stage, Labe
         spoken: spoken(scene, runs),
         ..Stage::default()
     };
+    if scene.layout.density() == Density::Ticks {
+        add_ticks(scene, &mut stage);
+    }
     (stage, layout)
+}
+
+/// Draws each shard as a tick, unless it is selected or marked, or a node of it has failed.
+fn add_ticks(scene: &Scene<'_>, stage: &mut Stage) {
+    let (ring, members, seats) = (stage.ring, &scene.members.0, &scene.layout.seats);
+    let failed = (0..members.len()).filter(|it| !members[*it].answers() || scene.is_off(*it));
+    let failed: Vec<_> = failed.map(|node| seats[node].at).collect();
+    for disc in stage.discs.iter_mut().filter(|it| {
+        !it.selected
+            && it.marks.iter().all(|mark| *mark == DiscMark::Second)
+            && !failed.contains(&it.at)
+    }) {
+        let node = members.iter().position(|it| it.ix == disc.ix);
+        let Some(node) = node.filter(|it| seats[*it].on_ring) else { continue };
+        disc.class += " as-tick";
+        let [from, to] =
+            [-1.0, 12.0].map(|it| ring.center.step_to(disc.at, ring.radius + ring.band / 2.0 + it));
+        let path = format!("M{}L{}", from.svg(), to.svg());
+        stage.stems.push(Stem {
+            hue: slot_owners::hue(scene.shards[node]),
+            path,
+            ends: (from, to),
+        });
+    }
 }
 
 /// The stage before the first word: nodes with all that is drawn around them, and the client.

@@ -29,7 +29,7 @@ impl<'a> PacketFilter<'a> {
             recent.filter(|(_, it)| it.kind == PacketKind::Request && !is_between_servers(run, it));
         PacketFilter {
             run,
-            shows_all: session.class.has_plain_ring()
+            shows_all: session.class.part_view().is_some_and(|part| !part.has_data)
                 && session.class.pace() == Some(part_view::Pace::Slow),
             is_narrated: !director.is_done()
                 && director.beat().is_some_and(|it| it.pace == Pace::Packets),

@@ -1,0 +1,97 @@
+//! The boundaries between masters, as sliders. Arrow keys select slots as a drag does (`hand`), and Enter moves them.
+
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::data::Boundary;
+use slotlab_protocol::internal::nodes::NodesMessage;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::handful::SlotsMsg;
+use slotlab_protocol::view::hand::Grip;
+use slotlab_protocol::words::Slot;
+use slotlab_ui_kit::internal::{non_empty, use_context_parts, use_dispatch};
+use yew::prelude::*;
+
+/// The index of the focused boundary, and the number of slots by which the keys have moved it.
+pub(crate) type FocusedBoundary = Option<(usize, i16)>;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct BoundariesProps {
+    pub(crate) focused: UseStateHandle<FocusedBoundary>,
+    pub(crate) on_grip: Callback<(Option<MouseEvent>, Grip)>,
+    pub(crate) on_msg: Callback<Msg>,
+}
+
+/// The boundaries that can be moved now.
+#[hook]
+pub(crate) fn use_boundaries() -> Vec<Boundary> {
+    let (data, controls) = (use_context_parts().data, crate::controls::use_ring_controls());
+    data.ring.iter().filter(|_| controls.has_slots).flat_map(|it| it.boundaries.clone()).collect()
+}
+
+#[component]
+pub(crate) fn Boundaries(BoundariesProps { focused, on_grip, on_msg }: &BoundariesProps) -> Html {
+    let (boundaries, dispatch) = (use_boundaries(), use_dispatch(on_msg));
+    // An element that is removed gets no blur event.
+    let setter = focused.setter();
+    use_effect_with(focused.is_some_and(|it| boundaries.len() <= it.0), move |is_gone| {
+        if *is_gone {
+            setter.set(None);
+        }
+    });
+    let slider = |(index, boundary): (usize, Boundary)| {
+        let Boundary { slot, limits, path, label } = boundary;
+        let offset = focused.filter(|it| it.0 == index).map_or(0, |it| it.1);
+        let update = {
+            let (focused, dispatch) = (focused.setter(), dispatch.clone());
+            move |next: Option<i16>, end: SlotsMsg| {
+                focused.set(next.map(|next| (index, next)));
+                match next.unwrap_or(0) {
+                    0 if offset == 0 => {}
+                    0 => dispatch.emit(Msg::Slots(end).into()),
+                    next => {
+                        if offset == 0 {
+                            dispatch.emit(Grip { slot, key: None }.take(true).into());
+                        }
+                        dispatch.emit(Message::Nodes(NodesMessage::ShiftBoundary(next)));
+                    }
+                }
+            }
+        };
+        let (focus, blur) = (update.clone(), update.clone());
+        let onkeydown = move |event: KeyboardEvent| {
+            match (event.key().as_str(), step(&event)) {
+                (_, Some(step)) => {
+                    update(Some((offset + step).clamp(limits.0, limits.1)), SlotsMsg::Leave)
+                }
+                ("Enter" | " ", _) => update(Some(0), SlotsMsg::Drop),
+                ("Escape", _) if offset != 0 => update(Some(0), SlotsMsg::Leave),
+                _ => return,
+            }
+            event.prevent_default();
+            event.stop_propagation();
+        };
+        let value = slot.wrapping_add_signed(offset) % Slot::COUNT;
+        html! {
+            <g class="boundary grip" role="slider" tabindex="0" aria-label={label} aria-valuenow={value.to_string()}
+                aria-valuemin="0" aria-valuemax="16383" {onkeydown}
+                onfocus={move |_| focus(Some(0), SlotsMsg::Leave)} onblur={move |_| blur(None, SlotsMsg::Leave)}
+                onmousedown={|event: MouseEvent| event.prevent_default()}
+                onclick={on_grip.reform(move |event| (Some(event), Grip { slot, key: None }))}>
+                <path class="reach" d={path.clone()} />
+                <path class="handle" d={path} />
+            </g>
+        }
+    };
+    non_empty(boundaries.into_iter().enumerate().map(slider).collect())
+}
+
+/// The number of slots by which a key moves a boundary.
+fn step(event: &KeyboardEvent) -> Option<i16> {
+    let size = if event.shift_key() { 1 } else { 100 };
+    match event.key().as_str() {
+        "ArrowRight" | "ArrowUp" => Some(size),
+        "ArrowLeft" | "ArrowDown" => Some(-size),
+        "PageUp" => Some(1000),
+        "PageDown" => Some(-1000),
+        _ => None,
+    }
+}

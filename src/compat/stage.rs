@@ -1,0 +1,56 @@
+//! The released functions that draw the ring without a `DataView`. Keys are ticks there, instead of dots.
+
+use crate::app::Session;
+use crate::app::run::view::slot_owners;
+use crate::app::sharing::view::animation::{self, Look, Reel};
+use crate::app::stage::view::drawing::{self, Stage};
+use crate::app::stage::view::label_layout::LabelLayout;
+use crate::app::stage::view::node_text::{LabelSource, NodeDetails};
+use crate::app::stage::view::scene::Scene;
+use crate::app::stage::view::{node_labels, ring, slot_labels};
+use crate::protocol::internal::data::{DataView, KeyScale};
+use crate::words::Slot;
+
+/// Draws the stage, and returns the areas that later labels have to avoid.
+pub fn draw(scene: &Scene<'_>) -> (Stage, LabelLayout) {
+    let runs = &slot_owners::runs(scene.members, scene.service);
+    let (mut stage, mut layout) = drawing::unlabelled(scene, runs);
+    let details = &|_| NodeDetails::default();
+    let labels =
+        LabelSource { scene, runs, part: None, hides_counts: false, fullest: None, details };
+    node_labels::draw(&labels, &mut stage, &mut layout);
+    for named in slot_labels::of_keys(scene.keys) {
+        named.draw(scene, &mut stage, &mut layout);
+    }
+    ring::label_slots(&labels, &mut stage, &mut layout);
+    (stage, layout)
+}
+
+/// Plays a recording: a link, or the text of a file. An error is a sentence.
+pub fn reel(recording: &str, look: Look) -> Result<Reel, String> {
+    animation::with_data(recording, look).map(with_ticks)
+}
+
+/// The same for the moment on the page, in the language and theme that were chosen for an article.
+pub fn session_reel(session: &Session, moves: bool) -> Option<Reel> {
+    animation::session_with_data(session, moves).map(with_ticks)
+}
+
+fn with_ticks((mut reel, data): (Reel, Vec<DataView>)) -> Reel {
+    for (shot, data) in reel.shots.iter_mut().zip(data) {
+        for dot in data.ring.iter().filter(|it| it.scale == KeyScale::Named).flat_map(|it| &it.dots)
+        {
+            let (name, slot) = (String::from_utf8_lossy(&dot.key).into_owned(), Slot::of(&dot.key));
+            let path = slot_labels::tick(&shot.stage, slot);
+            let tip_at = (dot.at.x, dot.at.y);
+            shot.stage.keys.push(ring::KeyTick {
+                says: name.clone(),
+                name,
+                slot: slot.number(),
+                path,
+                tip_at,
+            });
+        }
+    }
+    reel
+}
