@@ -117,6 +117,12 @@ pub(super) fn read(comment: &str) -> Vec<Token> {
                 tokens.push(Token::AtLeast)
             }
             (Token::Filler, _) => {}
+            (Token::Number(divisor), Some(&Token::Number(amount)))
+                if text[..at].ends_with('/') && amount < divisor =>
+            {
+                tokens.pop();
+                tokens.push(Token::Number(amount / divisor));
+            }
             // Korean numerals are also particles, and syllables of other words.
             (Token::Numeral(_), last)
                 if is_within_word && !matches!(last, Some(Token::Numeral(_))) => {}

@@ -26,7 +26,7 @@ fn a_comment_states_a_wait_in_many_wordings() {
         (
             Some(30_000),
             "Wait 30 seconds|wait 30s|WAIT ~30 SEC.|After 30 seconds|30 seconds later...|sleep 30|\
-            Step 2: wait for about thirty seconds|Give the cluster half a minute|Wait 20-30 seconds|Pause for 30 s|\
+            Step 2: wait for about thirty seconds|Give the cluster half a minute|Wait 1/2 minute|Wait 20-30 seconds|Pause for 30 s|\
             Wait for 7002 to fail (about 30 seconds)|The timeout is 5 seconds, so wait 30 seconds|Wait 30,000 ms|\
             It is still up after 30 seconds|Let 30 seconds pass|After a 30-second wait|Try again in 30 seconds|\
             After 30 seconds the cluster will be down|30 seconds after the stop|Wait 30 seconds (timeout: 60 s)|\
