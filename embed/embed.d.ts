@@ -39,6 +39,8 @@ export interface Options extends BuildOptions, WhatIfOptions {
   key?: string;
   /** Requests to those keys: `off`, `even`, or `hot`, where one key gets half of them. */
   traffic?: 'off' | 'even' | 'hot';
+  /** Up to three keys to pin, separated by spaces: `order:pen order:hat`. */
+  pin?: string;
   /**
    * `story` is the ring with explanations, and `ring` hides them. The other views are `hosts`, `slots`, `beliefs`, `sequence`
    * and `requests`, which follows the last command.
@@ -54,8 +56,10 @@ export interface Options extends BuildOptions, WhatIfOptions {
   'client-option'?: string;
   /** The change with which an incident is replayed, as Share writes it. */
   replay?: string;
-  /** Any of `bar,tools,time,prompt`, or `none`. Default: all. */
+  /** Any of `bar` (the header), `tools` (the tabs), `time` and `prompt`, comma-separated, or `none`. Default: all. */
   controls?: string;
+  /** Limits the tabs and the node menu to any of `nodes,keys,failures`, and opens the first. With fewer than three there is no tour. */
+  tabs?: string;
   /** The open panels: any of `console,node,files`. */
   panels?: string;
   /** A sentence that tells the reader what to try. */

@@ -6,7 +6,7 @@
   const parts = globalThis.slotlabParts ?? {};
   delete globalThis.slotlabParts;
   const here = globalThis.document?.currentScript?.src;
-  const OPTIONS = `lab server seed lesson script at view panels controls task steps lang theme start sketch topic key keys traffic
+  const OPTIONS = `lab server seed lesson script at view panels controls tabs task steps lang theme start sketch topic key keys traffic pin
     masters replicas hosts zones moved roles create step client client-option replay
     tool seeds pairs vary directive values case pause goal check faults runs node-timeout latency rate wait conf
     also max-downtime max-lost-writes host zone example file no-failures omitted`.split(/\s+/);

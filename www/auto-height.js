@@ -3,7 +3,9 @@
 // The layout also depends on the frame's height. So that this settles, and the article does not move with every
 // sentence of the narration, the frame shrinks only once after a reader's action or a change of width.
 
-const MIN_HEIGHT_PX = { lab: 480, lesson: 600, sheet: 800 };
+const MIN_HEIGHT_PX = { lab: 480, stacked: 520, lesson: 600, sheet: 800 };
+/** In a narrower frame the column follows the picture. */
+const STACKED_BELOW_PX = 640;
 /** Less unused room than this is not worth moving the article for. */
 const SLACK_PX = 160;
 /** A playing cluster changes the document in every frame. */
@@ -27,13 +29,13 @@ function naturalHeight(element) {
 }
 
 function contentHeight() {
-  const [lesson, set] = [find('.lesson-screen'), find('.set')];
+  const [lesson, app] = [find('.lesson-screen'), find('.app')];
   if (lesson) return Math.max(MIN_HEIGHT_PX.lesson, naturalHeight(lesson));
   // Panels that share their place with the text scroll.
   if (find('.app.sheet')) return Math.max(MIN_HEIGHT_PX.sheet, innerHeight);
-  if (!set || find('.app.text-tab')) return innerHeight;
+  if (!app || find('.app.text-tab')) return innerHeight;
   setLength('--diagram-height', heightOf('.diagram, .design-stage'));
-  return Math.max(MIN_HEIGHT_PX.lab, innerHeight - heightOf('.scene') + naturalHeight(set));
+  return Math.max(innerWidth < STACKED_BELOW_PX ? MIN_HEIGHT_PX.stacked : MIN_HEIGHT_PX.lab, naturalHeight(app));
 }
 
 /** A frame may be higher than the window, and its dialogs belong in the part that is on the screen. */

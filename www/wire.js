@@ -133,7 +133,8 @@ function screenDraws() {
 }
 
 new IntersectionObserver((changes) => {
-  seen = changes.at(-1).isIntersecting;
+  // In a low window the page scrolls past its own root element.
+  seen = window === top || changes.at(-1).isIntersecting;
   page?.frame();
 }).observe(app);
 document.addEventListener('visibilitychange', () => page?.frame());

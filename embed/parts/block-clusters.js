@@ -6,7 +6,7 @@
   /** @typedef {import('./parts.js').Block} Block */
   /** @typedef {import('./parts.js').BlockLab} BlockLab */
 
-  const DEFAULT_HEIGHT_PX = 420;
+  const DEFAULT_HEIGHT_PX = 480;
   const parts = (globalThis.slotlabParts ??= {});
 
   /** @param {Block} block */

@@ -102,7 +102,7 @@
     .place { box-sizing: content-box; overflow: hidden; scroll-margin-bottom: 8px }
     /* The frame needs 320 pixels, which is a little more than some sites leave on a phone. */
     @media (min-width: 340px) { .place { margin-inline: clamp(-8px, 50% - 161px, 0px) } }
-    @media (max-width: 479px) { .stacked { min-height: 480px } }
+    @media (max-width: 479px) { .stacked { min-height: 520px } }
     @media (pointer: coarse) { button, .fold { min-height: 40px } textarea { font-size: 16px } }
     @media print { .bar button, .status, .place { display: none } }`;
   /** @type {CSSStyleSheet | undefined} */

@@ -5,7 +5,8 @@ pub use crate::backend::Gauges;
 use crate::app::Session;
 use crate::app::classroom::Classroom;
 use crate::backend::Backend;
-use crate::protocol::{Down, ExtraChanges, Hello, Response, Up};
+use crate::protocol::page::InspectorTab;
+use crate::protocol::{Changes, Down, ExtraChanges, Hello, Packed, Response, Up};
 use crate::what_if::{Job, Output};
 
 /// A session, and what the page knows of it.
@@ -24,12 +25,14 @@ impl Backstage {
     /// Like [`Backstage::start`], for a session that the caller has started and configured.
     pub fn with_session(session: Session, gauges: Gauges) -> (Backstage, Up) {
         let (backend, update) = Backend::new(session, gauges);
-        let Response { up, extra, .. } = update.into();
+        let Response { mut up, extra, .. } = update.into();
+        add_released_parts(backend.session(), &mut up.changes);
         (Backstage { backend, extra }, up)
     }
     /// Handles a request.
     pub fn hear(&mut self, down: Down) -> Up {
-        let Response { up, extra, .. } = self.backend.handle(down.into()).into();
+        let Response { mut up, extra, .. } = self.backend.handle(down.into()).into();
+        add_released_parts(self.session(), &mut up.changes);
         macro_rules! keep_new {
             ($($name:ident: $part:ty),*) => {
                 $(if extra.$name.is_new() { self.extra.$name = extra.$name; })*
@@ -63,5 +66,15 @@ impl Backstage {
     #[doc(hidden)]
     pub fn accept_output(&mut self, id: u64, output: Output) {
         self.backend.accept_output(id, output);
+    }
+}
+
+/// Adds Help's buttons and the key form, which only the released view has.
+fn add_released_parts(session: &Session, changes: &mut Changes) {
+    if changes.outline.is_new() {
+        changes.deeds = Packed::of(&super::help::actions(session));
+    }
+    if session.page.open.node && session.page.inspector == InspectorTab::Keys {
+        changes.inspector = Packed::of(&super::whole_view::of(session).inspector);
     }
 }

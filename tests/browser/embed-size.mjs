@@ -9,7 +9,7 @@ const expect = baseExpect.configure({ timeout: patience });
 
 /** The attributes of each screen, and an element that it has once it is complete. */
 const SCREENS = {
-  lab: ['', '.steps'],
+  lab: ['', '.tour-button'],
   summary: ['script="kill 7001; wait 20 s"', '.story-card'],
   hash: ['topic="hash" data-key="user:1"', '.hashing'],
   form: ['topic="build" masters="6" replicas="2"', '.builder'],
@@ -32,7 +32,7 @@ const heightOf = async (page) => (await page.locator('iframe').boundingBox()).he
 const started = (frame, selector) => frame.locator(`body:not(:has(#first)) ${selector}`).first().waitFor();
 
 /** The parts of a frame that have more content than they show. */
-const cutOff = (frame) => frame.locator('html, .scene, .lead, .diagram-scroll, .design-scroll, .lesson-text, .lesson-body').evaluateAll((all) => (
+const cutOff = (frame) => frame.locator('html, .lead, .diagram-scroll, .design-scroll, .lesson-text, .lesson-body').evaluateAll((all) => (
   all.filter((it) => it.scrollHeight > it.clientHeight + 1).map((it) => `${it.className}: ${it.scrollHeight} > ${it.clientHeight}`)
 ));
 

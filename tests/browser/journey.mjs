@@ -142,7 +142,7 @@ async function useEmbed(user) {
   await user.click('.unwanted .btn');
   await user.evaluate(observe);
   await user.sees(RUNNING);
-  await user.click('.steps .cur .btn');
+  await user.click('.tour-button');
   await user.run('get user:3', '"value-');
   await user.run('cluster nodes', 'connected');
 }

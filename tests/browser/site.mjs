@@ -64,15 +64,15 @@ export async function firstStepsInArticle(page) {
   const frame = page.frameLocator('iframe');
   await frame.locator('.unwanted .btn').click();
   await frame.locator('#first').waitFor({ state: 'detached' });
-  await frame.locator('.steps .cur .btn').click();
-  await frame.locator('.steps .cur .btn.danger').click();
+  await frame.locator('.tour-button').click();
+  await frame.locator('.tour-button.danger').click();
   // Each chapter stays long enough to be read.
   await frame.locator('.story-card dl .link').first().waitFor({ timeout: 240_000 });
   const enter = (line) => frame.locator('#cli').pressSequentially(`${line}\n`);
   await enter('get user:3');
   await frame.locator('.answer', { hasText: '"value-' }).waitFor();
   await enter('cluster nodes');
-  await frame.locator('.answer > .btn').press('Enter');
+  await frame.locator('.answer > .btn').dispatchEvent('click');
   await enter('cluster info');
   await enter('cluster slots');
   await frame.locator('.panel-con .body', { hasText: /myself.*cluster_state:ok.*\(integer\) 16383/s }).waitFor({ state: 'attached' });

@@ -1,6 +1,6 @@
 // Every window: nothing is covered, cut off or too small to read, and nothing moves by itself.
 
-import { check, desktop, evidence, phone, screenshot, test } from './harness.mjs';
+import { check, desktop, evidence, laptop, phone, screenshot, test } from './harness.mjs';
 import { node, press, ready, say, told, topic } from './learner.mjs';
 import { faults } from './look.mjs';
 import { inMatrix } from './matrix.mjs';
@@ -105,22 +105,18 @@ const places = (page) => page.evaluate(() => ['main.stage', '.transport', '.trac
   return `${part} ${[x, y, width, height].map(Math.round).join(' ')}`;
 }).join('\n'));
 
-test('the console opens with a long answer, below the bar, and the ring and the prompt stay', async ({ open }) => {
-  const page = await open({ init: count });
+test('the console opens above the prompt, with one line for each node of CLUSTER NODES', async ({ open }) => {
+  const page = await open({ viewport: laptop });
   await ready(page);
-  const parts = () => page.evaluate(() => ['#cli', '.control-bar', '[data-node="7002"] .disc'].map((part) => {
-    const { x, y } = document.querySelector(part).getBoundingClientRect();
-    return `${part} ${Math.round(x)} ${Math.round(y)}`;
-  }).join('\n'));
-  const before = await parts();
-  await say(page, 'cluster slots');
-  await page.locator('.panel-con').waitFor();
-  await drawn(page);
-  check(await parts() === before, `before:\n${before}\nafter:\n${await parts()}`);
-  const [output, stage] = [await page.locator('.panel-con').boundingBox(), await page.locator('#stage').boundingBox()];
-  check(output.x + output.width <= stage.x, `the output ends at ${output.x + output.width}, the stage begins at ${stage.x}`);
-  const shift = await page.evaluate(() => window.shift);
-  check(shift <= 0.02, `layout shift ${shift}`);
+  await say(page, 'cluster nodes');
+  const lines = page.locator('.panel-con .l', { hasText: ' connected' });
+  await lines.nth(5).waitFor();
+  const [output, prompt] = [await page.locator('.panel-con').boundingBox(), await page.locator('.prompt-row').boundingBox()];
+  check(output.width === laptop.width && output.y + output.height === prompt.y, JSON.stringify({ output, prompt }));
+  for (const line of await lines.all()) {
+    const { y, height } = await line.boundingBox();
+    check(height < 30 && output.y < y && y + height <= prompt.y, `a line of ${height} px at ${y}`);
+  }
 });
 
 for (const [name, viewport] of Object.entries({ desktop, phone })) {

@@ -1,5 +1,6 @@
 //! The page in an article: what its author chose, and a script that talks with it.
 
+mod options;
 mod screens;
 
 use crate::browser::lessons;
@@ -254,7 +255,7 @@ fn every_place_where_people_write_gets_what_it_lets_in() {
     assert!(touched["HTML"].code.contains("run=\"#run=2."), "{}", touched["HTML"].code);
     assert_eq!(touched["Jekyll"].code, touched["HTML"].code);
     let frame = &touched["iframe"].code;
-    assert!(frame.contains("style=\"height: 480px\""), "{frame}");
+    assert!(frame.contains("style=\"height: 520px\""), "{frame}");
     assert!(
         frame.contains("/?embed&amp;lang=en&amp;sketch=arc+") && frame.contains("click#run=2."),
         "{frame}"

@@ -59,7 +59,7 @@ fn a_new_server_opens_nodes_and_a_partition_failures() {
 fn the_bar_leads_back_from_what_an_address_opens() {
     for query in ["topic=hash", "topic=build", "topic=what-if", "client=lettuce:6.8"] {
         let mut tab = Tab::at(query);
-        assert_eq!((tab.page().bar.is_visible, selected(&tab)), (true, None), "{query}");
+        assert_eq!((tab.page().screen.has_bar(), selected(&tab)), (true, None), "{query}");
         open(&mut tab, Nodes);
         assert_eq!(selected(&tab), Some(Nodes), "{query}");
         assert_eq!(tab.page().diagram, None, "{query}");

@@ -8,6 +8,7 @@ use crate::traffic::Painter;
 use crate::{browser, carry, keyboard};
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::effect::{Effect, Kept};
+use slotlab_protocol::internal::bar::ControlTab;
 use slotlab_protocol::internal::keys::KeysMessage;
 use slotlab_protocol::internal::{Message, Navigation, Request, Update};
 use slotlab_protocol::msg::Msg;
@@ -123,7 +124,12 @@ impl Component for App {
                 if let Some(down) = keymap.and_then(|keymap| keyboard::pressed(&event, keymap)) {
                     event.prevent_default();
                     self.wire.send(&down.into());
-                } else if is_find_key(&event) && self.parts.iter().any(|it| it.bar.is_visible) {
+                } else if is_find_key(&event)
+                    && self
+                        .parts
+                        .iter()
+                        .any(|it| it.screen.has_bar() && it.screen.tabs.has(ControlTab::Keys))
+                {
                     event.prevent_default();
                     self.take(Message::Keys(KeysMessage::FocusFind));
                 } else if keyboard::begins_a_command(&event) {

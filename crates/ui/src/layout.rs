@@ -6,10 +6,7 @@ mod playground;
 
 use crate::author::AuthorDialog;
 use crate::browser;
-use crate::chapters::ChapterRow;
 use crate::classroom::ClassroomDialog;
-use crate::console::ConsoleView;
-use crate::create_steps::StepBar;
 use crate::diagram::DiagramView;
 use crate::drill::DrillDialog;
 use crate::embed::EmbedDialog;
@@ -24,7 +21,6 @@ use crate::ledger::Ledger;
 use crate::map::MapView;
 use crate::menu::NodeMenu;
 use crate::more::More;
-use crate::navigation::NavigationBar;
 use crate::opening::OpeningDialog;
 use crate::paste::PasteDialog;
 use crate::pieces::take_after;
@@ -35,11 +31,10 @@ use crate::side_tabs::SideTabs;
 use crate::stage::StageView;
 use crate::status::Notice;
 use crate::term::{self, Glossary};
-use crate::timeline::TimelineRow;
-use crate::toast::ToastView;
 use crate::top::TopBar;
-use slotlab_protocol::article::Control;
+use slotlab_protocol::internal::bar::PanelPlacement;
 use slotlab_protocol::internal::data::DataView;
+use slotlab_protocol::internal::screen::ScreenOptions;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::{Dialog, Panel, Panels, Topic};
 use slotlab_protocol::say::word;
@@ -50,7 +45,6 @@ use slotlab_ui_kit::internal::Parts;
 use slotlab_ui_kit::internal::design::DesignStage;
 use slotlab_ui_stage::tools::StageTool;
 use slotlab_ui_stage::what_if::WhatIfPanel;
-use slotlab_ui_story::replay::ReplayPanel;
 use yew::prelude::*;
 
 /// The elements that are measured or painted on.
@@ -103,60 +97,36 @@ pub(super) fn with_terms(ScreenProps { parts, on_msg, .. }: &ScreenProps, inner:
 
 pub(super) fn layout(props: &ScreenProps) -> Html {
     let ScreenProps { parts, on_msg, .. } = props;
-    let Outline { lang, theme, open, ref article, .. } = *parts.outline;
+    let Outline { lang, theme, open, .. } = *parts.outline;
     let navigation = &parts.navigation;
-    // The released parts have no bar, so they get an article's layout, which has its own buttons.
-    let playground =
-        parts.playground.as_ref().filter(|_| parts.bar.is_visible || parts.class.is_some());
     let class = classes!(
         classes(&parts.outline),
+        option_classes(*parts.screen),
         layout_classes(navigation),
-        playground.map(|_| "playground"),
-        playground.filter(|_| playground::is_first_screen(parts)).map(|_| "first-screen"),
+        match parts.bar.placement {
+            PanelPlacement::Column => "",
+            PanelPlacement::Collapsed => "no-column collapsed",
+            PanelPlacement::Overlay => "no-column overlay",
+        },
+        playground::is_first_screen(parts).then_some("first-screen"),
         parts.diagram.is_some().then_some("has-diagram")
     );
-    let shows_version = article.is_some() || navigation.topic == Topic::Build;
+    let shows_version = navigation.topic == Topic::Build;
     let servers = if shows_version { navigation.servers.clone() } else { Vec::new() };
     html! {
         <div {class} onpointermove={Callback::from(term::remember)}>
             // A link: whoever types without looking presses no button with a space.
             <a class="skip to-step" href="#next-step" onclick={to_next_step}>{ word(lang, "shell-to-step") }</a>
             <a class="skip" href="#stage">{ word(lang, "skip-to-stage") }</a>
-            <TopBar top={&parts.top} shelf={&parts.shelf} undo={&parts.undo} {open} framed={article.is_some()} learns={parts.class.is_some()}
+            <TopBar top={&parts.top} shelf={&parts.shelf} undo={&parts.undo} {open} framed={!parts.screen.has_site_links} learns={parts.class.is_some()}
                 in_assignment={parts.class.iter().any(|class| class.assignment.is_some())} {servers} {lang} {theme} {on_msg} />
-            if playground.is_some() { { playground::body(props) } } else { { article_body(props) } }
+            { playground::body(props) }
             <Notice notice={&parts.notice} {lang} {on_msg} />
             { dialog(parts, on_msg) }
             if let Some(opening) = &*parts.opening {
                 <OpeningDialog key={opening.title.clone()} opening={opening.clone()} {lang} {on_msg} />
             }
         </div>
-    }
-}
-
-/// Everything below the top bar in an article.
-fn article_body(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps) -> Html {
-    let (lang, navigation) = (parts.outline.lang, &parts.navigation);
-    html! {
-        <>
-            <div class="nav-bar">
-                { lab_actions(parts, on_msg) }
-                <NavigationBar {navigation} in_lesson={parts.class.is_some()} {lang} {on_msg} />
-            </div>
-            <div class="scene"><div class="set">
-                { text(parts, on_msg) }
-                <ToastView undo={&parts.undo} {on_msg} />
-                if !navigation.shows(SideTab::Text) { <p class="step-line" role="status">{ current_step(parts) }</p> }
-                { stage(parts, *acts, places, on_msg) }
-                <ReplayPanel playing={parts.transport.playing} moment={&parts.moment} {lang} {on_msg} />
-            </div></div>
-            { side_panels(parts, on_msg) }
-            <ChapterRow chapters={&parts.chapters} bar={parts.moment.bar} {lang} {on_msg} />
-            <div class="time-area"><TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={&parts.moment} {lang}
-                track={places.track.clone()} {on_msg} /></div>
-            if parts.builder.is_some() { <StepBar builder={&parts.builder} {lang} {on_msg} /> }
-            <ConsoleView console={&parts.console} {lang} {on_msg} />
-        </>
     }
 }
 
@@ -193,7 +163,7 @@ fn lead_props(parts: &Parts, on_msg: &Callback<Msg>) -> LeadProps {
         hashing: Some(parts.hashing.clone()),
         builder: Some(parts.builder.clone()),
         hints: Some(parts.hints.clone()),
-        pace: parts.navigation.pace.filter(|_| article.is_none()),
+        pace: parts.navigation.pace.filter(|_| parts.screen.is_saved),
         guest: parts.guest.clone(),
         advice: parts.advice.clone(),
         telling: parts.telling.clone(),
@@ -206,10 +176,9 @@ fn lead_props(parts: &Parts, on_msg: &Callback<Msg>) -> LeadProps {
     }
 }
 
-/// The buttons that an article or a lesson has in place of the bar.
+/// The buttons of a screen without tabs.
 fn lab_actions(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
-    let is_left_out = parts.outline.article.iter().any(|it| it.without.contains(&Control::Tools));
-    if is_left_out || parts.stage.tools.is_empty() || parts.builder.is_some() {
+    if !parts.screen.has_tools || parts.stage.tools.is_empty() || parts.builder.is_some() {
         return html! {};
     }
     html! {
@@ -252,7 +221,7 @@ pub(super) fn dialog(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
         },
         Some(Dialog::Help) => html! { <Help {lang} deeds={&parts.deeds} {on_msg} /> },
         Some(Dialog::More) => {
-            html! { <More framed={parts.outline.article.is_some()} navigation={parts.navigation.clone()} {lang} {theme} {on_msg} /> }
+            html! { <More framed={!parts.screen.has_site_links} navigation={parts.navigation.clone()} {lang} {theme} {on_msg} /> }
         }
         Some(Dialog::Share) => match &*parts.share {
             Some(share) => html! { <ShareDialog share={share.clone()} {lang} {on_msg} /> },
@@ -313,18 +282,27 @@ fn to_next_step(event: MouseEvent) {
 fn classes(outline: &Outline) -> Classes {
     let Panels { files, console, node } = outline.open;
     let article = outline.article.as_ref();
-    let without = article.iter().flat_map(|article| &article.without);
     classes!(
         "app",
-        article.map(|_| "framed"),
+        "playground",
         article.filter(|article| !article.lesson.is_empty()).map(|_| "one-lesson"),
-        article.filter(|article| article.ring_alone).map(|_| "ring-alone"),
-        without.map(|control| format!("no-{}", control.name())).collect::<Classes>(),
         outline.on_wall.then_some("on-wall"),
         outline.warns.then_some("warns"),
         files.then_some("has-files"),
         console.then_some("has-console"),
         node.then_some("has-node")
+    )
+}
+
+/// The style sheets hide what the options leave out.
+fn option_classes(screen: ScreenOptions) -> Classes {
+    let unless = |has: bool, class: &'static str| (!has).then_some(class);
+    classes!(
+        screen.is_framed.then_some("framed"),
+        unless(screen.has_text, "ring-alone"),
+        unless(screen.has_header, "no-bar"),
+        unless(screen.has_timeline, "no-time"),
+        unless(screen.has_prompt, "no-prompt"),
     )
 }
 

@@ -8,7 +8,7 @@ use crate::app::lessons::{Class, PartPhase};
 use crate::app::playback::state::Playback;
 use crate::app::requests::{Clock, Requests};
 use crate::app::run::Run;
-use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::internal::bar::{ControlTab, Tabs};
 use crate::protocol::page::{Page, StageKind, Topic};
 use crate::protocol::view::navigation::{PanelLayout, SideTab};
 use crate::sim::EntryId;
@@ -17,19 +17,19 @@ use crate::words::Slot;
 
 /// The stage's least width, with the narrowest text column beside it. In pixels, like the others.
 const MIN_SCENE: f64 = 820.0;
-/// In a narrower window, panels go below the stage.
-const MIN_BESIDE: f64 = 840.0;
-/// In a narrower playground, a column for node details would shrink the ring.
+/// In a narrower window, a column for node details would shrink the ring.
 const MIN_NODE_COLUMN: f64 = 1600.0;
 /// The same for the files.
 const MIN_FILES_COLUMN: f64 = 1400.0;
-/// The height below which a window has flat bars.
-const LOW: f64 = 560.0;
 
 #[derive(Debug)]
 pub(crate) struct Navigation {
     pub(crate) topic: Topic,
     pub(crate) tab: ControlTab,
+    /// The tabs to which the address limits an embed.
+    pub(crate) allowed_tabs: Option<Tabs>,
+    /// Whether the reader has asked for the tab's panel. It matters where the panel would cover the picture.
+    pub(crate) is_panel_requested: bool,
     /// Each topic's view, in the order of [`Topic::ALL`].
     views: Vec<StageKind>,
     pub(crate) is_text: bool,
@@ -58,6 +58,8 @@ impl Default for Navigation {
         Navigation {
             topic: Topic::default(),
             tab: ControlTab::default(),
+            allowed_tabs: None,
+            is_panel_requested: false,
             views: Topic::ALL.iter().copied().map(default_view).collect(),
             is_text: false,
             was_requested: false,
@@ -97,7 +99,7 @@ impl Navigation {
     /// Shows the panel of one of the bar's tabs.
     pub(crate) fn show_tab(&mut self, tab: ControlTab) {
         self.open(Topic::Failover);
-        self.tab = tab;
+        (self.tab, self.is_panel_requested) = (tab, true);
     }
     /// Opens the topic "Fail over" with a picture of this view.
     pub(crate) fn show_cluster(&mut self, view: StageKind) {
@@ -152,7 +154,7 @@ impl Navigation {
 }
 
 /// The first layout that leaves the stage its width beside these panels. The widths are those of the style sheets.
-pub(crate) fn panel_layout(page: &Page, panels: &[SideTab], has_bar: bool) -> PanelLayout {
+pub(crate) fn panel_layout(page: &Page, panels: &[SideTab]) -> PanelLayout {
     let window = page.window.0;
     let width = |panel: &SideTab| match panel {
         SideTab::Files => (0.32 * window).clamp(344.0, 560.0),
@@ -169,9 +171,8 @@ pub(crate) fn panel_layout(page: &Page, panels: &[SideTab], has_bar: bool) -> Pa
     };
     match panels.len() {
         0 => PanelLayout::Columns,
-        // A phone on its side has no height for a sheet.
-        _ if window < MIN_BESIDE && (window < LOW || LOW <= page.window.1) => PanelLayout::Sheet,
-        _ if has_bar && panels.iter().any(shrinks_ring) => PanelLayout::TextTab,
+        _ if page.is_tight() => PanelLayout::Sheet,
+        _ if panels.iter().any(shrinks_ring) => PanelLayout::TextTab,
         _ if !share_a_column && fits(panels.iter().map(width).sum()) => PanelLayout::Columns,
         2.. if fits((0.32 * window).clamp(344.0, 460.0)) => PanelLayout::Tabs,
         _ => PanelLayout::TextTab,

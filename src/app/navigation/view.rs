@@ -18,7 +18,7 @@ pub(crate) fn draw(session: &Session) -> NavigationView {
         topic: state.topic,
         view: session.stage_kind(),
         is_text: state.is_text,
-        has_topics: screen.has_site_links,
+        has_topics: screen.has_site_links || state.was_requested,
         has_views: screen.has_views,
         hides_time: match state.topic {
             Topic::Failover => false,

@@ -32,8 +32,7 @@ struct RunCounts {
 
 impl Playground {
     pub(crate) fn restore(kept: &Kept) -> Playground {
-        let name = kept.always.get(TAB_KEY).map(String::as_str);
-        let stored_tab = ControlTab::ALL.into_iter().find(|tab| Some(tab.name()) == name);
+        let stored_tab = kept.always.get(TAB_KEY).and_then(|name| ControlTab::named(name));
         let is_first_screen = stored_tab.is_none() && !kept.always.contains_key(ALL_TOOLS_KEY);
         Playground { is_first_screen, stored_tab, seen: None }
     }

@@ -4,6 +4,7 @@ use crate::app::Session;
 use crate::app::keys::DEFAULT_PATTERN;
 use crate::app::lessons::first_steps::TourStep;
 use crate::app::run::Run;
+use crate::app::session::screen::{panel_placement, shows_cluster};
 use crate::app::view::View;
 use crate::app::view::build::build;
 use crate::protocol::internal::Message;
@@ -16,13 +17,13 @@ use crate::protocol::view::playground::{PlaygroundView, ToolGroup};
 use crate::protocol::view::steps::{StepButton, StepStatus, StepsView};
 use crate::say::word;
 
-/// None in an article, whose author chooses the controls, and in a lesson.
+/// None while a lesson has the column.
 pub(crate) fn draw(session: &Session, view: &View) -> Option<PlaygroundView> {
     let is_failover = session.navigation.topic == Topic::Failover;
-    if session.article.is_some() || is_failover && session.class.at.is_some() {
+    if is_failover && !session.screen().follows_run {
         return None;
     }
-    let is_first_screen = session.playground.is_first_screen && session.has_bar();
+    let is_first_screen = session.playground.is_first_screen && session.screen().follows_run;
     let tour = visible_tour(session, view);
     let is_first_tour = tour.is_some() && session.lesson().is_none();
     Some(build!(PlaygroundView {
@@ -62,7 +63,8 @@ pub(crate) fn tour(session: &Session, view: &View) -> Option<TourView> {
 }
 
 fn has_main_button(session: &Session) -> bool {
-    session.has_bar() && shows_tab(session, session.navigation.tab) && session.drawing.is_none()
+    let screen = session.screen();
+    screen.follows_run && screen.has_text && shows_cluster(session) && session.drawing.is_none()
 }
 
 /// The tour, unless a chapter narrates something that the user did instead.
@@ -98,7 +100,8 @@ fn main_button(
     }
     let tour = tour?;
     let Some(step) = tour.steps.iter().find(|step| step.stands == StepStatus::Current) else {
-        return Some(button("steps-course", Msg::Dialog(Some(Dialog::Lessons))));
+        let course = || button("steps-course", Msg::Dialog(Some(Dialog::Lessons)));
+        return session.screen().has_site_links.then(course);
     };
     step.button.clone().or_else(|| is_first_tour.then(|| button("pace-next", next)))
 }
@@ -110,23 +113,21 @@ fn has_open_failure(run: &Run) -> bool {
 
 pub(crate) fn bar(session: &Session) -> BarView {
     let open = Some(session.navigation.tab).filter(|tab| shows_tab(session, *tab));
-    BarView { is_visible: session.has_bar(), open }
+    BarView { placement: panel_placement(session), open }
 }
 
 /// Whether this tab's panel is in the column.
 pub(crate) fn shows_tab(session: &Session, tab: ControlTab) -> bool {
-    session.has_tab(tab)
-        && (session.navigation.topic, session.navigation.tab) == (Topic::Failover, tab)
-        && !session.shows_application()
+    session.has_tab(tab) && session.navigation.tab == tab && shows_cluster(session)
 }
 
-/// The console's height in pixels. In the column it takes nothing from the stage, so it starts higher.
+/// The console's height in pixels. Until its edge is dragged, it takes a fixed share of the window.
 pub(crate) fn console_height(session: &Session) -> f64 {
-    const IN_COLUMN: f64 = 360.0;
+    const SHARE: f64 = 0.29;
     let page = &session.page;
     let is_default = (page.console_height - Page::default().console_height).abs() < 0.5;
-    if session.has_bar() && is_default {
-        page.most_console().min(IN_COLUMN)
+    if session.screen().follows_run && is_default {
+        (page.window.1 * SHARE).round().clamp(96.0, 360.0)
     } else {
         page.shown_console()
     }

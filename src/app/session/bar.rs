@@ -1,9 +1,10 @@
 //! Opens the bar's tabs: on request, and when the run has news for one.
 
-use crate::app::Session;
+use super::screen;
 use crate::app::effects::Kept;
 use crate::app::playground::Playground;
-use crate::protocol::internal::bar::{BarMessage, ControlTab};
+use crate::app::{Notice, Session};
+use crate::protocol::internal::bar::{BarMessage, ControlTab, PanelPlacement};
 use crate::protocol::page::{Panels, StageKind, Topic};
 use crate::protocol::view::navigation::SideTab;
 
@@ -12,7 +13,30 @@ pub(super) fn restore(session: &mut Session, kept: &Kept) {
     session.navigation.tab = session.playground.stored_tab();
 }
 
+/// Limits an embed to the tabs that its address lists, and opens the first of them.
+pub(super) fn limit_tabs(session: &mut Session, list: &str) {
+    match screen::parse_tabs(list, session.page.lang).as_deref() {
+        Ok([]) => {}
+        Ok(tabs @ [first, ..]) => {
+            session.navigation.tab = *first;
+            session.navigation.allowed_tabs = Some(tabs.iter().copied().collect());
+            // A tour would press controls that the author has left out.
+            session.steps.shown &= ControlTab::ALL.iter().all(|tab| tabs.contains(tab));
+        }
+        Err(error) => session.notice = Some(Notice::Miscued(error.clone())),
+    }
+}
+
 pub(super) fn update(session: &mut Session, BarMessage::Open(tab): BarMessage) {
+    let is_open = session.navigation.tab == tab && screen::shows_cluster(session);
+    if is_open && screen::panel_placement(session) == PanelPlacement::Overlay {
+        (session.navigation.is_panel_requested, session.drawing) = (false, None);
+    } else if session.has_tab(tab) {
+        open(session, tab);
+    }
+}
+
+pub(super) fn open(session: &mut Session, tab: ControlTab) {
     session.playground.is_first_screen = false;
     session.navigation.show_tab(tab);
     if std::mem::take(&mut session.application.is_open) {
@@ -32,7 +56,7 @@ pub(super) fn update(session: &mut Session, BarMessage::Open(tab): BarMessage) {
 
 /// Runs after every message.
 pub(super) fn sync(session: &mut Session) {
-    if !session.has_bar() || session.opening.is_some() {
+    if !session.screen().has_bar() || session.opening.is_some() {
         return;
     }
     let is_copy = session.guest.as_ref().is_some_and(|guest| guest.greets)
@@ -40,7 +64,10 @@ pub(super) fn sync(session: &mut Session) {
         || session.class.screen.original(&session.shelf).is_some();
     let news = session.run.as_ref().and_then(|run| session.playground.follow_run(run, is_copy));
     // The note that completes a partition is in Failures.
-    if let Some(tab) = session.drawing.as_ref().map(|_| ControlTab::Failures).or(news) {
+    let wanted = session.drawing.as_ref().map(|_| ControlTab::Failures).or(news);
+    let tabs = session.screen().tabs;
+    let mut candidates = wanted.into_iter().chain([session.navigation.tab]).chain(tabs.iter());
+    if let Some(tab) = candidates.find(|tab| tabs.has(*tab)) {
         session.navigation.tab = tab;
     }
     session.playground.store_tab(session.navigation.tab, &mut session.effects);

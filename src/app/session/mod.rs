@@ -34,6 +34,7 @@ mod replay;
 pub(crate) mod resume;
 mod routing;
 mod saving;
+pub(crate) mod screen;
 pub mod start;
 mod teacher;
 mod undo;

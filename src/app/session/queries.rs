@@ -26,7 +26,7 @@ use crate::app::storage::last_moment;
 use crate::app::undo::history::Transition;
 use crate::app::undo::page_steps::Depth;
 use crate::app::undo::user_action::UserAction;
-use crate::app::{application, navigation, playground};
+use crate::app::{application, navigation};
 use crate::client::ClientConfig;
 use crate::protocol::internal::bar::{ControlTab, Sections};
 use crate::protocol::internal::screen::ScreenOptions;
@@ -252,7 +252,7 @@ impl Session {
 
     /// What the screen offers.
     pub(crate) fn screen(&self) -> ScreenOptions {
-        playground::options::of(self)
+        super::screen::options(self)
     }
 
     /// Whether this panel can be opened.

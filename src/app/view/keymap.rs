@@ -117,8 +117,7 @@ fn view(session: &Session, key: &str) -> Option<Msg> {
         .at
         .as_ref()
         .is_some_and(|at| matches!(at.stage, lessons::PartPhase::Ask { .. }));
-    let has_views = session.article.is_none() || session.navigation.was_requested;
-    (has_views && !asks).then_some(Msg::from(Navigation::View(*view)))
+    (session.screen().has_views && !asks).then_some(Msg::from(Navigation::View(*view)))
 }
 
 /// In the steps of create, the keys of time go through the steps.

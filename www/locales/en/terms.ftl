@@ -145,7 +145,6 @@ manual-link = Manual
 manual-format = File format in the manual
 manual-new-tab = Opens in a new tab
 help-title = Help
-help-do = What you can do here
 help-steps = The first three steps
     .says = Write a key, kill its master, see who takes over.
 help-kill = The other nodes detect the failure, agree and elect its replica.

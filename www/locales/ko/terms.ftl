@@ -145,7 +145,6 @@ manual-link = 설명서
 manual-format = 설명서에서 파일 형식 보기(영문)
 manual-new-tab = 새 탭에서 열립니다
 help-title = 도움말
-help-do = 여기서 할 수 있는 일
 help-steps = 처음 세 단계
     .says = 키를 저장하고, 그 마스터를 강제 종료하고, 누가 이어받는지 봅니다.
 help-kill = 다른 노드들이 알아차리고, 동의하고, 레플리카에 투표합니다.

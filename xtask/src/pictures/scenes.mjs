@@ -43,8 +43,8 @@ export const SCENES = {
     await recorder.hold(1500);
     await controlTab(page, 'nodes');
     await recorder.press(button(page, 'Add a master'));
-    await recorder.playUntil(page.getByRole('button', { name: 'Rebalance', exact: true, disabled: false }), 4, 250);
-    await recorder.press(button(page.locator('.panel-row'), 'Rebalance'));
+    await recorder.playUntil(story(page), 4, 250);
+    await recorder.press(button(page.locator('.tab-buttons'), 'Rebalance'));
     await recorder.playUntil(page.getByText('Keys that had to move'), 3, 200);
     await recorder.hold(2500);
     await node(page, '7001').press('Enter');

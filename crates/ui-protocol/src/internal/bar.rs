@@ -1,4 +1,4 @@
-//! The playground's bar: Nodes, Keys and Failures.
+//! The bar: Nodes, Keys and Failures.
 
 use serde::{Deserialize, Serialize};
 
@@ -15,13 +15,42 @@ impl ControlTab {
     /// From left to right.
     pub const ALL: [ControlTab; 3] = [ControlTab::Nodes, ControlTab::Keys, ControlTab::Failures];
 
-    /// Its name in the browser's storage and in element ids.
+    pub fn named(name: &str) -> Option<ControlTab> {
+        ControlTab::ALL.into_iter().find(|tab| tab.name().eq_ignore_ascii_case(name))
+    }
+
+    /// Its name in addresses, in the browser's storage and in element ids.
     pub const fn name(self) -> &'static str {
         match self {
             ControlTab::Nodes => "nodes",
             ControlTab::Keys => "keys",
             ControlTab::Failures => "failures",
         }
+    }
+}
+
+/// A set of tabs. By default it is empty.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Tabs(u8);
+
+impl Tabs {
+    pub const fn has(self, tab: ControlTab) -> bool {
+        self.0 & (1 << tab as u8) != 0
+    }
+
+    pub const fn is_empty(self) -> bool {
+        self.0 == 0
+    }
+
+    /// From left to right.
+    pub fn iter(self) -> impl Iterator<Item = ControlTab> {
+        ControlTab::ALL.into_iter().filter(move |tab| self.has(*tab))
+    }
+}
+
+impl FromIterator<ControlTab> for Tabs {
+    fn from_iter<T: IntoIterator<Item = ControlTab>>(tabs: T) -> Tabs {
+        Tabs(tabs.into_iter().fold(0, |bits, tab| bits | (1 << tab as u8)))
     }
 }
 
@@ -74,11 +103,21 @@ pub enum BarMessage {
     Open(ControlTab),
 }
 
+/// Where the open tab's panel is.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub enum PanelPlacement {
+    #[default]
+    Column,
+    /// The picture has the whole frame, until a tab is pressed.
+    Collapsed,
+    /// The panel covers part of the picture, until its tab is pressed again.
+    Overlay,
+}
+
 /// The bar.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct BarView {
-    /// False in articles and lessons.
-    pub is_visible: bool,
+    pub placement: PanelPlacement,
     /// None while a topic or the client settings take the panel's place.
     pub open: Option<ControlTab>,
 }

@@ -1,6 +1,5 @@
 //! What a lesson's task shows for playing: panels, score, mistakes and the clock.
 
-use super::bar::{ControlTab, Sections};
 use crate::msg::Msg;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
@@ -17,8 +16,6 @@ pub enum LessonControlsMessage {
 pub struct LessonControlsView {
     /// Whether the task's text stays in place while its controls scroll.
     pub pins_task: bool,
-    pub tabs: Vec<ControlTab>,
-    pub sections: Sections,
     pub challenge: Option<ChallengeHeading>,
     pub score: Option<ScoreView>,
     pub mistake: Option<Rich>,

@@ -1,5 +1,4 @@
-//! The help, for whoever wants to learn first: what can be done here, what the shapes mean, what the words
-//! mean; then the keys, in one table, as `keyboard` understands them.
+//! The help: the legend, the glossary and the keyboard shortcuts.
 
 use crate::browser;
 use crate::dialog::DialogFrame;
@@ -21,7 +20,7 @@ use yew::prelude::*;
 pub struct HelpProps {
     /// The language.
     pub lang: Lang,
-    /// What can be done.
+    /// Not shown: the bar offers these actions.
     pub deeds: Shared<Vec<HelpButton>>,
     /// Where it sends what the learner did.
     pub on_msg: Callback<Msg>,
@@ -29,7 +28,7 @@ pub struct HelpProps {
 
 /// The help dialog. It takes the focus.
 #[component]
-pub fn Help(HelpProps { lang, deeds: actions, on_msg }: &HelpProps) -> Html {
+pub fn Help(HelpProps { lang, on_msg, .. }: &HelpProps) -> Html {
     let close = use_node_ref();
     use_focus(&close);
     let say = |id: &str| word(*lang, id);
@@ -47,8 +46,6 @@ pub fn Help(HelpProps { lang, deeds: actions, on_msg }: &HelpProps) -> Html {
                 { way("help-words", "", &words) }
                 { way("help-keys", "by-key", &keys) }
             </p>
-            <h3>{ say("help-do") }</h3>
-            <ul class="offers">{ for actions.iter().map(|action| button(action, on_msg)) }</ul>
             <h3 ref={shapes} tabindex="-1">{ say("help-shapes") }</h3>
             <Legend lang={*lang} />
             <h3 ref={words} tabindex="-1">{ say("help-words") }</h3>
@@ -67,17 +64,6 @@ pub fn Help(HelpProps { lang, deeds: actions, on_msg }: &HelpProps) -> Html {
             <p class="sec">{ say("ledger-note") }</p>
             <button class="btn" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Ledger)))}>{ say("ledger-see") }</button>
         </DialogFrame>
-    }
-}
-
-fn button(action: &HelpButton, on_msg: &Callback<Msg>) -> Html {
-    let (does, on_msg) = (action.does.clone(), on_msg.clone());
-    let onclick = Callback::from(move |_: MouseEvent| {
-        on_msg.emit(Msg::Dialog(None));
-        does.iter().cloned().for_each(|msg| on_msg.emit(msg));
-    });
-    html! {
-        <li><button class="offer" {onclick}><b>{ &action.title }</b><span>{ &action.says }</span></button></li>
     }
 }
 

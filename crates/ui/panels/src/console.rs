@@ -3,9 +3,6 @@
 //! A click anywhere in it that selects no text puts the cursor into the prompt. The panel stays at its last
 //! line unless the reader has scrolled away from it.
 
-#[doc(hidden)]
-pub mod internal;
-
 use crate::browser;
 use crate::icon::{Icon, IconView};
 use crate::input::{sometimes, value};
@@ -18,7 +15,7 @@ use slotlab_protocol::page::{ConsoleTab, Panel};
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::shapes::spec::ContainerIx;
 use slotlab_protocol::view::console::Console;
-use web_sys::HtmlElement;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// Properties of [`ConsoleView`].
@@ -43,7 +40,7 @@ impl PartialEq for ConsoleViewProps {
 #[component]
 pub fn ConsoleView(ConsoleViewProps { console, lang, on_msg }: &ConsoleViewProps) -> Html {
     html! {
-        <section class="con" aria-label={word(*lang, "console")} onclick={focus_prompt}>
+        <section class="con" aria-label={word(*lang, "console")} onclick={focus_prompt} onmousedown={keep_focus}>
             if console.open {
                 <PanelView console={console.clone()} lang={*lang} on_msg={on_msg.clone()} />
             }
@@ -55,6 +52,16 @@ pub fn ConsoleView(ConsoleViewProps { console, lang, on_msg }: &ConsoleViewProps
 fn focus_prompt(event: MouseEvent) {
     if browser::is_bare_click(&event) {
         browser::focus("cli");
+    }
+}
+
+/// On a phone the row collapses when its field loses the focus, which would move a button away during the press.
+fn keep_focus(event: MouseEvent) {
+    let button = event
+        .target_dyn_into::<Element>()
+        .and_then(|it| it.closest(".prompt-row :is(.btn, .ib)").ok()?);
+    if button.is_some() && browser::is_on("#cli") {
+        event.prevent_default();
     }
 }
 

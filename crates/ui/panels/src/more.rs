@@ -61,16 +61,19 @@ pub fn More(MoreProps { framed, navigation, lang, theme, on_msg }: &MoreProps) -
             <div class="more-group panels">
                 { row(Icon::File, "files", Msg::Show(Panel::Files)) }
                 { row(Icon::Layers, "console-log", Msg::Console(ConsoleTab::Log)) }
+                <button class="btn to-console" onclick={leave(on_msg, Msg::Console(ConsoleTab::Cli))}><IconView icon={Icon::Play} />{ word(*lang, "more-console") }</button>
                 { row(Icon::Eye, "more-node", Msg::Panel(Panel::Node)) }
                 { dialog(Icon::Share, "share", Dialog::Share) }
                 if !*framed {
                     <button class="btn" onclick={show_client}><IconView icon={Icon::Feed} />{ word(*lang, "more-client") }</button>
-                    { for navigation.iter().map(|it| server(&it.servers, *lang, on_msg)) }
                 }
+                { for navigation.iter().map(|it| server(&it.servers, *lang, on_msg)) }
             </div>
             <h3>{ word(*lang, "more-explore") }</h3>
             <div class="more-group">
-                if !*framed {
+                if !*framed { { row(Icon::Play, "more-tour", Msg::Steps(true)) } }
+                // The bar leaves the topic that an embed opens with, and these lead back to it.
+                if !*framed || navigation.iter().any(|it| it.has_topics) {
                     { topic(Icon::Lens, Topic::Hash) }
                     { topic(Icon::Plus, Topic::Build) }
                     { row(Icon::Next, "more-create-steps", create_steps) }

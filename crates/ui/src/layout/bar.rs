@@ -2,7 +2,7 @@
 
 use crate::browser;
 use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::bar::{BarMessage, ControlTab};
+use slotlab_protocol::internal::bar::{BarMessage, ControlTab, Tabs};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_ui_kit::internal::{ControlIcon, next_tab, use_dispatch};
@@ -13,8 +13,8 @@ pub(super) const PANEL_ID: &str = "tab-panel";
 
 #[derive(Properties, PartialEq)]
 pub(super) struct BarProps {
-    #[prop_or_else(|| ControlTab::ALL.to_vec())]
-    pub(super) tabs: Vec<ControlTab>,
+    /// The other tabs are dimmed.
+    pub(super) tabs: Tabs,
     pub(super) open: Option<ControlTab>,
     pub(super) lang: Lang,
     pub(super) on_msg: Callback<Msg>,
@@ -24,11 +24,17 @@ pub(super) struct BarProps {
 #[component]
 pub(super) fn Bar(BarProps { tabs, open, lang, on_msg }: &BarProps) -> Html {
     let on_open = use_dispatch(on_msg).reform(|tab| Message::Bar(BarMessage::Open(tab)));
-    let button = |(index, tab): (usize, ControlTab)| {
+    let tabs: Vec<ControlTab> = tabs.iter().collect();
+    let button = |tab: ControlTab| {
         let (icon, label) = match tab {
             ControlTab::Nodes => (ControlIcon::Nodes, "bar-nodes"),
             ControlTab::Keys => (ControlIcon::Key, "bar-keys"),
             ControlTab::Failures => (ControlIcon::Bolt, "bar-failures"),
+        };
+        let Some(index) = tabs.iter().position(|it| *it == tab) else {
+            return html! {
+                <button role="tab" aria-selected="false" disabled=true title={word(*lang, "bar-tab-unavailable")}>{ icon.view() }{ word(*lang, label) }</button>
+            };
         };
         let (onclick, on_open) = (on_open.reform(move |_| tab), on_open.clone());
         let tabs = tabs.clone();
@@ -39,7 +45,7 @@ pub(super) fn Bar(BarProps { tabs, open, lang, on_msg }: &BarProps) -> Html {
             }
         };
         let is_open = *open == Some(tab);
-        let tabindex = if open.unwrap_or_default() == tab { "0" } else { "-1" };
+        let tabindex = if open.map_or(index == 0, |_| is_open) { "0" } else { "-1" };
         html! {
             <button id={tab_id(tab)} role="tab" aria-selected={is_open.to_string()} aria-controls={is_open.then_some(PANEL_ID)} {tabindex}
                 {onclick} {onkeydown}>
@@ -49,7 +55,7 @@ pub(super) fn Bar(BarProps { tabs, open, lang, on_msg }: &BarProps) -> Html {
     };
     html! {
         <nav class="control-bar" aria-label={word(*lang, "bar-name")}>
-            <div role="tablist">{ for tabs.iter().copied().enumerate().map(button) }</div>
+            <div role="tablist">{ for ControlTab::ALL.map(button) }</div>
         </nav>
     }
 }

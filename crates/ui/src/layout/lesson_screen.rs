@@ -73,8 +73,6 @@ fn LessonScreen(props: &ScreenProps) -> Html {
 }
 
 fn classes(parts: &Parts, class: &ClassView, screen: &LessonScreenView) -> Classes {
-    let article = parts.outline.article.as_ref();
-    let without = article.iter().flat_map(|article| &article.without);
     classes!(
         "lesson-screen",
         match class.body {
@@ -85,14 +83,13 @@ fn classes(parts: &Parts, class: &ClassView, screen: &LessonScreenView) -> Class
             TaskView::Work { solved: false, .. } => "is-working",
             TaskView::Work { .. } => "is-solved",
         },
-        article.map(|_| "framed"),
-        without.map(|control| format!("no-{}", control.name())).collect::<Classes>(),
+        super::option_classes(*parts.screen),
         parts.outline.on_wall.then_some("on-wall"),
         parts.diagram.is_some().then_some("has-diagram"),
         parts.what_if.is_some().then_some("has-report"),
         parts.lesson_controls.iter().any(|it| it.pins_task).then_some("pins-task"),
         super::has_board(parts).then_some("has-board"),
-        parts.data.ring.is_some().then_some("has-data"),
+        parts.data.headline.is_some().then_some("has-data"),
         screen.has_prompt.then_some("has-prompt"),
         screen.has_slots.then_some("has-slots"),
         screen.has_all_controls.then_some("has-all-controls"),

@@ -1,15 +1,16 @@
-//! The playground: the bar and its column, beside the headline, the stage, the timeline and the prompt.
+//! The playground and embeds: the bar and its column, beside the headline, the stage, the timeline and the prompt.
 
 use super::bar::{Bar, PANEL_ID, tab_id};
-use super::{ScreenProps, current_step, lead_props, side_panels, stage, text};
+use super::{ScreenProps, current_step, lab_actions, lead_props, side_panels, stage, text};
 use crate::chapters::ChapterRow;
+use crate::console::ConsoleView;
 use crate::create_steps::StepBar;
 use crate::navigation::NavigationBar;
 use crate::shared::Shared;
 use crate::status::Status;
 use crate::timeline::TimelineRow;
 use crate::toast::ToastView;
-use slotlab_protocol::internal::bar::ControlTab;
+use slotlab_protocol::internal::bar::{ControlTab, PanelPlacement};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::Topic;
 use slotlab_protocol::say::word;
@@ -17,8 +18,7 @@ use slotlab_protocol::view::moment::Moment;
 use slotlab_protocol::view::navigation::SideTab;
 use slotlab_protocol::view::tool::ToolSign;
 use slotlab_ui_kit::internal::Parts;
-use slotlab_ui_panels::console::internal::{ConsoleOutput, ConsolePrompt};
-use slotlab_ui_panels::internal::{FailuresPanel, KeysPanel, NodesPanel};
+use slotlab_ui_panels::internal::{FailuresPanel, KeysPanel, NodesPanel, PinStrip};
 use slotlab_ui_stage::controls::RingControls;
 use slotlab_ui_stage::tools::StageTool;
 use slotlab_ui_story::lead::internal::{
@@ -33,7 +33,8 @@ use yew::prelude::*;
 pub(super) fn body(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps) -> Html {
     let (lang, navigation) = (parts.outline.lang, &parts.navigation);
     let has_panels_in_column = navigation.tabs.contains(&SideTab::Text);
-    let open = parts.bar.open.filter(|_| navigation.shows(SideTab::Text));
+    let is_collapsed = parts.bar.placement == PanelPlacement::Collapsed;
+    let open = parts.bar.open.filter(|_| navigation.shows(SideTab::Text) && !is_collapsed);
     let live = if open == Some(ControlTab::Failures) { "off" } else { "polite" };
     // It stops and restarts the application that the client settings have started.
     let keep_writing = parts.stage.tools.iter().find(|it| it.sign == ToolSign::Write);
@@ -43,14 +44,13 @@ pub(super) fn body(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps
         .and_then(|it| it.card.as_ref()?.remedies.as_ref()?.preview.as_ref());
     html! {
         <>
-            if parts.bar.is_visible { <Bar {open} {lang} {on_msg} /> }
+            if parts.screen.has_bar() { <Bar tabs={parts.screen.tabs} {open} {lang} {on_msg} /> }
             <section class="text-column" aria-label={word(lang, "bar-column")}>
                 if has_panels_in_column { { side_panels(parts, on_msg) } }
                 { parts.bar.open.map_or_else(|| text(parts, on_msg), |tab| tab_panel(tab, parts, on_msg)) }
                 if open != Some(ControlTab::Keys) && navigation.topic == Topic::Failover {
                     <ChapterRow chapters={&parts.chapters} bar={parts.moment.bar} {lang} {on_msg} />
                 }
-                if parts.console.open { <ConsoleOutput console={&parts.console} {lang} {on_msg} /> }
                 <ToastView undo={&parts.undo} {on_msg} />
                 <TourBar is_narrating={parts.telling.is_some()} {lang} {on_msg} />
             </section>
@@ -59,6 +59,8 @@ pub(super) fn body(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps
                 if let Some(loupe) = &parts.moment.loupe { <LoupeView loupe={loupe.clone()} /> }
                 if let Some(tool) = keep_writing.filter(|_| parts.application.is_some()) {
                     <div class="lab-actions"><StageTool tool={tool.clone()} {on_msg} /></div>
+                } else if parts.screen.follows_run && parts.screen.tabs.is_empty() {
+                    { lab_actions(parts, on_msg) }
                 }
                 <NavigationBar {navigation} in_lesson={parts.class.is_some()} {lang} {on_msg} />
             </section>
@@ -66,12 +68,13 @@ pub(super) fn body(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps
                 { stage(parts, *acts, places, on_msg) }
             </ContextProvider<RingControls>>
             <ReplayPanel playing={parts.transport.playing} moment={&parts.moment} {lang} {on_msg} />
+            <PinStrip {lang} {on_msg} />
             if !has_panels_in_column { { side_panels(parts, on_msg) } }
             <div class="time-area"><TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={without_loupe(&parts.moment)} {lang}
                 track={places.track.clone()} {on_msg} /></div>
             if let Some(view) = preview { <aside class="copy-preview" aria-label={word(lang, "down-on-copy")}>{ remedy_preview(view, lang) }</aside> }
             if parts.builder.is_some() { <StepBar builder={&parts.builder} {lang} {on_msg} /> }
-            <ConsolePrompt console={&parts.console} {lang} {on_msg} />
+            <ConsoleView console={&parts.console} {lang} {on_msg} />
         </>
     }
 }
@@ -85,11 +88,15 @@ fn tab_panel(tab: ControlTab, parts: &Parts, on_msg: &Callback<Msg>) -> Html {
     let (lang, lead) = (parts.outline.lang, lead_props(parts, on_msg));
     let narration = html! { <Narration ..lead.clone() /> };
     let diagnosis = html! { <DiagnosisCard {lang} {on_msg} /> };
+    // Keys has no narration of its own, and borrows that of Failures if that tab is left out.
+    let is_narrated = tab != ControlTab::Keys || !parts.screen.tabs.has(ControlTab::Failures);
     let panel = match tab {
         ControlTab::Nodes => {
             html! { <NodesPanel view={&parts.nodes_panel} {lang} {on_msg}>{ narration }</NodesPanel> }
         }
-        ControlTab::Keys => html! { <KeysPanel view={&parts.keys_panel} {lang} {on_msg} /> },
+        ControlTab::Keys => {
+            html! { <><KeysPanel view={&parts.keys_panel} {lang} {on_msg} />if is_narrated { { narration } }</> }
+        }
         ControlTab::Failures => {
             html! { <FailuresPanel view={&parts.failures_panel} diagnosis={diagnosis.clone()} {lang} {on_msg}>{ narration }</FailuresPanel> }
         }
@@ -99,7 +106,7 @@ fn tab_panel(tab: ControlTab, parts: &Parts, on_msg: &Callback<Msg>) -> Html {
     html! {
         <div id={PANEL_ID} class={classes!("lead", is_told.then_some("told"), has_progress.then_some("has-progress"))}
             role="tabpanel" tabindex="-1" aria-labelledby={tab_id(tab)}>
-            <Banners lead={lead.clone()} has_notes={tab == ControlTab::Keys} />
+            <Banners lead={lead.clone()} has_notes={!is_narrated} />
             if tab != ControlTab::Failures { { diagnosis } }
             { panel }
             <Status caption={&parts.caption} />

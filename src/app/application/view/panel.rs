@@ -11,6 +11,7 @@ use crate::app::run::{Run, host_access};
 use crate::app::view::build::build;
 use crate::client::{ClientConfig, ClientOption, Preset, snippet};
 use crate::internal::client;
+use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::application::{ApplicationMsg, ReplayMsg};
 use crate::protocol::view::application::{
@@ -45,8 +46,7 @@ pub(crate) fn offers(session: &Session) -> ApplicationOffers {
         let version = [("version", server_version::label(profile).into())];
         choice(text(lang, "replay-on-version", &version), ReplayMsg::OnNewVersion, true)
     });
-    // An article has the panel only if its author asked for a client.
-    if session.application.is_open || session.article.is_some() {
+    if session.application.is_open || !session.screen().tabs.has(ControlTab::Keys) {
         return offers;
     }
     if session.is_writing() {

@@ -36,7 +36,7 @@ fn draw_loaded(session: &Session) -> ChallengesView {
     if !is_step || session.lesson_state().best_score().is_some() {
         view.links.push(button(lang, "share", ChallengesMessage::Share));
     }
-    if session.given().is_none() && session.article.is_none() {
+    if session.given().is_none() && session.screen().has_site_links {
         view.links.push(all_challenges(lang));
     }
     view

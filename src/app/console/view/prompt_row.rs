@@ -89,7 +89,7 @@ fn room(session: &Session, lines: &[ConsoleLine]) -> usize {
     match session.class.at.as_ref().and_then(|at| at.begin()) {
         Some(begin) if lines.iter().all(|line| line.at <= begin.at) => 0,
         Some(_) => ROOM_IN_LESSON,
-        None if session.has_bar() && session.run.iter().any(is_hidden) => 0,
+        None if session.screen().has_bar() && session.run.iter().any(is_hidden) => 0,
         None => ROOM,
     }
 }

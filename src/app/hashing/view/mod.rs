@@ -43,7 +43,7 @@ fn draw_topic(
 ) -> (Option<HashView>, Option<KeyListView>) {
     let (lang, state) = (session.page.lang, &session.hashing);
     let owners = Owners::of(session, members);
-    let is_saved = session.article.is_none();
+    let is_saved = session.screen().is_saved;
     let list = session.shows_key_list().then(|| key_list::draw(lang, state, &owners, is_saved));
     (Some(steps::draw(lang, state, &owners, stage)), list)
 }

@@ -28,7 +28,7 @@ pub(crate) fn advice(session: &Session) -> Option<Advice> {
         !run.built().is_fresh()
             || services.iter().any(|(_, it)| it.served() == u32::from(Slot::COUNT))
     };
-    let is_shown = session.article.is_none() && session.navigation.topic == Topic::Failover;
+    let is_shown = session.screen().has_site_links && session.navigation.topic == Topic::Failover;
     (is_own && is_shown && !session.run.iter().any(had_cluster)).then(|| next(session))?
 }
 

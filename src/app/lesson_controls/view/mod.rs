@@ -24,7 +24,7 @@ fn of_part(session: &Session) -> Option<LessonControlsView> {
     let has_own_controls = part.score.is_some()
         || part.design.is_some()
         || !part.view.offers_all() && lesson.questions(at.part).is_empty();
-    let has_buttons = view.offers(Control::Nodes) || session.has_panels();
+    let has_buttons = view.offers(Control::Nodes) || !view.sections.is_empty();
     let has_clock = match at.stage {
         PartPhase::Watch(_) => true,
         PartPhase::Work | PartPhase::Solved => session.is_paused() || is_timed(session, run, view),
@@ -33,8 +33,6 @@ fn of_part(session: &Session) -> Option<LessonControlsView> {
     };
     Some(LessonControlsView {
         pins_task: is_exercise && has_own_controls && at.presented.is_none(),
-        tabs: view.tabs.clone(),
-        sections: session.sections(),
         challenge: challenge::heading(session, lesson),
         score: part.score.as_ref().map(|it| challenge::score(session, it, at.part)),
         mistake: challenge::mistake(session, part),

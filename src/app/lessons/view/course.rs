@@ -19,7 +19,7 @@ const CHAPTER_COUNT: usize = 8;
 pub(crate) fn draw(session: &Session) -> CourseView {
     let (mut view, class) = (CourseView::default(), &session.class);
     let progress = progress(class);
-    if session.visit().is_none() && session.article.is_none() {
+    if session.visit().is_none() && session.screen().has_site_links {
         view.offer = Some(offer(session, &progress));
     }
     if let Some((at, (nth, of))) = class.course_step().zip(steps::position(session)) {

@@ -40,7 +40,7 @@ pub(crate) fn next(session: &Session) -> Option<Button> {
 }
 
 fn next_lesson(session: &Session) -> Option<Button> {
-    session.visit().filter(|visit| visit.is_self_study() && session.article.is_none())?;
+    session.visit().filter(|visit| visit.is_self_study() && session.screen().has_site_links)?;
     let (lesson, _) =
         session.class.open_lesson().filter(|(it, at)| at.part + 1 == it.parts.len())?;
     let title = session.class.lesson_after(&lesson.id)?.title.as_str();
@@ -84,7 +84,7 @@ fn open_step(session: &Session) -> Option<Destination> {
 
 /// The address of the outline or of the open step, from its `?` on.
 pub(crate) fn address(session: &Session) -> Option<String> {
-    let state = Some(&session.class.course_state).filter(|_| session.article.is_none())?;
+    let state = Some(&session.class.course_state).filter(|_| session.screen().has_site_links)?;
     if state.is_addressed {
         return Some("?course".into());
     }

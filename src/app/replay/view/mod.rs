@@ -45,7 +45,7 @@ pub(crate) fn draw(session: &Session, comparison: &Comparison) -> Option<ReplayV
     let action =
         |id, msg: ReplayMsg| Choice { label: word(lang, id), msg: Some(msg.into()), on: false };
     let mut actions = vec![action("replay-keep", ReplayMsg::Keep)];
-    if session.article.is_none() && compare_options(original, incident, change).is_some() {
+    if session.screen().has_site_links && compare_options(original, incident, change).is_some() {
         actions.push(action("replay-compare", ReplayMsg::Compare));
     }
     let fault = [

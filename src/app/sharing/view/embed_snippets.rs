@@ -205,7 +205,7 @@ fn shows_ring(screen: &[(&str, String)]) -> bool {
 fn frame_height(session: &Session, chosen: &Embedding) -> u32 {
     match chosen.height {
         AUTO_HEIGHT if !chosen.article.lesson.is_empty() => 600,
-        AUTO_HEIGHT if topic(session, &chosen.article) == Topic::Failover => 480,
+        AUTO_HEIGHT if topic(session, &chosen.article) == Topic::Failover => 520,
         AUTO_HEIGHT => 900,
         height => height,
     }

@@ -66,8 +66,7 @@ fn hint(session: &Session, chosen: ScriptChoice<'_>) -> Field {
     if chosen != ScriptChoice::Own && session.what_if.scripts.edited(chosen).is_some() {
         buttons.push(button(lang, "what-if-restore-example", WhatIfMsg::RestoreExample));
     }
-    // An embedded page saves nothing.
-    let is_true = session.article.is_none() || id != "what-if-hint-saved";
+    let is_true = session.screen().is_saved || id != "what-if-hint-saved";
     Field::Hint(if is_true { word(lang, id) } else { String::new() }, buttons)
 }
 

@@ -40,7 +40,7 @@ pub(super) fn add<'a>(
     let is_exercise = session.class.at.is_some();
     let is_abandoned = !report.is_done() && !session.what_if.is_running();
     if is_current && !is_exercise && !is_abandoned {
-        add_fix(view, lang, report, session.article.is_none());
+        add_fix(view, lang, report, session.screen().has_site_links);
         view.run.extend(session.what_if.advised_options().map(|options| Choice {
             on: true,
             ..button(lang, "what-if-use-advice", WhatIfMsg::Choose(CLIENT_OPTION.into(), options))

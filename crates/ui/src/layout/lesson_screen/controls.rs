@@ -5,7 +5,8 @@ use crate::layout::has_board;
 use crate::shared::Shared;
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::bar::ControlTab;
-use slotlab_protocol::internal::lesson_controls::{LessonControlsMessage, LessonControlsView};
+use slotlab_protocol::internal::lesson_controls::LessonControlsMessage;
+use slotlab_protocol::internal::screen::ScreenOptions;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::moment::Moment;
@@ -21,7 +22,7 @@ pub(super) fn slots(parts: &Parts, on_msg: &Callback<Msg>) -> ColumnSlots {
     let Some(view) = &*parts.lesson_controls else { return ColumnSlots::default() };
     let lang = parts.outline.lang;
     ColumnSlots {
-        controls: parts.bar.open.map(|tab| panel(parts, view, tab, on_msg)).unwrap_or_default(),
+        controls: parts.bar.open.map(|tab| panel(parts, tab, on_msg)).unwrap_or_default(),
         presented: (*parts.presentation).as_ref().map(|it| it.content.clone()),
         clock: html! {
             if view.has_clock && !has_board(parts) { <LessonClock is_playing={parts.transport.playing} {lang} {on_msg} /> }
@@ -32,10 +33,7 @@ pub(super) fn slots(parts: &Parts, on_msg: &Callback<Msg>) -> ColumnSlots {
 /// Scrolls to the Failures panel when it opens a choice, which would otherwise be below the column's edge.
 #[hook]
 pub(super) fn use_reveal_panel(parts: &Parts) {
-    let open = parts
-        .failures_panel
-        .as_ref()
-        .map(|it| [it.picker.is_some(), it.write.is_some(), parts.stage.drawing]);
+    let open = parts.failures_panel.as_ref().map(|it| [!it.nodes.is_empty(), parts.stage.drawing]);
     use_effect_with(open, |open| {
         if open.is_some_and(|it| it.contains(&true)) {
             crate::browser::scroll_to(PANEL_ID, true);
@@ -43,13 +41,9 @@ pub(super) fn use_reveal_panel(parts: &Parts) {
     });
 }
 
-fn panel(
-    parts: &Parts,
-    view: &LessonControlsView,
-    open: ControlTab,
-    on_msg: &Callback<Msg>,
-) -> Html {
-    let (lang, sections, has_tabs) = (parts.outline.lang, view.sections, 1 < view.tabs.len());
+fn panel(parts: &Parts, open: ControlTab, on_msg: &Callback<Msg>) -> Html {
+    let ScreenOptions { tabs, sections, .. } = *parts.screen;
+    let (lang, has_tabs) = (parts.outline.lang, 1 < tabs.iter().count());
     let panel = match open {
         ControlTab::Nodes => {
             html! { <NodesPanel view={&parts.nodes_panel} {sections} {lang} {on_msg} /> }
@@ -65,7 +59,7 @@ fn panel(
     };
     html! {
         <div class="task-panel">
-            if has_tabs { <Bar tabs={view.tabs.clone()} open={Some(open)} {lang} {on_msg} /> }
+            if has_tabs { <Bar {tabs} open={Some(open)} {lang} {on_msg} /> }
             <div id={PANEL_ID} role={has_tabs.then_some("tabpanel")} aria-labelledby={has_tabs.then(|| tab_id(open))}>{ panel }</div>
         </div>
     }

@@ -170,7 +170,7 @@ pub(super) fn LessonMenu(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Htm
             }
             { row(Icon::Share, "share-title", Msg::Dialog(Some(Dialog::Share))) }
             { row(Icon::Help, "help-title", Msg::Dialog(Some(Dialog::Help))) }
-            if parts.outline.article.is_none() { { row(Icon::Board, "desk-open", Msg::Dialog(Some(Dialog::Desk))) } }
+            if parts.screen.has_site_links { { row(Icon::Board, "desk-open", Msg::Dialog(Some(Dialog::Desk))) } }
             { row(theme_icon, theme_id, Msg::Theme(other_theme)) }
             <Languages {lang} {on_msg} />
             if let Some(nav) = &class.assignment {

@@ -16,6 +16,7 @@ use slotlab_ui_kit::choice::ChoiceSelect;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::internal::Parts;
+use slotlab_ui_panels::internal::PinStrip;
 use slotlab_ui_stage::controls::RingControls;
 use slotlab_ui_stage::what_if::WhatIfPanel;
 use yew::prelude::*;
@@ -49,6 +50,7 @@ pub(super) fn view(
                 <ContextProvider<RingControls> context={controls}>{ stage(parts, props.acts, places, on_msg) }</ContextProvider<RingControls>>
                 if parts.what_if.is_some() { <WhatIfPanel view={&parts.what_if} task={None::<String>} {lang} {on_msg} /> }
             </div>
+            <PinStrip {lang} {on_msg} />
             { lab_actions(parts, on_msg) }
             if screen.has_partition && parts.failures_panel.is_none() { { super::controls::partition(parts, on_msg) } }
             if is_prediction && !has_hops && !screen.has_prompt {

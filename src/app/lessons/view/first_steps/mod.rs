@@ -71,7 +71,7 @@ fn status(session: &Session, run: &Run, members: &Members, step: TourStep) -> Ri
     let number = |count: u32| Arg::from(grouped(count as usize));
     let name = |ix| Arg::from(run.name_of(ix));
     let (id, count, mut args) = match step {
-        TourStep::AddKeys | TourStep::Adding if session.article.is_some() => {
+        TourStep::AddKeys | TourStep::Adding if session.screen().is_framed => {
             let lines = members.0.iter().filter_map(|member| member.myself());
             let masters = lines.filter(|line| !line.slots.is_empty()).count();
             ("steps-intro", 0, vec![("masters", masters.into())])

@@ -1,4 +1,4 @@
-//! What the help offers to do: each with the messages that do it.
+//! The released list of Help's buttons, each with its messages. The page does not show them.
 
 pub use slotlab_protocol::view::help::HelpButton;
 

@@ -1,0 +1,98 @@
+// One journey, unchanged, in everything that configures the screen.
+
+import { expect as baseExpect } from '@playwright/test';
+import { laptop, patience, screenshot, test } from './harness.mjs';
+import { button, controlTab, nodeIs, pin, readPinned, writePinned } from './learner.mjs';
+import { faults } from './look.mjs';
+import { embedScript, html, serve } from './site.mjs';
+
+const expect = baseExpect.configure({ timeout: patience });
+
+const EXERCISE = `---
+title: Lose a write
+---
+## Lose a write
+
+\`\`\`view
+controls: keys-panel nodes-panel failures-panel timeline
+\`\`\`
+
+\`\`\`check
+- The order is shipped => value("order:pen") == "shipped"
+\`\`\`
+`;
+
+async function openEmbed(open, width, attributes) {
+  const element = `<style>body { margin: 0 }</style>${embedScript}<slotlab-lab start="now" ${attributes}></slotlab-lab>`;
+  const page = await open({ path: await serve({ 'index.html': html(element), 'task.md': EXERCISE }), viewport: { width, height: 800 } });
+  return [page, page.frameLocator('iframe')];
+}
+
+const PLACES = {
+  'the playground': async (open) => Array(2).fill(await open({ viewport: laptop })),
+  'a 720 px embed': (open) => openEmbed(open, 720, 'height="480" steps="no"'),
+  'a 360 px embed': (open) => openEmbed(open, 360, 'height="520" steps="no"'),
+  "a teacher's exercise": async (open) => {
+    const [page, screen] = await openEmbed(open, laptop.width, 'height="720" src="task.md"');
+    await page.evaluate(() => document.querySelector('slotlab-lab').lab.begin('Ada'));
+    return [page, screen];
+  },
+};
+
+for (const [name, openPlace] of Object.entries(PLACES)) {
+  test(`a confirmed write is lost with the controls alone in ${name}`, async ({ open }) => {
+    const [page, screen] = await openPlace(open);
+    const [reply, strip] = [screen.locator('.pin-reply'), screen.locator('.pin-strip')];
+    await screen.locator('#app #add-keys').fill('user:1..30');
+    await screen.locator('#add-keys + button').click();
+    await expect(screen.locator('.stage-svg')).toContainText('30');
+    await pin(screen, 'order:pen');
+    await writePinned(screen, 'unpaid');
+    await expect(strip.locator('.pin-replica')).toContainText('unpaid');
+
+    await controlTab(screen, 'nodes');
+    await button(screen, 'Add a master').click();
+    await button(screen, 'Rebalance').click();
+    await expect(screen.locator('.move-progress')).toContainText(/moved/);
+
+    // Paused, so that the write comes before the node timeout however slowly the presses follow each other.
+    await button(screen, 'Pause (Space)').click();
+    await controlTab(screen, 'failures');
+    await button(screen, 'Cut network…').click();
+    await button(screen, /Cut off.*7001/).click();
+    await writePinned(screen, 'paid');
+    await expect(reply).toContainText(/ paid.*OK/);
+    await screenshot(page, `one-screen-cut-${name}`);
+    await button(screen, 'Play (Space)').click();
+    await nodeIs(screen, '7004', 'master');
+
+    await button(screen, 'Restore all').click();
+    await nodeIs(screen, '7001', 'replica');
+    await readPinned(screen);
+    await expect(reply).toContainText(/7004.*unpaid/);
+    await expect(strip.locator('del').first()).toHaveText('paid');
+    await expect(strip).toBeInViewport({ ratio: 0.99 });
+    await screenshot(page, `one-screen-${name}`);
+  });
+}
+
+test('in a frame of 300 pixels a tab opens its panel over the picture, and More opens the timeline and the console', async ({ open }) => {
+  const page = await open({ path: '?embed&tabs=keys,failures', viewport: { width: 360, height: 300 } });
+  await expect(page.getByRole('tab', { name: 'Nodes' })).toBeDisabled();
+  const failNode = button(page, 'Fail a node…');
+  await controlTab(page, 'failures');
+  await expect(failNode).toBeInViewport({ ratio: 0.99 });
+  await page.locator('#tab-failures').click();
+  await expect(failNode).toBeHidden();
+  await expect.poll(() => faults(page)).toEqual([]);
+  await page.locator('.to-more').click();
+  await button(page, 'Timeline and console').click();
+  for (const part of ['.track', '#cli', '.control-bar']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.9 });
+});
+
+test('time passes in a low window that is scrolled down', async ({ open }) => {
+  const page = await open({ path: '?keys=user:1..10', viewport: { width: 320, height: 180 } });
+  await page.locator('#app .tour-button.danger').click();
+  await expect(page.locator('#app')).not.toBeInViewport();
+  await nodeIs(page, '7004', 'master');
+});
