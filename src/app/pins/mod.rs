@@ -1,8 +1,6 @@
 //! Pinned keys: which are pinned and selected. Their values are part of the run, and their names of the address.
 
-mod copies;
 pub(crate) mod cut_off;
-pub(crate) mod permissions;
 pub(crate) mod request;
 pub(crate) mod view;
 
@@ -46,7 +44,7 @@ impl Pins {
         self.keys.get(self.selected).map(Vec::as_slice)
     }
 
-    fn value(&self) -> &str {
+    pub(crate) fn value(&self) -> &str {
         self.typed_value.as_deref().unwrap_or(DEFAULT_VALUE)
     }
 

@@ -1,10 +1,6 @@
 //! Writing, reading and deleting a pinned key with `redis-cli -c`, from the client's side of a partition.
 
-use super::cut_off;
-use super::permissions::can_send;
-use crate::app::Session;
 use crate::app::context::Context;
-use crate::app::controls::client_side;
 use crate::app::controls::cluster_commands::{is_running, wait_until};
 use crate::app::keys::{actions, requests};
 use crate::app::run::Run;
@@ -28,6 +24,15 @@ pub(crate) enum Verb {
     Delete,
 }
 
+/// Where the client is.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Origin {
+    /// The node beside which it runs, if it is behind a partition.
+    pub(crate) beside: Option<ContainerIx>,
+    /// The node that the prompt leads to.
+    pub(crate) prompt: Option<ContainerIx>,
+}
+
 #[derive(Debug)]
 pub(crate) struct Request {
     pub(super) key: Vec<u8>,
@@ -48,29 +53,26 @@ pub(crate) struct Sent {
 
 impl Request {
     /// The client connects to the prompt's node if that answers, and follows redirects from there.
-    pub(crate) fn new(session: &Session, key: &[u8], verb: Verb) -> Option<Request> {
-        let run = session.run.as_ref()?;
-        // Where that is the only write allowed, it goes to the cut-off master from any side.
-        let beside = if can_send(session) {
-            client_side::node_beside(run, session.foreground())
-        } else {
-            cut_off::master(run)
-        };
+    pub(crate) fn new(
+        run: &Run,
+        origin: Origin,
+        key: &[u8],
+        verb: Verb,
+        value: &str,
+    ) -> Option<Request> {
+        let Origin { beside, prompt } = origin;
         let (outside, access) = actions::access(run);
         let answers = |ix: &ContainerIx| {
             !matches!(run.world().answer_from(outside, *ix), SlotAnswer::Silent(_))
                 && run.world().node(*ix).is_some_and(|it| 1 < it.cluster().known())
         };
         let replica = if let Verb::Read(replica) = verb { replica } else { None };
-        let node = replica.or(beside).or(session.asked().filter(answers));
+        let node = replica.or(beside).or(prompt.filter(answers));
         let readonly = replica.filter(|_| access.is_cluster).map(|_| vec!["READONLY".into()]);
         Some(Request {
             key: key.to_vec(),
             node: node.or(access.seeds.first().copied())?,
-            commands: readonly
-                .into_iter()
-                .chain([command(run, key, verb, session.pins.value())])
-                .collect(),
+            commands: readonly.into_iter().chain([command(run, key, verb, value)]).collect(),
             place: beside.map_or(outside, Place::Container),
             resumes_time: beside.is_some() && verb == Verb::Write,
         })

@@ -1,11 +1,10 @@
 //! The messages of the panel Keys, and the keys and traffic that an address asks for.
 
+use super::pin_access::{can_pin, only_pins};
 use crate::app::Session;
 use crate::app::effects::Effect;
 use crate::app::keys::address::KeysRequest;
-use crate::app::keys::view::only_pins;
 use crate::app::keys::{DEFAULT_PATTERN, actions};
-use crate::app::pins::permissions::can_pin;
 use crate::internal::key_workload::AddProgress;
 use crate::protocol::article::Article;
 use crate::protocol::internal::Message;

@@ -26,6 +26,7 @@ mod navigation;
 pub(crate) mod newer_link;
 mod nodes;
 mod opening;
+pub(crate) mod pin_access;
 mod pins;
 mod practice;
 mod presentation;

@@ -1,9 +1,9 @@
 //! The messages of the strip of pinned keys, and the pins that an address, a lesson or a partition sets.
 
+use super::pin_access::{can_pin, can_send, can_write, request};
 use crate::app::controls::client_side;
 use crate::app::effects::Effect;
-use crate::app::pins::permissions::{can_pin, can_send, can_write};
-use crate::app::pins::request::{Request, Verb};
+use crate::app::pins::request::Verb;
 use crate::app::pins::{Scope, cut_off};
 use crate::app::requests::text::argument;
 use crate::app::{Notice, Session};
@@ -43,9 +43,7 @@ pub(super) fn update(session: &mut Session, msg: PinsMessage) {
 
 fn send(session: &mut Session, key: Option<Vec<u8>>, verb: Verb) {
     let is_allowed = if verb == Verb::Write { can_write(session) } else { can_send(session) };
-    if let Some(request) =
-        key.filter(|_| is_allowed).and_then(|it| Request::new(session, &it, verb))
-    {
+    if let Some(request) = key.filter(|_| is_allowed).and_then(|it| request(session, &it, verb)) {
         session.pins.sent = request.send(&mut session.context());
     }
 }

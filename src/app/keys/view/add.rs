@@ -1,6 +1,6 @@
 //! The panel's field: the preview of its text, and the result of the last writes.
 
-use super::find::{only_pins, route};
+use super::find::route;
 use super::{button, counted};
 use crate::app::Session;
 use crate::app::hashing::list_format;
@@ -8,6 +8,7 @@ use crate::app::hashing::view::Owners;
 use crate::app::keys::{KeysPanel, actions};
 use crate::app::numbers::grouped;
 use crate::app::run::Run;
+use crate::app::session::pin_access::only_pins;
 use crate::internal::key_set::{KeySet, list_lines};
 use crate::internal::key_workload::{AddProgress, AddState};
 use crate::protocol::internal::bar::Section;

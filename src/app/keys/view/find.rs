@@ -1,14 +1,11 @@
 //! Finding keys: the way from a name to its master, and the keys in a part of the ring.
 
 use super::button;
-use crate::app::Session;
 use crate::app::hashing::view::Owners;
 use crate::app::numbers::grouped;
-use crate::app::pins::permissions::can_pin;
 use crate::app::requests::text::argument;
 use crate::app::run::Run;
 use crate::internal::key_census::KeyStatus;
-use crate::protocol::internal::bar::Section;
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::keys::KeysMessage;
 use crate::protocol::view::hashing::MasterTag;
@@ -17,12 +14,6 @@ use crate::words::Slot;
 use crate::words::slot::{checksum, hash_tag};
 
 const MAX_LISTED: usize = 30;
-
-/// Whether the field's button is Pin: its key is already on the ring, or none may be added.
-pub(crate) fn only_pins(session: &Session) -> bool {
-    let found = || session.run.as_ref()?.find_key(&session.keys_panel.name()?);
-    can_pin(session) && (!session.sections().has(Section::AddKeys) || found().is_some())
-}
 
 /// A key's checksum, slot and master.
 pub(crate) fn route(lang: Lang, name: &[u8], owners: &Owners) -> (String, String, MasterTag) {

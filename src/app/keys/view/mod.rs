@@ -6,7 +6,7 @@ pub(crate) mod marks;
 mod traffic;
 
 pub(crate) use add::{preview_text, result_text};
-pub(crate) use find::{only_pins, route};
+pub(crate) use find::route;
 
 use crate::app::Session;
 use crate::app::hashing::view::Owners;

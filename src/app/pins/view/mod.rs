@@ -1,15 +1,15 @@
 //! View data for pinned keys: the strip, and their labels on the ring.
 
+mod copies;
 mod rows;
 mod wording;
 
-use super::copies::{Copies, CopyState};
-use super::permissions::{can_pin, can_send, can_write};
-use super::request::{Request, Verb};
+use super::request::Verb;
 use crate::app::Session;
 use crate::app::requests::text::argument;
 use crate::app::run::Run;
 use crate::app::run::view::server_state::Members;
+use crate::app::session::pin_access::{can_pin, can_send, can_write, request};
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::Section;
 use crate::protocol::internal::button::Button;
@@ -20,6 +20,7 @@ use crate::protocol::page::Topic;
 use crate::say::{text, word};
 use crate::teach::part_view::{Control, Detail};
 use crate::words::Slot;
+use copies::{Copies, CopyState};
 
 /// A pinned key's name on the ring.
 pub(crate) struct RingLabel {
@@ -97,7 +98,7 @@ fn request_button(session: &Session, label: String, key: &[u8], verb: Verb) -> B
         Verb::Read(replica) => PinsMessage::Read(replica),
         Verb::Delete => PinsMessage::Delete(key.to_vec()),
     };
-    let line = Request::new(session, key, verb).and_then(|it| it.line(session.run.as_ref()?));
+    let line = request(session, key, verb).and_then(|it| it.line(session.run.as_ref()?));
     Button { commands: Vec::from_iter(line), ..Button::new(label, Message::Pins(message)) }
 }
 

@@ -1,8 +1,8 @@
 //! The rows of one pinned key. Replicas that agree share a row.
 
+use super::copies::{Copies, CopyState, have_same_value};
 use super::wording;
 use crate::app::Session;
-use crate::app::pins::copies::{Copies, CopyState, have_same_value};
 use crate::app::run::Run;
 use crate::app::run::view::server_state::Members;
 use crate::app::run::view::slot_owners;

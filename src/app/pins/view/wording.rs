@@ -1,8 +1,8 @@
 //! A pinned key's values, states and replies as short texts.
 
+use super::copies::CopyState;
 use crate::app::controls::cluster_commands::is_running;
 use crate::app::numbers::grouped;
-use crate::app::pins::copies::CopyState;
 use crate::app::pins::request::Sent;
 use crate::app::requests::text as cli;
 use crate::app::run::Run;
