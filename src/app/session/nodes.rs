@@ -154,6 +154,25 @@ pub(super) fn drain(session: &mut Session, node: ContainerIx) {
     session.effects.push(Effect::Focus(if has_panel { "nodes-panel" } else { "stage" }));
 }
 
+impl Request {
+    /// Why it cannot start now. A lesson's controls do not work around a node that cannot be reached.
+    pub(crate) fn blocker(self, session: &Session) -> Option<Blocker> {
+        let Some(run) = &session.run else { return Some(Blocker::NoCluster) };
+        let (world, in_lesson) = (run.world(), session.class.at.is_some());
+        match self {
+            Request::Remove(_) if in_lesson && !session.has_tab(ControlTab::Nodes) => {
+                run.busy().map(|_| Blocker::Busy)
+            }
+            _ if in_lesson || self == Request::Rebalance => session.layout_blocker(),
+            Request::Remove(node) if removal::needs_drain(world, node) => session.layout_blocker(),
+            Request::Add(Role::Replica(Some(master))) if !cluster::is_connected(world, master) => {
+                Some(Blocker::Unreachable(master))
+            }
+            _ => cluster::membership_blocker(run, session.moving.is_some()),
+        }
+    }
+}
+
 /// Starts a change, or queues it behind those that have not finished.
 #[inline(never)]
 fn request(session: &mut Session, request: Request) {
