@@ -56,7 +56,8 @@ async function whatIfWorks(page) {
   const wait = button(page, 'Let 10 seconds pass');
   await report.or(refusal).or(wait).first().waitFor({ timeout: 2 * patience });
   expect(await refusal.allTextContents()).toEqual([]);
-  await wait.evaluateAll((all) => all.forEach((it) => it instanceof HTMLElement && it.click()));
+  // The element may have become another button since it was found.
+  await wait.evaluateAll((all) => all.forEach((it) => it instanceof HTMLElement && it.textContent.includes('seconds') && it.click()));
   await report.waitFor({ timeout: 2 * patience });
   await clusterIsOk(page);
   await controlTab(page, 'failures');
