@@ -76,11 +76,11 @@ test('a class is led through a question by a remote control, and is told nothing
   const choose = page.getByLabel('Choose an exercise');
   await choose.locator('option', { hasText: 'Two masters down at once' }).waitFor({ state: 'attached', ...minute });
   await choose.selectOption({ label: 'Two masters down at once' });
-  const small = (await page.locator('[data-node="7001"] circle').first().boundingBox()).width;
+  const small = (await page.locator('[data-node="7001"] .port').first().boundingBox()).width;
   await button(page, 'Present to the class').click();
   await page.getByLabel('Hands for “None of them”').fill('3', minute);
-  const large = (await page.locator('[data-node="7001"] circle').first().boundingBox()).width;
-  check(small * 1.2 < large, `nodes are drawn ${small} px wide, and ${large} on the wall`);
+  const large = (await page.locator('[data-node="7001"] .port').first().boundingBox()).width;
+  check(small * 1.2 < large, `names are drawn ${small} px wide, and ${large} on the wall`);
   const happened = page.locator('.hands .was');
 
   const next = () => page.keyboard.press('PageDown');

@@ -8,7 +8,7 @@ test.use({ realTime: true });
 
 const expect = baseExpect.configure({ timeout: patience });
 
-test('a pressed dot selects its key, and Enter lists the keys', async ({ open }) => {
+test('a pressed dot pins its key, and Enter lists the keys', async ({ open }) => {
   const page = await open({ viewport: laptop });
   await ready(page);
   await say(page, 'set score 42');
@@ -18,7 +18,8 @@ test('a pressed dot selects its key, and Enter lists the keys', async ({ open })
   await expect(page.locator('.control-panel').getByRole('button', { name: /score/ })).toBeVisible();
   // One element above all dots takes the press.
   await dot.click({ force: true });
-  await expect(page.locator('.stage-svg')).toContainText('slot 5176');
+  await expect(page.locator('.key-selection')).toHaveCount(1);
+  await expect(page).toHaveURL(/pin=score/);
 });
 
 for (const [reducedMotion, display] of /** @type {const} */ ([['no-preference', 'inline'], ['reduce', 'none']])) {

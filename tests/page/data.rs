@@ -105,6 +105,19 @@ fn a_master_that_took_the_slots_of_a_removed_one_is_not_new() {
 }
 
 #[test]
+fn the_lowest_master_has_room_for_a_long_name_and_its_count_on_a_phone() {
+    let files = slotlab::compose::labs::find("three-hosts").expect("a lab").files();
+    let mut tab =
+        Tab { session: Session::new(Workbench::new(files), Page::default()), ..Tab::new() };
+    tab.skip(10_000);
+    add(&mut tab, "user:1..300");
+    for height in (260..310).step_by(4) {
+        tab.session.page.stage = (390.0, f64::from(height));
+        assert_has(&texts(&tab), "host-2a\n101 keys");
+    }
+}
+
+#[test]
 fn the_dots_stay_while_a_key_is_hashed() {
     let mut tab = with_keys("user:1..300");
     tab.send(Msg::Hash(slotlab::protocol::msg::hashing::HashMsg::Show("score".into())));

@@ -206,8 +206,10 @@ impl NodeLabel<'_> {
             ((disc.at.x + 1.0 - center.x).signum(), (disc.at.y - center.y).signum());
         let mut spots = Vec::new();
         let farther =
-            [reach + 32.0, reach + 48.0].into_iter().filter(|_| self.density == Density::Ticks);
-        for distance in [reach + 7.0, disc.reach() + 3.5, reach + 16.0].into_iter().chain(farther) {
+            [reach + 36.0, reach + 48.0].into_iter().filter(|_| self.density == Density::Ticks);
+        for distance in
+            [reach + 7.0, disc.reach() + 3.5, reach + 16.0, reach + 26.0].into_iter().chain(farther)
+        {
             let mut add = |x: f64, y: f64, anchor, down| {
                 let at = Point { x: disc.at.x + x * distance, y: disc.at.y + y * distance };
                 spots.push(LabelSpot { at, anchor, down });
