@@ -176,7 +176,7 @@ test('each button adds the keys that it names, even before the hashing program',
   await expect(buttons).toHaveText(['Add', 'Add 300 keys']);
   for (const add of await buttons.all()) await add.click();
   end();
-  await expect(page.locator('#app .stage')).toContainText('301');
+  await expect(page.locator('#app .state')).toContainText('301 keys');
   await expect(page.locator('#add-keys')).toHaveValue('bus:7');
 });
 
