@@ -68,8 +68,6 @@ for (const [name, viewport] of Object.entries({
       const page = await open({ realTime: true, viewport, locale });
       const found = [];
       const look = async (state, shown) => {
-        // A small window scrolls to the pressed control, and time stops while the stage is out of view.
-        await page.locator('#stage').scrollIntoViewIfNeeded();
         await page.locator(shown).first().waitFor({ state: 'attached' });
         found.push(...(await page.evaluate(faults)).map((fault) => `${state}: ${fault}`));
         await screenshot(page, `stage-${state}-${name}-${locale}`);
@@ -84,7 +82,7 @@ for (const [name, viewport] of Object.entries({
       await add('user:11..300 {shop}:1..40');
       await look('spike', total('340'));
       await traffic(page, /One hot key|핫 키 하나/);
-      await page.getByRole('switch').click();
+      await traffic(page, /Read from replicas too|레플리카에서도 읽기/);
       await look('traffic', '.stage-svg text:has-text("%")');
       await press(page, '7001', 'k');
       await look('unavailable', '.key-dots.unavailable');
