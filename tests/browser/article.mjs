@@ -1,7 +1,7 @@
 // The page inside articles elsewhere: one line of HTML, a frame alone, and a script that drives a lab.
 
 import { article, home } from './elsewhere.mjs';
-import { check, screenshot, test } from './harness.mjs';
+import { becomes, check, screenshot, test } from './harness.mjs';
 import { faults } from './look.mjs';
 
 const script = `<script src="${home}embed.js" async></script>`;
@@ -93,6 +93,8 @@ test('from 320x300 up nothing in a frame is covered or cut, whatever is left out
       // In the lowest frame, a lesson has the slot bar in place of the ring.
       if (asked.includes('lesson') && height === 300) await page.locator('.diagram-svg').waitFor();
       else await page.waitForFunction(() => document.querySelector('.stage-svg')?.clientWidth === document.querySelector('.stage').clientWidth);
+      // A frame that gains or loses its column is drawn twice.
+      await becomes(async () => (await faults(page)).length === 0);
       await screenshot(page, `frame-${nth}-${width}`);
       found.push(...(await faults(page)).map((fault) => `${width}x${height}${asked}: ${fault}`));
     }

@@ -107,7 +107,7 @@ test('in every topic the text is left of the picture, or below it in a narrow wi
   await ready(page);
   for (const name of ['hash', 'build', 'keys', 'what-if']) {
     await (name === 'keys' ? controlTab : topic)(page, name);
-    for (const [viewport, left] of [[desktop, 440], [laptop, 400], [{ width: 839, height: 900 }, 0]]) {
+    for (const [viewport, left] of [[desktop, 440], [laptop, 400], [{ width: 639, height: 900 }, 0]]) {
       await page.setViewportSize(viewport);
       const [text, stage] = [await page.locator('.lead').boundingBox(), await page.locator('#stage').boundingBox()];
       const width = left && name === 'what-if' ? Math.round(0.55 * viewport.width) : left;

@@ -39,7 +39,8 @@ async function expectStep(page, step) {
  * @param {(phase: string) => Promise<void>} inspect Called for each screen of the step.
  */
 async function finishStep(page, step, inspect) {
-  const [main, url] = [page.locator('#lesson-main'), page.url()];
+  const openStep = () => new URL(page.url()).searchParams.get('course');
+  const [main, before] = [page.locator('#lesson-main'), openStep()];
   const has = (selector) => page.locator(selector).count();
   const answer = async () => {
     await page.locator('.choices label').first().click();
@@ -55,7 +56,7 @@ async function finishStep(page, step, inspect) {
     // Moving a quarter of the slots takes long on a busy machine.
     await fastForward(page, () => expect(page.locator('.is-solved'), `${names.get(step)} is solved`).toBeVisible({ timeout: 5 * patience }));
   }
-  while (page.url() === url && !await has('.course-ending')) {
+  while (openStep() === before && !await has('.course-ending')) {
     const asksWhy = await has('#why .choices');
     await inspect(asksWhy ? 'why' : 'result');
     await (asksWhy ? answer() : main.click());

@@ -88,5 +88,5 @@ test('an element with keys starts without a click, and never shows the picture o
   await frame.locator('.unwanted').waitFor();
   await expect(frame.locator('.node')).toHaveCount(0);
   await page.goto(await article(''));
-  await frame.getByRole('img', { name: '30 keys served' }).waitFor();
+  await frame.getByRole('button', { name: '30 keys served' }).waitFor();
 });

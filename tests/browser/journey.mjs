@@ -11,14 +11,14 @@ test.use({ realTime: true, fullFrameRate: true });
 /** In the page: what keeps a user from seeing this text in an element, or null. */
 function whyNotShown([selector, text]) {
   const isShown = (element) => element.getClientRects().length && element.textContent.includes(text);
-  return [...document.querySelectorAll(selector)].some(isShown) ? null : `the page shows: ${document.body.innerText}`;
+  return [...document.querySelectorAll(selector)].some(isShown) ? null : `the page shows: ${document.body.innerText}\n${document.querySelector('#broken textarea')?.value ?? ''}`;
 }
 
 /** In the page: scrolls to an element, keeps it as `clickTarget`, and tells what would keep a click from reaching it, or null. */
 async function whyNotClickable([selector, text]) {
   const element = [...document.querySelectorAll(selector)].find((it) => it.textContent.includes(text));
   window.clickTarget = element;
-  if (!element) return `the page shows: ${document.body.innerText}`;
+  if (!element) return `the page shows: ${document.body.innerText}\n${document.querySelector('#broken textarea')?.value ?? ''}`;
   element.scrollIntoView({ block: 'nearest' });
   const box = element.getBoundingClientRect();
   await new Promise((drawn) => { requestAnimationFrame(() => requestAnimationFrame(drawn)); });

@@ -146,7 +146,7 @@ test('Cancel is not offered while a call of the embedding page waits', PUBLISHED
   const end = server.fault(/engine_rest/, 'drop');
   const page = await visit(open, `${server.address}article.html`);
   await page.evaluate(async () => {
-    window.lab = (await import('./embed.mjs')).embed(document.body, {});
+    window.lab = (await import('./embed.mjs')).embed(document.body, { height: 'auto' });
   });
   const frame = page.frameLocator('iframe');
   await runs(frame);

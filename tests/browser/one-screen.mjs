@@ -35,6 +35,7 @@ const PLACES = {
   "a teacher's exercise": async (open) => {
     const [page, screen] = await openEmbed(open, laptop.width, 'height="720" src="task.md"');
     await page.evaluate(() => document.querySelector('slotlab-lab').lab.begin('Ada'));
+    await screen.locator('.toast button').click();
     return [page, screen];
   },
 };
@@ -53,23 +54,24 @@ for (const [name, openPlace] of Object.entries(PLACES)) {
     await controlTab(screen, 'nodes');
     await button(screen, 'Add a master').click();
     await button(screen, 'Rebalance').click();
-    await expect(screen.locator('.move-progress')).toContainText(/moved/);
+    await expect(screen.locator('.move-progress')).toContainText('slots moved', { timeout: 2 * patience });
 
-    // Paused, so that the write comes before the node timeout however slowly the presses follow each other.
-    await button(screen, 'Pause (Space)').click();
+    // Time waits from the cut to the write.
     await controlTab(screen, 'failures');
     await button(screen, 'Cut network…').click();
     await button(screen, /Cut off.*7001/).click();
     await writePinned(screen, 'paid');
     await expect(reply).toContainText(/ paid.*OK/);
     await screenshot(page, `one-screen-cut-${name}`);
-    await button(screen, 'Play (Space)').click();
     await nodeIs(screen, '7004', 'master');
 
     await button(screen, 'Restore all').click();
     await nodeIs(screen, '7001', 'replica');
-    await readPinned(screen);
-    await expect(reply).toContainText(/7004.*unpaid/);
+    // The old master answers CLUSTERDOWN until it has heard from the others.
+    await expect(async () => {
+      await readPinned(screen);
+      await expect(reply).toContainText(/7004.*unpaid/, { timeout: 2000 });
+    }).toPass({ timeout: patience });
     await expect(strip.locator('del').first()).toHaveText('paid');
     await expect(strip).toBeInViewport({ ratio: 0.99 });
     await screenshot(page, `one-screen-${name}`);

@@ -23,7 +23,7 @@ withWorker('who types ahead of a slow engine loses no letter and kills no node',
   const page = await open({ init: tap });
   check(page.workers().length === 1, 'the engine is in no worker');
   await node(page, '7002').click();
-  await button(page, 'Details').click();
+  await button(page.locator('.node-menu'), /^More/).click();
   await page.evaluate(() => { globalThis.lag = 400; });
   page.hasty = true;
   await page.getByRole('button', { name: /^Open a terminal/ }).click();
