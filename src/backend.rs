@@ -253,7 +253,7 @@ impl Backend {
         let (now, events) = read(&self.session);
         let plain = (elapsed / 4..=elapsed * 2).contains(&now.saturating_sub(then));
         let is_crowd =
-            self.session.run.as_ref().is_some_and(|run| FEW_SERVERS < run.servers().len());
+            self.session.run.as_ref().is_some_and(|run| FEW_SERVERS < run.shown_servers().len());
         if !plain || is_crowd || FEW_EVENTS < events.saturating_sub(handled) {
             self.lively = self.session.playback.wall + LIVELY_US;
         }

@@ -42,7 +42,7 @@ impl ClusterStatus {
     /// The state of a session; None if nothing runs.
     pub fn of(session: &Session) -> Option<ClusterStatus> {
         let run = session.run.as_ref()?;
-        let members = Members::of(run);
+        let members = Members::all(run);
         let clients = cluster_status::of(session.page.lang, run);
         let says = [clients.title, clients.detail].join(", ");
         Some(ClusterStatus {

@@ -22,7 +22,7 @@ fn assert_gone(tab: &mut Tab, name: &str) {
     assert!(!is_drawn(tab, name));
     assert_eq!(tab.view().top.state, "Cluster ok");
     assert!(!tab.view().top.detail.contains("node"), "{}", tab.view().top.detail);
-    let count = run(tab).servers().len();
+    let count = run(tab).shown_servers().len();
     assert_eq!(tab.world().nodes().count(), count);
     assert!(tab.world().nodes().all(|(_, it)| it.cluster().known() == count));
     for view in [StageKind::Hosts, StageKind::Slots, StageKind::Beliefs] {
@@ -48,6 +48,10 @@ fn a_removed_master_is_gone_without_a_failure_and_the_prompt_moves() {
     assert_eq!(run(&tab).stories().all().count(), 0);
     assert_whole(&tab, 300);
     assert_gone(&mut tab, "7001");
+    // Programs still find the stopped server.
+    assert_eq!((run(&tab).servers().len(), run(&tab).name(0)), (6, "7001"));
+    let state = slotlab::api::ClusterStatus::of(&tab.session).expect("it runs");
+    assert!(state.nodes.iter().any(|it| it.name == "7001" && !it.up));
 }
 
 #[test]

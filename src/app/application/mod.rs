@@ -66,7 +66,8 @@ pub(crate) fn address_of(config: &ClientConfig) -> Vec<(&'static str, String)> {
 /// Starts the application with this client now, in place of the one that is running.
 pub(crate) fn restart(cx: &mut Context<'_>, config: &ClientConfig) {
     let Some(run) = cx.run.as_ref() else { return };
-    let node = run.world().nodes().next().map(|(ix, _)| ix).or(run.servers().first().copied());
+    let node =
+        run.world().nodes().next().map(|(ix, _)| ix).or(run.shown_servers().first().copied());
     let (spec, place) = match (run.world().applications().last(), node) {
         (Some(running), _) if running.spec.config == *config => return,
         (Some(running), _) => (running.spec, running.place),

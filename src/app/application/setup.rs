@@ -18,7 +18,7 @@ pub(crate) fn with_client(
     if spec.config.preset().library == Library::Slotlab
         && config.preset().library != Library::Slotlab
     {
-        let others = run.servers().iter().filter(|ix| !spec.seeds.contains(ix));
+        let others = run.shown_servers().iter().filter(|ix| !spec.seeds.contains(ix));
         let others: Vec<_> = others.take(SEEDS.saturating_sub(spec.seeds.len())).collect();
         spec.seeds.extend(others);
         if let Some((_, node)) = run.world().nodes().next() {

@@ -27,7 +27,8 @@ impl Detour {
     /// Whom the learner was offered instead of a silent node, if that one still answers.
     pub(crate) fn around(self, run: &Run, silent: ContainerIx) -> Option<ContainerIx> {
         let (_, to) = self.way.filter(|(from, _)| *from == silent)?;
-        let answers = run.servers().contains(&to) && availability::why_fresh(run, to).is_none();
+        let answers =
+            run.shown_servers().contains(&to) && availability::why_fresh(run, to).is_none();
         answers.then_some(to)
     }
 }

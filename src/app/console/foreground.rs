@@ -187,7 +187,7 @@ pub(crate) fn whose(run: &Run, place: Place, argv: &[String]) -> Option<(Contain
     let node = port.and_then(|port| address::server_at(spec, place, host, port));
     let near = match place {
         Place::Host => None,
-        Place::Container(ix) => run.servers().contains(&ix).then_some(ix),
+        Place::Container(ix) => run.shown_servers().contains(&ix).then_some(ix),
     };
-    Some((node.or(near).or(run.servers().first().copied())?, follow))
+    Some((node.or(near).or(run.shown_servers().first().copied())?, follow))
 }

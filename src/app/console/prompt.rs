@@ -38,7 +38,7 @@ impl Prompt<'_> {
     /// Who has the keyboard: the server that was chosen last, or whoever had it in the run.
     pub(crate) fn foreground(self) -> Option<Foreground> {
         let run = self.run.as_ref()?;
-        if let Some(node) = self.asked.filter(|ix| run.servers().contains(ix)) {
+        if let Some(node) = self.asked.filter(|ix| run.shown_servers().contains(ix)) {
             // A terminal that followed a redirection is another node's now; one that waits is of no use.
             let asks = |&client: &_| asks(run, client) == Some(node) && run.is_at_prompt(client);
             let own = run.terminal(node, self.follow).filter(asks);
@@ -115,7 +115,7 @@ impl Prompt<'_> {
         if is_sound(&asked) {
             return None;
         }
-        run.servers().iter().find(answers).copied()
+        run.shown_servers().iter().find(answers).copied()
     }
 
     /// Who took over from the node behind a prompt since somebody typed there. Where the panel shows the dead connection

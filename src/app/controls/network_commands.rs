@@ -112,7 +112,7 @@ impl Commands<'_> {
     }
 
     fn servers(&self, group: &Group, is_inside: bool) -> impl Iterator<Item = ContainerIx> {
-        let servers = self.run.servers().iter().copied();
+        let servers = self.run.shown_servers().iter().copied();
         servers.filter(move |ix| group.has(Place::Container(*ix)) == is_inside)
     }
 

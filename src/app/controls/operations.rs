@@ -39,12 +39,13 @@ impl ControlsHandler<'_> {
     /// answer nothing yet, and what brings it into the cluster is offered beside the stage.
     fn add_server(&mut self) {
         let Some(run) = &self.cx.run else { return };
-        let like = self.selected.or(run.servers().first().copied());
+        let like = self.selected.or(run.shown_servers().first().copied());
         let Some(like) = like else { return };
         if self.cx.act(Action::AddServer { like }).is_some() {
             // What to do with it stands above all else.
             self.cx.effects.push(Effect::Top);
-            *self.selected = self.cx.run.as_ref().and_then(|run| run.servers().last().copied());
+            *self.selected =
+                self.cx.run.as_ref().and_then(|run| run.shown_servers().last().copied());
         }
     }
 
@@ -89,7 +90,8 @@ impl ControlsHandler<'_> {
             self.cx.act(Action::CloseClient(client));
         }
         let Some(run) = self.cx.run.as_ref().filter(|_| on) else { return };
-        let door = run.world().nodes().next().map(|(ix, _)| ix).or(run.servers().first().copied());
+        let door =
+            run.world().nodes().next().map(|(ix, _)| ix).or(run.shown_servers().first().copied());
         let cut = client_side::partition(run).filter(|cut| client_side::is_behind(run, cut, front));
         let behind = cut.and_then(|cut| client_side::entry_node(run, &cut, true));
         let Some(door) = behind.or(door) else { return };

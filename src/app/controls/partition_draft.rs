@@ -48,7 +48,7 @@ impl PartitionDraft {
 
 /// All servers of the shard that one of them is drawn with.
 pub(super) fn shard(run: &Run, of: ContainerIx) -> Vec<ContainerIx> {
-    let (parts, servers) = (run.seats().parts(), run.servers());
+    let (parts, servers) = (run.shown_seats().parts(), run.shown_servers());
     let host = |ix: ContainerIx| {
         let place = servers.iter().position(|&server| server == ix)?;
         parts.get(place).map(|part| part.host(place))

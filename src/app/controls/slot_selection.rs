@@ -114,7 +114,7 @@ pub fn takers(run: &Run, from: ContainerIx) -> Vec<ContainerIx> {
         });
         *ix != from && knows && runs(*ix)
     };
-    let all = run.servers().iter().copied();
+    let all = run.shown_servers().iter().copied();
     all.filter(|ix| takes(ix) && runs(from)).collect()
 }
 

@@ -58,7 +58,7 @@ impl PartPicture {
             let (roles, owners) = (roles(run, world, &service), service.owners());
             let is_replaced =
                 |ix: &ContainerIx| role_of(world, *ix).1.is_some() && !owners.contains(ix);
-            let replaced = run.servers().iter().copied().filter(is_replaced).collect();
+            let replaced = run.shown_servers().iter().copied().filter(is_replaced).collect();
             *self = PartPicture { part, roles, replaced, ..PartPicture::default() };
         }
         let before = self.seen.replace((at.is_answered(), run.timeline().services().len()));
@@ -73,7 +73,7 @@ impl PartPicture {
 
 /// Each server's role, also in an unfinished cluster. Before any slot is assigned, it is the forecast one.
 fn roles(run: &Run, world: &World, service: &Service) -> Vec<FutureRole> {
-    let (servers, owners) = (run.servers(), service.owners());
+    let (servers, owners) = (run.shown_servers(), service.owners());
     let role = |(&ix, &forecast): (&ContainerIx, &FutureRole)| {
         let spans = service.spans.iter().rev().filter(|span| span.owner == Some(ix));
         let largest = spans.max_by_key(|span| span.last.number() - span.first.number());
@@ -87,7 +87,7 @@ fn roles(run: &Run, world: &World, service: &Service) -> Vec<FutureRole> {
             _ => FutureRole::Joined,
         }
     };
-    servers.iter().zip(run.seats().parts()).map(role).collect()
+    servers.iter().zip(run.shown_seats().parts()).map(role).collect()
 }
 
 /// The keys of the commands that were typed in the open part, the newest first.

@@ -19,7 +19,7 @@ pub(crate) enum ActiveFault {
 }
 
 pub(crate) fn all(run: &Run) -> Vec<ActiveFault> {
-    let (world, servers) = (run.world(), run.servers().iter().copied());
+    let (world, servers) = (run.world(), run.shown_servers().iter().copied());
     let mut faults: Vec<_> = world.rules().cloned().map(ActiveFault::Network).collect();
     faults.extend(stopped(run));
     let frozen = servers.clone().filter(|ix| world.state(*ix) == ContainerState::Paused);
@@ -37,7 +37,7 @@ fn stopped(run: &Run) -> Vec<ActiveFault> {
         ContainerState::Created => world.spec().container(*ix).is_some_and(|it| it.down),
         state => matches!(state, ContainerState::Exited(_)),
     };
-    let mut down: Vec<_> = run.servers().iter().copied().filter(is_down).collect();
+    let mut down: Vec<_> = run.shown_servers().iter().copied().filter(is_down).collect();
     let (mut hosts, mut started) = (Vec::new(), Vec::new());
     for (_, action) in run.timeline().actions_played().iter().rev() {
         match action {
@@ -45,7 +45,7 @@ fn stopped(run: &Run) -> Vec<ActiveFault> {
             Action::Start(ix) | Action::Restart(ix) => started.push(*ix),
             Action::LosePower(containers) => {
                 let mut host = world.all_on(containers);
-                host.retain(|ix| run.servers().contains(ix));
+                host.retain(|ix| run.shown_servers().contains(ix));
                 if !host.is_empty()
                     && host.iter().all(|ix| down.contains(ix) && !started.contains(ix))
                 {

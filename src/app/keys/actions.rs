@@ -156,7 +156,7 @@ pub(crate) fn access(run: &Run) -> (Place, Access) {
         world.node(ix).map(|node| node.config()).or_else(|| Some(&world.server(ix)?.config))
     };
     let in_cluster = |ix: &ContainerIx| config(*ix).is_some_and(|it| it.cluster_enabled);
-    let is_cluster = run.servers().iter().any(in_cluster);
+    let is_cluster = run.shown_servers().iter().any(in_cluster);
     let rank = |ix: &ContainerIx| {
         let is_silent = matches!(world.answer_from(at, *ix), SlotAnswer::Silent(_));
         let node = world.node(*ix);
@@ -164,7 +164,7 @@ pub(crate) fn access(run: &Run) -> (Place, Access) {
         let is_replica = node.is_none_or(|node| node.replication().master().is_some());
         (is_silent, is_alone, is_replica, *ix)
     };
-    let usable = run.servers().iter().filter(|ix| in_cluster(ix) == is_cluster);
+    let usable = run.shown_servers().iter().filter(|ix| in_cluster(ix) == is_cluster);
     let mut ranked: Vec<_> = usable.map(rank).collect();
     ranked.arrange(Ord::cmp);
     let seeds: Vec<_> = ranked.into_iter().take(SEEDS).map(|(.., ix)| ix).collect();

@@ -26,7 +26,7 @@ pub(crate) fn send(
     front: Option<Foreground>,
 ) -> Result<(), String> {
     let find = |name: &str| {
-        let node = run.servers().iter().copied().find(|ix| run.name_of(*ix) == name);
+        let node = run.shown_servers().iter().copied().find(|ix| run.name_of(*ix) == name);
         node.ok_or_else(|| text(lang, "progress-no-node", &[("a", name.into())]))
     };
     let beside = match request.from.as_deref() {

@@ -54,7 +54,7 @@ impl<'a> OpenForm<'a> {
     }
 
     fn nodes(self) -> Vec<String> {
-        let names = self.run.servers().iter().map(|ix| self.run.name_of(*ix));
+        let names = self.run.shown_servers().iter().map(|ix| self.run.name_of(*ix));
         names.filter(|it| self.view.includes(it)).collect()
     }
 

@@ -51,7 +51,7 @@ fn is_forgotten(run: &Run, node: ContainerIx) -> bool {
 pub(super) fn stop(run: &Run, node: ContainerIx) -> Option<Action> {
     let world = run.world();
     let is_shared =
-        run.servers().iter().any(|ix| *ix != node && run.network_owner(*ix) == Some(node));
+        run.shown_servers().iter().any(|ix| *ix != node && run.network_owner(*ix) == Some(node));
     let can_stop = !is_shared
         && containers(world.spec()).contains(&node)
         && world.state(node) != ContainerState::Paused;

@@ -76,7 +76,7 @@ impl RunCounts {
             failures: run.stories().all().count(),
             network_rules: run.world().rules().count(),
             operations: run.operations().all().count(),
-            servers: run.servers().len(),
+            servers: run.shown_servers().len(),
         }
     }
 }

@@ -81,7 +81,7 @@ impl Script {
         let action = &mut self.steps[index].action;
         let SimAction::StartApplication { spec, .. } = SimAction::decode(action) else { return };
         let behind = cut_off(run, incident);
-        let outside = run.servers().iter().find(|ix| !behind.contains(ix));
+        let outside = run.shown_servers().iter().find(|ix| !behind.contains(ix));
         *action = match outside.filter(|_| is_behind(run, incident)) {
             Some(node) => with_first_seed(*spec, *node).start(Place::Host),
             None => with_first_seed(*spec, incident.node).start(Place::Container(incident.node)),
@@ -150,7 +150,7 @@ impl Script {
 
 /// Where the next piece of work ends. It is shorter in a larger cluster.
 pub(super) fn piece_end(run: &Run) -> Time {
-    run.world().now() + Millis((3000 / run.servers().len().max(6) as u64).max(1))
+    run.world().now() + Millis((3000 / run.shown_servers().len().max(6) as u64).max(1))
 }
 
 /// Shortly before the fault, but not before the cluster first served all slots.

@@ -64,7 +64,7 @@ impl Run {
         let origin = World::new(spec, seed);
         let parts = vec![FutureRole::Alone; spec.servers().count()];
         let mut run = Run::unseen(origin, parts, Vec::new());
-        let servers = run.servers().to_vec();
+        let servers = run.shown_servers().to_vec();
         let mut find = Finding::new(run.world());
         while let Some(next) = find.next(run.world(), &servers) {
             // Which look will be the last one is not known; one of the last ten is near enough.
@@ -91,7 +91,7 @@ impl BeginningSearch {
     pub(crate) fn new(run: &Run) -> BeginningSearch {
         let mut world = run.world().clone();
         world.watch_packets(false);
-        BeginningSearch { find: Finding::new(&world), servers: run.servers().to_vec(), world }
+        BeginningSearch { find: Finding::new(&world), servers: run.shown_servers().to_vec(), world }
     }
     /// Simulates one step; the beginning once it is known.
     pub(crate) fn advance(&mut self) -> Option<Time> {

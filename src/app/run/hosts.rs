@@ -91,7 +91,7 @@ impl Run {
         let (emptied, mut hosts): (Vec<_>, _) = all.into_iter().partition(|it| self.is_emptied(it));
         let edited = match change {
             HostMsg::Move(server, to) => {
-                let ix = *self.servers().get(server)?;
+                let ix = *self.shown_servers().get(server)?;
                 hosts.push(Host::new(unused_name, Vec::new()));
                 hosts.iter_mut().for_each(|host| host.servers.retain(|other| *other != ix));
                 hosts.get_mut(to)?.servers.push(ix);

@@ -21,7 +21,7 @@ const MAX_PER_SERVER: usize = 750;
 impl Run {
     /// Whether the cursor is at the end of a branch that should not grow any more.
     pub(crate) fn is_full(&self) -> bool {
-        let most = MAX_PER_BRANCH + MAX_PER_SERVER * self.servers().len();
+        let most = MAX_PER_BRANCH + MAX_PER_SERVER * self.shown_servers().len();
         most < self.timeline.whole_log().len() && self.timeline.horizon() <= self.world().now()
     }
 

@@ -221,9 +221,9 @@ impl Run {
     pub fn warnings(&self) -> &[String] {
         &self.warnings
     }
-    /// Its servers, in the order of the file, without those that the page hides as removed.
+    /// Its servers, in the order of the file.
     pub fn servers(&self) -> &[ContainerIx] {
-        self.removed.remaining.as_ref().map_or(&self.servers, |(servers, _)| servers)
+        &self.servers
     }
     /// Whether somebody added this server to the running lab.
     pub fn is_added(&self, ix: ContainerIx) -> bool {
@@ -231,12 +231,11 @@ impl Run {
     }
     /// Where its servers belong, and of which shard they are.
     pub fn seats(&self) -> &Seats {
-        self.removed.remaining.as_ref().map_or(&self.book().seats, |(_, seats)| seats)
+        &self.book().seats
     }
     /// The name of the server at this place of the list.
     pub fn name(&self, place: usize) -> &str {
-        let ix = self.servers()[place];
-        &self.names[self.servers.partition_point(|other| *other < ix)]
+        &self.names[place]
     }
     /// The name of whatever runs in a container.
     pub fn name_of(&self, ix: ContainerIx) -> String {

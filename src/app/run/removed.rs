@@ -21,10 +21,27 @@ pub(super) struct Removed {
     /// Each with the time at which it was forgotten.
     servers: BTreeMap<ContainerIx, Time>,
     /// The other servers and their seats; None while none is removed.
-    pub(super) remaining: Option<(Vec<ContainerIx>, Seats)>,
+    remaining: Option<(Vec<ContainerIx>, Seats)>,
 }
 
 impl Run {
+    /// The servers that are not removed, in the order of the file.
+    #[doc(hidden)]
+    pub fn shown_servers(&self) -> &[ContainerIx] {
+        self.removed.remaining.as_ref().map_or(&self.servers, |(servers, _)| servers)
+    }
+
+    /// The seats of those servers.
+    pub(crate) fn shown_seats(&self) -> &Seats {
+        self.removed.remaining.as_ref().map_or(&self.book().seats, |(_, seats)| seats)
+    }
+
+    /// The name of the server at this place among them.
+    pub(crate) fn shown_name(&self, place: usize) -> &str {
+        let ix = self.shown_servers()[place];
+        &self.names[self.servers.partition_point(|other| *other < ix)]
+    }
+
     pub(crate) fn hides_removed(&self) -> bool {
         self.hides_removed
     }

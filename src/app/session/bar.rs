@@ -80,7 +80,7 @@ fn is_untouched(session: &Session) -> bool {
     let navigation = &session.navigation;
     let is_at_start = session.run.as_ref().is_some_and(|run| {
         run.user_actions() == 0
-            && !run.servers().is_empty()
+            && !run.shown_servers().is_empty()
             && run.timeline().horizon() <= run.zero()
     });
     is_at_start

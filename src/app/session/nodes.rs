@@ -273,7 +273,7 @@ fn change(session: &mut Session, start: impl FnOnce(&mut Context<'_>) -> Option<
 fn add(cx: &mut Context<'_>, role: Role) -> Option<ClientId> {
     let like = cluster::contact(cx.run.as_ref()?.world(), role)?;
     cx.act(Action::AddServer { like })?;
-    let node = *cx.run.as_ref()?.servers().last()?;
+    let node = *cx.run.as_ref()?.shown_servers().last()?;
     wait_until(cx, |world| !matches!(world.answer_beside(node), SlotAnswer::Silent(_)))?;
     join(cx, node, role)
 }

@@ -92,7 +92,7 @@ impl Control {
 }
 
 pub(super) fn server(tab: &Tab, node: Node) -> ContainerIx {
-    let servers = tab.session.run.as_ref().expect("it runs").servers();
+    let servers = tab.session.run.as_ref().expect("it runs").shown_servers();
     servers[(node - 1) % servers.len()]
 }
 

@@ -70,10 +70,10 @@ impl Journey {
             return;
         }
         let run = self.tab.session.run.as_ref().expect("it runs");
-        let cluster = Cluster::observe(run.world(), run.servers());
+        let cluster = Cluster::observe(run.world(), run.shown_servers());
         self.keys.check(run, &self.tab.page().data, &cluster, &mut self.findings);
         status::check_nodes(run, &view, &cluster, &mut self.findings);
-        self.has_hidden_node |= run.servers().len() < run.world().spec().servers().count();
+        self.has_hidden_node |= run.shown_servers().len() < run.world().spec().servers().count();
         super::pins::check(&self.tab, &cluster, &mut self.findings);
         if self.checks_only_keys {
             return;

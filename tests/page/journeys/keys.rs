@@ -49,7 +49,7 @@ impl KeyChecks {
         if world.now() < std::mem::replace(&mut self.checked_at, world.now()) {
             self.were_readable.clear();
         }
-        let found = FoundKeys::observe(world, run.servers(), cluster);
+        let found = FoundKeys::observe(world, run.shown_servers(), cluster);
         let shown: BTreeMap<_, _> =
             data.nodes.iter().filter_map(|it| Some((it.ix, it.keys?))).collect();
         findings.require(shown == found.dbsizes, "keys: DBSIZE", shown, &found.dbsizes);
@@ -62,7 +62,7 @@ impl KeyChecks {
             self.marks.extend(ring.paths.iter().map(|path| path.mark.class()));
         }
         // A busy server replies late, and so describes a later moment.
-        if !run.servers().iter().any(|ix| cluster.is_busy(*ix)) {
+        if !run.shown_servers().iter().any(|ix| cluster.is_busy(*ix)) {
             self.states(world, &states, found, findings);
         }
     }

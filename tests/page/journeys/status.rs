@@ -31,7 +31,7 @@ pub(super) fn check_nodes(run: &Run, view: &View, cluster: &Cluster, findings: &
         }
     }
     role_labels(run, view, cluster, findings);
-    for (ix, _) in world.spec().servers().filter(|(ix, _)| !run.servers().contains(ix)) {
+    for (ix, _) in world.spec().servers().filter(|(ix, _)| !run.shown_servers().contains(ix)) {
         let id = world.node_id(ix).expect("it has run").to_string();
         let lists =
             cluster.tables.values().filter(|it| it.iter().any(|line| line.id == id)).count();
@@ -87,7 +87,7 @@ fn nodes_down(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings
     let Some(shown) = number_before(detail, "node").filter(|_| detail.ends_with("down")) else {
         return;
     };
-    let silent = run.servers().len() - cluster.tables.len();
+    let silent = run.shown_servers().len() - cluster.tables.len();
     let is_alive = |disc: &&Disc| has_tag(disc, "frozen") || has_tag(disc, "loading");
     let found = silent.saturating_sub(view.stage.discs.iter().filter(is_alive).count())..=silent;
     findings.require(found.contains(&shown), "header: nodes down", detail, found);

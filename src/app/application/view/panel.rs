@@ -173,7 +173,7 @@ fn option_row(
 
 fn snippet_view(session: &Session, run: &Run, config: &ClientConfig) -> Option<SnippetView> {
     let lang = session.page.lang;
-    let seeds = run.servers().iter().take(SNIPPET_SEEDS);
+    let seeds = run.shown_servers().iter().take(SNIPPET_SEEDS);
     let seeds: Vec<String> = seeds.map(|ix| host_access::address(run.world(), *ix)).collect();
     let all = snippet::snippets(config, &seeds);
     let index = session.application.snippet.min(all.len().checked_sub(1)?);

@@ -125,7 +125,7 @@ fn offers(session: &Session, draft: &ExerciseDraft) -> Vec<DraftCheck> {
 /// Checks on the keys that the instructions name, and on those that the cluster has at the cursor.
 fn key_checks(lang: Lang, run: &Run, draft: &ExerciseDraft) -> Vec<DraftCheck> {
     const MAX_KEYS: usize = 4;
-    let nodes = run.servers().iter().filter_map(|ix| run.world().node(*ix));
+    let nodes = run.shown_servers().iter().filter_map(|ix| run.world().node(*ix));
     let stored = nodes.flat_map(|node| node.keyspace().entries().take(MAX_KEYS));
     let stored = stored.filter_map(|(key, _)| str::from_utf8(key).ok());
     let mut keys: Vec<&str> = Vec::new();
@@ -200,8 +200,8 @@ fn check(lang: Lang, id: &str, ask: &str, args: &[(&'static str, Arg)]) -> Draft
 fn names(run: &Run, session: &Session) -> Vec<String> {
     /// More make a list that nobody reads.
     const FEW: usize = 6;
-    let all = run.servers().iter().copied();
-    let chosen = session.selected.filter(|_| FEW < run.servers().len());
+    let all = run.shown_servers().iter().copied();
+    let chosen = session.selected.filter(|_| FEW < run.shown_servers().len());
     all.filter(|ix| chosen.is_none_or(|own| own == *ix))
         .take(FEW)
         .map(|ix| run.name_of(ix))

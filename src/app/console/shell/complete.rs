@@ -40,8 +40,10 @@ fn shown(run: &Run, words: &[&str], stem: &str) -> Vec<String> {
         ["docker", verb, ..] if *verb != "compose" => |own| &own.name,
         _ => return Vec::new(),
     };
-    let meant =
-        run.servers().iter().filter(|&&ix| !stem.is_empty() && run.name_of(ix).starts_with(stem));
+    let meant = run
+        .shown_servers()
+        .iter()
+        .filter(|&&ix| !stem.is_empty() && run.name_of(ix).starts_with(stem));
     meant.map(|ix| name(&spec.containers[usize::from(ix.0)]).clone()).collect()
 }
 

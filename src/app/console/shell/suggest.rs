@@ -102,25 +102,25 @@ fn is_asked(run: &Run, client: ClientId) -> bool {
 /// The server that is asked unless somebody chose one: the first that answers.
 pub fn home(run: &Run) -> Option<ContainerIx> {
     let answers = |ix: &&ContainerIx| availability::why_fresh(run, **ix).is_none();
-    run.servers().iter().find(answers).or(run.servers().first()).copied()
+    run.shown_servers().iter().find(answers).or(run.shown_servers().first()).copied()
 }
 
 /// How a cluster is made of this lab's servers, if nobody does it.
 pub fn create(run: &Run) -> Option<String> {
     let world = run.world();
     let made = |ix: &ContainerIx| world.node(*ix).is_some_and(|node| 0 < node.cluster().assigned());
-    let alone = run.seats().parts().iter().all(|part| *part == FutureRole::Alone);
-    if !alone || run.servers().iter().any(made) || run.servers().len() < FEWEST {
+    let alone = run.shown_seats().parts().iter().all(|part| *part == FutureRole::Alone);
+    if !alone || run.shown_servers().iter().any(made) || run.shown_servers().len() < FEWEST {
         return None;
     }
-    let clustered = run.servers().iter().all(|&ix| match world.spec().container(ix) {
+    let clustered = run.shown_servers().iter().all(|&ix| match world.spec().container(ix) {
         Some(own) => {
             matches!(&own.program, Program::Server(server) if server.config.cluster_enabled)
         }
         None => false,
     });
     let servers = address::for_a_cluster(world.spec()).join(" ");
-    let replicas = if run.servers().len() < WITH_REPLICAS { 0 } else { 1 };
+    let replicas = if run.shown_servers().len() < WITH_REPLICAS { 0 } else { 1 };
     clustered.then(|| format!("redis-cli --cluster create {servers} --cluster-replicas {replicas}"))
 }
 
@@ -134,7 +134,7 @@ fn place_of(run: &Run, client: ClientId) -> Place {
 fn gone_on(run: &Run, at: Place, silent: ContainerIx) -> Option<Suggestion> {
     let why = availability::why(run, at, silent)?;
     let served = |ix: &&ContainerIx| run.world().answer_of(**ix) == SlotAnswer::Served;
-    let to = run.servers().iter().find(served).copied().or_else(|| home(run))?;
+    let to = run.shown_servers().iter().find(served).copied().or_else(|| home(run))?;
     let since = availability::since(run, at, silent, why);
     let line = last_typed(run).filter(|(line, failed)| *failed && !leads_back(run, line, silent));
     let line = line.map(|(line, _)| line.to_owned());

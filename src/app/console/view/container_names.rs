@@ -16,7 +16,7 @@ fn name(run: &Run, said: &str) -> Option<String> {
     let behind = |words| said.rsplit_once(words).map(|(_, name)| name);
     let service = behind("no such service: ");
     let shown = service.or_else(|| behind("No such container: "))?;
-    let ix = run.servers().iter().copied().find(|&ix| run.name_of(ix) == shown)?;
+    let ix = run.shown_servers().iter().copied().find(|&ix| run.name_of(ix) == shown)?;
     let own = run.world().spec().container(ix)?;
     let known = if service.is_some() { &own.service } else { &own.name };
     // It may be gone for good, under that very name.

@@ -52,9 +52,9 @@ pub fn draw(session: &Session) -> Console {
     });
     let asked = session.asked();
     let choice = |(place, &ix): (usize, &ContainerIx)| {
-        (ix, run.map(|run| run.name(place).to_owned()).unwrap_or_default(), asked == Some(ix))
+        (ix, run.map(|run| run.shown_name(place).to_owned()).unwrap_or_default(), asked == Some(ix))
     };
-    let servers = run.map(|run| run.servers()).unwrap_or_default();
+    let servers = run.map(|run| run.shown_servers()).unwrap_or_default();
     let page = &session.page;
     Console {
         open: page.open.console,
@@ -71,7 +71,7 @@ pub fn draw(session: &Session) -> Console {
 }
 
 fn ways_in(session: &Session, run: &Run) -> Vec<String> {
-    run.servers().iter().filter_map(|&ix| way_in(run, ix, session.follow)).collect()
+    run.shown_servers().iter().filter_map(|&ix| way_in(run, ix, session.follow)).collect()
 }
 
 /// What the last typed line has printed; None until its prompt is back.

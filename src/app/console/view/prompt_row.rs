@@ -228,7 +228,7 @@ fn node(session: &Session, run: &Run) -> String {
     let spec = run.world().spec();
     let port = |ix| address::port(spec, ix);
     let Some(asked) = session.asked() else { return String::new() };
-    let mut others = run.servers().iter().filter(|&&ix| ix != asked);
+    let mut others = run.shown_servers().iter().filter(|&&ix| ix != asked);
     if others.any(|&ix| port(ix) == port(asked)) { run.name_of(asked) } else { String::new() }
 }
 
@@ -239,7 +239,7 @@ fn addresses(session: &Session, run: &Run) -> Option<ConsoleLine> {
     let clustered = spec.containers.iter().any(
         |own| matches!(&own.program, Program::Server(server) if server.config.cluster_enabled),
     );
-    if !clustered || run.servers().iter().any(made) {
+    if !clustered || run.shown_servers().iter().any(made) {
         return None;
     }
     let list = address::for_a_cluster(spec).join("  ");

@@ -51,7 +51,7 @@ pub fn transcript(lang: Lang, run: &Run) -> String {
     let title = text(
         lang,
         "transcript-title",
-        &[("count", run.servers().len().into()), ("version", versions.join(", ").into())],
+        &[("count", run.shown_servers().len().into()), ("version", versions.join(", ").into())],
     );
     let told = if paper.screen.lines.is_empty() {
         word(lang, "transcript-none") + "\n"

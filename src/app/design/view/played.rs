@@ -40,13 +40,13 @@ fn of_run(run: &Run, states: &[NodeState], width: f64) -> Board {
     let hosts = run.hosts();
     let node = |(index, (ix, state)): (usize, (_, &NodeState))| BoardNode {
         id: index as u16,
-        name: run.name(index).to_owned(),
+        name: run.shown_name(index).to_owned(),
         host: hosts.iter().position(|it| it.servers.contains(ix)).unwrap_or(0),
         is_master: state.is_master,
         master: state.master.map(|it| it as u16),
         ..BoardNode::default()
     };
-    let nodes = run.servers().iter().zip(states).enumerate().map(node).collect();
+    let nodes = run.shown_servers().iter().zip(states).enumerate().map(node).collect();
     let hosts =
         hosts.into_iter().map(|it| BoardHost { name: it.name, note: it.zone, is_down: false });
     let mut board = Board { hosts: hosts.collect(), nodes, ..Board::default() };
@@ -56,10 +56,10 @@ fn of_run(run: &Run, states: &[NodeState], width: f64) -> Board {
 
 fn show_states(board: &mut Board, lang: Lang, run: &Run, step: &Step, case: &FailureCase) {
     let find = |board: &Board, server: usize| {
-        board.nodes.iter().position(|it| it.name == run.name(server))
+        board.nodes.iter().position(|it| it.name == run.shown_name(server))
     };
     board.links.clear();
-    for (server, (ix, state)) in run.servers().iter().zip(&step.nodes).enumerate() {
+    for (server, (ix, state)) in run.shown_servers().iter().zip(&step.nodes).enumerate() {
         let Some(index) = find(board, server) else { continue };
         let link = state.master.and_then(|master| {
             let path =
@@ -77,8 +77,11 @@ fn show_states(board: &mut Board, lang: Lang, run: &Run, step: &Step, case: &Fai
         };
         let node = &mut board.nodes[index];
         node.class = board::class(state.shard, state.is_master) + class;
-        node.role =
-            board::role(lang, state.is_master, state.master.map(|it| run.name(it).to_owned()));
+        node.role = board::role(
+            lang,
+            state.is_master,
+            state.master.map(|it| run.shown_name(it).to_owned()),
+        );
         node.note = text(lang, note, &[("count", state.keys.into())]);
         if state.condition == Condition::Down && case.powered_off().contains(ix) {
             let host = &mut board.hosts[node.host];
@@ -101,7 +104,7 @@ fn change_texts(
         Change::Promoted => "board-step-promoted",
         Change::Migrated => "board-step-migrated",
     };
-    let nodes: Vec<_> = step.changed.iter().map(|it| run.servers()[*it]).collect();
+    let nodes: Vec<_> = step.changed.iter().map(|it| run.shown_servers()[*it]).collect();
     let args = [
         ("nodes", wording.names(&nodes).into()),
         ("count", nodes.len().into()),

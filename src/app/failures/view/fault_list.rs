@@ -67,7 +67,7 @@ impl FaultList<'_> {
     /// `7001, 7004 ↔ 7002, 7003`. A side without a server is the client.
     fn sides(&self, rule: &Rule) -> String {
         let [from, to] = [&rule.from, &rule.to].map(|group| {
-            let mut servers = self.run.servers().to_vec();
+            let mut servers = self.run.shown_servers().to_vec();
             servers.retain(|ix| group.has(Place::Container(*ix)));
             if servers.is_empty() { text(self.lang, "client", &[]) } else { self.names(&servers) }
         });

@@ -50,7 +50,7 @@ pub(crate) fn in_files(session: &Session) -> Vec<Choice> {
 #[inline(never)]
 fn next(session: &Session) -> Option<Advice> {
     let (lang, bench) = (session.page.lang, &session.bench);
-    let run = session.run.as_ref().filter(|run| !run.servers().is_empty());
+    let run = session.run.as_ref().filter(|run| !run.shown_servers().is_empty());
     let has_compose = bench.files().compose_file().is_some();
     if has_compose && let Some(advice) = file_problem(session) {
         return Some(advice);

@@ -51,7 +51,7 @@ fn command(lang: Lang, run: &Run, action: &SimAction) -> Option<String> {
 
 /// Replaces each node's 40-character id with a placeholder that names the node.
 fn name_ids(lang: Lang, run: &Run, command: String) -> String {
-    let ids = run.servers().iter().filter_map(|ix| Some((*ix, run.world().node_id(*ix)?)));
+    let ids = run.shown_servers().iter().filter_map(|ix| Some((*ix, run.world().node_id(*ix)?)));
     ids.fold(command, |command, (ix, id)| {
         let name = text(lang, "play-node-id", &[("who", run.name_of(ix).into())]);
         command.replace(&id.to_string(), &name)

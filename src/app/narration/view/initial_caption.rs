@@ -11,10 +11,10 @@ pub fn says(session: &Session) -> Option<String> {
 }
 
 fn what_is_there(lang: Lang, run: &Run) -> String {
-    let nodes = || run.servers().iter().filter_map(|&ix| run.world().node(ix));
+    let nodes = || run.shown_servers().iter().filter_map(|&ix| run.world().node(ix));
     let whole = 0 < nodes().count() && nodes().all(|node| node.cluster().state_ok());
     let replicas = nodes().filter(|node| node.cluster().me().is_replica()).count();
-    let (up, all) = (nodes().count(), run.servers().len());
+    let (up, all) = (nodes().count(), run.shown_servers().len());
     let some_down = run.world().spec().containers.iter().any(|container| container.down);
     let (id, masters) = match (whole, up) {
         _ if some_down => ("begins-down", up),

@@ -41,7 +41,7 @@ fn node_of_client(session: &Session, run: &Run) -> Option<usize> {
     let cut = client_side::partition(run)
         .filter(|cut| client_side::is_behind(run, cut, session.foreground()))?;
     let node = client_side::entry_node(run, &cut, true)?;
-    run.servers().iter().position(|ix| *ix == node)
+    run.shown_servers().iter().position(|ix| *ix == node)
 }
 
 /// The lines that were typed, the last first, with their places in the log.

@@ -54,7 +54,7 @@ struct Map<'a> {
 
 impl Map<'_> {
     fn is_server(&self, place: Place) -> bool {
-        matches!(place, Place::Container(ix) if self.run.servers().contains(&ix))
+        matches!(place, Place::Container(ix) if self.run.shown_servers().contains(&ix))
     }
     /// Whether it is a server that a lesson leaves out, or a hidden client.
     fn is_hidden(&self, place: Place) -> bool {
@@ -62,7 +62,7 @@ impl Map<'_> {
             return true;
         }
         let seats = &self.stage.seats;
-        seats.len() < self.run.servers().len()
+        seats.len() < self.run.shown_servers().len()
             && self.is_server(place)
             && seats.iter().all(|(ix, ..)| Place::Container(*ix) != place)
     }

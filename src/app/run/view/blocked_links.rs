@@ -17,7 +17,7 @@ pub struct Cuts {
 impl Cuts {
     /// Those of a run at its cursor.
     pub fn of(run: &Run) -> Cuts {
-        Cuts::new(run.world().rules().cloned().collect(), run.servers().to_vec())
+        Cuts::new(run.world().rules().cloned().collect(), run.shown_servers().to_vec())
     }
     /// These rules between these servers.
     pub fn new(rules: Vec<Rule>, servers: Vec<ContainerIx>) -> Cuts {

@@ -28,10 +28,10 @@ pub fn of(lang: Lang, run: &Run) -> PillState {
     let name = |ix: ContainerIx| run.name_of(ix);
     let service = run.world().service();
     if is_forming(run, &service) {
-        let detail = running(lang, run.world(), run.servers());
+        let detail = running(lang, run.world(), run.shown_servers());
         return PillState { tone: "pill idle", title: word(lang, "state-forming"), detail };
     }
-    describe(lang, run.world(), &service, run.servers(), &name)
+    describe(lang, run.world(), &service, run.shown_servers(), &name)
 }
 
 /// Whether a new cluster's slots have owners that still wait for each other.

@@ -197,11 +197,15 @@ pub struct Opinions {
 }
 
 impl<'a> Members<'a> {
-    /// The servers of a run as they are now.
+    /// The servers that the page shows, as they are now.
     pub fn of(run: &'a Run) -> Members<'a> {
-        let world = run.world();
+        let servers = run.shown_servers().iter().enumerate();
+        Members::new(servers.map(|(place, &ix)| member(run, run.shown_name(place), ix)).collect())
+    }
+    /// The same with the removed servers.
+    pub(crate) fn all(run: &'a Run) -> Members<'a> {
         let servers = run.servers().iter().enumerate();
-        Members::new(servers.map(|(place, &ix)| member(run, world, place, ix)).collect())
+        Members::new(servers.map(|(place, &ix)| member(run, run.name(place), ix)).collect())
     }
     /// These servers, with what they know of those among them that do not answer.
     pub fn new(members: Vec<Member<'a>>) -> Members<'a> {
@@ -267,7 +271,8 @@ impl<'a> Members<'a> {
     }
 }
 
-fn member<'a>(run: &Run, world: &'a World, place: usize, ix: ContainerIx) -> Member<'a> {
+fn member<'a>(run: &'a Run, name: &str, ix: ContainerIx) -> Member<'a> {
+    let world = run.world();
     let spec = world.spec();
     let container = spec.container(ix).map(|c| c.name.clone()).unwrap_or_default();
     let node = world.node(ix);
@@ -275,7 +280,7 @@ fn member<'a>(run: &Run, world: &'a World, place: usize, ix: ContainerIx) -> Mem
     Member {
         ix,
         container,
-        name: run.name(place).to_owned(),
+        name: name.to_owned(),
         port: node.map(|n| n.config().port).unwrap_or_default(),
         cluster_ok: node.map(|n| n.cluster().state_ok()),
         id: node.map(|n| n.cluster().myself()).or(run.last_id(ix)),

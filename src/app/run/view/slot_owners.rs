@@ -88,7 +88,7 @@ pub fn trips(run: &app::run::Run, members: &Members) -> Vec<Trip> {
 
 /// Each member's shard: for life once there is a cluster, before that as things are.
 pub fn of_shards(run: &app::run::Run, members: &Members, service: &Service) -> Vec<Option<usize>> {
-    let (seats, now) = (run.seats(), run.world().now());
+    let (seats, now) = (run.shown_seats(), run.world().now());
     if seats.are_settled() {
         (0..members.0.len()).map(|place| seats.shard(place, now)).collect()
     } else {

@@ -73,7 +73,7 @@ pub(in crate::app::session) fn perform(
 }
 
 fn find(session: &Session, name: &str) -> Result<ContainerIx, String> {
-    let named = |run: &Run| run.servers().iter().copied().find(|ix| run.name_of(*ix) == name);
+    let named = |run: &Run| run.shown_servers().iter().copied().find(|ix| run.name_of(*ix) == name);
     let missing = || text(session.page.lang, "progress-no-node", &[("a", name.into())]);
     session.run.as_ref().and_then(named).ok_or_else(missing)
 }

@@ -136,7 +136,7 @@ pub fn guest(session: &Session) -> Option<GuestCard> {
 fn what(lang: Lang, guest: &Guest, run: &Run) -> String {
     let at = seconds(run.zero(), guest.at);
     let args = [
-        ("servers", run.servers().len().into()),
+        ("servers", run.shown_servers().len().into()),
         ("actions", guest.actions.into()),
         ("at", at.into()),
     ];

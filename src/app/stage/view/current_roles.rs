@@ -13,9 +13,9 @@ pub(crate) fn of(
     service: &Service,
     shards: &[Option<usize>],
 ) -> Vec<FutureRole> {
-    let forecast = &run.seats().parts()[..members.0.len()];
+    let forecast = &run.shown_seats().parts()[..members.0.len()];
     let spans = slot_owners::runs(members, service);
-    if !run.seats().are_settled() || spans.iter().any(|span| span.owner.is_none()) {
+    if !run.shown_seats().are_settled() || spans.iter().any(|span| span.owner.is_none()) {
         return forecast.to_vec();
     }
     let mut largest: Vec<Option<OwnedSlots>> = vec![None; forecast.len()];

@@ -34,7 +34,7 @@ pub(super) fn last(run: &Run, since: usize) -> Option<Election> {
             entries.take_while(is_later).filter_map(vote).unzip();
         Some((*indexes.first()?, Election { candidate, voters }))
     };
-    run.servers().iter().filter_map(of).max_by_key(|(index, _)| *index).map(|(_, it)| it)
+    run.shown_servers().iter().filter_map(of).max_by_key(|(index, _)| *index).map(|(_, it)| it)
 }
 
 impl Election {

@@ -400,7 +400,7 @@ impl<'a> At<'a> {
         let home = spec.container(self.ix()).map(|own| own.namespace);
         let owner = home.and_then(|home| spec.namespaces.get(usize::from(home.0))?.owner);
         let shares = |ix: &ContainerIx| spec.container(*ix).map(|own| own.namespace) == home;
-        let servers = self.run.servers().iter().copied();
+        let servers = self.run.shown_servers().iter().copied();
         if owner == Some(container) {
             servers.filter(|ix| shares(ix) && self.is_other_server(*ix)).collect()
         } else {

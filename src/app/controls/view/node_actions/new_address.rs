@@ -28,7 +28,7 @@ pub(super) fn buttons(at: &At<'_>) -> [NodeButton; 3] {
     };
     let (name, own) = (world.name(at.ix()), [at.ix()]);
     let running: Vec<ContainerIx> =
-        at.run.servers().iter().copied().filter(|ix| world.is_up(*ix)).collect();
+        at.run.shown_servers().iter().copied().filter(|ix| world.is_up(*ix)).collect();
     [
         button("new-address", "new-address-says", name, &own, true),
         button(

@@ -58,7 +58,7 @@ impl<'a> Scene<'a> {
             key,
             client: operation
                 .map_or_else(|| world.applications().next(), |it| world.application(it.client)),
-            cuts: Cuts::new(world.rules().cloned().collect(), run.servers().to_vec()),
+            cuts: Cuts::new(world.rules().cloned().collect(), run.shown_servers().to_vec()),
         }
     }
 
@@ -74,7 +74,7 @@ impl<'a> Scene<'a> {
 
     /// The servers that exist at this moment, except those that a lesson hides.
     pub(super) fn nodes(&self) -> impl Iterator<Item = ContainerIx> {
-        let servers = self.cluster.run.servers().iter().copied();
+        let servers = self.cluster.run.shown_servers().iter().copied();
         let is_shown = |(node, ix): &(usize, ContainerIx)| {
             // A replica is drawn in its master's shard, which would reveal the pair.
             let is_secret = self.hides(Detail::Replication) && self.role(*ix).0.is_some();

@@ -218,7 +218,7 @@ impl Words<'_> {
         let runs = |ix: &ContainerIx| {
             owners.contains(ix) && !matches!(world.answer_beside(*ix), SlotAnswer::Silent(_))
         };
-        self.run.servers().iter().copied().filter(runs).collect()
+        self.run.shown_servers().iter().copied().filter(runs).collect()
     }
     /// The master that a step names and its button acts on: that of the learner's key, or else the first.
     fn master(&self) -> Option<ContainerIx> {

@@ -129,7 +129,7 @@ fn reshard(run: &Run) -> Option<String> {
 fn masters(run: &Run) -> impl Iterator<Item = ContainerIx> {
     let owns =
         |node: &Node| !node.cluster().me().is_replica() && !node.cluster().me().slots().is_empty();
-    run.servers().iter().copied().filter(move |&ix| {
+    run.shown_servers().iter().copied().filter(move |&ix| {
         run.world().state(ix) == ContainerState::Running && run.world().node(ix).is_some_and(owns)
     })
 }

@@ -42,7 +42,8 @@ pub(super) fn in_use(session: &Session, lines: &[LessonLine]) -> Option<PieceVie
 pub(super) fn settings(session: &Session, config: &ClientConfig) -> Vec<PieceView> {
     let (lang, Some(run)) = (session.page.lang, &session.run) else { return Vec::new() };
     let address = |ix| run.world().door_from(Place::Host, ix).to_string();
-    let seeds: Vec<String> = run.servers().iter().take(SEEDS).map(|ix| address(*ix)).collect();
+    let seeds: Vec<String> =
+        run.shown_servers().iter().take(SEEDS).map(|ix| address(*ix)).collect();
     let notes = crate::internal::client::notes(lang, config);
     let mut pieces: Vec<_> = notes.iter().map(|note| PieceView::Text(Rich::marked(note))).collect();
     for snippet in snippets(config, &seeds) {

@@ -57,5 +57,5 @@ impl<'a> PacketFilter<'a> {
 fn is_between_servers(run: &Run, note: &PacketNote) -> bool {
     [note.from, note.to]
         .iter()
-        .all(|it| matches!(it, Place::Container(ix) if run.servers().contains(ix)))
+        .all(|it| matches!(it, Place::Container(ix) if run.shown_servers().contains(ix)))
 }
