@@ -19,7 +19,9 @@ pub(super) fn update(session: &mut Session, msg: Navigation) {
             course_steps::close_addressed(session);
             if lesson_screen::is_copy_of(session, lab) {
                 lesson_screen::return_to_lesson(session, Visit::Same);
-            } else if !course_steps::follow_address(session, &pairs) {
+            } else if course_steps::follow_address(session, &pairs) {
+                super::pins::follow_address(session, &pairs);
+            } else {
                 history::on_return(session, lab, &pairs);
             }
             teacher::follow_address(session, &pairs);

@@ -3,10 +3,12 @@
 use super::pin_access::{can_pin, can_send, can_write, request};
 use crate::app::controls::client_side;
 use crate::app::effects::Effect;
+use crate::app::navigation::address;
 use crate::app::pins::request::Verb;
 use crate::app::pins::{Scope, cut_off};
 use crate::app::requests::text::argument;
 use crate::app::{Notice, Session};
+use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::pins::{PinsMessage, SELECTED_KEY_ID};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::handful::SlotsMsg;
@@ -49,7 +51,8 @@ fn send(session: &mut Session, key: Option<Vec<u8>>, verb: Verb) {
 }
 
 /// Reads the option `pin`.
-pub(super) fn follow_address(session: &mut Session, names: &str) {
+pub(super) fn follow_address(session: &mut Session, pairs: &[(String, String)]) {
+    let Some(names) = address::value(pairs, "pin") else { return };
     session.pins.requested = parse_pins(names);
     if session.pins.requested.is_none() {
         session.notice = Some(Notice::Miscued(word(session.page.lang, "address-bad-pin")));
@@ -67,7 +70,9 @@ pub(super) fn follow(session: &mut Session) {
     }
     let preset = view.map(|it| it.pins.clone()).unwrap_or_default();
     session.pins.enter(Scope { lab: Some(session.shelf.open().lab), part, preset });
-    if let Some(keys) = session.pins.requested.take().filter(|_| can_pin(session)) {
+    // An embed's author may pin keys although its reader cannot. So does Cut off in a lesson.
+    let is_allowed = part.is_none() || can_pin(session) || session.has_tab(ControlTab::Failures);
+    if let Some(keys) = session.pins.requested.take().filter(|_| is_allowed) {
         session.pins.set(keys);
     }
     // Such a lesson has no other way to a write, as after a drawn partition or a reload.

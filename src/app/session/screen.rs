@@ -18,6 +18,10 @@ pub(super) fn options(session: &Session) -> ScreenOptions {
     } else if let Some(tabs) = session.navigation.allowed_tabs {
         options.tabs = tabs.iter().filter(|tab| options.tabs.has(*tab)).collect();
         options.sections = tabs.iter().flat_map(sections_of).chain([Section::Links]).collect();
+    } else if options.tabs.is_empty() {
+        // The node menu stays whole, but a pressed dot has no panel to list its keys in.
+        let in_menu = [ControlTab::Nodes, ControlTab::Failures].into_iter().flat_map(sections_of);
+        options.sections = in_menu.chain([Section::Links]).collect();
     }
     options
 }
@@ -43,7 +47,8 @@ pub(crate) fn panel_placement(session: &Session) -> PanelPlacement {
         || screen.has_text && !(is_small && screen.has_bar() && shows_cluster(session));
     if needs_column {
         PanelPlacement::Column
-    } else if session.navigation.is_panel_requested || session.drawing.is_some() {
+    } else if screen.has_bar() && session.navigation.is_panel_requested || session.drawing.is_some()
+    {
         PanelPlacement::Overlay
     } else {
         PanelPlacement::Collapsed

@@ -235,9 +235,7 @@ impl Session {
             Ok(request) => self.keys_panel.requested = request,
             Err(error) => self.notice = Some(Notice::Miscued(error)),
         }
-        if let Some(names) = value("pin") {
-            super::pins::follow_address(self, names);
-        }
+        super::pins::follow_address(self, pairs);
         let view = match value("view") {
             Some(RING_WITH_TEXT) => Some(StageKind::Ring),
             name => name.and_then(StageKind::named),

@@ -28,6 +28,15 @@ fn an_author_limits_the_tabs_and_the_first_one_opens() {
 }
 
 #[test]
+fn without_the_keys_tab_only_the_author_pins_keys() {
+    for options in ["tabs=failures", "controls=none"] {
+        let view = page::view(&open(&format!("?embed&pin=order:pen&{options}")));
+        assert_eq!(view.pins.expect("a strip").keys[0].name, "order:pen", "{options}");
+        assert!(!view.screen.sections.has(Section::FindKey), "{options}");
+    }
+}
+
+#[test]
 fn an_unknown_tab_is_named() {
     let notice = page::view(&open("?embed&tabs=keys,faults")).notice.expect("a notice");
     assert!(notice.contains("“faults”"), "{notice}");
