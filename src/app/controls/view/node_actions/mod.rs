@@ -62,6 +62,34 @@ pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> NodeActi
     }
 }
 
+/// The same actions, with the role changes on the menu's first page and all faults on the second.
+#[inline(never)]
+pub(super) fn roles_first(
+    lang: Lang,
+    run: &Run,
+    members: &Members,
+    member: &Member,
+) -> NodeActions {
+    let at = At::new(lang, run, members, member);
+    let NodeActions { first, mut more, join } = of(lang, run, members, member);
+    let first = more.splice(..at.role_changes().count(), first).collect();
+    NodeActions { first, more, join }
+}
+
+/// The same, with only a replica's other masters on the first page.
+#[inline(never)]
+pub(super) fn replicate_first(
+    lang: Lang,
+    run: &Run,
+    members: &Members,
+    member: &Member,
+) -> NodeActions {
+    let mut actions = roles_first(lang, run, members, member);
+    let failover = actions.first.remove(0);
+    actions.more.insert(0, failover);
+    actions
+}
+
 /// What a key does to the node with this name, if it does anything.
 pub fn for_key(session: &Session, name: &str, key: &str) -> Option<Msg> {
     let run = session.run.as_ref()?;
