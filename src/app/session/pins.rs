@@ -70,12 +70,12 @@ pub(super) fn follow(session: &mut Session) {
     }
     let preset = view.map(|it| it.pins.clone()).unwrap_or_default();
     session.pins.enter(Scope { lab: Some(session.shelf.open().lab), part, preset });
-    // An embed's author may pin keys although its reader cannot. So does Cut off in a lesson.
+    // Where the reader cannot pin, the address may still hold the pins of an embed's author or of Cut off.
     let is_allowed = part.is_none() || can_pin(session) || session.has_tab(ControlTab::Failures);
     if let Some(keys) = session.pins.requested.take().filter(|_| is_allowed) {
         session.pins.set(keys);
     }
-    // Such a lesson has no other way to a write, as after a drawn partition or a reload.
+    // Without a prompt or a key field, this pin is the only way to write after a drawn partition.
     if session.pins.selected().is_none() && !can_send(session) {
         pin_cut_off_key(session);
     }
