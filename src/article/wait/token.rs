@@ -14,6 +14,8 @@ pub(super) enum Token {
     Wait,
     /// A verb that does so only beside a duration, unlike in "pause the master for 5 seconds".
     Pause,
+    /// The verb of "count to 30", which is a noun in "set the count to 30".
+    Count,
     /// A verb that may also describe a setting, as in "give the key 5 seconds".
     Give,
     /// A word that makes the next duration a time that has passed.
@@ -76,6 +78,7 @@ impl Token {
         match name {
             "wait" => Token::Wait,
             "pause" => Token::Pause,
+            "count" => Token::Count,
             "after" => Token::After,
             "later" => Token::Later,
             "give" => Token::Give,
@@ -117,6 +120,8 @@ pub(super) fn read(comment: &str) -> Vec<Token> {
                 tokens.push(Token::AtLeast)
             }
             (Token::Filler, _) => {}
+            (Token::Count, None | Some(Token::Break)) => tokens.push(Token::Wait),
+            (Token::Count, _) => tokens.push(Token::Other),
             (Token::Number(divisor), Some(&Token::Number(amount)))
                 if text[..at].ends_with('/') && amount < divisor =>
             {

@@ -33,7 +33,7 @@ fn a_comment_states_a_wait_in_many_wordings() {
             Wait for the node timeout (30 seconds)|Wait for the timeout to expire, about 30 seconds|Check in 30 seconds|\
             After the node timeout (30 s)|Wait 30 seconds if you can|30 seconds later the cluster will be down|\
             Give it 30 seconds before you check|30초 후 설정 확인|타임아웃(30초) 대기|노드 타임아웃(30초)이 지나면|잠시(30초) 후|30여 초 후|\
-            After the 30-second timeout|After the timeout of 30 s|타임아웃 30초가 지난 후|t+30s|(30 seconds)|In 30 seconds:|\
+            After the 30-second timeout|After the timeout of 30 s|타임아웃 30초가 지난 후|t+30s|(30 seconds)|In 30 seconds:|Count to 30|\
             30초 대기|30초 후|약 30초 뒤에 확인|30초간 기다립니다|2. 30초가 지난 뒤|삼십 초 정도 기다린다|30초 경과|\
             30초 동안 페일오버를 기다린 다음|타임아웃이 5초이므로 30초 대기|페일오버 대기 (30초)|30초 이후|等待30秒|30秒後",
         ),
@@ -225,6 +225,10 @@ fn a_comment_that_only_resembles_a_wait_gets_a_warning() {
     for (lines, is_unclear) in [
         ("# Make tea for 30 seconds\n> ping", true),
         ("# Wait a bit\n> ping", true),
+        ("# Count to thirty\n> ping", true),
+        ("# Take a breath and count to 30\n> ping", true),
+        ("# 30까지 센 뒤\n> ping", true),
+        ("# Set the retry count to 30\n> ping", false),
         ("# Wait a bit\n$ sleep 1\n> ping", false),
         ("# It expires after 10 seconds\n> set b 1 ex 10", false),
     ] {
