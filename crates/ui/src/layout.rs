@@ -12,8 +12,6 @@ use crate::drill::DrillDialog;
 use crate::embed::EmbedDialog;
 use crate::exercise::{HandInDialog, OfferDialog};
 use crate::explanation::ExplanationDialog;
-use crate::help::Help;
-use crate::inspector::InspectorView;
 use crate::key_list::KeyListPanel;
 use crate::key_marks;
 use crate::lead::{Lead, LeadProps};
@@ -41,8 +39,10 @@ use slotlab_protocol::say::word;
 use slotlab_protocol::view::navigation::{NavigationView, SideTab};
 use slotlab_protocol::view::outline::Outline;
 use slotlab_protocol::view::steps::StepStatus;
+use slotlab_ui_dialogs::help_dialog::HelpDialog;
 use slotlab_ui_kit::internal::Parts;
 use slotlab_ui_kit::internal::design::DesignStage;
+use slotlab_ui_panels::internal::InspectorPanel;
 use slotlab_ui_stage::tools::StageTool;
 use slotlab_ui_stage::what_if::WhatIfPanel;
 use yew::prelude::*;
@@ -53,6 +53,13 @@ pub struct ScreenRefs {
     pub(super) stage: NodeRef,
     pub(super) track: NodeRef,
     pub(super) canvas: NodeRef,
+}
+
+/// The released components that the released screen has in place of the page's own.
+#[derive(Clone, PartialEq, Default)]
+pub(crate) struct Replacements {
+    pub(crate) inspector: Option<Html>,
+    pub(crate) dialog: Option<Html>,
 }
 
 /// Properties of [`Screen`].
@@ -72,6 +79,8 @@ pub(crate) struct ScreenProps {
     /// Where it sends what the learner did.
     #[prop_or_default]
     pub(crate) on_msg: Callback<Msg>,
+    #[prop_or_default]
+    pub(crate) replacements: Replacements,
 }
 
 /// The screen.
@@ -122,7 +131,7 @@ pub(super) fn layout(props: &ScreenProps) -> Html {
                 in_assignment={parts.class.iter().any(|class| class.assignment.is_some())} {servers} {lang} {theme} {on_msg} />
             { playground::body(props) }
             <Notice notice={&parts.notice} {lang} {on_msg} />
-            { dialog(parts, on_msg) }
+            { dialog(props) }
             if let Some(opening) = &*parts.opening {
                 <OpeningDialog key={opening.title.clone()} opening={opening.clone()} {lang} {on_msg} />
             }
@@ -131,17 +140,25 @@ pub(super) fn layout(props: &ScreenProps) -> Html {
 }
 
 /// Files, node details and the key list, with their tabs if they share a place.
-fn side_panels(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+fn side_panels(props: &ScreenProps) -> Html {
+    let ScreenProps { parts, on_msg, .. } = props;
     let (Outline { lang, open, .. }, navigation) = (&*parts.outline, &parts.navigation);
     let lang = *lang;
     html! {
         <>
             if !navigation.tabs.is_empty() { <SideTabs {navigation} {lang} {on_msg} /> }
             <RailView open={open.has(Panel::Files)} rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} />
-            <InspectorView open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
+            { inspector(props) }
             if let Some(list) = &*parts.key_list { <KeyListPanel list={list.clone()} {lang} {on_msg} /> }
         </>
     }
+}
+
+fn inspector(ScreenProps { parts, on_msg, replacements, .. }: &ScreenProps) -> Html {
+    let Outline { lang, open, .. } = *parts.outline;
+    replacements.inspector.clone().unwrap_or_else(|| html! {
+        <InspectorPanel open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
+    })
 }
 
 /// The open topic's text.
@@ -212,14 +229,17 @@ pub(super) fn stage(parts: &Parts, acts: u64, places: &ScreenRefs, on_msg: &Call
 }
 
 /// The dialog that is open.
-pub(super) fn dialog(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+fn dialog(ScreenProps { parts, on_msg, replacements, .. }: &ScreenProps) -> Html {
+    if let Some(dialog) = &replacements.dialog {
+        return dialog.clone();
+    }
     let Outline { lang, theme, .. } = *parts.outline;
     match parts.outline.dialog {
         None => match &*parts.explanation {
             Some(it) => html! { <ExplanationDialog explanation={it.clone()} {lang} {on_msg} /> },
             None => html! {},
         },
-        Some(Dialog::Help) => html! { <Help {lang} deeds={&parts.deeds} {on_msg} /> },
+        Some(Dialog::Help) => html! { <HelpDialog {lang} {on_msg} /> },
         Some(Dialog::More) => {
             html! { <More framed={!parts.screen.has_site_links} navigation={parts.navigation.clone()} {lang} {theme} {on_msg} /> }
         }

@@ -21,7 +21,11 @@ use yew::Callback;
 
 /// The first page a learner sees, as the server would send it.
 fn html(hello: Hello) -> String {
-    let (_, up) = Backstage::start(hello, Gauges { wall: || 0, memory: || 0 });
+    html_of(Session::start(&hello.kept, hello.page))
+}
+
+fn html_of(session: Session) -> String {
+    let (_, up) = Backstage::with_session(session, Gauges { wall: || 0, memory: || 0 });
     let parts = Parts::new(&up.changes).expect("the first answer has all parts");
     let props = yew::props!(ScreenProps { parts });
     let renderer = yew::LocalServerRenderer::<Screen>::with_props(props).hydratable(false);
@@ -100,6 +104,23 @@ fn every_control_has_a_name_in_both_languages() {
             let named = tag.contains("aria-label=\"") || !text.trim().is_empty();
             assert!(named, "{}: <button{tag}>", lang.tag());
         }
+    }
+}
+
+#[test]
+fn the_released_screen_keeps_the_controls_that_the_page_has_replaced() {
+    use slotlab::session::page::{Dialog, InspectorTab, Panel};
+    let mut session = after(10);
+    let node = session.run.as_ref().expect("it runs").servers()[0];
+    let keys = Msg::Inspector(InspectorTab::Keys);
+    for msg in [Msg::Select(node), Msg::Show(Panel::Node), keys, Msg::Dialog(Some(Dialog::Help))] {
+        session.update(msg);
+    }
+    let html = html_of(session);
+    for control in
+        ["<button class=\"offer\"", "<form class=\"write\"", "<b>Kill</b>", "Open a terminal"]
+    {
+        assert!(html.contains(control), "{control}");
     }
 }
 

@@ -127,3 +127,11 @@ keys-facts = { $kind } · { $parts } { $parts ->
 keys-value-more = { $count } more
 keys-move = Move its slot to
 keys-delete = Delete
+
+## Only the released components use these.
+
+help-do = What you can do here
+deeds-more = Remove, fail over, other failures
+keys-spread = What to write
+keys-name = Key
+keys-count = How many

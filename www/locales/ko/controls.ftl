@@ -124,3 +124,11 @@ keys-facts = { $kind } · 항목 { $parts }개 · { $bytes }바이트 · 슬롯 
 keys-value-more = { $count }개 더 있음
 keys-move = 이 슬롯을 옮길 마스터
 keys-delete = 삭제
+
+## Only the released components use these.
+
+help-do = 여기서 할 수 있는 일
+deeds-more = 제거 · 수동 페일오버 · 기타 장애
+keys-spread = 무엇을 쓸까요
+keys-name = 키
+keys-count = 개수

@@ -9,12 +9,14 @@ use slotlab_ui_kit::{
 mod assignment;
 pub mod author;
 pub mod classroom;
+mod compat;
 pub mod drill;
 pub mod exercise;
 pub mod explanation;
 #[doc(hidden)]
 pub mod feedback;
-pub mod help;
+#[doc(hidden)]
+pub mod help_dialog;
 pub mod ledger;
 pub mod legend;
 pub mod map;
@@ -22,6 +24,8 @@ pub mod opening;
 pub mod packed;
 pub mod paste;
 pub mod share;
+
+pub use compat::help;
 
 #[doc(hidden)]
 pub use self::classroom as desk;

@@ -4,15 +4,14 @@
 
 use slotlab_ui_kit::{browser, carry, choose, dialog, focus, icon, input, shared, term};
 
+mod compat;
 pub mod console;
 pub mod editor;
 pub mod files;
 pub mod indent;
-pub mod inspector;
 #[doc(hidden)]
 pub mod internal;
 pub mod key_list;
-pub mod keys;
 pub mod lab_store;
 pub mod lines;
 pub mod more;
@@ -24,6 +23,8 @@ pub mod splitter;
 pub mod toast;
 pub mod top;
 mod why;
+
+pub use compat::{inspector, keys};
 
 #[doc(hidden)]
 pub use self::lab_store as shelf;

@@ -2,10 +2,14 @@
 
 pub use crate::layout::ScreenRefs;
 
-use crate::layout;
+use crate::layout::{self, Replacements};
 use crate::parts::{Parts, use_extra_parts};
 use slotlab_protocol::msg::Msg;
+use slotlab_protocol::page::{Dialog, Panel};
+use slotlab_protocol::view::outline::Outline;
+use slotlab_ui_dialogs::help::Help;
 use slotlab_ui_kit::internal;
+use slotlab_ui_panels::inspector::InspectorView;
 use yew::prelude::*;
 
 /// Properties of [`Screen`].
@@ -32,5 +36,17 @@ pub struct ScreenProps {
 pub fn Screen(props: &ScreenProps) -> Html {
     let ScreenProps { parts, acts, pieces, places, on_msg } = props;
     let parts = internal::Parts::from_released(parts.clone(), use_extra_parts());
-    html! { <layout::Screen {parts} {acts} pieces={*pieces} places={places.clone()} {on_msg} /> }
+    let replacements = replacements(&parts, on_msg);
+    html! { <layout::Screen {parts} {acts} pieces={*pieces} places={places.clone()} {on_msg} {replacements} /> }
+}
+
+fn replacements(parts: &internal::Parts, on_msg: &Callback<Msg>) -> Replacements {
+    let Outline { lang, open, dialog, .. } = *parts.outline;
+    Replacements {
+        inspector: Some(html! {
+            <InspectorView open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
+        }),
+        dialog: (dialog == Some(Dialog::Help))
+            .then(|| html! { <Help {lang} deeds={&parts.deeds} {on_msg} /> }),
+    }
 }

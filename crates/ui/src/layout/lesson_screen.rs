@@ -6,8 +6,7 @@ mod picture;
 mod remote;
 mod slide;
 
-use crate::inspector::InspectorView;
-use crate::layout::{ScreenProps, dialog};
+use crate::layout::{ScreenProps, dialog, inspector};
 use crate::opening::OpeningDialog;
 use crate::rail::RailView;
 use crate::shared::Shared;
@@ -30,8 +29,10 @@ pub(super) fn is_open(parts: &Parts) -> bool {
 }
 
 #[inline(never)]
-pub(super) fn layout(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps) -> Html {
-    html! { <LessonScreen parts={parts.clone()} {acts} places={places.clone()} {on_msg} /> }
+pub(super) fn layout(
+    ScreenProps { parts, acts, places, on_msg, replacements, .. }: &ScreenProps,
+) -> Html {
+    html! { <LessonScreen parts={parts.clone()} {acts} places={places.clone()} {on_msg} replacements={replacements.clone()} /> }
 }
 
 #[component]
@@ -58,12 +59,12 @@ fn LessonScreen(props: &ScreenProps) -> Html {
                 { picture::view(props, class, &parts.lesson, &dispatch) }
             }
             if open.has(Panel::Files) { <RailView open=true rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} /> }
-            if open.has(Panel::Node) { <InspectorView open=true inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} /> }
+            if open.has(Panel::Node) { { inspector(props) } }
             <Notice notice={&parts.notice} {lang} {on_msg} />
             if parts.outline.dialog == Some(Dialog::More) {
                 <header::LessonMenu parts={parts.clone()} {on_msg} />
             } else {
-                { dialog(parts, on_msg) }
+                { dialog(props) }
             }
             if let Some(opening) = &*parts.opening {
                 <OpeningDialog key={opening.title.clone()} opening={opening.clone()} {lang} {on_msg} />

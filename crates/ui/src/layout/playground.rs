@@ -30,7 +30,8 @@ use slotlab_ui_story::tour_bar::TourBar;
 use yew::prelude::*;
 
 /// Everything below the top bar.
-pub(super) fn body(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps) -> Html {
+pub(super) fn body(props: &ScreenProps) -> Html {
+    let ScreenProps { parts, acts, places, on_msg, .. } = props;
     let (lang, navigation) = (parts.outline.lang, &parts.navigation);
     let has_panels_in_column = navigation.tabs.contains(&SideTab::Text);
     let is_collapsed = parts.bar.placement == PanelPlacement::Collapsed;
@@ -46,7 +47,7 @@ pub(super) fn body(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps
         <>
             if parts.screen.has_bar() { <Bar tabs={parts.screen.tabs} {open} {lang} {on_msg} /> }
             <section class="text-column" aria-label={word(lang, "bar-column")}>
-                if has_panels_in_column { { side_panels(parts, on_msg) } }
+                if has_panels_in_column { { side_panels(props) } }
                 { parts.bar.open.map_or_else(|| text(parts, on_msg), |tab| tab_panel(tab, parts, on_msg)) }
                 if open != Some(ControlTab::Keys) && navigation.topic == Topic::Failover {
                     <ChapterRow chapters={&parts.chapters} bar={parts.moment.bar} {lang} {on_msg} />
@@ -69,7 +70,7 @@ pub(super) fn body(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps
             </ContextProvider<RingControls>>
             <ReplayPanel playing={parts.transport.playing} moment={&parts.moment} {lang} {on_msg} />
             <PinStrip {lang} {on_msg} />
-            if !has_panels_in_column { { side_panels(parts, on_msg) } }
+            if !has_panels_in_column { { side_panels(props) } }
             <div class="time-area"><TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={without_loupe(&parts.moment)} {lang}
                 track={places.track.clone()} {on_msg} /></div>
             if let Some(view) = preview { <aside class="copy-preview" aria-label={word(lang, "down-on-copy")}>{ remedy_preview(view, lang) }</aside> }

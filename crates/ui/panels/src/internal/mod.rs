@@ -2,11 +2,14 @@
 
 mod dropdown;
 mod failures;
+mod inspector;
 mod keys;
+pub(crate) mod node_keys;
 mod nodes;
 mod pins;
 
 pub use failures::FailuresPanel;
+pub use inspector::InspectorPanel;
 pub use keys::KeysPanel;
 pub use nodes::NodesPanel;
 pub use pins::PinStrip;

@@ -7,23 +7,10 @@ use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::keys::{KeyRow, KeysListing, ValueView};
 use yew::prelude::*;
 
-/// Properties of [`KeysTab`].
-#[derive(Properties, PartialEq)]
-pub struct KeysTabProps {
-    /// What to show.
-    pub keys: KeysListing,
-    /// The language.
-    pub lang: Lang,
-    /// Where it sends what the learner did.
-    pub on_msg: Callback<Msg>,
-}
-
-/// The tab.
-#[component]
-pub fn KeysTab(KeysTabProps { keys, lang, on_msg }: &KeysTabProps) -> Html {
+pub(crate) fn view(keys: &KeysListing, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     html! {
         <>
-            if let Some(open) = &keys.open { { value_view(open, *lang, on_msg) } }
+            if let Some(open) = &keys.open { { value_view(open, lang, on_msg) } }
             <ul class="keys">{ for keys.rows.iter().map(|row| key_row(row, on_msg)) }</ul>
             if !keys.note.is_empty() { <p class="empty">{ &keys.note }</p> }
         </>

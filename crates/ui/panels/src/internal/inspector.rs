@@ -1,8 +1,8 @@
 //! The Node panel: what is known of the selected node.
 
+use super::node_keys;
 use crate::focus::{use_cover, use_page};
 use crate::icon::{Icon, IconView};
-use crate::keys::KeysTab;
 use crate::shared::Shared;
 use crate::term::RichText;
 use crate::why::WhyButton;
@@ -14,25 +14,27 @@ use slotlab_protocol::view::disc::Disc;
 use slotlab_protocol::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
 use yew::prelude::*;
 
-/// Properties of [`InspectorView`].
+/// Properties of [`InspectorPanel`].
 #[derive(Properties, PartialEq)]
-pub struct InspectorViewProps {
-    /// Whether it is seen.
+pub struct InspectorPanelProps {
     pub open: bool,
-    /// What to show.
     pub inspector: Shared<Option<Inspector>>,
-    /// Whom to choose from, if nobody is chosen.
+    /// The nodes to choose from while none is selected.
     pub nodes: Shared<Vec<ServerChoice>>,
-    /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
     pub on_msg: Callback<Msg>,
+    /// What stands below the heading.
+    #[prop_or_default]
+    pub above_values: Html,
+    /// What stands at the top of the open tab.
+    #[prop_or_default]
+    pub above_tab: Html,
 }
 
 /// The panel.
 #[component]
-pub fn InspectorView(props: &InspectorViewProps) -> Html {
-    let InspectorViewProps { open, inspector, nodes, lang, on_msg } = props;
+pub fn InspectorPanel(props: &InspectorPanelProps) -> Html {
+    let InspectorPanelProps { open, inspector, nodes, lang, on_msg, .. } = props;
     let say = |id: &str| word(*lang, id);
     let frame = use_node_ref();
     use_cover(&frame, *open);
@@ -58,6 +60,7 @@ pub fn InspectorView(props: &InspectorViewProps) -> Html {
                     onclick={on_msg.reform(|_| Msg::Deselect)}><IconView icon={Icon::Menu} /></button>
                 { close }
             </div>
+            { props.above_values.clone() }
             if !inspector.whose.is_empty() { <p class="whose">{ &inspector.whose }</p> }
             <dl class="values">
                 { for inspector.values.iter().map(|(name, value)| html! {
@@ -69,7 +72,7 @@ pub fn InspectorView(props: &InspectorViewProps) -> Html {
                 { tab(inspector, InspectorTab::Keys, say("tab-keys"), &inspector.key_count, on_msg) }
                 { tab(inspector, InspectorTab::Log, say("tab-log"), "", on_msg) }
             </div>
-            <div class="insp-body" role="tabpanel">{ body(&inspector.body, *lang, on_msg) }</div>
+            <div class="insp-body" role="tabpanel">{ props.above_tab.clone() }{ body(&inspector.body, *lang, on_msg) }</div>
         </aside>
     }
 }
@@ -116,7 +119,7 @@ fn tab(
 fn body(body: &TabView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     match body {
         TabView::Empty(why) => html! { <p class="empty">{ why }</p> },
-        TabView::Keys(keys) => html! { <KeysTab keys={(**keys).clone()} {lang} {on_msg} /> },
+        TabView::Keys(keys) => node_keys::view(keys, lang, on_msg),
         TabView::Log { lines, text } => {
             html! { <>{ raw("log-raw", "raw tail", text, lang) }{ list(lines) }</> }
         }

@@ -1,4 +1,4 @@
-//! The help: the legend, the glossary and the keyboard shortcuts.
+//! The help: the legend, the glossary and the keyboard shortcuts. No part of the API.
 
 use crate::browser;
 use crate::dialog::DialogFrame;
@@ -6,29 +6,26 @@ use crate::focus::use_focus;
 use crate::input;
 use crate::keyboard::TABLE;
 use crate::legend::Legend;
-use crate::shared::Shared;
 use crate::term::Term;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::say::{Lang, word};
-use slotlab_protocol::view::help::HelpButton;
 use slotlab_protocol::view::terms;
 use yew::prelude::*;
 
-/// Properties of [`Help`].
+/// Properties of [`HelpDialog`].
 #[derive(Properties, PartialEq)]
-pub struct HelpProps {
-    /// The language.
+pub struct HelpDialogProps {
     pub lang: Lang,
-    /// Not shown: the bar offers these actions.
-    pub deeds: Shared<Vec<HelpButton>>,
-    /// Where it sends what the learner did.
     pub on_msg: Callback<Msg>,
+    /// What stands above the legend.
+    #[prop_or_default]
+    pub children: Html,
 }
 
 /// The help dialog. It takes the focus.
 #[component]
-pub fn Help(HelpProps { lang, on_msg, .. }: &HelpProps) -> Html {
+pub fn HelpDialog(HelpDialogProps { lang, on_msg, children }: &HelpDialogProps) -> Html {
     let close = use_node_ref();
     use_focus(&close);
     let say = |id: &str| word(*lang, id);
@@ -46,6 +43,7 @@ pub fn Help(HelpProps { lang, on_msg, .. }: &HelpProps) -> Html {
                 { way("help-words", "", &words) }
                 { way("help-keys", "by-key", &keys) }
             </p>
+            { children.clone() }
             <h3 ref={shapes} tabindex="-1">{ say("help-shapes") }</h3>
             <Legend lang={*lang} />
             <h3 ref={words} tabindex="-1">{ say("help-words") }</h3>

@@ -1,0 +1,3 @@
+//! Released components that the page does not use.
+
+pub mod help;

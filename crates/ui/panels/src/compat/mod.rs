@@ -1,0 +1,4 @@
+//! Released components that the page does not use.
+
+pub mod inspector;
+pub mod keys;
