@@ -93,8 +93,8 @@
       selector,
       index: [...first.querySelectorAll(selector)].indexOf(element),
       lang,
-      addsKeys: element.matches('textarea + button, .tour-button'),
-      pattern: element.matches('.tour-button') ? first.querySelector('textarea')?.defaultValue : undefined,
+      addsKeys: element.matches('textarea + button, .main-action'),
+      pattern: element.matches('.main-action') ? first.querySelector('textarea')?.defaultValue : undefined,
     };
   };
 

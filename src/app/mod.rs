@@ -7,6 +7,7 @@
 
 pub(crate) mod application;
 pub(crate) mod builder;
+pub(crate) mod card;
 pub(crate) mod challenges;
 pub(crate) mod classroom;
 pub(crate) mod console;
@@ -49,6 +50,7 @@ use crate::app::undo::history::saved::Histories;
 use crate::compose::Files;
 use crate::protocol::article::Article;
 use crate::protocol::internal::Message;
+use crate::protocol::internal::bar::Tabs;
 use crate::protocol::msg::why::Question;
 use crate::protocol::page::Page;
 use crate::shapes::spec::ContainerIx;
@@ -135,6 +137,7 @@ pub struct Session {
     pub page: Page,
     pub(crate) navigation: navigation::Navigation,
     playground: playground::Playground,
+    pub(crate) card_state: card::CardState,
     pub(crate) keys_panel: keys::KeysPanel,
     pub(crate) pins: pins::Pins,
     pub(crate) nodes_panel: nodes::NodesPanel,
@@ -185,6 +188,8 @@ pub struct Session {
     cue: Option<Article>,
     /// What was chosen for an article of one's own.
     pub embedding: Option<embed_options::Embedding>,
+    /// The tabs that such an article leaves out.
+    pub(crate) omitted_embed_tabs: Tabs,
     /// My labs,
     pub shelf: LabStore,
     /// and those that were deleted.

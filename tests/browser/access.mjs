@@ -3,7 +3,7 @@
 import { createRequire } from 'node:module';
 import { readFileSync } from 'node:fs';
 import { check, laptop, phone, test } from './harness.mjs';
-import { button, controlTab, more, node, nodeIs, panel, pin, press, ready, speed, told, topic, traffic, view } from './learner.mjs';
+import { button, controlTab, details, more, node, nodeIs, panel, pin, press, ready, speed, told, topic, traffic, view } from './learner.mjs';
 import { faults } from './look.mjs';
 
 test.use({ realTime: true });
@@ -72,7 +72,7 @@ test('a screen reader finds its way in every panel and dialog', async ({ open: o
 test('a screen reader finds its way through a failure, and in every topic and view', async ({ open: opener }) => {
   const page = await open(opener);
   await press(page, '7001', 'k');
-  await page.locator('.telling').waitFor();
+  await page.locator('.is-chapter').waitFor();
   const found = await wrong(page, 'during a failure');
   await speed(page, '5×');
   await nodeIs(page, '7004', 'master');
@@ -98,14 +98,14 @@ test('a screen reader finds its way through a failure, and in every topic and vi
 for (const viewport of [laptop, phone]) {
   test(`a screen reader finds its way in Keys, Nodes and Failures at ${viewport.width} px`, async ({ open: opener }) => {
     const page = await open(opener, { viewport, reducedMotion: 'reduce' });
-    const controls = page.locator('.control-panel');
+    const controls = page.locator('.lead');
     const found = [];
     const look = async (state, selector) => {
       await page.locator(selector).first().waitFor();
       found.push(...await wrong(page, state));
     };
     await button(controls, 'Add 300').click();
-    await controls.getByText('Added 300 keys.').waitFor();
+    await controls.getByText('Added 300 keys').waitFor();
     await traffic(page, 'One hot key');
     await pin(page, 'user:46');
     await page.locator('#add-keys').fill('user:9..1');
@@ -115,17 +115,18 @@ for (const viewport of [laptop, phone]) {
     await page.locator('#add-keys').fill('');
     await button(controls, 'One big tenant').click();
     await page.locator('.key-area').press('Enter');
-    await look('a list of keys', '.key-card .chip');
+    await look('a list of keys', '.is-editor .chip');
 
     await controlTab(page, 'nodes');
-    await controls.locator('.panel-details > summary').click();
+    await details(page);
+    await look('keys per master', '.master-keys .crowded');
     await button(controls, 'Move slots…').click();
     await page.locator('#move-first').fill('0');
     await page.locator('#move-last').fill('399');
-    await look('keys per master and the form', '.master-keys .crowded');
+    await look('the form', '.move-form');
     await button(controls, 'Move').click();
     await controls.getByText('400 slots moved, with').waitFor();
-    await look('a finished move', '.move-comparison');
+    await look('a finished move', '.is-move');
 
     await controlTab(page, 'failures');
     await button(controls, 'Fail a node…').click();
@@ -133,7 +134,7 @@ for (const viewport of [laptop, phone]) {
     await button(controls, 'Cut network…').click();
     await look('cutting the network', '.quick-cuts');
     await controls.locator('.quick-cuts button').first().click();
-    await controls.locator('.active-faults > summary').click();
+    await details(page);
     await look('an active fault', '.active-faults');
     check(found.length === 0, found.join('\n'));
   });

@@ -2,14 +2,14 @@
 
 import { expect } from '@playwright/test';
 import { patience, screenshot, test } from './harness.mjs';
-import { more, ready } from './learner.mjs';
+import { ready, traffic } from './learner.mjs';
 
 test.use({ realTime: true });
 
 test('six steps fix Lettuce, and a reload brings the replay back', async ({ open }) => {
   const page = await open();
   await ready(page);
-  await more(page, 'Client settings');
+  await traffic(page, 'Client settings');
   await page.getByRole('combobox', { name: 'Client library' }).selectOption({ label: 'Lettuce 6.8' });
   await page.getByRole('button', { name: 'Kill 7001' }).click();
   await page.getByRole('combobox', { name: 'RedisURI.timeout' }).selectOption({ label: '1 s' });

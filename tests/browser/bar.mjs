@@ -2,7 +2,7 @@
 
 import { expect as baseExpect } from '@playwright/test';
 import { laptop, patience, phone, test } from './harness.mjs';
-import { button, controlTab, more, panel, press, ready, speed, told, writePinned } from './learner.mjs';
+import { button, card, controlTab, more, panel, press, ready, speed, told, writePinned } from './learner.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
 
@@ -31,10 +31,10 @@ test('each topic is two presses away, and the bar leads back', async ({ open }) 
 test('on a laptop the stage keeps its size with a narration and node details', async ({ open }) => {
   const page = await open({ viewport: laptop, pace: 'step' });
   await ready(page);
-  const stage = { x: 400, y: 104, width: 880, height: 516 };
+  const stage = { x: 400, y: 56, width: 880, height: 564 };
   expect(await page.locator('#stage').boundingBox()).toEqual(stage);
   await press(page, '7001', 'k');
-  await page.locator('.telling').waitFor();
+  await page.locator('.is-chapter').waitFor();
   await panel(page, 'Node');
   for (const part of ['.insp', '.control-bar', '.time', '#cli']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
   expect(await page.locator('#stage').boundingBox()).toEqual(stage);
@@ -47,7 +47,7 @@ for (const [path, text] of [['', '.lead'], ['?course=2.4', '.lesson-body']]) {
     expect((await page.locator('#stage').boundingBox())?.height).toBeGreaterThanOrEqual(280);
     await page.mouse.move(160, 20);
     await page.mouse.wheel(0, 4000);
-    await expect(page.locator('.tour-button, .class > .on')).toBeInViewport();
+    await expect(page.locator('.main-action, .class > .on')).toBeInViewport();
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
   });
 }
@@ -73,7 +73,7 @@ for (const locale of ['en-US', 'ko-KR']) {
   });
 }
 
-test('a phone shows a lost write, its chapter and its pinned key without scrolling', async ({ open }) => {
+test('a phone shows a lost write and its pinned key without scrolling', async ({ open }) => {
   const page = await open({ realTime: true, viewport: phone, hasTouch: true, isMobile: true, pace: 'step', path: '?keys=user:1..10' });
   await button(page, 'Close these steps').tap();
   await controlTab(page, 'failures');
@@ -88,8 +88,7 @@ test('a phone shows a lost write, its chapter and its pinned key without scrolli
   await told(page);
   await speed(page, /^Auto/);
   await button(page, 'Restore all').tap();
-  await expect(page.locator('p.lost')).toBeInViewport({ ratio: 0.99 });
-  await expect(page.locator('.telling h2 + p')).toBeInViewport({ ratio: 0.2 });
+  await expect(page.locator('.is-loss .card-text')).toBeInViewport({ ratio: 0.99 });
   await expect(page.locator('.pin-key del')).toBeInViewport({ ratio: 0.99 });
 });
 
@@ -100,15 +99,15 @@ test('the status leads to the remedies, which are chosen by keyboard, watched an
   for (const name of ['7001', '7002']) await press(page, name, 'k');
   await controlTab(page, 'keys');
   await button(status, 'Why is it down?').click();
-  await expect(page.locator('#diagnosis-title')).toBeFocused();
+  await expect(card(page)).toBeFocused();
+  await expect(page.locator('#announcement')).toContainText(/No majority.*Works.*Next action: Apply/);
+  await button(page, /^\d+ others$/).click();
   const remedies = page.getByRole('listbox', { name: 'Remedies' });
-  await expect(page.locator('.remedies > [role=status]')).toContainText('Works');
   await remedies.press('Home');
-  await expect(page.getByRole('complementary', { name: 'On the copy' })).toContainText('10 keys');
   await expect(remedies).toBeFocused();
   await button(page, 'Watch this copy').click();
   await button(page, 'Back to my cluster').click();
-  await expect(remedies.getByRole('option', { selected: true })).toContainText('Works');
+  await expect(page.locator('.card-block .remedy')).toContainText('Works');
   await button(page, 'Apply').click();
   await speed(page, '5×');
   await expect(status).toContainText('Cluster ok');

@@ -2,7 +2,7 @@
 
 import { expect as baseExpect } from '@playwright/test';
 import { becomes, desktop, laptop, patience, phone, screenshot, test } from './harness.mjs';
-import { button, controlTab, press, ready, story, topic } from './learner.mjs';
+import { button, card, controlTab, details, press, ready, story, topic } from './learner.mjs';
 import { faults } from './look.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
@@ -21,7 +21,7 @@ for (const [name, options] of Object.entries(devices)) {
     await screenshot(page, `calm-${name}`);
     const controls = await page.locator(CONTROLS).filter({ visible: true }).allTextContents();
     expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(25);
-    for (const part of ['.tour-button', '.tour-step', '#add-keys', '.course-offer', '.control-bar']) {
+    for (const part of ['.main-action', '#card.is-tour', '#add-keys', '.course-offer', '.control-bar']) {
       await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
     }
     expect(await faults(page)).toEqual([]);
@@ -31,7 +31,7 @@ for (const [name, options] of Object.entries(devices)) {
     const page = await open({ ...options, pace: 'step', reducedMotion: 'reduce' });
     await ready(page);
     await page.locator('#first').waitFor({ state: 'detached' });
-    const main = page.locator('.tour-button');
+    const main = page.locator('.main-action');
     const place = await main.boundingBox();
     const advance = async () => {
       await expect(main).toBeFocused();
@@ -42,10 +42,10 @@ for (const [name, options] of Object.entries(devices)) {
     await main.focus();
     await advance();
     await expect(main).toHaveClass(/danger/);
-    await expect(page.locator('.tour-step')).toContainText('95');
+    await expect(page.locator('#card.is-tour')).toContainText('95');
     await advance();
     expect(await readChapters(page, advance)).toBeGreaterThanOrEqual(6);
-    await expect(page.locator('.tour-step')).toContainText('300');
+    await expect(page.locator('#card.is-tour')).toContainText('95');
     await expect(page.locator('.course-offer')).toHaveCount(0);
     await expect(main).toHaveText(/course|코스/);
     await expect(story(page)).toBeVisible();
@@ -62,33 +62,34 @@ for (const [name, options] of Object.entries(devices)) {
  * @returns {Promise<number>} how often it waited
  */
 async function readChapters(page, next) {
-  const paused = page.locator('.app:has(.telling)').getByRole('button', { name: /^(Play|재생) \(Space\)/ });
+  const paused = page.locator('.app:has(.is-chapter)').getByRole('button', { name: /^(Play|재생) \(Space\)/ });
   let count = 0;
   for (; await becomes(() => story(page).or(paused).isVisible()) && !await story(page).isVisible(); count += 1) await next();
   return count;
 }
 
-test('outside the tour Next advances the failover and leaves the focus in the text, and the summary replays it', async ({ open }) => {
+test('outside the tour Next advances the failover and leaves the focus on the card, and the summary replays it', async ({ open }) => {
   const page = await open({ ...firstVisit, pace: 'step', reducedMotion: 'reduce' });
   await ready(page);
   await press(page, '7001', 'k');
   const titles = new Set();
   await readChapters(page, async () => {
-    titles.add(await page.locator('.telling h2').textContent());
+    titles.add(await page.locator('.is-chapter #card-title').textContent());
     await button(page, 'Next').press('Enter');
     await page.locator('[data-awaits]').waitFor({ state: 'detached' });
   });
-  await expect(page.locator('.lead')).toBeFocused();
+  await expect(card(page)).toBeFocused();
   expect(titles.size, [...titles].join(', ')).toBeGreaterThanOrEqual(5);
+  await details(page);
   await button(story(page), 'Watch in slow motion').click();
-  await expect(page.locator('.telling h2 + p')).not.toBeEmpty();
+  await expect(page.locator('.is-chapter .card-text')).not.toBeEmpty();
 });
 
 test('the tour follows own keys into every tab and over a reload, and stays closed', async ({ open }) => {
   const page = await open(firstVisit);
   await page.locator('#add-keys').fill('{score}:1..7');
   await page.keyboard.press('Enter');
-  const step = page.locator('.tour-step', { hasText: '7001 holds 7 keys' });
+  const step = page.locator('#card.is-tour', { hasText: '7001 holds 7 keys' });
   for (const tab of ['nodes', 'failures', 'keys']) {
     await controlTab(page, tab);
     await expect(step).toBeInViewport({ ratio: 0.99 });
@@ -99,7 +100,7 @@ test('the tour follows own keys into every tab and over a reload, and stays clos
   await expect(step).toBeHidden();
   await page.reload();
   await ready(page);
-  await expect(page.locator('.tour-bar')).toHaveCount(0);
+  await expect(page.locator('.is-tour')).toHaveCount(0);
 });
 
 test('in every topic the text is left of the picture, or below it in a narrow window', async ({ open }) => {

@@ -4,7 +4,7 @@
 import { expect } from '@playwright/test';
 import { fastForward } from './clock.mjs';
 import { becomes, check, patience, test } from './harness.mjs';
-import { button, controlTab, more, node, nodeIs, ready, say, speed, story, told } from './learner.mjs';
+import { button, controlTab, details, node, nodeIs, ready, say, speed, story, told, traffic } from './learner.mjs';
 
 test.use({ realTime: true });
 
@@ -28,19 +28,19 @@ const IN_COUNTER = [/(\d+) rejected/, /(\d+) no reply/, /(\d+) lost/];
 const clusterIsOk = (page) => page.locator('.state', { hasText: 'Cluster ok' }).waitFor();
 
 /**
- * Pauses, checks that the summary's table, copied text and spoken text agree, and returns their counts.
+ * Pauses, checks that the summary's table and its copied text agree, and returns their counts.
  * @param {Page} page
  */
 async function summaryCounts(page) {
   if (await button(page, 'Pause (Space)').isVisible()) await button(page, 'Pause (Space)').click();
   await page.evaluate(() => delete globalThis.copiedText);
+  await details(page);
   await button(page, 'Copy text').click();
   check(await becomes(() => page.evaluate(() => globalThis.copiedText)), 'nothing was copied');
-  const rows = await story(page).locator('dt').evaluateAll((labels) =>
+  const rows = await page.locator('.figures dt').evaluateAll((labels) =>
     labels.map((label) => `${label.textContent} = ${label.nextElementSibling.textContent}`));
   const table = counts(rows.join('\n'), IN_TABLE);
   expect(counts(await page.evaluate(() => globalThis.copiedText), IN_SENTENCES), 'the copied text').toEqual(table);
-  expect(counts(await page.locator('.caption[role=status]').textContent(), IN_SENTENCES), 'the spoken text').toEqual(table);
   return table;
 }
 
@@ -65,7 +65,7 @@ async function whatIfWorks(page) {
 
 /** @param {Page} page */
 async function takeTour(page) {
-  const step = page.locator('.tour-button');
+  const step = page.locator('.main-action');
   await say(page, 'set score 42', 'OK');
   await startApplication(page);
   await step.filter({ hasText: '7001' }).click();
@@ -84,10 +84,10 @@ async function loseWrite(page) {
   await button(page, 'Cut network…').click();
   await node(page, '7002').press('Space');
   await button(page, 'with 7002').click();
-  await page.locator('.partition .btn.pri').click();
+  await page.locator('.is-editor .main-action').click();
   await say(page, 'set name ada', 'OK');
   await button(page, 'Play (Space)').click();
-  await fastForward(page, () => story(page).getByRole('heading', { name: /7005 was promoted/ }).waitFor({ timeout: 2 * patience }));
+  await fastForward(page, () => story(page).getByRole('heading', { name: /writes were lost/ }).waitFor({ timeout: 2 * patience }));
   await clusterIsOk(page);
   await nodeIs(page, '7002', 'cutoff');
   await nodeIs(page, '7005', 'master');
@@ -95,7 +95,7 @@ async function loseWrite(page) {
 
 /** @param {Page} page */
 async function startApplication(page) {
-  await more(page, 'Client settings');
+  await traffic(page, 'Client settings');
   const library = page.getByRole('combobox', { name: 'Client library' });
   await library.selectOption({ label: await library.locator('option', { hasText: /Slotlab|default/i }).first().textContent() });
   await controlTab(page, 'failures');

@@ -139,7 +139,7 @@ test('who asks for a key while time stands and its master is dead lets time run,
   await speed(page, '5×');
   await say(page, 'get score');
   await page.getByRole('button', { name: 'Keep playing' }).click();
-  await page.locator('.story-card').waitFor({ timeout: 120_000 });
+  await page.locator('.is-summary').waitFor({ timeout: 120_000 });
   await page.keyboard.press('Enter');
   await page.locator('.answer').getByText('"42"').waitFor();
 });

@@ -2,7 +2,7 @@
 // (That each chapter stands long enough is in walk, that nothing moves meanwhile in windows.)
 
 import { becomes, check, phone, screenshot, test } from './harness.mjs';
-import { button, failOver, ready, say, speed, story } from './learner.mjs';
+import { button, details, failOver, ready, say, speed, story, told } from './learner.mjs';
 
 test.use({ realTime: true });
 
@@ -15,20 +15,21 @@ async function kill(page, name) {
   await page.keyboard.press('k');
 }
 
-test('a number of the card leads to its moment and stays there; the card is closed by its button', async ({ open }) => {
+test('a number in Details leads to its moment, where Details stays open until Back', async ({ open }) => {
   const page = await open();
   await speed(page, '5×');
   await kill(page, '7001');
-  const card = page.locator('.story-card');
-  await card.waitFor({ timeout: 120_000 });
+  const card = page.locator('#card');
+  await told(page);
+  await details(page);
   await card.locator('dd .link').first().click();
   const clock = () => page.locator('.clock b').textContent();
   const moment = await clock();
   await page.waitForTimeout(400);
   check(await clock() === moment, 'time went on');
-  check(await card.isVisible(), 'the card is gone');
-  await card.locator('.head button').click();
-  await card.waitFor({ state: 'detached', ...minute });
+  await card.getByRole('heading', { name: /suspects 7001/ }).waitFor();
+  await button(card, 'Back').click();
+  await card.locator('.figures').waitFor({ state: 'detached', ...minute });
 });
 
 test('the speed is chosen from a menu by keyboard, and time stands still meanwhile', async ({ open }) => {
@@ -41,10 +42,10 @@ test('the speed is chosen from a menu by keyboard, and time stands still meanwhi
   await page.getByRole('menuitemradio', { name: /Auto/ }).waitFor(minute);
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
-  check(/0\.0001/.test(await button.textContent()), await button.textContent());
+  check(/0\.1×/.test(await button.textContent()), await button.textContent());
   await page.reload();
   await button.waitFor(minute);
-  check(/0\.0001/.test(await button.textContent()), 'it was forgotten');
+  check(/0\.1×/.test(await button.textContent()), 'it was forgotten');
 });
 
 test('after a phone was turned and turned back the playhead is on the track', async ({ open }) => {
@@ -72,7 +73,7 @@ test('in small windows an answer has its command, and the card stays readable', 
   await failOver(page);
   await page.setViewportSize(phone);
   await screenshot(page, 'card-on-phone');
-  const { width } = await page.locator('.story-card dt').first().boundingBox();
+  const { width } = await page.locator('.timings dt').first().boundingBox();
   check(width > 100, `a row has ${width} px for its words`);
 });
 
@@ -82,6 +83,7 @@ test('a line that is typed again for somebody gives way to what they type themse
   await say(page, 'set score 42', 'OK');
   await failOver(page);
   await speed(page, /^Auto/);
+  await details(page);
   await story(page).locator('dd .link').first().click();
   await button(page, 'Connect to 7002').click();
   await say(page, 'get score', 'Redirected to 7001');

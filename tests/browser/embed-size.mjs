@@ -9,8 +9,8 @@ const expect = baseExpect.configure({ timeout: patience });
 
 /** The attributes of each screen, and an element that it has once it is complete. */
 const SCREENS = {
-  lab: ['', '.tour-button'],
-  summary: ['script="kill 7001; wait 20 s"', '.story-card'],
+  lab: ['', '.main-action'],
+  summary: ['script="kill 7001; wait 20 s"', '.is-summary'],
   hash: ['topic="hash" data-key="user:1"', '.hashing'],
   form: ['topic="build" masters="6" replicas="2"', '.builder'],
   affinity: ['topic="build" step="affinity"', '.create-step'],

@@ -58,8 +58,8 @@ async function typeKey(page) {
 
 /** @param {Page} page */
 async function takeTour(page) {
-  await page.locator('#app .tour-button').click();
-  await page.locator('.tour-button.danger').click();
+  await page.locator('#app .main-action').click();
+  await page.locator('.main-action.danger').click();
   await told(page);
 }
 
@@ -96,7 +96,7 @@ export function visits(lang) {
   const chapter = { name: 'chapter 1', later: RegExp(rest), reach: (page) => running(page, '#submit-add'), use: solveChapter };
   const all = { name: 'whole page, cached', later: NOTHING, reach: cached, needsEngine: true };
   return [
-    visitOf('', '.tour-button', { name: 'typing a key', later: PROGRAMS, reach: typeKey }, { ...tour, needsEngine: true }),
+    visitOf('', '.main-action', { name: 'typing a key', later: PROGRAMS, reach: typeKey }, { ...tour, needsEngine: true }),
     visitOf('?course', '.course-outline'),
     visitOf('?challenges', '.challenge-card'),
     visitOf('?course=course-servers.fill', '.lesson-screen', { ...chapter, needsEngine: true }, all),

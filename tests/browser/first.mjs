@@ -30,7 +30,7 @@ async function waiting(open, { held = /\.wasm$|\/early\./, ...options } = {}) {
 
 const looks = (page) => page.evaluate(() => [
   document.querySelector('.app').innerText.split('\n').filter((line) => line.length > 25),
-  ...[...document.querySelectorAll('.stage .node, .tour-button, .course-offer, .add-section textarea, .traffic-menu, .line input')].map((part) => {
+  ...[...document.querySelectorAll('.stage .node, .main-action, .course-offer, .add-section textarea, .traffic-menu, .line input')].map((part) => {
     const { x, y, width } = part.getBoundingClientRect();
     return [x, y, width];
   }),
@@ -161,10 +161,11 @@ test('a challenge that is pressed while loading opens, and its learner then gets
   }
 });
 
-test('For teachers can be pressed on a phone while the page loads', async ({ open }) => {
+test('More can be pressed on a phone while the page loads', async ({ open }) => {
   const [page, arrive] = await waiting(open, { viewport: phone, locale: 'ko-KR' });
-  await page.getByRole('button', { name: '선생님용 도구' }).click();
+  await page.locator('#first .to-more').click();
   await arrive();
+  await page.getByRole('button', { name: '선생님용 도구' }).click();
   await page.getByRole('tabpanel', { name: '수업' }).waitFor();
 });
 
@@ -185,7 +186,7 @@ test('what is pressed or typed before the engine is there is done when it is', a
     await act(page);
     await page.getByText('Slotlab is loading').waitFor();
     await arrive();
-    await page.locator('.tour-button.danger').waitFor();
+    await page.locator('.main-action.danger').waitFor();
     await page.close();
   }
 });
@@ -199,7 +200,7 @@ test('a second press before the engine is there takes nothing from the first', a
   await page.locator('.menu').waitFor();
   // An open menu stops time, and with it the writes.
   await page.keyboard.press('Escape');
-  await page.locator('.tour-button.danger').waitFor({ state: 'attached' });
+  await page.locator('.main-action.danger').waitFor({ state: 'attached' });
 });
 
 test('who keeps tapping the first step until it answers kills nothing', async ({ open }) => {

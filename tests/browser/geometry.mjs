@@ -41,7 +41,7 @@ const faults = () => {
 
 /** Runs in the page: the title of the narrated chapter or 'summary', unless it is still `previous`. */
 function nextChapter(previous) {
-  const title = document.querySelector('.story-card') ? 'summary' : document.querySelector('.telling h2')?.textContent;
+  const title = document.querySelector('.is-summary') ? 'summary' : document.querySelector('.is-chapter #card-title')?.textContent;
   return title !== previous && title;
 }
 

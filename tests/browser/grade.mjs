@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { expect as strictExpect } from '@playwright/test';
 import { laptop, patience, phone, test } from './harness.mjs';
-import { button } from './learner.mjs';
+import { button, more } from './learner.mjs';
 
 const expect = strictExpect.configure({ timeout: patience });
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
@@ -22,7 +22,7 @@ function drop(page, names) {
 test('a class from Moodle is graded in three steps, and the tabs work by keyboard', async ({ open }) => {
   const page = await open({ viewport: laptop, returning: false });
   await page.locator('#first').waitFor({ state: 'detached' });
-  await button(page, 'For teachers').click();
+  await more(page, 'For teachers');
   await drop(page, ['assignment.txt', 'submissions.zip', 'worksheet.csv']);
   const save = button(page, 'Save file for upload');
   await expect(save).toHaveAccessibleDescription(/10.*“Grade”/);

@@ -3,7 +3,7 @@
 import { expect as base } from '@playwright/test';
 import { fastForward } from './clock.mjs';
 import { patience, screenshot, test } from './harness.mjs';
-import { button, controlTab, ready, story, topic, view } from './learner.mjs';
+import { button, card, controlTab, ready, story, topic, view } from './learner.mjs';
 
 const expect = base.configure({ timeout: patience });
 
@@ -40,12 +40,12 @@ test('a new master and its rebalance take one press each', async ({ open }) => {
   const page = await open({ realTime: true, pace: 'step', reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
   await controlTab(page, 'nodes');
   await button(page, 'Add a master').click();
-  await story(page).getByText('no slots').waitFor();
+  await story(page).getByText('Joining moves no data').waitFor();
   await screenshot(page, 'operation-joined');
   await button(page, 'Rebalance').click();
-  await expect(page.locator('.move-progress h2')).toHaveText('7007 takes a quarter');
-  await fastForward(page, () => story(page).getByText('7007 has no replica').waitFor({ timeout: 180_000 }));
-  await expect(story(page).locator('h2')).toHaveText(/4,?096 slots moved/);
+  await expect(page.locator('#card-title')).toHaveText('7007 takes a quarter');
+  await fastForward(page, () => card(page).getByText('7007 has no replica').waitFor({ timeout: 180_000 }));
+  await expect(card(page)).toContainText('4,096 slots moved');
   await screenshot(page, 'operation-moved');
 });
 

@@ -79,15 +79,15 @@ const RUNNING = 'body:not(:has(#first)) #app [data-node]';
 /** @param {User} user */
 async function takeTour(user) {
   await user.sees(RUNNING);
-  await user.click('.tour-button');
-  await user.click('.tour-button.danger');
+  await user.click('.main-action');
+  await user.click('.main-action.danger');
   // The narration also goes on by itself, so finding Next and pressing it are one step.
   await user.until(() => {
-    const next = document.querySelector('#app:not([data-awaits]) .tour-button');
+    const next = document.querySelector('#app:not([data-awaits]) .main-action');
     if (next?.textContent.trim() === 'Next') next.click();
-    return document.querySelector('.story-card') ? null : document.body.innerText;
+    return document.querySelector('.is-summary .main-action')?.textContent.includes('course') ? null : document.body.innerText;
   });
-  await user.sees('.tour-step', '300');
+  await user.sees('#card.is-tour', 'Tour complete');
   await user.run('hset b city seoul', '(integer) 1');
 }
 
@@ -109,7 +109,7 @@ async function share(user) {
 
 /** @param {User} user */
 async function finishChapter(user) {
-  await user.click('.tour-button');
+  await user.click('.main-action');
   await user.click('.course-outline > .pri');
   await user.fill('#input-keys', 'cart:1..200\n');
   await user.click('.is-solved #lesson-main');
@@ -142,7 +142,7 @@ async function useEmbed(user) {
   await user.click('.unwanted .btn');
   await user.evaluate(observe);
   await user.sees(RUNNING);
-  await user.click('.tour-button');
+  await user.click('.main-action');
   await user.run('get user:3', '"value-');
   await user.run('cluster nodes', 'connected');
 }
@@ -175,7 +175,7 @@ async function journey(driver, { hasHttpCache = true } = {}) {
   // On the slow line, HSET needs the engine's last part while that is still downloading.
   await visit('the shared link', { slow: true }, async (address) => {
     await user.goto(address + link);
-    await user.sees('.story-card', '7004 was promoted');
+    await user.sees('.is-summary', '7004 replaced 7001');
     await user.run('hget b city', '"seoul"');
   });
   await visit('the embed', {}, async (address) => {

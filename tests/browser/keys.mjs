@@ -67,7 +67,7 @@ test('an address starts keys and traffic once, and a pasted list adds to them on
   await hasDots(page, 'served', 40);
   await page.locator('#add-keys').fill('1) "a b"\n2) "사용자"\n3) "user:1"');
   await button(page, '3개 추가').click();
-  await soon(status(page)).toContainText('키 2개를 추가했습니다');
+  await soon(page.locator('#card-title')).toContainText('키 2개를 추가했습니다');
   await page.reload();
   await hasDots(page, 'served', 42);
   await button(page, '트래픽: 핫 키').click();

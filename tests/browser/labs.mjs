@@ -13,11 +13,11 @@ async function ready(page) {
   await node(page, '7001').waitFor({ state: 'attached', ...minute });
 }
 
-/** Kills 7001 by keyboard and waits until the toast says so. */
+/** Kills 7001 by keyboard. */
 async function kill(page) {
   await node(page, '7001').focus();
   await page.keyboard.press('k');
-  await page.locator('.did-toast').waitFor(minute);
+  await page.locator('[data-node="7001"].off').waitFor(minute);
 }
 
 test('a reload comes back to the same moment of the same run', async ({ open }) => {

@@ -5,11 +5,19 @@ import { check } from './harness.mjs';
 export const node = (page, name) => page.locator(`[data-node="${name}"]`);
 export const button = (page, name) => page.getByRole('button', { name, exact: true });
 export const clock = (page) => page.locator('.clock b').textContent();
-export const story = (page) => page.locator('.story-card');
+export const card = (page) => page.locator('#card');
+export const story = (page) => page.locator('#card:is(.is-summary, .is-loss)');
 export const inFocus = (locator) => locator.evaluate((it) => it === document.activeElement);
 
 /** A failure was told to its end, which a slow machine does slowly. */
 export const told = (page) => story(page).waitFor({ timeout: 120_000 });
+
+/** Opens the card's Details, unless it is open. */
+export async function details(page) {
+  const closed = page.locator('#card:not(.is-open) .to-details');
+  if (await closed.count()) await closed.click();
+  await page.locator('.card-details').waitFor({ state: 'attached' });
+}
 
 /** The cluster is there, whole, and waits. */
 export const ready = (page) => node(page, '7001').waitFor({ state: 'attached' });
@@ -35,7 +43,9 @@ export async function press(page, name, key) {
 
 export async function speed(page, name) {
   await page.locator('.speed > button').click();
-  await page.getByRole('menuitemradio', { name, exact: true }).click();
+  const item = page.getByRole('menuitemradio', { name, exact: true });
+  if (!await item.count()) await page.locator('.speeds').getByRole('menuitemcheckbox').click();
+  await item.click();
 }
 
 /**
@@ -70,13 +80,15 @@ export async function controlTab(page, name) {
 }
 
 /**
- * Presses a button under More.
+ * Presses a button under More, or in the header if that has room for it.
  * @param {Page} page
  * @param {string | RegExp} name
  */
 export async function more(page, name) {
+  const inHeader = button(page.locator('#app .top nav'), name);
+  if (await inHeader.isVisible()) return inHeader.click();
   await page.locator('#app .to-more').click();
-  await button(page.locator('.dialog .more'), name).click();
+  return button(page.locator('.dialog .more'), name).click();
 }
 
 /**
@@ -96,9 +108,13 @@ export async function teacherTab(page, name) {
  * @param {'hash' | 'build' | 'what-if'} name
  */
 export async function topic(page, name) {
-  const labels = { hash: /Hash a key|키 해싱/, build: /Build a cluster|클러스터 구성/, 'what-if': /What if|장애 분석/ };
-  await more(page, labels[name]);
-  await page.locator('.headline').getByText(labels[name]).waitFor();
+  if (name === 'hash') {
+    await more(page, /Hash a key|키 해싱/);
+  } else {
+    await controlTab(page, name === 'build' ? 'nodes' : 'failures');
+    await page.locator('.tab-buttons > button').nth(name === 'build' ? 3 : 2).click();
+  }
+  await page.locator({ hash: '.hashing', build: '.app.builds', 'what-if': '.app.analyses' }[name]).waitFor();
 }
 
 /**
@@ -127,7 +143,7 @@ export const watchChapters = (page) => page.evaluate(() => {
   const look = (now) => {
     own += Math.min(now - last, 100);
     last = now;
-    const title = document.querySelector('.telling h2')?.textContent;
+    const title = document.querySelector(':is(.is-chapter, .is-summary) #card-title')?.textContent;
     if (title && chapters.at(-1)?.title !== title) {
       chapters.push({ title, since: own, until: own });
     } else if (title) {
@@ -144,7 +160,7 @@ export async function checkPace(page) {
   const chapters = await page.evaluate(() => window.chapters);
   const told = chapters.map(({ title, since, until }) => `${title}: ${Math.round(until - since)} ms`).join('\n');
   // What is seen is a frame or two shorter than what was meant.
-  check(chapters.every(({ since, until }) => until - since > 1_100), `gone too soon:\n${told}`);
+  check(chapters.slice(0, -1).every(({ since, until }) => until - since > 1_100), `gone too soon:\n${told}`);
   const all = chapters.at(-1).since - chapters[0].since;
   check(10_000 < all && all < 20_000, `from kill to recovery ${Math.round(all)} ms:\n${told}`);
 }

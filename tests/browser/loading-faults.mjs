@@ -172,7 +172,7 @@ test('each button adds the keys that it names, even before the hashing program',
   const end = server.fault(/\.wasm/, 'hold');
   const page = await visit(open, server.address, { returning: false });
   await page.locator('#add-keys-first').fill('bus:7');
-  const buttons = page.locator('#add-keys-first + button, #first .tour-button');
+  const buttons = page.locator('#add-keys-first + button, #first .main-action');
   await expect(buttons).toHaveText(['Add', 'Add 300 keys']);
   for (const add of await buttons.all()) await add.click();
   end();

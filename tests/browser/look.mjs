@@ -21,7 +21,7 @@ export const faults = (page) => page.evaluate(() => {
   };
 
   /** Boxes that one scrolls sideways: files and raw output, whose lines are never broken, and rows of tabs. */
-  const sideways = '.ed, .files, .raw, .raw .text, .con .body, .chapters, .diagram-scroll';
+  const sideways = '.ed, .files, .raw, .raw .text, .con .body, .diagram-scroll';
 
   /** A small window scrolls as one page. */
   const pageScrolls = getComputedStyle(document.documentElement).overflowY === 'auto'

@@ -54,7 +54,7 @@ for (const [name, openPlace] of Object.entries(PLACES)) {
     await controlTab(screen, 'nodes');
     await button(screen, 'Add a master').click();
     await button(screen, 'Rebalance').click();
-    await expect(screen.locator('.move-progress')).toContainText('slots moved', { timeout: 2 * patience });
+    await expect(screen.locator('.is-move, .move-progress')).toContainText('slots moved', { timeout: 2 * patience });
 
     // Time waits from the cut to the write.
     await controlTab(screen, 'failures');
@@ -94,7 +94,7 @@ test('in a frame of 300 pixels a tab opens its panel over the picture, and More 
 
 test('time passes in a low window that is scrolled down', async ({ open }) => {
   const page = await open({ path: '?keys=user:1..10', viewport: { width: 320, height: 180 } });
-  await page.locator('#app .tour-button.danger').click();
+  await page.locator('#app .main-action.danger').click();
   await expect(page.locator('#app')).not.toBeInViewport();
   await nodeIs(page, '7004', 'master');
 });

@@ -31,7 +31,7 @@ test('a moment after a kill is shared as a link and as a file', async ({ open })
   await ready(page);
   await say(page, 'set hello world', 'OK');
   await press(page, '7002', 'k');
-  await page.locator('.telling').waitFor();
+  await page.locator('.is-chapter').waitFor();
   await page.locator('.transport .play').click();
 
   await test.step('a moment after a kill is the same moment for whoever opens its link', async () => {

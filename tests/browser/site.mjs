@@ -64,10 +64,10 @@ export async function firstStepsInArticle(page) {
   const frame = page.frameLocator('iframe');
   await frame.locator('.unwanted .btn').click();
   await frame.locator('#first').waitFor({ state: 'detached' });
-  await frame.locator('.tour-button').click();
-  await frame.locator('.tour-button.danger').click();
+  await frame.locator('.main-action').click();
+  await frame.locator('.main-action.danger').click();
   // Each chapter stays long enough to be read.
-  await frame.locator('.story-card dl .link').first().waitFor({ timeout: 240_000 });
+  await frame.locator('.is-summary', { hasText: /Tour complete|둘러보기 완료/ }).waitFor({ timeout: 240_000 });
   const enter = (line) => frame.locator('#cli').pressSequentially(`${line}\n`);
   await enter('get user:3');
   await frame.locator('.answer', { hasText: '"value-' }).waitFor();
@@ -83,12 +83,12 @@ export async function firstStepsInArticle(page) {
  * @param {import('@playwright/test').Page} page
  */
 export async function firstStep(page) {
-  await page.locator('#app .tour-button').click();
-  await page.locator('.tour-button.danger').waitFor();
+  await page.locator('#app .main-action').click();
+  await page.locator('.main-action.danger').waitFor();
   await say(page, 'set score 42', 'OK');
   await page.keyboard.type('set cart apples\n', { delay: 100 });
   await page.locator('.answer').getByText('Redirected').waitFor();
-  await page.locator('.tour-button.danger').click();
+  await page.locator('.main-action.danger').click();
   await told(page);
 }
 

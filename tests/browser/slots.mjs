@@ -1,7 +1,7 @@
 // What a learner does with slots, keys and the lab on the stage itself: with a mouse, a finger and the keyboard.
 
 import { check, phone, test } from './harness.mjs';
-import { button, controlTab, inFocus, node, nodeIs, press, ready, say } from './learner.mjs';
+import { button, controlTab, details, inFocus, node, nodeIs, press, ready, say } from './learner.mjs';
 
 test.use({ realTime: true });
 
@@ -16,7 +16,6 @@ const middle = async (page, name) => {
   const { x, y, width, height } = await node(page, name).locator('.disc').boundingBox();
   return { x: x + width / 2, y: y + height / 2 };
 };
-const toast = (page) => page.locator('.did-toast span').first();
 
 test('a part of an arc is dragged onto another master, and undone', async ({ open }) => {
   const page = await open();
@@ -29,7 +28,7 @@ test('a part of an arc is dragged onto another master, and undone', async ({ ope
   await page.mouse.move(to.x, to.y, { steps: 5 });
   check(/^Slots \d+–\d+ → 7003$/.test(await page.locator('.carried').textContent()), 'it does not say where');
   await page.mouse.up();
-  await toast(page).filter({ hasText: /You started moving slots \d+–\d+ to 7003/ }).waitFor();
+  await page.locator('.is-move', { hasText: /7003 (takes|took)/ }).waitFor();
   check(await page.locator('.menu').count() === 0, 'the end of a drag is taken for a click');
   await page.locator('.on-the-way').first().waitFor({ state: 'attached' });
   await page.waitForFunction(() => document.querySelectorAll('.arc').length === 5);
@@ -54,7 +53,7 @@ test('what is dropped elsewhere, or while Esc is pressed, stays', async ({ open 
   await page.keyboard.press('Escape');
   await page.locator('.carried').waitFor({ state: 'detached' });
   await page.mouse.up();
-  check(await toast(page).count() === 0, 'something was moved');
+  check(await page.locator('.is-move').count() === 0, 'something was moved');
 });
 
 test('by keyboard slots go to another master, too, and what came of it is said', async ({ open }) => {
@@ -70,8 +69,7 @@ test('by keyboard slots go to another master, too, and what came of it is said',
   check(await page.getByRole('tooltip').count() === 0, 'a tip lies over the ring');
   await page.keyboard.press('Enter');
   await button(page, 'Move to 7002').press('Enter');
-  const came = 'Slots 0–499 are now on 7002, with 1 key. 7001 redirects clients with MOVED';
-  await toast(page).filter({ hasText: came }).waitFor();
+  await page.locator('#announcement', { hasText: '7002 took 500 slots. 500 slots moved, with 1 key.' }).waitFor();
   check(await page.locator('.answer').getByText(/ASK|MOVED/).count() === 0, 'the prompt answers what nobody typed');
 });
 
@@ -139,7 +137,7 @@ test('a slot that is typed into the form moves key by key', async ({ open }) => 
   await ready(page);
   await say(page, 'mset {score}1 a {score}2 b', 'OK');
   await controlTab(page, 'nodes');
-  await page.locator('.panel-details > summary').click();
+  await details(page);
   await button(page, 'Move slots…').click();
   await page.getByLabel('First slot').fill('5176');
   await page.locator('.panel-error').getByText('lower than the first').waitFor();
@@ -151,7 +149,7 @@ test('a slot that is typed into the form moves key by key', async ({ open }) => 
   await page.getByText(': 1 of 2. Next is').waitFor();
   await say(page, 'mget {score}1 {score}2', 'TRYAGAIN');
   await button(page, 'Finish').click();
-  await page.locator('.move-progress').getByText('7002 took 1 slot').waitFor();
+  await page.locator('.is-move').getByText('7002 took 1 slot').waitFor();
 });
 
 test('no tip stays over the ring after a kill by keyboard', async ({ open }) => {

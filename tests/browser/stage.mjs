@@ -2,7 +2,7 @@
 
 import { expect } from '@playwright/test';
 import { check, laptop, phone, screenshot, test } from './harness.mjs';
-import { button, clock, controlTab, inFocus, node, nodeIs, press, ready, speed, tab } from './learner.mjs';
+import { button, clock, controlTab, details, inFocus, node, nodeIs, press, ready, speed, tab } from './learner.mjs';
 
 test.use({ realTime: true });
 
@@ -49,7 +49,7 @@ test('a kill by the steps closes the card of the node, and time goes on', async 
   await card(page).waitFor();
   await button(page, 'Kill 7001').click();
   await card(page).waitFor({ state: 'detached' });
-  await page.locator('.telling').getByText('Chapter 2').waitFor();
+  await page.locator('.is-chapter').getByText('suspects 7001').waitFor();
 });
 
 test('who types a command after a kill, or with a card open, types it at the prompt', async ({ open }) => {
@@ -97,7 +97,7 @@ test('a line drawn around two nodes parts them from the others, and one press he
   await page.mouse.up();
   check(await page.evaluate(() => getSelection().isCollapsed), 'drawing selects text');
   await screenshot(page, 'stage-line-1440x900');
-  await page.locator('.partition .btn.pri').click();
+  await page.locator('.is-editor .main-action').click();
   for (const name of ['7003', '7006']) await nodeIs(page, name, 'cutoff');
   check(await page.locator('[data-node].cutoff').count() === 2, 'others are cut off as well');
   await screenshot(page, 'stage-parted-1440x900');
@@ -128,7 +128,7 @@ test('acting in the past leaves the old run below, and one can go back to it', a
   const page = await open();
   await ready(page);
   await press(page, '7003', 'k');
-  await page.locator('.telling').waitFor();
+  await page.locator('.is-chapter').waitFor();
   await page.locator('.transport .play').click();
   await page.keyboard.press('Home');
   await press(page, '7002', 'p');
@@ -146,7 +146,7 @@ test('while time stands still the focus reaches a packet, which says what it is 
   const page = await open();
   await ready(page);
   await press(page, '7001', 'k');
-  await page.locator('.telling').waitFor();
+  await page.locator('.is-chapter').waitFor();
   await page.locator('.transport .play').click();
   for (let step = 0; step < 3; step += 1) await page.locator('.transport .next').click();
   await page.getByRole('heading', { name: '7004 asks for votes' }).waitFor();
@@ -197,7 +197,7 @@ test('the wheel and the lens zoom the timeline; a click on it goes to that momen
   const page = await open();
   await ready(page);
   await press(page, '7001', 'k');
-  await page.locator('.telling').waitFor();
+  await page.locator('.is-chapter').waitFor();
   const ticks = () => page.locator('.track .tick').allTextContents();
   const before = (await ticks()).join();
   await page.locator('.track').hover();
@@ -312,10 +312,12 @@ test('a double click does not press the button that takes the place of the first
   await ready(page);
   for (const name of ['7004', '7005', '7006']) await press(page, name, 'p');
   await controlTab(page, 'failures');
-  await page.locator('.active-faults > summary').click();
+  await details(page);
   await button(page, 'Resume 7004').click();
   await button(page, 'Resume 7004').waitFor({ state: 'detached' });
+  await details(page);
   await button(page, 'Resume 7005').dispatchEvent('click', { detail: 2 });
   await button(page, 'Resume 7006').click();
+  await details(page);
   await expect(page.locator('.active-faults li > span')).toHaveText(['7005 is frozen']);
 });

@@ -89,7 +89,7 @@ test('“See it happen” makes a failure, and afterwards leads to it', async ({
   await page.locator('.words .term', { hasText: /^PFAIL$/ }).click();
   await card(page).getByRole('button', { name: /Kill 7001/ }).click();
   await page.locator('.help').waitFor({ state: 'detached' });
-  await page.getByText(/You killed 7001/).first().waitFor();
+  await page.locator('#card-title', { hasText: '7001' }).waitFor();
 });
 
 test('a word that the focus only passes leaves no card behind', async ({ open }) => {

@@ -2,7 +2,7 @@
 // the old master's return, and back in time.
 
 import { check, desktop, phone, screenshot, test } from './harness.mjs';
-import { button, controlTab, node, nodeIs, panel, press, ready, say, speed, story, tab } from './learner.mjs';
+import { button, controlTab, details, node, nodeIs, panel, press, ready, say, speed, story, tab } from './learner.mjs';
 
 test.use({ realTime: true });
 
@@ -83,13 +83,14 @@ test('write, kill, fail over, come back, rewind', async ({ open }) => {
   await speed(page, '5×');
   await nodeIs(page, '7001', 'fail');
   await nodeIs(page, '7004', 'master');
-  await story(page).getByRole('heading', { name: '7004 was promoted to replace 7001' }).waitFor();
+  await story(page).getByRole('heading', { name: '7004 replaced 7001' }).waitFor();
   await say(page, 'redis-cli -p 7004 get hello', '"world"');
   await press(page, '7001', 'r');
   await nodeIs(page, '7001', 'replica');
   await screenshot(page, 'tutorial-back-as-replica-1440x900');
 
-  await page.locator('.chapters').getByRole('button', { name: /No reply/ }).click();
+  await details(page);
+  await page.locator('.figures p .link').first().click();
   await page.keyboard.press('<');
   await nodeIs(page, '7001', 'master');
   await nodeIs(page, '7004', 'replica');

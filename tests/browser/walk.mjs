@@ -7,7 +7,7 @@ import { button, checkPace, clock, inFocus, nodeIs, ready, story, watchChapters 
 test.use({ realTime: true, fullFrameRate: true });
 
 const frame = { width: 720, height: 480 };
-const step = (page) => page.locator('.tour-button');
+const step = (page) => page.locator('.main-action');
 
 /** One goes on with Tab until it has the focus. */
 async function tabTo(page, selector) {
@@ -33,14 +33,14 @@ const walks = {
     options: { viewport: desktop, locale: 'en-US' },
     write: (page) => step(page).click(),
     kill: (page) => step(page).click(),
-    read: (page) => page.locator('.tour-step', { hasText: /7004.*300/ }).waitFor(),
+    read: (page) => page.locator('#card.is-tour', { hasText: /7004.*95/ }).waitFor(),
     other: '한국어',
   },
   'a finger on a phone': {
     options: { viewport: phone, locale: 'ko-KR', hasTouch: true, isMobile: true },
     write: (page) => step(page).tap(),
     kill: (page) => step(page).tap(),
-    read: (page) => page.locator('.tour-step', { hasText: /7004.*300/ }).waitFor(),
+    read: (page) => page.locator('#card.is-tour', { hasText: /7004.*95/ }).waitFor(),
     other: 'English',
   },
   'a keyboard in a frame': {
@@ -66,7 +66,7 @@ async function pictures(page, name) {
   let title = '';
   for (let nth = 1; await story(page).count() === 0; nth += 1) {
     const next = await page.waitForFunction((before) => {
-      const now = document.querySelector('.telling h2, .story-card h2')?.textContent;
+      const now = document.querySelector(':is(.is-chapter, .is-summary) #card-title')?.textContent;
       return now !== before && now;
     }, title);
     title = await next.jsonValue();
@@ -86,7 +86,7 @@ async function retold(page, name, other) {
   const titles = new Set();
   for (let nth = 1; nth <= 7; nth += 1) {
     await page.keyboard.press('.');
-    titles.add(await page.locator('.telling h2').textContent());
+    titles.add(await page.locator('#card-title').textContent());
     const moment = await clock(page);
     await screenshot(page, `walk-${name}-other-${nth}`);
     check(await clock(page) === moment, `time runs on after step ${nth}`);
@@ -101,19 +101,18 @@ for (const [how, { options, write, kill, read, other }] of Object.entries(walks)
     await ready(page);
     await screenshot(page, `walk-${name}-0`);
     await write(page);
-    await page.locator('.tour-button.danger').waitFor({ state: 'attached' });
+    await page.locator('.main-action.danger').waitFor({ state: 'attached' });
     await watchChapters(page);
     await kill(page);
     await nodeIs(page, '7001', 'off');
     await pictures(page, name);
     await checkPace(page);
-    const title = await story(page).locator('h2').textContent();
+    const title = await page.locator('#card-title').textContent();
     check(/7004.*7001/.test(title), `the card says: ${title}`);
     await nodeIs(page, '7004', 'master');
     await read(page);
     await screenshot(page, `walk-${name}-read`);
-    await story(page).locator('.head button').click();
-    check(await page.locator('.tour-step h2 .ic').count() === 1, 'the tour is not complete');
+    await story(page).getByText(/Tour complete|둘러보기 완료/).waitFor();
     await retold(page, name, other);
   });
 }

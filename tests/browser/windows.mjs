@@ -50,8 +50,7 @@ for (const [language, locale] of [['en', 'en-US'], ['ko', 'ko-KR']]) {
     await inEvery(page, language, async (look) => {
       await look('first');
       await press(page, '7001', 'k');
-      await page.locator('.telling').waitFor();
-      await page.locator('.did-toast').waitFor({ state: 'attached' });
+      await page.locator('.is-chapter').waitFor();
       await look('killed');
       await page.keyboard.press('Control+z');
       await node(page, '7001').and(page.locator(':not(.off)')).waitFor({ state: 'attached' });
@@ -124,8 +123,8 @@ for (const [name, viewport] of Object.entries({ desktop, phone })) {
     const page = await open({ viewport, init: count });
     await ready(page);
     const before = await places(page);
-    await page.locator('.tour-button').click();
-    await page.locator('.tour-button.danger').waitFor({ state: 'attached' });
+    await page.locator('.main-action').click();
+    await page.locator('.main-action.danger').waitFor({ state: 'attached' });
     check(await places(page) === before, `after a write:\n${before}\n${await places(page)}`);
     await press(page, '7001', 'k');
     await told(page);

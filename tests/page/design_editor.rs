@@ -152,7 +152,7 @@ fn the_courses_design_shows_its_spare_migrating_and_is_saved_as_a_lab() {
     assert_has(&tab.rows()[6], "7007 | host-3");
     tab.skip(2_000);
     assert_eq!(tab.page().data.totals.served, 300);
-    assert!(tab.page().tour.is_none() && tab.reopened().page().tour.is_none());
+    assert!(!crate::card::card(&tab).is_tour && !crate::card::card(&tab.reopened()).is_tour);
 }
 
 #[test]

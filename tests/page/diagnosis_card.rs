@@ -85,7 +85,6 @@ fn after_75_seconds_without_a_majority_each_remedy_does_what_the_card_says() {
         let remedy = row(&tried(&mut tab), title).clone();
         assert_eq!(remedy.label, label);
         send(&mut tab, DiagnosisMessage::Select(remedy.id));
-        assert_eq!(remedies(&tab).preview.expect("it is selected").has_loss, 0 < keys.1);
         send(&mut tab, DiagnosisMessage::Apply(remedy.id));
         assert_eq!(keys_later(&mut tab), keys, "{title}");
         assert_has(&tab.view().undo.undo.expect("it can be undone"), undo);
@@ -129,12 +128,13 @@ fn an_ordinary_failover_opens_the_card_only_on_request() {
 }
 
 #[test]
-fn another_tab_leads_to_the_card_and_show_changes_nothing() {
+fn every_tab_has_the_diagnosis_and_show_changes_nothing() {
     let mut tab = without_majority(10);
     tab.send(Msg::Lang(Lang::Ko));
     tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Keys)));
-    assert!(tab.page().diagnosis.is_some_and(|it| it.has_button && it.title == "왜 멈췄을까요?"));
-    send(&mut tab, DiagnosisMessage::Open);
+    assert!(
+        tab.page().diagnosis.is_some_and(|it| it.card.is_some() && it.title == "왜 멈췄을까요?")
+    );
     let evidence = |tab: &Tab| card(tab).findings[0].evidence[0].clone();
     let (before, id) = (tab.session.recording(), evidence(&tab).id);
     send(&mut tab, DiagnosisMessage::Show(Some(id)));
@@ -186,7 +186,7 @@ fn a_watched_copy_leaves_the_run_as_it_was_even_after_a_reload() {
         send(&mut tab, DiagnosisMessage::Watch(id));
         tab.browser.settle(&mut tab.session);
         assert_eq!(keys_later(&mut tab), (104, 196));
-        assert_eq!(tab.page().tour, None);
+        assert!(!crate::card::card(&tab).is_tour);
         let (title, back) = tab.view().hints.watching.expect("there is a way back");
         assert_has(&title, "Start both masters");
         if reloads {
@@ -268,7 +268,6 @@ fn a_broken_listing_opens_with_the_card_in_its_own_addresses() {
     send(&mut tab, DiagnosisMessage::Select(best));
     let view = remedies(&tab);
     assert_has(&view.commands.join("\n"), "10.9.8.4");
-    assert_eq!(view.preview.expect("it is selected").center.0, "", "a listing shows no keys");
     let labels = format!("{:?}", tab.view().stage.labels);
     assert!(labels.contains("keys unknown") && !labels.contains("0 keys"), "{labels}");
     send(&mut tab, DiagnosisMessage::Apply(best));

@@ -192,10 +192,12 @@ fn auto_leaves_time_to_read_each_text() {
     let mut shown: Vec<(String, usize, u64)> = Vec::new();
     for _ in 0..200 {
         tab.browser.wait(&mut tab.session, 1);
-        let Some(telling) = tab.view().telling else { continue };
-        match shown.last_mut().filter(|(place, ..)| *place == telling.place) {
+        let card = crate::card::card(&tab);
+        // All votes have the same text.
+        let ending: String = card.text.to_text().chars().rev().take(40).collect();
+        match shown.last_mut().filter(|(known, ..)| *known == ending) {
             Some((.., seconds)) => *seconds += 1,
-            None => shown.push((telling.place, telling.says.to_text().split(' ').count(), 1)),
+            None => shown.push((ending, card.text.to_text().split(' ').count(), 1)),
         }
     }
     assert!(5 <= shown.len(), "{shown:?}");

@@ -1,6 +1,7 @@
 //! The panel Keys, and the options `keys` and `traffic`. Slots and counts are those of Redis 7.0.15.
 
 use crate::browser::Browser;
+use crate::card::card;
 use crate::pins;
 use crate::tab::{Tab, assert_has};
 use slotlab::compose::Files;
@@ -95,7 +96,7 @@ fn the_preview_says_where_the_keys_then_go_and_undo_removes_them() {
     send(&mut tab, KeysMessage::Add);
     tab.skip(2_000);
     assert_eq!(dbsizes(&tab), [95, 101, 104]);
-    assert_eq!(panel(&mut tab).add.note, "Added 300 keys.");
+    assert_eq!(card(&tab).title, "Added 300 keys");
     tab.send(Msg::Undo);
     assert_eq!(dbsizes(&tab), [0; 3]);
 }
@@ -141,10 +142,12 @@ fn refused_writes_are_counted_and_explained() {
     tab.say("redis-cli -p 7001 config set min-replicas-to-write 5");
     send(&mut tab, KeysMessage::Add);
     tab.skip(2_000);
-    let add = panel(&mut tab).add;
-    assert_eq!(add.note, "Added 205 keys.");
-    assert_has(&add.failures.concat(), "95");
-    assert_has(&add.failures.concat(), "NOREPLICAS");
+    assert_eq!(card(&tab).title, "Added 205 keys");
+    assert_has(&card(&tab).text.to_text(), "95");
+    assert_has(&card(&tab).text.to_text(), "NOREPLICAS");
+    assert!(panel(&mut tab).add.failures.is_empty(), "the card has said it");
+    tab.kill("7004");
+    assert_has(&panel(&mut tab).add.failures.concat(), "NOREPLICAS");
 }
 
 #[test]
@@ -225,7 +228,7 @@ fn an_embed_writes_its_keys_before_its_script() {
 fn use_every_control(mut tab: Tab) -> String {
     send(&mut tab, KeysMessage::Add);
     tab.skip(2_000);
-    assert_eq!(panel(&mut tab).add.note, "Added 300 keys.");
+    assert_eq!(card(&tab).title, "Added 300 keys");
     send(&mut tab, KeysMessage::ReplicaReads(true));
     send(&mut tab, KeysMessage::Traffic(TrafficMode::Even));
     tab.skip(2_000);

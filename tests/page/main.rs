@@ -19,6 +19,7 @@ mod attempts;
 mod bar;
 mod branches;
 mod builder;
+mod card;
 mod challenge_format;
 mod challenge_list;
 mod challenges;

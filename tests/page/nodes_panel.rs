@@ -150,8 +150,7 @@ fn stopping_at_any_moment_leaves_no_open_slot() {
         press(&mut tab, |it| it.rebalance);
         until(&mut tab, |tab| before < slots(tab, "7007"));
         tab.send(Msg::Nudge(round * 170));
-        assert_eq!(panel(&mut tab).rebalance.label, "Stop moving");
-        press(&mut tab, |it| it.rebalance);
+        crate::card::press(&mut tab, "Stop moving");
         assert_whole(&tab, 300);
         settle(&mut tab);
     }
@@ -362,7 +361,7 @@ fn a_stopped_move_is_said_to_be_less_than_a_complete_rehash() {
     let mut tab = with_fourth_master();
     press(&mut tab, |it| it.rebalance);
     until(&mut tab, |tab| 100 < slots(tab, "7007"));
-    press(&mut tab, |it| it.rebalance);
+    crate::card::press(&mut tab, "Stop moving");
     settle(&mut tab);
     let comparison = panel(&mut tab).migration.and_then(|it| it.comparison).expect("keys moved");
     assert_has(&comparison.note, "This move gives it less");

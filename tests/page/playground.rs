@@ -1,10 +1,11 @@
 //! The first tour, and narration in slow motion only once.
 
 use crate::browser::Browser;
-use crate::tab::Tab;
+use crate::card::card;
+use crate::tab::{Tab, assert_has};
+use slotlab::protocol::internal::button::Button;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::NarrationPace;
-use slotlab::protocol::view::steps::StepButton;
 use slotlab::session::Msg;
 use slotlab::session::steps::StepsProgress;
 
@@ -18,17 +19,16 @@ fn started(mut tab: Tab) -> Tab {
     tab
 }
 
-fn main_button(tab: &Tab) -> Option<StepButton> {
-    tab.page().playground?.main
+fn main_button(tab: &Tab) -> Option<Button> {
+    card(tab).actions.into_iter().find(|it| it.style.is_main()).map(|it| it.button)
 }
 
 fn press(tab: &mut Tab) {
-    let msg = main_button(tab).expect("there is a main button").msg;
-    tab.dispatch(tab.page().tour.and_then(|it| it.message).unwrap_or_else(|| msg.into()));
+    tab.dispatch(main_button(tab).and_then(|it| it.message).expect("there is a main button"));
 }
 
 fn status(tab: &Tab) -> String {
-    tab.page().tour.expect("the tour is shown").status.to_text()
+    Some(card(tab)).filter(|it| it.is_tour).expect("the tour is shown").text.to_text()
 }
 
 fn with_keys() -> Tab {
@@ -71,14 +71,10 @@ fn every_frame_of_the_first_tour_has_its_step_and_the_main_button() {
         labels,
         ["Add 300 keys", "Adding…", "Kill 7001", "Next", "Continue with the course"]
     );
-    for part in [
-        "7001 holds 95 keys",
-        "95 keys are unavailable",
-        "300 keys are unavailable: running masters",
-    ] {
+    for part in ["7001 holds 95 keys", "No node serves slots 0–5460", "flags it PFAIL"] {
         assert!(statuses.iter().any(|it| it.contains(part)), "{part}");
     }
-    assert_eq!(status(&tab), "7004 replaced 7001. All 300 keys are served.");
+    assert_has(&status(&tab), "Its 95 keys are served again");
 }
 
 #[test]
@@ -90,16 +86,16 @@ fn a_typed_key_and_another_master_count_also_after_a_reload() {
     tab.kill("7003");
     tab.skip(1000);
     let mut tab = tab.reopened();
-    assert_eq!(status(&tab), "1 key is unavailable right now.");
+    assert_eq!((card(&tab).label, card(&tab).title), ("Step 3 of 3".into(), "7003 died".into()));
     tab.skip(30_000);
-    assert_eq!(status(&tab), "7006 replaced 7003. All 2 keys are served.");
+    assert_has(&status(&tab), "Its key is served again");
     let progress = tab.session.steps.progress(tab.session.run.as_ref().expect("it runs"));
     assert_eq!(
         progress,
         Some(StepsProgress::Read { key: "foo".into(), successor: tab.node("7006") })
     );
     tab.kill("7002");
-    assert_eq!(tab.page().tour, None, "a second failure is no part of it");
+    assert!(!card(&tab).is_tour, "a second failure is no part of it");
 }
 
 #[test]
@@ -118,7 +114,7 @@ fn two_dead_masters_need_no_next_and_the_tour_promises_no_recovery() {
     tab.kill("7001");
     tab.kill("7002");
     watch(&mut tab);
-    assert_eq!((tab.page().tour, main_button(&tab)), (None, None));
+    assert!(!card(&tab).is_tour && main_button(&tab).is_none_or(|it| it.label != "Next"));
 }
 
 #[test]
@@ -126,12 +122,12 @@ fn a_closed_tour_stays_closed_until_help_shows_it_and_labs_keep_their_own() {
     let mut tab = with_keys();
     tab.send(Msg::Steps(false));
     let mut tab = tab.reopened();
-    assert_eq!(tab.page().tour, None);
+    assert!(!card(&tab).is_tour);
     tab.send(Msg::OpenLab("three-masters".into()));
     assert!(status(&tab).contains("none has a replica"));
     tab.send(Msg::OpenLab("tutorial-6".into()));
     tab.send(Msg::Steps(true));
-    assert!(tab.reopened().page().tour.is_some());
+    assert!(card(&tab.reopened()).is_tour);
 }
 
 #[test]
@@ -170,5 +166,5 @@ fn next_goes_on_after_a_reload_in_the_middle_of_the_failover() {
     let mut tab = started(tab.reopened());
     press(&mut tab);
     watch(&mut tab);
-    assert!(tab.page().tour.expect("the tour is shown").is_done);
+    assert_eq!(card(&tab).label, "Tour complete");
 }

@@ -1,6 +1,7 @@
 //! The whole screen: where each part of the view stands.
 
 mod bar;
+mod card;
 mod lesson_screen;
 mod playground;
 
@@ -14,7 +15,6 @@ use crate::exercise::{HandInDialog, OfferDialog};
 use crate::explanation::ExplanationDialog;
 use crate::key_list::KeyListPanel;
 use crate::key_marks;
-use crate::lead::{Lead, LeadProps};
 use crate::ledger::Ledger;
 use crate::map::MapView;
 use crate::menu::NodeMenu;
@@ -38,13 +38,11 @@ use slotlab_protocol::page::{Dialog, Panel, Panels, Topic};
 use slotlab_protocol::say::word;
 use slotlab_protocol::view::navigation::{NavigationView, SideTab};
 use slotlab_protocol::view::outline::Outline;
-use slotlab_protocol::view::steps::StepStatus;
 use slotlab_ui_dialogs::help_dialog::HelpDialog;
 use slotlab_ui_kit::internal::Parts;
 use slotlab_ui_kit::internal::design::DesignStage;
 use slotlab_ui_panels::internal::InspectorPanel;
 use slotlab_ui_stage::tools::StageTool;
-use slotlab_ui_stage::what_if::WhatIfPanel;
 use yew::prelude::*;
 
 /// The elements that are measured or painted on.
@@ -58,6 +56,8 @@ pub struct ScreenRefs {
 /// The released components that the released screen has in place of the page's own.
 #[derive(Clone, PartialEq, Default)]
 pub(crate) struct Replacements {
+    pub(crate) column: Option<Html>,
+    pub(crate) toolbar: Option<Html>,
     pub(crate) inspector: Option<Html>,
     pub(crate) dialog: Option<Html>,
 }
@@ -125,7 +125,7 @@ pub(super) fn layout(props: &ScreenProps) -> Html {
     html! {
         <div {class} onpointermove={Callback::from(term::remember)}>
             // A link: whoever types without looking presses no button with a space.
-            <a class="skip to-step" href="#next-step" onclick={to_next_step}>{ word(lang, "shell-to-step") }</a>
+            <a class="skip to-step" href="#card" onclick={to_next_step}>{ word(lang, "shell-to-step") }</a>
             <a class="skip" href="#stage">{ word(lang, "skip-to-stage") }</a>
             <TopBar top={&parts.top} shelf={&parts.shelf} undo={&parts.undo} {open} framed={!parts.screen.has_site_links} learns={parts.class.is_some()}
                 in_assignment={parts.class.iter().any(|class| class.assignment.is_some())} {servers} {lang} {theme} {on_msg} />
@@ -161,40 +161,8 @@ fn inspector(ScreenProps { parts, on_msg, replacements, .. }: &ScreenProps) -> H
     })
 }
 
-/// The open topic's text.
-fn text(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
-    let lead = lead_props(parts, on_msg);
-    if parts.what_if.is_some() {
-        return html! { <WhatIfPanel view={&parts.what_if} task={lead.task} lang={lead.lang} {on_msg} /> };
-    }
-    html! { <Lead ..lead /> }
-}
-
-fn lead_props(parts: &Parts, on_msg: &Callback<Msg>) -> LeadProps {
-    let article = parts.outline.article.as_ref();
-    LeadProps {
-        task: article.map(|article| article.task.clone()),
-        drafting: parts.outline.drafting,
-        has_assignment: parts.outline.has_assignment,
-        class: parts.class.clone(),
-        hashing: Some(parts.hashing.clone()),
-        builder: Some(parts.builder.clone()),
-        hints: Some(parts.hints.clone()),
-        pace: parts.navigation.pace.filter(|_| parts.screen.is_saved),
-        guest: parts.guest.clone(),
-        advice: parts.advice.clone(),
-        telling: parts.telling.clone(),
-        card: parts.card.clone(),
-        steps: parts.steps.clone(),
-        partition: parts.partition.clone(),
-        caption: parts.caption.clone(),
-        lang: parts.outline.lang,
-        on_msg: on_msg.clone(),
-    }
-}
-
-/// The buttons of a screen without tabs.
-fn lab_actions(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+/// The buttons of a lesson without tabs.
+pub(crate) fn lab_actions(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
     if !parts.screen.has_tools || parts.stage.tools.is_empty() || parts.builder.is_some() {
         return html! {};
     }
@@ -294,9 +262,7 @@ fn dialog(ScreenProps { parts, on_msg, replacements, .. }: &ScreenProps) -> Html
 /// To the button of the first steps or of a lesson that is next. Where there is none, the style sheet hides the link.
 fn to_next_step(event: MouseEvent) {
     event.prevent_default();
-    browser::focus_on(
-        ".tour-button, .first .cur .btn, .next-step .btn, .class .on .pri, .pace .btn",
-    );
+    browser::focus_on(".main-action, .tour-button, .class .on .pri");
 }
 
 fn classes(outline: &Outline) -> Classes {
@@ -340,29 +306,4 @@ fn layout_classes(navigation: &NavigationView) -> Classes {
         (!navigation.query.is_empty()).then_some("navigated"),
         navigation.hides_time.then_some("hides-time"),
     )
-}
-
-/// One line that stands for the text while another tab covers it.
-fn current_step(parts: &Parts) -> String {
-    let titles = [
-        parts.hashing.as_ref().map(|it| &it.spoken),
-        parts.what_if.as_ref().map(|it| &it.title),
-        parts.telling.as_ref().map(|it| &it.title),
-        parts.class.as_ref().map(|it| &it.title),
-        parts.card.as_ref().map(|it| &it.title),
-        Some(&parts.caption.text).filter(|text| !text.is_empty()),
-        parts
-            .steps
-            .iter()
-            .flat_map(|it| &it.steps)
-            .find(|it| it.stands == StepStatus::Current)
-            .map(|it| &it.title),
-    ];
-    titles
-        .into_iter()
-        .flatten()
-        .next()
-        .filter(|_| parts.builder.is_none())
-        .cloned()
-        .unwrap_or_default()
 }

@@ -16,7 +16,7 @@ use slotlab_ui_panels::{console, key_list, more, side_tabs, toast, top};
 pub use slotlab_ui_panels::{indent, rail};
 pub use slotlab_ui_stage::still;
 use slotlab_ui_stage::{diagram, embed, key_marks, menu, stage, traffic};
-use slotlab_ui_story::{chapters, create_steps, lead, navigation, status, timeline};
+use slotlab_ui_story::{create_steps, navigation, status, timeline};
 
 mod app;
 mod compat;

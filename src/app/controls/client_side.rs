@@ -7,6 +7,7 @@ use crate::app::context::Context;
 use crate::app::run::Run;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Place};
+use crate::words::Time;
 
 /// The applications that write now.
 pub(crate) fn applications(run: &Run) -> Vec<ClientId> {
@@ -17,6 +18,14 @@ pub(crate) fn applications(run: &Run) -> Vec<ClientId> {
 pub(crate) fn partition(run: &Run) -> Option<Cut> {
     let is_split = |cut: &Cut| cut.scope == Scope::Others && cut.harm == Some(Harm::Stop);
     Cut::latest(run.world().rules()).filter(is_split)
+}
+
+/// When the user made this partition.
+pub(crate) fn cut_since(run: &Run, cut: &Cut) -> Option<Time> {
+    let mut actions = run.timeline().actions_played().iter().rev();
+    let is_cut =
+        |action: &Action| matches!(action, Action::Rule(it) if Cut::of(it).as_ref() == Some(cut));
+    actions.find(|(_, action)| is_cut(action)).map(|(at, _)| *at)
 }
 
 /// The node that a client on one side talks to: a master if there is one.

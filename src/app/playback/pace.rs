@@ -8,6 +8,7 @@ use crate::app::run::Run;
 use crate::app::run::story_steps::Beat;
 use crate::protocol::page::NarrationPace;
 use crate::say::Lang;
+use crate::story::ChapterKind;
 use crate::story::tell::Teller;
 use crate::teach::part_view::Pace;
 
@@ -75,6 +76,8 @@ impl Playback {
             _ if self.hides_chapters => {}
             // The summary of an operation repeats its last chapter, and stays.
             _ if ends_operation => {}
+            // The card shows the outcome in place of this chapter, and keeps it.
+            _ if can_wait && kind(beat) == Some(ChapterKind::ServedAgain) => {}
             // A second vote has the text of the first.
             _ if kind(beat).is_some() && before.and_then(kind) == kind(beat) => {}
             NarrationPace::Step if can_wait => self.pause(),

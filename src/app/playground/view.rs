@@ -1,17 +1,13 @@
-//! The bar, and the one button that leads through a tour and the narration.
+//! The bar, the first screen, and the main button of the released view.
 
 use crate::app::Session;
-use crate::app::keys::DEFAULT_PATTERN;
-use crate::app::lessons::first_steps::TourStep;
 use crate::app::run::Run;
 use crate::app::session::screen::{panel_placement, shows_cluster};
 use crate::app::view::View;
 use crate::app::view::build::build;
-use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::{BarView, ControlTab};
-use crate::protocol::internal::keys::KeysMessage;
-use crate::protocol::internal::tour::TourView;
 use crate::protocol::msg::Msg;
+use crate::protocol::msg::speed::Tempo;
 use crate::protocol::page::{Dialog, NarrationPace, Page, Topic};
 use crate::protocol::view::playground::{PlaygroundView, ToolGroup};
 use crate::protocol::view::steps::{StepButton, StepStatus, StepsView};
@@ -36,30 +32,6 @@ pub(crate) fn draw(session: &Session, view: &View) -> Option<PlaygroundView> {
         main: main_button(session, view, tour, is_first_tour).filter(|_| has_main_button(session)),
         is_first_tour,
     }))
-}
-
-/// The step that is pinned below every tab.
-pub(crate) fn tour(session: &Session, view: &View) -> Option<TourView> {
-    let tour = visible_tour(session, view)?;
-    let current = tour.steps.iter().zip(1..).find(|(step, _)| step.stands == StepStatus::Current);
-    let (position, title, detail) = match current {
-        Some((step, nth)) => {
-            (format!("{nth}/{}", tour.steps.len()), step.title.clone(), step.says.clone())
-        }
-        None => (String::new(), word(session.page.lang, "steps-finished"), String::new()),
-    };
-    let adds_keys = !tour.news
-        && view.playground.as_ref()?.is_first_tour
-        && TourStep::of(session.run.as_ref()?) == Some(TourStep::AddKeys);
-    Some(TourView {
-        position,
-        spoken_position: tour.nth.clone(),
-        title,
-        status: tour.says.clone(),
-        detail,
-        message: adds_keys.then(|| Message::Keys(KeysMessage::AddPattern(DEFAULT_PATTERN.into()))),
-        is_done: tour.done,
-    })
 }
 
 fn has_main_button(session: &Session) -> bool {
@@ -87,9 +59,7 @@ fn main_button(
         msg,
         danger: false,
     };
-    // At a fixed speed the chapters do not wait, so Next skips to the following one. After the last, time has to run.
-    let skips = view.navigation.pace.is_none() && session.run.iter().any(has_open_failure);
-    let next = if skips { Msg::Next } else { Msg::Continue };
+    let next = next_message(session);
     if view.telling.is_some() {
         // Slots move at their own speed, which Next does not change.
         let is_moving =
@@ -104,6 +74,12 @@ fn main_button(
         return session.screen().has_site_links.then(course);
     };
     step.button.clone().or_else(|| is_first_tour.then(|| button("pace-next", next)))
+}
+
+/// What Next sends. At a fixed speed the chapters do not wait, so it skips to the following one. After the last, time has to run.
+pub(crate) fn next_message(session: &Session) -> Msg {
+    let skips = session.playback.tempo != Tempo::Auto && session.run.iter().any(has_open_failure);
+    if skips { Msg::Next } else { Msg::Continue }
 }
 
 fn has_open_failure(run: &Run) -> bool {

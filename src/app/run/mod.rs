@@ -18,7 +18,7 @@ pub(crate) mod log_limit;
 pub(crate) mod operations;
 pub(crate) mod pending_branches;
 pub mod placement;
-mod removed;
+pub(crate) mod removed;
 pub mod replay;
 pub mod story_steps;
 pub(crate) mod view;

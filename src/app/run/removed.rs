@@ -14,6 +14,9 @@ use crate::timeline::BranchId;
 use crate::words::{Millis, NodeId, Time};
 use std::collections::BTreeMap;
 
+/// The actions of one removal take less time.
+pub(crate) const REMOVAL_DURATION: Millis = Millis(250);
+
 #[derive(Clone, Debug, Default)]
 pub(super) struct Removed {
     /// The branch and the length of the log for which `servers` was found.
@@ -63,9 +66,7 @@ impl Run {
 
     /// The last removal, unless it was over before this time.
     pub(crate) fn removal_since(&self, since: Time) -> Option<(Time, ContainerIx)> {
-        /// The actions of one removal take less time.
-        const DURATION: Millis = Millis(250);
-        self.last_removed().filter(|(at, _)| since <= *at + DURATION)
+        self.last_removed().filter(|(at, _)| since <= *at + REMOVAL_DURATION)
     }
 
     pub(super) fn find_removed(&mut self) {

@@ -11,6 +11,7 @@ use crate::app::run::Run;
 use crate::internal::diagnosis::{Cause, Waiting};
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::internal::card::CARD_ID;
 use crate::protocol::internal::diagnosis::DiagnosisMessage;
 use crate::protocol::page::Topic;
 use crate::protocol::view::navigation::SideTab;
@@ -19,7 +20,10 @@ use crate::teach::Task;
 use crate::what_if::size::is_large_outage;
 use crate::words::Millis;
 
-const TITLE_ID: &str = "diagnosis-title";
+/// The element that begins the diagnosis.
+fn focus_id(session: &Session) -> &'static str {
+    if session.screen().follows_run { CARD_ID } else { "diagnosis-title" }
+}
 
 /// How much of the card is on the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -77,16 +81,15 @@ fn gives_answer_away(session: &Session) -> bool {
         || !lesson.questions(at.part).is_empty()
 }
 
-/// Whether the column shows the panel that the card belongs to.
+/// Whether the column has room for the diagnosis.
 fn has_panel(session: &Session) -> bool {
     session.navigation.topic == Topic::Failover
         && !session.shows_application()
         && session.drawing.is_none()
-        && (!is_in_failures_tab(session) || session.navigation.tab == ControlTab::Failures)
 }
 
-/// Without that tab, and in a lesson, the card is shown under every tab.
-fn is_in_failures_tab(session: &Session) -> bool {
+/// Whether the bar has the Failures tab, whose controls repair the cluster.
+fn has_failures_tab(session: &Session) -> bool {
     let screen = session.screen();
     screen.follows_run && screen.tabs.has(ControlTab::Failures)
 }
@@ -101,7 +104,7 @@ pub(crate) fn sync(session: &mut Session) {
     let Some(run) = &session.run else { return session.diagnosis.trials = None };
     let subject = (run.life(), session.class.at.as_ref().map(|at| at.part));
     if session.diagnosis.subject != subject && !is_watching(session) {
-        let is_new_listing = run.is_as_pasted() && is_in_failures_tab(session);
+        let is_new_listing = run.is_as_pasted() && has_failures_tab(session);
         let is_requested = is_new_listing && !run.diagnosis().is_healthy();
         session.diagnosis = DiagnosisCard { subject, is_requested, ..DiagnosisCard::default() };
         if is_requested {
@@ -163,7 +166,7 @@ pub(super) fn update(session: &mut Session, message: DiagnosisMessage) {
         DiagnosisMessage::Open => open(session),
         DiagnosisMessage::Try => {
             session.diagnosis.are_trials_requested = true;
-            session.effects.push(Effect::Focus(TITLE_ID));
+            session.effects.push(Effect::Focus(focus_id(session)));
         }
         DiagnosisMessage::Show(evidence) => session.diagnosis.shown = evidence,
         DiagnosisMessage::Select(id) => select(session, id),
@@ -173,7 +176,7 @@ pub(super) fn update(session: &mut Session, message: DiagnosisMessage) {
 
 pub(super) fn open(session: &mut Session) {
     session.drawing = None;
-    if is_in_failures_tab(session) {
+    if has_failures_tab(session) {
         bar::open(session, ControlTab::Failures);
         session.failures_panel = Default::default();
     } else {
@@ -182,7 +185,7 @@ pub(super) fn open(session: &mut Session) {
     }
     session.navigation.front = SideTab::Text;
     session.diagnosis.is_requested = true;
-    session.effects.push(Effect::Focus(TITLE_ID));
+    session.effects.push(Effect::Focus(focus_id(session)));
 }
 
 /// Time stops, so that the result holds while the learner decides.

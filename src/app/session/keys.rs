@@ -9,6 +9,7 @@ use crate::internal::key_workload::AddProgress;
 use crate::protocol::article::Article;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::internal::card::CARD_ID;
 use crate::protocol::internal::keys::{KeysMessage, TrafficMode};
 use crate::protocol::internal::pins::SELECTED_KEY_ID;
 use crate::words::Millis;
@@ -43,7 +44,7 @@ pub(super) fn update(session: &mut Session, msg: KeysMessage) {
         KeysMessage::Select(key) => pin(session, &key),
         KeysMessage::Sector(first, last) => {
             panel.list(first, last);
-            cx.effects.push(Effect::See("found-key"));
+            cx.effects.push(Effect::See(CARD_ID));
         }
         KeysMessage::Traffic(mode) => panel.set_traffic(mode, pinned.as_deref(), &mut cx),
         KeysMessage::ReplicaReads(is_on) => panel.set_replica_reads(is_on, &mut cx),

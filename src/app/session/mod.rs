@@ -3,6 +3,7 @@
 pub(crate) mod article_pins;
 mod bar;
 pub(crate) mod block_command;
+mod card;
 pub(crate) mod challenges;
 mod course;
 mod course_steps;

@@ -17,6 +17,7 @@ use crate::app::run::host_access::is_reachable;
 use crate::app::run::operations::sample::{Transfer, open_transfers, running_manager};
 use crate::node::Node;
 use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::internal::card::CARD_ID;
 use crate::protocol::internal::nodes::{NodesMessage, Role};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::handful::SlotsMsg;
@@ -237,7 +238,7 @@ pub(super) fn move_slots(session: &mut Session, first: u16, last: u16, to: Conta
     let run = session.run.as_ref().filter(|_| is_key_by_key);
     if let Some(transfer) = run.and_then(|run| form.transfer(run).ok()) {
         let result = open_slots::open(&mut session.context(), &transfer);
-        session.effects.push(Effect::Focus("nodes-choice"));
+        session.effects.push(Effect::Focus(CARD_ID));
         return record(session, None, result.is_some());
     }
     session.controls().control(Msg::MoveSlots { first, last, to });

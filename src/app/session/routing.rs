@@ -1,6 +1,6 @@
 //! Sends each message to the feature that handles it.
 
-use super::{bar, diagnosis, failures, keys, nodes, pins, teacher};
+use super::{bar, card, diagnosis, failures, keys, nodes, pins, teacher};
 use super::{challenges, design, lesson_controls, lesson_input};
 use super::{course_steps, feedback, history, lesson_screen, navigation, replay};
 use crate::app::console::input;
@@ -48,6 +48,7 @@ impl Session {
         let seeks = matches!(msg, Message::Basic(Msg::Seek(_)));
         let (panels, files) = (self.side_panels(), self.bench.revision());
         failures::close_list_on_menu(self, &msg);
+        card::before(self, &msg);
         self.route(msg);
         let before = self.run_queue(before);
         self.follow_shell_edits();
@@ -105,6 +106,10 @@ impl Session {
             Message::CopyConf => self.copy_conf(),
             Message::AllTools(is_on) => self.playground.is_first_screen = !is_on,
             Message::Bar(msg) => bar::update(self, msg),
+            Message::Card(msg) => card::update(self, msg),
+            Message::ToggleEmbedTab(tab) => {
+                self.omitted_embed_tabs = self.omitted_embed_tabs.toggled(tab)
+            }
             Message::Keys(msg) => keys::update(self, msg),
             Message::Pins(msg) => pins::update(self, msg),
             Message::Nodes(msg) => nodes::update(self, msg),

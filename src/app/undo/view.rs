@@ -35,6 +35,19 @@ pub fn draw(session: &Session) -> Undo {
     }
 }
 
+/// What the last press did besides changing the run: a note on a new branch, or else a confirmation.
+pub(crate) fn beside_run(session: &Session, undo: &Undo) -> (Option<String>, String) {
+    let (past, says) = (&session.past, undo.toast.as_ref().map(|it| it.says.clone()));
+    let changes_run = matches!(past.last(), Some(UserAction::Acted(_) | UserAction::Slots { .. }));
+    match past.said() {
+        Some(UndoToast::Parted(_)) => (says, String::new()),
+        Some(UndoToast::Done) if past.parted().or(past.kept()).is_some() => (says, String::new()),
+        Some(UndoToast::Done) if changes_run => (None, String::new()),
+        Some(UndoToast::Arrived(_)) => (None, String::new()),
+        _ => (None, says.unwrap_or_default()),
+    }
+}
+
 fn page_step(lang: Lang, step: &PageStep) -> String {
     if step.is_edit() && matches!(step.after.settings, Settings::Design(_)) {
         return word(lang, "board-edited");

@@ -26,7 +26,7 @@ use crate::app::stage::view::label_layout::LabelLayout;
 use crate::app::{Notice, Session, console, undo};
 use crate::app::{application, diagnosis, failures, keys, nodes, pins, playground, replay};
 use crate::app::{builder, diagrams, explanation, hashing, navigation, what_if};
-use crate::app::{challenges, design, lesson_controls, lesson_input};
+use crate::app::{card, challenges, design, lesson_controls, lesson_input};
 use crate::protocol::internal::ViewChanges;
 use crate::protocol::{Packed, view};
 use crate::say::word;
@@ -113,6 +113,7 @@ pub fn of(session: &Session) -> View {
         partition_commands: partition_card::commands(session),
         deeds: Vec::new(),
         embed: embed_dialog::draw(session, &stage),
+        embed_tabs: embed_dialog::tabs(session),
         stage,
         taken,
         shelf: lab_list::draw(session),
@@ -135,7 +136,7 @@ pub fn of(session: &Session) -> View {
         presentation: crate::app::lessons::view::slides::draw(session),
         classes: crate::app::classroom::view::classes::draw(session),
         playground: None,
-        tour: None,
+        main_card: None,
         action_marks: Vec::new(),
         node_drag: nodes::view::drag::draw(session, &members),
         screen: session.screen(),
@@ -146,12 +147,12 @@ pub fn of(session: &Session) -> View {
         lesson: Default::default(),
         flagged_writes: Default::default(),
     };
-    add_derived_parts(session, &mut view);
+    add_derived_parts(session, &members, &mut view);
     view
 }
 
 /// Computes the parts that depend on other parts.
-fn add_derived_parts(session: &Session, view: &mut View) {
+fn add_derived_parts(session: &Session, members: &Members, view: &mut View) {
     let lang = session.page.lang;
     view.playground = playground::view::draw(session, view);
     if let (Some((_, back)), Some(msg)) =
@@ -162,7 +163,10 @@ fn add_derived_parts(session: &Session, view: &mut View) {
     view.console.height = playground::view::console_height(session);
     top_bar::count_keys(&mut view.top, &view.data.status);
     view.action_marks = keys::view::marks::draw(session, &mut view.timeline);
-    view.tour = playground::view::tour(session, view);
+    view.main_card = card::view::draw(session, members, view);
+    if let (Some(card), Some(panel)) = (&view.main_card, &mut view.keys_panel) {
+        keys::view::omit_failures_on(card, panel);
+    }
     view.hand_out = teacher_dialog::hand_out(session, view.author.as_ref());
     if view.desk.is_some() {
         view.teacher = Some(teacher_dialog::tabs(session));

@@ -23,7 +23,11 @@ fn an_author_limits_the_tabs_and_the_first_one_opens() {
     ] {
         let view = page::view(&open(&format!("?embed&{options}")));
         assert_eq!(view.screen.tabs.iter().collect::<Vec<_>>(), tabs, "{options}");
-        assert_eq!((view.bar.open, view.tour.is_some()), (first, has_tour), "{options}");
+        assert_eq!(
+            (view.bar.open, view.main_card.is_some_and(|it| it.is_tour)),
+            (first, has_tour),
+            "{options}"
+        );
     }
 }
 

@@ -6,6 +6,7 @@ use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
 use slotlab::api::Door;
 use slotlab::compose::labs;
+use slotlab::internal::page;
 use slotlab::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{NarrationPace, Topic};
@@ -60,6 +61,23 @@ fn snippets(author: &mut Session) -> (String, String) {
     let embed = view::of(author).embed.expect("it is open");
     author.update(Msg::Dialog(None));
     (embed.preview.expect("it fits"), embed.ways[0].code.clone())
+}
+
+#[test]
+fn the_embed_dialog_limits_the_tabs_and_keeps_the_last() {
+    let mut author = open("");
+    author.update(Msg::Dialog(Some(Dialog::Embed)));
+    for index in [0, 1] {
+        let message = page::view(&author).embed_tabs[index].message.clone();
+        page::dispatch(&mut author, message.expect("it can be left out"));
+    }
+    let last = page::view(&author).embed_tabs.pop().expect("there are three");
+    assert!(last.is_on && last.message.is_none() && !last.reason.is_empty(), "{last:?}");
+    let (address, element) = snippets(&mut author);
+    assert!(
+        address.contains("&tabs=failures") && element.contains("tabs=\"failures\""),
+        "{element}"
+    );
 }
 
 fn steps(session: &mut Session, msg: CreateStepsMsg) {

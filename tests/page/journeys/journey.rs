@@ -5,7 +5,7 @@ use super::keys::KeyChecks;
 use super::probe::Cluster;
 use super::step::Step;
 use super::writes::{self, EverLost, Write};
-use super::{counts, status};
+use super::{card, counts, status};
 use crate::tab::Tab;
 use slotlab::protocol::page::Topic;
 use slotlab::session::Msg;
@@ -44,6 +44,13 @@ impl Journey {
         journey
     }
 
+    /// Also opens the last moment from its link.
+    pub(super) fn play_and_share(steps: &[Step]) -> Journey {
+        let mut journey = Journey::play(steps);
+        card::check_link(&mut journey.tab, &mut journey.findings);
+        journey
+    }
+
     fn take(&mut self, step: Step) {
         self.findings.step += 1;
         self.keys.begin_step(step);
@@ -75,6 +82,7 @@ impl Journey {
         status::check_nodes(run, &view, &cluster, &mut self.findings);
         self.has_hidden_node |= run.shown_servers().len() < run.world().spec().servers().count();
         super::pins::check(&self.tab, &cluster, &mut self.findings);
+        card::check(&self.tab, &cluster, &mut self.findings);
         if self.checks_only_keys {
             return;
         }
@@ -90,7 +98,7 @@ pub(super) fn shorten(steps: &[Step], kind: &str) -> Vec<Step> {
     let mut kept = steps.to_vec();
     for index in (0..steps.len()).rev() {
         let shorter = [&kept[..index], &kept[index + 1..]].concat();
-        if Journey::play(&shorter).findings.first.contains_key(kind) {
+        if Journey::play_and_share(&shorter).findings.first.contains_key(kind) {
             kept = shorter;
         }
     }

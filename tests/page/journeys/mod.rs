@@ -5,6 +5,7 @@
 //!
 //! Absent: durations, which nodes are called isolated, and all but keys and roles once a journey has used a control.
 
+mod card;
 mod controls;
 mod counts;
 mod findings;
@@ -224,7 +225,7 @@ fn play_seeds(
     let mut failures: BTreeMap<&str, Vec<(usize, u64)>> = BTreeMap::new();
     for seed in seeds {
         let steps = generate(seed);
-        let journey = std::panic::catch_unwind(|| Journey::play(&steps));
+        let journey = std::panic::catch_unwind(|| Journey::play_and_share(&steps));
         let journey = journey.unwrap_or_else(|_| panic!("seed {seed} panics: {steps:?}"));
         inspect(&journey);
         for (kind, (step, message)) in journey.findings.first {
@@ -236,7 +237,7 @@ fn play_seeds(
     for (kind, found) in &failures {
         let &(length, seed) = found.iter().min().expect("at least one");
         let steps = shorten(&generate(seed)[..length], kind);
-        let (_, message) = &Journey::play(&steps).findings.first[kind];
+        let (_, message) = &Journey::play_and_share(&steps).findings.first[kind];
         println!("{kind} (seed {seed}, {} in all): {message}\n    {steps:?}", found.len());
     }
     assert!(failures.is_empty(), "the page contradicts the cluster; the journeys are above");

@@ -3,6 +3,7 @@
 ## Speed and clock
 
 speed-auto = Auto
+speed-more = More speeds
 speed-auto-says = slow where it matters
 time-waits = press Play
 time-stands = paused

@@ -28,10 +28,10 @@ async function timeNextKey() {
   await new Promise((resolve) => { addEventListener('keydown', resolve, { capture: true, once: true }); });
   const began = performance.now();
   let [frames, causeMs] = [0, 0];
-  while (!document.querySelector('.remedies > [role=status]')?.textContent?.includes('Works')) {
+  while (!document.querySelector('.card-block .remedy')?.textContent?.includes('Works')) {
     await new Promise(requestAnimationFrame);
     frames += 1;
-    if (document.getElementById('diagnosis-title')) causeMs ||= performance.now() - began;
+    if (document.querySelector('.is-diagnosis')) causeMs ||= performance.now() - began;
   }
   const seconds = (performance.now() - began) / 1000;
   return {

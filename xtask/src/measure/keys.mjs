@@ -58,7 +58,7 @@ export async function keys(newPage, address, frames) {
 async function add(page, count) {
   await page.locator('#add-keys').fill(`user:1..${count}`);
   const seconds = await timePress(page, `Add ${grouped(count)}`);
-  await expect(page.locator('#add-keys-status')).toHaveText(`Added ${grouped(count)} keys.`);
+  await expect(page.locator('#card-title')).toHaveText(`Added ${grouped(count)} keys`);
   await page.locator('.state', { hasText: `${grouped(count)} keys served` }).waitFor();
   return { 'added after, s': seconds };
 }
@@ -69,7 +69,7 @@ async function cancel(page, count) {
   await button(page, `Add ${grouped(count)}`).click();
   await page.waitForFunction(() => document.querySelector('progress')?.value);
   const seconds = await timePress(page, 'Cancel');
-  await expect(page.locator('#add-keys-status')).toContainText('Cancelled');
+  await expect(page.locator('#card-title')).toContainText('Cancelled');
   return { 'cancelled after, s': seconds };
 }
 
@@ -85,7 +85,7 @@ async function timePress(page, name) {
     return now;
   });
   const ended = await page.waitForFunction(() => (
-    /^(Added|Cancelled|No new key)/.test(document.getElementById('add-keys-status')?.textContent ?? '') && performance.now()
+    /^(Added|Cancelled|No new key)/.test(document.getElementById('card-title')?.textContent ?? '') && performance.now()
   ));
   return (Number(await ended.jsonValue()) - began) / 1000;
 }

@@ -48,7 +48,7 @@ function watch() {
     if (seen.content && document.querySelector('.stage .node')) seen.ring ??= performance.now();
     if (!seen.lives && document.querySelector('[data-node]') && !document.getElementById('first')) {
       seen.lives = performance.now();
-      document.querySelector('.tour-button').click();
+      document.querySelector('.main-action').click();
     }
     if (!seen.answers && document.querySelector('.key-dots.served')) {
       seen.answers = performance.now();

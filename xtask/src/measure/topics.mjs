@@ -1,6 +1,6 @@
 // Measures the topics and views: a list of 100,000 keys, a report, creating 100 nodes, and each view during their failover.
 
-import { button, controlTab, more, speed, view } from '../../../tests/browser/learner.mjs';
+import { button, controlTab, speed, traffic, view } from '../../../tests/browser/learner.mjs';
 
 const VIEWS = ['Ring', 'Hosts', 'Slots', 'Beliefs', 'Sequence'];
 
@@ -67,7 +67,7 @@ export async function topics(page, address, frames) {
   await page.locator('.diagram-foot select').first().selectOption({ label: '7001' });
   await speed(page, '1×');
   await press('Power off host-1');
-  await page.locator('.chapters [aria-current]').waitFor();
+  await page.locator('.is-chapter, .is-diagnosis').waitFor();
   for (const name of VIEWS) {
     await view(page, name);
     [figures[`100 nodes losing a host, ${name}: frames a second`]] = await frames(page);
@@ -94,7 +94,7 @@ export async function requests(page, address, frames) {
   await page.locator('#cli').fill(`${commands} | docker compose exec -T redis-7001 redis-cli -c -p 7001 > /dev/null`);
   await page.locator('#cli').press('Enter');
   await page.getByRole('button', { name: 'SET key:5000 5000: done' }).waitFor();
-  await more(page, 'Client settings');
+  await traffic(page, 'Client settings');
   await page.getByRole('combobox', { name: 'Client library' }).selectOption({ label: 'Slotlab’s client' });
   await press('Close the application panel');
   await page.locator('.diagram-svg', { hasText: 'Cached map' }).waitFor();

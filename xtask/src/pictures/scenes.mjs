@@ -39,7 +39,7 @@ export const SCENES = {
     const recorder = new Recorder(page);
     await recorder.open(address);
     await recorder.press(button(page, 'Add 300'));
-    await recorder.playUntil(page.getByText('Added 300 keys.'));
+    await recorder.playUntil(page.getByRole('heading', { name: 'Added 300 keys' }));
     await recorder.hold(1500);
     await controlTab(page, 'nodes');
     await recorder.press(button(page, 'Add a master'));
@@ -50,7 +50,7 @@ export const SCENES = {
     await node(page, '7001').press('Enter');
     await recorder.press(button(page, 'Kill'));
     await recorder.playUntil(page.locator('.key-dots.unavailable'));
-    await recorder.playUntil(page.locator('.app:not(:has(.key-dots.unavailable)) .story-card'), 9, 350);
+    await recorder.playUntil(page.locator('.app:not(:has(.key-dots.unavailable)) .is-summary'), 9, 350);
     await recorder.hold(3500);
     return recorder.finish();
   },

@@ -70,7 +70,7 @@ macro_rules! conversions {
             pub fn into_released(self) -> Option<Msg> {
                 match self {
                     Message::Basic(msg) => Some(msg),
-                    Message::Bar(_) | Message::Keys(_) | Message::Pins(_) | Message::Nodes(_) | Message::Failures(_) | Message::Diagnosis(_)
+                    Message::Bar(_) | Message::Card(_) | Message::ToggleEmbedTab(_) | Message::Keys(_) | Message::Pins(_) | Message::Nodes(_) | Message::Failures(_) | Message::Diagnosis(_)
                     | Message::TeacherTab(_)
                     | Message::AcceptWork(_)
                     | Message::DraftAnswer(..)

@@ -19,6 +19,15 @@ impl ControlTab {
         ControlTab::ALL.into_iter().find(|tab| tab.name().eq_ignore_ascii_case(name))
     }
 
+    /// The id of its name in the locale files.
+    pub const fn label(self) -> &'static str {
+        match self {
+            ControlTab::Nodes => "bar-nodes",
+            ControlTab::Keys => "bar-keys",
+            ControlTab::Failures => "bar-failures",
+        }
+    }
+
     /// Its name in addresses, in the browser's storage and in element ids.
     pub const fn name(self) -> &'static str {
         match self {
@@ -40,6 +49,11 @@ impl Tabs {
 
     pub const fn is_empty(self) -> bool {
         self.0 == 0
+    }
+
+    /// With this tab if it lacks it, and otherwise without.
+    pub const fn toggled(self, tab: ControlTab) -> Tabs {
+        Tabs(self.0 ^ (1 << tab as u8))
     }
 
     /// From left to right.

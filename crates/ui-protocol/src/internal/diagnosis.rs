@@ -70,7 +70,6 @@ pub struct RemediesView {
     pub selected: Option<u32>,
     /// Those of the selected remedy.
     pub commands: Vec<String>,
-    pub preview: Option<Preview>,
     /// Whether there are Watch and Apply.
     pub has_buttons: bool,
     /// Why a press has had no effect, or none yet.
@@ -96,16 +95,4 @@ pub enum RemedyResult {
     /// It helps only in part, or not for certain.
     Doubtful,
     Fails,
-}
-
-/// The small ring "On the copy". Its paths are centred on the origin, within a radius of 100.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Preview {
-    pub title: String,
-    /// Classes and path data.
-    pub paths: Vec<(String, String)>,
-    /// A number of keys and their state; empty without keys.
-    pub center: (String, String),
-    pub has_loss: bool,
-    pub summary: String,
 }

@@ -23,7 +23,7 @@ pub struct AddKeysView {
     pub samples: Vec<Button>,
     /// How many writes were answered, and their total, while keys are being written.
     pub progress: Option<(u32, u32)>,
-    /// Where the typed keys would go, or the result of the last writes.
+    /// Where the typed keys would go, or the result of the last writes if no card has it.
     pub note: String,
     /// What is wrong with the text.
     pub error: Option<String>,

@@ -1,6 +1,7 @@
 //! What the page sends to the backend.
 
-use super::bar::BarMessage;
+use super::bar::{BarMessage, ControlTab};
+use super::card::CardMessage;
 use super::challenges_message::ChallengesMessage;
 use super::classes_message::ClassesMsg;
 use super::design::DesignMessage;
@@ -57,6 +58,8 @@ pub enum Message {
     AllTools(bool),
     /// A control of the bar.
     Bar(BarMessage),
+    /// A control of the card.
+    Card(CardMessage),
     /// A control of the panel Keys.
     Keys(KeysMessage),
     /// A control of the strip of pinned keys.
@@ -65,6 +68,8 @@ pub enum Message {
     Nodes(NodesMessage),
     /// A control of the panel Failures.
     Failures(FailuresMessage),
+    /// Leaves a tab out of the embed that is being prepared, or puts it back.
+    ToggleEmbedTab(ControlTab),
     /// Chooses the client library or its options.
     Application(ApplicationMsg),
     /// Opens or controls a replay.

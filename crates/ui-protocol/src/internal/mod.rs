@@ -3,6 +3,7 @@
 pub mod action_marks;
 pub mod bar;
 pub mod button;
+pub mod card;
 pub mod challenges;
 mod challenges_message;
 pub mod classes;
@@ -29,7 +30,6 @@ pub mod screen;
 pub mod submitters_message;
 pub mod teacher;
 mod teacher_tab;
-pub mod tour;
 mod update;
 
 pub use crate::compat::message::{COPY_CONF, UNDO_ACTION};

@@ -10,12 +10,10 @@ use serde::{Deserialize, Serialize};
 pub struct NodesPanelView {
     pub add_master: Button,
     pub add_replica: Button,
-    /// Rebalance, or Stop moving.
+    /// In a lesson it becomes Stop moving, which is otherwise on the card.
     pub rebalance: Button,
     pub new_cluster: Button,
     pub move_slots: Button,
-    /// Whether Move slots… and the keys per master are behind Details. A lesson shows them.
-    pub has_details: bool,
     /// Why the layout cannot change now, and how many changes are queued.
     pub note: String,
     /// Why the last change failed.

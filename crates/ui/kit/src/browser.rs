@@ -111,7 +111,9 @@ pub fn is_input() -> bool {
 /// The text beside the stage and the node's panel begin at their beginning.
 pub fn to_top() {
     let columns = document().and_then(|document| {
-        document.query_selector_all(".lead, .insp, .lesson-body, .lesson-text, .task-brief").ok()
+        document
+            .query_selector_all(".lead, .card-body, .insp, .lesson-body, .lesson-text, .task-brief")
+            .ok()
     });
     let Some(columns) = columns else { return };
     let all = (0..columns.length()).filter_map(|nth| columns.item(nth)?.dyn_into::<Element>().ok());

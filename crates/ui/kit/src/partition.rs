@@ -125,9 +125,7 @@ pub fn PartitionNoteView(PartitionNoteProps { note, on_msg }: &PartitionNoteProp
                 // Above all that changes while nodes are marked: a button that is aimed at stays.
                 <div class="row-of">{ for acts }</div>
                 if !note.past.is_empty() { <p class="why">{ &note.past }</p> }
-                <p class="who" role="status" id="partition-who">{ &note.who }</p>
-                <p class="why">{ &note.text }<span class="keys">{ " " }{ &note.keys }</span></p>
-                { choices(note, on_msg) }
+                { editor(note, on_msg) }
             </section>
         };
     }
@@ -146,6 +144,18 @@ pub fn PartitionNoteView(PartitionNoteProps { note, on_msg }: &PartitionNoteProp
                 </div>
             }) }
         </section>
+    }
+}
+
+/// The selected nodes, how to select others, and the kind of fault.
+#[doc(hidden)]
+pub fn editor(note: &PartitionNote, on_msg: &Callback<Msg>) -> Html {
+    html! {
+        <>
+            <p class="who" role="status" id="partition-who">{ &note.who }</p>
+            <p class="why">{ &note.text }<span class="keys">{ " " }{ &note.keys }</span></p>
+            { choices(note, on_msg) }
+        </>
     }
 }
 

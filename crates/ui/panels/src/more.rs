@@ -4,9 +4,7 @@ use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
-use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::application::ApplicationMsg;
 use slotlab_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use slotlab_protocol::msg::course::CourseMsg;
 use slotlab_protocol::page::{ConsoleTab, Dialog, Panel, Theme, Topic};
@@ -14,7 +12,7 @@ use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::navigation::NavigationView;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::ChoiceSelect;
-use slotlab_ui_kit::internal::{ControlIcon, ShowCommands, use_dispatch};
+use slotlab_ui_kit::internal::{ControlIcon, ShowCommands};
 use yew::prelude::*;
 
 /// Properties of [`More`].
@@ -49,11 +47,15 @@ pub fn More(MoreProps { framed, navigation, lang, theme, on_msg }: &MoreProps) -
     };
     let topic = |icon: Icon, topic: Topic| row(icon, topic.label(), Msg::Topic(topic));
     let dialog = |icon: Icon, id: &str, dialog: Dialog| row(icon, id, Msg::Dialog(Some(dialog)));
-    let dispatch = use_dispatch(on_msg);
-    let show_client = move |_| {
-        dispatch.emit(Msg::Dialog(None).into());
-        dispatch.emit(Message::Application(ApplicationMsg::Show(true)));
+    // The style sheet hides it where the header has room for its own button.
+    let also_in_header = |icon: Icon, id: &str, dialog: Dialog| {
+        html! {
+            <button class="btn in-header" onclick={leave(on_msg, Msg::Dialog(Some(dialog)))}>
+                <IconView {icon} />{ word(*lang, id) }
+            </button>
+        }
     };
+    let has_topics = navigation.iter().any(|it| it.has_topics);
     let create_steps = Msg::Build(BuildMsg::Steps(CreateStepsMsg::OfLab(String::new())));
     html! {
         <DialogFrame name="more" title={word(*lang, "more-title")} lang={*lang} {close} {on_msg}>
@@ -63,23 +65,22 @@ pub fn More(MoreProps { framed, navigation, lang, theme, on_msg }: &MoreProps) -
                 { row(Icon::Layers, "console-log", Msg::Console(ConsoleTab::Log)) }
                 <button class="btn to-console" onclick={leave(on_msg, Msg::Console(ConsoleTab::Cli))}><IconView icon={Icon::Play} />{ word(*lang, "more-console") }</button>
                 { row(Icon::Eye, "more-node", Msg::Panel(Panel::Node)) }
-                { dialog(Icon::Share, "share", Dialog::Share) }
-                if !*framed {
-                    <button class="btn" onclick={show_client}><IconView icon={Icon::Feed} />{ word(*lang, "more-client") }</button>
-                }
+                { also_in_header(Icon::Share, "share", Dialog::Share) }
                 { for navigation.iter().map(|it| server(&it.servers, *lang, on_msg)) }
             </div>
             <h3>{ word(*lang, "more-explore") }</h3>
             <div class="more-group">
                 if !*framed { { row(Icon::Play, "more-tour", Msg::Steps(true)) } }
-                // The bar leaves the topic that an embed opens with, and these lead back to it.
-                if !*framed || navigation.iter().any(|it| it.has_topics) {
+                if !*framed || has_topics {
                     { topic(Icon::Lens, Topic::Hash) }
-                    { topic(Icon::Plus, Topic::Build) }
                     { row(Icon::Next, "more-create-steps", create_steps) }
+                }
+                // New… and What if… lead there too, but an embed may lack their tabs.
+                if *framed && has_topics {
+                    { topic(Icon::Plus, Topic::Build) }
                     { topic(Icon::Warning, Topic::WhatIf) }
                 }
-                { dialog(Icon::Book, "lesson-title", Dialog::Lessons) }
+                { also_in_header(Icon::Book, "lesson-title", Dialog::Lessons) }
                 if !*framed {
                     <button class="btn" onclick={leave(on_msg, CourseMsg::Challenges.into())}>{ ControlIcon::Star.view() }{ word(*lang, "challenges-title") }</button>
                     { dialog(Icon::Board, "desk-open", Dialog::Desk) }

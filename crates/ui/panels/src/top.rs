@@ -1,4 +1,4 @@
-//! The top bar: the lab, the state of the cluster, undo, lessons, language and More.
+//! The top bar: the lab, the state of the cluster, undo, lessons, sharing, language and More.
 
 use crate::icon::{Icon, IconView};
 use crate::lab_store::LabButton;
@@ -9,14 +9,13 @@ use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::diagnosis::DiagnosisMessage;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
-use slotlab_protocol::msg::course::CourseMsg;
 use slotlab_protocol::page::{Dialog, Panels, Theme};
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::lab_store::LabMenu;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_protocol::view::top::Top;
 use slotlab_protocol::view::undo::Undo;
-use slotlab_ui_kit::internal::{ControlIcon, use_context_parts, use_dispatch};
+use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
 use yew::prelude::*;
 
 /// Properties of [`TopBar`].
@@ -71,14 +70,11 @@ pub fn TopBar(props: &TopBarProps) -> Html {
             <nav aria-label={say("panels")}>
                 <UndoButton undo={undo.clone()} lang={*lang} {on_msg} />
                 if !*framed {
-                    <button class="btn bare to-challenges" title={say("challenges-title")} onclick={on_msg.reform(|_| Msg::from(CourseMsg::Challenges))}>
-                        { ControlIcon::Star.view() }<span>{ say("challenges-title") }</span>
-                    </button>
-                    <button class="btn bare to-teachers" title={say("desk-open")} onclick={dialog(Dialog::Desk)}>
-                        <IconView icon={Icon::Board} /><span>{ say("desk-open") }</span>
-                    </button>
                     <button class="btn bare to-lessons" title={say("lesson-title")} onclick={dialog(Dialog::Lessons)}>
                         <IconView icon={Icon::Book} /><span>{ say("lesson-title") }</span>
+                    </button>
+                    <button class="btn bare to-share" title={say("share")} onclick={dialog(Dialog::Share)}>
+                        <IconView icon={Icon::Share} /><span>{ say("share") }</span>
                     </button>
                 }
                 if *framed {

@@ -10,6 +10,10 @@ use slotlab_protocol::view::outline::Outline;
 use slotlab_ui_dialogs::help::Help;
 use slotlab_ui_kit::internal;
 use slotlab_ui_panels::inspector::InspectorView;
+use slotlab_ui_panels::toast::ToastView;
+use slotlab_ui_story::chapters::ChapterRow;
+use slotlab_ui_story::lead::{Lead, LeadProps};
+use slotlab_ui_story::tour_bar::TourBar;
 use yew::prelude::*;
 
 /// Properties of [`Screen`].
@@ -43,10 +47,47 @@ pub fn Screen(props: &ScreenProps) -> Html {
 fn replacements(parts: &internal::Parts, on_msg: &Callback<Msg>) -> Replacements {
     let Outline { lang, open, dialog, .. } = *parts.outline;
     Replacements {
+        column: parts.what_if.is_none().then(|| column(parts, on_msg)),
+        toolbar: Some(layout::lab_actions(parts, on_msg)),
         inspector: Some(html! {
             <InspectorView open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
         }),
         dialog: (dialog == Some(Dialog::Help))
             .then(|| html! { <Help {lang} deeds={&parts.deeds} {on_msg} /> }),
+    }
+}
+
+fn column(parts: &internal::Parts, on_msg: &Callback<Msg>) -> Html {
+    let lang = parts.outline.lang;
+    html! {
+        <>
+            <Lead ..lead_props(parts, on_msg) />
+            <ChapterRow chapters={&parts.chapters} bar={parts.moment.bar} {lang} {on_msg} />
+            <ToastView undo={&parts.undo} {on_msg} />
+            <TourBar is_narrating={parts.telling.is_some()} {lang} {on_msg} />
+        </>
+    }
+}
+
+fn lead_props(parts: &internal::Parts, on_msg: &Callback<Msg>) -> LeadProps {
+    let article = parts.outline.article.as_ref();
+    LeadProps {
+        task: article.map(|article| article.task.clone()),
+        drafting: parts.outline.drafting,
+        has_assignment: parts.outline.has_assignment,
+        class: parts.class.clone(),
+        hashing: Some(parts.hashing.clone()),
+        builder: Some(parts.builder.clone()),
+        hints: Some(parts.hints.clone()),
+        pace: parts.navigation.pace.filter(|_| parts.screen.is_saved),
+        guest: parts.guest.clone(),
+        advice: parts.advice.clone(),
+        telling: parts.telling.clone(),
+        card: parts.card.clone(),
+        steps: parts.steps.clone(),
+        partition: parts.partition.clone(),
+        caption: parts.caption.clone(),
+        lang: parts.outline.lang,
+        on_msg: on_msg.clone(),
     }
 }

@@ -26,11 +26,12 @@ pub(super) fn Bar(BarProps { tabs, open, lang, on_msg }: &BarProps) -> Html {
     let on_open = use_dispatch(on_msg).reform(|tab| Message::Bar(BarMessage::Open(tab)));
     let tabs: Vec<ControlTab> = tabs.iter().collect();
     let button = |tab: ControlTab| {
-        let (icon, label) = match tab {
-            ControlTab::Nodes => (ControlIcon::Nodes, "bar-nodes"),
-            ControlTab::Keys => (ControlIcon::Key, "bar-keys"),
-            ControlTab::Failures => (ControlIcon::Bolt, "bar-failures"),
+        let icon = match tab {
+            ControlTab::Nodes => ControlIcon::Nodes,
+            ControlTab::Keys => ControlIcon::Key,
+            ControlTab::Failures => ControlIcon::Bolt,
         };
+        let label = tab.label();
         let Some(index) = tabs.iter().position(|it| *it == tab) else {
             return html! {
                 <button role="tab" aria-selected="false" disabled=true title={word(*lang, "bar-tab-unavailable")}>{ icon.view() }{ word(*lang, label) }</button>

@@ -14,6 +14,7 @@ use slotlab_protocol::say::{Lang, text, word};
 use slotlab_protocol::view::embed::EmbedView;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_protocol::view::reel::Reel;
+use slotlab_ui_kit::internal::{ActionButton, use_context_parts};
 use yew::prelude::*;
 
 /// Properties of [`EmbedDialog`].
@@ -85,7 +86,7 @@ struct ChoicesProps {
 /// reason but an answer, it would take back the letters that are not answered yet.
 #[component]
 fn Choices(ChoicesProps { embed, lang, on_msg }: &ChoicesProps) -> Html {
-    let lang = *lang;
+    let (lang, tabs) = (*lang, use_context_parts().embed_tabs);
     let press = |choice: &Choice| {
         let msg = choice.msg.clone();
         sometimes(on_msg, move |_: MouseEvent| msg.clone())
@@ -124,6 +125,12 @@ fn Choices(ChoicesProps { embed, lang, on_msg }: &ChoicesProps) -> Html {
                     <button class="switch" role="switch" aria-checked={one.on.to_string()} onclick={press(one)}><i />{ &one.label }</button>
                 }) }
             </div>
+            if !tabs.is_empty() {
+                <b>{ word(lang, "embed-tabs") }</b>
+                <div class="seg" role="group" aria-label={word(lang, "embed-tabs")}>
+                    { for tabs.iter().map(|it| html! { <ActionButton button={it.clone()} is_toggle=true {on_msg} /> }) }
+                </div>
+            }
             { for embed.rows.iter().skip(1).map(row) }
         </div>
     }

@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 /// The library picker beside the narration, while the panel is closed.
 #[inline(never)]
-pub(crate) fn picker(
+pub fn picker(
     libraries: &[Choice],
     lang: Lang,
     on_msg: &Callback<Msg>,

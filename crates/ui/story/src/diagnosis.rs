@@ -1,4 +1,4 @@
-//! The card "Why is it down?", and the preview of the selected remedy. No part of the API.
+//! The whole diagnosis "Why is it down?", in a lesson and in the card's Details. No part of the API.
 
 use crate::browser;
 use crate::icon::{Icon, IconView};
@@ -6,8 +6,7 @@ use slotlab_protocol::effect::Effect;
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::button::Button;
 use slotlab_protocol::internal::diagnosis::{
-    CardView, DiagnosisMessage, EvidenceView, FindingView, Preview, RemediesView, RemedyResult,
-    RemedyRow,
+    CardView, DiagnosisMessage, EvidenceView, FindingView, RemediesView, RemedyResult, RemedyRow,
 };
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::Dialog;
@@ -144,21 +143,10 @@ impl Card<'_> {
 
     fn row(&self, view: &RemediesView, row: &RemedyRow) -> Html {
         let is_selected = view.selected == Some(row.id);
-        let (class, icon) = match row.result {
-            RemedyResult::Trying => ("is-trying", None),
-            RemedyResult::Works => ("is-passing", Some(Icon::Check)),
-            RemedyResult::Doubtful => ("is-doubtful", Some(Icon::Warning)),
-            RemedyResult::Fails => ("is-failing", Some(Icon::Cross)),
-        };
+        let commands = html! { if is_selected && !view.commands.is_empty() { <pre>{ view.commands.join("\n") }</pre> } };
         html! {
             <li key={row.id} id={row_id(row.id)} role="option" aria-selected={is_selected.to_string()} onclick={self.press(DiagnosisMessage::Select(row.id))}>
-                <div class={classes!("remedy", class)} id={is_selected.then_some("selected-remedy")}>
-                    <i>if let Some(icon) = icon { <IconView {icon} /> }</i>
-                    <b>{ &row.title }</b><em>{ &row.label }</em>
-                    <p>{ row.details.join(" ") }</p>
-                    if is_selected && !view.commands.is_empty() { <pre>{ view.commands.join("\n") }</pre> }
-                </div>
-                if let Some(it) = view.preview.as_ref().filter(|_| is_selected) { { preview(it, self.lang) } }
+                <div id={is_selected.then_some("selected-remedy")}>{ remedy(row, commands) }</div>
             </li>
         }
     }
@@ -184,6 +172,24 @@ impl Card<'_> {
     }
 }
 
+/// A remedy with its result and its assumptions.
+pub fn remedy(row: &RemedyRow, commands: Html) -> Html {
+    let (class, icon) = match row.result {
+        RemedyResult::Trying => ("is-trying", None),
+        RemedyResult::Works => ("is-passing", Some(Icon::Check)),
+        RemedyResult::Doubtful => ("is-doubtful", Some(Icon::Warning)),
+        RemedyResult::Fails => ("is-failing", Some(Icon::Cross)),
+    };
+    html! {
+        <div class={classes!("remedy", class)}>
+            <i>if let Some(icon) = icon { <IconView {icon} /> }</i>
+            <b>{ &row.title }</b><em>{ &row.label }</em>
+            <p>{ row.details.join(" ") }</p>
+            { commands }
+        </div>
+    }
+}
+
 fn row_id(id: u32) -> String {
     format!("remedy-{id}")
 }
@@ -204,19 +210,4 @@ fn target(event: &KeyboardEvent, current: Option<usize>, count: usize) -> Option
     };
     event.prevent_default();
     Some(index)
-}
-
-/// The small ring. The style sheet shows it beside the stage or in the selected row.
-#[inline(never)]
-pub fn preview(view: &Preview, lang: Lang) -> Html {
-    html! {
-        <div class={classes!("on-copy", view.has_loss.then_some("has-loss"))}>
-            <small>{ word(lang, "down-on-copy") }</small><b>{ &view.title }</b>
-            <svg viewBox="-100 -100 200 200" aria-hidden="true">
-                { for view.paths.iter().map(|(class, path)| html! { <path class={class.clone()} d={path.clone()} /> }) }
-                <text>{ &view.center.0 }</text><text y="17">{ &view.center.1 }</text>
-            </svg>
-            <small>{ &view.summary }</small>
-        </div>
-    }
 }

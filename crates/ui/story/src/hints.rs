@@ -1,6 +1,5 @@
-//! What stands around the narration: notes above it, and below it the buttons that set its pace.
+//! The controls around the narration: the client's side of a partition, the pace, and the way back from a copy.
 
-use crate::term::RichText;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::NarrationPace;
 use slotlab_protocol::say::{Lang, word};
@@ -9,37 +8,36 @@ use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::{button, segment};
 use yew::prelude::*;
 
-/// Lost writes, and notes on the cluster.
-pub(crate) fn notes(hints: &Hints) -> Html {
-    html! {
-        <div class="cluster-notes">
-            if let Some(text) = &hints.lost_writes { <p class="lost" role="alert"><RichText text={text.clone()} /></p> }
-            { for hints.notes.iter().map(|text| html! { <p role="status"><RichText text={text.clone()} /></p> }) }
-        </div>
-    }
-}
-
 /// Which run of the topic "What if" this is, and the way back. Not inlined: the first screen does not need it.
 #[inline(never)]
 pub(crate) fn watching((title, back): &(String, Choice), on_msg: &Callback<Msg>) -> Html {
     html! { <div class="watching"><p>{ title }</p>{ button(back, on_msg) }</div> }
 }
 
-/// The client's side of a partition, if there is one.
+/// The client's side of a partition, if there is one, and the button that writes there.
 pub fn client_side(hints: &Hints, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    sides(&hints.sides, hints.write.as_ref(), lang, on_msg)
+}
+
+/// The client's side alone.
+pub fn side_switch(choices: &[Choice], lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    sides(choices, None, lang, on_msg)
+}
+
+fn sides(choices: &[Choice], write: Option<&Choice>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     html! {
-        if !hints.sides.is_empty() {
-            <div class={classes!("client-side", hints.write.is_some().then_some("can-write"))} role="group" aria-labelledby="client-side">
+        if !choices.is_empty() {
+            <div class="client-side" role="group" aria-labelledby="client-side">
                 <span id="client-side">{ word(lang, "hint-side") }</span>
-                <div class="seg">{ for hints.sides.iter().map(|side| segment(side, on_msg)) }</div>
-                { for hints.write.iter().map(|write| button(write, on_msg)) }
+                <div class="seg">{ for choices.iter().map(|side| segment(side, on_msg)) }</div>
+                { for write.map(|write| button(write, on_msg)) }
             </div>
         }
     }
 }
 
 /// Links to the other paces, and Next where there is no main button.
-pub(crate) fn pace_buttons(
+pub fn pace_buttons(
     pace: NarrationPace,
     has_next: bool,
     lang: Lang,

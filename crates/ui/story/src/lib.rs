@@ -5,17 +5,20 @@
 use slotlab_ui_kit::{actions, browser, focus, icon, input, partition, shared, term};
 
 mod application;
+mod banners;
 pub mod branches;
 mod builder;
-pub mod chapters;
 pub mod class;
+mod compat;
 #[doc(hidden)]
 pub mod course;
 pub mod create_steps;
 mod diagnosis;
+mod figures;
 mod hashing;
 mod hints;
-pub mod lead;
+#[doc(hidden)]
+pub mod internal;
 pub mod loupe;
 pub mod navigation;
 pub mod picker;
@@ -24,15 +27,15 @@ pub mod replay;
 pub mod runs;
 pub mod speed;
 pub mod status;
-pub mod steps;
-pub mod story_card;
 pub mod symbol;
 pub mod telling;
 pub mod timeline;
-pub mod tour_bar;
+mod topic_text;
 pub mod track;
 pub mod transport;
 pub mod writes;
+
+pub use compat::{chapters, lead, steps, story_card, tour_bar};
 
 #[doc(hidden)]
 pub use self::branches as lanes;

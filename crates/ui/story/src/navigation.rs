@@ -58,11 +58,13 @@ fn views(navigation: &NavigationView, lang: Lang, on_msg: &Callback<Msg>) -> Htm
     let mut actions = vec![MenuAction {
         label: word(lang, "view-as-text"),
         is_checked: Some(is_text),
+        keeps_open: false,
         run: on_msg.reform(move |()| Msg::from(Navigation::AsText(!is_text))),
     }];
     actions.extend((!is_text).then(|| MenuAction {
         label: word(lang, "view-save"),
         is_checked: None,
+        keeps_open: false,
         run: Callback::from(move |()| carry::save_view(open)),
     }));
     html! { <Dropdown {picker} {actions} /> }

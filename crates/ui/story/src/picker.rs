@@ -48,6 +48,7 @@ pub(crate) struct MenuAction {
     pub(crate) label: String,
     /// None unless it is a switch.
     pub(crate) is_checked: Option<bool>,
+    pub(crate) keeps_open: bool,
     pub(crate) run: Callback<()>,
 }
 
@@ -141,7 +142,7 @@ fn List(ListProps { class, name, all, actions, on_msg, turn, button }: &ListProp
     html! {
         <div class={format!("menu {class}s")} role="menu" tabindex="-1" aria-label={name.clone()} ref={frame} {onkeydown}
             {onfocusout}>
-            { for all.iter().map(|one| {
+            <>{ for all.iter().map(|one| {
                 let (on_msg, close, msg) = (on_msg.clone(), close.clone(), one.msg.clone());
                 let onclick = Callback::from(move |_: MouseEvent| {
                     on_msg.emit(msg.clone());
@@ -153,16 +154,22 @@ fn List(ListProps { class, name, all, actions, on_msg, turn, button }: &ListProp
                         if !one.says.is_empty() { <small>{ &one.says }</small> }
                     </button>
                 }
-            }) }
+            }) }</>
             { for actions.iter().map(|it| action(it, &close)) }
         </div>
     }
 }
 
 fn action(action: &MenuAction, close: &Callback<()>) -> Html {
-    let run = action.run.clone();
+    let (run, close, keeps_open) = (action.run.clone(), close.clone(), action.keeps_open);
+    let onclick = move |_| {
+        run.emit(());
+        if !keeps_open {
+            close.emit(());
+        }
+    };
     let role = if action.is_checked.is_some() { "menuitemcheckbox" } else { "menuitem" };
     html! {
-        <button {role} aria-checked={action.is_checked.map(|it| it.to_string())} onclick={close.reform(move |_| run.emit(()))}>{ &action.label }</button>
+        <button {role} aria-checked={action.is_checked.map(|it| it.to_string())} {onclick}>{ &action.label }</button>
     }
 }

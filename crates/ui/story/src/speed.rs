@@ -1,11 +1,18 @@
 //! The speed, chosen from a list.
 
-use crate::picker::{Picker, PickerItem};
+use crate::picker::{Dropdown, MenuAction, PickerItem, PickerProps};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::speed::Tempo;
+use slotlab_protocol::msg::speed::{LADDER, Speed, Tempo};
 use slotlab_protocol::say::{Lang, text, word};
 use slotlab_protocol::view::transport;
 use yew::prelude::*;
+
+/// The speeds that the list begins with, besides Auto and the chosen one.
+const USUAL: [Speed; 3] = [
+    Speed { virtual_part: 1, wall_part: 10 },
+    Speed { virtual_part: 1, wall_part: 1 },
+    Speed { virtual_part: 5, wall_part: 1 },
+];
 
 /// Properties of [`SpeedMenu`].
 #[derive(Properties, PartialEq)]
@@ -29,6 +36,18 @@ pub fn SpeedMenu(SpeedMenuProps { tempo, lang, on_msg }: &SpeedMenuProps) -> Htm
         chosen: one == *tempo,
         msg: Msg::Tempo(one),
     };
-    let all: Vec<PickerItem> = Tempo::all().map(choice).collect();
-    html! { <Picker class="speed" {shows} {spoken} name={word(*lang, "speed")} {all} {on_msg} /> }
+    let lists_all = use_state(|| false);
+    let is_listed = |it: &Tempo| {
+        *lists_all || [Tempo::Auto, *tempo].contains(it) || USUAL.contains(&LADDER[it.rung()])
+    };
+    let all = Tempo::all().filter(is_listed).map(choice).collect();
+    let name = word(*lang, "speed");
+    let picker = PickerProps { class: "speed", shows, spoken, name, all, on_msg: on_msg.clone() };
+    let more = MenuAction {
+        label: word(*lang, "speed-more"),
+        is_checked: Some(*lists_all),
+        keeps_open: true,
+        run: Callback::from(move |()| lists_all.set(!*lists_all)),
+    };
+    html! { <Dropdown {picker} actions={vec![more]} /> }
 }

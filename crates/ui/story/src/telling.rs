@@ -1,7 +1,7 @@
 //! What the director says beside the stage.
 
+use crate::figures::help;
 use crate::shared::Shared;
-use crate::story_card::help;
 use crate::term::RichText;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
@@ -31,11 +31,15 @@ pub fn TellingView(TellingProps { telling, lang, on_msg }: &TellingProps) -> Htm
             <p><RichText text={telling.says.clone()} /></p>
             if !telling.stuck.is_empty() { <p class="stuck">{ &telling.stuck }</p> }
             if let Some(on_msg) = on_msg { { help(telling.help.as_ref(), on_msg) } }
-            if !telling.voters.is_empty() {
-                <ul class="voters" aria-label={word(*lang, "voters")}>{ for telling.voters.iter().map(voter) }</ul>
-            }
+            if !telling.voters.is_empty() { { voters(&telling.voters, *lang) } }
         </article>
     }
+}
+
+/// Each master, and its answer to the candidate.
+#[doc(hidden)]
+pub fn voters(all: &[Voter], lang: Lang) -> Html {
+    html! { <ul class="voters" aria-label={word(lang, "voters")}>{ for all.iter().map(voter) }</ul> }
 }
 
 fn voter(voter: &Voter) -> Html {

@@ -63,7 +63,7 @@ pub(crate) fn offers(session: &Session) -> ApplicationOffers {
     offers
 }
 
-fn replay_button(session: &Session) -> Option<Choice> {
+pub(crate) fn replay_button(session: &Session) -> Option<Choice> {
     let run = session.run.as_ref().filter(|_| session.replays.comparison.is_none())?;
     let library = session.client().filter(|it| it.preset().measured_version.is_some());
     let stricter = || strictest(library.clone()?).filter(|it| Some(it) != library.as_ref());

@@ -5,9 +5,9 @@ pub use slotlab_protocol::view::partition::{Choice, PartitionNote};
 
 use super::partition_effects::Speaker;
 use crate::app::Session;
-use crate::app::controls::network_commands;
 use crate::app::controls::partition::{Cut, CutDirection, Harm, Scope};
 use crate::app::controls::partition_draft::{PartitionDraft, PartitionMsg};
+use crate::app::controls::{client_side, network_commands};
 use crate::app::playback::view::buttons::is_past;
 use crate::app::playback::view::time_format::seconds;
 use crate::app::run::Run;
@@ -19,7 +19,6 @@ use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::msg::Msg;
 use crate::say::{Arg, Lang, text, word};
 use crate::shapes::spec::ContainerIx;
-use crate::sim::{Action, What};
 
 /// The note, if a line is there or is being drawn.
 pub fn draw(session: &Session, members: &Members, stage: &Stage) -> Option<PartitionNote> {
@@ -167,11 +166,7 @@ fn pair(run: &Run, nodes: &[ContainerIx]) -> Option<(String, String)> {
 
 fn since(session: &Session, cut: &Cut) -> String {
     let Some(run) = &session.run else { return String::new() };
-    let made = run.log().iter().rev().find(|entry| match &entry.what {
-        What::Action(Action::Rule(rule)) => Cut::of(rule).as_ref() == Some(cut),
-        _ => false,
-    });
-    let at = made.map(|entry| seconds(run.zero(), entry.at)).unwrap_or_default();
+    let at = client_side::cut_since(run, cut).map(|at| seconds(run.zero(), at)).unwrap_or_default();
     let others = run.world().rules().filter(|rule| Cut::of(rule).is_some()).count() - 1;
     text(session.page.lang, "line-since", &[("at", at.into()), ("others", others.into())])
 }

@@ -1,7 +1,8 @@
 //! What the card "Why is it down?" shows: causes, evidence and remedies.
 
-mod preview;
 mod remedies;
+
+pub(crate) use remedies::remedy_commands;
 
 use crate::app::Session;
 use crate::app::run::Run;

@@ -1,6 +1,6 @@
 //! The list of remedies, and the commands of the selected one.
 
-use super::{address, preview};
+use super::address;
 use crate::app::Session;
 use crate::app::diagnosis::Press;
 use crate::app::diagnosis::trials::Trials;
@@ -26,7 +26,6 @@ pub(super) fn draw(session: &Session, run: &Run, trials: &Trials) -> RemediesVie
         rows,
         selected: selected.map(|it| it.id),
         commands: selected.map(|it| commands(lang, run, it)).unwrap_or_default(),
-        preview: selected.map(|it| preview::draw(lang, run, it, trials.is_outdated())),
         has_buttons: session.class.at.is_none(),
         notice: match card.press {
             Some(Press::Deferred(..)) => word(lang, "down-trying-again"),
@@ -53,6 +52,12 @@ fn row(lang: Lang, run: &Run, remedy: &Remedy, is_outdated: bool) -> RemedyRow {
         label: if is_outdated { word(lang, "remedy-label") } else { remedy.label(lang) },
         details: [vec![remedy.detail(lang, names)], remedy.assumptions(lang, names)].concat(),
     }
+}
+
+/// The real commands of a listed remedy.
+pub(crate) fn remedy_commands(session: &Session, run: &Run, id: u32) -> Vec<String> {
+    let remedy = session.diagnosis.trials.as_ref().and_then(|it| it.listed().get(id));
+    remedy.map(|it| commands(session.page.lang, run, it)).unwrap_or_default()
 }
 
 fn commands(lang: Lang, run: &Run, remedy: &Remedy) -> Vec<String> {

@@ -7,6 +7,7 @@ mod traffic;
 
 pub(crate) use add::{preview_text, result_text};
 pub(crate) use find::route;
+pub(crate) use traffic::note as traffic_note;
 
 use crate::app::Session;
 use crate::app::hashing::view::Owners;
@@ -16,6 +17,7 @@ use crate::app::run::view::server_state::Members;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::button::Button;
+use crate::protocol::internal::card::{Card, CardKind};
 use crate::protocol::internal::keys::{KeysMessage, KeysPanelView};
 use crate::say::{Lang, text};
 
@@ -29,6 +31,13 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<KeysPanelView
         sector: panel.sector.map(|(first, last)| find::sector(lang, run, first, last)),
         traffic: traffic::draw(session, run),
     })
+}
+
+/// The field reports failed writes only while the card is about something else.
+pub(crate) fn omit_failures_on(card: &Card, panel: &mut KeysPanelView) {
+    if card.kind == CardKind::Keys {
+        panel.add.failures.clear();
+    }
 }
 
 fn button(

@@ -67,11 +67,12 @@ pub(super) fn draw(session: &Session, run: &Run) -> TrafficView {
         client_settings: sections
             .has(Section::Links)
             .then(|| item("more-client", false, Message::Application(ApplicationMsg::Show(true)))),
-        note: note(lang, run),
+        // The card has it in Details.
+        note: if session.screen().follows_run { String::new() } else { note(lang, run) },
     }
 }
 
-fn note(lang: Lang, run: &Run) -> String {
+pub(crate) fn note(lang: Lang, run: &Run) -> String {
     let Some(counts) = actions::request_counts(run) else { return String::new() };
     let sentences = [
         (0 < counts.total()).then(|| counted(lang, "traffic-note-window", counts.total())),

@@ -72,10 +72,6 @@ pub fn draw(session: &Session) -> Option<Telling> {
     let chapter = *story.chapters.get(nth)?;
     with_teller(session, run, |teller| {
         let told = teller.chapter(&story, &chapter);
-        let votes =
-            matches!(chapter.kind, ChapterKind::Asks | ChapterKind::Vote | ChapterKind::Refusal(_));
-        let election =
-            story.elections.last().filter(|_| votes || chapter.kind == ChapterKind::Promoted);
         Some(Telling {
             place: place_of(session, &chapter_row::draw(session)),
             title: told.title,
@@ -83,7 +79,7 @@ pub fn draw(session: &Session) -> Option<Telling> {
             stuck: outage::cause(teller.lang, run)
                 .unwrap_or_else(|| outage::aborted(teller, &story)),
             help: help(session, run, &story),
-            voters: election.map(|election| voters(teller, election)).unwrap_or_default(),
+            voters: voters_in(teller, &story, chapter.kind),
         })
     })
 }
@@ -103,6 +99,14 @@ fn place_of(session: &Session, chapters: &Chapters) -> String {
         Some(of) if here < of => text(session.page.lang, "chapter-of", &[nth, ("of", of.into())]),
         _ => text(session.page.lang, "chapter-nth", &[nth]),
     }
+}
+
+/// Who has voted; empty unless a chapter of this kind is part of an election.
+pub(crate) fn voters_in(teller: &Teller<'_>, story: &Story, kind: ChapterKind) -> Vec<Voter> {
+    use ChapterKind::{Asks, Promoted, Refusal, Vote};
+    let election =
+        story.elections.last().filter(|_| matches!(kind, Asks | Vote | Refusal(_) | Promoted));
+    election.map(|election| voters(teller, election)).unwrap_or_default()
 }
 
 fn voters(teller: &Teller<'_>, election: &ToldElection) -> Vec<Voter> {

@@ -45,21 +45,27 @@ pub(crate) fn draw(session: &Session) -> Hints {
     let lang = session.page.lang;
     let mut hints = Hints {
         lost_writes: super::lost_writes::note(lang, run, session.what_if.watching.is_some()),
-        notes: stopped_network(lang, run)
-            .into_iter()
-            .chain(removed_node(lang, run))
-            .chain(atomic_migrations(lang, run))
-            .chain(other_version(lang, run))
-            .chain(nearest_version(session, run))
-            .chain(eviction_samples(lang, run))
-            .chain(data_removal(lang, run))
-            .chain(attached_up(lang, run))
-            .collect(),
+        notes: notes(session, run),
         watching: what_if::view::watching(session),
         ..Hints::default()
     };
     add_client_side(session, run, &mut hints);
     hints
+}
+
+/// Warnings about the last command or the setup.
+pub(crate) fn notes(session: &Session, run: &Run) -> Vec<Rich> {
+    let lang = session.page.lang;
+    stopped_network(lang, run)
+        .into_iter()
+        .chain(removed_node(lang, run))
+        .chain(atomic_migrations(lang, run))
+        .chain(other_version(lang, run))
+        .chain(nearest_version(session, run))
+        .chain(eviction_samples(lang, run))
+        .chain(data_removal(lang, run))
+        .chain(attached_up(lang, run))
+        .collect()
 }
 
 /// The first few, and an ellipsis if there are more.

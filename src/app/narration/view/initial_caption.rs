@@ -10,7 +10,7 @@ pub fn says(session: &Session) -> Option<String> {
     (run.world().now() == run.zero()).then(|| what_is_there(session.page.lang, run))
 }
 
-fn what_is_there(lang: Lang, run: &Run) -> String {
+pub(crate) fn what_is_there(lang: Lang, run: &Run) -> String {
     let nodes = || run.shown_servers().iter().filter_map(|&ix| run.world().node(ix));
     let whole = 0 < nodes().count() && nodes().all(|node| node.cluster().state_ok());
     let replicas = nodes().filter(|node| node.cluster().me().is_replica()).count();

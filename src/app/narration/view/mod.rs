@@ -8,7 +8,7 @@ pub(crate) mod hints;
 pub mod initial_caption;
 pub(crate) mod last_command;
 pub mod log_sentence;
-mod lost_writes;
+pub(crate) mod lost_writes;
 pub(crate) mod narrator;
 pub(crate) mod operation;
 pub(crate) mod outage;

@@ -126,7 +126,7 @@ fn figures(lang: Lang, run: &Run, migration: &Migration) -> Vec<(String, String)
 }
 
 /// What an operation that has ended leaves to do at the cursor, and the button for it.
-pub(super) fn warning(lang: Lang, run: &Run, operation: &Operation) -> Option<String> {
+pub(crate) fn warning(lang: Lang, run: &Run, operation: &Operation) -> Option<String> {
     let world = run.world();
     let mut masters = match &operation.kind {
         Kind::Join(_) => vec![operation.node],

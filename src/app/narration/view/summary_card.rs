@@ -22,6 +22,11 @@ use crate::words::{Slot, Time};
 /// The card of a session, if one is open.
 pub fn draw(session: &Session) -> Option<StoryCard> {
     let Beside::Card(place) = session.beside()? else { return None };
+    of(session, place)
+}
+
+/// The summary of the failure or operation with this index.
+pub(crate) fn of(session: &Session, place: usize) -> Option<StoryCard> {
     let run = session.run.as_ref()?;
     let Some(reach) = reach(run, place) else {
         let card = operation::summary(session.page.lang, run, place)?;

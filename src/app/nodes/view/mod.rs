@@ -11,15 +11,20 @@ pub(crate) mod verbs;
 use super::cluster::{self, Blocker};
 use super::request::Request;
 use crate::app::controls::drain::has_slots;
+use crate::app::run::Run;
+use crate::app::run::operations::progress::MoveProgress;
 use crate::app::run::view::server_state::Members;
 use crate::app::run::view::slot_owners;
 use crate::app::{Session, playground};
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::ControlTab;
-use crate::protocol::internal::nodes::{MastersView, NodesMessage, NodesPanelView, Role};
+use crate::protocol::internal::button::Button;
+use crate::protocol::internal::nodes::{
+    MastersView, MigrationView, NodesMessage, NodesPanelView, Role,
+};
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Topic;
-use crate::say::text;
+use crate::say::{text, word};
 use crate::shapes::spec::ContainerIx;
 use verbs::{Verbs, button};
 
@@ -37,7 +42,6 @@ fn panel(session: &Session, members: &Members) -> NodesPanelView {
         new_cluster: button(verbs.word("nodes-new"), Ok(Msg::Topic(Topic::Build).into()), None),
         move_slots: verbs
             .move_slots(session.run.as_ref().and_then(|it| cluster::entry(it.world()))),
-        has_details: session.class.at.is_none(),
         note: note(&verbs),
         error: error(&verbs),
         form: None,
@@ -48,25 +52,46 @@ fn panel(session: &Session, members: &Members) -> NodesPanelView {
     let Some(run) = &session.run else { return view };
     let has_empty_master = cluster::masters(run.world()).any(|ix| !has_slots(run.world(), ix));
     view.rebalance.is_on = has_empty_master && view.rebalance.message.is_some();
-    if matches!(verbs.blocker, Some(Blocker::Moving | Blocker::OpenSlots)) {
-        let stop = Ok(Message::Nodes(NodesMessage::Stop));
-        view.rebalance =
-            button(verbs.word("nodes-stop"), stop, choice::stop_commands(session.page.lang, run));
+    if !session.screen().follows_run {
+        view.rebalance = stop_button(session).unwrap_or(view.rebalance);
     }
-    let shards = slot_owners::of_shards(run, members, &run.world().service());
-    let hue = |ix: ContainerIx| {
-        let place = members.0.iter().position(|member| member.ix == ix);
-        slot_owners::hue(place.and_then(|place| shards[place])).to_owned()
-    };
-    let progress =
-        run.move_progress().filter(|it| it.end.is_none_or(|(at, _)| !run.has_failure_since(at)));
-    let part_began = session.class.at.as_ref().and_then(|at| Some(at.begin()?.at));
-    let progress = progress.filter(|it| it.is_active() || part_began <= Some(it.began));
+    let (hue, progress) = (hues(run, members), progress(session, run));
     view.form = session.nodes_panel.form.as_ref().map(|it| move_form::draw(&verbs, run, it));
     view.choice = choice::draw(&verbs, run);
     view.migration = progress.as_ref().and_then(|it| migration::draw(&verbs, run, it, &hue));
     view.masters = masters::draw(session, run, members, progress.as_ref(), &hue);
     view
+}
+
+/// The latest migration, unless a failure or another step of a lesson has come after it.
+pub(crate) fn migration(session: &Session, members: &Members) -> Option<MigrationView> {
+    let run = session.run.as_ref()?;
+    migration::draw(&Verbs::new(session), run, &progress(session, run)?, &hues(run, members))
+}
+
+/// Stop moving, while slots are moving or open.
+pub(crate) fn stop_button(session: &Session) -> Option<Button> {
+    let (run, lang) = (session.run.as_ref()?, session.page.lang);
+    matches!(session.layout_blocker(), Some(Blocker::Moving | Blocker::OpenSlots)).then(|| {
+        let stop = Ok(Message::Nodes(NodesMessage::Stop));
+        button(word(lang, "nodes-stop"), stop, choice::stop_commands(lang, run))
+    })
+}
+
+fn progress<'a>(session: &Session, run: &'a Run) -> Option<MoveProgress<'a>> {
+    let progress =
+        run.move_progress().filter(|it| it.end.is_none_or(|(at, _)| !run.has_failure_since(at)));
+    let part_began = session.class.at.as_ref().and_then(|at| Some(at.begin()?.at));
+    progress.filter(|it| it.is_active() || part_began <= Some(it.began))
+}
+
+/// The colour class of each node's shard.
+fn hues<'a>(run: &Run, members: &'a Members) -> impl Fn(ContainerIx) -> String + 'a {
+    let shards = slot_owners::of_shards(run, members, &run.world().service());
+    move |ix| {
+        let place = members.0.iter().position(|member| member.ix == ix);
+        slot_owners::hue(place.and_then(|place| shards[place])).to_owned()
+    }
 }
 
 /// What holds up all changes, and how many are queued.

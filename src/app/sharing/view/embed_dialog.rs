@@ -9,6 +9,9 @@ use crate::app::controls::view::partition_card::Choice;
 use crate::app::sharing::embed_options::{AUTO_HEIGHT, Embedding, LoadWhen, Pick};
 use crate::app::stage::view::drawing::Stage;
 use crate::protocol::article::{Article, Control};
+use crate::protocol::internal::Message;
+use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::internal::button::Button;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::{Dialog, Theme, Topic};
 use crate::say::{Lang, word};
@@ -44,6 +47,23 @@ pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
         warning: too_long.or(only_here).map(|id| word(lang, id)),
         moves: session.has_failure_to_animate(),
     })
+}
+
+/// A switch for each tab, while the embed has the bar. The last tab cannot be left out.
+pub(crate) fn tabs(session: &Session) -> Vec<Button> {
+    let chosen = session.embedding.as_ref().filter(|_| session.page.dialog == Some(Dialog::Embed));
+    let shown = chosen.map(|it| embed_snippets::tabs(session, &it.article)).unwrap_or_default();
+    let switch = |tab: ControlTab| {
+        let (lang, is_last) = (session.page.lang, shown == [tab]);
+        Button {
+            label: word(lang, tab.label()),
+            message: (!is_last).then_some(Message::ToggleEmbedTab(tab)),
+            is_on: shown.contains(&tab),
+            reason: if is_last { word(lang, "embed-last-tab") } else { String::new() },
+            ..Button::default()
+        }
+    };
+    ControlTab::ALL.into_iter().filter(|_| !shown.is_empty()).map(switch).collect()
 }
 
 fn choice(label: String, pick: Pick, on: bool) -> Choice {

@@ -11,6 +11,7 @@ use crate::app::sharing::embed_options::{AUTO_HEIGHT, Embedding, LoadWhen};
 use crate::app::stage::view::drawing::Stage;
 use crate::compose::labs;
 use crate::protocol::article::{Article, Control};
+use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::page::{StageKind, Topic};
 use crate::protocol::view::reel::STAGE;
 use crate::say::word;
@@ -49,6 +50,15 @@ const PLACES: [(&str, &str, Takes); 12] = [
     ("DEV", "article-dev", Takes::Pen("{% codepen https://codepen.io/YOU/pen/PEN %}")),
     ("GitHub", "article-github", Takes::Picture),
 ];
+
+/// The tabs of the embed. It has none without the controls, and a lesson chooses its own.
+pub(super) fn tabs(session: &Session, article: &Article) -> Vec<ControlTab> {
+    let has_bar = article.lesson.is_empty() && !article.without.contains(&Control::Tools);
+    ControlTab::ALL
+        .into_iter()
+        .filter(|it| has_bar && !session.omitted_embed_tabs.has(*it))
+        .collect()
+}
 
 /// What is embedded, as both an element and an address say it.
 pub(crate) struct Embedded<'a> {
@@ -101,8 +111,11 @@ impl<'a> Embedded<'a> {
             ("lesson", Some(&article.lesson)),
             ("at", ready.is_none().then_some(&article.at)),
         ];
-        let look: [(_, Option<&str>); 6] = [
+        let tabs: Vec<&str> = tabs(session, article).into_iter().map(ControlTab::name).collect();
+        let tabs = (tabs.len() < ControlTab::ALL.len()).then(|| tabs.join(","));
+        let look: [(_, Option<&str>); 7] = [
             ("controls", (!article.without.is_empty()).then_some(controls)),
+            ("tabs", tabs.as_deref()),
             ("steps", (free && !article.steps).then_some("no")),
             ("task", free.then_some(article.task.trim())),
             ("lang", article.lang.map(|lang| lang.tag())),

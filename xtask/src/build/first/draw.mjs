@@ -12,7 +12,7 @@ const WINDOWS = [[390, 844], [390, 664], [720, 480], [1366, 650], [1280, 720], [
 const LINKS = {
   home: '.map > header .ib, .challenges-header > p ~ button',
   course: '.to-lessons, .challenges-header > b + button',
-  challenges: '.to-challenges, .course-links > :first-child',
+  challenges: '.course-links > :first-child',
   step: '.course-offer, .course-outline > .pri, .course-chapter[aria-current]',
 };
 const KEY_FIELD = '#add-keys, #lesson-input input';
@@ -115,10 +115,11 @@ const open = (name, shown) => inAll(async (page) => {
 
 await noteOwners({}, '#app .stage');
 await printLayout('home');
-for (const [name, shown] of [['challenges', '.challenge-grid'], ['course', '.course-outline']]) {
+for (const [name, shown] of [['course', '.course-outline'], ['challenges', '.challenge-grid']]) {
   await open(name, shown);
   (await inAll(copy)).forEach(({ dialog }, nth) => console.log(`<template id="screen-${name}-${LANGUAGES[nth]}">${dialog}</template>`));
 }
+await open('course', '.course-outline');
 await open('step', '#lesson-input');
 const step = await pages[0].evaluate(() => new URLSearchParams(location.search).get('course'));
 await noteOwners({ lesson: step.split('.')[0] }, '#lesson-input');

@@ -94,7 +94,7 @@ async function enter(page, field, ...lines) {
  */
 function followStory(reader) {
   if (document.querySelector('[data-awaits]')) return false;
-  const [veil, term, next, end] = ['.word .veil', '.telling .term', '#app:has(.telling):not(:has(.voters)) .tour-button', '.story-card dl .link']
+  const [veil, term, next, end] = ['.word .veil', '.is-chapter .term', '.is-chapter:not(:has(.voters)) .main-action', '#app:not(:has(.key-dots.unavailable)) .is-summary']
     .map((selector) => /** @type {HTMLElement | null} */ (document.querySelector(selector)));
   if (veil) veil.click();
   else if (end) return true;
@@ -108,19 +108,20 @@ async function tour(page, { hasTouch }) {
   // A visitor who has stored only a preference also gets the tour.
   if (!hasTouch) await page.addInitScript(() => localStorage.setItem('slotlab.pace', 'quick'));
   await page.goto(address);
-  if (hasTouch) await page.locator('#app .tour-button').tap();
+  if (hasTouch) await page.locator('#app .main-action').tap();
   else await enter(page, '#cli', 'set user:1 alice');
-  await page.locator('.tour-button.danger').waitFor();
+  await page.locator('.main-action.danger').waitFor();
+  await press(page, '.to-details', '.to-details');
   await enter(page, '#cli', 'set score 42', hasTouch ? 'set 이름 철수' : 'SET cart "two apples"');
   if (!hasTouch) await enter(page, '#add-keys', '{user:1}:1..100', 'user:1..200');
   await page.locator('.stage-svg text', { hasText: /\b30\d\b/ }).first().waitFor();
   await hover(page, '[data-node]', '.client', '.key-dots', '.add-section .btn');
-  await press(page, '.tour-button.danger');
+  await press(page, '.main-action.danger');
   await page.waitForFunction(followStory, { skips: Boolean(hasTouch), terms: 3 }, { polling: 200 });
   await hover(page, '.track');
   await press(page, '#tab-keys', '#tab-failures', '.tour-close');
   await enter(page, '#cli', 'get user:3', 'get nothing');
-  await press(page, 'dl .link');
+  await press(page, '.to-details', 'dl .link', '.to-details');
   await page.locator('[data-node]').first().click();
   await page.keyboard.press('Escape');
 }
@@ -134,8 +135,8 @@ async function shortTour(page, { hasTouch }) {
   await page.addInitScript(() => localStorage.setItem('slotlab.pace', 'quick'));
   await page.goto(address);
   for (const keys of ['', 'a:1..', 'a:9..1', 'a b', '{a}:1..200', hasTouch ? 'name' : '상품:1..3000']) await page.locator('#add-keys').fill(keys);
-  await press(page, '#add-keys + button', '.tour-button.danger');
-  await page.locator('.story-card').waitFor();
+  await press(page, '#add-keys + button', '.main-action.danger');
+  await page.locator('.is-summary').waitFor();
 }
 
 /** @type {Visit} */
@@ -204,7 +205,7 @@ async function otherEntrances(page, { hasTouch }, comeBack) {
     await page.goto(`${address}?challenges`);
     await page.locator('#app .challenge-card').first().waitFor();
     await page.keyboard.press('Escape');
-    await press(page, '.tour-button', '.tour-button.danger');
+    await press(page, '.main-action', '.main-action.danger');
     await enter(page, '#cli', 'set a 1');
     await comeBack('', '.stage');
     await press(page, 'button:has-text("Lessons")', '.course-outline > .pri', '#submit-add');

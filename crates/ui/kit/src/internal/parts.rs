@@ -33,6 +33,7 @@ macro_rules! context_parts {
             $($name: $part),*;
             action_marks: Vec<internal::action_marks::ActionMark>,
             node_menu: Option<internal::node_menu::NodeMenuView>,
+            embed_tabs: Vec<internal::button::Button>,
             partition_commands: Vec<String>,
             node_drag: internal::nodes::NodeDragView,
             diagnosis: Option<internal::diagnosis::DiagnosisView>,
@@ -45,7 +46,6 @@ macro_rules! context_parts {
             classes: Option<internal::classes::ClassesView>,
             pins: Option<internal::pins::PinsView>,
             screen: internal::screen::ScreenOptions,
-            tour: Option<internal::tour::TourView>,
             data: internal::data::DataView
         }
     };

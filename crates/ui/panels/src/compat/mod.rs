@@ -2,3 +2,4 @@
 
 pub mod inspector;
 pub mod keys;
+pub(crate) mod undo_toast;

@@ -1,6 +1,5 @@
 //! The Failures panel.
 
-use super::nodes::Details;
 use crate::shared::Shared;
 use slotlab_protocol::internal::bar::{Section, Sections};
 use slotlab_protocol::internal::failures::{FailuresPanelView, FaultTarget};
@@ -9,6 +8,8 @@ use slotlab_protocol::say::{Lang, word};
 use slotlab_ui_kit::internal::{ActionButton, non_empty};
 use yew::prelude::*;
 
+const DETAILS_ID: &str = "panel-details";
+
 #[derive(Properties, PartialEq)]
 pub struct FailuresPanelProps {
     pub view: Shared<Option<FailuresPanelView>>,
@@ -16,16 +17,16 @@ pub struct FailuresPanelProps {
     pub sections: Sections,
     pub lang: Lang,
     pub on_msg: Callback<Msg>,
-    /// The card "Why is it down?".
-    pub diagnosis: Html,
-    /// The narration.
+    /// Whether it also shows its lists, as it does where there is no card.
+    #[prop_or_default]
+    pub has_lists: bool,
     #[prop_or_default]
     pub children: Html,
 }
 
 #[component]
 pub fn FailuresPanel(
-    FailuresPanelProps { view, sections, lang, on_msg, diagnosis, children }: &FailuresPanelProps,
+    FailuresPanelProps { view, sections, lang, on_msg, has_lists, children }: &FailuresPanelProps,
 ) -> Html {
     let Some(view) = &**view else { return non_empty(children.clone()) };
     html! {
@@ -36,16 +37,17 @@ pub fn FailuresPanel(
                 if sections.has(Section::Links) { <ActionButton button={view.what_if.clone()} class="btn" {on_msg} /> }
                 if sections.has(Section::Restore) { <ActionButton button={view.restore_all.clone()} class="btn" {on_msg} /> }
             </div>
-            if !view.nodes.is_empty() {
-                <div class="fault-picker" role="group" aria-label={view.fail_node.label.clone()}>{ targets(&view.nodes, on_msg) }</div>
+            if *has_lists {
+                { node_list(view, on_msg) }
+                { quick_cuts(view, *lang, on_msg) }
+                { children.clone() }
+                if !view.faults.is_empty() {
+                    <details id={DETAILS_ID} class={DETAILS_ID} ontoggle={|_| crate::browser::scroll_to(DETAILS_ID, true)}>
+                        <summary>{ word(*lang, "deeds-details") }</summary>
+                        { fault_list(view, *lang, on_msg) }
+                    </details>
+                }
             }
-            if !view.quick_cuts.is_empty() {
-                <div class="quick-cuts"><span>{ word(*lang, "failures-quick-cut") }</span>{ targets(&view.quick_cuts, on_msg) }</div>
-            }
-            { diagnosis.clone() }
-            { children.clone() }
-            if !view.faults.is_empty() { { faults(view, *lang, on_msg) } }
-            if view.faults.is_empty() && view.nodes.is_empty() && sections.has(Section::Links) { <p class="no-faults">{ word(*lang, "failures-none") }</p> }
         </div>
     }
 }
@@ -60,14 +62,33 @@ fn targets(targets: &[FaultTarget], on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-fn faults(view: &FailuresPanelView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+/// The nodes, while "Fail a node…" is open.
+pub fn node_list(view: &FailuresPanelView, on_msg: &Callback<Msg>) -> Html {
     html! {
-        <Details class="active-faults" {lang}>
-            <ul aria-label={word(lang, "failures-active")}>
+        if !view.nodes.is_empty() {
+            <div class="fault-picker" role="group" aria-label={view.fail_node.label.clone()}>{ targets(&view.nodes, on_msg) }</div>
+        }
+    }
+}
+
+/// The masters that one press cuts off, while a partition is drawn.
+pub fn quick_cuts(view: &FailuresPanelView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    html! {
+        if !view.quick_cuts.is_empty() {
+            <div class="quick-cuts"><span>{ word(lang, "failures-quick-cut") }</span>{ targets(&view.quick_cuts, on_msg) }</div>
+        }
+    }
+}
+
+/// The active faults, each with the button that ends it.
+pub fn fault_list(view: &FailuresPanelView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    html! {
+        if !view.faults.is_empty() {
+            <ul class="active-faults" aria-label={word(lang, "failures-active")}>
                 { for view.faults.iter().map(|it| html! {
                     <li><span>{ &it.text }</span><ActionButton button={it.restore.clone()} class="btn" {on_msg} /></li>
                 }) }
             </ul>
-        </Details>
+        }
     }
 }

@@ -8,8 +8,8 @@ pub(crate) mod node_keys;
 mod nodes;
 mod pins;
 
-pub use failures::FailuresPanel;
+pub use failures::{FailuresPanel, fault_list, node_list, quick_cuts};
 pub use inspector::InspectorPanel;
 pub use keys::KeysPanel;
-pub use nodes::NodesPanel;
+pub use nodes::{NodesPanel, comparison, masters, move_fields};
 pub use pins::PinStrip;

@@ -46,13 +46,13 @@ fn panel(parts: &Parts, open: ControlTab, on_msg: &Callback<Msg>) -> Html {
     let (lang, has_tabs) = (parts.outline.lang, 1 < tabs.iter().count());
     let panel = match open {
         ControlTab::Nodes => {
-            html! { <NodesPanel view={&parts.nodes_panel} {sections} {lang} {on_msg} /> }
+            html! { <NodesPanel view={&parts.nodes_panel} has_results=true {sections} {lang} {on_msg} /> }
         }
         ControlTab::Keys => {
-            html! { <KeysPanel view={&parts.keys_panel} {sections} {lang} {on_msg} /> }
+            html! { <KeysPanel view={&parts.keys_panel} has_list=true {sections} {lang} {on_msg} /> }
         }
         ControlTab::Failures => html! {
-            <FailuresPanel view={&parts.failures_panel} diagnosis={Html::default()} {sections} {lang} {on_msg}>
+            <FailuresPanel view={&parts.failures_panel} has_lists=true {sections} {lang} {on_msg}>
                 { partition(parts, on_msg) }
             </FailuresPanel>
         },

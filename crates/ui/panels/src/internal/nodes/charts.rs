@@ -19,7 +19,8 @@ fn length(percent: u8) -> String {
     format!("{percent}%")
 }
 
-pub(super) fn comparison(view: &Comparison) -> Html {
+/// The keys that move with slots, against hash mod N.
+pub fn comparison(view: &Comparison) -> Html {
     html! {
         <section class="move-comparison">
             <div class="panel-heading"><h2>{ &view.title }</h2><small>{ &view.total }</small></div>

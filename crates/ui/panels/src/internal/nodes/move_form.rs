@@ -15,6 +15,21 @@ pub(super) fn view(
     dispatch: &Callback<Message>,
     on_msg: &Callback<Msg>,
 ) -> Html {
+    let close = dispatch.reform(|_| Message::Nodes(NodesMessage::CloseForm));
+    html! {
+        <section class="nodes-card" aria-labelledby="move-title" onkeydown={on_key("Escape", NodesMessage::CloseForm, dispatch)}>
+            <h2 id="move-title">{ word(lang, "nodes-form-title") }</h2>
+            { fields(form, lang, dispatch) }
+            <div class="panel-row">
+                <ActionButton button={form.submit.clone()} class="btn pri" {on_msg} />
+                <button class="btn" onclick={close}>{ word(lang, "nodes-cancel") }</button>
+            </div>
+        </section>
+    }
+}
+
+/// The form without its title and its buttons.
+pub fn fields(form: &MoveFormView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let send = dispatch.reform(Message::Nodes);
     let submit = on_key("Enter", NodesMessage::SubmitForm, dispatch);
     let cancel = on_key("Escape", NodesMessage::CloseForm, dispatch);
@@ -41,8 +56,7 @@ pub(super) fn view(
     };
     let is_key_by_key = form.is_key_by_key;
     html! {
-        <section class="nodes-card" aria-labelledby="move-title" onkeydown={cancel}>
-            <h2 id="move-title">{ word(lang, "nodes-form-title") }</h2>
+        <div class="move-form" onkeydown={cancel}>
             <div class="move-fields">
                 { field("move-first", "nodes-form-first", &form.first, form.is_first_invalid, NodesMessage::SetFirst) }
                 { field("move-last", "nodes-form-last", &form.last, form.is_last_invalid, NodesMessage::SetLast) }
@@ -62,11 +76,7 @@ pub(super) fn view(
                 onclick={send.reform(move |_| NodesMessage::SetKeyByKey(!is_key_by_key))}>
                 <span>{ word(lang, "nodes-key-by-key") }</span><i />
             </button>
-            <div class="panel-row">
-                <ActionButton button={form.submit.clone()} class="btn pri" {on_msg} />
-                <button class="btn" onclick={send.reform(|_| NodesMessage::CloseForm)}>{ word(lang, "nodes-cancel") }</button>
-            </div>
-        </section>
+        </div>
     }
 }
 

@@ -1,28 +1,24 @@
 //! The text beside the stage. It says one thing at a time: what matters most now.
 
-#[doc(hidden)]
-pub mod internal;
-
 use crate::actions::Rows;
+use crate::banners::BannerSource;
 use crate::builder::Builder;
 use crate::class::ClassPanel;
-use crate::course::{ChallengeLinks, CourseOffer};
+use crate::course::CourseOffer;
 use crate::diagnosis::DiagnosisCard;
 use crate::hashing::HashSteps;
-use crate::hints::{client_side, notes, pace_buttons, watching};
-use crate::icon::{Icon, IconView};
+use crate::hints::{client_side, pace_buttons};
 use crate::partition::PartitionNoteView;
 use crate::shared::Shared;
 use crate::status::Status;
 use crate::steps::{NextStep, StepsList};
 use crate::story_card::StoryCardView;
 use crate::telling::TellingView;
+use crate::term::RichText;
 use crate::{application, browser};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::author::Draw;
-use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
-use slotlab_protocol::page::{Dialog, NarrationPace};
+use slotlab_protocol::page::NarrationPace;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::actions::Advice;
 use slotlab_protocol::view::builder::BuildView;
@@ -35,7 +31,6 @@ use slotlab_protocol::view::share::GuestCard;
 use slotlab_protocol::view::steps::StepsView;
 use slotlab_protocol::view::story_card::StoryCard;
 use slotlab_protocol::view::telling::Telling;
-use slotlab_ui_kit::choice::button;
 use slotlab_ui_kit::internal::{ContextParts, use_context_parts, use_dispatch};
 use yew::prelude::*;
 
@@ -159,24 +154,25 @@ fn shown_hints(props: &LeadProps) -> Option<&Hints> {
     props.hints.as_deref().filter(|_| hash_view(props).is_none())
 }
 
-/// Whose lab this is, and the ways back from it.
 fn banners(props: &LeadProps, context: &ContextParts, dispatch: &Callback<Message>) -> Html {
-    let (LeadProps { task, guest, lang, on_msg, .. }, hints) = (props, shown_hints(props));
+    let banners = BannerSource {
+        task: props.task.as_deref(),
+        guest: &props.guest,
+        hints: shown_hints(props),
+        has_assignment: props.has_assignment,
+        is_drafting: props.drafting,
+        lang: props.lang,
+    };
+    banners.view(context, &props.on_msg, dispatch)
+}
+
+/// Lost writes, and notes on the cluster.
+fn notes(hints: &Hints) -> Html {
     html! {
-        <>
-            if let Some(task) = task.as_ref().filter(|task| !task.is_empty()) {
-                <p class="task">{ task }</p>
-            }
-            { greeting(guest, *lang, on_msg) }
-            { for context.feedback.watched.iter().map(|it| slotlab_ui_kit::task_feedback::task_card(it, *lang, on_msg)) }
-            { for hints.and_then(|hints| hints.watching.as_ref()).map(|it| watching(it, on_msg)) }
-            if props.has_assignment { { back_to_assignment(*lang, on_msg) } }
-            if context.lesson.can_return { { crate::class::return_button(*lang, dispatch) } }
-            if props.drafting {
-                <p><button class="btn" onclick={on_msg.reform(|_| Msg::Author(Draw::Open))}>{ word(*lang, "author-back") }</button></p>
-            }
-            if let Some(offer) = &context.offers.on_new_version { <p class="version-offer">{ button(offer, on_msg) }</p> }
-        </>
+        <div class="cluster-notes">
+            if let Some(text) = &hints.lost_writes { <p class="lost" role="alert"><RichText text={text.clone()} /></p> }
+            { for hints.notes.iter().map(|text| html! { <p role="status"><RichText text={text.clone()} /></p> }) }
+        </div>
     }
 }
 
@@ -199,8 +195,7 @@ fn advice_and_notes(props: &LeadProps) -> Html {
 /// The one thing that matters most now.
 fn story(props: &LeadProps, context: &ContextParts, dispatch: &Callback<Message>) -> Html {
     let LeadProps { advice, telling, card, steps, partition, lang, on_msg, .. } = props;
-    // The playground pins the step below the column.
-    let steps = steps.as_ref().filter(|_| context.tour.is_none());
+    let steps = steps.as_ref();
     let (hashing, draws, hints) = (hash_view(props), drawing_note(props), shown_hints(props));
     html! {
         <>
@@ -228,17 +223,9 @@ fn story(props: &LeadProps, context: &ContextParts, dispatch: &Callback<Message>
     }
 }
 
-/// Not inlined, so that it stays out of the code that the first screen needs.
-#[inline(never)]
-fn back_to_assignment(lang: Lang, on_msg: &Callback<Msg>) -> Html {
-    let onclick = on_msg.reform(|_| Msg::Class(ClassMsg::Assignment(AssignmentMsg::List)));
-    html! { <p class="to-assignment"><button class="btn" {onclick}>{ word(lang, "assignment-back") }</button></p> }
-}
-
-/// While nothing else asks for attention. A finished tour makes the offer with its main button.
+/// While nothing else asks for attention.
 fn offers_course(props: &LeadProps, context: &ContextParts) -> bool {
     context.playground.is_some()
-        && context.tour.iter().all(|it| !it.is_done)
         && context.application.is_none()
         && props.hashing.as_deref().is_none_or(Option::is_none)
         && props.telling.is_none()
@@ -274,26 +261,4 @@ fn subject(
     let line = partition.iter().map(|_| "line".to_owned());
     let calm = line.chain(steps.iter().map(|steps| steps.nth.clone()));
     told.chain(calm).next().unwrap_or_default()
-}
-
-/// That somebody else's lab is open, and the way back to one's own.
-fn greeting(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
-    let Some((card, says)) = guest.as_ref().and_then(|card| Some((card, card.greeting.as_ref()?)))
-    else {
-        return html! {};
-    };
-    html! {
-        <div class="greeting" role="status">
-            <p>{ says }</p>
-            <ChallengeLinks {lang} {on_msg} />
-            if card.is_hand_in {
-                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Dialog(Some(Dialog::Desk)))}>{ word(lang, "guest-to-desk") }</button>
-            }
-            if let Some(back) = card.back.clone() {
-                <button class="btn" onclick={on_msg.reform(move |_: MouseEvent| back.clone())}>{ word(lang, "guest-back") }</button>
-            }
-            <button class="ib" aria-label={word(lang, "close")} title={word(lang, "close")}
-                onclick={on_msg.reform(|_: MouseEvent| Msg::Greeted)}><IconView icon={Icon::Cross} /></button>
-        </div>
-    }
 }

@@ -1,4 +1,4 @@
-//! A tour as a list, for articles: a sentence, the steps, and a button for the next one. The playground has `tour_bar`.
+//! A tour as a list, for articles: a sentence, the steps, and a button for the next one.
 
 use crate::browser;
 use crate::icon::{Icon, IconView};

@@ -1,0 +1,177 @@
+//! The one card in the column.
+
+mod details;
+
+use crate::browser;
+use crate::term::RichText;
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::card::{
+    ActionStyle, Block, CARD_ID, Card, CardAction, CardKind, CardMessage,
+};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::internal::{ActionButton, Parts, use_dispatch};
+use slotlab_ui_kit::partition;
+use slotlab_ui_panels::internal as panels;
+use slotlab_ui_story::internal as story;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct CardProps {
+    pub(super) parts: Parts,
+    pub(super) on_msg: Callback<Msg>,
+}
+
+#[component]
+pub(super) fn CardView(CardProps { parts, on_msg }: &CardProps) -> Html {
+    let dispatch = use_dispatch(on_msg);
+    let was_pressed = use_focus_kept();
+    let is_open = parts.main_card.iter().any(|it| it.details.is_some());
+    use_effect_with((parts.main_card.as_ref().map(|it| it.kind), is_open), |_| browser::to_top());
+    let Some(card) = &*parts.main_card else { return Html::from("") };
+    let lang = parts.outline.lang;
+    let class = classes!(
+        "run-card",
+        card.kind.class(),
+        card.is_tour.then_some("is-tour"),
+        is_open.then_some("is-open")
+    );
+    // The diagnosis in Details lists every remedy, with its own buttons.
+    let is_replaced = is_open && card.kind == CardKind::Diagnosis;
+    html! {
+        <section id={CARD_ID} {class} tabindex="-1" aria-labelledby="card-title" onclick={was_pressed}>
+            { header(card, lang, &dispatch) }
+            <div class="card-body" tabindex={is_open.then_some("0")}>
+                if !is_replaced {
+                    if !card.text.0.is_empty() { <p class="card-text"><RichText text={card.text.clone()} /></p> }
+                    if let Some(it) = &card.block { <div class="card-block">{ block(it, parts, on_msg, &dispatch) }</div> }
+                }
+                <>{ for card.notes.iter().map(|it| html! { <p class="card-note"><RichText text={it.clone()} /></p> }) }</>
+                if let Some(it) = &card.details { { details::view(card, it, parts, on_msg, &dispatch) } }
+            </div>
+            if !is_replaced && !card.actions.is_empty() {
+                <div class="card-actions">{ for card.actions.iter().enumerate().map(|it| action(it, on_msg)) }</div>
+            }
+        </section>
+    }
+}
+
+/// When a pressed button disappears, the card takes the focus. Returns the handler that notes a press.
+#[hook]
+fn use_focus_kept() -> Callback<MouseEvent> {
+    let was_pressed = use_mut_ref(|| false);
+    use_effect({
+        let was_pressed = was_pressed.clone();
+        move || {
+            if *was_pressed.borrow() && browser::is_on("body") && !browser::is_bystander() {
+                browser::focus_on("#card");
+            }
+            if !browser::is_on("#card *") {
+                was_pressed.replace(false);
+            }
+        }
+    });
+    Callback::from(move |_| _ = was_pressed.replace(true))
+}
+
+fn header(card: &Card, lang: Lang, dispatch: &Callback<Message>) -> Html {
+    let is_open = card.details.is_some();
+    let toggle = dispatch.reform(move |_| Message::Card(CardMessage::ShowDetails(!is_open)));
+    let close = word(lang, "steps-close");
+    html! {
+        <header>
+            if !card.label.is_empty() { <p class="card-label">{ &card.label }</p> }
+            <h2 id="card-title">{ &card.title }</h2>
+            if card.kind != CardKind::Editor {
+                <button class="link to-details" aria-expanded={is_open.to_string()} onclick={toggle}>
+                    { word(lang, if is_open { "card-back" } else { "deeds-details" }) }
+                </button>
+            }
+            if card.is_tour {
+                <button class="ib tour-close" aria-label={close.clone()} title={close}
+                    onclick={dispatch.reform(|_| Msg::Steps(false).into())}><IconView icon={Icon::Cross} /></button>
+            }
+        </header>
+    }
+}
+
+fn block(
+    block: &Block,
+    parts: &Parts,
+    on_msg: &Callback<Msg>,
+    dispatch: &Callback<Message>,
+) -> Html {
+    let lang = parts.outline.lang;
+    match block {
+        Block::Paragraph(text) => html! { <p>{ text }</p> },
+        Block::Timings(rows) => html! {
+            <dl class="timings">{ for rows.iter().map(|(label, time)| html! { <div><dt>{ label }</dt><dd>{ time }</dd></div> }) }</dl>
+        },
+        Block::Voters(voters) => story::voters(voters, lang),
+        Block::Comparison(view) => panels::comparison(view),
+        Block::Remedy(row) => story::remedy(row, Html::default()),
+        Block::Choices(buttons) => html! {
+            <div class="key-chips">{ for buttons.iter().map(|it| html! { <ActionButton button={it.clone()} class="chip" {on_msg} /> }) }</div>
+        },
+        Block::ClientSide => story::side_switch(&parts.hints.sides, lang, on_msg),
+        Block::NodeList => {
+            parts.failures_panel.iter().map(|it| panels::node_list(it, on_msg)).collect()
+        }
+        Block::PartitionEditor => html! {
+            <>
+                <>{ for parts.failures_panel.iter().map(|it| panels::quick_cuts(it, lang, on_msg)) }</>
+                <div class="partition drawing">{ for parts.partition.iter().map(|it| partition::editor(it, on_msg)) }</div>
+                { story::side_switch(&parts.hints.sides, lang, on_msg) }
+            </>
+        },
+        Block::MoveForm => {
+            let form = parts.nodes_panel.iter().flat_map(|it| &it.form);
+            form.map(|it| panels::move_fields(it, lang, dispatch)).collect()
+        }
+    }
+}
+
+fn action((index, action): (usize, &CardAction), on_msg: &Callback<Msg>) -> Html {
+    let (class, icon) = match action.style {
+        ActionStyle::Main => ("btn pri main-action", None),
+        ActionStyle::Danger => ("btn danger main-action", Some(Icon::Power)),
+        ActionStyle::Plain => ("btn", None),
+        ActionStyle::Course => ("btn course-offer", None),
+    };
+    // The main button keeps its element, and so the focus. Any other is never replaced under a finger.
+    let key = if action.style.is_main() && index == 0 {
+        String::new()
+    } else {
+        format!("{index}{}", action.button.label)
+    };
+    let (close_menu, is_main) = (on_msg.clone(), action.style.is_main());
+    let onclick = move |event: MouseEvent| {
+        // An open node menu would hold the time.
+        close_menu.emit(Msg::CloseMenu);
+        // Whoever types stays at the prompt, unless its on-screen keyboard would cover the result.
+        if is_main && (browser::is_touch(&event) || !browser::is_typing()) {
+            browser::focus_on(".main-action");
+        }
+    };
+    html! {
+        <span {key} {onclick} onmousedown={move |event: MouseEvent| if is_main { event.prevent_default() }}>
+            <ActionButton button={action.button.clone()} {class} {icon} {on_msg}>
+                if !action.code.is_empty() { { " " }<code>{ &action.code }</code> }
+            </ActionButton>
+        </span>
+    }
+}
+
+/// The live regions. They stay while the card is covered or hidden.
+pub(super) fn announcements(parts: &Parts) -> Html {
+    let card = parts.main_card.as_ref();
+    let urgent = card.filter(|it| it.kind != CardKind::LostWrites).map(|_| &parts.caption.urgent);
+    html! {
+        <div class="vh announcements">
+            <p role="status">{ for card.map(|it| &it.confirmation) }</p>
+            <p role="status" id="announcement">{ for card.map(|it| &it.announcement) }</p>
+            <p role="alert">{ for urgent }</p>
+        </div>
+    }
+}

@@ -1,0 +1,101 @@
+//! What stands at the top of the column: an article's task, whose lab this is, and the ways back from it.
+
+use crate::course::ChallengeLinks;
+use crate::hints::watching;
+use crate::icon::{Icon, IconView};
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::author::Draw;
+use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
+use slotlab_protocol::page::Dialog;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::hints::Hints;
+use slotlab_protocol::view::share::GuestCard;
+use slotlab_ui_kit::choice::button;
+use slotlab_ui_kit::internal::{ContextParts, Parts, non_empty, use_context_parts, use_dispatch};
+use yew::prelude::*;
+
+/// Properties of [`Banners`].
+#[derive(Properties, PartialEq)]
+pub struct BannersProps {
+    pub parts: Parts,
+    pub on_msg: Callback<Msg>,
+}
+
+/// The banners.
+#[component]
+pub fn Banners(BannersProps { parts, on_msg }: &BannersProps) -> Html {
+    let (context, dispatch, outline) = (use_context_parts(), use_dispatch(on_msg), &parts.outline);
+    let source = BannerSource {
+        task: outline.article.as_ref().map(|it| it.task.as_str()),
+        guest: &parts.guest,
+        hints: Some(&*parts.hints).filter(|_| parts.hashing.is_none()),
+        has_assignment: outline.has_assignment,
+        is_drafting: outline.drafting,
+        lang: outline.lang,
+    };
+    non_empty(source.view(&context, on_msg, &dispatch))
+}
+
+pub(crate) struct BannerSource<'a> {
+    pub(crate) task: Option<&'a str>,
+    pub(crate) guest: &'a Option<GuestCard>,
+    pub(crate) hints: Option<&'a Hints>,
+    pub(crate) has_assignment: bool,
+    pub(crate) is_drafting: bool,
+    pub(crate) lang: Lang,
+}
+
+impl BannerSource<'_> {
+    pub(crate) fn view(
+        &self,
+        context: &ContextParts,
+        on_msg: &Callback<Msg>,
+        dispatch: &Callback<Message>,
+    ) -> Html {
+        let lang = self.lang;
+        html! {
+            <>
+                if let Some(task) = self.task.filter(|task| !task.is_empty()) { <p class="task">{ task }</p> }
+                { greeting(self.guest, lang, on_msg) }
+                { for context.feedback.watched.iter().map(|it| slotlab_ui_kit::task_feedback::task_card(it, lang, on_msg)) }
+                { for self.hints.and_then(|hints| hints.watching.as_ref()).map(|it| watching(it, on_msg)) }
+                if self.has_assignment { { back_to_assignment(lang, on_msg) } }
+                if context.lesson.can_return { { crate::class::return_button(lang, dispatch) } }
+                if self.is_drafting {
+                    <p><button class="btn" onclick={on_msg.reform(|_| Msg::Author(Draw::Open))}>{ word(lang, "author-back") }</button></p>
+                }
+                if let Some(offer) = &context.offers.on_new_version { <p class="version-offer">{ button(offer, on_msg) }</p> }
+            </>
+        }
+    }
+}
+
+/// Not inlined, so that it stays out of the code that the first screen needs.
+#[inline(never)]
+fn back_to_assignment(lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let onclick = on_msg.reform(|_| Msg::Class(ClassMsg::Assignment(AssignmentMsg::List)));
+    html! { <p class="to-assignment"><button class="btn" {onclick}>{ word(lang, "assignment-back") }</button></p> }
+}
+
+/// That somebody else's lab is open, and the way back to one's own.
+fn greeting(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let Some((card, says)) = guest.as_ref().and_then(|card| Some((card, card.greeting.as_ref()?)))
+    else {
+        return html! {};
+    };
+    html! {
+        <div class="greeting" role="status">
+            <p>{ says }</p>
+            <ChallengeLinks {lang} {on_msg} />
+            if card.is_hand_in {
+                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Dialog(Some(Dialog::Desk)))}>{ word(lang, "guest-to-desk") }</button>
+            }
+            if let Some(back) = card.back.clone() {
+                <button class="btn" onclick={on_msg.reform(move |_: MouseEvent| back.clone())}>{ word(lang, "guest-back") }</button>
+            }
+            <button class="ib" aria-label={word(lang, "close")} title={word(lang, "close")}
+                onclick={on_msg.reform(|_: MouseEvent| Msg::Greeted)}><IconView icon={Icon::Cross} /></button>
+        </div>
+    }
+}

@@ -1,0 +1,71 @@
+//! The figures of a failure or an operation. Each time leads to its moment.
+
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, StoryPiece, word};
+use slotlab_protocol::view::story_card::{FigureRow, StoryCard};
+use slotlab_protocol::view::telling::Help;
+use slotlab_protocol::words::Time;
+use yew::prelude::*;
+
+/// When it began, the reasons, and the table.
+pub fn figures(card: &StoryCard, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    html! {
+        <div class="figures">
+            <p>{ for card.began.iter().map(|piece| part(piece, on_msg)) }</p>
+            if !card.reason.is_empty() { <p>{ &card.reason }</p> }
+            if !card.returned.is_empty() { <p>{ for card.returned.iter().map(|piece| part(piece, on_msg)) }</p> }
+            <dl>{ for card.rows.iter().map(|row| number(row, on_msg)) }</dl>
+            if let Some(key) = &card.key {
+                <p class="still">{ word(lang, "card-still-there") }{ " " }{ run(&format!("get {key}"), lang, on_msg) }</p>
+            }
+        </div>
+    }
+}
+
+/// What brings the failed master back.
+pub(crate) fn help(help: Option<&Help>, on_msg: &Callback<Msg>) -> Html {
+    let Some(Help { label, msg }) = help else { return html! {} };
+    html! { <button class="btn help" onclick={now(msg.clone(), on_msg)}>{ label }</button> }
+}
+
+/// Does it now, and not at the moment that a number led to.
+fn now(msg: Msg, on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
+    let on_msg = on_msg.clone();
+    Callback::from(move |_| {
+        on_msg.emit(Msg::Now);
+        on_msg.emit(msg.clone());
+    })
+}
+
+/// A button that types a command for the learner.
+fn run(line: &str, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let onclick = now(Msg::Say(line.to_owned()), on_msg);
+    html! { <button class="link" {onclick}>{ word(lang, "card-run") }{ " " }<code>{ line.to_owned() }</code></button> }
+}
+
+/// A piece of a sentence; one that has a moment leads there.
+fn part(piece: &StoryPiece, on_msg: &Callback<Msg>) -> Html {
+    match piece.at {
+        Some(at) => to_moment(&piece.text, at, on_msg),
+        None => html! { { &piece.text } },
+    }
+}
+
+fn to_moment(text: &str, at: Time, on_msg: &Callback<Msg>) -> Html {
+    let onclick = on_msg.reform(move |_: MouseEvent| Msg::Seek(at));
+    html! { <button class="link" {onclick}>{ text.to_owned() }</button> }
+}
+
+fn number(row: &FigureRow, on_msg: &Callback<Msg>) -> Html {
+    html! {
+        <div key={row.label.clone()} class={classes!(row.is_here.then_some("here"))}>
+            <dt>{ &row.label }</dt>
+            <dd>{ match row.at {
+                Some(at) => to_moment(&row.value, at, on_msg),
+                None => html! { <b>{ &row.value }</b> },
+            } }</dd>
+            <dd class="mono">{ &row.moment }</dd>
+            if !row.why.is_empty() { <dd class="why">{ &row.why }</dd> }
+        </div>
+    }
+}

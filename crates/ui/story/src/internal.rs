@@ -1,0 +1,9 @@
+//! What the page puts into its column and its card. No part of the API.
+
+pub use crate::application::picker as library_picker;
+pub use crate::banners::Banners;
+pub use crate::diagnosis::{DiagnosisCard, remedy};
+pub use crate::figures::figures;
+pub use crate::hints::{pace_buttons, side_switch};
+pub use crate::telling::voters;
+pub use crate::topic_text::TopicText;

@@ -1,0 +1,44 @@
+//! The column while the builder, the hashing steps or the client settings take the card's place.
+
+use crate::banners::Banners;
+use crate::builder::Builder;
+use crate::hashing::HashSteps;
+use crate::hints::side_switch;
+use crate::status::Status;
+use crate::{application, browser};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::word;
+use slotlab_ui_kit::internal::{Parts, use_dispatch};
+use yew::prelude::*;
+
+/// Properties of [`TopicText`].
+#[derive(Properties, PartialEq)]
+pub struct TopicTextProps {
+    pub parts: Parts,
+    pub on_msg: Callback<Msg>,
+}
+
+/// The open topic's text.
+#[component]
+pub fn TopicText(TopicTextProps { parts, on_msg }: &TopicTextProps) -> Html {
+    let (dispatch, lang) = (use_dispatch(on_msg), parts.outline.lang);
+    use_effect_with(parts.navigation.topic, |_| browser::to_top());
+    let task = parts.outline.article.as_ref().map(|it| &it.task).filter(|it| !it.is_empty());
+    html! {
+        <section class="lead" tabindex="-1" aria-label={word(lang, parts.navigation.topic.label())}>
+            if parts.builder.is_some() {
+                if let Some(task) = task { <p class="task">{ task }</p> }
+                <Builder builder={&parts.builder} {lang} {on_msg} />
+            } else {
+                <Banners parts={parts.clone()} {on_msg} />
+                if let Some(view) = &*parts.hashing {
+                    <HashSteps view={view.clone()} {lang} {on_msg} />
+                } else if let Some(view) = &*parts.application {
+                    { side_switch(&parts.hints.sides, lang, on_msg) }
+                    { application::panel(view, lang, on_msg, &dispatch) }
+                }
+                <div class="vh"><Status caption={&parts.caption} /></div>
+            }
+        </section>
+    }
+}

@@ -1,0 +1,56 @@
+//! The card's messages, and when its Details closes.
+
+use crate::app::Session;
+use crate::app::card::CardState;
+use crate::protocol::internal::Message;
+use crate::protocol::internal::card::CardMessage;
+use crate::protocol::internal::diagnosis::DiagnosisMessage;
+use crate::protocol::internal::nodes::NodesMessage;
+use crate::protocol::msg::Msg;
+
+pub(super) fn update(session: &mut Session, message: CardMessage) {
+    match message {
+        CardMessage::ShowDetails(is_open) => session.card_state.shows_details = is_open,
+        CardMessage::CloseList => {
+            session.failures_panel.lists_nodes = false;
+            session.keys_panel.sector = None;
+        }
+    }
+}
+
+/// A press of a control returns to the card itself, which shows its result.
+pub(super) fn before(session: &mut Session, message: &Message) {
+    let is_press = match message {
+        Message::Nodes(NodesMessage::Sort(_)) => false,
+        Message::Diagnosis(it) => {
+            matches!(it, DiagnosisMessage::Apply(_) | DiagnosisMessage::Watch(_))
+        }
+        Message::Bar(_) | Message::Keys(_) | Message::Nodes(_) | Message::Failures(_) => true,
+        Message::Replay(_) | Message::Application(_) | Message::Course(_) | Message::UndoAction => {
+            true
+        }
+        Message::Basic(it) => matches!(
+            it,
+            Msg::Act(_)
+                | Msg::Isolate(_)
+                | Msg::Drain(_)
+                | Msg::MoveSlots { .. }
+                | Msg::Slots(_)
+                | Msg::Partition(_)
+                | Msg::Watch(_)
+                | Msg::Undo
+                | Msg::Redo
+                | Msg::Boot
+                | Msg::OpenLab(_)
+                | Msg::Open(_)
+                | Msg::Shelf(_)
+                | Msg::Topic(_)
+                | Msg::Steps(_)
+        ),
+        _ => false,
+    };
+    if is_press {
+        let is_tour_requested = matches!(message, Message::Basic(Msg::Steps(true)));
+        session.card_state = CardState { shows_details: false, is_tour_requested };
+    }
+}

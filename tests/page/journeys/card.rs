@@ -1,0 +1,66 @@
+//! Holds what the card says against commands on a copy, and against the card of the same moment from a link.
+
+use super::findings::{Findings, number_before};
+use super::probe::{ALL_SLOTS, Answer, Cluster};
+use crate::tab::Tab;
+use slotlab::protocol::internal::card::{Card, CardKind};
+use slotlab::session::Msg;
+use slotlab::words::Reply;
+
+pub(super) fn check(tab: &Tab, cluster: &Cluster, findings: &mut Findings) {
+    let Some(card) = tab.page().main_card else { return };
+    let (title, text) = (&card.title, card.text.to_text());
+    let is_short = text.matches(". ").count() < 2 && card.actions.len() <= 3;
+    findings.require(is_short && !title.is_empty(), "card: form", title, (&text, &card.actions));
+    let run = tab.session.run.as_ref().expect("it runs");
+    let first_word = title.split(' ').next().unwrap_or_default();
+    let named = run.shown_servers().iter().copied().find(|ix| run.name_of(*ix) == first_word);
+    let own = named.filter(|ix| !cluster.is_busy(*ix)).map(|ix| (ix, cluster.myself(ix)));
+    let holds = match own {
+        _ if card.label == "Why is it down?" => cluster.slots(Answer::Ok) < ALL_SLOTS,
+        Some((_, own)) if title.ends_with(" died") => own.is_none(),
+        Some((ix, own)) if title.contains(" replaced ") => own.is_some_and(|own| {
+            let mut replicas = cluster.tables.keys().filter_map(|it| cluster.myself(*it));
+            let stored = cluster.ask_now(ix, &["DBSIZE".into()]);
+            let has_keys = |count| matches!(stored[..], [Reply::Int(it)] if count <= it as usize);
+            own.has("master")
+                && !(text.contains("no replica") && replicas.any(|it| it.master == own.id))
+                && number_before(&text, "keys are served").is_none_or(has_keys)
+        }),
+        Some((_, own)) if title.contains("joined as a master") => {
+            own.is_some_and(|it| it.has("master"))
+        }
+        Some((_, own)) if title.contains("as a replica") => own.is_some_and(|it| it.has("slave")),
+        Some((ix, _)) if title.contains("still takes writes") => {
+            format!("{:?}", cluster.ask_now(ix, &["CLUSTER INFO".into()]))
+                .contains("cluster_state:ok")
+        }
+        _ => true,
+    };
+    findings.require(holds, "card: subject", (title, &text), (own, &cluster.answers));
+}
+
+/// What must not depend on how the moment was reached.
+fn wording(card: Card) -> (CardKind, String, String) {
+    (card.kind, card.title, card.text.to_text())
+}
+
+pub(super) fn check_link(tab: &mut Tab, findings: &mut Findings) {
+    tab.send(Msg::Steps(false));
+    tab.send(Msg::Seek(tab.world().now()));
+    // Until there is a cluster, only the owner of the files gets advice on them.
+    let has_cluster = tab.session.run.as_ref().is_some_and(|run| run.zero() <= run.world().now());
+    let is_own_run = |_: &Card| tab.page().replay.is_none() && tab.page().hints.watching.is_none();
+    let shown = tab
+        .page()
+        .main_card
+        .filter(|it| it.kind != CardKind::Editor && has_cluster)
+        .filter(is_own_run);
+    let Some(shown) = shown.map(wording) else { return };
+    let mut other = Tab::new();
+    other.send(Msg::Open(tab.session.recording().expect("it runs").to_link()));
+    other.browser.settle(&mut other.session);
+    other.send(Msg::Steps(false));
+    let opened = other.page().main_card.map(wording);
+    findings.require(opened.as_ref() == Some(&shown), "card: shared link", shown, opened);
+}

@@ -1,0 +1,49 @@
+### The card in the column. It has a title and at most two sentences.
+
+card-label-now = Happening now
+card-label-result = Last result
+card-back = Back
+card-next-action = Next action: { $action }.
+card-choose-node = Which node should fail?
+card-new-server = A new server is not serving yet
+card-set-up = The cluster is not ready yet
+
+card-still-writes = { $of } is cut off, but still takes writes
+    .says = It does not know yet, so it answers the clients on its side. Write a key before you press Next.
+    .others = It does not know yet, so it answers the clients on its side. If its replica takes over, those writes are lost.
+    .written = It confirmed `{ $write }`, but cannot tell its replica. If { $replica } takes over, that write is lost.
+
+card-restarted = { $of } has started again
+    .says = It has its node ID from nodes.conf, and is getting ready to serve.
+card-restarted-empty = { $of } has restarted without its files
+    .says = It has a new node ID, no keys and no slots. The other nodes keep waiting for the old one.
+
+card-replaced = { $by } replaced { $of } in { $span }
+card-slots-served = { $by } now serves { $slots }.
+card-keys-served =
+    { $count ->
+        [one] Its key is served again, and no key was lost.
+       *[other] Its { $number } keys are served again, and no key was lost.
+    }
+card-keys-counted = Of the keys in its slots, { $served } are served, { $unavailable } unavailable and { $lost } lost.
+card-no-replica = This shard now has no replica.
+card-time-noticed = { $of } was suspected
+card-time-voted = { $by } won the election
+
+card-write-lost =
+    { $count ->
+        [one] A confirmed write was lost
+       *[other] Confirmed writes were lost
+    }
+    .takeover = { $old } replied OK to `{ $writes }`, but { $new } took over its slots without that data.
+    .other = The cluster replied OK to `{ $writes }`, but that data is gone.
+    .dropped = { $old } is now a replica, and has dropped its own copy.
+
+card-traffic-off = The traffic has stopped
+card-trying = Trying remedies on a copy…
+card-watch = Watch
+card-other-remedies =
+    { $count ->
+        [one] 1 other
+       *[other] { $count } others
+    }
