@@ -1,0 +1,79 @@
+// The one card: the result of each press is in view without scrolling, and a screen reader hears it once.
+
+import { readFileSync } from 'node:fs';
+import { expect as baseExpect } from '@playwright/test';
+import { laptop, patience, phone, screenshot, test } from './harness.mjs';
+import { button, card, controlTab, nodeIs, press, writePinned } from './learner.mjs';
+import { embedScript, html, serve } from './site.mjs';
+
+const expect = baseExpect.configure({ timeout: patience });
+const DEVICES = {
+  'a laptop': { viewport: laptop },
+  'a phone': { viewport: phone, hasTouch: true, isMobile: true },
+  'a phone in Korean': { viewport: phone, hasTouch: true, isMobile: true, locale: 'ko-KR' },
+};
+const MAX_BUTTONS = 9;
+
+/** Runs in the page: what has to be scrolled to, and how often the title would be heard. */
+function inspect() {
+  const title = document.getElementById('card-title').textContent;
+  const regions = [...document.querySelectorAll('[role=status], [role=alert], [aria-live]:not([aria-live=off])')];
+  const scrolls = (it) => it.scrollHeight > it.clientHeight + 1;
+  return {
+    scrolling: [...document.querySelectorAll('html, .lead, .card-body')].filter(scrolls).map((it) => `${it.className}: ${title}`),
+    announcements: regions.filter((it) => it.textContent.includes(title)).length,
+  };
+}
+
+/** Waits for a kind of card, and checks it. */
+async function shows(page, selector) {
+  await page.locator(`#card${selector}`).waitFor();
+  expect(await page.evaluate(inspect)).toEqual({ scrolling: [], announcements: 1 });
+  expect(await page.locator('.lead button:not(.term):visible').count()).toBeLessThanOrEqual(MAX_BUTTONS);
+}
+
+for (const [name, options] of Object.entries(DEVICES)) {
+  test(`on ${name} the result of each press is in view, and is announced once`, async ({ open }) => {
+    const page = await open({ ...options, reducedMotion: 'reduce' });
+    const control = (index) => page.locator('.tab-buttons > button').nth(index).click();
+    await page.locator('#app .tour-close').click();
+    await shows(page, '.is-start');
+    await page.locator('.main-action').click();
+    await shows(page, '.is-keys:has(.card-text)');
+
+    await controlTab(page, 'nodes');
+    await control(0);
+    await shows(page, '.is-summary');
+    await control(2);
+    await shows(page, '.is-move:has(.move-comparison)');
+    await shows(page, '.is-move:has(.card-text:has-text("7007"))');
+
+    await controlTab(page, 'failures');
+    await control(1);
+    await page.locator('.quick-cuts button').first().click();
+    await shows(page, '.is-chapter:has(.client-side)');
+    await writePinned(page, 'paid');
+    await shows(page, '.is-loss');
+    await screenshot(page, `card-loss-${name}`);
+    await control(3);
+    await nodeIs(page, '7001', 'replica');
+    await shows(page, '.is-loss');
+
+    await press(page, '7002', 'k');
+    await shows(page, '.is-summary');
+    for (const master of ['7003', '7005']) await press(page, master, 'k');
+    await shows(page, '.is-diagnosis:has(.remedy.is-passing)');
+    await screenshot(page, `card-diagnosis-${name}`);
+  });
+}
+
+test("one node's view of an outage gets the collecting command and no remedy, also in an embed on a phone", async ({ open }) => {
+  const listing = readFileSync(new URL('../cases/what-if/faults/two-frozen.one.txt', import.meta.url), 'utf8');
+  const element = `<style>body { margin: 0 }</style>${embedScript}<slotlab-lab start="now" height="664" src="nodes.txt"></slotlab-lab>`;
+  const page = await open({ viewport: phone, path: await serve({ 'index.html': html(element), 'nodes.txt': listing }) });
+  const screen = page.frameLocator('iframe');
+  await expect(button(card(screen), 'Copy the command')).toBeInViewport({ ratio: 0.99 });
+  await expect(button(card(screen), 'Apply')).toHaveCount(0);
+  await button(card(screen), 'Details').click();
+  await expect(screen.locator('.diagnosis > pre')).toContainText('cluster nodes');
+});
