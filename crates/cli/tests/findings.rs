@@ -8,7 +8,7 @@ use std::fs;
 use std::path::Path;
 
 /// Each fault, its first cause, and the steps that restored the real cluster with every key that was left.
-const FAULTS: [(&str, &str, &[&str]); 18] = [
+const FAULTS: [(&str, &str, &[&str]); 20] = [
     ("two-frozen", "no-majority", &["takeover"]),
     ("shard-and-master-dead", "no-majority", &["takeover", "start"]),
     ("replica-behind", "no-majority", &["takeover"]),
@@ -27,6 +27,8 @@ const FAULTS: [(&str, &str, &[&str]); 18] = [
     ("mem-volatile", "memory-full", &[]),
     ("announce-port", "wrong-address", &[]),
     ("twice", "no-majority", &["takeover"]),
+    ("reshard-no-replica", "no-replica", &["start", "fix"]),
+    ("reshard-empty-replica", "unsynced-replica", &["start", "fix"]),
 ];
 /// One view shows an outage for so many of them.
 const SEEN_IN_ONE_VIEW: usize = 9;

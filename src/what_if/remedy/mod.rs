@@ -331,7 +331,10 @@ impl Remedies {
         }
         let all: Vec<&Remedy> = self.list.iter().chain(&self.combined).collect();
         let complete = all.iter().filter(|it| it.restores() && it.remaining().is_empty());
-        let least_loss = complete.map(|it| it.loss()).min().unwrap_or(u32::MAX);
+        // A listing counts shards, so a start that may lose keys ties with a step that abandons them all.
+        let harm =
+            |it: &Remedy| (it.loss(), 0 < it.loss() && it.risk() == Some(Risk::AbandonsKeys));
+        let least_harm = complete.map(|it| harm(it)).min().unwrap_or((u32::MAX, true));
         // Of those that end alike, only the simplest is extended.
         let effort = |it: &Remedy| (it.loss(), it.steps.len(), it.risk(), it.id);
         let is_simplest = |it: &Remedy| {
@@ -339,7 +342,7 @@ impl Remedies {
                 .all(|other| other.remaining() != it.remaining() || effort(it) <= effort(other))
         };
         let has_changed = |it: &Remedy| !self.diagnosis.causes().eq(it.remaining());
-        let open = all.iter().filter(|it| !it.extensions.is_empty() && it.loss() < least_loss);
+        let open = all.iter().filter(|it| !it.extensions.is_empty() && harm(it) < least_harm);
         let id = open
             .filter(|it| is_simplest(it) && has_changed(it))
             .min_by_key(|it| {
