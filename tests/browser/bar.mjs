@@ -2,7 +2,7 @@
 
 import { expect as baseExpect } from '@playwright/test';
 import { laptop, patience, phone, test } from './harness.mjs';
-import { button, card, controlTab, more, panel, press, ready, speed, told, writePinned } from './learner.mjs';
+import { button, card, controlTab, more, panel, press, ready, speed, told, topic, writePinned } from './learner.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
 
@@ -19,9 +19,14 @@ test('the arrow keys open the tabs, and a reload keeps the open one', async ({ o
 
 test('each topic is two presses away, and the bar leads back', async ({ open }) => {
   const page = await open({ viewport: phone });
-  const topics = { 'Hash a key': '.hashing', 'Build a cluster': '.builder', 'Create, step by step': '.create-step', 'What if': '.what-if' };
-  for (const [name, part] of Object.entries(topics)) {
-    await more(page, name);
+  const topics = {
+    '.hashing': () => topic(page, 'hash'),
+    '.builder': () => topic(page, 'build'),
+    '.create-step': () => more(page, 'Create, step by step'),
+    '.what-if': () => topic(page, 'what-if'),
+  };
+  for (const [part, openTopic] of Object.entries(topics)) {
+    await openTopic();
     await expect(page.locator(part)).toBeInViewport();
     await controlTab(page, 'keys');
     await expect(page.locator(part)).toBeHidden();

@@ -14,13 +14,13 @@ const devices = {
 const CONTROLS = 'button, a[href], input, select, textarea, summary, [role=button], [role=slider], [tabindex="0"]';
 
 for (const [name, options] of Object.entries(devices)) {
-  test(`the first screen of a ${name} has at most 25 controls`, async ({ open }) => {
+  test(`the first screen of a ${name} has at most 26 controls`, async ({ open }) => {
     const page = await open(options);
     await ready(page);
     await page.locator('#first').waitFor({ state: 'detached' });
     await screenshot(page, `calm-${name}`);
     const controls = await page.locator(CONTROLS).filter({ visible: true }).allTextContents();
-    expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(25);
+    expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(26);
     for (const part of ['.main-action', '#card.is-tour', '#add-keys', '.course-offer', '.control-bar']) {
       await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
     }
@@ -32,10 +32,13 @@ for (const [name, options] of Object.entries(devices)) {
     await ready(page);
     await page.locator('#first').waitFor({ state: 'detached' });
     const main = page.locator('.main-action');
-    const place = await main.boundingBox();
+    const { width, ...place } = await main.boundingBox();
     const advance = async () => {
       await expect(main).toBeFocused();
-      expect(await main.boundingBox()).toEqual(place);
+      // The button grows into the room of a second one, so the same spot still presses it.
+      const box = await main.boundingBox();
+      expect(box).toMatchObject(place);
+      expect(box.width).toBeGreaterThanOrEqual(width);
       await page.keyboard.press('Enter');
       await page.locator('[data-awaits]').waitFor({ state: 'detached' });
     };

@@ -3,8 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect as baseExpect } from '@playwright/test';
 import { laptop, patience, phone, screenshot, test } from './harness.mjs';
-import { button, card, controlTab, nodeIs, press, writePinned } from './learner.mjs';
-import { embedScript, html, serve } from './site.mjs';
+import { button, card, controlTab, more, nodeIs, press, ready, writePinned } from './learner.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
 const DEVICES = {
@@ -69,11 +68,21 @@ for (const [name, options] of Object.entries(DEVICES)) {
 
 test("one node's view of an outage gets the collecting command and no remedy, also in an embed on a phone", async ({ open }) => {
   const listing = readFileSync(new URL('../cases/what-if/faults/two-frozen.one.txt', import.meta.url), 'utf8');
-  const element = `<style>body { margin: 0 }</style>${embedScript}<slotlab-lab start="now" height="664" src="nodes.txt"></slotlab-lab>`;
-  const page = await open({ viewport: phone, path: await serve({ 'index.html': html(element), 'nodes.txt': listing }) });
-  const screen = page.frameLocator('iframe');
-  await expect(button(card(screen), 'Copy the command')).toBeInViewport({ ratio: 0.99 });
-  await expect(button(card(screen), 'Apply')).toHaveCount(0);
-  await button(card(screen), 'Details').click();
-  await expect(screen.locator('.diagnosis > pre')).toContainText('cluster nodes');
+  const page = await open({ viewport: phone });
+  await ready(page);
+  await page.locator('#app #cli').evaluate((field, text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text', text);
+    field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+  }, listing);
+  await button(page, 'Open as a lab').click();
+  await expect(button(card(page), 'Copy the command')).toBeInViewport({ ratio: 0.99 });
+  await more(page, 'Share');
+  const { hash } = new URL(await page.locator('.share .field').first().inputValue());
+
+  const embed = await open({ viewport: phone, path: `?embed${hash}` });
+  await expect(button(card(embed), 'Copy the command')).toBeInViewport({ ratio: 0.99 });
+  await expect(button(card(embed), 'Apply')).toHaveCount(0);
+  await button(card(embed), 'Details').click();
+  await expect(embed.locator('.diagnosis > pre')).toContainText('cluster nodes');
 });

@@ -60,6 +60,8 @@ for (const [name, openPlace] of Object.entries(PLACES)) {
     await controlTab(screen, 'failures');
     await button(screen, 'Cut network…').click();
     await button(screen, /Cut off.*7001/).click();
+    // The cut moves the focus, which would close the field for the value.
+    await expect(screen.locator('#failures-panel')).toBeFocused();
     await writePinned(screen, 'paid');
     await expect(reply).toContainText(/ paid.*OK/);
     await screenshot(page, `one-screen-cut-${name}`);

@@ -82,6 +82,7 @@ test('a boundary moves by arrow keys and by dragging', async ({ open }) => {
   await selected('Slots 5461–5561 → 7001');
   await page.keyboard.press('Enter');
   await page.getByLabel('Slots 0 to 5561: served by 7001').waitFor();
+  await page.locator('.is-move').getByText('7001 took 101 slots').waitFor();
   const [from, to] = [await onRing(page, 0), await onRing(page, 0.98)];
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
@@ -146,7 +147,7 @@ test('a slot that is typed into the form moves key by key', async ({ open }) => 
   await page.getByRole('switch', { name: 'Key by key' }).click();
   await page.getByLabel('Last slot').press('Enter');
   await button(page, 'Move the next key').click();
-  await page.getByText(': 1 of 2. Next is').waitFor();
+  await page.locator('#card').getByText(': 1 of 2. Next is').waitFor();
   await say(page, 'mget {score}1 {score}2', 'TRYAGAIN');
   await button(page, 'Finish').click();
   await page.locator('.is-move').getByText('7002 took 1 slot').waitFor();
@@ -162,7 +163,7 @@ test('no tip stays over the ring after a kill by keyboard', async ({ open }) => 
   check(await page.getByRole('tooltip').count() === 0, 'the tip stayed');
   await node(page, '7002').focus();
   await page.keyboard.press('Enter');
-  await button(page, 'Details').waitFor();
+  await button(page.locator('#stage'), 'Details').waitFor();
   await page.keyboard.press('k');
   await nodeIs(page, '7002', 'off');
   check(await page.getByRole('tooltip').count() === 0, 'it came back with the focus');

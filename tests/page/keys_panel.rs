@@ -142,12 +142,10 @@ fn refused_writes_are_counted_and_explained() {
     tab.say("redis-cli -p 7001 config set min-replicas-to-write 5");
     send(&mut tab, KeysMessage::Add);
     tab.skip(2_000);
-    assert_eq!(card(&tab).title, "Added 205 keys");
-    assert_has(&card(&tab).text.to_text(), "95");
-    assert_has(&card(&tab).text.to_text(), "NOREPLICAS");
-    assert!(panel(&mut tab).add.failures.is_empty(), "the card has said it");
-    tab.kill("7004");
-    assert_has(&panel(&mut tab).add.failures.concat(), "NOREPLICAS");
+    assert_eq!(card(&tab).title, "Too few replicas for writes");
+    let failures = panel(&mut tab).add.failures.concat();
+    assert_has(&failures, "95");
+    assert_has(&failures, "NOREPLICAS");
 }
 
 #[test]

@@ -53,7 +53,9 @@ pub(crate) fn visibility(session: &Session) -> Option<Visibility> {
     // A lesson and a lab's own tour explain the outage first.
     let is_taught = || {
         is_lesson
-            || matches!(session.beside(), Some(Beside::Chapter(..))) && session.lesson().is_some()
+            || session.steps.shown
+                && matches!(session.beside(), Some(Beside::Chapter(..)))
+                && session.lesson().is_some()
     };
     Some(match diagnosis.waiting {
         Waiting::Yes => Visibility::Pill,

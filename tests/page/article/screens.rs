@@ -65,7 +65,7 @@ fn snippets(author: &mut Session) -> (String, String) {
 
 #[test]
 fn the_embed_dialog_limits_the_tabs_and_keeps_the_last() {
-    let mut author = open("");
+    let mut author = open("?view=ring");
     author.update(Msg::Dialog(Some(Dialog::Embed)));
     for index in [0, 1] {
         let message = page::view(&author).embed_tabs[index].message.clone();

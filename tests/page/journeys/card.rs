@@ -17,7 +17,13 @@ pub(super) fn check(tab: &Tab, cluster: &Cluster, findings: &mut Findings) {
     let named = run.shown_servers().iter().copied().find(|ix| run.name_of(*ix) == first_word);
     let own = named.filter(|ix| !cluster.is_busy(*ix)).map(|ix| (ix, cluster.myself(ix)));
     let holds = match own {
-        _ if card.label == "Why is it down?" => cluster.slots(Answer::Ok) < ALL_SLOTS,
+        _ if card.label == "Why is it down?" => {
+            // The keys that have left an open slot can be out of reach while every slot answers.
+            let nodes = |ix: &_| format!("{:?}", cluster.ask_now(*ix, &["CLUSTER NODES".into()]));
+            let mut tables = cluster.tables.keys().map(nodes);
+            cluster.slots(Answer::Ok) < ALL_SLOTS
+                || tables.any(|it| it.contains("-<-") || it.contains("->-"))
+        }
         Some((_, own)) if title.ends_with(" died") => own.is_none(),
         Some((ix, own)) if title.contains(" replaced ") => own.is_some_and(|own| {
             let mut replicas = cluster.tables.keys().filter_map(|it| cluster.myself(*it));

@@ -44,7 +44,8 @@ pub(super) fn CardView(CardProps { parts, on_msg }: &CardProps) -> Html {
             { header(card, lang, &dispatch) }
             <div class="card-body" tabindex={is_open.then_some("0")}>
                 if !is_replaced {
-                    if !card.text.0.is_empty() { <p class="card-text"><RichText text={card.text.clone()} /></p> }
+                    // With its key, the text of another subject is a new element and not one that moves.
+                    if !card.text.0.is_empty() { <p key={card.title.as_str()} class="card-text"><RichText text={card.text.clone()} /></p> }
                     if let Some(it) = &card.block { <div class="card-block">{ block(it, parts, on_msg, &dispatch) }</div> }
                 }
                 <>{ for card.notes.iter().map(|it| html! { <p class="card-note"><RichText text={it.clone()} /></p> }) }</>

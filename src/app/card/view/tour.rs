@@ -31,6 +31,10 @@ pub(super) fn draw(source: &Source<'_>, latest: &Draft) -> Option<Draft> {
         draft.card.label.clone_from(&tour.nth);
         return Some(draft);
     }
+    // The last chapter is still being read.
+    if draft.card.kind == CardKind::Chapter {
+        return Some(draft);
+    }
     if draft.card.kind != CardKind::TourStep {
         draft.card.label = word(source.lang, "steps-finished");
     }
@@ -52,7 +56,8 @@ fn first_tour(
     let is_failure = latest.story.is_some_and(|it| run.operations().get(it).is_none());
     let has_failed_writes = actions::progress(run).is_some_and(|it| !it.failed.is_empty());
     match (TourStep::of(run)?, latest.card.kind) {
-        (TourStep::Watch(_), CardKind::Chapter) | (TourStep::Done { .. }, CardKind::Summary) => {
+        (TourStep::Watch(_), CardKind::Chapter)
+        | (TourStep::Done { .. }, CardKind::Chapter | CardKind::Summary) => {
             Some(latest.clone()).filter(|_| is_failure)
         }
         // The new master serves, but some of the others have yet to hear of it.
