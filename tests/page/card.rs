@@ -68,7 +68,7 @@ fn a_failover_ends_with_its_duration_its_keys_and_three_timings_on_every_tab() {
     assert_has(&summary.title, "7004 replaced 7001 in ");
     assert_eq!(
         summary.text.to_text(),
-        "Its 95 keys are served again, and no key was lost. This shard now has no replica."
+        "Its slots are served again with 95 keys, and no key was lost. This shard now has no replica."
     );
     assert!(matches!(&summary.block, Some(Block::Timings(rows)) if rows.len() == 3), "{summary:?}");
     assert!(summary.announcement.ends_with("Next action: Replay with one change."), "{summary:?}");
@@ -150,6 +150,30 @@ fn a_write_behind_a_partition_is_first_at_risk_and_then_lost() {
     tab.skip(10_000);
     assert_eq!(card(&tab).title, "A confirmed write was lost");
     assert_has(&wording(&tab).1, "7001 is now a replica, and has dropped its own copy.");
+}
+
+#[test]
+fn a_master_that_is_frozen_or_killed_behind_a_partition_takes_no_writes() {
+    let faults: [(fn(_) -> _, _); 2] = [(Action::Pause, "frozen"), (Action::Kill, "exited")];
+    for (fault, says) in faults {
+        let mut tab = shop();
+        tab.dispatch(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
+        tab.send(Msg::Act(fault(tab.node("7001"))));
+        let (title, text) = wording(&tab);
+        assert_has(&format!("{title} {text}"), says);
+    }
+}
+
+#[test]
+fn starting_a_failed_master_without_a_replica_says_that_it_has_started() {
+    let mut tab = shop();
+    for name in ["7004", "7001"] {
+        tab.kill(name);
+        tab.skip(20_000);
+    }
+    tab.send(Msg::Act(Action::Start(tab.node("7001"))));
+    tab.skip(10);
+    assert_eq!(card(&tab).title, "7001 has started again");
 }
 
 #[test]

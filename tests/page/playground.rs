@@ -74,7 +74,7 @@ fn every_frame_of_the_first_tour_has_its_step_and_the_main_button() {
     for part in ["7001 holds 95 keys", "No node serves slots 0–5460", "flags it PFAIL"] {
         assert!(statuses.iter().any(|it| it.contains(part)), "{part}");
     }
-    assert_has(&status(&tab), "Its 95 keys are served again");
+    assert_has(&status(&tab), "Its slots are served again with 95 keys");
 }
 
 #[test]
@@ -88,7 +88,7 @@ fn a_typed_key_and_another_master_count_also_after_a_reload() {
     let mut tab = tab.reopened();
     assert_eq!((card(&tab).label, card(&tab).title), ("Step 3 of 3".into(), "7003 died".into()));
     tab.skip(30_000);
-    assert_has(&status(&tab), "Its key is served again");
+    assert_has(&status(&tab), "Its slots are served again with 1 key,");
     let progress = tab.session.steps.progress(tab.session.run.as_ref().expect("it runs"));
     assert_eq!(
         progress,

@@ -31,7 +31,7 @@ pub(super) fn check(tab: &Tab, cluster: &Cluster, findings: &mut Findings) {
             let has_keys = |count| matches!(stored[..], [Reply::Int(it)] if count <= it as usize);
             own.has("master")
                 && !(text.contains("no replica") && replicas.any(|it| it.master == own.id))
-                && number_before(&text, "keys are served").is_none_or(has_keys)
+                && number_before(&text, "keys, and no key").is_none_or(has_keys)
         }),
         Some((_, own)) if title.contains("joined as a master") => {
             own.is_some_and(|it| it.has("master"))

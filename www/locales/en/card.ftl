@@ -9,7 +9,7 @@ card-new-server = A new server is not serving yet
 card-set-up = The cluster is not ready yet
 
 card-still-writes = { $of } is cut off, but still takes writes
-    .says = It does not know yet, so it answers the clients on its side. Write a key before you press Next.
+    .says = It does not know yet, so it answers the clients on its side. Write one of its keys before you press Next.
     .others = It does not know yet, so it answers the clients on its side. If its replica takes over, those writes are lost.
     .written = It confirmed `{ $write }`, but cannot tell its replica. If { $replica } takes over, that write is lost.
 
@@ -22,8 +22,8 @@ card-replaced = { $by } replaced { $of } in { $span }
 card-slots-served = { $by } now serves { $slots }.
 card-keys-served =
     { $count ->
-        [one] Its key is served again, and no key was lost.
-       *[other] Its { $number } keys are served again, and no key was lost.
+        [one] Its slots are served again with 1 key, and no key was lost.
+       *[other] Its slots are served again with { $number } keys, and no key was lost.
     }
 card-keys-counted = Of the keys in its slots, { $served } are served, { $unavailable } unavailable and { $lost } lost.
 card-no-replica = This shard now has no replica.
@@ -35,8 +35,8 @@ card-write-lost =
         [one] A confirmed write was lost
        *[other] Confirmed writes were lost
     }
-    .takeover = { $old } replied OK to `{ $writes }`, but { $new } took over its slots without that data.
-    .other = The cluster replied OK to `{ $writes }`, but that data is gone.
+    .takeover = { $old } confirmed `{ $writes }`, but { $new } took over its slots without that data.
+    .other = The cluster confirmed `{ $writes }`, but that data is gone.
     .dropped = { $old } is now a replica, and has dropped its own copy.
 
 card-traffic-off = The traffic has stopped

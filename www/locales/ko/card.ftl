@@ -9,7 +9,7 @@ card-new-server = 새 서버가 아직 요청을 처리하지 않습니다
 card-set-up = 클러스터가 아직 준비되지 않았습니다
 
 card-still-writes = { JOSA($of, "이", "가") } 격리됐지만 아직 쓰기를 받습니다
-    .says = 단절을 아직 모르므로 같은 쪽 클라이언트에게 응답합니다. ‘다음’을 누르기 전에 키를 써 보세요.
+    .says = 단절을 아직 모르므로 같은 쪽 클라이언트에게 응답합니다. ‘다음’을 누르기 전에 이 노드의 키를 써 보세요.
     .others = 단절을 아직 모르므로 같은 쪽 클라이언트에게 응답합니다. 레플리카가 이어받으면 그 쓰기는 유실됩니다.
     .written = `{ $write }`에 성공으로 응답했지만 레플리카에는 전달하지 못합니다. { JOSA($replica, "이", "가") } 이어받으면 이 쓰기는 유실됩니다.
 
@@ -20,15 +20,15 @@ card-restarted-empty = { JOSA($of, "이", "가") } 파일 없이 다시 시작�
 
 card-replaced = { JOSA($by, "이", "가") } { $span } 만에 { JOSA($of, "을", "를") } 대체했습니다
 card-slots-served = 이제 { JOSA($by, "이", "가") } { JOSA($slots, "을", "를") } 처리합니다.
-card-keys-served = 키 { $number }개를 다시 처리하며, 유실된 키는 없습니다.
+card-keys-served = 다시 처리하는 슬롯에 키 { $number }개가 있고, 유실된 키는 없습니다.
 card-keys-counted = 이 슬롯의 키 중 { $served }개는 정상, { $unavailable }개는 접근 불가, { $lost }개는 유실입니다.
 card-no-replica = 이 샤드에는 이제 레플리카가 없습니다.
 card-time-noticed = { $of } 장애 의심
 card-time-voted = { $by } 선출
 
 card-write-lost = 성공 응답을 받은 쓰기가 유실됐습니다
-    .takeover = { JOSA($old, "은", "는") } `{ $writes }`에 OK로 응답했지만, { JOSA($new, "이", "가") } 그 데이터 없이 슬롯을 이어받았습니다.
-    .other = 클러스터가 `{ $writes }`에 OK로 응답했지만, 그 데이터는 사라졌습니다.
+    .takeover = { JOSA($old, "은", "는") } `{ $writes }`에 성공으로 응답했지만, { JOSA($new, "이", "가") } 그 데이터 없이 슬롯을 이어받았습니다.
+    .other = 클러스터가 `{ $writes }`에 성공으로 응답했지만, 그 데이터는 사라졌습니다.
     .dropped = { JOSA($old, "은", "는") } 레플리카가 되면서 자기 사본도 버렸습니다.
 
 card-traffic-off = 트래픽을 멈췄습니다

@@ -78,8 +78,8 @@ nodes-replica-only = { $master }에는 레플리카가 남지 않습니다. 그�
 nodes-share =
     { $part ->
         [0] 슬롯 { $slots }개
-        [2] 절반
-       *[other] { $part }분의 1
+        [2] 슬롯의 절반
+       *[other] 슬롯의 { $part }분의 1
     }
 nodes-title-takes =
     { JOSA($who, "이", "가") } { JOSA($share, "을", "를") } { $state ->

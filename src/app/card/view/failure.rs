@@ -18,6 +18,7 @@ use crate::protocol::msg::partition::PartitionMsg;
 use crate::protocol::view::rich::{self, Rich, RichPiece};
 use crate::say::{text, word};
 use crate::shapes::spec::ContainerIx;
+use crate::sim::ContainerState;
 use crate::sim::history::{ClientKind, Outcome};
 use crate::story::tell::Teller;
 use crate::story::{ChapterKind, Fault, Measure, Story, StoryOutcome};
@@ -28,7 +29,10 @@ pub(super) fn chapter(
     nth: usize,
     status: Status,
 ) -> Option<Draft> {
-    let story = known_story(source.run, index)?;
+    let mut story = known_story(source.run, index)?;
+    if story.chapters.get(nth)?.kind == ChapterKind::Silence {
+        story.fault = present_fault(source, &story);
+    }
     let chapter = story.chapters.get(nth)?;
     let mut draft = with_teller(source.session, source.run, |teller| {
         let told = teller.chapter(&story, chapter);
@@ -45,21 +49,34 @@ pub(super) fn chapter(
     }
     if chapter.kind == ChapterKind::Silence {
         describe_unaware_master(source, &story, &mut draft);
-        describe_restart(source, &story, &mut draft);
     }
+    describe_restart(source, &story, chapter.kind, &mut draft);
     draft.story = Some(index);
     add_partition_controls(source, &mut draft);
     Some(draft)
 }
 
+/// A node that is silent already can still be frozen or killed, which begins no new story.
+fn present_fault(source: &Source<'_>, story: &Story) -> Fault {
+    match (story.fault, source.run.world().state(story.of)) {
+        (Fault::Died | Fault::Stopped | Fault::Handover, _) => story.fault,
+        (_, ContainerState::Paused) => Fault::Paused,
+        (_, ContainerState::Exited(0)) => Fault::Stopped,
+        (_, ContainerState::Exited(_)) => Fault::Died,
+        _ => story.fault,
+    }
+}
+
 /// A process may run again before it serves. Without its files it is a new node, and the old one stays missing.
-fn describe_restart(source: &Source<'_>, story: &Story, draft: &mut Draft) {
+fn describe_restart(source: &Source<'_>, story: &Story, kind: ChapterKind, draft: &mut Draft) {
     let has_exited = matches!(story.fault, Fault::Died | Fault::Stopped);
     let Some(node) = source.run.world().node(story.of).filter(|_| has_exited) else { return };
-    let id = if node.cluster().known() == 1 && node.cluster().me().slots().is_empty() {
-        "card-restarted-empty"
-    } else {
-        "card-restarted"
+    let is_empty = node.cluster().known() == 1 && node.cluster().me().slots().is_empty();
+    let id = match kind {
+        ChapterKind::Silence if is_empty => "card-restarted-empty",
+        ChapterKind::Silence => "card-restarted",
+        ChapterKind::Agreed if !is_empty && story.outcome == StoryOutcome::Open => "card-restarted",
+        _ => return,
     };
     let args = [("of", source.run.name_of(story.of).into())];
     draft.card.title = text(source.lang, id, &args);
@@ -177,7 +194,7 @@ pub(super) fn lost_writes(source: &Source<'_>) -> Option<Draft> {
     }
     let is_cause = |it: &Story| it.of == lost.last.node && it.began <= lost.last.at;
     draft.story =
-        run.stories().all().enumerate().filter(|(_, it)| is_cause(it)).map(|it| it.0).last();
+        run.stories().all().enumerate().filter(|(_, it)| is_cause(it)).map(|it| it.0).next_back();
     if draft.story.is_some() {
         add_replay(source, &mut draft);
     }
