@@ -154,18 +154,16 @@ fn a_write_behind_a_partition_is_first_at_risk_and_then_lost() {
 
 #[test]
 fn a_master_that_is_frozen_or_killed_behind_a_partition_takes_no_writes() {
-    let faults: [(fn(_) -> _, _); 2] = [(Action::Pause, "frozen"), (Action::Kill, "exited")];
-    for (fault, says) in faults {
-        let mut tab = shop();
-        tab.dispatch(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
-        tab.send(Msg::Act(fault(tab.node("7001"))));
-        let (title, text) = wording(&tab);
-        assert_has(&format!("{title} {text}"), says);
-    }
+    let mut tab = shop();
+    tab.dispatch(Message::Failures(FailuresMessage::CutOff(tab.node("7001"))));
+    tab.send(Msg::Act(Action::Pause(tab.node("7001"))));
+    assert_has(&format!("{:?}", wording(&tab)), "frozen");
+    tab.kill("7001");
+    assert_eq!(card(&tab).title, "7001 died");
 }
 
 #[test]
-fn starting_a_failed_master_without_a_replica_says_that_it_has_started() {
+fn starting_a_failed_master_without_a_replica_says_that_it_is_starting() {
     let mut tab = shop();
     for name in ["7004", "7001"] {
         tab.kill(name);
@@ -173,7 +171,7 @@ fn starting_a_failed_master_without_a_replica_says_that_it_has_started() {
     }
     tab.send(Msg::Act(Action::Start(tab.node("7001"))));
     tab.skip(10);
-    assert_eq!(card(&tab).title, "7001 has started again");
+    assert_eq!(card(&tab).title, "7001 is starting");
 }
 
 #[test]

@@ -13,6 +13,8 @@ card-still-writes = { $of } is cut off, but still takes writes
     .others = It does not know yet, so it answers the clients on its side. If its replica takes over, those writes are lost.
     .written = It confirmed `{ $write }`, but cannot tell its replica. If { $replica } takes over, that write is lost.
 
+card-starting = { $of } is starting
+    .says = It does not answer clients or other nodes yet.
 card-restarted = { $of } has started again
     .says = It has its node ID from nodes.conf, and is getting ready to serve.
 card-restarted-empty = { $of } has restarted without its files

@@ -13,6 +13,8 @@ card-still-writes = { JOSA($of, "이", "가") } 격리됐지만 아직 쓰기를
     .others = 단절을 아직 모르므로 같은 쪽 클라이언트에게 응답합니다. 레플리카가 이어받으면 그 쓰기는 유실됩니다.
     .written = `{ $write }`에 성공으로 응답했지만 레플리카에는 전달하지 못합니다. { JOSA($replica, "이", "가") } 이어받으면 이 쓰기는 유실됩니다.
 
+card-starting = { JOSA($of, "이", "가") } 시작하는 중입니다
+    .says = 아직 클라이언트와 다른 노드에 응답하지 않습니다.
 card-restarted = { JOSA($of, "이", "가") } 다시 시작됐습니다
     .says = nodes.conf의 노드 ID를 그대로 쓰며, 요청을 처리할 준비를 하고 있습니다.
 card-restarted-empty = { JOSA($of, "이", "가") } 파일 없이 다시 시작됐습니다

@@ -69,13 +69,15 @@ fn present_fault(source: &Source<'_>, story: &Story) -> Fault {
 
 /// A process may run again before it serves. Without its files it is a new node, and the old one stays missing.
 fn describe_restart(source: &Source<'_>, story: &Story, kind: ChapterKind, draft: &mut Draft) {
-    let has_exited = matches!(story.fault, Fault::Died | Fault::Stopped);
-    let Some(node) = source.run.world().node(story.of).filter(|_| has_exited) else { return };
-    let is_empty = node.cluster().known() == 1 && node.cluster().me().slots().is_empty();
-    let id = match kind {
-        ChapterKind::Silence if is_empty => "card-restarted-empty",
-        ChapterKind::Silence => "card-restarted",
-        ChapterKind::Agreed if !is_empty && story.outcome == StoryOutcome::Open => "card-restarted",
+    let (world, is_first) = (source.run.world(), kind == ChapterKind::Silence);
+    let is_awaited = is_first || matches!(kind, ChapterKind::Suspected | ChapterKind::Agreed);
+    let id = match world.node(story.of).map(|it| it.cluster()) {
+        _ if !matches!(story.fault, Fault::Died | Fault::Stopped) => return,
+        None if is_awaited && world.state(story.of) == ContainerState::Starting => "card-starting",
+        Some(it) if is_first && it.known() == 1 && it.me().slots().is_empty() => {
+            "card-restarted-empty"
+        }
+        Some(_) if is_first => "card-restarted",
         _ => return,
     };
     let args = [("of", source.run.name_of(story.of).into())];
