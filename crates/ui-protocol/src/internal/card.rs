@@ -1,5 +1,7 @@
 //! The one card in the column.
 
+pub use super::card_message::CardMessage;
+
 use super::button::Button;
 use super::diagnosis::RemedyRow;
 use super::nodes::Comparison;
@@ -131,11 +133,4 @@ pub struct Details {
     pub outranked: Vec<(String, Rich)>,
     /// The narration's pace, where it can be chosen.
     pub pace: Option<NarrationPace>,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum CardMessage {
-    ShowDetails(bool),
-    /// Closes the list of nodes or keys.
-    CloseList,
 }

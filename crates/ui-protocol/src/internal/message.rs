@@ -1,7 +1,7 @@
 //! What the page sends to the backend.
 
 use super::bar::{BarMessage, ControlTab};
-use super::card::CardMessage;
+use super::card_message::CardMessage;
 use super::challenges_message::ChallengesMessage;
 use super::classes_message::ClassesMsg;
 use super::design::DesignMessage;

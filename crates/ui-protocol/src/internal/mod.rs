@@ -4,6 +4,7 @@ pub mod action_marks;
 pub mod bar;
 pub mod button;
 pub mod card;
+mod card_message;
 pub mod challenges;
 mod challenges_message;
 pub mod classes;
