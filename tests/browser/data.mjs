@@ -15,7 +15,7 @@ test('a pressed dot pins its key, and Enter lists the keys', async ({ open }) =>
   const dot = page.locator('.key-dots.served');
   await expect(dot).toHaveAttribute('data-count', '1');
   await page.getByRole('button', { name: /^On the ring: 1 key served/ }).press('Enter');
-  await expect(page.locator('.control-panel').getByRole('button', { name: /score/ })).toBeVisible();
+  await expect(page.locator('#card').getByRole('button', { name: /score/ })).toBeVisible();
   // One element above all dots takes the press.
   await dot.click({ force: true });
   await expect(page.locator('.key-selection')).toHaveCount(1);

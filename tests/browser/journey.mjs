@@ -94,8 +94,7 @@ async function takeTour(user) {
 /** Copies the link as on plain http, which has no Clipboard API, and returns what a paste gives. @param {User} user */
 async function share(user) {
   await user.evaluate(() => delete Navigator.prototype.clipboard);
-  await user.click('.to-more');
-  await user.click('.more button', 'Share');
+  await user.click('.to-share');
   await user.click('.share button', 'Copy the link');
   await user.sees('.dialog [role=status]', 'Link copied.');
   await user.click('.share textarea');

@@ -30,7 +30,7 @@ test('a reload comes back to the same moment of the same run', async ({ open }) 
   await page.locator('.transport .play[aria-label^="Play"]').waitFor();
   const before = await clock(page);
   await page.reload();
-  await page.locator('[data-node="7001"].off').waitFor({ state: 'attached', ...minute });
+  await page.locator('[data-node="7001"]:is(.off, .fail)').waitFor({ state: 'attached', ...minute });
   check(await clock(page) === before, `${await clock(page)} is not ${before}`);
 });
 
@@ -45,7 +45,8 @@ test('who leaves while the page is slow loses no moment that was shown', async (
   const before = await clock(page);
   await page.reload({ waitUntil: 'commit' });
   await slow.send('Emulation.setCPUThrottlingRate', { rate: 1 });
-  await page.locator('body:not(:has(#first, [data-awaits])) [data-node="7001"].off').waitFor({ state: 'attached' });
+  // By then the other masters may have marked the node as failed.
+  await page.locator('body:not(:has(#first, [data-awaits])) [data-node="7001"]:is(.off, .fail)').waitFor({ state: 'attached' });
   const after = await clock(page);
   // The clock goes on between the look and the reload.
   check(parseFloat(before) <= parseFloat(after), `the clock went back from ${before} to ${after}`);
@@ -159,7 +160,7 @@ test('a dropped compose file is a project, and the lab before is still there', a
   await page.waitForFunction(() => document.querySelectorAll('[data-node]').length === 1);
   await lab(page).click();
   await page.locator('.labs-list .lab', { hasText: '1 action' }).click();
-  await page.locator('[data-node="7001"].off').waitFor({ state: 'attached', ...minute });
+  await page.locator('[data-node="7001"]:is(.off, .fail)').waitFor({ state: 'attached', ...minute });
 });
 
 const NODES = `127.0.0.1:7001> cluster nodes
