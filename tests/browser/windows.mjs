@@ -16,8 +16,10 @@ const drawn = (page) => page.waitForFunction(() => {
   const area = (part) => document.querySelector(part).getBoundingClientRect();
   const [stage, drawing] = [area('main.stage'), area('.stage-svg')];
   // A panel may leave next to nothing of the stage: no drawing is smaller than this.
-  const hidden = stage.height < 121 || stage.width < 161;
-  return hidden ? drawing.height < Math.max(stage.height, 121) + 1.5 && drawing.width < Math.max(stage.width, 161) + 1.5 : (Math.abs(stage.width - drawing.width) < 1.5 && Math.abs(stage.height - drawing.height) < 1.5);
+  if (stage.height < 121 || stage.width < 161) {
+    return drawing.height < Math.max(stage.height, 121) + 1.5 && drawing.width < Math.max(stage.width, 161) + 1.5;
+  }
+  return Math.abs(stage.width - drawing.width) < 1.5 && Math.abs(stage.height - drawing.height) < 1.5;
 });
 
 /** Runs through all windows; `look(when)` notes what is wrong in one, with a picture. */

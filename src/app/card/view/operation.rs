@@ -44,10 +44,11 @@ pub(super) fn draw(source: &Source<'_>, story: usize, chapter: usize) -> Option<
     };
     if draft.card.kind == CardKind::Chapter {
         draft.add(source.button("pace-next", next_message(session)), ActionStyle::Main);
-    } else if is_move && session.has_tab(ControlTab::Nodes) {
-        nodes::view::stop_button(session)
-            .into_iter()
-            .for_each(|it| draft.add(it, ActionStyle::Plain));
+    } else if is_move
+        && session.has_tab(ControlTab::Nodes)
+        && let Some(stop) = nodes::view::stop_button(session)
+    {
+        draft.add(stop, ActionStyle::Plain);
     }
     draft.story = Some(story);
     Some(draft)

@@ -79,8 +79,11 @@ pub(super) fn start(source: &Source<'_>) -> Draft {
     }
     let mut draft = Draft::new(CardKind::Start, lead, Rich::of(&rest));
     let can_add = session.has_tab(ControlTab::Keys) && session.sections().has(Section::AddKeys);
-    if can_add && run.key_census().total().total() == 0 {
-        add_keys_button(source).into_iter().for_each(|it| draft.add(it, ActionStyle::Main));
+    if can_add
+        && run.key_census().total().total() == 0
+        && let Some(button) = add_keys_button(source)
+    {
+        draft.add(button, ActionStyle::Main);
     }
     add_course_offer(source, &mut draft);
     draft
@@ -115,7 +118,7 @@ pub(super) fn without_run(session: &Session, view: &View) -> Draft {
 }
 
 /// Advice on an unfinished setup replaces a card that says less. Returns the card, and what it outranks.
-pub(super) fn or_advice(source: &Source<'_>, latest: Draft) -> (Draft, Option<Draft>) {
+pub(super) fn or_advice(source: &Source<'_>, mut latest: Draft) -> (Draft, Option<Draft>) {
     let Some(advice) = &source.view.advice else { return (latest, None) };
     let has_cluster = 0 < source.run.world().service().served();
     let title = word(source.lang, if has_cluster { "card-new-server" } else { "card-set-up" });
@@ -125,7 +128,6 @@ pub(super) fn or_advice(source: &Source<'_>, latest: Draft) -> (Draft, Option<Dr
         CardKind::Start | CardKind::Change => (advice, None),
         _ if !has_cluster => (advice, Some(latest)),
         CardKind::Summary if is_operation => {
-            let mut latest = latest;
             latest.card.actions.append(&mut advice.card.actions);
             (latest, None)
         }
