@@ -29,13 +29,13 @@ function naturalHeight(element) {
 }
 
 function contentHeight() {
-  const [lesson, app] = [find('.lesson-screen'), find('.app')];
-  if (lesson) return Math.max(MIN_HEIGHT_PX.lesson, naturalHeight(lesson));
+  const app = find('.app');
   // Panels that share their place with the text scroll.
-  if (find('.app.sheet')) return Math.max(MIN_HEIGHT_PX.sheet, innerHeight);
+  if (find('.app.sheet') || (innerWidth < STACKED_BELOW_PX && find('.app.has-files'))) return Math.max(MIN_HEIGHT_PX.sheet, innerHeight);
   if (!app || find('.app.text-tab')) return innerHeight;
   setLength('--diagram-height', heightOf('.diagram, .design-stage'));
-  return Math.max(innerWidth < STACKED_BELOW_PX ? MIN_HEIGHT_PX.stacked : MIN_HEIGHT_PX.lab, naturalHeight(app));
+  const ofLab = innerWidth < STACKED_BELOW_PX ? MIN_HEIGHT_PX.stacked : MIN_HEIGHT_PX.lab;
+  return Math.max(find('.app.has-step') ? MIN_HEIGHT_PX.lesson : ofLab, naturalHeight(app));
 }
 
 /** A frame may be higher than the window, and its dialogs belong in the part that is on the screen. */

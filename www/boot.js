@@ -55,7 +55,7 @@ function followKeyboard(viewport) {
   let full = { width: innerWidth, height: innerHeight };
   const update = () => {
     if (full.width !== innerWidth || full.height < innerHeight) full = { width: innerWidth, height: innerHeight };
-    const field = document.querySelector('.lesson-screen :is(input, textarea):focus');
+    const field = document.querySelector('.has-step :is(input, textarea):focus');
     const height = viewport.height * viewport.scale;
     // The layout outlasts the focus: otherwise a button would move while it is being pressed.
     const isOpen = height < 0.75 * full.height && (field !== null || root.classList.contains('has-keyboard'));

@@ -136,7 +136,7 @@
 
   first.addEventListener('click', (click) => {
     first.lastClick = click;
-    const pressed = click.target.closest(`:is(.app, .lesson-screen) :is(${PRESSABLE})`);
+    const pressed = click.target.closest(`.app :is(${PRESSABLE})`);
     // Who presses again is impatient, and means it once.
     if (!pressed || pressed.matches('.noted, [aria-disabled=true]')) return;
     // After a queued press, only the program knows what the next screen looks like.

@@ -104,6 +104,13 @@ pub enum Notice {
     Miscued(String),
 }
 
+impl Notice {
+    /// Whether it only answers the last press, so that the next one ends it.
+    pub(crate) fn is_refusal(&self) -> bool {
+        matches!(self, Notice::Refused(_) | Notice::NothingAhead)
+    }
+}
+
 /// All that the page knows.
 #[derive(Debug)]
 pub struct Session {

@@ -3,9 +3,11 @@
 pub use crate::app::view::{View, of as view};
 pub use crate::backend::{Backend, Gauges};
 
-use crate::app::Session;
+use crate::app::run::view::server_state::Members;
 use crate::app::session::diagnosis;
+use crate::app::{Session, nodes};
 use crate::protocol::internal::Message;
+use crate::protocol::internal::nodes::MigrationView;
 
 /// Handles any message, as `Session::update` does a released one.
 pub fn dispatch(session: &mut Session, message: Message) {
@@ -18,6 +20,11 @@ pub fn try_remedies(session: &mut Session) {
     while session.diagnosis.is_trying() {
         diagnosis::advance(session);
     }
+}
+
+/// The latest move of slots, also while another subject has the card.
+pub fn migration(session: &Session) -> Option<MigrationView> {
+    nodes::view::migration(session, &Members::of(session.run.as_ref()?))
 }
 
 use crate::app::sharing::view::animation::{self, Look, Reel};

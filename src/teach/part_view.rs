@@ -178,7 +178,7 @@ pub(crate) struct PartView {
     pub(crate) controls: Vec<Control>,
     /// The sections of the playground's panels and node menu.
     pub(crate) sections: Vec<Section>,
-    /// The panels of those sections. The first one is open when the part begins.
+    /// The panels of those sections.
     pub(crate) tabs: Vec<ControlTab>,
     pub(crate) pace: Option<Pace>,
     /// The label of the button that runs the prediction.
@@ -212,6 +212,35 @@ impl PartView {
     /// Whether it offers every control, as an exercise does that names none.
     pub(crate) fn offers_all(&self) -> bool {
         default_controls().all(|it| self.offers(it))
+    }
+
+    /// The sections that the part names, and those that stand for its `add`, `application` and `partition`.
+    pub(crate) fn shown_sections(&self) -> impl Iterator<Item = Section> {
+        self.sections.iter().copied().chain(self.implied_sections().map(|it| it.0))
+    }
+
+    /// The tabs of those sections. The first one is open when the part begins.
+    pub(crate) fn shown_tabs(&self) -> Vec<ControlTab> {
+        let mut tabs = self.tabs.clone();
+        for (_, tab) in self.implied_sections() {
+            if !tabs.contains(&tab) {
+                tabs.push(tab);
+            }
+        }
+        tabs
+    }
+
+    fn implied_sections(&self) -> impl Iterator<Item = (Section, ControlTab)> {
+        let has_all = self.offers_all();
+        let all = [
+            (self.offers(Control::Add), Section::AddServer, ControlTab::Nodes),
+            (has_all, Section::KeyCounts, ControlTab::Nodes),
+            (self.offers(Control::Application), Section::KeepWriting, ControlTab::Keys),
+            (self.offers(Control::Partition), Section::CutNetwork, ControlTab::Failures),
+            (has_all, Section::FailNode, ControlTab::Failures),
+            (has_all, Section::Restore, ControlTab::Failures),
+        ];
+        all.into_iter().filter(|it| it.0).map(|(_, section, tab)| (section, tab))
     }
 
     pub(crate) fn hides(&self, detail: Detail) -> bool {

@@ -9,7 +9,7 @@ const script = `<script src="${home}embed.js" async></script>`;
 /** The frames of an article's labs. */
 const labs = (page, count) => Array.from({ length: count }, (_, nth) => page.locator('iframe').nth(nth).contentFrame());
 const programs = (lab) => lab.locator('body').evaluate(() => performance.getEntries().filter(({ name }) => name.endsWith('.wasm')).length);
-const lives = (lab) => lab.locator('body:not(:has(#first)) :is(.app, .lesson-screen)').waitFor();
+const lives = (lab) => lab.locator('body:not(:has(#first)) .app').waitFor();
 
 /** The lab with a task is refused all storage, as a browser refuses it to a third party. */
 function forbid() {

@@ -57,9 +57,9 @@ test('a student does an assignment in any order, comes back to it, and hands it 
 
   await button(page, 'Begin: Last key').click();
   await solve(page, 'Last key');
-  await isUsable(page, '.lesson-header');
+  await isUsable(page, '.top');
   await button(page, 'Next exercise: First key').click();
-  await page.locator('.lesson-header', { hasText: 'Exercise 1 of 3' }).waitFor();
+  await page.locator('.top', { hasText: 'Exercise 1 of 3' }).waitFor();
   await page.reload();
   await page.locator('#first').waitFor({ state: 'detached' });
   await solve(page, 'First key');
@@ -98,7 +98,7 @@ test('a student switches between exercises with questions, a prompt and a design
   // Each kind follows each other kind once.
   for (const index of [0, 1, 2, 0, 2, 1, 0]) {
     await page.locator('.exercises li').nth(index).getByRole('button').click();
-    await page.locator('.lesson-header', { hasText: `Exercise ${index + 1} of 3` }).waitFor();
+    await page.locator('.top', { hasText: `Exercise ${index + 1} of 3` }).waitFor();
     await page.getByTitle('Back to the assignment').click();
   }
 });

@@ -2,7 +2,7 @@
 
 import { expect as baseExpect } from '@playwright/test';
 import { laptop, patience, phone, test } from './harness.mjs';
-import { button, card, controlTab, more, panel, press, ready, speed, told, topic, writePinned } from './learner.mjs';
+import { button, card, controlTab, panel, press, ready, speed, told, topic, writePinned } from './learner.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
 
@@ -17,12 +17,15 @@ test('the arrow keys open the tabs, and a reload keeps the open one', async ({ o
   await expect(page.getByRole('tabpanel', { name: 'Nodes' })).toBeVisible();
 });
 
-test('each topic is two presses away, and the bar leads back', async ({ open }) => {
+test('the tabs lead to each topic, and the bar leads back', async ({ open }) => {
   const page = await open({ viewport: phone });
   const topics = {
     '.hashing': () => topic(page, 'hash'),
     '.builder': () => topic(page, 'build'),
-    '.create-step': () => more(page, 'Create, step by step'),
+    '.create-step': async () => {
+      await topic(page, 'build');
+      await button(page, 'How the running cluster was created').click();
+    },
     '.what-if': () => topic(page, 'what-if'),
   };
   for (const [part, openTopic] of Object.entries(topics)) {
@@ -112,7 +115,7 @@ test('the status leads to the remedies, which are chosen by keyboard, watched an
   await expect(remedies).toBeFocused();
   await button(page, 'Watch this copy').click();
   await button(page, 'Back to my cluster').click();
-  await expect(page.locator('.card-block .remedy')).toContainText('Works');
+  await expect(page.locator('.card-block .result')).toContainText('Works');
   await button(page, 'Apply').click();
   await speed(page, '5×');
   await expect(status).toContainText('Cluster ok');

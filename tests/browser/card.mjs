@@ -61,7 +61,7 @@ for (const [name, options] of Object.entries(DEVICES)) {
     await press(page, '7002', 'k');
     await shows(page, '.is-summary');
     for (const master of ['7003', '7005']) await press(page, master, 'k');
-    await shows(page, '.is-diagnosis:has(.remedy.is-passing)');
+    await shows(page, '.is-diagnosis:has(.result.is-passing)');
     await screenshot(page, `card-diagnosis-${name}`);
   });
 }

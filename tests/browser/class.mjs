@@ -116,7 +116,9 @@ test('a student who skipped the task is led back to it from the hand-in', async 
   for (const name of ['Just watch', 'To the end', 'Next: No replica migrates', 'Skip for now']) {
     await button(page, name).click(minute);
   }
-  await page.locator('.parts .skipped', { hasText: 'No replica migrates (skipped, not solved)' }).waitFor({ state: 'attached' });
+  await page.locator('.to-more').click();
+  await button(page, 'No replica migrates (skipped, not solved)').waitFor();
+  await page.keyboard.press('Escape');
   for (const name of ['Just watch', 'To the end', 'Hand in', 'Go back and solve it: No replica migrates']) {
     await button(page, name).click(minute);
   }

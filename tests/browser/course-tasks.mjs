@@ -104,7 +104,7 @@ export const tasks = {
     await submit(page, 'kill', { seconds: '3' });
     // The button goes once the task is solved, so finding and pressing it are one step.
     await expect.poll(() => page.evaluate(() => {
-      document.querySelector('.is-working #next-event')?.click();
+      document.querySelector('.is-working .step-event .main-action')?.click();
       return Boolean(document.querySelector('.is-solved'));
     })).toBe(true);
   },

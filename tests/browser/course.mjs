@@ -137,7 +137,7 @@ for (const { name, resume, end, ...device } of learners) {
     await expectStep(page, '4.1');
     await page.locator('.previous').click();
     await expectStep(page, steps[steps.indexOf('4.1') - 1]);
-    await page.locator('.course-header button').click();
+    await page.locator('.lesson-name').click();
     await page.locator('.course-related').nth(3).click();
     await page.locator('.course-outline .lesson-card').first().click();
     await expect(page).toHaveURL(/\?lesson=moved&step=1$/);
@@ -156,8 +156,8 @@ test('a teacher assigns the course with one button, and a student goes through i
   await student.locator('.offer input').fill('Ada');
   await student.locator('.offer input').press('Enter');
   await student.locator('.offer li', { hasText: '4.2 ' }).getByRole('button').click();
-  await expect(student.locator('.course-header')).toContainText(/Redirects.*Ada.*2\/3/);
+  await expect(student.locator('.brand')).toContainText(/Redirects.*Ada.*2\/3/);
   await student.locator('.previous').click();
-  await expect(student.locator('.course-header')).toContainText(/Redirects.*Ada.*1\/3/);
+  await expect(student.locator('.brand')).toContainText(/Redirects.*Ada.*1\/3/);
   await screenshot(student, 'course-assigned');
 });

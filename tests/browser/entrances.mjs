@@ -99,7 +99,7 @@ export function visits(lang) {
     visitOf('', '.main-action', { name: 'typing a key', later: PROGRAMS, reach: typeKey }, { ...tour, needsEngine: true }),
     visitOf('?course', '.course-outline'),
     visitOf('?challenges', '.challenge-card'),
-    visitOf('?course=course-servers.fill', '.lesson-screen', { ...chapter, needsEngine: true }, all),
+    visitOf('?course=course-servers.fill', '.has-step', { ...chapter, needsEngine: true }, all),
     embed(lang),
   ];
 }

@@ -52,7 +52,7 @@ for (const [viewport, locale] of [[desktop, 'en-US'], [phone, 'ko-KR']]) {
 /** The text, the focus and the places of the controls, on the first screen or in the running page. */
 const appearance = (page) => page.evaluate(() => {
   const root = document.querySelector('#first') ?? document.querySelector('#app');
-  const screen = root.querySelector('.dialog') ?? root.querySelector('.lesson-screen');
+  const screen = root.querySelector('.dialog') ?? root.querySelector('.has-step');
   const places = [...screen.querySelectorAll('button, input, .machine')].map((part) => {
     const { x, y, width, height } = part.getBoundingClientRect();
     return [x, y, width, height].map(Math.round).join();
@@ -152,7 +152,7 @@ test('a challenge that is pressed while loading opens, and its learner then gets
   const [page, arrive] = await waiting(open, { path: '?challenges' });
   await page.getByRole('button', { name: 'Pile-up' }).click();
   await arrive();
-  await page.locator('.lesson-screen', { hasText: 'Pile-up' }).waitFor();
+  await page.locator('.has-step', { hasText: 'Pile-up' }).waitFor();
   await page.waitForFunction(() => Object.keys(localStorage).some((key) => key.startsWith('slotlab.saved.')));
   const storageState = await page.context().storageState();
   for (const path of ['', '?course', '?challenges', FIRST_STEP]) {

@@ -1,7 +1,7 @@
-// The topic "Hash a key": the steps, the address, and the key list.
+// The topic "Hashing steps": the steps, the address, and the key list.
 
 import { becomes, check, phone, screenshot, test } from './harness.mjs';
-import { controlTab, panel, topic } from './learner.mjs';
+import { controlTab, more, panel, topic } from './learner.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const slot = (page, number) => page.locator('#hash-slot', { hasText: new RegExp(`^${number}$`) }).waitFor();
@@ -9,7 +9,7 @@ const slot = (page, number) => page.locator('#hash-slot', { hasText: new RegExp(
 test('a key is hashed as it is typed, and the address brings it back', async ({ open }) => {
   const page = await open();
   await topic(page, 'hash');
-  await slot(page, 14710);
+  await slot(page, 12182);
   await page.getByLabel('Key 1', { exact: true }).fill('');
   await page.keyboard.type('foo{bar}&');
   await slot(page, 5061);
@@ -61,6 +61,6 @@ test('an embedded page opens on the key that its article names', async ({ open }
   const page = await open({ path: '?embed&topic=hash&key=foo' });
   await slot(page, 12182);
   await page.locator('#tab-nodes').click();
-  await topic(page, 'hash');
+  await more(page, 'Hashing steps');
   await slot(page, 12182);
 });

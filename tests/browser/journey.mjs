@@ -121,12 +121,12 @@ async function finishChapter(user) {
   expect.soft((await user.observed()).persistRequests, 'Firefox would prompt before a chapter is finished').toBe(0);
   await user.fill('#input-masters', '4\n');
   await user.click('.is-solved #lesson-main');
-  await user.sees('.course-header', 'Hashing');
+  await user.sees('.lesson-name', 'Hashing');
 }
 
 /** @param {User} user */
 async function solveChallenge(user) {
-  await user.click('.course-header button');
+  await user.click('.lesson-name');
   await user.click('.course-outline button', 'Challenges');
   await user.click('.challenge-card', 'Checkout');
   await user.fill('#input-carts', 'cart:{1..100}');

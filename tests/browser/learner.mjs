@@ -42,10 +42,9 @@ export async function press(page, name, key) {
 }
 
 export async function speed(page, name) {
-  await page.locator('.speed > button').click();
-  const item = page.getByRole('menuitemradio', { name, exact: true });
-  if (!await item.count()) await page.locator('.speeds').getByRole('menuitemcheckbox').click();
-  await item.click();
+  await page.locator('#app .to-more').click();
+  await page.locator('.all-speeds select').selectOption({ label: name });
+  await page.keyboard.press('Escape');
 }
 
 /**
@@ -109,7 +108,9 @@ export async function teacherTab(page, name) {
  */
 export async function topic(page, name) {
   if (name === 'hash') {
-    await more(page, /Hash a key|키 해싱/);
+    await pin(page, 'foo');
+    await page.locator('.pin-key.selected .pin-name > button').click();
+    await button(page, /Hashing steps|해싱 과정/).click();
   } else {
     await controlTab(page, name === 'build' ? 'nodes' : 'failures');
     await page.locator('.tab-buttons > button').nth(name === 'build' ? 3 : 2).click();

@@ -10,7 +10,7 @@ const laptop = { pace: null, returning: false, viewport: { width: 1280, height: 
 test('a report in a lesson keeps its other controls behind All options', async ({ open }) => {
   const page = await open({ ...laptop, path: '?course=8.2' });
   await page.locator('.do button').click();
-  await expect(page.locator('.cases .watch button')).toHaveCount(2);
+  await expect(page.locator('.cases .watch')).toHaveCount(2);
   expect((await controls(page)).length).toBeLessThanOrEqual(MAX_CONTROLS);
   const toggle = page.getByRole('button', { name: 'All options' });
   await toggle.press('Enter');

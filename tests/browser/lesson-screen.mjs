@@ -12,7 +12,7 @@ export const phoneViewport = { width: 390, height: 664 };
  * @param {string | RegExp} name
  */
 export async function fromMore(page, name) {
-  await page.locator('#lesson-more').click();
+  await page.locator('.to-more').click();
   await page.locator('.more').getByRole('button', { name }).click();
 }
 
@@ -39,12 +39,12 @@ export function outOfView(page, selector = '#lesson-main, #design-test, .choices
 }
 
 /**
- * The names of the controls on the screen, without glossary terms, skip links, and Undo, pause and step, which no part chooses.
+ * The names of the controls on the screen, without glossary terms, and without the header's buttons, Play and Next, which no step chooses.
  * @param {Page} page
  * @returns {Promise<string[]>}
  */
 export function controls(page) {
-  const selector = '.lesson-screen :is(button, input, select, summary, [role=button], [role=slider]):not(.term, :disabled, .lesson-header .undo, .lesson-clock *)';
+  const selector = '#app :is(button, input, select, summary, [role=button], [role=slider]):not(.term, :disabled, .skip, .top nav *, .transport *)';
   return page.locator(selector).evaluateAll((all) => all
     .filter((element) => element.checkVisibility({ visibilityProperty: true }))
     .map((element) => element.getAttribute('aria-label') || element.textContent || element.type));

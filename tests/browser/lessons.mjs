@@ -123,8 +123,9 @@ async function checkLayout(page, places, maxControls) {
     // Outside an embed, the lesson's title is one more.
     check(all.length + 1 <= maxControls, `${at}: too many controls: ${all.join(' | ')}`);
     const place = JSON.stringify(await page.locator('#lesson-main').boundingBox());
-    // During a task, Hint shares its row with the clock, or with the test of a design.
-    const layout = `${viewport.width} ${await page.locator('.pins-task, #design-test').count()}`;
+    // During a task, Hint shares its row with Skip. On a phone the tabs and the prompt are below the card.
+    const below = viewport === phone ? await page.locator('.control-bar, .prompt-row').evaluateAll((all) => all.map((it) => it.clientHeight)) : '';
+    const layout = `${viewport.width} ${await page.locator('.pins-task, #design-test').count()} ${below}`;
     check(place === (places.get(layout) ?? place), `${at}: the main button has moved`);
     places.set(layout, place);
   }

@@ -328,7 +328,7 @@ test('the course starts before the rest is requested, and no file is sent twice'
   expect(server.requests(/engine_rest/)).toEqual([]);
   endCourse();
   await runs(page);
-  await page.locator('#app .lesson-screen').waitFor();
+  await page.locator('#app .has-step').waitFor();
   endRest();
   await expect.poll(() => server.requests(/lessons\/ko/).some(({ done }) => done)).toBe(true);
   expect(server.repeated()).toEqual([]);

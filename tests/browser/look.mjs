@@ -5,7 +5,7 @@ export const faults = (page) => page.evaluate(() => {
   const found = new Set();
   // What is open lies over the rest on purpose: a dialog, a card, a menu.
   const modal = [...document.querySelectorAll('[role=dialog], [role=menu]')].at(-1);
-  const root = modal ?? document.querySelector('.app, .lesson-screen');
+  const root = modal ?? document.querySelector('.app');
   const name = (it) => {
     const words = it.getAttribute('aria-label') ?? it.textContent.trim() ?? '';
     return `${it.tagName.toLowerCase()}.${it.getAttribute('class') ?? ''} “${words.slice(0, 40)}”`;
@@ -25,7 +25,7 @@ export const faults = (page) => page.evaluate(() => {
 
   /** A small window scrolls as one page. */
   const pageScrolls = getComputedStyle(document.documentElement).overflowY === 'auto'
-    && (innerHeight < 600 || Boolean(document.querySelector('.application, .replay')));
+    && (innerHeight < 600 || Boolean(document.querySelector('.application')));
 
   /** Where a point of an element is: `there`, `cut` off for good, or out of sight: scrolled, or only spoken. */
   const whereIs = (it, x, y) => {

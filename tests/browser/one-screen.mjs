@@ -54,7 +54,7 @@ for (const [name, openPlace] of Object.entries(PLACES)) {
     await controlTab(screen, 'nodes');
     await button(screen, 'Add a master').click();
     await button(screen, 'Rebalance').click();
-    await expect(screen.locator('.is-move, .move-progress')).toContainText('slots moved', { timeout: 2 * patience });
+    await expect(screen.locator('.is-move')).toContainText('slots moved', { timeout: 2 * patience });
 
     // Time waits from the cut to the write.
     await controlTab(screen, 'failures');

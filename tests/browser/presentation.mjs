@@ -27,7 +27,7 @@ const place = () => JSON.stringify(JSON.parse(sessionStorage['slotlab.open']).la
 /** Runs in the page: text that scrolls, is shortened, or is too small for a room. */
 function unreadable() {
   const found = [];
-  for (const it of document.querySelectorAll('.lesson-screen *:not(svg *, input, select, meter)')) {
+  for (const it of document.querySelectorAll('.has-step *:not(svg *, input, select, meter)')) {
     if (it.clientWidth <= 1 || !it.checkVisibility({ visibilityProperty: true })) continue;
     const overflows = it.clientHeight + 2 < it.scrollHeight || it.clientWidth + 2 < it.scrollWidth;
     const { overflow, fontSize } = getComputedStyle(it);
@@ -70,7 +70,7 @@ for (const { number, locale, viewport } of walks) {
 test('the arrows work from a vote count, and the timer keeps real time in a reopened tab', async ({ open }) => {
   const first = await open({ path: '?teachers', viewport: projector });
   await present(first, 2);
-  await first.locator('#lesson-more').click();
+  await first.locator('.to-more').click();
   await first.locator('.more').getByRole('button', { name: 'Two at the same moment' }).click();
   await first.getByLabel('Hands for “None of them”').pressSequentially('12');
   // A press during a slow answer is ignored, or it would skip the discussion.

@@ -213,8 +213,7 @@ test('on a phone everything is reachable: speed, play, files with Boot, labs, sh
   await ready(page);
   await page.locator('.transport .play').tap({ trial: true });
   await page.locator('.speed > button').tap();
-  await page.getByText('More speeds').tap();
-  await page.getByRole('menuitemradio', { name: '0.5×' }).tap();
+  await page.getByRole('menuitemradio', { name: '0.1×' }).tap();
   const more = page.locator('.to-more');
   await more.tap();
   await page.getByRole('dialog', { name: 'More' }).waitFor();

@@ -181,7 +181,7 @@ test('a link to a newer lesson says why it cannot update, and opens after Retry'
   end();
   await page.keyboard.press('Enter');
   await expectRunning(page, second);
-  await page.locator('.lesson-screen').waitFor();
+  await page.locator('.has-step').waitFor();
   expect(page.url()).toContain(link);
   await page.goBack();
   await expectKey(page);

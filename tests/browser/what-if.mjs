@@ -48,33 +48,30 @@ test('a report is the same with and without workers, a case is watched by keyboa
 test('a long analysis is cancelled, and keeps its results so far', async ({ open }) => {
   const page = await open({ path: `?topic=what-if&seeds=200&rate=1000${RUN}` });
   await button(page, 'Run').click();
-  await page.locator('.cases .verdict b').first().waitFor();
+  await page.locator('.cases .result em:not(:empty)').first().waitFor();
   await button(page, 'Cancel').click();
   await page.getByText('The results are incomplete.').waitFor();
-  check(await page.locator('.cases .verdict b').count() > 0, 'the results are gone');
+  check(await page.locator('.cases .result em:not(:empty)').count() > 0, 'the results are gone');
 });
 
-test('on a phone in Korean all four tools fit the width', async ({ open }) => {
+test('on a phone in Korean all three questions fit the width', async ({ open }) => {
   const page = await open({ path: REPORT, viewport: phone, locale: 'ko-KR', hasTouch: true });
   const fits = async (name) => {
     await screenshot(page, `what-if-phone-${name}`);
     check(await page.locator('.what-if').evaluate((it) => it.scrollWidth <= it.clientWidth), `${name} is too wide`);
   };
-  const tools = page.locator('.what-if .seg button');
+  const questions = page.locator('.what-if .questions select');
   await page.locator('.fix button').first().waitFor();
   await fits('report');
-  await tools.nth(1).tap();
-  await page.locator('.plot .dot').first().waitFor();
-  await fits('compare');
-  await tools.nth(2).tap();
+  await questions.selectOption({ index: 1 });
   await button(page, '찾기').tap();
   await page.locator('.found li').first().waitFor();
   await fits('search');
-  await tools.nth(3).tap();
+  await questions.selectOption({ index: 2 });
   await page.locator('textarea[name=script]').fill(SCRIPT);
   await page.locator('.what-if').getByRole('checkbox').tap();
   await page.locator('textarea[name=script]').press('Control+Enter');
-  await page.locator('.cases .verdict b').first().waitFor();
+  await page.locator('.cases .result em:not(:empty)').first().waitFor();
   await fits('rehearse');
 });
 
@@ -111,7 +108,8 @@ test('a button leads from an error in the hosts to their field', async ({ open }
 });
 
 test('an embedded page opens on the comparison that its article names', async ({ open }) => {
-  const page = await open({ path: '?embed&lab=three-hosts&topic=what-if&tool=compare&vary=latency&values=1,50&seeds=2' });
+  const page = await open({ path: '?embed&lab=three-hosts&topic=what-if&tool=compare&vary=latency&values=1,50&seeds=2', viewport: phone });
   await page.getByRole('button', { name: /^50.*, seed 1: / }).first().waitFor();
+  check(await page.locator('.what-if').evaluate((it) => it.scrollWidth <= it.clientWidth), 'the comparison is too wide');
   await screenshot(page, 'what-if-embed');
 });

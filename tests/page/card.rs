@@ -7,7 +7,7 @@ use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
 use slotlab::protocol::internal::card::{Block, Card, CardKind, CardMessage};
 use slotlab::protocol::internal::failures::FailuresMessage;
 use slotlab::protocol::internal::keys::{KeysMessage, TrafficMode};
-use slotlab::protocol::internal::nodes::{NodesMessage, Role};
+use slotlab::protocol::internal::nodes::{Comparison, NodesMessage, Role};
 use slotlab::protocol::internal::pins::PinsMessage;
 use slotlab::say::Lang;
 use slotlab::session::Msg;
@@ -25,6 +25,15 @@ pub(crate) fn press(tab: &mut Tab, label: &str) {
     let found = actions.iter().find(|it| it.button.label == label);
     let action = found.unwrap_or_else(|| panic!("no {label}: {actions:#?}"));
     tab.dispatch(action.button.message.clone().expect("it is enabled"));
+}
+
+/// The keys that have moved with their slots, and those that would have with hash mod N.
+#[track_caller]
+pub(crate) fn comparison(tab: &Tab) -> Comparison {
+    match card(tab).block {
+        Some(Block::Comparison(it)) => it,
+        other => panic!("no comparison: {other:?}"),
+    }
 }
 
 fn labels(card: &Card) -> Vec<&str> {

@@ -76,7 +76,7 @@ fn typing_in_one_field_is_one_step() {
         tab.send(Msg::Hash(HashMsg::Key(0, key.into())));
     }
     assert_eq!(tab.browser.steps.len(), 2);
-    assert_has(&tab.view().undo.undo.expect("a step"), "Hash a key");
+    assert_has(&tab.view().undo.undo.expect("a step"), "Hashing steps");
     tab.send(Msg::Undo);
     assert_eq!(shown(&tab).0, "?topic=hash&key=old");
     tab.send(Msg::Undo);

@@ -1,5 +1,6 @@
-//! The lesson screen as a place to play: panels, score, mistakes, real commands and time.
+//! A lesson's step as a place to play: panels, score, mistakes, real commands and time.
 
+use crate::card::{card, press};
 use crate::pins;
 use crate::tab::{Tab, assert_has};
 use slotlab::protocol::internal::Message;
@@ -114,7 +115,7 @@ fn a_failover_in_a_task_is_over_in_seconds_unless_the_part_asks_for_slow_motion(
         tab.kill("7001");
         tab.play(10);
         assert_eq!(tab.world().service().served() == 16_384, is_fast);
-        assert_eq!(controls(&tab).narrates, !is_fast);
+        assert_eq!(card(&tab).text.0.is_empty(), is_fast);
     }
 }
 
@@ -126,8 +127,8 @@ fn with_the_pace_step_each_chapter_waits_for_next() {
     while tab.world().service().served() < 16_384 {
         tab.browser.wait(&mut tab.session, 6);
         assert!(!tab.page().transport.playing && titles.len() < 20, "{titles:?}");
-        titles.push(tab.page().telling.expect("a chapter is shown").title);
-        tab.send(Msg::Continue);
+        titles.push(card(&tab).title);
+        press(&mut tab, "Next event");
     }
     assert!(5 <= titles.len(), "{titles:?}");
 }

@@ -82,6 +82,7 @@ mod short_links;
 mod skipped;
 mod slots;
 mod stage;
+mod step_card;
 mod steps;
 mod storage;
 mod story;

@@ -1,5 +1,6 @@
 //! The Nodes control, used through the buttons that it shows.
 
+use crate::card::{card, comparison};
 use crate::tab::{Tab, assert_has};
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
@@ -126,20 +127,19 @@ fn a_rebalance_plays_in_seconds_and_ends_as_it_was_predicted() {
     let mut tab = with_fourth_master();
     press(&mut tab, |it| it.rebalance);
     let mut millis = until(&mut tab, |tab| 100 < slots(tab, "7007"));
-    let during = panel(&mut tab);
+    let (during, title, predicted) = (panel(&mut tab), card(&tab).title, comparison(&tab));
     assert_has(&during.move_slots.reason, "wait until the slots have moved");
     millis += settle(&mut tab);
     assert!((2_000..7_000).contains(&millis), "{millis} ms");
     assert_whole(&tab, 300);
-    let migration = during.migration.expect("slots move");
-    assert_eq!(migration.title, "7007 takes a quarter");
+    assert_eq!(title, "7007 takes a quarter");
     let by_modulo = names().map(|it| checksum(it.as_bytes())).filter(|it| it % 3 != it % 4).count();
-    let shown: Vec<String> =
-        migration.comparison.expect("it has keys").rows.into_iter().map(|it| it.keys).collect();
+    let shown: Vec<String> = predicted.rows.into_iter().map(|it| it.keys).collect();
     assert_eq!(shown, [node(&tab, "7007").keyspace().len(), by_modulo].map(|it| it.to_string()));
     let after = panel(&mut tab);
     assert_eq!(during.masters.rows, after.masters.rows);
-    assert_eq!(panel(&mut reloaded(tab)).migration, after.migration);
+    let last = card(&tab);
+    assert_eq!(card(&reloaded(tab)), last);
 }
 
 #[test]
@@ -253,15 +253,16 @@ fn a_drain_that_is_reloaded_midway_offers_the_removal() {
     tab.send(Msg::Drain(tab.node("7003")));
     until(&mut tab, |tab| slots(tab, "7003") < 5000);
     let mut tab = reloaded(tab);
-    assert_has(&panel(&mut tab).migration.expect("it goes on").progress, "of 5,461 slots");
+    assert_has(&card(&tab).text.to_text(), "of 5,461 slots");
     settle(&mut tab);
-    press(&mut tab, |it| it.migration.and_then(|it| it.next_step).expect("7003 is empty"));
+    crate::card::press(&mut tab, "Remove 7003");
     settle(&mut tab);
     assert_eq!(node(&tab, "7001").cluster().known(), 5);
-    assert_eq!(panel(&mut tab).migration.expect("it stays").title, "7003 has left the cluster");
+    assert_eq!(card(&tab).title, "You removed 7003");
     assert!(tab.view().card.is_some() && tab.view().console.entry.answer.is_empty());
     tab.send(Msg::Isolate(tab.node("7001")));
-    assert_eq!((tab.view().card, panel(&mut tab).migration), (None, None));
+    assert_eq!(tab.view().card, None);
+    assert_eq!(card(&tab).title, "Network partition");
 }
 
 #[test]
@@ -271,7 +272,7 @@ fn a_typed_drain_only_offers_the_removal() {
     tab.say(&format!("redis-cli --cluster rebalance 127.0.0.1:7001 --cluster-weight {id}=0"));
     settle(&mut tab);
     assert_eq!(node(&tab, "7001").cluster().known(), 6);
-    press(&mut tab, |it| it.migration.and_then(|it| it.next_step).expect("7003 is empty"));
+    crate::card::press(&mut tab, "Remove 7003");
     until(&mut tab, |tab| node(tab, "7001").cluster().known() == 5);
 }
 
@@ -363,8 +364,7 @@ fn a_stopped_move_is_said_to_be_less_than_a_complete_rehash() {
     until(&mut tab, |tab| 100 < slots(tab, "7007"));
     crate::card::press(&mut tab, "Stop moving");
     settle(&mut tab);
-    let comparison = panel(&mut tab).migration.and_then(|it| it.comparison).expect("keys moved");
-    assert_has(&comparison.note, "This move gives it less");
+    assert_has(&comparison(&tab).note, "This move gives it less");
 }
 
 #[test]

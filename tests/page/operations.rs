@@ -1,8 +1,6 @@
 //! Adding a node and moving slots are narrated with chapters, marks and a summary.
 
 use crate::tab::{Tab, assert_has};
-use slotlab::protocol::internal::Message;
-use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
 use slotlab::protocol::internal::nodes::MigrationView;
 use slotlab::protocol::msg::console::Press;
 use slotlab::protocol::page::NarrationPace;
@@ -259,9 +257,9 @@ fn move_by_hand(tab: &mut Tab, from: &str, commands: &[&str]) {
     tab.skip(3_000);
 }
 
-fn migration(tab: &mut Tab) -> MigrationView {
-    tab.dispatch(Message::Bar(BarMessage::Open(ControlTab::Nodes)));
-    tab.page().nodes_panel.and_then(|it| it.migration).expect("slots have moved")
+/// The diagnosis outranks its card while keys are left behind or a node is frozen.
+fn migration(tab: &Tab) -> MigrationView {
+    slotlab::internal::page::migration(&tab.session).expect("slots have moved")
 }
 
 #[test]
@@ -271,9 +269,9 @@ fn only_migrated_keys_count_as_moved_with_their_slot() {
     let commands =
         ["migrate 127.0.0.1 7002 score 0 1000", "del {score}deleted", "set {score}new 1"];
     move_by_hand(&mut tab, "7001", &commands);
-    assert_eq!(migration(&mut tab).progress, "1 slot moved, with 1 key.");
+    assert_eq!(migration(&tab).progress, "1 slot moved, with 1 key.");
     tab.say("del score");
-    assert_eq!(migration(&mut tab).progress, "1 slot moved, with 1 key.");
+    assert_eq!(migration(&tab).progress, "1 slot moved, with 1 key.");
 }
 
 #[test]
@@ -284,7 +282,7 @@ fn a_frozen_master_that_was_replaced_has_no_part_in_a_migration() {
     tab.say("docker pause redis-master-1");
     tab.skip(15_000);
     move_by_hand(&mut tab, "7004", &["migrate 127.0.0.1 7002 score 0 1000"]);
-    let comparison = migration(&mut tab).comparison.expect("there are keys");
+    let comparison = migration(&tab).comparison.expect("there are keys");
     assert_eq!(comparison.total, "of 2");
     assert_has(&comparison.note, "N stays 3");
     assert_has(&summary(&mut tab, "1 slot moved"), "7004 → 7002: 1");

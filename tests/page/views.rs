@@ -163,11 +163,11 @@ fn in_a_pasted_cluster_one_address_is_one_host_until_the_user_corrects_it() {
 }
 
 #[test]
-fn panels_become_tabs_as_the_window_narrows() {
+fn node_details_take_the_column_in_a_narrow_window_and_files_never_do() {
     for (window, layout, tabs) in [
         ((1920.0, 1080.0), PanelLayout::Columns, &[][..]),
-        ((1600.0, 900.0), PanelLayout::Tabs, &[SideTab::Files, SideTab::Node]),
-        ((1440.0, 900.0), PanelLayout::TextTab, &[SideTab::Text, SideTab::Files, SideTab::Node]),
+        ((1600.0, 900.0), PanelLayout::Columns, &[]),
+        ((1440.0, 900.0), PanelLayout::TextTab, &[SideTab::Text, SideTab::Node]),
         ((390.0, 844.0), PanelLayout::Sheet, &[SideTab::Text, SideTab::Node]),
     ] {
         let mut tab = Tab::new();

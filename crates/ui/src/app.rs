@@ -8,7 +8,7 @@ use crate::traffic::Painter;
 use crate::{browser, carry, keyboard};
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::effect::{Effect, Kept};
-use slotlab_protocol::internal::bar::ControlTab;
+use slotlab_protocol::internal::bar::{ControlTab, Section};
 use slotlab_protocol::internal::keys::KeysMessage;
 use slotlab_protocol::internal::{Message, Navigation, Request, Update};
 use slotlab_protocol::msg::Msg;
@@ -128,7 +128,7 @@ impl Component for App {
                     && self
                         .parts
                         .iter()
-                        .any(|it| it.screen.has_bar() && it.screen.tabs.has(ControlTab::Keys))
+                        .any(|it| it.screen.offers(ControlTab::Keys, Section::FindKey))
                 {
                     event.prevent_default();
                     self.take(Message::Keys(KeysMessage::FocusFind));

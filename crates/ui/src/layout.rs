@@ -1,9 +1,11 @@
 //! The whole screen: where each part of the view stands.
 
 mod bar;
+mod body;
 mod card;
-mod lesson_screen;
-mod playground;
+mod header;
+mod presentation;
+mod step;
 
 use crate::author::AuthorDialog;
 use crate::browser;
@@ -13,36 +15,30 @@ use crate::drill::DrillDialog;
 use crate::embed::EmbedDialog;
 use crate::exercise::{HandInDialog, OfferDialog};
 use crate::explanation::ExplanationDialog;
-use crate::key_list::KeyListPanel;
 use crate::key_marks;
 use crate::ledger::Ledger;
 use crate::map::MapView;
 use crate::menu::NodeMenu;
-use crate::more::More;
 use crate::opening::OpeningDialog;
 use crate::paste::PasteDialog;
 use crate::pieces::take_after;
-use crate::rail::RailView;
 use crate::share::ShareDialog;
 use crate::shared::Shared;
-use crate::side_tabs::SideTabs;
 use crate::stage::StageView;
 use crate::status::Notice;
 use crate::term::{self, Glossary};
-use crate::top::TopBar;
 use slotlab_protocol::internal::bar::PanelPlacement;
+use slotlab_protocol::internal::card::CardKind;
 use slotlab_protocol::internal::data::DataView;
 use slotlab_protocol::internal::screen::ScreenOptions;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::page::{Dialog, Panel, Panels, Topic};
+use slotlab_protocol::page::{Dialog, Panels, Topic};
 use slotlab_protocol::say::word;
 use slotlab_protocol::view::navigation::{NavigationView, SideTab};
 use slotlab_protocol::view::outline::Outline;
 use slotlab_ui_dialogs::help_dialog::HelpDialog;
 use slotlab_ui_kit::internal::Parts;
 use slotlab_ui_kit::internal::design::DesignStage;
-use slotlab_ui_panels::internal::InspectorPanel;
-use slotlab_ui_stage::tools::StageTool;
 use yew::prelude::*;
 
 /// The elements that are measured or painted on.
@@ -86,8 +82,7 @@ pub(crate) struct ScreenProps {
 /// The screen.
 #[component]
 pub(crate) fn Screen(props: &ScreenProps) -> Html {
-    let is_lesson = lesson_screen::is_open(&props.parts);
-    let mut all = if is_lesson { lesson_screen::layout(props) } else { layout(props) };
+    let mut all = layout(props);
     if let Some(mut kept) = props.pieces {
         take_after(&mut all, &mut kept);
     }
@@ -106,8 +101,7 @@ pub(super) fn with_terms(ScreenProps { parts, on_msg, .. }: &ScreenProps, inner:
 
 pub(super) fn layout(props: &ScreenProps) -> Html {
     let ScreenProps { parts, on_msg, .. } = props;
-    let Outline { lang, theme, open, .. } = *parts.outline;
-    let navigation = &parts.navigation;
+    let (lang, navigation) = (parts.outline.lang, &parts.navigation);
     let class = classes!(
         classes(&parts.outline),
         option_classes(*parts.screen),
@@ -117,58 +111,27 @@ pub(super) fn layout(props: &ScreenProps) -> Html {
             PanelPlacement::Collapsed => "no-column collapsed",
             PanelPlacement::Overlay => "no-column overlay",
         },
-        playground::is_first_screen(parts).then_some("first-screen"),
+        body::is_first_screen(parts).then_some("first-screen"),
+        (*parts.class)
+            .as_ref()
+            .filter(|_| body::shows_step(parts))
+            .map(|it| step::classes(parts, it)),
         parts.diagram.is_some().then_some("has-diagram")
     );
-    let shows_version = navigation.topic == Topic::Build;
-    let servers = if shows_version { navigation.servers.clone() } else { Vec::new() };
+    let is_on_card = parts.main_card.iter().any(|it| it.kind == CardKind::Refusal);
     html! {
         <div {class} onpointermove={Callback::from(term::remember)}>
             // A link: whoever types without looking presses no button with a space.
             <a class="skip to-step" href="#card" onclick={to_next_step}>{ word(lang, "shell-to-step") }</a>
             <a class="skip" href="#stage">{ word(lang, "skip-to-stage") }</a>
-            <TopBar top={&parts.top} shelf={&parts.shelf} undo={&parts.undo} {open} framed={!parts.screen.has_site_links} learns={parts.class.is_some()}
-                in_assignment={parts.class.iter().any(|class| class.assignment.is_some())} {servers} {lang} {theme} {on_msg} />
-            { playground::body(props) }
-            <Notice notice={&parts.notice} {lang} {on_msg} />
+            { header::view(parts, on_msg) }
+            if parts.presentation.is_some() { <presentation::Presentation parts={parts.clone()} {on_msg} /> }
+            if !presentation::has_text_slide(parts) { { body::view(props) } }
+            if !is_on_card { <Notice notice={&parts.notice} {lang} {on_msg} /> }
             { dialog(props) }
             if let Some(opening) = &*parts.opening {
                 <OpeningDialog key={opening.title.clone()} opening={opening.clone()} {lang} {on_msg} />
             }
-        </div>
-    }
-}
-
-/// Files, node details and the key list, with their tabs if they share a place.
-fn side_panels(props: &ScreenProps) -> Html {
-    let ScreenProps { parts, on_msg, .. } = props;
-    let (Outline { lang, open, .. }, navigation) = (&*parts.outline, &parts.navigation);
-    let lang = *lang;
-    html! {
-        <>
-            if !navigation.tabs.is_empty() { <SideTabs {navigation} {lang} {on_msg} /> }
-            <RailView open={open.has(Panel::Files)} rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} />
-            { inspector(props) }
-            if let Some(list) = &*parts.key_list { <KeyListPanel list={list.clone()} {lang} {on_msg} /> }
-        </>
-    }
-}
-
-fn inspector(ScreenProps { parts, on_msg, replacements, .. }: &ScreenProps) -> Html {
-    let Outline { lang, open, .. } = *parts.outline;
-    replacements.inspector.clone().unwrap_or_else(|| html! {
-        <InspectorPanel open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
-    })
-}
-
-/// The buttons of a lesson without tabs.
-pub(crate) fn lab_actions(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
-    if !parts.screen.has_tools || parts.stage.tools.is_empty() || parts.builder.is_some() {
-        return html! {};
-    }
-    html! {
-        <div class="lab-actions" role="group" aria-label={word(parts.outline.lang, "bar-lab-actions")}>
-            { for parts.stage.tools.iter().enumerate().map(|(index, tool)| html! { <StageTool key={index} tool={tool.clone()} {on_msg} /> }) }
         </div>
     }
 }
@@ -201,16 +164,14 @@ fn dialog(ScreenProps { parts, on_msg, replacements, .. }: &ScreenProps) -> Html
     if let Some(dialog) = &replacements.dialog {
         return dialog.clone();
     }
-    let Outline { lang, theme, .. } = *parts.outline;
+    let lang = parts.outline.lang;
     match parts.outline.dialog {
         None => match &*parts.explanation {
             Some(it) => html! { <ExplanationDialog explanation={it.clone()} {lang} {on_msg} /> },
             None => html! {},
         },
         Some(Dialog::Help) => html! { <HelpDialog {lang} {on_msg} /> },
-        Some(Dialog::More) => {
-            html! { <More framed={!parts.screen.has_site_links} navigation={parts.navigation.clone()} {lang} {theme} {on_msg} /> }
-        }
+        Some(Dialog::More) => html! { <header::More parts={parts.clone()} {on_msg} /> },
         Some(Dialog::Share) => match &*parts.share {
             Some(share) => html! { <ShareDialog share={share.clone()} {lang} {on_msg} /> },
             None => html! {},
@@ -267,11 +228,9 @@ fn to_next_step(event: MouseEvent) {
 
 fn classes(outline: &Outline) -> Classes {
     let Panels { files, console, node } = outline.open;
-    let article = outline.article.as_ref();
     classes!(
         "app",
         "playground",
-        article.filter(|article| !article.lesson.is_empty()).map(|_| "one-lesson"),
         outline.on_wall.then_some("on-wall"),
         outline.warns.then_some("warns"),
         files.then_some("has-files"),
@@ -287,7 +246,8 @@ fn option_classes(screen: ScreenOptions) -> Classes {
         screen.is_framed.then_some("framed"),
         unless(screen.has_text, "ring-alone"),
         unless(screen.has_header, "no-bar"),
-        unless(screen.has_timeline, "no-time"),
+        unless(screen.has_clock, "no-time"),
+        unless(screen.has_slot_handles, "no-handles"),
         unless(screen.has_prompt, "no-prompt"),
     )
 }
@@ -298,7 +258,6 @@ fn layout_classes(navigation: &NavigationView) -> Classes {
     classes!(
         navigation.panel_layout.class(),
         behind(SideTab::Text, "behind-text"),
-        behind(SideTab::Files, "behind-files"),
         behind(SideTab::Node, "behind-node"),
         behind(SideTab::KeyList, "behind-key-list"),
         (navigation.topic == Topic::Build).then_some("builds"),

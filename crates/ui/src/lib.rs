@@ -12,7 +12,7 @@ use slotlab_ui_dialogs::{
 use slotlab_ui_kit::internal::connection;
 use slotlab_ui_kit::{browser, carry, keyboard, term};
 pub use slotlab_ui_kit::{parts, shared};
-use slotlab_ui_panels::{console, key_list, more, side_tabs, toast, top};
+use slotlab_ui_panels::{console, key_list};
 pub use slotlab_ui_panels::{indent, rail};
 pub use slotlab_ui_stage::still;
 use slotlab_ui_stage::{diagram, embed, key_marks, menu, stage, traffic};

@@ -1,4 +1,4 @@
-//! Watches the sizes of elements that are replaced when another screen opens.
+//! Watches the sizes of elements that are replaced when a lesson or a slide opens.
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;

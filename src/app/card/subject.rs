@@ -60,7 +60,7 @@ pub(crate) struct Candidate {
     pub(crate) subject: Subject,
     pub(crate) status: Status,
     /// The time of its latest news.
-    at: Time,
+    pub(crate) at: Time,
 }
 
 /// The list is never empty: its last entry is [`Subject::Start`].

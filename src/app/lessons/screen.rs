@@ -5,8 +5,8 @@ use crate::app::labs::ids::{LabId, Spot};
 use crate::app::labs::store::LabStore;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::page::StageKind;
-use crate::teach::Why;
 use crate::teach::part_view::{Control, Detail, Pace, PartView};
+use crate::teach::{Task, Why};
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct ScreenState {
@@ -59,6 +59,27 @@ impl Class {
             _ if view.kind == StageKind::Requests => Pace::Fast,
             _ => Pace::Slow,
         })
+    }
+
+    /// Whether a prediction, a vote or a follow-up question waits for its answer.
+    pub(crate) fn is_asking(&self) -> bool {
+        self.at.iter().any(|at| matches!(at.stage, PartPhase::Ask { .. }))
+            || self.pending_follow_up().is_some() && self.shows_follow_up()
+    }
+
+    /// Whether the open part has questions whose answers are graded.
+    pub(crate) fn has_graded_questions(&self) -> bool {
+        self.open_lesson().is_some_and(|(lesson, at)| !lesson.questions(at.part).is_empty())
+    }
+
+    /// Whether an explanation of the run would give away what the open part asks, or has yet to introduce.
+    #[inline(never)]
+    pub(crate) fn withholds_explanations(&self) -> bool {
+        let Some((lesson, at)) = self.open_lesson() else { return self.at.is_some() };
+        self.hides_replicas()
+            || self.is_asking()
+            || self.has_graded_questions()
+            || lesson.parts.get(at.part).is_none_or(|it| matches!(it.task, Task::Predict(_)))
     }
 
     /// The open part's follow-up question, if it has not been answered.

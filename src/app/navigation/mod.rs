@@ -19,8 +19,6 @@ use crate::words::Slot;
 const MIN_SCENE: f64 = 820.0;
 /// In a narrower window, a column for node details would shrink the ring.
 const MIN_NODE_COLUMN: f64 = 1600.0;
-/// The same for the files.
-const MIN_FILES_COLUMN: f64 = 1400.0;
 
 #[derive(Debug)]
 pub(crate) struct Navigation {
@@ -157,33 +155,23 @@ impl Navigation {
 pub(crate) fn panel_layout(page: &Page, panels: &[SideTab]) -> PanelLayout {
     let window = page.window.0;
     let width = |panel: &SideTab| match panel {
-        SideTab::Files => (0.32 * window).clamp(344.0, 560.0),
         SideTab::KeyList if 1200.0 <= window => 400.0,
         SideTab::KeyList => 340.0,
         _ => 328.0,
     };
-    let share_a_column = panels.contains(&SideTab::Node) && panels.contains(&SideTab::KeyList);
-    let fits = |panels: f64| MIN_SCENE <= window - panels;
-    let shrinks_ring = |panel: &SideTab| match panel {
-        SideTab::Node => window < MIN_NODE_COLUMN,
-        SideTab::Files => window < MIN_FILES_COLUMN,
-        _ => false,
-    };
-    match panels.len() {
-        0 => PanelLayout::Columns,
+    match panels {
+        [] => PanelLayout::Columns,
         _ if page.is_tight() => PanelLayout::Sheet,
-        _ if panels.iter().any(shrinks_ring) => PanelLayout::TextTab,
-        _ if !share_a_column && fits(panels.iter().map(width).sum()) => PanelLayout::Columns,
-        2.. if fits((0.32 * window).clamp(344.0, 460.0)) => PanelLayout::Tabs,
+        [SideTab::Node] if window < MIN_NODE_COLUMN => PanelLayout::TextTab,
+        [panel] if MIN_SCENE <= window - width(panel) => PanelLayout::Columns,
         _ => PanelLayout::TextTab,
     }
 }
 
-/// The tabs of the side panel in a layout.
+/// The panels that share the column in a layout. The one that was opened last is in front.
 pub(crate) fn tabs(layout: PanelLayout, panels: &[SideTab]) -> Vec<SideTab> {
     match layout {
         PanelLayout::Columns => Vec::new(),
-        PanelLayout::Tabs => panels.to_vec(),
         _ => [&[SideTab::Text], panels].concat(),
     }
 }

@@ -94,7 +94,7 @@ pub(crate) fn bar(session: &Session) -> BarView {
 
 /// Whether this tab's panel is in the column.
 pub(crate) fn shows_tab(session: &Session, tab: ControlTab) -> bool {
-    session.has_tab(tab) && session.navigation.tab == tab && shows_cluster(session)
+    session.screen().tabs.has(tab) && session.navigation.tab == tab && shows_cluster(session)
 }
 
 /// The console's height in pixels. Until its edge is dragged, it takes a fixed share of the window.
@@ -102,7 +102,7 @@ pub(crate) fn console_height(session: &Session) -> f64 {
     const SHARE: f64 = 0.29;
     let page = &session.page;
     let is_default = (page.console_height - Page::default().console_height).abs() < 0.5;
-    if session.screen().follows_run && is_default {
+    if is_default {
         (page.window.1 * SHARE).round().clamp(96.0, 360.0)
     } else {
         page.shown_console()

@@ -31,7 +31,7 @@ pub(super) fn update(session: &mut Session, BarMessage::Open(tab): BarMessage) {
     let is_open = session.navigation.tab == tab && screen::shows_cluster(session);
     if is_open && screen::panel_placement(session) == PanelPlacement::Overlay {
         (session.navigation.is_panel_requested, session.drawing) = (false, None);
-    } else if session.has_tab(tab) {
+    } else if session.screen().tabs.has(tab) {
         open(session, tab);
     }
 }
@@ -56,7 +56,8 @@ pub(super) fn open(session: &mut Session, tab: ControlTab) {
 
 /// Runs after every message.
 pub(super) fn sync(session: &mut Session) {
-    if !session.screen().has_bar() || session.opening.is_some() {
+    let screen = session.screen();
+    if !screen.follows_run || !screen.has_bar() || session.opening.is_some() {
         return;
     }
     let is_copy = session.guest.as_ref().is_some_and(|guest| guest.greets)

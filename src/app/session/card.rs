@@ -10,7 +10,11 @@ use crate::protocol::msg::Msg;
 
 pub(super) fn update(session: &mut Session, message: CardMessage) {
     match message {
-        CardMessage::ShowDetails(is_open) => session.card_state.shows_details = is_open,
+        CardMessage::ShowDetails(is_open) => {
+            session.card_state.shows_details = is_open;
+            // In a lesson, Back leads from the diagnosis to the step.
+            session.diagnosis.is_requested &= is_open || session.screen().follows_run;
+        }
         CardMessage::CloseList => {
             session.failures_panel.lists_nodes = false;
             session.keys_panel.sector = None;
@@ -50,6 +54,7 @@ pub(super) fn before(session: &mut Session, message: &Message) {
         _ => false,
     };
     if is_press {
+        session.notice.take_if(|it| it.is_refusal());
         let is_tour_requested = matches!(message, Message::Basic(Msg::Steps(true)));
         session.card_state = CardState { shows_details: false, is_tour_requested };
     }

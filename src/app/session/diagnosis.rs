@@ -16,14 +16,8 @@ use crate::protocol::internal::diagnosis::DiagnosisMessage;
 use crate::protocol::page::Topic;
 use crate::protocol::view::navigation::SideTab;
 use crate::sim::Action;
-use crate::teach::Task;
 use crate::what_if::size::is_large_outage;
 use crate::words::Millis;
-
-/// The element that begins the diagnosis.
-fn focus_id(session: &Session) -> &'static str {
-    if session.screen().follows_run { CARD_ID } else { "diagnosis-title" }
-}
 
 /// How much of the card is on the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -70,17 +64,7 @@ fn is_allowed(session: &Session, run: &Run) -> bool {
         is_watching(session) && timeline.actions_played().len() < timeline.actions().len();
     session.navigation.topic != Topic::Build
         && !is_under_way
-        && (session.class.at.is_none() || !gives_answer_away(session))
-}
-
-#[inline(never)]
-fn gives_answer_away(session: &Session) -> bool {
-    let class = &session.class;
-    let Some((lesson, at)) = class.open_lesson() else { return true };
-    class.hides_replicas()
-        || class.pending_follow_up().is_some() && class.shows_follow_up()
-        || lesson.parts.get(at.part).is_none_or(|it| matches!(it.task, Task::Predict(_)))
-        || !lesson.questions(at.part).is_empty()
+        && (session.class.at.is_none() || !session.class.withholds_explanations())
 }
 
 /// Whether the column has room for the diagnosis.
@@ -168,7 +152,7 @@ pub(super) fn update(session: &mut Session, message: DiagnosisMessage) {
         DiagnosisMessage::Open => open(session),
         DiagnosisMessage::Try => {
             session.diagnosis.are_trials_requested = true;
-            session.effects.push(Effect::Focus(focus_id(session)));
+            session.effects.push(Effect::Focus(CARD_ID));
         }
         DiagnosisMessage::Show(evidence) => session.diagnosis.shown = evidence,
         DiagnosisMessage::Select(id) => select(session, id),
@@ -187,7 +171,7 @@ pub(super) fn open(session: &mut Session) {
     }
     session.navigation.front = SideTab::Text;
     session.diagnosis.is_requested = true;
-    session.effects.push(Effect::Focus(focus_id(session)));
+    session.effects.push(Effect::Focus(CARD_ID));
 }
 
 /// Time stops, so that the result holds while the learner decides.

@@ -39,10 +39,10 @@ pub(super) fn begin_part(session: &mut Session) {
     if !session.class.allows(Control::Timeline) {
         session.playback.tempo = Tempo::Auto;
     }
-    (session.nodes_panel, session.failures_panel) = Default::default();
+    (session.nodes_panel, session.failures_panel, session.card_state) = Default::default();
     (session.menu, session.hand, session.drawing) = (None, None, None);
-    if let Some(first) = session.class.part_view().and_then(|it| it.tabs.first()) {
-        session.navigation.tab = *first;
+    if let Some(first) = session.class.part_view().and_then(|it| it.shown_tabs().first().copied()) {
+        session.navigation.tab = first;
     }
 }
 
@@ -50,8 +50,8 @@ pub(super) fn begin_part(session: &mut Session) {
 pub(super) fn follow(session: &mut Session) {
     session.playback.lesson_pace = session.class.pace();
     if let Some(view) = session.class.part_view() {
-        let tab = &mut session.navigation.tab;
-        *tab = *view.tabs.first().filter(|_| !view.tabs.contains(tab)).unwrap_or(tab);
+        let (tab, tabs) = (&mut session.navigation.tab, view.shown_tabs());
+        *tab = *tabs.first().filter(|_| !tabs.contains(tab)).unwrap_or(tab);
     } else if let Some(saved) = session.lesson_controls.playground.take() {
         (session.navigation.tab, session.keys_panel, session.playback.tempo) = saved;
     }

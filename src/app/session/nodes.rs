@@ -249,11 +249,7 @@ pub(super) fn move_slots(session: &mut Session, first: u16, last: u16, to: Conta
 fn show_panel(session: &mut Session) {
     if session.has_tab(ControlTab::Nodes) {
         session.navigation.show_tab(ControlTab::Nodes);
-        session.effects.push(if session.screen().has_bar() {
-            Effect::Top
-        } else {
-            Effect::See("nodes-panel")
-        });
+        session.effects.push(Effect::Top);
     }
 }
 

@@ -187,12 +187,7 @@ impl Session {
 
     /// The side panels that are open.
     pub(crate) fn side_panels(&self) -> Vec<SideTab> {
-        let open = self.page.open;
-        let all = [
-            (SideTab::Files, open.files),
-            (SideTab::Node, open.node),
-            (SideTab::KeyList, self.shows_key_list()),
-        ];
+        let all = [(SideTab::Node, self.page.open.node), (SideTab::KeyList, self.shows_key_list())];
         all.into_iter().filter_map(|(tab, is_open)| is_open.then_some(tab)).collect()
     }
 
@@ -255,9 +250,9 @@ impl Session {
         super::screen::options(self)
     }
 
-    /// Whether this panel can be opened.
+    /// Whether this tab is offered together with its verbs in the node menu and on the ring.
     pub(crate) fn has_tab(&self, tab: ControlTab) -> bool {
-        self.screen().tabs.has(tab)
+        self.screen().whole_tabs.has(tab)
     }
 
     /// The sections of the panels and the node menu that are offered.

@@ -15,7 +15,7 @@ use crate::app::lessons::drill::{DrillHandler, DrillMsg};
 use crate::app::run::pending_branches;
 use crate::app::sharing::embed_options::{Embedding, Pick};
 use crate::app::sharing::recording::SharedMoment;
-use crate::app::{Notice, Session, explanation};
+use crate::app::{Session, explanation};
 use crate::protocol::internal::Message;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
@@ -42,14 +42,15 @@ impl Session {
         let (before, is_frame) =
             (self.mark(&msg), matches!(msg, Message::Basic(Msg::Frame { .. })));
         // It was an answer to the last press; the next one is about something else.
-        if before.is_some() && self.notice == Some(Notice::NothingAhead) {
-            self.notice = None;
-        }
+        self.notice.take_if(|it| before.is_some() && it.is_refusal());
         let seeks = matches!(msg, Message::Basic(Msg::Seek(_)));
         let (panels, files) = (self.side_panels(), self.bench.revision());
         failures::close_list_on_menu(self, &msg);
         card::before(self, &msg);
+        let had_files = self.page.open.files;
         self.route(msg);
+        // On a phone the files and the console have the same place.
+        self.page.open.console &= had_files || !self.page.open.files || !self.page.is_tight();
         let before = self.run_queue(before);
         self.follow_shell_edits();
         self.follow_changes(&panels, files);
@@ -288,11 +289,6 @@ impl Session {
                 self.page.theme = theme;
                 self.effects.persist("theme", theme.name());
                 self.effects.push(Effect::Dress);
-            }
-            Msg::Panel(Panel::Files) | Msg::Show(Panel::Files)
-                if self.is_behind_tab(SideTab::Files) =>
-            {
-                self.navigation.front = SideTab::Files;
             }
             Msg::Panel(Panel::Node) | Msg::Show(Panel::Node)
                 if self.is_behind_tab(SideTab::Node) =>

@@ -1,29 +1,63 @@
 //! Computes the screen's options from the address, the embed's attributes and the lesson's step.
 
 use crate::app::Session;
-use crate::protocol::internal::bar::{ControlTab, PanelPlacement, Section};
+use crate::app::lessons::PartPhase;
+use crate::protocol::internal::bar::{ControlTab, PanelPlacement, Section, Tabs};
 use crate::protocol::internal::screen::ScreenOptions;
 use crate::protocol::page::Topic;
 use crate::say::{Lang, text};
-use crate::teach::part_view::sections_of;
+use crate::teach::part_view::{Control, PartView, sections_of};
 
 pub(super) fn options(session: &Session) -> ScreenOptions {
     let mut options = ScreenOptions::new(session.article.as_ref());
-    options.has_views |= session.navigation.was_requested;
+    // In a narrow frame the menu would take a row from the picture.
+    let has_room = options.has_tools && options.has_text && !session.page.is_tight();
+    options.has_views |= session.navigation.was_requested || has_room && session.class.at.is_none();
     if session.class.at.is_some() {
-        let part = session.class.part_view();
-        options.follows_run = false;
-        options.tabs = part.iter().flat_map(|it| &it.tabs).copied().collect();
-        options.sections = part.map(|it| it.sections.iter().copied().collect()).unwrap_or_default();
+        (options.follows_run, options.has_text) = (false, true);
+        (options.tabs, options.whole_tabs) = (Tabs::default(), Tabs::default());
+        if let Some(part) = session.class.part_view() {
+            limit_to_step(&mut options, session, part);
+        }
     } else if let Some(tabs) = session.navigation.allowed_tabs {
         options.tabs = tabs.iter().filter(|tab| options.tabs.has(*tab)).collect();
-        options.sections = tabs.iter().flat_map(sections_of).chain([Section::Links]).collect();
+        options.whole_tabs = options.tabs;
+        let unnamed = [Section::Links, Section::KeepWriting];
+        options.sections = tabs.iter().flat_map(sections_of).chain(unnamed).collect();
     } else if options.tabs.is_empty() {
         // The node menu stays whole, but a pressed dot has no panel to list its keys in.
         let in_menu = [ControlTab::Nodes, ControlTab::Failures].into_iter().flat_map(sections_of);
         options.sections = in_menu.chain([Section::Links]).collect();
     }
     options
+}
+
+#[inline(never)]
+fn limit_to_step(options: &mut ScreenOptions, session: &Session, part: &PartView) {
+    // An embed without tools has only the tabs that the step names itself.
+    let tabs = if options.has_tools { part.shown_tabs() } else { part.tabs.clone() };
+    options.tabs = tabs.into_iter().collect();
+    options.whole_tabs = part.tabs.iter().copied().collect();
+    options.sections = part.shown_sections().collect();
+    // "Why?" can lead from a step to a topic, which has its own controls.
+    if !matches!(session.navigation.topic, Topic::Failover | Topic::WhatIf) {
+        return;
+    }
+    let class = &session.class;
+    options.has_status = part.picture.is_none()
+        && session.design.task.is_none()
+        && !class.hides_replicas()
+        && !class.is_asking()
+        && !class.has_graded_questions();
+    options.has_undo =
+        class.at.iter().any(|at| matches!(at.stage, PartPhase::Work | PartPhase::Solved));
+    options.has_timeline &= part.offers(Control::Timeline);
+    options.has_prompt &= part.offers(Control::Prompt);
+    options.has_views &= part.offers(Control::Views);
+    options.has_files = part.offers(Control::Files);
+    options.has_log = part.offers_all();
+    options.has_node_menu = part.offers(Control::Nodes);
+    options.has_slot_handles = part.offers(Control::Slots);
 }
 
 /// Reads the option `tabs`, in the order in which it names them.

@@ -22,8 +22,8 @@ impl Tab {
         self.session.page.still = true;
         self.class(ClassMsg::Search(String::new()));
         let mut view = slotlab::internal::page::view(&self.session);
-        // Nor is the caption of a passing event in a step without narration.
-        if view.transport.playing && view.lesson_controls.iter().any(|it| !it.narrates) {
+        // Nor is the released caption of a passing event. The page shows the card.
+        if view.transport.playing {
             (view.telling, view.lesson.time_button) = (None, None);
         }
         // The design editor takes the picture's place.
@@ -32,7 +32,8 @@ impl Tab {
             board.map(|it| it.nodes.iter().map(|it| (it.id, it.host, it.master)).collect());
         let clock = (view.transport.playing, self.session.run.as_ref().map(|it| it.world().now()));
         let ring = view.diagram.is_none().then_some(&view.stage);
-        let text = (&view.class, view.lesson, view.course.step, view.telling.is_some());
+        let event = view.main_card.map(|it| (it.placement, it.title));
+        let text = (&view.class, view.lesson, view.course.step, view.telling.is_some(), event);
         let picture = design.ok_or((&view.diagram, ring));
         format!("{:?}", (clock, &view.navigation, text, picture))
     }

@@ -17,9 +17,11 @@ fn trace(path: &str) -> Vec<Vec<Point>> {
         Point { x: x.parse().expect("x"), y: y.parse().expect("y") }
     };
     let part = |text: &str| {
-        let corners: Vec<Point> = text.split('L').map(point).collect();
-        let lines = corners.windows(2);
-        lines.flat_map(|it| (0..=50).map(|n| it[0].toward(it[1], f64::from(n) / 50.0))).collect()
+        let (from, rest) = text.split_once('Q').expect("a curve");
+        let numbers: Vec<&str> = rest.split([' ', ',']).collect();
+        let [bend, to] = [0, 2].map(|at| point(&numbers[at..at + 2].join(" ")));
+        let along = |share| point(from).toward(bend, share).toward(bend.toward(to, share), share);
+        (0..=100).map(|n| along(f64::from(n) / 100.0)).collect()
     };
     path.split('M').skip(1).map(part).collect()
 }
@@ -41,8 +43,8 @@ fn a_replication_link_touches_only_its_replica_and_its_master() {
     };
     let nodes: Vec<Point> =
         diagram.targets.iter().filter_map(|it| it.shapes.iter().find_map(name)).collect();
-    let links = lines(&diagram, "rails");
-    assert_eq!(links.len(), 2 * 8);
+    let links = lines(&diagram, "replication");
+    assert_eq!(links.len(), 8);
     for link in links {
         let touches = |node: &&Point| link.iter().any(|at| at.distance(**node) < 14.0);
         assert_eq!(nodes.iter().filter(touches).count(), 2);
@@ -54,7 +56,10 @@ fn the_link_of_an_isolated_master_is_broken_at_once() {
     let mut tab = Tab::new();
     tab.send(Msg::Isolate(tab.node("7001")));
     let diagram = tab.show(StageKind::Hosts);
-    assert_eq!((lines(&diagram, "rails cut").len(), lines(&diagram, "rails").len()), (2, 4));
+    assert_eq!(
+        (lines(&diagram, "replication cut").len(), lines(&diagram, "replication").len()),
+        (1, 2)
+    );
     assert_has(&tab.rows()[3], "replication link down");
 }
 

@@ -10,7 +10,6 @@ more-lab = This lab
 more-explore = Explore
 more-node = Node details
 more-client = Client settings
-more-create-steps = Create, step by step
 more-console = Timeline and console
 more-tour = Tour
 bar-tab-unavailable = This tab is not used here.

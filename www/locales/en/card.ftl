@@ -49,3 +49,4 @@ card-other-remedies =
         [one] 1 other
        *[other] { $count } others
     }
+card-refusal = Nothing has changed

@@ -3,7 +3,6 @@
 ## Speed and clock
 
 speed-auto = Auto
-speed-more = More speeds
 speed-auto-says = slow where it matters
 time-waits = press Play
 time-stands = paused

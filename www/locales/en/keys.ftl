@@ -1,6 +1,5 @@
 ### The panel Keys.
 
-keys-hashing-steps = Hashing steps
 keys-field = Key or pattern
 add-keys-button = Add
 add-keys-count = Add { $number }

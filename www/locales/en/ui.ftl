@@ -368,7 +368,7 @@ paste-door-says = Turn your own CLUSTER NODES output into a lab, and try your ne
 
 ## Topics
 
-topic-hash = Hash a key
+topic-hash = Hashing steps
 topic-failover = Fail over
 topic-lesson = Back to the lesson
 hash-this-key = Show how it is hashed

@@ -37,3 +37,4 @@ card-traffic-off = 트래픽을 멈췄습니다
 card-trying = 복사본에서 해결 방법을 시험하는 중…
 card-watch = 보기
 card-other-remedies = 다른 방법 { $count }개
+card-refusal = 바뀐 것이 없습니다

@@ -3,7 +3,6 @@
 ## 속도와 시계
 
 speed-auto = 자동
-speed-more = 속도 더 보기
 speed-auto-says = 중요한 순간은 천천히
 time-waits = 시작 대기 중
 time-stands = 일시 정지

@@ -1,6 +1,5 @@
 ### The panel Keys.
 
-keys-hashing-steps = 해싱 과정
 keys-field = 키 또는 패턴
 add-keys-button = 추가
 add-keys-count = { $number }개 추가

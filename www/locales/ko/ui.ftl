@@ -340,7 +340,7 @@ paste-door-says = 운영 중인 클러스터의 CLUSTER NODES 출력을 실습�
 
 ## Topics
 
-topic-hash = 키 해싱
+topic-hash = 해싱 과정
 topic-failover = 페일오버
 topic-lesson = 학습으로 돌아가기
 hash-this-key = 해싱 과정 보기

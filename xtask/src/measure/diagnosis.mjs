@@ -28,7 +28,7 @@ async function timeNextKey() {
   await new Promise((resolve) => { addEventListener('keydown', resolve, { capture: true, once: true }); });
   const began = performance.now();
   let [frames, causeMs] = [0, 0];
-  while (!document.querySelector('.card-block .remedy')?.textContent?.includes('Works')) {
+  while (!document.querySelector('.card-block .result')?.textContent?.includes('Works')) {
     await new Promise(requestAnimationFrame);
     frames += 1;
     if (document.querySelector('.is-diagnosis')) causeMs ||= performance.now() - began;

@@ -57,7 +57,7 @@ export async function topics(page, address, frames) {
   await controlTab(page, 'failures');
   const firstRow = await seconds(async () => {
     await press('What if…');
-    await page.locator('.cases .verdict b').first().waitFor();
+    await page.locator('.cases .result em:not(:empty)').first().waitFor();
   });
   const rest = await seconds(() => page.getByRole('heading', { name: /failure cases|cases tried/ }).waitFor());
   figures['What if, 6 nodes: first row after, s'] = firstRow;

@@ -58,7 +58,7 @@ export const SCENES = {
   async 'course.png'(page) {
     await page.setViewportSize(LAPTOP);
     await page.goto(`${address}?course=4.2`);
-    await page.locator('.lesson-screen .diagram-svg').waitFor();
+    await page.locator('.has-step .diagram-svg').waitFor();
     return screenshot(page);
   },
 
@@ -141,7 +141,7 @@ export const SCENES = {
   async 'challenge.png'(page) {
     await page.setViewportSize(LAPTOP);
     await page.goto(`${address}?lesson=challenge-checkout`);
-    await page.locator('.lesson-screen').getByRole('textbox').first().waitFor();
+    await page.locator('.has-step').getByRole('textbox').first().waitFor();
     return screenshot(page);
   },
 
@@ -190,7 +190,7 @@ async function handIn(teacher, homework, name) {
   await page.getByLabel('Your name, as your teacher knows it').fill(name);
   await page.keyboard.press('Enter');
   await button(page, /^Begin/).first().click();
-  const checksum = await page.locator('.lesson-screen code').getByText(/^\d{5}$/).innerText();
+  const checksum = await page.locator('.has-step code').getByText(/^\d{5}$/).innerText();
   const form = page.locator('.answer-form').first();
   await form.getByRole('textbox').fill(String(Number(checksum) % 16384));
   await page.keyboard.press('Enter');

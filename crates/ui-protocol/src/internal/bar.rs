@@ -76,6 +76,9 @@ pub enum Section {
     FindKey,
     Traffic,
     ReplicaReads,
+    KeepWriting,
+    /// Starts a server that is not yet in the cluster. It is offered where Add a master is not.
+    AddServer,
     AddMaster,
     AddReplica,
     Rebalance,

@@ -29,6 +29,9 @@ pub struct Card {
     pub actions: Vec<CardAction>,
     /// Whether it belongs to a tour, which can be closed.
     pub is_tour: bool,
+    pub placement: CardPlacement,
+    /// Whether the lesson's step that has the column links to Details.
+    pub has_details_link: bool,
     /// Present while Details is open.
     pub details: Option<Details>,
     /// What a screen reader hears. It leaves out counts that keep changing.
@@ -37,11 +40,24 @@ pub struct Card {
     pub confirmation: String,
 }
 
+/// Where the card is shown.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub enum CardPlacement {
+    #[default]
+    Column,
+    /// A lesson's step has the column, and shows this card as its current event.
+    InStep,
+    /// A lesson's step has the column, and only its Details leads to this card.
+    BehindStep,
+}
+
 /// What the card is about.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum CardKind {
     /// A form or a list that a control has opened. It has no Details.
     Editor,
+    /// Why the last press had no effect. It has no Details.
+    Refusal,
     TourStep,
     Diagnosis,
     /// A chapter of a failover or of a join.
@@ -61,10 +77,15 @@ pub enum CardKind {
 }
 
 impl CardKind {
+    pub const fn has_details(self) -> bool {
+        !matches!(self, CardKind::Editor | CardKind::Refusal)
+    }
+
     /// The class of the card's element.
     pub const fn class(self) -> &'static str {
         match self {
             CardKind::Editor => "is-editor",
+            CardKind::Refusal => "is-refusal",
             CardKind::TourStep => "is-step",
             CardKind::Diagnosis => "is-diagnosis",
             CardKind::Chapter => "is-chapter",
@@ -131,6 +152,8 @@ pub struct Details {
     pub actions: Vec<Button>,
     /// The title and the text of each card that this one outranks.
     pub outranked: Vec<(String, Rich)>,
+    /// Whether each fault is listed with a button that ends it.
+    pub has_faults: bool,
     /// The narration's pace, where it can be chosen.
     pub pace: Option<NarrationPace>,
 }

@@ -42,5 +42,4 @@ pub struct TrafficView {
     pub replica_reads: Option<Button>,
     pub keep_writing: Option<Button>,
     pub client_settings: Option<Button>,
-    pub note: String,
 }

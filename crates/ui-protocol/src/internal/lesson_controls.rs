@@ -22,10 +22,6 @@ pub struct LessonControlsView {
     /// The real commands of the learner's last action.
     pub commands: Vec<String>,
     pub has_clock: bool,
-    /// Whether the column has the text of a failure's chapters.
-    pub narrates: bool,
-    /// Whether each chapter waits for Next.
-    pub waits_for_next: bool,
 }
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct NodesPanelView {
+    pub add_server: Button,
     pub add_master: Button,
     pub add_replica: Button,
     /// In a lesson it becomes Stop moving, which is otherwise on the card.
@@ -21,7 +22,6 @@ pub struct NodesPanelView {
     pub form: Option<MoveFormView>,
     /// The masters for a held replica, or the steps for open slots.
     pub choice: Option<Choice>,
-    pub migration: Option<MigrationView>,
     pub masters: MastersView,
 }
 

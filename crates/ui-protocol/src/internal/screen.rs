@@ -1,6 +1,6 @@
 //! The options of the one screen, which the playground, an embed and a lesson configure.
 
-use super::bar::{ControlTab, Sections, Tabs};
+use super::bar::{ControlTab, Section, Sections, Tabs};
 use crate::article::{Article, Control};
 use serde::{Deserialize, Serialize};
 
@@ -9,16 +9,29 @@ use serde::{Deserialize, Serialize};
 pub struct ScreenOptions {
     /// The tabs that can be opened.
     pub tabs: Tabs,
+    /// The tabs that also add their verbs to the node menu and the ring. A step may open a tab for one button alone.
+    pub whole_tabs: Tabs,
     /// The controls that those tabs and the node menu contain.
     pub sections: Sections,
-    /// Whether the column describes the run. Otherwise it holds a lesson's step.
+    /// Whether the card describes the run. Otherwise it holds a lesson's step.
     pub follows_run: bool,
     /// Whether explanations and the tour accompany the picture.
     pub has_text: bool,
     pub has_header: bool,
+    /// Whether the header has the cluster's status. It is left out where it would answer a question.
+    pub has_status: bool,
+    pub has_undo: bool,
     pub has_tools: bool,
     pub has_timeline: bool,
+    /// Whether Play and the clock are offered, also where the timeline is not.
+    pub has_clock: bool,
     pub has_prompt: bool,
+    pub has_files: bool,
+    /// Whether the event log and a node's details can be opened.
+    pub has_log: bool,
+    pub has_node_menu: bool,
+    /// Whether slot boundaries can be dragged.
+    pub has_slot_handles: bool,
     /// Whether another view than the ring can be chosen.
     pub has_views: bool,
     /// Whether buttons may lead to the rest of the site, such as the course and the teacher's tools.
@@ -33,15 +46,24 @@ impl ScreenOptions {
     /// The options of an embed with these attributes, or else of the playground.
     pub fn new(article: Option<&Article>) -> ScreenOptions {
         let has = |control| article.is_none_or(|it| !it.without.contains(&control));
+        let tabs = ControlTab::ALL.into_iter().filter(|_| has(Control::Tools)).collect();
         ScreenOptions {
-            tabs: ControlTab::ALL.into_iter().filter(|_| has(Control::Tools)).collect(),
+            tabs,
+            whole_tabs: tabs,
             sections: Sections::default(),
             follows_run: true,
             has_text: article.is_none_or(|it| !it.ring_alone),
             has_header: has(Control::Bar),
+            has_status: true,
+            has_undo: true,
             has_tools: has(Control::Tools),
             has_timeline: has(Control::Time),
+            has_clock: has(Control::Time),
             has_prompt: has(Control::Prompt),
+            has_files: true,
+            has_log: true,
+            has_node_menu: true,
+            has_slot_handles: true,
             has_views: article.is_none(),
             has_site_links: article.is_none(),
             is_saved: article.is_none(),
@@ -49,8 +71,12 @@ impl ScreenOptions {
         }
     }
 
-    /// Whether the bar leads the column. A lesson has its tabs below the task.
     pub fn has_bar(self) -> bool {
-        self.follows_run && !self.tabs.is_empty()
+        !self.tabs.is_empty()
+    }
+
+    /// Whether a tab has the controls of this section.
+    pub fn offers(self, tab: ControlTab, section: Section) -> bool {
+        self.tabs.has(tab) && self.sections.has(section)
     }
 }

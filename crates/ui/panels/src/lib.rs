@@ -18,13 +18,12 @@ pub mod more;
 pub mod name_field;
 pub mod prompt;
 pub mod rail;
-pub mod side_tabs;
 pub mod splitter;
 pub mod toast;
 pub mod top;
 mod why;
 
-pub use compat::{inspector, keys};
+pub use compat::{inspector, keys, side_tabs};
 
 #[doc(hidden)]
 pub use self::lab_store as shelf;

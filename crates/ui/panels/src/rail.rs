@@ -47,10 +47,10 @@ pub fn RailView(RailViewProps { open, rail, guest, lang, on_msg }: &RailViewProp
     html! {
         <aside class="rail" tabindex="-1" aria-label={say("lab")} ref={frame}>
             <div class="tabs">
-                <div role="tablist" class="tablist"><button role="tab" aria-selected="true">{ say("lab") }</button></div>
+                <div role="tablist" class="tablist"><button role="tab" aria-selected="true">{ say("files") }</button></div>
                 <FileTools rail={rail.clone()} lang={*lang} on_msg={on_msg} />
                 <button class="ib" aria-label={say("rail-toggle")} title={say("rail-toggle")}
-                    onclick={on_msg.reform(|_| Msg::Panel(Panel::Files))}><IconView icon={Icon::Left} /></button>
+                    onclick={on_msg.reform(|_| Msg::Panel(Panel::Files))}><IconView icon={Icon::Cross} /></button>
             </div>
             { guest_view(guest, *lang, on_msg) }
             <FileTabs rail={rail.clone()} lang={*lang} on_msg={on_msg} />

@@ -6,13 +6,16 @@ use crate::layout::{self, Replacements};
 use crate::parts::{Parts, use_extra_parts};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::{Dialog, Panel};
+use slotlab_protocol::say::word;
 use slotlab_protocol::view::outline::Outline;
 use slotlab_ui_dialogs::help::Help;
 use slotlab_ui_kit::internal;
 use slotlab_ui_panels::inspector::InspectorView;
 use slotlab_ui_panels::toast::ToastView;
+use slotlab_ui_stage::tools::StageTool;
 use slotlab_ui_story::chapters::ChapterRow;
 use slotlab_ui_story::lead::{Lead, LeadProps};
+use slotlab_ui_story::replay::ReplayPanel;
 use slotlab_ui_story::tour_bar::TourBar;
 use yew::prelude::*;
 
@@ -48,7 +51,7 @@ fn replacements(parts: &internal::Parts, on_msg: &Callback<Msg>) -> Replacements
     let Outline { lang, open, dialog, .. } = *parts.outline;
     Replacements {
         column: parts.what_if.is_none().then(|| column(parts, on_msg)),
-        toolbar: Some(layout::lab_actions(parts, on_msg)),
+        toolbar: Some(lab_actions(parts, on_msg)),
         inspector: Some(html! {
             <InspectorView open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
         }),
@@ -57,11 +60,24 @@ fn replacements(parts: &internal::Parts, on_msg: &Callback<Msg>) -> Replacements
     }
 }
 
+/// The released parts have no panels for the tabs, so the stage has its buttons.
+fn lab_actions(parts: &internal::Parts, on_msg: &Callback<Msg>) -> Html {
+    if !parts.screen.has_tools || parts.stage.tools.is_empty() || parts.builder.is_some() {
+        return html! {};
+    }
+    html! {
+        <div class="lab-actions" role="group" aria-label={word(parts.outline.lang, "bar-lab-actions")}>
+            { for parts.stage.tools.iter().enumerate().map(|(index, tool)| html! { <StageTool key={index} tool={tool.clone()} {on_msg} /> }) }
+        </div>
+    }
+}
+
 fn column(parts: &internal::Parts, on_msg: &Callback<Msg>) -> Html {
     let lang = parts.outline.lang;
     html! {
         <>
             <Lead ..lead_props(parts, on_msg) />
+            <ReplayPanel playing={parts.transport.playing} moment={&parts.moment} {lang} {on_msg} />
             <ChapterRow chapters={&parts.chapters} bar={parts.moment.bar} {lang} {on_msg} />
             <ToastView undo={&parts.undo} {on_msg} />
             <TourBar is_narrating={parts.telling.is_some()} {lang} {on_msg} />

@@ -17,6 +17,9 @@ use slotlab_ui_panels::internal as panels;
 use slotlab_ui_story::internal as story;
 use yew::prelude::*;
 
+/// The id of the card's element within a lesson's step.
+pub(super) const EVENT_ID: &str = "step-event";
+
 #[derive(Properties, PartialEq)]
 pub(super) struct CardProps {
     pub(super) parts: Parts,
@@ -26,7 +29,6 @@ pub(super) struct CardProps {
 #[component]
 pub(super) fn CardView(CardProps { parts, on_msg }: &CardProps) -> Html {
     let dispatch = use_dispatch(on_msg);
-    let was_pressed = use_focus_kept();
     let is_open = parts.main_card.iter().any(|it| it.details.is_some());
     use_effect_with((parts.main_card.as_ref().map(|it| it.kind), is_open), |_| browser::to_top());
     let Some(card) = &*parts.main_card else { return Html::from("") };
@@ -40,7 +42,7 @@ pub(super) fn CardView(CardProps { parts, on_msg }: &CardProps) -> Html {
     // The diagnosis in Details lists every remedy, with its own buttons.
     let is_replaced = is_open && card.kind == CardKind::Diagnosis;
     html! {
-        <section id={CARD_ID} {class} tabindex="-1" aria-labelledby="card-title" onclick={was_pressed}>
+        <section id={CARD_ID} {class} tabindex="-1" aria-labelledby="card-title">
             { header(card, lang, &dispatch) }
             <div class="card-body" tabindex={is_open.then_some("0")}>
                 if !is_replaced {
@@ -60,40 +62,68 @@ pub(super) fn CardView(CardProps { parts, on_msg }: &CardProps) -> Html {
 
 /// When a pressed button disappears, the card takes the focus. Returns the handler that notes a press.
 #[hook]
-fn use_focus_kept() -> Callback<MouseEvent> {
+pub(super) fn use_focus_kept() -> Callback<MouseEvent> {
     let was_pressed = use_mut_ref(|| false);
     use_effect({
         let was_pressed = was_pressed.clone();
         move || {
             if *was_pressed.borrow() && browser::is_on("body") && !browser::is_bystander() {
-                browser::focus_on("#card");
+                browser::focus_on("#card, .lead:not(:has(#card)) #lesson-title");
             }
-            if !browser::is_on("#card *") {
+            if !browser::is_on("#card *, .class .to-details, .step-event *") {
                 was_pressed.replace(false);
             }
         }
     });
-    Callback::from(move |_| _ = was_pressed.replace(true))
+    Callback::from(move |event: MouseEvent| {
+        let target = event.target_dyn_into::<web_sys::Element>();
+        let card = target.and_then(|it| it.closest("#card, .to-details, .step-event").ok()?);
+        was_pressed.replace(card.is_some());
+    })
 }
 
 fn header(card: &Card, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let is_open = card.details.is_some();
-    let toggle = dispatch.reform(move |_| Message::Card(CardMessage::ShowDetails(!is_open)));
     let close = word(lang, "steps-close");
     html! {
         <header>
             if !card.label.is_empty() { <p class="card-label">{ &card.label }</p> }
             <h2 id="card-title">{ &card.title }</h2>
-            if card.kind != CardKind::Editor {
-                <button class="link to-details" aria-expanded={is_open.to_string()} onclick={toggle}>
-                    { word(lang, if is_open { "card-back" } else { "deeds-details" }) }
-                </button>
-            }
+            if card.kind.has_details() { { details_link(is_open, lang, dispatch) } }
             if card.is_tour {
                 <button class="ib tour-close" aria-label={close.clone()} title={close}
                     onclick={dispatch.reform(|_| Msg::Steps(false).into())}><IconView icon={Icon::Cross} /></button>
             }
         </header>
+    }
+}
+
+pub(super) fn details_link(is_open: bool, lang: Lang, dispatch: &Callback<Message>) -> Html {
+    let onclick = dispatch.reform(move |_| Message::Card(CardMessage::ShowDetails(!is_open)));
+    html! {
+        <button class="link to-details" aria-expanded={is_open.to_string()} {onclick}>
+            { word(lang, if is_open { "card-back" } else { "deeds-details" }) }
+        </button>
+    }
+}
+
+/// The card as the current event of a lesson's step.
+#[inline(never)]
+pub(super) fn event(
+    card: &Card,
+    parts: &Parts,
+    on_msg: &Callback<Msg>,
+    dispatch: &Callback<Message>,
+) -> Html {
+    html! {
+        <section id={EVENT_ID} class={classes!("step-event", card.kind.class())} aria-labelledby="event-title">
+            <h3 id="event-title">{ &card.title }</h3>
+            if !card.text.0.is_empty() { <p key={card.title.as_str()}><RichText text={card.text.clone()} /></p> }
+            if let Some(it) = &card.block { <div class="card-block">{ block(it, parts, on_msg, dispatch) }</div> }
+            if !card.actions.is_empty() {
+                <div class="card-actions">{ for card.actions.iter().enumerate().map(|it| action(it, on_msg)) }</div>
+            }
+        </section>
     }
 }
 

@@ -1,4 +1,4 @@
-//! Which parts of the ring are controls. A lesson provides this as a context; without it, all are.
+//! Which parts of the ring are controls. The screen provides this as a context; without it, all are.
 
 use yew::prelude::*;
 

@@ -1,12 +1,13 @@
 //! What stands at the top of the column: an article's task, whose lab this is, and the ways back from it.
 
-use crate::course::ChallengeLinks;
+use crate::challenge_links::ChallengeLinks;
 use crate::hints::watching;
 use crate::icon::{Icon, IconView};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::author::Draw;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
+use slotlab_protocol::msg::lesson::LessonMsg;
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::hints::Hints;
@@ -61,7 +62,7 @@ impl BannerSource<'_> {
                 { for context.feedback.watched.iter().map(|it| slotlab_ui_kit::task_feedback::task_card(it, lang, on_msg)) }
                 { for self.hints.and_then(|hints| hints.watching.as_ref()).map(|it| watching(it, on_msg)) }
                 if self.has_assignment { { back_to_assignment(lang, on_msg) } }
-                if context.lesson.can_return { { crate::class::return_button(lang, dispatch) } }
+                if context.lesson.can_return { { return_button(lang, dispatch) } }
                 if self.is_drafting {
                     <p><button class="btn" onclick={on_msg.reform(|_| Msg::Author(Draw::Open))}>{ word(lang, "author-back") }</button></p>
                 }
@@ -87,7 +88,7 @@ fn greeting(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Msg>) -> Ht
     html! {
         <div class="greeting" role="status">
             <p>{ says }</p>
-            <ChallengeLinks {lang} {on_msg} />
+            <ChallengeLinks {on_msg} />
             if card.is_hand_in {
                 <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Dialog(Some(Dialog::Desk)))}>{ word(lang, "guest-to-desk") }</button>
             }
@@ -98,4 +99,11 @@ fn greeting(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Msg>) -> Ht
                 onclick={on_msg.reform(|_: MouseEvent| Msg::Greeted)}><IconView icon={Icon::Cross} /></button>
         </div>
     }
+}
+
+/// The way back from a lab that "Open in playground" made.
+#[inline(never)]
+fn return_button(lang: Lang, dispatch: &Callback<Message>) -> Html {
+    let onclick = dispatch.reform(|_| Message::Lesson(LessonMsg::Return));
+    html! { <p class="to-lesson"><button class="btn" {onclick}><IconView icon={Icon::Left} />{ word(lang, "lesson-return") }</button></p> }
 }

@@ -1,4 +1,4 @@
-//! The whole diagnosis "Why is it down?", in a lesson and in the card's Details. No part of the API.
+//! The whole diagnosis "Why is it down?", in the card's Details. No part of the API.
 
 use crate::browser;
 use crate::icon::{Icon, IconView};
@@ -11,7 +11,9 @@ use slotlab_protocol::internal::diagnosis::{
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::say::{Lang, word};
-use slotlab_ui_kit::internal::{ActionButton, use_context_parts, use_dispatch};
+use slotlab_ui_kit::internal::{
+    ActionButton, ResultMark, result_row, use_context_parts, use_dispatch,
+};
 use yew::prelude::*;
 
 /// Properties of [`DiagnosisCard`].
@@ -129,7 +131,7 @@ impl Card<'_> {
         html! {
             <div class="remedies">
                 <div class="panel-heading"><h3 id="remedies-title">{ word(lang, "down-remedies") }</h3><small>{ &view.moment }</small></div>
-                <ul role="listbox" tabindex="0" aria-labelledby="remedies-title" aria-activedescendant={view.selected.map(row_id)} {onkeydown}>
+                <ul class="results" role="listbox" tabindex="0" aria-labelledby="remedies-title" aria-activedescendant={view.selected.map(row_id)} {onkeydown}>
                     { for view.rows.iter().map(|row| self.row(view, row)) }
                 </ul>
                 <p class="vh" role="status">{ &view.spoken }</p>
@@ -174,20 +176,14 @@ impl Card<'_> {
 
 /// A remedy with its result and its assumptions.
 pub fn remedy(row: &RemedyRow, commands: Html) -> Html {
-    let (class, icon) = match row.result {
-        RemedyResult::Trying => ("is-trying", None),
-        RemedyResult::Works => ("is-passing", Some(Icon::Check)),
-        RemedyResult::Doubtful => ("is-doubtful", Some(Icon::Warning)),
-        RemedyResult::Fails => ("is-failing", Some(Icon::Cross)),
+    let mark = match row.result {
+        RemedyResult::Trying => ResultMark::Pending,
+        RemedyResult::Works => ResultMark::Passing,
+        RemedyResult::Doubtful => ResultMark::Doubtful,
+        RemedyResult::Fails => ResultMark::Failing,
     };
-    html! {
-        <div class={classes!("remedy", class)}>
-            <i>if let Some(icon) = icon { <IconView {icon} /> }</i>
-            <b>{ &row.title }</b><em>{ &row.label }</em>
-            <p>{ row.details.join(" ") }</p>
-            { commands }
-        </div>
-    }
+    let details = html! { <><small>{ row.details.join(" ") }</small>{ commands }</> };
+    result_row(mark, Html::from(&row.title), &row.label, details)
 }
 
 fn row_id(id: u32) -> String {

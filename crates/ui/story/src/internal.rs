@@ -2,6 +2,7 @@
 
 pub use crate::application::picker as library_picker;
 pub use crate::banners::Banners;
+pub use crate::class::step_card::StepCard;
 pub use crate::diagnosis::{DiagnosisCard, remedy};
 pub use crate::figures::figures;
 pub use crate::hints::{pace_buttons, side_switch};

@@ -8,10 +8,9 @@ mod application;
 mod banners;
 pub mod branches;
 mod builder;
+mod challenge_links;
 pub mod class;
 mod compat;
-#[doc(hidden)]
-pub mod course;
 pub mod create_steps;
 mod diagnosis;
 mod figures;
@@ -36,6 +35,9 @@ pub mod transport;
 pub mod writes;
 
 pub use compat::{chapters, lead, steps, story_card, tour_bar};
+
+#[doc(hidden)]
+pub use compat::course;
 
 #[doc(hidden)]
 pub use self::branches as lanes;

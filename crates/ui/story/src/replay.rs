@@ -76,7 +76,6 @@ fn panel(view: &ReplayView, props: &ReplayPanelProps, on_replay: &Callback<Repla
                         <pattern id="outage" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
                             <rect width="6" height="6" /><path d="M1 0V6" />
                         </pattern>
-                        <filter id="text-background" x="-.03" y=".05" width="1.06" height=".9"><feFlood /><feComposite in="SourceGraphic" /></filter>
                         { for view.ticks.iter().map(|(x, label)| html! { <text x={percent(*x)} y="100%">{ label }</text> }) }
                     </svg>
                     <svg class="playhead" aria-hidden="true"><line x1={percent(view.playhead)} x2={percent(view.playhead)} y2="100%" /></svg>
@@ -102,9 +101,6 @@ fn run(run: &ComparedRun, is_replay: bool, on_replay: &Callback<ReplayMsg>) -> H
 }
 
 fn row(row: &DowntimeRow) -> Html {
-    let end = row.outages.last().map_or(0.0, |(_, to)| *to);
-    // After a long outage there is no room, so the text lies on the bar.
-    let text_at = if end < 0.25 { end } else { 0.0 };
     html! {
         <span class={classes!("downtime-row", row.is_ongoing.then_some("ongoing"))}>
             <span>{ &row.label }</span>
@@ -114,7 +110,6 @@ fn row(row: &DowntimeRow) -> Html {
                     <rect x={percent(*from)} width={percent(to - from)} height="100%" rx="2" fill="url(#outage)" />
                 }) }
                 { for row.errors.iter().map(|x| html! { <circle cx={percent(*x)} cy="100%" r="2.5" /> }) }
-                <text x={percent(text_at)} dx="10" y="14" filter="url(#text-background)">{ &row.outcome }</text>
             </svg>
             <b>{ &row.downtime }</b>
             <small>{ &row.outcome }</small>

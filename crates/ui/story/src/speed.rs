@@ -1,13 +1,13 @@
 //! The speed, chosen from a list.
 
-use crate::picker::{Dropdown, MenuAction, PickerItem, PickerProps};
+use crate::picker::{Dropdown, PickerItem, PickerProps};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::speed::{LADDER, Speed, Tempo};
 use slotlab_protocol::say::{Lang, text, word};
 use slotlab_protocol::view::transport;
 use yew::prelude::*;
 
-/// The speeds that the list begins with, besides Auto and the chosen one.
+/// The listed speeds, besides Auto and the chosen one. More has all.
 const USUAL: [Speed; 3] = [
     Speed { virtual_part: 1, wall_part: 10 },
     Speed { virtual_part: 1, wall_part: 1 },
@@ -36,18 +36,10 @@ pub fn SpeedMenu(SpeedMenuProps { tempo, lang, on_msg }: &SpeedMenuProps) -> Htm
         chosen: one == *tempo,
         msg: Msg::Tempo(one),
     };
-    let lists_all = use_state(|| false);
-    let is_listed = |it: &Tempo| {
-        *lists_all || [Tempo::Auto, *tempo].contains(it) || USUAL.contains(&LADDER[it.rung()])
-    };
+    let is_listed =
+        |it: &Tempo| [Tempo::Auto, *tempo].contains(it) || USUAL.contains(&LADDER[it.rung()]);
     let all = Tempo::all().filter(is_listed).map(choice).collect();
     let name = word(*lang, "speed");
     let picker = PickerProps { class: "speed", shows, spoken, name, all, on_msg: on_msg.clone() };
-    let more = MenuAction {
-        label: word(*lang, "speed-more"),
-        is_checked: Some(*lists_all),
-        keeps_open: true,
-        run: Callback::from(move |()| lists_all.set(!*lists_all)),
-    };
-    html! { <Dropdown {picker} actions={vec![more]} /> }
+    html! { <Dropdown {picker} actions={Vec::new()} /> }
 }

@@ -6,7 +6,7 @@ use crate::app::builder::plan::{Pairs, PlannedNode};
 use crate::app::builder::steps::{CreateSteps, Step};
 use crate::app::diagrams::view::canvas::{Frame, NodeMark, empty};
 use crate::app::diagrams::view::grid::{GridHost, Link};
-use crate::app::diagrams::view::role_grid;
+use crate::app::diagrams::view::lesson_hosts;
 use crate::app::diagrams::view::slot_map::SlotMap;
 use crate::app::diagrams::view::slot_ring::SlotRing;
 use crate::app::run::Run;
@@ -114,5 +114,5 @@ fn on_hosts(
     }
     let column = |host: Host| GridHost { name: host.name, zone: host.zone, ..GridHost::default() };
     grid.hosts = hosts.into_iter().map(column).collect();
-    role_grid::draw(planned.frame, grid, part, facts)
+    lesson_hosts::draw(planned.frame, grid, part, facts)
 }

@@ -2,9 +2,8 @@
 
 use crate::app::builder::plan::{Pairs, Plan};
 use crate::app::diagrams::view::canvas::{Frame, NodeMark};
-use crate::app::diagrams::view::grid::{Grid, GridHost, GridNode, GridRow, Link};
+use crate::app::diagrams::view::grid::{Grid, GridHost, GridNode, Link};
 use crate::app::diagrams::view::slot_map::SlotRange;
-use crate::app::numbers::grouped;
 use crate::app::run::view::slot_owners::hue;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::BuildMsg;
@@ -78,33 +77,22 @@ impl<'a> Planned<'a> {
         self.masters.iter().enumerate().filter_map(range).collect()
     }
 
-    /// A column for each address and a row for each shard; nodes without a shard get a last row.
+    /// A host for each address. Nodes without a shard come last.
     pub(super) fn grid(&self, pairs: &Pairs, link: Link) -> Grid {
-        let (lang, groups) = (self.frame.lang, self.plan.groups());
-        let row = |range: SlotRange| {
-            let count = grouped(usize::from(range.last - range.first) + 1);
-            let note = text(lang, "slots-count", &[("count", count.into())]);
-            GridRow { title: format!("{}–{}", range.first, range.last), note, hue: range.hue }
-        };
-        let mut rows: Vec<GridRow> = self.ranges().into_iter().map(row).collect();
+        let groups = self.plan.groups();
+        let range = |(first, last)| format!("{first}–{last}");
         let node = |node: usize| GridNode {
             mark: self.mark(pairs, node),
             host: groups.iter().position(|group| group.contains(&node)).unwrap_or(0),
-            row: self.shard(pairs, node).unwrap_or(rows.len()),
+            row: self.shard(pairs, node).unwrap_or(self.masters.len() + node),
+            detail: self.plan.nodes[node].slots.map(range).unwrap_or_default(),
             link: pairs[node].map(|master| (master, link)),
         };
         let nodes: Vec<GridNode> = (0..pairs.len()).map(node).collect();
-        if nodes.iter().any(|node| node.row == rows.len()) {
-            rows.push(GridRow {
-                title: word(lang, "hosts-no-slots"),
-                note: String::new(),
-                hue: hue(None),
-            });
-        }
         let host = |group: &Vec<usize>| GridHost {
             name: self.plan.nodes[group[0]].host.clone(),
             ..GridHost::default()
         };
-        Grid { hosts: groups.iter().map(host).collect(), rows, nodes, is_editable: false }
+        Grid { hosts: groups.iter().map(host).collect(), nodes, ..Grid::default() }
     }
 }

@@ -26,7 +26,7 @@ pub(super) fn hosts(planned: &Planned<'_>, layout: &ClusterLayout, design: &Desi
         name: host_name(host),
         address: host_address(host),
         zone: layout.zone_of(host),
-        is_down: false,
+        ..GridHost::default()
     };
     grid.hosts = (0..layout.hosts).map(host).collect();
     grid.nodes

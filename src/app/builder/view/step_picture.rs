@@ -4,8 +4,8 @@ use super::pairs;
 use super::planned::Planned;
 use crate::app::builder::steps::{CreateSteps, Step};
 use crate::app::diagrams::view::canvas::{MAX_DETAILED_NODES, empty};
-use crate::app::diagrams::view::grid::{Grid, GridRow, Link};
-use crate::app::run::view::slot_owners::hue;
+use crate::app::diagrams::view::grid::{Grid, Link};
+use crate::app::numbers::grouped;
 use crate::protocol::view::diagram::Diagram;
 use crate::say::{text, word};
 
@@ -26,8 +26,8 @@ pub(super) fn draw(planned: &Planned<'_>, steps: &CreateSteps, step: Step) -> Di
         Step::Epochs => {
             let mut grid = planned.grid(&result, Link::Planned);
             for (index, node) in grid.nodes.iter_mut().enumerate() {
-                node.mark.note = text(frame.lang, "create-epoch", &[("epoch", (index + 1).into())]);
-                node.mark.spoken += &format!(", {}", node.mark.note);
+                node.detail = text(frame.lang, "create-epoch", &[("epoch", (index + 1).into())]);
+                node.mark.spoken += &format!(", {}", node.detail);
             }
             grid.draw(frame)
         }
@@ -51,26 +51,25 @@ pub(super) fn draw(planned: &Planned<'_>, steps: &CreateSteps, step: Step) -> Di
 fn rounds(planned: &Planned<'_>) -> Grid {
     let (lang, groups) = (planned.frame.lang, planned.plan.groups());
     let mut grid = planned.grid(&vec![None; planned.plan.nodes.len()], Link::Planned);
-    let round = |nth: usize| GridRow {
-        title: text(lang, "create-round", &[("nth", (nth + 1).into())]),
-        note: String::new(),
-        hue: hue(None),
-    };
-    grid.rows = (0..groups.iter().map(Vec::len).max().unwrap_or(0)).map(round).collect();
     for group in groups {
-        group.into_iter().enumerate().for_each(|(round, node)| grid.nodes[node].row = round);
+        for (round, node) in group.into_iter().enumerate() {
+            let detail = text(lang, "create-round", &[("nth", (round + 1).into())]);
+            (grid.nodes[node].row, grid.nodes[node].detail) = (round, detail);
+        }
     }
     grid
 }
 
-/// The masters alone, each with the size of its range.
+/// The masters alone, each with its range and the size of that.
 fn slots(planned: &Planned<'_>) -> Grid {
     let mut grid = planned.grid(&vec![None; planned.plan.nodes.len()], Link::Planned);
-    grid.rows.truncate(planned.masters.len());
-    grid.nodes.retain(|node| node.row < grid.rows.len());
-    if planned.frame.is_narrow() {
-        grid.nodes.iter_mut().for_each(|node| node.mark.note.clone_from(&grid.rows[node.row].note));
+    for (node, own) in grid.nodes.iter_mut().zip(&planned.plan.nodes) {
+        let count = own.slots.map(|(first, last)| grouped((last - first + 1) as usize));
+        let note =
+            |count: String| text(planned.frame.lang, "slots-count", &[("count", count.into())]);
+        node.mark.note = count.map(note).unwrap_or_default();
     }
+    grid.nodes.retain(|node| node.row < planned.masters.len());
     grid
 }
 

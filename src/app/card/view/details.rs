@@ -3,7 +3,7 @@
 use super::source::{Draft, Source};
 use crate::app::narration::view::summary_card;
 use crate::protocol::internal::Message;
-use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::internal::bar::{ControlTab, Section};
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::card::{CardKind, Details};
 use crate::protocol::msg::Msg;
@@ -37,17 +37,21 @@ pub(super) fn draw(
     }
     details.figures = story.and_then(|it| summary_card::of(session, it));
     details.actions.extend(details.figures.iter().flat_map(|it| actions(source, it)));
-    details.pace = view.navigation.pace.filter(|_| story.is_some() && session.screen().is_saved);
+    let screen = session.screen();
+    details.has_faults = screen.sections.has(Section::Restore);
+    details.pace =
+        view.navigation.pace.filter(|_| story.is_some() && screen.is_saved && screen.follows_run);
     details
 }
 
 fn actions(source: &Source<'_>, figures: &StoryCard) -> Vec<Button> {
-    let mut actions = vec![
-        source.button("card-again", Msg::Watch(figures.story)),
-        source.button("card-copy", Msg::Copy(figures.plain.clone())),
-    ];
+    let (screen, mut actions) = (source.session.screen(), Vec::new());
+    if screen.follows_run || screen.has_timeline {
+        actions.push(source.button("card-again", Msg::Watch(figures.story)));
+    }
+    actions.push(source.button("card-copy", Msg::Copy(figures.plain.clone())));
     let is_failure = source.run.operations().get(figures.story).is_none();
-    if is_failure && source.session.has_tab(ControlTab::Keys) {
+    if is_failure && screen.offers(ControlTab::Keys, Section::Links) {
         let message = Message::Application(ApplicationMsg::Show(true));
         actions.push(Button::new(word(source.lang, "card-client"), message));
     }

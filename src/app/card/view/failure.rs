@@ -10,7 +10,7 @@ use crate::app::narration::view::narrator::with_teller;
 use crate::app::narration::view::{chapter_text, lost_writes};
 use crate::app::numbers::{count_args, grouped};
 use crate::app::playground::view::next_message;
-use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::internal::bar::{ControlTab, Section};
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::card::{ActionStyle, Block, CardKind};
 use crate::protocol::msg::Msg;
@@ -128,7 +128,11 @@ pub(super) fn outcome(source: &Source<'_>, index: usize) -> Option<Draft> {
             Draft::new(CardKind::Summary, teller.title(&story), Rich::told(source.lang, &says))
         }
     });
-    if let Some(help) = chapter_text::help(source.session, source.run, &story) {
+    // In a lesson, finding the remedy may be the task.
+    let offers_help = source.session.screen().follows_run;
+    if let Some(help) =
+        chapter_text::help(source.session, source.run, &story).filter(|_| offers_help)
+    {
         draft.add(Button::new(help.label, help.msg), ActionStyle::Plain);
     }
     add_replay(source, &mut draft);
@@ -214,8 +218,8 @@ pub(super) fn partition(source: &Source<'_>) -> Option<Draft> {
 }
 
 fn add_replay(source: &Source<'_>, draft: &mut Draft) {
-    let replay = replay_button(source.session).filter(|_| source.session.has_tab(ControlTab::Keys));
-    if let Some(choice) = replay {
+    let is_offered = source.session.screen().offers(ControlTab::Keys, Section::Links);
+    if let Some(choice) = replay_button(source.session).filter(|_| is_offered) {
         draft.add(button_of(&choice), ActionStyle::Plain);
     }
 }
@@ -225,6 +229,9 @@ fn add_partition_controls(source: &Source<'_>, draft: &mut Draft) {
     let hints = &source.view.hints;
     if !hints.sides.is_empty() {
         draft.card.block = Some(Block::ClientSide);
+    }
+    if !source.session.screen().follows_run {
+        return;
     }
     if let Some(write) = &hints.write {
         draft.add(button_of(write), ActionStyle::Plain);

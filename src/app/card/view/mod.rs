@@ -8,6 +8,7 @@ mod operation;
 mod results;
 mod sentences;
 mod source;
+mod step;
 mod tour;
 
 use super::subject::{self, Candidate, Status, Subject};
@@ -19,7 +20,9 @@ use crate::app::session::screen::shows_cluster;
 use crate::app::undo;
 use crate::app::view::View;
 use crate::protocol::internal::button::Button;
-use crate::protocol::internal::card::{ActionStyle, Block, Card, CardAction, CardKind};
+use crate::protocol::internal::card::{
+    ActionStyle, Block, Card, CardAction, CardKind, CardPlacement,
+};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::speed::Tempo;
 use crate::protocol::page::NarrationPace;
@@ -29,29 +32,33 @@ use source::{Draft, Source};
 
 const MAX_ACTIONS: usize = 3;
 
-/// None while a lesson, a topic or the client settings have the column.
+/// None while a topic or the client settings have the column.
 pub(crate) fn draw(session: &Session, members: &Members, view: &View) -> Option<Card> {
-    if !session.screen().follows_run || !shows_cluster(session) {
+    if !shows_cluster(session) {
         return None;
     }
     let lang = session.page.lang;
     let Some(run) = &session.run else {
-        let draft = results::without_run(session, view);
+        let draft = session.screen().follows_run.then(|| results::without_run(session, view))?;
         return Some(finish(session, view, draft));
     };
     let source = Source { session, run, members, view, lang };
+    if let Some(opened) = results::refusal(&source).or_else(|| editors::draw(&source)) {
+        return Some(finish(session, view, opened));
+    }
     let candidates = subject::ranked(run, &session.playback.director);
+    if !session.screen().follows_run {
+        return step::draw(&source, &candidates).map(|it| finish(session, view, it));
+    }
     let mut drafts = candidates.iter().filter_map(|it| describe(&source, *it));
     let latest = drafts.next().unwrap_or_default();
     let (mut draft, outranked) = choose(&source, latest);
-    if draft.card.kind != CardKind::Editor {
-        add_way_on(session, &mut draft);
-        draft.card.notes.extend(hints::notes(session, run));
-        let said = draft.card.text.to_text();
-        draft.card.notes.retain(|it| it.to_text() != said);
-    }
+    add_way_on(session, &mut draft);
+    draft.card.notes.extend(hints::notes(session, run));
+    let said = draft.card.text.to_text();
+    draft.card.notes.retain(|it| it.to_text() != said);
     draft.shorten();
-    if session.card_state.shows_details && draft.card.kind != CardKind::Editor {
+    if session.card_state.shows_details {
         // An older result may no longer be true.
         let others = outranked.into_iter().chain(drafts.filter(|it| it.status != Status::Ended));
         draft.card.details = Some(details::draw(&source, &draft, others));
@@ -61,9 +68,6 @@ pub(crate) fn draw(session: &Session, members: &Members, view: &View) -> Option<
 
 /// The card, and those that it outranks. `latest` is the best of the moment's own subjects.
 fn choose(source: &Source<'_>, latest: Draft) -> (Draft, Vec<Draft>) {
-    if let Some(editor) = editors::draw(source) {
-        return (editor, Vec::new());
-    }
     let (latest, advice) = results::or_advice(source, latest);
     let diagnosis = diagnosis::draw(source);
     let is_requested = diagnosis.is_some() && source.session.diagnosis.is_requested;
@@ -126,8 +130,16 @@ fn finish(session: &Session, view: &View, draft: Draft) -> Card {
     let Draft { mut card, has_live_counts, .. } = draft;
     card.actions.truncate(MAX_ACTIONS);
     let (branch, confirmation) = undo::view::beside_run(session, &view.undo);
-    card.notes.extend(branch.as_deref().map(Rich::of));
+    card.notes.extend(
+        branch
+            .as_deref()
+            .filter(|_| session.screen().has_timeline || session.screen().follows_run)
+            .map(Rich::of),
+    );
     card.confirmation = confirmation;
+    if card.placement == CardPlacement::BehindStep {
+        return card;
+    }
     // A repeated chapter passes before its text could be read out.
     let is_brisk = card.kind == CardKind::Chapter
         && session.playback.playing

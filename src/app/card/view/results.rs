@@ -2,18 +2,21 @@
 
 use super::sentences::{join, split_off};
 use super::source::{Draft, Source};
-use crate::app::Session;
 use crate::app::keys::view::result_text;
 use crate::app::keys::{DEFAULT_PATTERN, actions};
 use crate::app::narration::view::initial_caption::what_is_there;
 use crate::app::narration::view::log_sentence;
+use crate::app::session::screen::panel_placement;
 use crate::app::view::View;
+use crate::app::{Notice, Session};
 use crate::internal::key_set::KeySet;
 use crate::protocol::internal::Message;
-use crate::protocol::internal::bar::{ControlTab, Section};
+use crate::protocol::internal::bar::{ControlTab, PanelPlacement, Section};
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::card::{ActionStyle, CardKind};
 use crate::protocol::internal::keys::KeysMessage;
+use crate::protocol::msg::Msg;
+use crate::protocol::page::Panels;
 use crate::protocol::view::actions::Advice;
 use crate::protocol::view::rich::{self, Rich};
 use crate::say::{text, word};
@@ -78,7 +81,7 @@ pub(super) fn start(source: &Source<'_>) -> Draft {
         );
     }
     let mut draft = Draft::new(CardKind::Start, lead, Rich::of(&rest));
-    let can_add = session.has_tab(ControlTab::Keys) && session.sections().has(Section::AddKeys);
+    let can_add = session.screen().offers(ControlTab::Keys, Section::AddKeys);
     if can_add
         && run.key_census().total().total() == 0
         && let Some(button) = add_keys_button(source)
@@ -104,6 +107,21 @@ pub(super) fn add_course_offer(source: &Source<'_>, draft: &mut Draft) {
         let button = Button::new(offer.button.label.clone(), offer.button.msg.clone());
         draft.add(button, ActionStyle::Course);
     }
+}
+
+/// Why the last press had no effect. Where the card is covered, the notice says it.
+pub(super) fn refusal(source: &Source<'_>) -> Option<Draft> {
+    let session = source.session;
+    let is_refusal = session.notice.iter().any(Notice::is_refusal);
+    let is_covered = panel_placement(session) != PanelPlacement::Column
+        || session.page.dialog.is_some()
+        || session.page.open != Panels::default()
+        || session.drawing.is_some();
+    let text = source.view.notice.as_ref().filter(|_| is_refusal && !is_covered)?;
+    let mut draft =
+        Draft::new(CardKind::Refusal, word(source.lang, "card-refusal"), Rich::of(text));
+    draft.add(source.button("card-back", Msg::Dismiss), ActionStyle::Plain);
+    Some(draft)
 }
 
 /// The card of a lab whose files have not started.

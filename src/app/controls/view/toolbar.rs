@@ -1,4 +1,4 @@
-//! The row of buttons that articles and lessons have in place of the bar: add a node, keep writing, partition or heal.
+//! The released stage's buttons: add a node, keep writing, partition or heal. The page has them in the bar's tabs.
 
 pub use slotlab_protocol::view::tool::{Tool, ToolSign};
 

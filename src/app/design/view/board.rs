@@ -1,5 +1,6 @@
-//! Lays out a board: a column for each host, and the nodes of a shard level with each other.
+//! A design's hosts and nodes as the editor's board.
 
+use crate::app::diagrams::view::host_layout::{HostLayout, Place, is_compact};
 use crate::app::run::view::slot_owners::hue;
 use crate::design::project::host_name;
 use crate::design::{Design, DesignNode, Role};
@@ -7,8 +8,6 @@ use crate::protocol::internal::design::{Board, BoardHost, BoardNode, LabelSide};
 use crate::protocol::view::curve::Point;
 use crate::say::{Lang, text, word};
 
-/// A narrower host has no room for a label beside a node, in pixels.
-const LABELLED_WIDTH: f64 = 230.0;
 /// The space of a node without a label, in pixels.
 const CELL: usize = 46;
 
@@ -55,22 +54,17 @@ pub(super) fn role(lang: Lang, is_master: bool, master: Option<String>) -> Strin
 /// Places the nodes and links for a width in pixels. `keeps_notes`: masters show theirs on a narrow board too.
 pub(crate) fn arrange(board: &mut Board, width: f64, keeps_notes: bool) {
     let hosts = board.hosts.len();
-    board.is_compact = width < LABELLED_WIDTH * hosts as f64;
-    let mut used_rows = vec![0; hosts];
+    board.is_compact = is_compact(width, hosts);
     let shard_of =
         |node: &BoardNode| node.master.and_then(|id| board.nodes.iter().position(|it| it.id == id));
-    let shards: Vec<usize> =
-        board.nodes.iter().enumerate().map(|(index, it)| shard_of(it).unwrap_or(index)).collect();
-    for shard in 0..shards.len() {
-        let mut cells = vec![Vec::new(); hosts];
-        for index in (0..shards.len()).filter(|it| shards[*it] == shard) {
-            cells[board.nodes[index].host].push(index);
-        }
-        place_shard(board, &cells, &mut used_rows);
-    }
-    let rows = used_rows.into_iter().fold(3, usize::max);
-    for node in &mut board.nodes {
-        node.at = Point { x: 100.0 * node.at.x / hosts as f64, y: 100.0 * node.at.y / rows as f64 };
+    let cell = |(index, it): (usize, &BoardNode)| (it.host, shard_of(it).unwrap_or(index));
+    let cells: Vec<_> = board.nodes.iter().enumerate().map(cell).collect();
+    let per_row = if board.is_compact { 2 } else { 1 };
+    let (places, rows) = HostLayout { hosts, is_compact: board.is_compact, per_row }.place(&cells);
+    let rows = rows.max(3);
+    for (node, Place { at, label, .. }) in board.nodes.iter_mut().zip(places) {
+        node.at = Point { x: 100.0 * at.x / hosts as f64, y: 100.0 * at.y / rows as f64 };
+        node.label = label;
         if board.is_compact && keeps_notes && node.is_master {
             node.label = LabelSide::Below;
         }
@@ -85,33 +79,6 @@ pub(crate) fn arrange(board: &mut Board, width: f64, keeps_notes: bool) {
     board.min_size = (hosts * (2 * CELL + 8), rows * row);
     board.links =
         board.nodes.iter().filter_map(|it| Some((link(board, it, it.master?)?, false))).collect();
-}
-
-/// Puts a shard below all that is on its hosts and between them, in units of columns and rows.
-fn place_shard(board: &mut Board, cells: &[Vec<usize>], used_rows: &mut [usize]) -> Option<()> {
-    let first = cells.iter().position(|it| !it.is_empty())?;
-    let last = cells.iter().rposition(|it| !it.is_empty())?;
-    let per_row = if board.is_compact { 2 } else { 1 };
-    let height = cells.iter().map(|it| it.len().div_ceil(per_row)).max()?;
-    let top = *used_rows[first..=last].iter().max()?;
-    used_rows[first..=last].fill(top + height);
-    for (host, cell) in cells.iter().enumerate() {
-        let margin = (height - cell.len().div_ceil(per_row)) as f64 / 2.0;
-        for (nth, index) in cell.iter().enumerate() {
-            // A label is on the side that no link leaves from.
-            let (x, label) = match board.is_compact {
-                true if nth % 2 == 1 => (0.73, LabelSide::Hidden),
-                true if nth + 1 < cell.len() => (0.27, LabelSide::Hidden),
-                true => (0.5, LabelSide::Hidden),
-                false if host == last => (0.3, LabelSide::Right),
-                false if host == first => (0.7, LabelSide::Left),
-                false => (0.5, LabelSide::Below),
-            };
-            let at = Point { x: host as f64 + x, y: (top + nth / per_row) as f64 + margin + 0.5 };
-            (board.nodes[*index].at, board.nodes[*index].label) = (at, label);
-        }
-    }
-    Some(())
 }
 
 /// The path from a replica to its master. It bends around a node between them, which would look like a chain.

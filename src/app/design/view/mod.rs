@@ -12,8 +12,8 @@ use crate::protocol::internal::design::{
 use crate::say::{Lang, text, word};
 use crate::what_if::failure_test::{FailureCase, FailureResult, FailureSpec};
 
-/// The text column and the margins beside the board, in pixels.
-const BESIDE_BOARD: f64 = 456.0;
+/// The margins beside the board, in pixels.
+const MARGINS: f64 = 32.0;
 
 pub(crate) fn draw(session: &Session) -> Option<DesignView> {
     of_task(session, session.design.task.as_ref()?)
@@ -34,11 +34,7 @@ fn of_task(session: &Session, task: &DesignTask) -> Option<DesignView> {
     let (lang, run) = (session.page.lang, session.run.as_ref()?);
     let (part, draft) =
         (session.lesson_state().part()?, session.class.at.as_ref()?.design.as_ref());
-    let width = match session.class.presented() {
-        // A presentation has a wider column, and enlarges the stage.
-        Some(_) => session.page.stage.0,
-        None => session.page.window.0 - BESIDE_BOARD,
-    };
+    let width = session.page.stage.0 - MARGINS;
     let test = part.failures.as_ref().map(|spec| results(session, spec, draft));
     let mut view = DesignView { test, ..DesignView::default() };
     if let Some((spec, draft)) = part.design.as_ref().zip(draft) {

@@ -1,11 +1,10 @@
 //! The view Hosts of the open run.
 
 use super::canvas::NodeMark;
-use super::grid::{Grid, GridHost, GridNode, GridRow, Link};
+use super::grid::{Grid, GridHost, GridNode, Link};
 use super::live::LiveCluster;
-use crate::app::numbers::grouped;
 use crate::app::run::view::blocked_links::Cuts;
-use crate::app::run::view::slot_owners::{OwnedSlots, hue};
+use crate::app::run::view::slot_owners::OwnedSlots;
 use crate::app::stage::view::data::wording;
 use crate::app::what_if::view::Preview;
 use crate::hosts::{Host, zone_name};
@@ -143,6 +142,7 @@ pub(super) fn grid(cluster: &LiveCluster<'_>, hosts: &[Host], is_editable: bool)
             address: address.map(|ip| ip.to_string()).unwrap_or_default(),
             zone: host.zone.clone(),
             is_down: host.servers.iter().all(|ix| !world.is_up(*ix)),
+            is_highlighted: false,
         }
     };
     let cuts = Cuts::of(cluster.run);
@@ -161,14 +161,15 @@ pub(super) fn grid(cluster: &LiveCluster<'_>, hosts: &[Host], is_editable: bool)
             mark,
             host: hosts.iter().position(|host| host.servers.contains(&member.ix)).unwrap_or(0),
             row: shards.iter().position(|shard| *shard == cluster.shards[index]).unwrap_or(0),
+            detail: slots_of(cluster, index),
             link,
         }
     };
     Grid {
         hosts: hosts.iter().map(column).collect(),
-        rows: shards.iter().map(|shard| row(cluster, *shard)).collect(),
         nodes: (0..cluster.len()).map(node).collect(),
         is_editable,
+        has_role_rows: false,
     }
 }
 
@@ -183,20 +184,16 @@ fn add_key_count(cluster: &LiveCluster<'_>, node: usize, mark: &mut NodeMark) {
     }
 }
 
-fn row(cluster: &LiveCluster<'_>, shard: Option<usize>) -> GridRow {
+/// A master's range or its number of ranges, unless some of its keys are not served.
+fn slots_of(cluster: &LiveCluster<'_>, node: usize) -> String {
     let lang = cluster.frame.lang;
-    let is_owned =
-        |span: &&OwnedSlots| span.owner.is_some_and(|node| cluster.shards[node] == shard);
-    let spans: Vec<&OwnedSlots> = cluster.spans.iter().filter(is_owned).collect();
-    let count: u32 = spans.iter().map(|span| span.len()).sum();
-    let title = match spans[..] {
-        [] => word(lang, "hosts-no-slots"),
+    let spans: Vec<&OwnedSlots> =
+        cluster.spans.iter().filter(|it| it.owner == Some(node)).collect();
+    let keys = spans.iter().filter_map(|span| cluster.keys_in(span)).sum();
+    wording::problems(lang, keys).pop().unwrap_or_else(|| match spans[..] {
+        [] if cluster.mark(node).role == "master" => word(lang, "hosts-no-slots"),
+        [] => String::new(),
         [only] => format!("{}–{}", only.first, only.last),
         _ => text(lang, "hosts-ranges", &[("count", spans.len().into())]),
-    };
-    let note = (0 < count)
-        .then(|| text(lang, "slots-count", &[("count", grouped(count as usize).into())]));
-    let keys = spans.iter().filter_map(|span| cluster.keys_in(span)).sum();
-    let note = wording::problems(lang, keys).pop().or(note);
-    GridRow { title, note: note.unwrap_or_default(), hue: hue(shard) }
+    })
 }

@@ -3,7 +3,7 @@
 use super::canvas::{Frame, MARGIN, STATIC, at, described, pill, rounded};
 use super::live::LiveCluster;
 use super::slot_ring::label_shapes;
-use super::{hash_steps, hosts, memory, of_cluster, role_grid, slots};
+use super::{hash_steps, hosts, lesson_hosts, memory, of_cluster, slots};
 use crate::app::run::Run;
 use crate::app::run::forecast::FutureRole;
 use crate::app::run::view::server_state::Members;
@@ -29,14 +29,9 @@ pub(crate) fn part(session: &Session) -> Option<&PartView> {
 fn frame(session: &Session, part: &PartView) -> Frame {
     let plain = super::frame(session);
     let (caption, row) = if plain.is_narrow() { (26.0, 48.0) } else { (56.0, 52.0) };
-    let has_tools =
-        [Control::Partition, Control::Add, Control::Application].iter().any(|it| part.offers(*it));
-    let (caption, has_row) = match session.stage_kind() {
-        StageKind::Requests => (
-            if has_tools { f64::max(caption, row) } else { caption },
-            !part.offers(Control::Prompt),
-        ),
-        kind => (caption, has_tools || kind == StageKind::Beliefs),
+    let has_row = match session.stage_kind() {
+        StageKind::Requests => !part.offers(Control::Prompt),
+        kind => kind == StageKind::Beliefs,
     };
     let height = (session.page.stage.1 - caption - if has_row { row } else { 2.0 }).max(160.0);
     let scale = (plain.width / UNSCALED.0).min(height / UNSCALED.1).max(1.0);
@@ -120,7 +115,7 @@ fn hosts_by_role(cluster: &LiveCluster) -> Diagram {
             mark.spoken += &format!(", {}", mark.note);
         }
     }
-    role_grid::draw(cluster.frame, grid, cluster.part, &facts(cluster))
+    lesson_hosts::draw(cluster.frame, grid, cluster.part, &facts(cluster))
 }
 
 /// The name and the label of each drawn node that has the part's fact.

@@ -6,13 +6,15 @@ mod picker;
 
 use super::active;
 use crate::app::Session;
+use crate::app::controls::partition::Cut;
 use crate::app::playground::view::shows_tab;
 use crate::app::run::view::server_state::Members;
 use crate::protocol::internal::Message;
-use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::internal::bar::{ControlTab, Section};
 use crate::protocol::internal::button::Button;
 use crate::protocol::internal::failures::{FailuresMessage, FailuresPanelView};
 use crate::protocol::msg::Msg;
+use crate::protocol::msg::partition::PartitionMsg;
 use crate::protocol::page::Topic;
 use crate::say::word;
 
@@ -51,7 +53,12 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<FailuresPanel
     };
     let Some(run) = &session.run else { return Some(view) };
     let (list, faults) = (fault_list::FaultList { lang, run, members }, active::all(run));
-    if !faults.is_empty() {
+    if !session.sections().has(Section::Restore) {
+        // A step that offers only partitions must not undo the faults of its own setup.
+        let heal = Msg::Partition(PartitionMsg::Heal);
+        view.restore_all.label = word(lang, "line-heal");
+        view.restore_all.message = Cut::latest(run.world().rules()).map(|_| heal.into());
+    } else if !faults.is_empty() {
         view.restore_all = list.button(view.restore_all.label, &faults);
     }
     if is_drawing {

@@ -62,8 +62,8 @@ pub(super) fn draw(session: &Session, run: &Run, owners: &Owners) -> AddKeysView
         samples: SAMPLES.iter().filter(|it| suggests(session, run, it.1)).map(sample).collect(),
         progress: running.map(|it| (it.done(), it.total)),
         note: match (result, &panel.parsed) {
-            (Some(_), _) if session.screen().follows_run => String::new(),
-            (Some(progress), _) => result_text(lang, progress),
+            // The card has the result.
+            (Some(_), _) => String::new(),
             (None, Ok(keys)) if !panel.preview.is_empty() => {
                 with_remark(lang, panel, preview_text(lang, keys, &panel.preview, owners))
             }

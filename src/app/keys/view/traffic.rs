@@ -12,7 +12,6 @@ use crate::protocol::internal::keys::{KeysMessage, TrafficMode, TrafficView};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::application::ApplicationMsg;
 use crate::say::{Lang, text, word};
-use crate::teach::part_view::Control;
 
 const MODES: [(TrafficMode, &str); 3] = [
     (TrafficMode::Off, "traffic-mode-off"),
@@ -60,15 +59,12 @@ pub(super) fn draw(session: &Session, run: &Run) -> TrafficView {
             let toggle = Message::Keys(KeysMessage::ReplicaReads(!from_replicas));
             item("traffic-replica-reads", from_replicas, toggle)
         }),
-        keep_writing: session
-            .class
-            .allows(Control::Application)
+        keep_writing: sections
+            .has(Section::KeepWriting)
             .then(|| item("lab-writes", is_writing, Msg::Application(!is_writing).into())),
         client_settings: sections
             .has(Section::Links)
             .then(|| item("more-client", false, Message::Application(ApplicationMsg::Show(true)))),
-        // The card has it in Details.
-        note: if session.screen().follows_run { String::new() } else { note(lang, run) },
     }
 }
 

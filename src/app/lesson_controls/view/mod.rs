@@ -8,7 +8,7 @@ use crate::app::lessons::PartPhase;
 use crate::app::run::Run;
 use crate::internal::traffic::traffic;
 use crate::protocol::internal::lesson_controls::LessonControlsView;
-use crate::teach::part_view::{Control, Pace, PartView};
+use crate::teach::part_view::{Control, PartView};
 
 pub(crate) fn draw(session: &Session) -> Option<LessonControlsView> {
     session.class.at.as_ref().and_then(|_| of_part(session))
@@ -24,7 +24,7 @@ fn of_part(session: &Session) -> Option<LessonControlsView> {
     let has_own_controls = part.score.is_some()
         || part.design.is_some()
         || !part.view.offers_all() && lesson.questions(at.part).is_empty();
-    let has_buttons = view.offers(Control::Nodes) || !view.sections.is_empty();
+    let has_buttons = view.offers(Control::Nodes) || !view.shown_tabs().is_empty();
     let has_clock = match at.stage {
         PartPhase::Watch(_) => true,
         PartPhase::Work | PartPhase::Solved => session.is_paused() || is_timed(session, run, view),
@@ -42,8 +42,6 @@ fn of_part(session: &Session) -> Option<LessonControlsView> {
             Vec::new()
         },
         has_clock: has_clock && !view.offers(Control::Timeline),
-        narrates: class.pace() != Some(Pace::Fast),
-        waits_for_next: class.pace() == Some(Pace::Step),
     })
 }
 

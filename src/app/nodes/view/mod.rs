@@ -36,6 +36,7 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<NodesPanelVie
 fn panel(session: &Session, members: &Members) -> NodesPanelView {
     let verbs = Verbs::new(session);
     let mut view = NodesPanelView {
+        add_server: Button::new(verbs.word("lab-add-node"), Msg::AddServer),
         add_master: verbs.add("nodes-master", Role::Master),
         add_replica: verbs.add("nodes-replica", Role::Replica(None)),
         rebalance: verbs.rebalance(),
@@ -46,19 +47,14 @@ fn panel(session: &Session, members: &Members) -> NodesPanelView {
         error: error(&verbs),
         form: None,
         choice: None,
-        migration: None,
         masters: MastersView::default(),
     };
     let Some(run) = &session.run else { return view };
     let has_empty_master = cluster::masters(run.world()).any(|ix| !has_slots(run.world(), ix));
     view.rebalance.is_on = has_empty_master && view.rebalance.message.is_some();
-    if !session.screen().follows_run {
-        view.rebalance = stop_button(session).unwrap_or(view.rebalance);
-    }
     let (hue, progress) = (hues(run, members), progress(session, run));
     view.form = session.nodes_panel.form.as_ref().map(|it| move_form::draw(&verbs, run, it));
     view.choice = choice::draw(&verbs, run);
-    view.migration = progress.as_ref().and_then(|it| migration::draw(&verbs, run, it, &hue));
     view.masters = masters::draw(session, run, members, progress.as_ref(), &hue);
     view
 }

@@ -135,9 +135,8 @@ fn menu(session: &Session, key: &[u8]) -> Vec<Button> {
     let name = str::from_utf8(key).ok().filter(|it| !it.contains(char::is_control));
     let button = |id, message| Button::new(label(id), Message::Pins(message));
     let items = [
-        name.filter(|_| session.sections().has(Section::Links)).map(|it| {
-            Button::new(label("keys-hashing-steps"), Msg::Hash(HashMsg::Show(it.into())))
-        }),
+        name.filter(|_| session.sections().has(Section::Links))
+            .map(|it| Button::new(label("topic-hash"), Msg::Hash(HashMsg::Show(it.into())))),
         session
             .class
             .allows(Control::Slots)

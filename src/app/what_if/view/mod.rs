@@ -105,7 +105,7 @@ fn column(session: &Session) -> WhatIfView {
     let is_current = state.task().is_some_and(|task| {
         task.is_for(&cluster, &state.options) && task.is_for_script(state.script(files), files)
     });
-    let tab = |tool: Tool| Choice {
+    let question = |tool: Tool| Choice {
         on: tool == open,
         ..button(
             lang,
@@ -118,8 +118,10 @@ fn column(session: &Session) -> WhatIfView {
     };
     let mut view = WhatIfView::default();
     view.is_collapsible = !session.class.allows_all();
-    view.tools = Tool::ALL.map(tab).into();
-    view.title = word(lang, &format!("{}.title", label(open)));
+    // A replay leads to Compare, with the two settings that it has tried.
+    let listed = Tool::ALL.into_iter().filter(|it| *it != Tool::Compare || *it == open);
+    view.tools = listed.map(question).collect();
+    view.title = word(lang, label(open));
     let run = session.run.as_ref().filter(|_| cluster.is_ok());
     let assumed = run.and_then(|run| state.options.capture(run).ok());
     let assumed = assumed.as_ref().or(cluster.as_ref().ok());

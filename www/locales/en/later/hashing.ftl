@@ -1,4 +1,4 @@
-### The topic "Hash a key".
+### The topic "Hashing steps".
 
 hash-title = Which master serves this key?
 hash-key = Key { $nth }

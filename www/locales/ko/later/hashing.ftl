@@ -1,4 +1,4 @@
-### The topic "Hash a key".
+### The topic "Hashing steps".
 
 hash-title = 이 키는 어느 마스터에 저장될까요?
 hash-key = 키 { $nth }

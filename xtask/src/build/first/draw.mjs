@@ -36,7 +36,7 @@ async function copy(page) {
   await page.evaluate(settled);
   return page.evaluate((links) => {
     document.activeElement.toggleAttribute('data-focus', true);
-    const app = document.querySelector('.app, .lesson-screen').cloneNode(true);
+    const app = document.querySelector('.app').cloneNode(true);
     document.activeElement.removeAttribute('data-focus');
     // What is closed is not sent, and only the living page has what is looked for by name.
     app.querySelectorAll('.rail, .insp, .skip, .time > *, .views, canvas, pattern').forEach((closed) => closed.remove());

@@ -175,7 +175,7 @@ async function firstChapter(page, { hasTouch }, comeBack) {
   for (const invalid of ['', 'a:9..', 'a:9..1', 'a:1..99999999']) await page.locator('#input-keys').fill(invalid);
   await attempt(page, 'keys', 'add', hasTouch ? ['이름', '사용자:1..9'] : ['user:1..40', 'user:1..40', 'a b, {c}:1..3']);
   if (hasTouch) await comeBack(FIRST_STEP, '#input-keys');
-  else await press(page, '.lesson-header .undo', 'button:has-text("Hint")');
+  else await press(page, '.top .undo', 'button:has-text("Hint")');
   // As in a new tab.
   if (hasTouch) await page.addInitScript(() => sessionStorage.clear());
   await comeBack('?course', '.course-outline');
@@ -188,7 +188,7 @@ async function firstChapter(page, { hasTouch }, comeBack) {
   await attempt(page, 'masters', 'store', hasTouch ? ['2', '5'] : ['1', '3', '6']);
   await tasks['course-servers.add-masters'](page);
   await page.locator('.is-solved').waitFor();
-  await press(page, '.course-header .btn');
+  await press(page, '.lesson-name');
   await (hasTouch ? comeBack('?course', '.course-outline') : comeBack('', '.stage'));
 }
 

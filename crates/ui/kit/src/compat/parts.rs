@@ -4,8 +4,10 @@ pub use crate::internal::{ContextParts as ExtraParts, use_context_parts as use_e
 
 use crate::internal;
 use crate::shared::Shared;
+use slotlab_protocol::article::Article;
 use slotlab_protocol::internal::bar::Tabs;
 use slotlab_protocol::internal::screen::ScreenOptions;
+use slotlab_protocol::view::lesson::LessonScreenView;
 use slotlab_protocol::{Changes, view};
 
 macro_rules! parts {
@@ -30,10 +32,10 @@ macro_rules! parts {
         impl internal::Parts {
             /// Joins the two released forms.
             pub fn from_released(parts: Parts, extra: ExtraParts) -> internal::Parts {
-                // The released parts have no panels, so the screen offers the stage's buttons instead.
-                let options = ScreenOptions::new(parts.outline.article.as_ref());
+                let lesson = parts.class.is_some().then_some(&*extra.lesson);
+                let options = screen_options(parts.outline.article.as_ref(), lesson);
                 internal::Parts {
-                    screen: Shared::new(ScreenOptions { tabs: Tabs::default(), ..options }),
+                    screen: Shared::new(options),
                     node_menu: extra.node_menu,
                     $($($name: parts.$name,)*)*
                     application: extra.application,
@@ -74,3 +76,17 @@ macro_rules! parts {
 }
 
 slotlab_protocol::with_parts!(parts);
+
+/// The released parts have no panels, so the screen has no tabs.
+fn screen_options(article: Option<&Article>, lesson: Option<&LessonScreenView>) -> ScreenOptions {
+    let mut options = ScreenOptions::new(article);
+    (options.tabs, options.whole_tabs) = (Tabs::default(), Tabs::default());
+    if let Some(lesson) = lesson {
+        (options.follows_run, options.has_status) = (false, false);
+        options.has_timeline &= lesson.has_timeline;
+        options.has_prompt &= lesson.has_prompt;
+        (options.has_files, options.has_log) = (lesson.has_files, lesson.has_all_controls);
+        (options.has_node_menu, options.has_slot_handles) = (lesson.has_nodes, lesson.has_slots);
+    }
+    options
+}

@@ -9,6 +9,7 @@ mod manual;
 mod non_empty;
 mod parts;
 mod popup;
+mod result_row;
 mod tab_keys;
 
 pub use action_button::ActionButton;
@@ -21,6 +22,7 @@ pub use manual::ManualPage;
 pub use non_empty::non_empty;
 pub use parts::{ContextParts, Parts, use_context_parts};
 pub use popup::place_popup;
+pub use result_row::{ResultMark, result_row};
 pub use tab_keys::next_tab;
 
 use slotlab_protocol::internal::Message;

@@ -5,49 +5,28 @@ use slotlab_protocol::internal::bar::{Section, Sections};
 use slotlab_protocol::internal::failures::{FailuresPanelView, FaultTarget};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
-use slotlab_ui_kit::internal::{ActionButton, non_empty};
+use slotlab_ui_kit::internal::ActionButton;
 use yew::prelude::*;
-
-const DETAILS_ID: &str = "panel-details";
 
 #[derive(Properties, PartialEq)]
 pub struct FailuresPanelProps {
     pub view: Shared<Option<FailuresPanelView>>,
     #[prop_or_default]
     pub sections: Sections,
-    pub lang: Lang,
     pub on_msg: Callback<Msg>,
-    /// Whether it also shows its lists, as it does where there is no card.
-    #[prop_or_default]
-    pub has_lists: bool,
-    #[prop_or_default]
-    pub children: Html,
 }
 
 #[component]
-pub fn FailuresPanel(
-    FailuresPanelProps { view, sections, lang, on_msg, has_lists, children }: &FailuresPanelProps,
-) -> Html {
-    let Some(view) = &**view else { return non_empty(children.clone()) };
+pub fn FailuresPanel(FailuresPanelProps { view, sections, on_msg }: &FailuresPanelProps) -> Html {
+    let Some(view) = &**view else { return Html::from("") };
     html! {
         <div class="control-panel failures-panel" id="failures-panel" tabindex="-1">
             <div class="tab-buttons">
                 if sections.has(Section::FailNode) { <ActionButton button={view.fail_node.clone()} class="btn" is_toggle=true {on_msg} /> }
                 if sections.has(Section::CutNetwork) { <ActionButton button={view.cut_network.clone()} class="btn" is_toggle=true {on_msg} /> }
                 if sections.has(Section::Links) { <ActionButton button={view.what_if.clone()} class="btn" {on_msg} /> }
-                if sections.has(Section::Restore) { <ActionButton button={view.restore_all.clone()} class="btn" {on_msg} /> }
+                if sections.has(Section::Restore) || sections.has(Section::CutNetwork) { <ActionButton button={view.restore_all.clone()} class="btn" {on_msg} /> }
             </div>
-            if *has_lists {
-                { node_list(view, on_msg) }
-                { quick_cuts(view, *lang, on_msg) }
-                { children.clone() }
-                if !view.faults.is_empty() {
-                    <details id={DETAILS_ID} class={DETAILS_ID} ontoggle={|_| crate::browser::scroll_to(DETAILS_ID, true)}>
-                        <summary>{ word(*lang, "deeds-details") }</summary>
-                        { fault_list(view, *lang, on_msg) }
-                    </details>
-                }
-            }
         </div>
     }
 }

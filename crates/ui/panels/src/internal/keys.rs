@@ -7,7 +7,6 @@ use crate::shared::Shared;
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::bar::{Section, Sections};
 use slotlab_protocol::internal::button::Button;
-use slotlab_protocol::internal::card::CARD_ID;
 use slotlab_protocol::internal::keys::{AddKeysView, KeysMessage, KeysPanelView, TrafficView};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
@@ -22,24 +21,19 @@ pub struct KeysPanelProps {
     pub sections: Sections,
     pub lang: Lang,
     pub on_msg: Callback<Msg>,
-    /// Whether it also lists the keys of a pressed part of the ring, as it does where there is no card.
-    #[prop_or_default]
-    pub has_list: bool,
 }
 
 /// The panel.
 #[component]
-pub fn KeysPanel(
-    KeysPanelProps { view, sections, lang, on_msg, has_list }: &KeysPanelProps,
-) -> Html {
+pub fn KeysPanel(KeysPanelProps { view, sections, lang, on_msg }: &KeysPanelProps) -> Html {
     let dispatch = use_dispatch(on_msg);
-    let Some(KeysPanelView { add, sector, traffic }) = &**view else { return Html::from("") };
+    let Some(KeysPanelView { add, traffic, .. }) = &**view else { return Html::from("") };
     let panel = Panel { lang: *lang, on_msg, dispatch };
     html! {
         <div class="control-panel keys-panel">
             <div class="add-section key-row">
                 if sections.has(Section::AddKeys) || sections.has(Section::FindKey) { { panel.field(add) } }
-                if sections.has(Section::Traffic) || sections.has(Section::ReplicaReads) { { panel.traffic(traffic) } }
+                if [Section::Traffic, Section::ReplicaReads, Section::KeepWriting].iter().any(|it| sections.has(*it)) { { panel.traffic(traffic) } }
             </div>
             if let Some((done, total)) = add.progress {
                 <progress value={done.to_string()} max={total.to_string()} aria-label={add.note.clone()} />
@@ -55,13 +49,6 @@ pub fn KeysPanel(
                     { for add.samples.iter().map(|it| panel.button(it, "chip")) }
                 </div>
             }
-            if let Some((title, keys)) = sector.as_ref().filter(|_| *has_list) {
-                <div id={CARD_ID} class="key-card" tabindex="-1">
-                    <p class="panel-note">{ title }</p>
-                    <div class="key-chips">{ for keys.iter().map(|it| panel.button(it, "chip")) }</div>
-                </div>
-            }
-            if !traffic.note.is_empty() { <p class="panel-note">{ &traffic.note }</p> }
         </div>
     }
 }

@@ -26,7 +26,7 @@ pub(super) fn view(
         <div class="card-details">
             <>{ for details.paragraphs.iter().map(paragraph) }</>
             <story::DiagnosisCard {lang} {on_msg} />
-            <>{ for parts.failures_panel.iter().map(|it| panels::fault_list(it, lang, on_msg)) }</>
+            <>{ for parts.failures_panel.iter().filter(|_| details.has_faults).map(|it| panels::fault_list(it, lang, on_msg)) }</>
             if let Some(figures) = &details.figures { { story::figures(figures, lang, on_msg) } }
             if !details.actions.is_empty() {
                 <div class="panel-row">{ for details.actions.iter().map(|it| html! { <ActionButton button={it.clone()} class="btn" {on_msg} /> }) }</div>

@@ -11,7 +11,7 @@ use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::diagram::Diagram;
 use slotlab_protocol::view::what_if::{FixCard, WhatIfView};
 use slotlab_ui_kit::browser;
-use slotlab_ui_kit::choice::{button, buttons, segment};
+use slotlab_ui_kit::choice::{ChoiceSelect, button, buttons};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::internal::ManualPage;
 use slotlab_ui_kit::shared::Shared;
@@ -50,7 +50,7 @@ pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Ht
     let group = |(index, group)| {
         html! {
             <key={index}>
-                { cases::table(group, view.question.is_some(), is_full, lang, on_msg) }
+                { cases::list(group, is_full, lang, on_msg) }
                 if index == 0 { <div class="proposed">{ for view.fix.iter().map(|fix| card(fix, &view.fix_warnings, &view.fix_script, lang, on_msg)) }</div> }
             </>
         }
@@ -59,7 +59,7 @@ pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Ht
         <section class="lead what-if" aria-label={word(lang, "topic-what-if")}>
             { for task.iter().filter(|it| !it.is_empty()).map(|task| html! { <p class="task">{ task }</p> }) }
             if view.is_collapsible { { collapsed::toggle(&is_expanded, lang) } }
-            if is_full { <div class="seg" role="group" aria-label={word(lang, "what-if-tools")}>{ for view.tools.iter().map(|it| segment(it, on_msg)) }</div> }
+            if is_full { <div class="questions"><ChoiceSelect label={word(lang, "what-if-tools")} choices={view.tools.clone()} {on_msg} /></div> }
             <h2 id="what-if-title" tabindex="-1" aria-live="polite">{ view.question.as_ref().unwrap_or(&view.title) }</h2>
             <div>if view.question.is_none() { { qualifiers(view) } }</div>
             <p class="sec intro">{ &view.intro }</p>

@@ -1,6 +1,5 @@
 //! A presented question: lettered choices, the counts of both votes, and the right choice once it is shown.
 
-use crate::class::moment;
 use crate::icon::{Icon, IconView};
 use crate::input;
 use crate::term::RichText;
@@ -125,4 +124,16 @@ fn count(view: &VoteView, index: usize, column: usize, lang: Lang, on_msg: &Call
         text(lang, "present-hands", &[("choice", view.choices[index].text.to_text().into())]);
     let value = if hands == 0 { String::new() } else { hands.to_string() };
     html! { <td class="votes"><input type="number" min="0" max="999" inputmode="numeric" {value} aria-label={label} {oninput} /></td> }
+}
+
+fn moment(moment: &MomentLink, on_msg: &Callback<Msg>) -> Html {
+    let msg = moment.msg.clone();
+    html! {
+        <li key={format!("{} {}", moment.time, moment.text)}>
+            <button aria-current={moment.is_current.then_some("true")} onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>
+                <span class="mono">{ &moment.time }</span>
+                if moment.is_code { <code>{ &moment.text }</code> } else { <span>{ &moment.text }</span> }
+            </button>
+        </li>
+    }
 }

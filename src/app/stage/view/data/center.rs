@@ -13,8 +13,7 @@ use crate::app::stage::view::label_layout::{Area, LabelLayout};
 use crate::app::view::text_width::{Typeface, width};
 use crate::internal::key_census::KeyCounts;
 use crate::internal::key_set::KeySet;
-use crate::protocol::internal::bar::ControlTab;
-use crate::protocol::internal::bar::Section;
+use crate::protocol::internal::bar::{ControlTab, Section};
 use crate::protocol::internal::data::{AddButton, DataRing};
 use crate::protocol::view::diagram::Shape;
 use crate::say::{Lang, word};
@@ -101,8 +100,9 @@ fn add_button(lang: Lang, center: Point, layout: &mut LabelLayout) -> Option<Add
 
 /// The tour has its own button, and a lesson decides what the reader may do.
 fn offers_keys(session: &Session, source: &Source<'_>) -> bool {
-    session.screen().has_bar()
-        && session.sections().has(Section::AddKeys)
+    let screen = session.screen();
+    screen.follows_run
+        && screen.offers(ControlTab::Keys, Section::AddKeys)
         && session.drawing.is_none()
         && source.runs.iter().all(|run| run.answer.is_up())
         && first_steps::draw(session, source.scene.members).is_none()

@@ -2,8 +2,7 @@
 
 use super::DesignProps;
 use crate::focus::step_among;
-use crate::icon::{Icon, IconView};
-use crate::internal::{use_context_parts, use_dispatch};
+use crate::internal::{ResultMark, result_row, use_context_parts, use_dispatch};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::design::{DesignMessage, ResultRow};
 use slotlab_protocol::say::word;
@@ -30,14 +29,16 @@ pub fn DesignResults(DesignProps { lang, on_msg }: &DesignProps) -> Html {
     let Some(test) = design.iter().find_map(|it| it.test.as_ref()) else { return Html::from("") };
     let tab_stop = test.rows.iter().position(|it| it.is_selected).unwrap_or(0);
     let row = |(index, row): (usize, &ResultRow)| {
-        let mark = row
-            .passed
-            .map(|it| if it { ("is-passed", Icon::Check) } else { ("is-failed", Icon::Cross) });
+        let mark = match row.passed {
+            None => ResultMark::Pending,
+            Some(true) => ResultMark::Passing,
+            Some(false) => ResultMark::Failing,
+        };
         html! {
-            <button key={index} class={classes!("design-result", mark.map(|it| it.0))} aria-pressed={row.is_selected.to_string()}
-                aria-disabled={mark.is_none().to_string()} tabindex={if index == tab_stop { "0" } else { "-1" }}
+            <button key={index} class="design-result" aria-pressed={row.is_selected.to_string()}
+                aria-disabled={row.passed.is_none().to_string()} tabindex={if index == tab_stop { "0" } else { "-1" }}
                 id={row.is_selected.then_some("design-played")} onclick={send.reform(move |_| DesignMessage::Play(index))}>
-                <i>if let Some((_, icon)) = mark { <IconView {icon} /> }</i><span>{ &row.label }</span>{ " " }<small>{ &row.verdict }</small>
+                { result_row(mark, Html::from(&row.label), &row.verdict, Html::default()) }
             </button>
         }
     };
@@ -49,7 +50,7 @@ pub fn DesignResults(DesignProps { lang, on_msg }: &DesignProps) -> Html {
                     <small>{ word(*lang, "board-select-result") }</small>
                 }
             </p>
-            <div onkeydown={|event: KeyboardEvent| step_among(&event, ".design-result", true)}>{ for test.rows.iter().enumerate().map(row) }</div>
+            <div class="results" onkeydown={|event: KeyboardEvent| step_among(&event, ".design-result", true)}>{ for test.rows.iter().enumerate().map(row) }</div>
             if let Some(note) = &test.note { <small class="design-score">{ note }</small> }
         </div>
     }

@@ -2,31 +2,10 @@
 
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::nodes::{MoveFormView, NodesMessage};
-use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::shapes::spec::ContainerIx;
 use slotlab_ui_kit::input::value;
-use slotlab_ui_kit::internal::ActionButton;
 use yew::prelude::*;
-
-pub(super) fn view(
-    form: &MoveFormView,
-    lang: Lang,
-    dispatch: &Callback<Message>,
-    on_msg: &Callback<Msg>,
-) -> Html {
-    let close = dispatch.reform(|_| Message::Nodes(NodesMessage::CloseForm));
-    html! {
-        <section class="nodes-card" aria-labelledby="move-title" onkeydown={on_key("Escape", NodesMessage::CloseForm, dispatch)}>
-            <h2 id="move-title">{ word(lang, "nodes-form-title") }</h2>
-            { fields(form, lang, dispatch) }
-            <div class="panel-row">
-                <ActionButton button={form.submit.clone()} class="btn pri" {on_msg} />
-                <button class="btn" onclick={close}>{ word(lang, "nodes-cancel") }</button>
-            </div>
-        </section>
-    }
-}
 
 /// The form without its title and its buttons.
 pub fn fields(form: &MoveFormView, lang: Lang, dispatch: &Callback<Message>) -> Html {

@@ -1,10 +1,10 @@
-//! The course's card in the playground, and its chapter and progress in a lesson's header.
+//! The released card that offers the course, and its chapter and progress for a header.
 
 use crate::icon::{Icon, IconView};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::Lang;
 use slotlab_ui_kit::course_bars::course_bars;
-use slotlab_ui_kit::internal::{ActionButton, use_context_parts};
+use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 
 /// Properties of [`CourseOffer`] and [`CourseHeader`].
@@ -48,20 +48,5 @@ pub fn CourseHeader(CourseProps { lang, on_msg }: &CourseProps) -> Html {
             <span class="course-detail">{ &header.detail }</span>
             <span class="course-step">{ &course.step }</span>
         </div>
-    }
-}
-
-/// The score to beat, the learner's best, and the ways to share a challenge and to the others.
-#[component]
-pub(crate) fn ChallengeLinks(CourseProps { on_msg, .. }: &CourseProps) -> Html {
-    let challenges = use_context_parts().challenges;
-    let Some(view) = challenges.iter().find(|it| !it.links.is_empty()) else {
-        return Html::from("");
-    };
-    html! {
-        <p class="challenge-links">
-            { for view.scores.iter().map(|score| html! { <b>{ score }</b> }) }
-            { for view.links.iter().cloned().map(|button| html! { <ActionButton {button} class="btn bare" {on_msg} /> }) }
-        </p>
     }
 }

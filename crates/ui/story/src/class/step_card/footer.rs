@@ -1,7 +1,6 @@
-//! The buttons at the foot of a lesson's column.
+//! The buttons at the foot of a step's card.
 
-use super::ClassPanelProps;
-use super::internal::ColumnSlots;
+use super::StepCardProps;
 use crate::icon::{Icon, IconView};
 use crate::input::sometimes;
 use slotlab_protocol::msg::Msg;
@@ -13,8 +12,8 @@ use slotlab_ui_kit::internal::design::TestButton;
 use yew::prelude::*;
 
 /// The main button comes first, so that Tab leads to it from the answers.
-pub(super) fn view(props: &ClassPanelProps, parts: &ContextParts, slots: &ColumnSlots) -> Html {
-    let ClassPanelProps { class, lang, on_msg, .. } = props;
+pub(super) fn view(props: &StepCardProps, parts: &ContextParts) -> Html {
+    let StepCardProps { class, lang, on_msg, .. } = props;
     let back = class.back.as_ref();
     let label = back.map_or_else(|| word(*lang, "lesson-previous"), |it| it.label.clone());
     let is_one_row = parts.lesson_controls.iter().any(|it| it.pins_task);
@@ -40,7 +39,6 @@ pub(super) fn view(props: &ClassPanelProps, parts: &ContextParts, slots: &Column
                 <IconView icon={Icon::Down} />
             </button>
             <div class="other-ways">
-                { slots.clock.clone() }
                 if let Some(it) = time_button { { button(it, None, "btn bare time-button") } }
                 <>{ for class.side.iter().filter(fits).map(|it| button(it, None, "btn bare")) }</>
             </div>
@@ -49,7 +47,7 @@ pub(super) fn view(props: &ClassPanelProps, parts: &ContextParts, slots: &Column
 }
 
 fn short_label(
-    ClassPanelProps { class, lang, .. }: &ClassPanelProps,
+    StepCardProps { class, lang, .. }: &StepCardProps,
     button: &Button,
 ) -> Option<String> {
     let TaskView::Work { hints, solved: false, .. } = &class.body else { return None };

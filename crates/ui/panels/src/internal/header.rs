@@ -1,0 +1,91 @@
+//! The header: what is open, the status of the cluster, Undo, Lessons, Share, the language and More.
+
+use crate::icon::{Icon, IconView};
+use crate::more::Languages;
+use crate::shared::Shared;
+use crate::toast::UndoButton;
+use crate::top::Logo;
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::diagnosis::DiagnosisMessage;
+use slotlab_protocol::internal::screen::ScreenOptions;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::page::Dialog;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::top::Top;
+use slotlab_protocol::view::undo::Undo;
+use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct HeaderProps {
+    pub top: Shared<Top>,
+    pub undo: Shared<Undo>,
+    pub options: ScreenOptions,
+    /// The open lab or lesson, after the logo.
+    pub place: Html,
+    /// The button that takes the place of Share.
+    #[prop_or_default]
+    pub action: Option<Html>,
+    pub lang: Lang,
+    pub on_msg: Callback<Msg>,
+}
+
+#[component]
+pub fn Header(props: &HeaderProps) -> Html {
+    let HeaderProps { top, undo, options, place, action, lang, on_msg } = props;
+    let say = |id: &str| word(*lang, id);
+    let link = |class: &'static str, icon: Icon, id: &str, dialog: Dialog| {
+        html! {
+            <button class={classes!("btn", "bare", class)} aria-haspopup="dialog" aria-label={say(id)} title={say(id)}
+                onclick={on_msg.reform(move |_: MouseEvent| Msg::Dialog(Some(dialog)))}>
+                <IconView {icon} /><span>{ say(id) }</span>
+            </button>
+        }
+    };
+    html! {
+        <header class="top">
+            <div class="brand"><Logo /><h1 class="name">{ say("brand") }</h1>{ place.clone() }</div>
+            if options.has_status {
+                <p class={classes!("state", top.tone)} role="group" title={say("state-for-clients")}>
+                    <IconView icon={icon(top.tone)} /><span>{ &top.state }</span><i>{ &top.detail }</i><DiagnosisButton {on_msg} />
+                </p>
+            }
+            <nav aria-label={say("panels")}>
+                if options.has_undo { <UndoButton undo={undo.clone()} lang={*lang} {on_msg} /> }
+                if options.has_site_links {
+                    { link("to-lessons", Icon::Book, "lesson-title", Dialog::Lessons) }
+                    { action.clone().unwrap_or_else(|| link("to-share", Icon::Share, "share", Dialog::Share)) }
+                } else {
+                    <button class="ib" aria-label={say("window-open")} title={say("window-open")}
+                        onclick={on_msg.reform(|_: MouseEvent| Msg::Window)}><IconView icon={Icon::Window} /></button>
+                }
+                <Languages lang={*lang} {on_msg} />
+                { link("to-more", Icon::Menu, "more-title", Dialog::More) }
+            </nav>
+        </header>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct DiagnosisButtonProps {
+    on_msg: Callback<Msg>,
+}
+
+/// Covers the status pill while something is wrong.
+#[component]
+fn DiagnosisButton(DiagnosisButtonProps { on_msg }: &DiagnosisButtonProps) -> Html {
+    let diagnosis = use_context_parts().diagnosis;
+    let onclick = use_dispatch(on_msg).reform(|_| Message::Diagnosis(DiagnosisMessage::Open));
+    let Some(view) = &*diagnosis else { return Html::from("") };
+    html! { <button aria-label={view.title.clone()} title={view.title.clone()} {onclick}><IconView icon={Icon::Help} /></button> }
+}
+
+fn icon(tone: &str) -> Icon {
+    match tone {
+        "pill down" => Icon::Stop,
+        "pill warn" => Icon::Warning,
+        "pill held" => Icon::Pause,
+        "pill idle" => Icon::Info,
+        _ => Icon::Check,
+    }
+}

@@ -1,0 +1,165 @@
+//! Everything below the header: the bar and its column, beside the stage, the timeline and the prompt.
+
+use super::bar::{Bar, PANEL_ID, tab_id};
+use super::card::{CardView, announcements, use_focus_kept};
+use super::step::{Step, StepTime};
+use super::{ScreenProps, stage};
+use crate::console::ConsoleView;
+use crate::create_steps::StepBar;
+use crate::key_list::KeyListPanel;
+use crate::navigation::NavigationBar;
+use crate::rail::RailView;
+use crate::shared::Shared;
+use crate::timeline::TimelineRow;
+use slotlab_protocol::internal::bar::{ControlTab, PanelPlacement};
+use slotlab_protocol::internal::card::CardPlacement;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::page::{Panel, Topic};
+use slotlab_protocol::say::word;
+use slotlab_protocol::view::moment::Moment;
+use slotlab_protocol::view::navigation::SideTab;
+use slotlab_protocol::view::outline::Outline;
+use slotlab_protocol::view::tool::ToolSign;
+use slotlab_ui_kit::internal::Parts;
+use slotlab_ui_panels::internal::{FailuresPanel, InspectorPanel, KeysPanel, NodesPanel, PinStrip};
+use slotlab_ui_stage::controls::RingControls;
+use slotlab_ui_stage::tools::StageTool;
+use slotlab_ui_stage::what_if::WhatIfPanel;
+use slotlab_ui_story::internal::{Banners, TopicText};
+use slotlab_ui_story::loupe::LoupeView;
+use slotlab_ui_story::replay::ReplayPanel;
+use yew::prelude::*;
+
+pub(super) fn view(props: &ScreenProps) -> Html {
+    let ScreenProps { parts, acts, places, on_msg, replacements, .. } = props;
+    let (lang, navigation, screen) = (parts.outline.lang, &parts.navigation, *parts.screen);
+    let has_panels_in_column = navigation.tabs.contains(&SideTab::Text);
+    let is_collapsed = parts.bar.placement == PanelPlacement::Collapsed;
+    let open = parts.bar.open.filter(|_| navigation.shows(SideTab::Text) && !is_collapsed);
+    // It stops and restarts the application that the client settings have started.
+    let keep_writing = parts.stage.tools.iter().find(|it| it.sign == ToolSign::Write);
+    let ring_controls = RingControls::new(
+        screen.has_node_menu || parts.stage.drawing,
+        screen.has_slot_handles && !is_first_screen(parts),
+    );
+    html! {
+        <>
+            if screen.has_bar() { <Bar tabs={screen.tabs} {open} {lang} {on_msg} /> }
+            <section class="text-column" aria-label={word(lang, "bar-column")}>
+                if has_panels_in_column { { side_panels(props) } }
+                { replacements.column.clone().unwrap_or_else(|| column(parts, on_msg)) }
+                { announcements(parts) }
+            </section>
+            <section class="nav-bar" aria-label={word(lang, "views")}>
+                if let Some(loupe) = parts.moment.loupe.as_ref().filter(|_| screen.has_timeline) { <LoupeView loupe={loupe.clone()} /> }
+                if let Some(tool) = keep_writing.filter(|_| parts.application.is_some()) {
+                    <div class="lab-actions"><StageTool tool={tool.clone()} {on_msg} /></div>
+                } else {
+                    { replacements.toolbar.clone() }
+                }
+                <NavigationBar {navigation} in_lesson={!screen.follows_run} {lang} {on_msg} />
+            </section>
+            <ContextProvider<RingControls> context={ring_controls}>{ stage(parts, *acts, places, on_msg) }</ContextProvider<RingControls>>
+            <PinStrip {lang} {on_msg} />
+            if !has_panels_in_column { { side_panels(props) } }
+            if screen.has_timeline {
+                <div class="time-area"><TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={without_loupe(&parts.moment)} {lang}
+                    track={places.track.clone()} {on_msg} /></div>
+            } else if screen.has_clock {
+                <StepTime parts={parts.clone()} {on_msg} />
+            }
+            if parts.builder.is_some() { <StepBar builder={&parts.builder} {lang} {on_msg} /> }
+            <RailView open={parts.outline.open.has(Panel::Files)} rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} />
+            if screen.has_prompt || parts.console.open { <ConsoleView console={&parts.console} {lang} {on_msg} /> }
+        </>
+    }
+}
+
+/// A node's details and the key list. In a narrow window they take the column's place.
+fn side_panels(ScreenProps { parts, on_msg, replacements, .. }: &ScreenProps) -> Html {
+    let Outline { lang, open, .. } = *parts.outline;
+    html! {
+        <>
+            if let Some(inspector) = &replacements.inspector {
+                { inspector.clone() }
+            } else {
+                <InspectorPanel open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
+            }
+            if let Some(list) = &*parts.key_list { <KeyListPanel list={list.clone()} {lang} {on_msg} /> }
+        </>
+    }
+}
+
+/// Whether a lesson's step has the card's place.
+pub(super) fn shows_step(parts: &Parts) -> bool {
+    parts.class.is_some()
+        && parts.navigation.topic == Topic::Failover
+        && parts.application.is_none()
+}
+
+/// Whether a new visitor has yet to do anything.
+pub(super) fn is_first_screen(parts: &Parts) -> bool {
+    parts.playground.iter().any(|it| !it.hidden.is_empty())
+}
+
+/// The open tab's controls and the card, or else the text of a topic.
+fn column(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+    let lang = parts.outline.lang;
+    if parts.what_if.is_some() {
+        let task = parts.outline.article.as_ref().map(|it| it.task.clone());
+        return html! { <WhatIfPanel view={&parts.what_if} {task} {lang} {on_msg} /> };
+    }
+    if parts.main_card.is_none() && !shows_step(parts) {
+        return html! { <>{ replay(parts, on_msg) }<TopicText parts={parts.clone()} {on_msg} /></> };
+    }
+    html! { <CardColumn parts={parts.clone()} {on_msg} /> }
+}
+
+#[component]
+fn CardColumn(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
+    let onclick = use_focus_kept();
+    let has_card = parts.main_card.iter().any(|it| it.placement == CardPlacement::Column);
+    html! {
+        <div class="lead has-card" tabindex="-1" {onclick}>
+            if parts.screen.follows_run { <Banners parts={parts.clone()} {on_msg} /> }
+            if let Some(tab) = parts.bar.open {
+                <div id={PANEL_ID} role="tabpanel" aria-labelledby={tab_id(tab)}>{ controls(tab, parts, on_msg) }</div>
+            }
+            if parts.replay.is_some() {
+                { replay(parts, on_msg) }
+            } else if has_card {
+                <CardView parts={parts.clone()} {on_msg} />
+            }
+            if shows_step(parts) { <Step parts={parts.clone()} {on_msg} /> }
+        </div>
+    }
+}
+
+fn replay(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+    html! {
+        if parts.replay.is_some() { <ReplayPanel playing={parts.transport.playing} moment={&parts.moment} lang={parts.outline.lang} {on_msg} /> }
+    }
+}
+
+fn controls(tab: ControlTab, parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+    let (lang, sections) = (parts.outline.lang, parts.screen.sections);
+    match tab {
+        ControlTab::Nodes => {
+            html! { <NodesPanel view={&parts.nodes_panel} {sections} {lang} {on_msg} /> }
+        }
+        ControlTab::Keys => {
+            html! { <KeysPanel view={&parts.keys_panel} {sections} {lang} {on_msg} /> }
+        }
+        ControlTab::Failures => {
+            html! { <FailuresPanel view={&parts.failures_panel} {sections} {on_msg} /> }
+        }
+    }
+}
+
+/// The magnifier is above the stage, where it does not shorten the track.
+fn without_loupe(moment: &Shared<Moment>) -> Shared<Moment> {
+    match moment.loupe {
+        Some(_) => Shared::new(Moment { loupe: None, ..(**moment).clone() }),
+        None => moment.clone(),
+    }
+}

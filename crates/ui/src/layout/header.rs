@@ -1,0 +1,125 @@
+//! Fills in the header and the menu More for the open lab, lesson or presentation.
+
+use super::{ScreenProps, presentation};
+use slotlab_protocol::internal::{Message, Navigation};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
+use slotlab_protocol::msg::lesson::LessonMsg;
+use slotlab_protocol::page::{Dialog, Topic};
+use slotlab_protocol::say::word;
+use slotlab_protocol::view::class::{ClassView, PartMark};
+use slotlab_protocol::view::outline::Outline;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::internal::{Parts, use_dispatch};
+use slotlab_ui_panels::internal::{Header, MoreMenu, more_entry};
+use slotlab_ui_panels::lab_store::LabButton;
+use slotlab_ui_panels::more::server;
+use yew::prelude::*;
+
+pub(super) fn view(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+    let (lang, navigation) = (parts.outline.lang, &parts.navigation);
+    let (place, action) = match (&*parts.presentation, &*parts.class) {
+        (Some(it), _) => (presentation::position(it), Some(presentation::end_button(it, on_msg))),
+        (None, Some(class)) => (position(parts, class, on_msg), Some(open_copy(parts, on_msg))),
+        (None, None) => {
+            let servers =
+                if navigation.topic == Topic::Build { &navigation.servers[..] } else { &[] };
+            let place = html! { <><LabButton shelf={&parts.shelf} {lang} {on_msg} />{ server(servers, lang, on_msg) }</> };
+            (place, None)
+        }
+    };
+    html! { <Header top={&parts.top} undo={&parts.undo} options={*parts.screen} {place} {action} {lang} {on_msg} /> }
+}
+
+#[inline(never)]
+fn open_copy(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+    let label = word(parts.outline.lang, "lesson-open-playground");
+    html! {
+        <button class="btn bare to-playground" aria-label={label.clone()} title={label.clone()} onclick={on_msg.reform(|_| LessonMsg::OpenInPlayground.into())}>
+            <IconView icon={Icon::Window} /><span>{ label }</span>
+        </button>
+    }
+}
+
+/// The open chapter, challenge or lesson, as a button that opens the list that it belongs to.
+#[inline(never)]
+fn position(parts: &Parts, class: &ClassView, on_msg: &Callback<Msg>) -> Html {
+    let challenge = parts.lesson_controls.iter().find_map(|it| it.challenge.as_ref());
+    let lessons = Msg::Dialog(Some(Dialog::Lessons));
+    let (prefix, title, list, detail) = match (&parts.course.header, &class.assignment, challenge) {
+        (Some(it), ..) => (&*it.prefix, &it.button.label, it.button.msg.clone(), &*it.detail),
+        (_, Some(nav), _) => (&*nav.position, &class.lesson, nav.list.msg.clone(), &*class.place),
+        (_, _, Some(it)) => (&*it.position, &it.mechanism, lessons, ""),
+        _ => ("", &class.lesson, lessons, &*class.place),
+    };
+    let name = html! { <>if !prefix.is_empty() { <span>{ prefix }</span> }<b>{ title }</b></> };
+    html! {
+        <>
+            if is_only_lesson(&parts.outline) {
+                <p class="lesson-name">{ name }</p>
+            } else {
+                <button class="btn bare lesson-name" aria-haspopup="dialog" onclick={on_msg.reform(move |_| list.clone())}>
+                    { name }<IconView icon={Icon::Down} />
+                </button>
+            }
+            if !detail.is_empty() { <span class="lesson-place">{ detail }</span> }
+            if parts.course.header.is_some() { <span class="course-step">{ &parts.course.step }</span> }
+        </>
+    }
+}
+
+/// A lesson that an article chose has no list and no lab to go back to.
+fn is_only_lesson(outline: &Outline) -> bool {
+    outline.article.as_ref().is_some_and(|article| !article.lesson.is_empty())
+}
+
+#[component]
+pub(super) fn More(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
+    let dispatch = use_dispatch(on_msg);
+    let Outline { lang, theme, .. } = *parts.outline;
+    html! {
+        <MoreMenu options={*parts.screen} navigation={Some(parts.navigation.clone())} tempo={parts.transport.tempo} {lang} {theme} {on_msg}>
+            <>{ for parts.class.iter().map(|class| step_entries(parts, class, on_msg, &dispatch)) }</>
+        </MoreMenu>
+    }
+}
+
+#[inline(never)]
+fn step_entries(
+    parts: &Parts,
+    class: &ClassView,
+    on_msg: &Callback<Msg>,
+    dispatch: &Callback<Message>,
+) -> Html {
+    let lang = parts.outline.lang;
+    let row = |icon: Icon, id: &str, msg: Msg| more_entry(icon, &word(lang, id), msg, on_msg);
+    let step = |part: &PartMark| {
+        let icon = if part.is_behind && !part.is_skipped { Icon::Check } else { Icon::Next };
+        Some(more_entry(icon, &part.title, part.to.clone()?, on_msg))
+    };
+    let steps: Vec<Html> = match &*parts.presentation {
+        Some(view) => presentation::slide_buttons(view, dispatch),
+        None if parts.course.header.is_some() => Vec::new(),
+        None => class.parts.iter().filter_map(step).collect(),
+    };
+    let current = class.parts.iter().position(|part| part.is_current).unwrap_or(0);
+    let is_table = parts.navigation.is_text;
+    let hand_in = Msg::Class(ClassMsg::Assignment(AssignmentMsg::HandIn));
+    html! {
+        <>
+            <div class="more-group step">
+                if class.assignment.is_some() { { row(Icon::Check, "hand-in", hand_in.clone()) } }
+                { row(Icon::Undo, "lesson-part-again", Msg::Class(ClassMsg::Part(current))) }
+                { row(Icon::Menu, if is_table { "lesson-as-picture" } else { "lesson-as-table" }, Msg::from(Navigation::AsText(!is_table))) }
+                { row(Icon::Window, "lesson-open-playground", LessonMsg::OpenInPlayground.into()) }
+                if let Some(nav) = &class.assignment {
+                    if nav.next.msg != hand_in { { more_entry(Icon::Next, &nav.next.label, nav.next.msg.clone(), on_msg) } }
+                    { row(Icon::Left, "assignment-back", nav.list.msg.clone()) }
+                } else if !is_only_lesson(&parts.outline) {
+                    { row(Icon::Left, "lesson-back", Msg::Class(ClassMsg::Leave)) }
+                }
+            </div>
+            if !steps.is_empty() { <h3>{ word(lang, "lesson-parts") }</h3><div class="more-group">{ for steps }</div> }
+        </>
+    }
+}

@@ -1,0 +1,71 @@
+//! What a presentation adds to the screen: slides without the cluster, its position, and the remote's keys.
+
+mod remote;
+mod slide;
+
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::presentation::{
+    PresentationMessage, PresentationView, SlideContent,
+};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::class::ClassMsg;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::internal::{Parts, use_dispatch};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct PresentationProps {
+    pub(super) parts: Parts,
+    pub(super) on_msg: Callback<Msg>,
+}
+
+/// Whether a slide of text takes the place of the column and the stage.
+pub(super) fn has_text_slide(parts: &Parts) -> bool {
+    parts.presentation.iter().any(|it| matches!(it.content, SlideContent::Text(_)))
+}
+
+/// The remote, and the slide of text if there is one.
+#[component]
+pub(super) fn Presentation(PresentationProps { parts, on_msg }: &PresentationProps) -> Html {
+    let dispatch = use_dispatch(on_msg);
+    use_effect(|| _ = remote::fit_text());
+    let text = (*parts.presentation).as_ref().zip((*parts.class).as_ref());
+    html! {
+        <>
+            <remote::Remote dispatch={&dispatch} />
+            if let Some((PresentationView { content: SlideContent::Text(text), slide: index, .. }, class)) = text {
+                { slide::view(text, *index, class, parts.outline.lang, &dispatch) }
+            }
+        </>
+    }
+}
+
+#[inline(never)]
+pub(super) fn position(view: &PresentationView) -> Html {
+    html! {
+        <>
+            <p class="lesson-name"><b>{ if view.section.is_empty() { &view.title } else { &view.section } }</b></p>
+            <p class="slide-position">
+                <meter max={view.slides.len().to_string()} value={(view.slide + 1).to_string()} aria-hidden="true" />{ &view.position }
+            </p>
+        </>
+    }
+}
+
+#[inline(never)]
+pub(super) fn end_button(view: &PresentationView, on_msg: &Callback<Msg>) -> Html {
+    html! {
+        <button class="btn bare" id="end-presentation" aria-label={view.end_label.clone()} onclick={on_msg.reform(|_| Msg::Class(ClassMsg::Leave))}>
+            <IconView icon={Icon::Cross} /><span>{ &view.end_label }</span>
+        </button>
+    }
+}
+
+pub(super) fn slide_buttons(view: &PresentationView, dispatch: &Callback<Message>) -> Vec<Html> {
+    let button = |(index, title): (usize, &String)| {
+        let onclick = dispatch
+            .reform(move |_: MouseEvent| Message::Presentation(PresentationMessage::GoTo(index)));
+        html! { <button class="btn" aria-current={(index == view.slide).then_some("step")} {onclick}>{ format!("{}. {title}", index + 1) }</button> }
+    };
+    view.slides.iter().enumerate().map(button).collect()
+}

@@ -1,0 +1,114 @@
+//! A lesson's step on the screen: its card, and its row of time where it has no timeline.
+
+use super::{ScreenProps, card, has_board};
+use crate::browser;
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::card::CardPlacement;
+use slotlab_protocol::internal::lesson_controls::LessonControlsMessage;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::lesson::LessonMsg;
+use slotlab_protocol::say::word;
+use slotlab_protocol::view::class::{ClassView, MomentLink, TaskView};
+use slotlab_ui_kit::focus::step_among;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::internal::{Parts, use_dispatch};
+use slotlab_ui_story::internal::StepCard;
+use slotlab_ui_story::transport::{Clock, Transport};
+use yew::prelude::*;
+
+/// The classes by which the style sheets give the step's picture and text their room.
+#[inline(never)]
+pub(super) fn classes(parts: &Parts, class: &ClassView) -> Classes {
+    classes!(
+        "has-step",
+        match class.body {
+            TaskView::Read => "is-reading",
+            TaskView::Ask { .. } | TaskView::Counted { counts: true, .. } => "is-asking",
+            TaskView::Watch { .. } => "is-watching",
+            TaskView::Seen { .. } | TaskView::Counted { .. } => "is-answered",
+            TaskView::Work { solved: false, .. } => "is-working",
+            TaskView::Work { .. } => "is-solved",
+        },
+        parts.lesson_controls.iter().any(|it| it.pins_task).then_some("pins-task"),
+        has_board(parts).then_some("has-board"),
+    )
+}
+
+/// It stays, hidden, while something opened has the column, so that its fields keep their text.
+#[component]
+pub(super) fn Step(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
+    let dispatch = use_dispatch(on_msg);
+    let (lang, run_card) = (parts.outline.lang, (*parts.main_card).as_ref());
+    let event = run_card.filter(|it| it.placement == CardPlacement::InStep);
+    // A solved step shows its explanation instead.
+    let is_solved =
+        parts.class.iter().any(|it| matches!(it.body, TaskView::Work { solved: true, .. }));
+    let news =
+        event.filter(|_| !is_solved).map(|it| (it.kind, it.title.clone(), it.block.is_some()));
+    use_effect_with(news, |news| {
+        if news.is_some() && !browser::is_typing() {
+            browser::scroll_to(card::EVENT_ID, false);
+        }
+    });
+    let Some(class) = (*parts.class).clone() else { return Html::from("") };
+    let event = event.map(|it| card::event(it, parts, on_msg, &dispatch)).unwrap_or_default();
+    let details_link = html! { if run_card.is_some_and(|it| it.has_details_link) { { card::details_link(false, lang, &dispatch) } } };
+    let presented = (*parts.presentation).as_ref().map(|it| it.content.clone());
+    html! { <StepCard {class} {event} {details_link} {presented} {lang} {on_msg} /> }
+}
+
+/// Play and the clock, or the moments of a prediction that has run. A prediction keeps the row, so that its picture stays.
+#[component]
+pub(super) fn StepTime(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
+    let dispatch = use_dispatch(on_msg);
+    let Some(class) = &*parts.class else { return Html::from("") };
+    let (lang, moment) = (parts.outline.lang, &parts.moment);
+    let has_clock = parts.lesson_controls.iter().any(|it| it.has_clock);
+    // Next pauses a second later if no chapter is ahead.
+    let on_transport = dispatch.reform(|msg: Msg| match msg {
+        Msg::Next => Message::LessonControls(LessonControlsMessage::Step),
+        other => other.into(),
+    });
+    let (class, content) = match class.body {
+        _ if has_board(parts) => return Html::from(""),
+        _ if has_clock => (
+            "time no-track",
+            html! {
+                <>
+                    <Transport playing={parts.transport.playing} {lang} on_msg={on_transport} />
+                    <Clock clock={moment.clock.clone()} pace={moment.pace.clone()} past=false {lang} {on_msg} />
+                </>
+            },
+        ),
+        TaskView::Seen { .. } => ("time moment-strip", moments(parts, on_msg)),
+        TaskView::Ask { .. } => ("time is-reserved", Html::default()),
+        _ => return Html::from(""),
+    };
+    let label = word(lang, if has_clock { "timeline" } else { "lesson-how" });
+    html! {
+        <div class="time-area">
+            <section {class} aria-label={label} onkeydown={|event: KeyboardEvent| step_among(&event, ".moment-strip .btn", false)}>{ content }</section>
+        </div>
+    }
+}
+
+/// The picture of a request has its own buttons for the hops.
+fn moments(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+    let has_hops = parts.diagram.iter().filter_map(|it| it.steps()).any(|it| !it.steps.is_empty());
+    let moment = |it: &MomentLink| {
+        let msg = it.msg.clone();
+        html! {
+            <button class="btn moment" aria-pressed={it.is_current.to_string()} title={it.text.clone()} onclick={on_msg.reform(move |_| msg.clone())}>
+                <span>{ &it.text }</span><small>{ &it.time }</small>
+            </button>
+        }
+    };
+    html! {
+        <>
+            <button class="btn replay-part" onclick={on_msg.reform(|_| LessonMsg::Replay.into())}>
+                <IconView icon={Icon::Play} /><span>{ word(parts.outline.lang, "lesson-replay") }</span>
+            </button>
+            { for parts.lesson.moments.iter().filter(|_| !has_hops).map(moment) }
+        </>
+    }
+}

@@ -1,0 +1,25 @@
+//! The links of a challenge.
+
+use slotlab_protocol::msg::Msg;
+use slotlab_ui_kit::internal::{ActionButton, use_context_parts};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct ChallengeLinksProps {
+    pub(crate) on_msg: Callback<Msg>,
+}
+
+/// The score to beat, the learner's best, and the ways to share a challenge and to the others.
+#[component]
+pub(crate) fn ChallengeLinks(ChallengeLinksProps { on_msg }: &ChallengeLinksProps) -> Html {
+    let challenges = use_context_parts().challenges;
+    let Some(view) = challenges.iter().find(|it| !it.links.is_empty()) else {
+        return Html::from("");
+    };
+    html! {
+        <p class="challenge-links">
+            { for view.scores.iter().map(|score| html! { <b>{ score }</b> }) }
+            { for view.links.iter().cloned().map(|button| html! { <ActionButton {button} class="btn bare" {on_msg} /> }) }
+        </p>
+    }
+}

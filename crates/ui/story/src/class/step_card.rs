@@ -1,0 +1,279 @@
+//! The card of a lesson's step: what is read, the task, the current event, and the buttons at its foot.
+
+mod footer;
+
+use super::answer_form::AnswerForm;
+use super::present::{self, CountedView};
+use super::{input_form, play, question};
+use crate::browser;
+use crate::challenge_links::ChallengeLinks;
+use crate::icon::{Icon, IconView};
+use crate::term::RichText;
+use slotlab_protocol::internal::lesson_controls::LessonControlsView;
+use slotlab_protocol::internal::presentation::SlideContent;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::class::{ClassMsg, LessonLine};
+use slotlab_protocol::msg::lesson::LessonMsg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::class::{CheckView, ClassView, Hint, PieceView, TaskView};
+use slotlab_protocol::view::lesson::LessonScreenView;
+use slotlab_ui_kit::internal::design::DesignResults;
+use slotlab_ui_kit::internal::use_context_parts;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct StepCardProps {
+    pub class: ClassView,
+    /// What is happening in the run.
+    #[prop_or_default]
+    pub event: Html,
+    /// The link to Details.
+    #[prop_or_default]
+    pub details_link: Html,
+    /// What a presentation shows of the step.
+    #[prop_or_default]
+    pub presented: Option<SlideContent>,
+    pub lang: Lang,
+    pub on_msg: Callback<Msg>,
+}
+
+/// An open question stays in view while the text above it scrolls.
+#[component]
+pub fn StepCard(props: &StepCardProps) -> Html {
+    let StepCardProps { class, presented, lang, on_msg, .. } = props;
+    let parts = use_context_parts();
+    let (screen, play) = (&*parts.lesson, (*parts.lesson_controls).clone().unwrap_or_default());
+    let follow_up = follow_up(props).filter(|_| screen.shows_follow_up);
+    use_focus_follow_up(follow_up.is_some());
+    // The follow-up question takes the place of the finished task.
+    let shows_task = follow_up.is_none() || class.body == TaskView::Read;
+    let pieces = |all: &[PieceView]| -> Html {
+        all.iter().map(|it| piece_view(it, *lang, on_msg)).collect()
+    };
+    let before = if shows_task { &class.before[..] } else { &[] };
+    let shows_task = shows_task && matches!(presented, None | Some(SlideContent::Task));
+    let is_pinned = |it: &&PieceView| play.pins_task && matches!(it, PieceView::Text(_));
+    let (pinned, before) = before.split_at(before.iter().take_while(is_pinned).count());
+    html! {
+        <section class="class" aria-labelledby="lesson-title">
+            { heading(props, screen, &play) }
+            if play.pins_task {
+                <div class="task-brief" tabindex="0" role="group" aria-labelledby="lesson-title">
+                    <div class="before">{ pieces(pinned) }</div>
+                    { for play.score.iter().filter(|it| it.result.is_empty()).map(|it| play::score(it, *lang)) }
+                </div>
+            }
+            <div class="lesson-body">
+                <div class="lesson-text" tabindex="0" role="group" aria-labelledby="lesson-title" aria-live={presented.as_ref().filter(|it| **it != SlideContent::Task).map(|_| "polite")}>
+                    if !before.is_empty() { <div class="before">{ pieces(before) }</div> }
+                    if !class.warnings.is_empty() {
+                        <div class="work-warnings" id="work-warnings" role="alert">{ for class.warnings.iter().map(|text| html! { <p>{ text }</p> }) }</div>
+                    }
+                    if shows_task { { task(props, screen, &play) } }
+                    if let Some(SlideContent::Vote(vote)) = &presented { { present::view(vote, &class.body, *lang, on_msg) } }
+                    <ChallengeLinks {on_msg} />
+                    <div class="after" id="after">{ pieces(&class.after) }</div>
+                    if shows_task {
+                        <input_form::InputForm {on_msg} />
+                        if matches!(class.body, TaskView::Work { .. }) { { props.event.clone() } }
+                        <DesignResults lang={*lang} {on_msg} />
+                        { play::commands(&play.commands, *lang) }
+                        { below_controls(props, screen, &play) }
+                    }
+                </div>
+                { play::mistake(play.mistake.as_ref(), *lang, on_msg) }
+                if let TaskView::Ask { question, choices } = &class.body {
+                    { question::open(question, choices, |it| Msg::Class(ClassMsg::Guess(it)), class.main.as_ref(), on_msg) }
+                }
+                if let Some(follow_up) = follow_up { <div class="why" id="why" tabindex="-1">{ follow_up }</div> }
+            </div>
+            <p class="vh" role="status">{ &class.status }</p>
+            { footer::view(props, &parts) }
+        </section>
+    }
+}
+
+#[hook]
+fn use_focus_follow_up(is_shown: bool) {
+    use_effect_with(is_shown, |is_shown| {
+        if *is_shown && browser::is_on("#lesson-main") {
+            browser::focus("why");
+        }
+    });
+}
+
+fn heading(
+    StepCardProps { class, details_link, lang, .. }: &StepCardProps,
+    screen: &LessonScreenView,
+    play: &LessonControlsView,
+) -> Html {
+    html! {
+        <header>
+            <p class="card-label">{ play.challenge.as_ref().map_or(&screen.step, |it| &it.kind) }</p>
+            <h2 id="lesson-title" tabindex="-1">{ &class.title }</h2>
+            if screen.has_prompt { <a class="btn to-prompt" href="#cli" onclick={skip_to_prompt}>{ word(*lang, "skip-to-prompt") }</a> }
+            { details_link.clone() }
+        </header>
+    }
+}
+
+fn skip_to_prompt(event: MouseEvent) {
+    event.prevent_default();
+    browser::focus("cli");
+}
+
+fn follow_up(StepCardProps { class, lang, on_msg, .. }: &StepCardProps) -> Option<Html> {
+    class.before.iter().chain(&class.after).find_map(|piece| {
+        let PieceView::Why { question, choices, says } = piece else { return None };
+        let select = |index| LessonMsg::SelectAnswer(index).into();
+        Some(match says {
+            Some(verdict) => question::explained(question, choices, verdict, *lang),
+            None => question::open(question, choices, select, class.main.as_ref(), on_msg),
+        })
+    })
+}
+
+fn task(props: &StepCardProps, screen: &LessonScreenView, play: &LessonControlsView) -> Html {
+    let StepCardProps { class, on_msg, .. } = props;
+    let lang = props.lang;
+    let answers = screen.prediction.iter().map(|it| question::answered(it, lang));
+    match &class.body {
+        TaskView::Read | TaskView::Ask { .. } => html! {},
+        TaskView::Watch { .. } => html! { <>{ for answers }{ props.event.clone() }</> },
+        TaskView::Seen { .. } => html! { { for answers } },
+        TaskView::Counted { question, choices, counts, other, moments, cause } => html! {
+            <CountedView question={question.clone()} choices={choices.clone()} {counts} {other} moments={moments.clone()}
+                cause={cause.clone()} {lang} {on_msg} />
+        },
+        TaskView::Work { solved: true, .. } => play::result(play.score.as_ref(), lang, on_msg),
+        TaskView::Work { goals, rules, .. } => html! {
+            <>
+                if let Some(score) = play.score.as_ref().filter(|_| !play.pins_task) { { play::score(score, lang) } }
+                { checks(goals, if play.pins_task { &[] } else { rules }, Some("checks"), lang) }
+                { answer_forms(props, screen) }
+            </>
+        },
+    }
+}
+
+/// What an exercise shows last. The controls above keep their elements, and the focus, when it gets solved.
+fn below_controls(
+    props: &StepCardProps,
+    screen: &LessonScreenView,
+    play: &LessonControlsView,
+) -> Html {
+    let StepCardProps { class, lang, on_msg, .. } = props;
+    let TaskView::Work { goals, rules, hints, solved } = &class.body else { return html! {} };
+    html! {
+        if *solved {
+            if !play.pins_task { { checks(goals, rules, None, *lang) } }
+            { answer_forms(props, screen) }
+        } else {
+            if play.pins_task { { checks(&[], rules, None, *lang) } }
+            <ol class="hints" id="hints" aria-live="polite">{ for hints.iter().zip(1..).map(|(one, nth)| hint(one, hints.get(nth), *lang, on_msg)) }</ol>
+        }
+    }
+}
+
+/// The key resets the field when another part or student follows.
+#[inline(never)]
+fn answer_forms(props: &StepCardProps, screen: &LessonScreenView) -> Html {
+    let StepCardProps { class, lang, on_msg, .. } = props;
+    let forms = screen.answer_fields.iter().cloned().enumerate().map(|(index, field)| {
+        let key = format!("{} {} {} {index}", field.student, class.lesson, screen.step);
+        let precedes_open = screen.answer_fields[index + 1..].iter().any(|it| it.is_open);
+        html! { <AnswerForm {key} {index} {field} {precedes_open} lang={*lang} {on_msg} /> }
+    });
+    forms.collect()
+}
+
+fn checks(goals: &[CheckView], rules: &[CheckView], id: Option<&'static str>, lang: Lang) -> Html {
+    if goals.is_empty() && rules.is_empty() {
+        return html! {};
+    }
+    html! {
+        <div class="checks" {id} tabindex={id.map(|_| "-1")}>
+            if !goals.is_empty() {
+                <h3>{ word(lang, "lesson-must") }</h3>
+                <ul>{ for goals.iter().map(|one| check(one, true)) }</ul>
+            }
+            if !rules.is_empty() {
+                <h3>{ word(lang, "lesson-stay") }</h3>
+                <ul id="rules" tabindex="-1">{ for rules.iter().map(|one| check(one, false)) }</ul>
+            }
+        </div>
+    }
+}
+
+fn check(check: &CheckView, is_goal: bool) -> Html {
+    let icon = match (check.holds, is_goal) {
+        (true, _) => Some(Icon::Check),
+        (false, true) => None,
+        (false, false) => Some(Icon::Cross),
+    };
+    let class = classes!(check.holds.then_some("holds"), (!is_goal).then_some("rule"));
+    html! {
+        <li {class}>
+            <span class="n">if let Some(icon) = icon { <IconView {icon} /> }</span>
+            <span><RichText text={check.text.clone()} /></span>
+            <small>{ &check.says }</small>
+            if !check.miss.is_empty() { <span class="miss">{ &check.miss }</span> }
+        </li>
+    }
+}
+
+fn hint(hint: &Hint, next: Option<&Hint>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let Some(pieces) = &hint.says else { return html! {} };
+    let is_last = next.is_none_or(|next| next.says.is_none());
+    html! {
+        <li id={is_last.then_some("last-hint")} tabindex={is_last.then_some("-1")}>
+            <b>{ &hint.title }</b>
+            { for pieces.iter().map(|piece| piece_view(piece, lang, on_msg)) }
+        </li>
+    }
+}
+
+fn piece_view(piece: &PieceView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    match piece {
+        PieceView::Text(text) => {
+            html! { <p class="prose" onclick={to_prompt(on_msg)}><RichText text={text.clone()} /></p> }
+        }
+        PieceView::Output(lines) if lines.is_empty() => html! {},
+        PieceView::Output(lines) => html! { <pre>{ lines.join("\n") }</pre> },
+        PieceView::Do(lines) => html! {
+            <ul class="do">{ for lines.iter().map(|(line, msg)| match msg.clone() {
+                Some(msg @ Msg::Copy(_)) => html! {
+                    <li><button onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>
+                        { line }<IconView icon={Icon::Copy} />
+                    </button></li>
+                },
+                Some(msg) => {
+                    let is_command = matches!(&msg, Msg::Class(ClassMsg::Do(LessonLine::Type(it) | LessonLine::Do(it))) if it == line);
+                    html! {
+                        <li><button onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>
+                            if is_command { <code>{ line }</code> } else { <span>{ line }</span> }
+                            <small>{ word(lang, "step-run") }</small>
+                        </button></li>
+                    }
+                }
+                None => html! { <li class="mut">{ line }</li> },
+            }) }</ul>
+        },
+        // It has its own place below the text.
+        PieceView::Why { .. } => html! {},
+    }
+}
+
+/// A command within a sentence goes into the prompt when it is pressed, to be finished or sent: on a phone it is long.
+fn to_prompt(on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
+    let on_msg = on_msg.clone();
+    Callback::from(move |event: MouseEvent| {
+        let code =
+            event.target_dyn_into::<web_sys::Element>().filter(|it| it.class_name() == "command");
+        if let Some(line) = code.and_then(|code| code.text_content()) {
+            // What is typed next is a word of its own.
+            on_msg.emit(Msg::Input(line + " "));
+            on_msg.emit(Msg::Prompt);
+        }
+    })
+}
