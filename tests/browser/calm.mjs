@@ -114,7 +114,7 @@ test('in every topic the text is left of the picture, or below it in a narrow wi
     for (const [viewport, left] of [[desktop, 440], [laptop, 400], [{ width: 639, height: 900 }, 0]]) {
       await page.setViewportSize(viewport);
       const [text, stage] = [await page.locator('.lead').boundingBox(), await page.locator('#stage').boundingBox()];
-      const width = left && name === 'what-if' ? Math.round(0.55 * viewport.width) : left;
+      const width = left && name === 'what-if' ? Math.round(0.5 * viewport.width) : left;
       expect([text.x, Math.round(stage.x), stage.y + stage.height <= text.y], name).toEqual([0, width, left === 0]);
     }
   }

@@ -113,7 +113,7 @@ test('the tour, a lost write and What if show no contradiction', async ({ open }
   const first = await summaryCounts(page);
   expect(await timelineCounts(page)).toEqual(first);
   await button(page, 'What if…').click();
-  await page.locator('.what-if .seg button').first().click();
+  await page.locator('.what-if .questions select').selectOption({ index: 0 });
   await expect(page).toHaveURL(/seeds=2\b/);
   await whatIfWorks(page);
 

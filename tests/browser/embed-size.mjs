@@ -98,7 +98,7 @@ test('after Watch at the end of a long report, the cluster and its menu are on t
   const { page, frame } = await openArticle(open, `${element(attributes)}<p style="height: 4000px"></p>`, 360, { realTime: true });
   await started(frame, selector);
   await expect.poll(() => cutOff(frame)).toEqual([]);
-  await frame.locator('.watch button').last().click();
+  await frame.locator('.watch').last().click();
   await expect(frame.locator('.stage-svg')).toBeInViewport({ ratio: 0.9 });
   await frame.locator('[data-node="7002"]').click();
   await expect(frame.locator('.menu')).toBeInViewport({ ratio: 0.9 });

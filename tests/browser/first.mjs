@@ -52,12 +52,13 @@ for (const [viewport, locale] of [[desktop, 'en-US'], [phone, 'ko-KR']]) {
 /** The text, the focus and the places of the controls, on the first screen or in the running page. */
 const appearance = (page) => page.evaluate(() => {
   const root = document.querySelector('#first') ?? document.querySelector('#app');
-  const screen = root.querySelector('.dialog') ?? root.querySelector('.has-step');
-  const places = [...screen.querySelectorAll('button, input, .machine')].map((part) => {
+  // The first screen has no skip links and no closed panels.
+  const screen = [...root.querySelectorAll(root.querySelector('.dialog') ? '.dialog' : '.top, .lead, .stage')];
+  const places = screen.flatMap((it) => [...it.querySelectorAll('button, input, .machine')]).map((part) => {
     const { x, y, width, height } = part.getBoundingClientRect();
     return [x, y, width, height].map(Math.round).join();
   });
-  return { text: screen.innerText, focus: document.activeElement.textContent, places };
+  return { text: screen.map((it) => it.innerText), focus: document.activeElement.textContent, places };
 });
 
 for (const [path, viewport, locale, presses] of [

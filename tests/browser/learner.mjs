@@ -42,9 +42,8 @@ export async function press(page, name, key) {
 }
 
 export async function speed(page, name) {
-  await page.locator('#app .to-more').click();
-  await page.locator('.all-speeds select').selectOption({ label: name });
-  await page.keyboard.press('Escape');
+  await page.locator('.speed > button').click();
+  await page.getByRole('menuitemradio', { name, exact: true }).click();
 }
 
 /**

@@ -80,6 +80,15 @@ for (const [name, openPlace] of Object.entries(PLACES)) {
   });
 }
 
+for (const viewport of [laptop, { width: 390, height: 664 }]) {
+  test(`a step's goal and the result of a press are both in view at ${viewport.width} px`, async ({ open }) => {
+    const page = await open({ path: '?course=course-slots.grow', viewport });
+    await button(page, 'Add a master').click();
+    await page.locator('.is-working .step-event', { hasText: 'joined' }).waitFor();
+    for (const part of ['#checks li', '.step-event h3']) await expect(page.locator(part).first()).toBeInViewport({ ratio: 0.95 });
+  });
+}
+
 test('in a frame of 300 pixels a tab opens its panel over the picture, and More opens the timeline and the console', async ({ open }) => {
   const page = await open({ path: '?embed&tabs=keys,failures', viewport: { width: 360, height: 300 } });
   await expect(page.getByRole('tab', { name: 'Nodes' })).toBeDisabled();

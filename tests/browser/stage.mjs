@@ -218,6 +218,8 @@ test('on a phone everything is reachable: speed, play, files with Boot, labs, sh
   await more.tap();
   await page.getByRole('dialog', { name: 'More' }).waitFor();
   await screenshot(page, 'stage-more-390x844');
+  await page.locator('.all-speeds select').selectOption({ label: '0.5×' });
+  await page.locator('.speed > button', { hasText: '0.5×' }).waitFor();
   const inside = () => page.evaluate(() => document.activeElement.closest('[aria-modal=true]') !== null);
   for (const key of [...Array(9).fill('Tab'), 'Shift+Tab']) {
     await page.keyboard.press(key);

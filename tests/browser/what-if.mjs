@@ -28,6 +28,10 @@ test('a report is the same with and without workers, a case is watched by keyboa
   if (process.env.SLOTLAB_WORKER !== 'no') check(await becomes(() => page.workers().length > 1), 'there is no pool');
   const table = await page.locator('.cases').first().textContent();
   await watchCaseByKeyboard(page);
+  await button(page, 'Cancel').waitFor({ state: 'detached' });
+  const marks = await page.locator('.cases .result:has(.lost)').evaluateAll((all) => all
+    .filter((it) => /[1-9]/.test(it.querySelector('.lost').textContent)).map((it) => it.classList.contains('is-passing')));
+  check(marks.length > 0 && !marks.includes(true), `a case that loses writes has a tick: ${marks}`);
 
   await button(page, 'Show the fix').waitFor();
   await screenshot(page, 'what-if');

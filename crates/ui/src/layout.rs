@@ -122,7 +122,7 @@ pub(super) fn layout(props: &ScreenProps) -> Html {
     html! {
         <div {class} onpointermove={Callback::from(term::remember)}>
             // A link: whoever types without looking presses no button with a space.
-            <a class="skip to-step" href="#card" onclick={to_next_step}>{ word(lang, "shell-to-step") }</a>
+            <a class="skip to-step" href={if body::shows_step(parts) { "#next-step" } else { "#card" }} onclick={to_next_step}>{ word(lang, "shell-to-step") }</a>
             <a class="skip" href="#stage">{ word(lang, "skip-to-stage") }</a>
             { header::view(parts, on_msg) }
             if parts.presentation.is_some() { <presentation::Presentation parts={parts.clone()} {on_msg} /> }

@@ -52,6 +52,17 @@ fn a_replication_link_touches_only_its_replica_and_its_master() {
 }
 
 #[test]
+fn a_slot_range_is_shown_whole_or_not_at_all() {
+    let mut tab = Tab::at("topic=build&masters=6&replicas=1&hosts=7");
+    tab.send(Msg::Resized { window: (390.0, 664.0), stage: (390.0, 236.0), track: 300.0 });
+    let shapes = tab.diagram().targets.into_iter().flat_map(|it| it.shapes);
+    let text = |shape| if let Shape::Text(.., text) = shape { Some(text) } else { None };
+    let cut: Vec<String> =
+        shapes.filter_map(text).filter(|it| it.contains('–') && it.ends_with('…')).collect();
+    assert_eq!(cut, [""; 0]);
+}
+
+#[test]
 fn the_link_of_an_isolated_master_is_broken_at_once() {
     let mut tab = Tab::new();
     tab.send(Msg::Isolate(tab.node("7001")));

@@ -155,6 +155,9 @@ pub struct CaseRow {
     pub client_remarks: String,
     /// Whether it does not recover.
     pub client_fails: bool,
+    /// Whether a run has lost a confirmed write.
+    #[serde(default)]
+    pub loses_writes: bool,
 }
 
 /// A fix, or why there is none.

@@ -15,7 +15,6 @@ use slotlab_ui_panels::toast::ToastView;
 use slotlab_ui_stage::tools::StageTool;
 use slotlab_ui_story::chapters::ChapterRow;
 use slotlab_ui_story::lead::{Lead, LeadProps};
-use slotlab_ui_story::replay::ReplayPanel;
 use slotlab_ui_story::tour_bar::TourBar;
 use yew::prelude::*;
 
@@ -77,7 +76,6 @@ fn column(parts: &internal::Parts, on_msg: &Callback<Msg>) -> Html {
     html! {
         <>
             <Lead ..lead_props(parts, on_msg) />
-            <ReplayPanel playing={parts.transport.playing} moment={&parts.moment} {lang} {on_msg} />
             <ChapterRow chapters={&parts.chapters} bar={parts.moment.bar} {lang} {on_msg} />
             <ToastView undo={&parts.undo} {on_msg} />
             <TourBar is_narrating={parts.telling.is_some()} {lang} {on_msg} />

@@ -61,6 +61,8 @@ pub(super) fn view(props: &ScreenProps) -> Html {
             </section>
             <ContextProvider<RingControls> context={ring_controls}>{ stage(parts, *acts, places, on_msg) }</ContextProvider<RingControls>>
             <PinStrip {lang} {on_msg} />
+            // While the client settings have the column, their replay has the place of the timeline.
+            if parts.main_card.is_none() { { replay(parts, on_msg) } }
             if !has_panels_in_column { { side_panels(props) } }
             if screen.has_timeline {
                 <div class="time-area"><TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={without_loupe(&parts.moment)} {lang}
@@ -110,7 +112,7 @@ fn column(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
         return html! { <WhatIfPanel view={&parts.what_if} {task} {lang} {on_msg} /> };
     }
     if parts.main_card.is_none() && !shows_step(parts) {
-        return html! { <>{ replay(parts, on_msg) }<TopicText parts={parts.clone()} {on_msg} /></> };
+        return html! { <TopicText parts={parts.clone()} {on_msg} /> };
     }
     html! { <CardColumn parts={parts.clone()} {on_msg} /> }
 }

@@ -39,12 +39,13 @@ pub(super) fn CardView(CardProps { parts, on_msg }: &CardProps) -> Html {
         card.is_tour.then_some("is-tour"),
         is_open.then_some("is-open")
     );
+    let may_scroll = is_open || parts.outline.open.files || parts.outline.open.console;
     // The diagnosis in Details lists every remedy, with its own buttons.
     let is_replaced = is_open && card.kind == CardKind::Diagnosis;
     html! {
         <section id={CARD_ID} {class} tabindex="-1" aria-labelledby="card-title">
             { header(card, lang, &dispatch) }
-            <div class="card-body" tabindex={is_open.then_some("0")}>
+            <div class="card-body" tabindex={may_scroll.then_some("0")}>
                 if !is_replaced {
                     // With its key, the text of another subject is a new element and not one that moves.
                     if !card.text.0.is_empty() { <p key={card.title.as_str()} class="card-text"><RichText text={card.text.clone()} /></p> }

@@ -52,13 +52,14 @@ fn position(parts: &Parts, class: &ClassView, on_msg: &Callback<Msg>) -> Html {
         (_, _, Some(it)) => (&*it.position, &it.mechanism, lessons, ""),
         _ => ("", &class.lesson, lessons, &*class.place),
     };
+    let hint = if class.assignment.is_some() { "assignment-back" } else { "lesson-title" };
     let name = html! { <>if !prefix.is_empty() { <span>{ prefix }</span> }<b>{ title }</b></> };
     html! {
         <>
             if is_only_lesson(&parts.outline) {
                 <p class="lesson-name">{ name }</p>
             } else {
-                <button class="btn bare lesson-name" aria-haspopup="dialog" onclick={on_msg.reform(move |_| list.clone())}>
+                <button class="btn bare lesson-name" title={word(parts.outline.lang, hint)} aria-haspopup="dialog" onclick={on_msg.reform(move |_| list.clone())}>
                     { name }<IconView icon={Icon::Down} />
                 </button>
             }

@@ -40,13 +40,11 @@ pub(super) fn Step(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
     let dispatch = use_dispatch(on_msg);
     let (lang, run_card) = (parts.outline.lang, (*parts.main_card).as_ref());
     let event = run_card.filter(|it| it.placement == CardPlacement::InStep);
-    // A solved step shows its explanation instead.
-    let is_solved =
-        parts.class.iter().any(|it| matches!(it.body, TaskView::Work { solved: true, .. }));
-    let news =
-        event.filter(|_| !is_solved).map(|it| (it.kind, it.title.clone(), it.block.is_some()));
+    // While a prediction runs, its event follows the question.
+    let is_watching = parts.class.iter().any(|it| matches!(it.body, TaskView::Watch { .. }));
+    let news = event.filter(|_| is_watching).map(|it| it.title.clone());
     use_effect_with(news, |news| {
-        if news.is_some() && !browser::is_typing() {
+        if news.is_some() {
             browser::scroll_to(card::EVENT_ID, false);
         }
     });

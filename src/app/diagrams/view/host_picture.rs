@@ -67,7 +67,7 @@ impl Grid {
         if self.is_aggregated() { self.tiles(frame) } else { self.detailed(frame) }
     }
 
-    /// The layout, and the width of a host with its gap. Hosts that are too narrow for their nodes scroll.
+    /// The layout, and the width of a host with its gap. Labels are beside the nodes where both width and height allow it.
     fn layout(&self, frame: Frame) -> (HostLayout, f64) {
         let hosts = self.hosts.len().max(1);
         let node = self.nodes.iter().map(|it| it.mark.width(DISC.0 + 6.0)).fold(0.0, f64::max);
@@ -76,10 +76,16 @@ impl Grid {
             let per_row = (((column - GAP) / (node + 2.0)) as usize).max(1);
             return (HostLayout { hosts, is_compact: true, per_row }, column);
         }
-        let is_compact = is_compact(column, 1) || column < 2.0 * node + 100.0;
+        let beside = HostLayout { hosts, is_compact: false, per_row: 1 };
+        let cells: Vec<_> = self.nodes.iter().map(|it| (it.host, it.row)).collect();
+        let is_wide = !is_compact(column, 1) && 2.0 * node + 100.0 <= column;
+        if is_wide && beside.place(&cells).1 as f64 * (DISC.0 + LINE) <= frame.height - HEADER {
+            return (beside, column);
+        }
         let label = |it: &GridNode| width(&it.detail, Typeface::Small).max(node);
-        let has_pairs = is_compact && self.nodes.iter().all(|it| 2.0 * (label(it) + GAP) <= column);
-        (HostLayout { hosts, is_compact, per_row: if has_pairs { 2 } else { 1 } }, column)
+        let widest = self.nodes.iter().map(label).fold(0.0, f64::max);
+        let per_row = ((column / (widest + GAP)) as usize).max(1);
+        (HostLayout { hosts, is_compact: true, per_row }, column)
     }
 
     fn sizes(&self, frame: Frame, column: f64, places: &[Place], rows: usize) -> Sizes {
@@ -161,7 +167,7 @@ impl Grid {
     /// A node with its role, state and detail. Where only one line fits, it has the most important of them.
     fn target(&self, lang: Lang, node: &GridNode, seat: Seat, sizes: Sizes) -> Target {
         let (mut mark, disc) = (node.mark.clone(), sizes.disc);
-        let note = std::mem::take(&mut mark.note);
+        mark.note.clear();
         let short_role = match mark.role {
             "master" => word(lang, "role-master"),
             "replica" => word(lang, "role-replica"),
@@ -181,18 +187,7 @@ impl Grid {
             })
             .filter(|it| width(it, Typeface::SmallBold) <= room)
             .unwrap_or(short_role);
-        let (first, second) =
-            if mark.state.is_empty() { (&node.detail, &note) } else { (&note, &node.detail) };
-        let both = format!("{first} · {second}");
-        let has_both =
-            !first.is_empty() && !second.is_empty() && width(&both, Typeface::Small) <= room;
-        let fact = if has_both {
-            &both
-        } else if first.is_empty() {
-            second
-        } else {
-            first
-        };
+        let fact = &self.fact(node, room);
         let tone = if mark.state.is_empty() { "sec" } else { "bad" };
         let (mut target, Point { x, y }) = (mark.target(seat.center, disc), seat.center);
         let mut lines = vec![("b", &role), (tone, fact)];
@@ -203,7 +198,7 @@ impl Grid {
             Side::Right => ("", at(x + half + 8.0, beside)),
             Side::Above | Side::Below => {
                 lines.drain(..lines.len().saturating_sub(sizes.lines));
-                let above = y - disc / 2.0 + 8.0 - LINE * lines.len() as f64;
+                let above = y - disc / 2.0 + 6.0 - LINE * lines.len() as f64;
                 let below = y + disc / 2.0 + LINE + 1.0;
                 ("mid halo", at(x, if seat.side == Side::Above { above } else { below }))
             }
@@ -214,6 +209,23 @@ impl Grid {
             target.shapes.push(label(&format!("{anchor} {class}"), start, text));
         }
         target
+    }
+
+    /// The node's note and its detail, as far as they fit. Its state and a lesson's fact are shown even if they are cut.
+    fn fact(&self, GridNode { mark, detail, .. }: &GridNode, room: f64) -> String {
+        let is_healthy = mark.state.is_empty();
+        let mut facts =
+            if is_healthy { vec![detail, &mark.note] } else { vec![&mark.note, detail] };
+        facts.retain(|it| !it.is_empty());
+        let fits = |text: &str| width(text, Typeface::Small) <= room;
+        let both = facts.iter().map(|it| it.as_str()).collect::<Vec<_>>().join(" · ");
+        let keeps_first = !is_healthy || self.has_role_rows;
+        match fits(&both) {
+            true => both,
+            false => {
+                facts.into_iter().find(|it| keeps_first || fits(it)).cloned().unwrap_or_default()
+            }
+        }
     }
 
     /// It bends around a node or a label between its ends. Through a node it would look like a chain of replicas.

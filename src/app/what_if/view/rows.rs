@@ -56,6 +56,7 @@ fn row(
         [Verdict::LosesData, Verdict::StaysDown].into_iter().find(|it| 0 < tally.count(*it));
     view.class = worst.unwrap_or(tally.verdict()).name().into();
     (view.downtime, view.lost_writes) = (row.downtime, output::lost_writes(lang, tally));
+    view.loses_writes = tally.lost_writes().is_some_and(|(_, most)| 0 < most);
     view.client_downtime = output::client::downtime(lang, tally);
     view.client_remarks = output::client::diagnostics(lang, tally);
     view.client_fails = tally.has_unrecovered_client();

@@ -63,7 +63,7 @@ fn result(row: &CaseRow, lang: Lang) -> Html {
     let mark = match row.verdict.is_empty() {
         true => ResultMark::Pending,
         false if row.fails => ResultMark::Failing,
-        false if row.client_fails => ResultMark::Doubtful,
+        false if row.client_fails || row.loses_writes => ResultMark::Doubtful,
         false => ResultMark::Passing,
     };
     let figure = |class: &'static str, id: &str, value: &str, note: &str| {

@@ -75,12 +75,14 @@ pub fn StepCard(props: &StepCardProps) -> Html {
                     <div class="after" id="after">{ pieces(&class.after) }</div>
                     if shows_task {
                         <input_form::InputForm {on_msg} />
-                        if matches!(class.body, TaskView::Work { .. }) { { props.event.clone() } }
+                        if matches!(class.body, TaskView::Work { solved: true, .. }) { { props.event.clone() } }
                         <DesignResults lang={*lang} {on_msg} />
                         { play::commands(&play.commands, *lang) }
                         { below_controls(props, screen, &play) }
                     }
                 </div>
+                // It stays in view without scrolling the goals away.
+                if matches!(class.body, TaskView::Work { solved: false, .. }) { { props.event.clone() } }
                 { play::mistake(play.mistake.as_ref(), *lang, on_msg) }
                 if let TaskView::Ask { question, choices } = &class.body {
                     { question::open(question, choices, |it| Msg::Class(ClassMsg::Guess(it)), class.main.as_ref(), on_msg) }
