@@ -13,7 +13,7 @@ test('Back, Forward and Undo go through topics and edits', async ({ open }) => {
   await topic(page, 'build');
   const masters = page.getByLabel('Masters', { exact: true });
   await masters.fill('5');
-  await topic(page, 'what-if');
+  await controlTab(page, 'keys');
   await page.goBack();
   await expect(masters).toHaveValue('5');
   await page.goBack();

@@ -64,7 +64,9 @@ for (const viewport of [{ width: 1440, height: 900 }, { width: 1024, height: 768
       await screenshot(page, `panels-${viewport.width}-${step}`);
       check(isClear, `step ${step}: ${await coveredNodes(page)}`);
       const stage = await page.locator('#stage').boundingBox();
-      check(viewport.width < 840 || (480 <= stage.width && 320 <= stage.height), `step ${step}: ${JSON.stringify(stage)}`);
+      // The files open above the prompt, and take their height from the stage.
+      const height = await page.locator('.has-files').count() ? 160 : 320;
+      check(viewport.width < 840 || (480 <= stage.width && height <= stage.height), `step ${step}: ${JSON.stringify(stage)}`);
     }
   });
 }
