@@ -220,12 +220,10 @@ impl Grid {
         let fits = |text: &str| width(text, Typeface::Small) <= room;
         let both = facts.iter().map(|it| it.as_str()).collect::<Vec<_>>().join(" · ");
         let keeps_first = !is_healthy || self.has_role_rows;
-        match fits(&both) {
-            true => both,
-            false => {
-                facts.into_iter().find(|it| keeps_first || fits(it)).cloned().unwrap_or_default()
-            }
+        if fits(&both) {
+            return both;
         }
+        facts.into_iter().find(|it| keeps_first || fits(it)).cloned().unwrap_or_default()
     }
 
     /// It bends around a node or a label between its ends. Through a node it would look like a chain of replicas.
