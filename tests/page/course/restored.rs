@@ -22,9 +22,9 @@ impl Tab {
         self.session.page.still = true;
         self.class(ClassMsg::Search(String::new()));
         let mut view = slotlab::internal::page::view(&self.session);
-        // Nor is the released caption of a passing event. The page shows the card.
+        // Nor is a passing event: while time runs, the narration may still be catching up with the run.
         if view.transport.playing {
-            (view.telling, view.lesson.time_button) = (None, None);
+            (view.telling, view.lesson.time_button, view.main_card) = (None, None, None);
         }
         // The design editor takes the picture's place.
         let board = view.design.and_then(|it| it.board);

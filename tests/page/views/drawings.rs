@@ -10,14 +10,20 @@ use slotlab::protocol::view::diagram::{Diagram, Shape};
 use slotlab::session::Msg;
 use slotlab::sim::Action;
 
-/// Points along a path of straight lines, for each of its parts.
+/// Points along a path of straight lines or of one curve, for each of its parts.
 fn trace(path: &str) -> Vec<Vec<Point>> {
     let point = |text: &str| {
         let (x, y) = text.split_once([' ', ',']).expect("two numbers");
         Point { x: x.parse().expect("x"), y: y.parse().expect("y") }
     };
     let part = |text: &str| {
-        let (from, rest) = text.split_once('Q').expect("a curve");
+        let Some((from, rest)) = text.split_once('Q') else {
+            let corners: Vec<Point> = text.split('L').map(point).collect();
+            let along = |it: &[Point]| {
+                (0..=50).map(|n| it[0].toward(it[1], f64::from(n) / 50.0)).collect::<Vec<_>>()
+            };
+            return corners.windows(2).flat_map(along).collect();
+        };
         let numbers: Vec<&str> = rest.split([' ', ',']).collect();
         let [bend, to] = [0, 2].map(|at| point(&numbers[at..at + 2].join(" ")));
         let along = |share| point(from).toward(bend, share).toward(bend.toward(to, share), share);
