@@ -76,7 +76,7 @@ fn card(session: &Session, run: &Run) -> CardView {
     if has_no_majority && diagnosis.waiting == Waiting::No && 0 < run.world().service().served() {
         notes.push(word(lang, "down-not-noticed"));
     }
-    if session.class.at.is_none() && session.class.assignment_withholds_solutions() {
+    if session.screen().follows_run && session.class.assignment_withholds_solutions() {
         notes.push(word(lang, "down-withheld"));
     }
     if step.is_none() {

@@ -26,7 +26,7 @@ pub(super) fn draw(session: &Session, run: &Run, trials: &Trials) -> RemediesVie
         rows,
         selected: selected.map(|it| it.id),
         commands: selected.map(|it| commands(lang, run, it)).unwrap_or_default(),
-        has_buttons: session.class.at.is_none(),
+        has_buttons: session.screen().follows_run,
         notice: match card.press {
             Some(Press::Deferred(..)) => word(lang, "down-trying-again"),
             Some(Press::Refused) => word(lang, "down-changed"),

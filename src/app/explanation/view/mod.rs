@@ -38,7 +38,7 @@ fn answer(session: &Session, run: &Run, question: &Question) -> Option<Explanati
 
 /// A button that opens a lesson. None until the lessons are loaded, and while one is open: it would end that one.
 pub(crate) fn lesson_link(session: &Session, id: &str) -> Option<Choice> {
-    let lesson = session.class.named(id).filter(|_| session.class.at.is_none())?;
+    let lesson = session.class.named(id).filter(|_| session.screen().follows_run)?;
     let label =
         text(session.page.lang, "explain-lesson", &[("title", lesson.title.as_str().into())]);
     Some(Choice { label, msg: Some(Msg::Class(ClassMsg::Enter(id.into()))), on: false })

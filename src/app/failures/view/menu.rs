@@ -75,7 +75,7 @@ impl Node<'_> {
             footer = vec![details.into(), MenuItem::ShowCommands];
         }
         // A lesson keeps the first page short.
-        if self.session.class.at.is_some() {
+        if !self.session.screen().follows_run {
             more.append(&mut footer);
         }
         if !more.is_empty() {

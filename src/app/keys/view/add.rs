@@ -104,7 +104,7 @@ fn pin_button(lang: Lang, panel: &KeysPanel) -> Button {
 fn suggests(session: &Session, run: &Run, pattern: &str) -> bool {
     let typed = session.keys_panel.text.trim();
     // A lesson's text may name a sample.
-    let offers_all = session.class.at.is_some() || run.key_census().total().total() == 0;
+    let offers_all = !session.screen().follows_run || run.key_census().total().total() == 0;
     session.sections().has(Section::Samples)
         && (offers_all || pattern.starts_with(typed) && pattern != typed)
 }

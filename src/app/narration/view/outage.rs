@@ -65,7 +65,7 @@ pub(super) fn remedy(session: &Session, run: &Run) -> Option<Help> {
 
 /// What the released view, which has no diagnosis card, shows in its place.
 pub(crate) fn advice(session: &Session) -> Option<Advice> {
-    let run = session.run.as_ref().filter(|_| session.class.at.is_none())?;
+    let run = session.run.as_ref().filter(|_| session.screen().follows_run)?;
     let diagnosis = Some(run.diagnosis()).filter(|it| lasts(run, it))?;
     let button = remedy(session, run).map(|Help { label, msg }| {
         let (says, command) = Default::default();

@@ -145,7 +145,7 @@ fn column(session: &Session) -> WhatIfView {
     if let Some(cluster) = analysed.or(assumed) {
         add_assumptions(&mut view, session, cluster);
     }
-    if open == Tool::Report && session.screen().has_site_links && session.class.at.is_none() {
+    if open == Tool::Report && session.screen().has_site_links && session.screen().follows_run {
         view.run.push(link(lang, "paste-door", Msg::Dialog(Some(Dialog::Paste))));
     }
     add_link_notes(&mut view, session);

@@ -37,7 +37,7 @@ pub(super) fn add<'a>(
     let tables = tables(lang, report, MAX_UNGROUPED_NODES < report.cluster.members.len());
     view.groups = rows::groups(session, tables, &|index| case_title(lang, &report.cases[index]));
     // The fix would be the answer to an exercise.
-    let is_exercise = session.class.at.is_some();
+    let is_exercise = !session.screen().follows_run;
     let is_abandoned = !report.is_done() && !session.what_if.is_running();
     if is_current && !is_exercise && !is_abandoned {
         add_fix(view, lang, report, session.screen().has_site_links);

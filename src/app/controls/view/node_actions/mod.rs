@@ -112,7 +112,7 @@ pub(crate) fn is_offered(session: &Session, shortcut: &Msg) -> bool {
 
 /// Whether the node menu has the verbs of a section. A lesson's part that names no section has all.
 pub(crate) fn allows(session: &Session, section: Section) -> bool {
-    session.sections().has(section) || session.class.at.is_some() && is_unlimited(session)
+    session.sections().has(section) || !session.screen().follows_run && is_unlimited(session)
 }
 
 /// Whether no lesson limits the node menu to the sections that it names.
