@@ -1,4 +1,4 @@
-//! The state of the lesson screen that is not saved: the follow-up question, and the way back from the playground.
+//! The state of a lesson's step that is not saved: the follow-up question, and the way back from the playground.
 
 use super::{Class, PartPhase};
 use crate::app::labs::ids::{LabId, Spot};

@@ -1,4 +1,4 @@
-//! Handles the lesson screen's messages, and keeps its prompt responsive.
+//! Handles the messages of a lesson's step, and keeps its prompt responsive.
 
 use crate::app::effects::{Effect, Visit};
 use crate::app::labs::ids::LabId;

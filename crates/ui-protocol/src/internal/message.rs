@@ -74,7 +74,7 @@ pub enum Message {
     Application(ApplicationMsg),
     /// Opens or controls a replay.
     Replay(ReplayMsg),
-    /// A control of the lesson screen.
+    /// A control of a lesson's step.
     Lesson(LessonMsg),
     /// Answers the graded question with this index in the open step of a lesson.
     Answer(usize, String),

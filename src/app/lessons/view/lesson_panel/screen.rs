@@ -1,4 +1,4 @@
-//! The controls of the lesson screen: only those that the part declares, for the pointer and for the keyboard.
+//! The controls of a lesson's step: only those that the part declares, for the pointer and for the keyboard.
 
 use super::{Button, ClassView, Draw, MomentLink, TaskView};
 use crate::app::Session;
