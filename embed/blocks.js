@@ -14,6 +14,8 @@
 
   /** `slotlab test` has the same limits (src/article/). */
   const MAX = { blocks: 500, clusters: 50 };
+  /** When the simulator is preloaded. A press that follows the pointer at once needs no second frame. */
+  const DELAY_MS = { intent: 300, inView: 2000 };
   const { src = '', dataset } = /** @type {HTMLScriptElement | null} */ (document.currentScript) ?? {};
   const sdkAddress = src.replace(/blocks(?=[^/]*$)/, 'embed');
   const globals = /** @type {{ slotlab?: Sdk }} */ (/** @type {unknown} */ (globalThis));
@@ -23,6 +25,7 @@
   let blocks = [];
   /** @type {Cluster[]} */
   let clusters = [];
+  let hasPreloaded = false;
   /** @type {Promise<Sdk | undefined> | undefined} */
   let sdk = globals.slotlab?.hasRequests ? Promise.resolve(globals.slotlab) : undefined;
 
@@ -59,6 +62,38 @@
     throw new Error(panel.text('noScript', sdkAddress));
   }
 
+  /**
+   * Downloads the simulator before the first Run, in a hidden frame, which shares the browser's cache with the later ones.
+   * @param {Block} block
+   */
+  async function preload(block) {
+    if (hasPreloaded || /** @type {{ connection?: { saveData: boolean } }} */ (navigator).connection?.saveData) return;
+    hasPreloaded = true;
+    if (blocks.some(({ panel }) => panel.host.dataset.state !== 'idle')) return;
+    // Run reports what is wrong.
+    const embed = await loadSdk(block, {}).catch(() => {});
+    if (!embed || clusters.some((cluster) => cluster.lab)) return;
+    const place = Object.assign(document.createElement('div'), { inert: true });
+    Object.assign(place.style, { position: 'fixed', top: 0, width: '1px', height: '1px', visibility: 'hidden' });
+    // Outside the document's tree, where the site's styles and scripts would find the frame.
+    const host = document.body.appendChild(document.createElement('slotlab-preload'));
+    host.attachShadow({ mode: 'closed' }).append(place);
+    embed(place, { lang: block.options.lang ?? block.lang, start: 'preload' });
+  }
+
+  /** Preloads when the reader points at a block's buttons, focuses one, or keeps them in view. @param {Block} block */
+  function watchForInterest(block) {
+    const { bar } = block.panel;
+    for (const type of ['pointerenter', 'focusin']) bar.addEventListener(type, () => setTimeout(preload, DELAY_MS.intent, block));
+    let timer = 0;
+    const observer = new IntersectionObserver((changes) => {
+      clearTimeout(timer);
+      if (hasPreloaded) observer.disconnect();
+      else if (changes.at(-1)?.isIntersecting) timer = window.setTimeout(() => preload(block), DELAY_MS.inView);
+    });
+    observer.observe(bar);
+  }
+
   /** @param {HTMLElement} pre @param {Block[]} earlier */
   function createBlock(pre, earlier) {
     const source = parts.readBlock(pre);
@@ -75,6 +110,7 @@
     const block = { ...source, pre, lang, panel };
     Object.defineProperty(panel.host, 'lab', { get: () => cluster()?.lab });
     parts.hideMarker(pre, source);
+    watchForInterest(block);
     return block;
   }
 

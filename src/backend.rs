@@ -3,23 +3,26 @@
 //! A frame makes a new moment (clock, playhead, packets); the rest is made only when something was done or became
 //! true.
 
-use crate::api::Door;
-use crate::app::builder::steps::Step;
+#[doc(hidden)]
+pub(crate) mod session_access;
+
+use crate::api::ArticleConnection;
 use crate::app::classroom::Classroom;
-use crate::app::console::view::transcript;
 use crate::app::controls::view::node_actions;
 use crate::app::effects::Effect;
 use crate::app::labs::view::sidebar;
-use crate::app::playback::view::frame;
+use crate::app::picture::stage::view::packets::Traffic;
 use crate::app::session::{diagnosis, newer_link};
-use crate::app::sharing::view::animation;
-use crate::app::stage::view::packets::Traffic;
+use crate::app::simulation::console::view::transcript;
+use crate::app::tools::builder::steps::Step;
 use crate::app::view::View;
+use crate::app::view::animation;
+use crate::app::view::frame;
 use crate::app::{Session, view};
 use crate::export;
 use crate::protocol::internal::{Message, Request, Update, ViewChanges};
 use crate::protocol::msg::Msg;
-use crate::protocol::{Cadence, Farewell, Packed, Parting, pack};
+use crate::protocol::{FrameCadence, Packed, UnloadEffects, UnloadUpdate, pack};
 use crate::say::Lang;
 use crate::timeline::RecordingError;
 use crate::what_if::{Job, Output};
@@ -36,12 +39,12 @@ pub struct Gauges {
 
 /// What a frame can bring that the whole view has to tell.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-struct Heard {
+struct ViewInputs {
     entries: usize,
     chapters: usize,
-    /// Kept branches that are not there yet.
-    owed: usize,
-    /// Whether the teacher's desk knows its exercise, and has all marks: a few take less than a frame.
+    /// The number of saved branches that have yet to be restored.
+    pending_branches: usize,
+    /// Whether the classroom has an exercise and has finished grading. A few submissions take less than a frame.
     graded: bool,
     /// The hop that the view Requests shows, which may be playing.
     hop: Option<(usize, bool)>,
@@ -50,6 +53,7 @@ struct Heard {
     /// The results of the topic "What if", which other workers bring.
     what_if: u64,
     design: u64,
+    is_program_partial: bool,
 }
 
 /// The session, and what the page knows of it.
@@ -57,20 +61,21 @@ struct Heard {
 pub struct Backend {
     session: Session,
     gauges: Gauges,
-    /// The talk with the article around the page.
-    door: Option<Door>,
-    /// The last view, how much was known then, and when that was on the session's wall.
-    drawn: Option<(View, Heard, u64)>,
-    /// How long it took to make, in wall microseconds.
+    /// The connection to the article that embeds the page.
+    article: Option<ArticleConnection>,
+    /// The last full view, the state that it was built from, and the session's wall-clock time then.
+    drawn: Option<(View, ViewInputs, u64)>,
+    /// The time that building the last view took, in wall-clock microseconds.
     drawing_took: u64,
     /// For which state of the files, in which language, the rail was drawn.
     edited: Option<(u64, Lang)>,
     sent: ViewChanges,
-    /// Until when on the session's wall every frame of the screen is wanted.
-    lively: u64,
-    /// What the page's farewell does not know yet.
-    behind: Behind,
-    /// From when on there is time for a new one, in wall microseconds: after an act, and for the clock alone.
+    /// The session's wall-clock time until which every animation frame is requested.
+    animate_until: u64,
+    /// The changes that the page's unload snapshot does not include yet.
+    unsaved: UnsavedChange,
+    /// The earliest wall-clock times, in microseconds, for the next unload snapshot: after an action, and when only
+    /// time has passed.
     farewell: (u64, u64),
     /// See [`Update::embed_link`]. It shares the time limit of the farewell.
     embed_link: Option<String>,
@@ -78,7 +83,7 @@ pub struct Backend {
 
 /// What has happened since the last farewell.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-enum Behind {
+enum UnsavedChange {
     Nothing,
     /// Time has passed.
     Time,
@@ -95,18 +100,18 @@ const STEP_US: u64 = 1_000_000;
 const WORK_US: u64 = 80_000;
 /// For so long a frame tries remedies while time runs, in wall microseconds: for missing results, and to refresh them.
 const TRIAL_US: (u64, u64) = (28_000, 3_000);
-/// For so long after something moved every frame is wanted, in wall microseconds.
-const LIVELY_US: u64 = 500_000;
-/// The gossip of a small cluster has no more events in a frame.
+/// How long every frame is requested after something moved, in wall-clock microseconds.
+const ANIMATION_LINGER_US: u64 = 500_000;
+/// The most events that a small cluster's gossip causes in one frame.
 const FEW_EVENTS: u64 = 120;
 /// Among more servers there is always gossip on its way.
 const FEW_SERVERS: usize = 40;
-/// What nobody has asked for (a fresher view, a fresher farewell) gets one part in so many of the time.
-const SPARE: u64 = 25;
-/// The most memory that this may take, in bytes.
+/// Optional work, such as refreshing the view or the unload snapshot, gets at most `1 / SPARE` of the time.
+const OPTIONAL_WORK_DIVISOR: u64 = 25;
+/// The engine's memory limit in bytes, above which a replay fails.
 const MAX_MEMORY: u64 = 1 << 30;
-/// Nobody notices a farewell that is written in this time, in wall microseconds.
-const QUICK_US: u64 = 50_000;
+/// An unload snapshot that takes less than this is not noticeable and is not throttled, in wall-clock microseconds.
+const QUICK_SNAPSHOT_US: u64 = 50_000;
 
 impl Backend {
     /// Starts a session; the answer has all parts of its view.
@@ -114,17 +119,17 @@ impl Backend {
         let mut backend = Backend {
             session,
             gauges,
-            door: None,
+            article: None,
             drawn: None,
             drawing_took: 0,
             edited: None,
             sent: ViewChanges::default(),
-            lively: 0,
-            behind: Behind::Act,
+            animate_until: 0,
+            unsaved: UnsavedChange::Act,
             farewell: (0, 0),
             embed_link: None,
         };
-        let update = backend.answer(true);
+        let update = backend.build_update(true);
         (backend, update)
     }
 
@@ -144,7 +149,13 @@ impl Backend {
         self.session.what_if.is_running()
     }
 
-    /// A job for such a worker, with its id.
+    /// Sets whether parts of the program have yet to be downloaded. Returns whether remedies wait for them.
+    pub fn set_partial(&mut self, is_partial: bool) -> bool {
+        self.session.is_program_partial = is_partial;
+        is_partial && self.session.diagnosis.awaits_download
+    }
+
+    /// A job for a worker of the pool, with its id.
     pub fn lend_job(&mut self) -> Option<(u64, Job)> {
         self.session.what_if.lend()
     }
@@ -161,13 +172,16 @@ impl Backend {
                 let began = (self.gauges.wall)();
                 let anew = self.frame(elapsed) | self.try_remedies(began);
                 if anew {
-                    self.behind =
-                        self.behind.max(if self.runs() { Behind::Time } else { Behind::Act });
+                    self.unsaved = self.unsaved.max(if self.is_playing() {
+                        UnsavedChange::Time
+                    } else {
+                        UnsavedChange::Act
+                    });
                 }
-                return self.answer(anew);
+                return self.build_update(anew);
             }
             Request::Message(Message::Basic(Msg::Shoot { moves })) => {
-                let mut update = self.answer(false);
+                let mut update = self.build_update(false);
                 let (reel, data) = animation::session_with_data(&self.session, moves).unzip();
                 update.changes.reel = Packed::of(&reel);
                 update.changes.reel_data = Packed::of(&data.unwrap_or_default());
@@ -181,31 +195,32 @@ impl Backend {
                     self.session.update(msg);
                 }
             }
-            Request::ConnectArticle => self.door = Some(Door::default()),
+            Request::ConnectArticle => self.article = Some(ArticleConnection::default()),
             Request::Article(text) => {
-                if let Some(door) = &mut self.door {
-                    door.hear(&text, &mut self.session);
+                if let Some(door) = &mut self.article {
+                    door.receive(&text, &mut self.session);
                 }
             }
         }
-        self.lively = self.session.playback.wall + LIVELY_US;
-        // What an act begins is told in its answer: the step between would be seen for one frame.
-        if self.runs() {
+        self.animate_until = self.session.playback.wall + ANIMATION_LINGER_US;
+        // Run an empty frame, so that the reply includes what the action starts. The state in between would flash for
+        // one frame.
+        if self.is_playing() {
             self.session.update(Msg::Frame { elapsed: 0 });
         }
-        self.behind = Behind::Act;
-        self.answer(true)
+        self.unsaved = UnsavedChange::Act;
+        self.build_update(true)
     }
 
     /// Lets time pass; whether more than the moment may look different.
     fn frame(&mut self, elapsed: u64) -> bool {
-        // Also the frame in which work ends is drawn; what was watched may be over, however short it was; and a
-        // toast goes also while time stands still.
-        let worked = self.works();
-        let before = (self.session.playback.playing, self.session.past.said());
-        self.pass(elapsed);
+        // Also rebuild the view in the frame in which background work ends, when playback stops however short it was,
+        // and when a toast expires during a pause.
+        let worked = self.has_background_work();
+        let before = (self.session.playback.playing, self.session.past.toast());
+        self.advance_playback(elapsed);
         let until = (self.gauges.wall)() + WORK_US;
-        while self.works() && (self.gauges.wall)() < until {
+        while self.has_background_work() && (self.gauges.wall)() < until {
             self.session.update(Msg::Frame { elapsed: 0 });
             if MAX_MEMORY < (self.gauges.memory)() {
                 self.session.update(Msg::Fail(RecordingError::TooMuch));
@@ -215,20 +230,20 @@ impl Backend {
         // A table of two hundred rows takes as long to draw as some of them take to play.
         let grades = self.session.desk.is_busy();
         let least = if page.still || grades { STEP_US } else { REFRESH_US };
-        let every = (SPARE * self.drawing_took).clamp(least, STEP_US);
-        let stale = |(_, heard, at): &(View, Heard, u64)| {
-            let goes_on = self.cadence() != Cadence::Rests;
-            *heard != self.heard() || (goes_on && at + every <= playback.wall)
+        let every = (OPTIONAL_WORK_DIVISOR * self.drawing_took).clamp(least, STEP_US);
+        let stale = |(_, heard, at): &(View, ViewInputs, u64)| {
+            let goes_on = self.cadence() != FrameCadence::Rests;
+            *heard != self.view_inputs() || (goes_on && at + every <= playback.wall)
         };
         (worked && !grades)
-            || before != (playback.playing, past.said())
+            || before != (playback.playing, past.toast())
             || self.drawn.as_ref().is_none_or(stale)
     }
 
     /// Gives the remedies the rest of the frame that began then, and at least one slice. Returns whether their list has changed.
     fn try_remedies(&mut self, began: u64) -> bool {
         let budget = match self.session.remedies() {
-            _ if !self.runs() => WORK_US / 2,
+            _ if !self.is_playing() => WORK_US / 2,
             None => TRIAL_US.0,
             Some(_) => TRIAL_US.1,
         };
@@ -242,8 +257,9 @@ impl Backend {
         has_changed
     }
 
-    /// Packets are seen flying where time is slowed; where it is hurried, or much happens, a frame should be short.
-    fn pass(&mut self, elapsed: u64) {
+    /// Advances playback, and requests every frame if it is slowed down, so that packets fly smoothly, or sped up or
+    /// busy, so that each frame stays short.
+    fn advance_playback(&mut self, elapsed: u64) {
         let read = |session: &Session| {
             let world = session.run.as_ref().map(|run| run.world());
             world.map_or((0, 0), |world| (world.now().0, world.events_handled()))
@@ -255,11 +271,12 @@ impl Backend {
         let is_crowd =
             self.session.run.as_ref().is_some_and(|run| FEW_SERVERS < run.shown_servers().len());
         if !plain || is_crowd || FEW_EVENTS < events.saturating_sub(handled) {
-            self.lively = self.session.playback.wall + LIVELY_US;
+            self.animate_until = self.session.playback.wall + ANIMATION_LINGER_US;
         }
     }
 
-    fn works(&self) -> bool {
+    /// Whether background work, such as replaying or grading, needs more frames.
+    fn has_background_work(&self) -> bool {
         self.session.is_opening()
             || self.session.awaits_keys()
             || self.session.design.is_working()
@@ -269,49 +286,60 @@ impl Backend {
             || self.session.what_if.needs_frames()
     }
 
-    fn runs(&self) -> bool {
+    fn is_playing(&self) -> bool {
         self.session.playback.playing && !self.session.is_held()
     }
 
-    fn cadence(&self) -> Cadence {
+    fn cadence(&self) -> FrameCadence {
         let is_trying = self.session.diagnosis.is_trying();
-        if self.works() || 0 < self.heard().owed || self.door.as_ref().is_some_and(Door::is_busy) {
-            Cadence::Works
-        } else if self.session.design.has_timer() && !self.runs() {
-            Cadence::Drifts
-        } else if !self.runs() {
-            if is_trying { Cadence::Works } else { Cadence::Rests }
-        } else if is_trying || self.session.playback.wall <= self.lively {
-            Cadence::Plays
+        let is_waiting = self.session.design.has_timer() || self.session.diagnosis.awaits_download;
+        if self.has_background_work()
+            || 0 < self.view_inputs().pending_branches
+            || self.article.as_ref().is_some_and(ArticleConnection::is_busy)
+        {
+            FrameCadence::Works
+        } else if is_waiting && !self.is_playing() {
+            FrameCadence::Drifts
+        } else if !self.is_playing() {
+            if is_trying { FrameCadence::Works } else { FrameCadence::Rests }
+        } else if is_trying || self.session.playback.wall <= self.animate_until {
+            FrameCadence::Plays
         } else {
-            Cadence::Drifts
+            FrameCadence::Drifts
         }
     }
 
-    fn heard(&self) -> Heard {
+    fn view_inputs(&self) -> ViewInputs {
         let run = self.session.run.as_ref();
-        let (entries, owed) = run.map_or((0, 0), |run| (run.log().len(), run.owes()));
+        let (entries, owed) =
+            run.map_or((0, 0), |run| (run.log().len(), run.pending_branch_count()));
         let Session { playback, desk: classroom, .. } = &self.session;
         let graded =
             (classroom.chosen.is_some() || classroom.feedback.is_active()) && !classroom.is_busy();
         let create_step = self.session.builder.steps().map(|steps| steps.step);
-        Heard {
+        ViewInputs {
             entries,
             chapters: playback.director.told(),
-            owed,
+            pending_branches: owed,
             graded,
             hop: self.session.navigation.requests.position(),
             create_step,
             what_if: self.session.what_if.revision,
             design: self.session.design.revision,
+            is_program_partial: self.session.is_program_partial,
         }
     }
 
-    fn answer(&mut self, anew: bool) -> Update {
-        let door = self.door.as_mut().filter(|_| anew);
-        let replies = door.map(|door| door.tell(&mut self.session)).unwrap_or_default();
-        let effects =
-            self.session.take_effects().into_iter().map(|effect| self.fill(effect)).collect();
+    /// Builds the update for the page. With `anew` it rebuilds the whole view, and otherwise only the moment.
+    fn build_update(&mut self, anew: bool) -> Update {
+        let door = self.article.as_mut().filter(|_| anew);
+        let replies = door.map(|door| door.take_outgoing(&mut self.session)).unwrap_or_default();
+        let effects = self
+            .session
+            .take_effects()
+            .into_iter()
+            .map(|effect| self.add_transcript(effect))
+            .collect();
         let mut changes = if anew { self.draw() } else { ViewChanges::default() };
         if anew || !self.session.page.still {
             self.draw_moment(&mut changes);
@@ -346,7 +374,7 @@ impl Backend {
         if self.edited.replace(edited) != Some(edited) {
             changes.rail = Packed::of(&sidebar::draw(session));
         }
-        self.drawn = Some((view, self.heard(), session.playback.wall));
+        self.drawn = Some((view, self.view_inputs(), session.playback.wall));
         changes
     }
 
@@ -354,15 +382,15 @@ impl Backend {
         let Some((view, ..)) = &self.drawn else { return };
         let mut moment = frame::draw(&self.session, &view.stage, &view.taken, &view.timeline);
         let mut packets = take(&mut moment.packets);
-        let moves = self.runs() && !self.session.page.still;
+        let moves = self.is_playing() && !self.session.page.still;
         let traffic = if moves { packets.take_traffic() } else { Traffic::default() };
         changes.moment = Packed::of(&moment);
         changes.packets = Packed::of(&packets);
         changes.traffic = Packed::of(&traffic);
     }
 
-    /// An effect with what only a view can put into it.
-    fn fill(&self, effect: Effect) -> Effect {
+    /// Adds the run's transcript to the effects that need it.
+    fn add_transcript(&self, effect: Effect) -> Effect {
         let text = || {
             let run = self.session.run.as_ref();
             run.map(|run| transcript(self.session.page.lang, run)).unwrap_or_default()
@@ -372,7 +400,7 @@ impl Backend {
                 Effect::HandOver { name: export::TRANSCRIPT.into(), text: text() }
             }
             // The builder's project has not run.
-            Effect::Pack { name, mut files } if name != crate::app::builder::ARCHIVE => {
+            Effect::Pack { name, mut files } if name != crate::app::tools::builder::ARCHIVE => {
                 files.push((export::TRANSCRIPT.into(), text()));
                 Effect::Pack { name, files }
             }
@@ -380,24 +408,25 @@ impl Backend {
         }
     }
 
-    /// So that a reload finds the moment that is shown. A postscript says too little while an act is not written down.
-    fn parting(&mut self, moved: bool) -> Option<Parting> {
+    /// The data that lets a reload restore the shown moment: a full snapshot, or only the position. The position is not
+    /// sent while an action is missing from the snapshot.
+    fn parting(&mut self, moved: bool) -> Option<UnloadUpdate> {
         if let Some(farewell) = self.farewell() {
-            return Some(Parting::Whole(farewell));
+            return Some(UnloadUpdate::Whole(farewell));
         }
-        let wanted = moved && self.behind < Behind::Act;
-        wanted.then(|| self.session.note_shown()).flatten().map(Parting::Postscript)
+        let wanted = moved && self.unsaved < UnsavedChange::Act;
+        wanted.then(|| self.session.save_cursor_effect()).flatten().map(UnloadUpdate::Postscript)
     }
 
-    /// A new one after each act; in a run so long that this is felt, it gets a tenth of the time at most. The clock
-    /// alone is worth a byte a microsecond: a lab of a hundred nodes has a million.
-    fn farewell(&mut self) -> Option<Farewell> {
-        let from = match self.behind {
-            Behind::Nothing => return None,
-            // Half a branch is not saved.
+    /// A new unload snapshot, if one is due. One follows each action, but slow ones get at most a tenth of the time. If
+    /// only the clock advanced, it also waits one microsecond per byte: a lab of 100 nodes has a million bytes.
+    fn farewell(&mut self) -> Option<UnloadEffects> {
+        let from = match self.unsaved {
+            UnsavedChange::Nothing => return None,
+            // Do not save a branch that is only partly computed.
             _ if self.session.replays.branch.is_some() => return None,
-            Behind::Act => self.farewell.0,
-            Behind::Time => self.farewell.1,
+            UnsavedChange::Act => self.farewell.0,
+            UnsavedChange::Time => self.farewell.1,
         };
         let began = (self.gauges.wall)();
         if began < from {
@@ -406,9 +435,10 @@ impl Backend {
         let effects = self.session.last_effects();
         self.embed_link = self.session.embed_link();
         let took = (self.gauges.wall)().saturating_sub(began);
-        let soonest = began + if took < QUICK_US { 0 } else { 10 * took };
-        self.behind = Behind::Nothing;
-        self.farewell = (soonest, soonest + (SPARE * took).max(pack(&effects).len() as u64));
-        Some(Farewell(effects))
+        let soonest = began + if took < QUICK_SNAPSHOT_US { 0 } else { 10 * took };
+        self.unsaved = UnsavedChange::Nothing;
+        self.farewell =
+            (soonest, soonest + (OPTIONAL_WORK_DIVISOR * took).max(pack(&effects).len() as u64));
+        Some(UnloadEffects(effects))
     }
 }

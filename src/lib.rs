@@ -105,3 +105,7 @@ pub mod internal;
 
 #[doc(hidden)]
 pub use self::protocol as seam;
+
+#[cfg(doctest)]
+#[doc = include_str!("../docs/install.md")]
+struct InstallGuide;

@@ -20,12 +20,12 @@ pub(crate) fn of(spec: &Spec, servers: &[ContainerIx]) -> Vec<String> {
         }
     };
     let ports: Vec<String> = servers.iter().map(port).collect();
-    if differ(&ports) {
+    if are_distinct(&ports) {
         return ports;
     }
     let addresses: Option<Vec<String>> = listed_names(spec, servers, &ports)
         .or_else(|| servers.iter().map(|ix| older_pasted_name(spec, *ix)).collect());
-    if let Some(addresses) = addresses.filter(|all| differ(all)) {
+    if let Some(addresses) = addresses.filter(|all| are_distinct(all)) {
         return addresses;
     }
     let name = |ix: &ContainerIx| spec.container(*ix).map(|c| c.name.clone()).unwrap_or_default();
@@ -33,7 +33,7 @@ pub(crate) fn of(spec: &Spec, servers: &[ContainerIx]) -> Vec<String> {
     // A server that a script started is `container:port`, also if it is the only one there.
     let bare: Vec<String> =
         names.iter().filter_map(|it| it.split(':').next()).map(str::to_owned).collect();
-    shortest(if differ(&bare) { &bare } else { &names })
+    shortest(if are_distinct(&bare) { &bare } else { &names })
 }
 
 /// The names during a run that began with `first`. A server that is named by its address gets its new one.
@@ -69,7 +69,7 @@ fn older_pasted_name(spec: &Spec, ix: ContainerIx) -> Option<String> {
     address.parse::<Ipv4Addr>().is_ok().then_some(address)
 }
 
-fn differ(names: &[String]) -> bool {
+fn are_distinct(names: &[String]) -> bool {
     let mut sorted = names.to_vec();
     sorted.arrange(Ord::cmp);
     sorted.dedup();
@@ -95,7 +95,7 @@ fn shortest(names: &[String]) -> Vec<String> {
         start -= 1;
     }
     let short = cut(start, end);
-    if differ(&short) { short } else { names.to_vec() }
+    if are_distinct(&short) { short } else { names.to_vec() }
 }
 
 #[cfg(test)]

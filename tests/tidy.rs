@@ -9,10 +9,12 @@ mod actions;
 mod app;
 #[path = "tidy/imports.rs"]
 mod imports;
+#[path = "tidy/internal.rs"]
+mod internal;
 #[path = "tidy/messages.rs"]
 mod messages;
 
-use imports::{circles, each_path};
+use imports::{each_path, import_cycles};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -26,12 +28,16 @@ const LAYERS: &[&[&str]] = &[
     &["cli"],
     &["manager"],
     &["shell"],
+    &["key_set"],
     &["client"],
     &["workload"],
     &["compose"],
     &["paste"],
+    &["pins"],
+    &["action"],
     &["recording"],
     &["sim"],
+    &["diagnosis"],
     &["timeline"],
     &["story"],
     &["script"],
@@ -44,6 +50,8 @@ const LAYERS: &[&[&str]] = &[
     &["api", "verify"],
     &["backend"],
     &["compat"],
+    // It only re-exports. A path through it counts as the path that it stands for.
+    &["internal"],
 ];
 
 /// The subsystems of a node, and the context that they share.
@@ -89,9 +97,12 @@ const LONGEST_FILE: usize = 500;
 
 #[test]
 fn a_module_uses_only_its_own_and_lower_layers() {
+    let exports = internal::Exports::of(&files(&LAYERED));
     let offences = each_path(&LAYERED, |file, path| {
-        let (mine, used) = (file.layer()?, path.split('/').next()?);
-        (rank(mine)? < rank(used)?).then(|| format!("{mine} must not know {used}"))
+        let mine = file.layer()?;
+        let is_higher = |used: &&str| rank(mine) < rank(used);
+        let used = exports.layers(path).into_iter().find(is_higher)?;
+        Some(format!("{mine} must not know {used}"))
     });
     report("a layer knows a higher one (the list is in tests/tidy.rs)", &offences);
 }
@@ -99,13 +110,15 @@ fn a_module_uses_only_its_own_and_lower_layers() {
 #[test]
 fn a_subsystem_is_built_without_the_node_and_the_other_subsystems() {
     let offences = built_on_more_than(&SUBSYSTEMS, &["-common ", "-data ", "-context "]);
-    report("return a value, and let crates/engine/src/node/between carry it", &offences);
+    report("return a value, and let crates/engine/src/node/wiring carry it", &offences);
 }
 
 #[test]
 fn files_import_in_no_circle_but_parent_and_child() {
-    let offences =
-        product().into_iter().flat_map(|folder| circles(&files(&[folder]))).collect::<Vec<_>>();
+    let offences = product()
+        .into_iter()
+        .flat_map(|folder| import_cycles(&files(&[folder])))
+        .collect::<Vec<_>>();
     report("give what they share a file of its own", &offences);
 }
 
@@ -113,7 +126,7 @@ fn files_import_in_no_circle_but_parent_and_child() {
 fn every_module_at_the_top_is_in_a_layer() {
     let offences: Vec<String> = files(&LAYERED)
         .iter()
-        .filter(|file| !file.path.ends_with("src/lib.rs") && file.layer() != Some("internal"))
+        .filter(|file| !file.path.ends_with("src/lib.rs"))
         .filter(|file| file.layer().and_then(rank).is_none())
         .map(|file| format!("{}: its folder is not in LAYERS", file.path))
         .collect();

@@ -79,6 +79,12 @@ async function boot() {
   const texts = Promise.all([provide(lang), load('rehearsal')]);
   const entrance = Promise.allSettled(entranceFiles(lang).map((name) => provide(name)));
   const [page, module] = await Promise.all([script, program, texts]);
+  if (asked.get('start') === 'preload') {
+    // embed/blocks.js only wants the files in the browser's cache. Leaving frees the memory.
+    await engine;
+    location.replace('about:blank');
+    return;
+  }
   // Another tab may have changed the language meanwhile.
   await provide(loader.language());
   // The page is the smaller one, and makes ready while the engine is still on its way.

@@ -1,7 +1,8 @@
 // Until the programs are there: what somebody presses or types on the first screen is done when they are.
 // In an article they are not even fetched before they are wanted.
 
-import { inTurn, press } from './ahead.js';
+import { holdKeys, inTurn, press } from './ahead.js';
+import { coverUntilAdded } from './first-keys.js';
 import { previewKeys } from './key-preview.js';
 
 const first = document.getElementById('first');
@@ -22,6 +23,8 @@ function makeUpFor({ pressed, line, field, text }) {
     button?.dispatchEvent(new PointerEvent('click', { bubbles: true, cancelable: true, detail: 1 }));
   } else if (field) {
     type(text, document.getElementById(field));
+    // Add stays disabled for the previous text until this one is answered.
+    if (app.matches('[data-awaits]')) holdKeys(true);
   } else if (prompt()) {
     prompt().focus({ preventScroll: true });
     type(line);
@@ -48,6 +51,18 @@ function stepsOf(act) {
     type(pattern, field);
   };
   return [() => revealField(act), prepare, () => makeUpFor(act), () => restore?.()];
+}
+
+/**
+ * Does the noted acts in turn, and then `end`. While many keys are being added, Add is Cancel, so a further Add waits.
+ * @param {{ field?: string, pressed?: { addsKeys: boolean } }[]} acts @param {() => void} end
+ */
+function replay(acts, end) {
+  const POLL_MS = 50;
+  const [firstAdd, secondAdd] = acts.flatMap((act, nth) => (act.pressed?.addsKeys ? [nth] : []));
+  const now = secondAdd ? acts.slice(0, firstAdd + 1) : acts;
+  const goOn = () => (app.querySelector('.keys-panel progress') ? setTimeout(goOn, POLL_MS) : replay(acts.slice(now.length), end));
+  inTurn([...now.flatMap(stepsOf), secondAdd ? goOn : end]);
 }
 
 /** Who presses one spot again and again while waiting does not mean what takes its place: the next step kills a master. */
@@ -82,8 +97,8 @@ async function catchUp() {
   const POLL_MS = 25;
   let [done, wasFree] = [0, false];
   for (;;) {
-    // The list of lessons has neither content nor a button to try again.
-    const awaitsLessons = app.querySelector('.map') && !app.querySelector('.course-outline, .lesson-card, .map-search > .btn');
+    // The Learn page has neither its main button nor a button to try again.
+    const awaitsLessons = app.querySelector('.learn #learn-search') && !app.querySelector('.learn-top > :is(.pri, .learn-retry)');
     const isLoading = awaitsLessons || app.matches('[data-awaits]') || app.querySelector('.opening');
     const isBehind = first.owed.slice(done).some((act) => act.opens);
     const isFree = !(isLoading || isBehind || isPressing || first.isComposing);
@@ -142,10 +157,11 @@ export async function handOver() {
   copyScrollPositions();
   // Before the old field is removed, so that an on-screen keyboard stays open.
   restoreFocus();
+  coverUntilAdded(first, app);
   first.remove();
   forwardFile(first.querySelector('[type=file]'));
   if (acts.some((act) => act.pressed)) ignoreDrumming();
-  inTurn([...acts.flatMap(stepsOf), () => keepsFocus && restoreFocus()]);
+  replay(acts, () => keepsFocus && restoreFocus());
 }
 
 /** Until the lab is wanted: at once, when it is seen, or by its button; the article's script may want it, too. */

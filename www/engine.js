@@ -1,6 +1,6 @@
 // Runs the engine's program: as a worker, or within the page where a browser has none for us.
 
-import { Program } from '../pkg/engine.js';
+import { Program, laterParts } from '../pkg/engine.js';
 import { createPool } from './pool.js';
 
 /** The engine looks up from its own work only now and then: so many hand-ins lie ready for each grader. */
@@ -67,6 +67,23 @@ function simulators(program, hear) {
 }
 
 /**
+ * The returned function tells the engine whether its later parts have arrived, and requests them when remedies begin to
+ * wait for them. The engine goes on meanwhile, so the controls keep working.
+ * @param {Program} program
+ */
+function reportParts(program) {
+  const parts = laterParts(program.module);
+  let [isPartial, wasWaiting] = [parts.length > 0, false];
+  return async () => {
+    if (!isPartial) return;
+    isPartial = parts.some((name) => !(name in program.files));
+    const isWaiting = Boolean(await program.call('set_partial', Uint8Array.of(Number(isPartial))));
+    if (isWaiting && !wasWaiting) parts.forEach(program.load);
+    wasWaiting = isWaiting;
+  };
+}
+
+/**
  * The texts and later parts that an engine has.
  * @param {(name: string) => void} request Called whenever a wait for a file begins.
  */
@@ -95,12 +112,15 @@ export function open(tell) {
   let program;
   let lend;
   let simulate;
+  let syncParts;
   let turn = Promise.resolve();
   async function hear(message) {
     if (message.module) {
       program = new Program({ module: message.module, names: message.names, files, load });
       lend = graders(program, inTurn);
       simulate = simulators(program, inTurn);
+      syncParts = reportParts(program);
+      await syncParts();
     }
     if (!program) return;
     if (message.said) tell({ answer: await program.call('hear', message.said) });
@@ -108,6 +128,7 @@ export function open(tell) {
     if (message.graded) await program.call('take_back', message.graded);
     if (message.job) tell({ output: await program.call('run_job', message.job) });
     if (message.output) await program.call('accept_output', message.output);
+    await syncParts();
     await lend();
     await simulate();
   }

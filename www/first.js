@@ -12,6 +12,7 @@
  * @property {string} lang The language of `name`.
  * @property {boolean} addsKeys
  * @property {string} [pattern] What the tour's button adds, whatever has been typed.
+ * @property {string} [sample] What a sample's button adds.
  *
  * @typedef {{ pressed: Control, opens?: string } | { field: string, text: string } | { line: string }} Input
  */
@@ -22,6 +23,7 @@
   const PRESSABLE = 'button, [role=button]';
   const root = document.documentElement;
   const first = document.getElementById('first');
+  const coming = first.querySelector('.coming');
   const asked = new URLSearchParams(location.search);
   const framed = asked.has('embed');
   let kept = {};
@@ -62,7 +64,7 @@
     stage.append(drawn.content);
   };
 
-  /** @param {string} name The outline and the challenges are dialogs over the home screen. */
+  /** @param {string} name The Learn page and its challenges cover the home screen. */
   const show = (name) => {
     if (name === 'step') {
       showLayout(name);
@@ -74,6 +76,8 @@
       if (name !== 'home') home.append(template(name).content.cloneNode(true));
     }
     first.dataset.screen = name;
+    // Where it covers nothing.
+    (first.querySelector('.learn') ?? first.querySelector('.card-body, .lesson-text')).append(coming);
     // The policy allows no style attribute, but a script may set a style.
     for (const placed of first.querySelectorAll('[data-style]')) placed.style.cssText = placed.dataset.style;
     // So that a letter can start a command.
@@ -95,6 +99,7 @@
       lang,
       addsKeys: element.matches('textarea + button, .main-action'),
       pattern: element.matches('.main-action') ? first.querySelector('textarea')?.defaultValue : undefined,
+      sample: element.closest('[data-sample]')?.dataset.sample,
     };
   };
 
@@ -123,14 +128,14 @@
       if (field.value !== (act.text ?? '')) field.value = act.text ?? '';
       if (field.rows) field.rows = field.value.split('\n', 4).length;
       // With another text, Add is another request.
-      field.closest('.key-row, form')?.querySelector('button').classList.remove('noted');
+      field.closest('.key-row')?.querySelector('button').classList.remove('noted');
     }
     if (act.opens) {
       if (first.dataset.screen) show(act.opens);
     } else if (!act.field) {
       first.classList.add('asked');
       if (act.pressed) first.find(act.pressed, first)?.classList.add('noted');
-      else first.querySelector('.coming samp').append(`${act.line}\n`);
+      else coming.querySelector('samp').append(`${act.line}\n`);
     }
   };
 

@@ -42,10 +42,25 @@ export async function load(name, { background, cancellable } = {}) {
   return loaded[name];
 }
 
-/** A file beside index.html. Rejects if the user cancels, and in slotlab.html. @param {string} path */
+/** @returns {string | undefined} The address of a copy of slotlab.html, if that is what runs. */
+export const singleFileUrl = () => globalThis.slotlabSingleFile;
+
+/** A file beside index.html, of which slotlab.html has only itself. Rejects if the user cancels. @param {string} path */
 export async function loadSibling(path) {
-  if (import.meta.url.startsWith('blob:')) throw new Error('slotlab.html cannot download files');
-  return loader.text(path, { label: 'file', cancellable: true });
+  if (!singleFileUrl()) return loader.text(path, { label: 'file', cancellable: true });
+  if (path !== 'slotlab.html') throw new Error('slotlab.html cannot download files');
+  return (await fetch(singleFileUrl())).text();
+}
+
+/** Lets the browser save such a file, unless the site lacks it. @param {string} path @returns {Promise<boolean>} */
+export async function saveSibling(path) {
+  if (!singleFileUrl()) {
+    const { status, headers } = await fetch(path, { method: 'HEAD' });
+    // Single-page hosts answer with their page in place of a missing file.
+    if ([403, 404, 410].includes(status) || (!path.endsWith('.html') && /html/.test(headers.get('content-type')))) return false;
+  }
+  Object.assign(document.createElement('a'), { href: singleFileUrl() ?? path, download: path }).click();
+  return true;
 }
 
 /**

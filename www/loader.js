@@ -69,6 +69,8 @@
   const STATUS_FAULTS = { 401: 'refused', 403: 'refused', 404: 'missing', 410: 'missing' };
   /** Counted in timer ticks, so that a busy or suspended page is not taken for a stall. */
   const STALL_SECONDS = 10;
+  /** How long a failed download waits before it is tried once more without asking. */
+  const RETRY_MS = 1000;
   /** Without these the layout is broken, but the simulator runs. */
   const CSS_FEATURES = ['selector(:has(a))', '(container-type: size)', '(height: 1dvh)'];
   /** A module with the type `(func (param externref))`. Reference types are the newest feature that the programs use. */
@@ -236,6 +238,15 @@
     return module;
   }
 
+  /** Tries once more if the first attempt fails in a way that may pass. @param {Task['load']} load @returns {Task['load']} */
+  const withRetry = (load) => (task, signal) => load(task, signal).catch(async (error) => {
+    if (error.fault !== 'failed' || task.retries > 0) throw error;
+    await new Promise((resolve) => { setTimeout(resolve, RETRY_MS); });
+    if (signal.aborted) throw error;
+    Object.assign(task, { retries: 1, received: 0, state: 'loading' });
+    return load(task, signal);
+  });
+
   /**
    * Throws the fault of a script or style sheet, which the browser does not tell. It may lie in any script that this one imports.
    * @param {string} url @param {AbortSignal} signal
@@ -311,7 +322,7 @@
       if (total) bar.setAttribute('value', String(received / total));
       else bar.removeAttribute('value');
     }
-    setText('download-percent', total ? `${Math.floor(100 * received / total)}%` : '');
+    for (const id of ['download-percent', 'first-percent'].filter(element)) setText(id, total ? `${Math.floor(100 * received / total)}%` : '');
   }
 
   /** @param {Task[]} pending */
@@ -385,7 +396,8 @@
   /** It must agree with `page` in crates/ui/kit/src/browser.rs, which cannot wait for another language's texts. */
   function language() {
     const query = new URLSearchParams(location.search);
-    let chosen = query.has('embed') ? query.get('lang') : null;
+    let chosen = query.get('lang');
+    if (!query.has('embed')) chosen = /^(en|ko)([-_]|$)/i.test(chosen || '') ? String(chosen).toLowerCase() : null;
     try {
       if (chosen === null) chosen = localStorage.getItem('slotlab.lang');
     } catch {
@@ -435,8 +447,8 @@
       startup,
       reload,
       language,
-      text: (/** @type {string | URL} */ url, /** @type {Options} */ options) => request(url, loadText, options),
-      wasm: (/** @type {string | URL} */ url, /** @type {Options} */ options) => request(url, loadWasm, options),
+      text: (/** @type {string | URL} */ url, /** @type {Options} */ options) => request(url, withRetry(loadText), options),
+      wasm: (/** @type {string | URL} */ url, /** @type {Options} */ options) => request(url, withRetry(loadWasm), options),
       /** @returns {Promise<void>} Resolves when every download has arrived, failed or stalled. */
       idle: () => new Promise((resolve) => { if (inTransfer().length > 0) idleCallbacks.push(resolve); else resolve(); }),
       started: startPage(),

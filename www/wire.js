@@ -55,6 +55,7 @@ function hear({ answer, stopped, needs }) {
     });
   } else if (answer) {
     page.answered(answer);
+    setTimeout(noteSlide);
   } else {
     dispatchEvent(new Event('slotlab:engine-stopped'));
     engineStopped(stopped, app.firstElementChild && startAgain);
@@ -90,10 +91,17 @@ let settle;
 /** The first view is drawn, and fits the window. */
 export const settled = new Promise((resolve) => { settle = resolve; });
 
+let isActing = false;
+
+/** A slide has no stage whose size the page could report, so there it waits only for acts. */
+function noteSlide() {
+  if (app.hasAttribute('data-awaits') && app.querySelector('.slide')) awaits(isActing, isActing, mayCancel);
+}
+
 /** Whether anything that the learner did is not answered yet, whether that is more than a letter, and whether Cancel may drop it. */
 export function awaits(anything, act, cancellable) {
   app.toggleAttribute('data-awaits', anything);
-  mayCancel = cancellable;
+  [mayCancel, isActing] = [cancellable, act];
   noteWaiting(act);
   holdKeys(act);
   if (!anything && app.firstElementChild) settle();

@@ -11,10 +11,10 @@ use slotlab::timeline::Timeline;
 use slotlab::words::{Millis, Rng, Seed, Slot, Time};
 use std::hint::black_box;
 
-/// A name, and the work that gives its figure.
-pub(crate) type Work = (&'static str, fn() -> String);
+/// A benchmark's name, and the function that runs it and formats its result.
+pub(crate) type Benchmark = (&'static str, fn() -> String);
 
-pub(crate) const ALL: &[Work] = &[
+pub(crate) const ALL: &[Benchmark] = &[
     ("slot of a 16-byte key", hashing),
     ("6 nodes, node timeout 2 s", || steady(3, 3, 2000, 300, 5)),
     ("6 nodes, node timeout 15 s", || steady(3, 3, 15_000, 600, 5)),

@@ -16,6 +16,12 @@ const MAX_CHECKPOINT_SIZE = 64 << 20;
  * @typedef {{ name: string, input?: Uint8Array, times: number[] }} Call `times` are its clock readings.
  */
 
+/**
+ * The names of the parts that a program's first part lacks. See xtask/src/build/split/cut.rs.
+ * @param {WebAssembly.Module} module
+ */
+export const laterParts = (module) => WebAssembly.Module.imports(module).filter((it) => it.module === 'missing').map((it) => it.name);
+
 class MissingFiles extends Error {
   /** @param {string[]} names */
   constructor(names) {
@@ -38,8 +44,7 @@ class Instance {
   constructor(module, files) {
     this.module = module;
     this.files = files;
-    // See xtask/src/build/split/cut.rs.
-    this.parts = WebAssembly.Module.imports(module).filter((it) => it.module === 'missing').map((it) => it.name);
+    this.parts = laterParts(module);
   }
 
   /** @param {Uint8Array} [checkpoint] Between two calls the memory is the program's whole state. */

@@ -5,17 +5,21 @@
 //! never run; what cannot be understood or done is answered with why; how much waits is bounded. Absent: what a
 //! frame may keep (`app::article`).
 
-pub(crate) mod door;
+pub(crate) mod connection;
 mod help;
 mod setup;
 mod source;
 mod state;
 
 pub use slotlab_protocol::article::VERSION;
-pub use slotlab_protocol::request::{ApiOrder, ApiRequest};
+#[doc(hidden)]
+pub use slotlab_protocol::request::ApiOrder;
+pub use slotlab_protocol::request::{ApiCommand, ApiRequest};
 
 pub(crate) use crate::article::wait::sleep_us;
-pub use door::Door;
+pub use connection::ArticleConnection;
+#[doc(hidden)]
+pub use connection::Door;
 pub use state::{ClusterStatus, NodeStatus};
 
 use serde::Serialize;

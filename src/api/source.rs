@@ -5,12 +5,12 @@
 //! repeats the request with those added. The session changes only when everything is there and valid.
 
 use crate::app::Session;
-use crate::app::builder::address::packed_output;
 use crate::app::labs::editor::Workbench;
 use crate::app::labs::incoming_files;
 use crate::app::labs::opening::is_compose;
 use crate::app::labs::uploads::project_files;
 use crate::app::session::embed_source::EmbedSource;
+use crate::app::tools::builder::address::packed_output;
 use crate::app::warnings::SkipReason;
 use crate::compose::{Files, Severity};
 use crate::say::{self, Lang, text, word};
@@ -183,7 +183,7 @@ fn project(lang: Lang, name: &str, files: Files) -> Result<EmbedSource, LoadErro
         0 => file.to_owned(),
         line => format!("{file}:{line}"),
     };
-    Err(failed(lang, &place, error.told(lang).says))
+    Err(failed(lang, &place, error.localize(lang).says))
 }
 
 fn unreadable(lang: Lang, file: &str, error: &UploadError) -> LoadError {

@@ -1,9 +1,9 @@
 //! How the cluster is, in the field's words, for a script.
 
 use crate::app::Session;
-use crate::app::run::Run;
-use crate::app::run::view::cluster_status;
-use crate::app::run::view::server_state::{Member, Members};
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::view::cluster_status;
+use crate::app::simulation::run::view::server_state::{Member, Members};
 use crate::shapes::message::Flags;
 use crate::words::Slot;
 use serde::Serialize;

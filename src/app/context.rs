@@ -2,9 +2,9 @@
 
 use crate::app::Notice;
 use crate::app::effects::Effects;
-use crate::app::playback::state::Playback;
-use crate::app::run::Run;
-use crate::app::run::host_access::login_options;
+use crate::app::simulation::playback::state::Playback;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::host_access::login_options;
 use crate::protocol::page::Page;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Done, Place};

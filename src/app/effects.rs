@@ -1,6 +1,10 @@
 //! Effects: what the browser is asked to do, as data ([`Effect`]).
 
-pub use slotlab_protocol::effect::{Effect, Kept, Visit};
+#[doc(hidden)]
+pub use slotlab_protocol::effect::Kept;
+#[doc(hidden)]
+pub use slotlab_protocol::effect::Visit;
+pub use slotlab_protocol::effect::{BrowserState, Effect, HistoryUpdate};
 
 /// The effects that the browser has not taken yet, in order.
 #[derive(Debug, Default)]

@@ -5,48 +5,26 @@
 //! holds the operations that involve several. There is no clock and no browser here: a frame message brings the
 //! elapsed time, and whatever the browser has to do is returned as an effect.
 
-pub(crate) mod application;
-pub(crate) mod builder;
-pub(crate) mod card;
-pub(crate) mod challenges;
+pub(crate) mod address;
 pub(crate) mod classroom;
-pub(crate) mod console;
 mod context;
 pub(crate) mod controls;
-pub(crate) mod design;
-pub(crate) mod diagnosis;
-pub(crate) mod diagrams;
 pub mod effects;
-pub(crate) mod explanation;
-pub(crate) mod failures;
-pub(crate) mod hashing;
-pub(crate) mod keys;
 pub(crate) mod labs;
-pub(crate) mod lesson_controls;
-pub(crate) mod lesson_input;
+pub(crate) mod learning;
 pub(crate) mod lessons;
-pub(crate) mod narration;
-pub(crate) mod navigation;
-pub(crate) mod nodes;
+pub(crate) mod links;
 pub(crate) mod numbers;
-pub(crate) mod pins;
-pub(crate) mod playback;
-pub(crate) mod playground;
-pub(crate) mod replay;
-pub(crate) mod requests;
-pub(crate) mod run;
+pub(crate) mod picture;
 pub(crate) mod session;
-pub(crate) mod sharing;
-pub(crate) mod stage;
-pub(crate) mod storage;
-pub(crate) mod undo;
+pub(crate) mod simulation;
+pub(crate) mod tools;
 pub(crate) mod view;
 pub(crate) mod warnings;
-pub(crate) mod what_if;
 
 use crate::app::controls::handler::OpenMenu;
 use crate::app::effects::Effects;
-use crate::app::undo::history::saved::Histories;
+use crate::app::labs::undo::history::saved::Histories;
 use crate::compose::Files;
 use crate::protocol::article::Article;
 use crate::protocol::internal::Message;
@@ -58,25 +36,32 @@ use crate::sim::{EntryId, Refusal};
 use crate::words::Seed;
 use classroom::Classroom;
 use classroom::draft::ExerciseDraft;
-use console::fallback_node;
-use console::input::Unfold;
-use console::line_editor::Typing;
-use controls::{key_form, partition_draft, slot_migration, slot_selection};
+use controls::{
+    diagnosis, failures, hashing, key_form, keys, nodes, partition_draft, pins, playground,
+    slot_migration, slot_selection,
+};
 use labs::editor::Workbench;
 use labs::opening::Opening;
+use labs::sharing::embed_options;
+use labs::sharing::guest::Guest;
+use labs::sharing::recording::SharedMoment;
 use labs::store::LabStore;
 use labs::trash::Trash;
-use labs::{ids, pasted_cluster};
+use labs::undo::history::UndoHistory;
+use labs::{pasted_cluster, storage, undo};
+use learning::challenges;
 use lessons::first_steps::Steps;
-use lessons::{Class, drill};
-use narration::current_story::ToldStory;
-use playback::state::Playback;
-use playback::zoom::Lens;
-use run::Run;
-use sharing::embed_options;
-use sharing::guest::Guest;
-use sharing::recording::SharedMoment;
-use undo::history::Past;
+use lessons::{Lessons, design, drill, input};
+use picture::navigation;
+use simulation::console::fallback_node;
+use simulation::console::input::PanelAutoOpen;
+use simulation::console::line_editor::LineEditor;
+use simulation::narration::current_story::NarrationState;
+use simulation::playback::state::Playback;
+use simulation::playback::zoom::TimelineZoom;
+use simulation::run::Run;
+use simulation::{application, console, ids, replay};
+use tools::{builder, what_if};
 
 /// Why something did not work; shown until it is dismissed.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -120,38 +105,40 @@ pub struct Session {
     pub run: Option<Run>,
     /// Time.
     pub playback: Playback,
-    /// Which part of the run the track shows.
-    pub lens: Lens,
-    /// Which story stays on the screen after it was told.
-    pub card: ToldStory,
-    /// The server that is looked at.
+    /// The time range of the run that the timeline shows.
+    pub lens: TimelineZoom,
+    /// The narrated incident whose card stays on the screen after its narration ends.
+    pub card: NarrationState,
+    /// The selected server.
     pub selected: Option<ContainerIx>,
     /// The server that was chosen for the console.
     pub asked: Option<ContainerIx>,
     /// Whether the console follows redirections.
     pub follow: bool,
-    /// Whom the console offers instead of a node that does not answer.
-    pub(crate) detour: fallback_node::Detour,
-    /// What is typed into the console.
-    pub typing: Typing,
-    /// Commands that wait for the one before them.
+    /// The node that the console last offered in place of one that does not answer.
+    pub(crate) fallback_node: fallback_node::FallbackNode,
+    /// The console's input line and its history.
+    pub typing: LineEditor,
+    /// Console commands that are queued until the previous command finishes.
     pub(crate) queue: console::queue::CommandQueue,
-    /// Whether a long answer opens the console's panel.
-    pub unfold: Unfold,
-    /// The last entry that was wiped off the console's screen.
+    /// Whether a long reply expands the console panel.
+    pub unfold: PanelAutoOpen,
+    /// The last log entry that was cleared from the console's screen.
     pub wiped: Option<EntryId>,
     /// What of the page is open, its language and theme.
     pub page: Page,
     pub(crate) navigation: navigation::Navigation,
     playground: playground::Playground,
-    pub(crate) card_state: card::CardState,
+    pub(crate) card_state: playground::CardState,
     pub(crate) keys_panel: keys::KeysPanel,
     pub(crate) pins: pins::Pins,
     pub(crate) nodes_panel: nodes::NodesPanel,
     pub(crate) failures_panel: failures::FailuresPanel,
     pub(crate) diagnosis: diagnosis::DiagnosisCard,
-    pub(crate) lesson_controls: lesson_controls::LessonControls,
-    pub(crate) lesson_input: lesson_input::LessonInput,
+    /// Whether parts of the engine's program have yet to be downloaded. Remedies are not tried until they arrive.
+    pub(crate) is_program_partial: bool,
+    pub(crate) lesson_controls: lessons::controls::LessonControls,
+    pub(crate) lesson_input: input::LessonInput,
     pub(crate) challenges: challenges::Challenges,
     pub(crate) design: design::DesignEditor,
     hashing: hashing::Hashing,
@@ -161,9 +148,9 @@ pub struct Session {
     pub(crate) replays: replay::Replays,
     /// The "Why?" that is open.
     question: Option<Question>,
-    /// Lessons.
-    pub class: Class,
-    /// The hand-ins of a class.
+    /// The loaded lessons, the open lesson and the learner's progress.
+    pub class: Lessons,
+    /// The state of the teacher's dialog, including the students' hand-ins.
     pub desk: Classroom,
     /// An exercise that is being made.
     pub draft: Option<ExerciseDraft>,
@@ -179,21 +166,21 @@ pub struct Session {
     pub share: Option<SharedMoment>,
     /// The cluster that is being pasted.
     pub pasted: Option<pasted_cluster::PasteDraft>,
-    /// Files that came by their names alone: their compose file may follow.
-    loose: Files,
+    /// Files that were uploaded without a compose file. They are added to the project if one is uploaded later.
+    loose_files: Files,
     /// Warnings that stay until they are dismissed.
     pub(crate) warnings: warnings::Warnings,
     /// The recording that is being opened.
     pub opening: Option<Opening>,
     /// Whose run this is, if not the learner's own.
     pub guest: Option<Guest>,
-    /// The same of the run that was open before a reload, until that is played again.
-    kept_guest: Option<(ids::Spot, Guest)>,
-    /// The article that shows the page, if one does.
+    /// The `guest` of the run that was open before a reload, held until that run has been replayed.
+    restored_guest: Option<(ids::RunRef, Guest)>,
+    /// The options of the article that embeds the page, if it is embedded.
     pub article: Option<Article>,
-    /// The same, until what it wants to begin with is done.
-    cue: Option<Article>,
-    /// What was chosen for an article of one's own.
+    /// The embedding article's options, held until its initial lesson, script and start time have been applied.
+    pending_article: Option<Article>,
+    /// The options chosen in the dialog for embedding the page in one's own article.
     pub embedding: Option<embed_options::Embedding>,
     /// The tabs that such an article leaves out.
     pub(crate) omitted_embed_tabs: Tabs,
@@ -205,27 +192,27 @@ pub struct Session {
     pub(crate) storage: storage::Storage,
     /// The form that writes keys.
     pub keys: key_form::KeysForm,
-    /// Slots that were taken from the ring.
-    pub hand: Option<slot_selection::Handful>,
-    /// Slots on their way to another master.
-    pub moving: Option<slot_migration::Moving>,
-    /// The shard whose nodes are shown where each shard is one disc.
+    /// The slots that the user has picked up from the ring in order to move them.
+    pub hand: Option<slot_selection::SlotSelection>,
+    /// The slot migration in progress.
+    pub moving: Option<slot_migration::SlotMigration>,
+    /// The expanded shard, in the layout that draws each shard as one disc.
     pub unfolded: Option<ContainerIx>,
-    /// What was done in the lab that is open, and can be taken back,
-    pub past: Past,
-    /// and the same for the other labs.
+    /// The undo history of the open lab.
+    pub past: UndoHistory,
+    /// The undo histories of the other labs.
     histories: Histories,
     recorder: undo::page_steps::Recorder,
-    /// What leads to a branch that is not there yet.
-    later: Option<Message>,
-    /// The question of a drill, while somebody practises.
+    /// A message that is deferred until the timeline branch that it leads to has been replayed.
+    deferred_message: Option<Message>,
+    /// The current practice question, while the learner is practicing.
     pub practice: Option<drill::Practice>,
-    /// So many questions were asked in this visit.
-    drilled: u64,
-    /// Whether time waits for the learner's first act.
+    /// The number of practice questions asked since the page was loaded.
+    practice_count: u64,
+    /// Whether playback is paused until the learner's first action.
     pub waits: bool,
-    /// Whether the learner chose the language.
-    speaks: bool,
+    /// Whether the learner chose the language explicitly.
+    has_chosen_language: bool,
     effects: Effects,
     seed: Seed,
 }

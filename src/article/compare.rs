@@ -20,12 +20,12 @@ pub(crate) use inspection::is_inspection;
 pub(crate) use log_order::grouped;
 pub use notation::{ANY_TEXT, is_omission};
 pub(crate) use notation::{expand_ids, ids_in, is_prose, without_remark};
-pub(crate) use source::Source;
+pub(crate) use source::CommandInfo;
 pub use tools::without_log_prefix;
 pub(crate) use tools::{is_confirmation, is_log_event, is_v1_heading, log_text};
 
 use align::{Step, align};
-use line::{Line, Presence, Reader};
+use line::{Line, LineNormalizer, Presence};
 
 /// One line of a diff. An index is that of a line of the article's output.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -80,7 +80,7 @@ impl Comparison {
 /// from elsewhere, by their index.
 #[inline(never)]
 pub(crate) fn compare(
-    source: &Source,
+    source: &CommandInfo,
     shown: &[String],
     printed: &[String],
     mut judged: Vec<(usize, Edit)>,
@@ -128,8 +128,9 @@ pub(crate) fn compare(
     comparison
 }
 
-/// Whether the article only leaves out lines of a successful change to the cluster, and gives no node another's details.
-fn is_shortened(source: &Source, comparison: &Comparison, shown: &[String]) -> bool {
+/// Whether the article only omits lines from a successful `--cluster` change, without attaching one node's details to
+/// another.
+fn is_shortened(source: &CommandInfo, comparison: &Comparison, shown: &[String]) -> bool {
     let has = |part: &str| shown.iter().any(|it| it.contains(part));
     let (mut is_node_omitted, mut is_heading_omitted) = (false, false);
     let is_node = |line: &str| ["M: ", "S: "].iter().any(|it| line.contains(it));
@@ -156,24 +157,29 @@ fn is_shortened(source: &Source, comparison: &Comparison, shown: &[String]) -> b
         && comparison.edits.iter().all(is_true)
 }
 
-fn compare_lines(source: &Source, shown: &[String], printed: &[String]) -> Comparison {
-    let reader = Reader::new(source, printed);
+fn compare_lines(source: &CommandInfo, shown: &[String], printed: &[String]) -> Comparison {
+    let reader = LineNormalizer::new(source, printed);
     let (article, mut ours) = (reader.article(shown), reader.printed(printed, shown));
     let shows_output = shown.iter().any(|it| !it.trim().is_empty() && !notation::is_remark(it));
-    let has_gaps = article.iter().any(|it| it.presence == Presence::Gap);
+    let has_gaps = article.iter().any(|it| it.presence == Presence::Omission);
     // After an omission, an item of an unordered reply may have any of its positions.
     let may_move = has_gaps && source.is_reordered();
-    let is_movable = |line: &Line| may_move && ours.iter().any(|it| line.has_number_of(it));
+    let is_movable = |line: &Line| may_move && ours.iter().any(|it| line.has_same_numbering(it));
     let movable: Vec<bool> = article.iter().map(is_movable).collect();
     let steps_to = |ours: &[Line]| {
         align(&article, ours, &|row, column| {
             let (shown, printed) = (&article[row], &ours[column]);
-            shown.matches(printed) && (movable[row] || shown.has_number_of(printed))
+            shown.matches(printed) && (movable[row] || shown.has_same_numbering(printed))
         })
     };
     let mut steps = if shows_output { steps_to(&ours) } else { Vec::new() };
     if steps.iter().any(Step::is_change) {
-        ours = order::follow(source, &article, ours, reader.printed(&source.uncut, shown));
+        ours = order::match_article_order(
+            source,
+            &article,
+            ours,
+            reader.printed(&source.uncut, shown),
+        );
         steps = steps_to(&ours);
     }
     // An excerpt of which nothing is true gets the whole output.

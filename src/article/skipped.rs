@@ -38,7 +38,7 @@ pub(super) fn mark(blocks: &mut [Block], is_empty_lab: bool) {
         } else if command.output.is_empty() && !text.contains('\n') && PLACEHOLDER.is_match(text) {
             Some("block-skipped-placeholder")
         } else {
-            let next = commands.get(at + 1).filter(|next| announces(command, next));
+            let next = commands.get(at + 1).filter(|next| is_repeated_in_transcript(command, next));
             next.map(|_| "block-skipped-repeated")
         }
     };
@@ -64,7 +64,7 @@ fn creates_unused_network(text: &str, commands: &[&Command]) -> bool {
 }
 
 /// Whether a command that can succeed only once is printed first by itself, and then in a transcript.
-fn announces(command: &Command, next: &Command) -> bool {
+fn is_repeated_in_transcript(command: &Command, next: &Command) -> bool {
     !command.is_compared
         && ["create", "add-node", "del-node"]
             .iter()

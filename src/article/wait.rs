@@ -9,7 +9,7 @@ mod token;
 pub(crate) use comment::WaitComment;
 
 use super::Command;
-use super::compare::{Source, is_omission, is_prose, log_text, without_remark};
+use super::compare::{CommandInfo, is_omission, is_prose, log_text, without_remark};
 use crate::app::session::block_command::is_redis;
 use crate::internal::shell::{Pattern, is_comment, split_prompt};
 use crate::script::DIRECTIVES;
@@ -285,7 +285,7 @@ fn has_change_word(command: &str) -> bool {
 }
 
 fn has_word(text: &str, names: &str) -> bool {
-    Source { text: text.to_owned(), ..Source::default() }.has_word(names)
+    CommandInfo { text: text.to_owned(), ..CommandInfo::default() }.has_word(names)
 }
 
 pub(crate) fn without_comment(text: &str) -> &str {

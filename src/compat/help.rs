@@ -5,7 +5,7 @@ pub use slotlab_protocol::view::help::HelpButton;
 use crate::app::Session;
 use crate::app::controls::key_form;
 use crate::app::controls::partition_draft::PartitionMsg;
-use crate::app::lessons::view::glossary::Try;
+use crate::app::lessons::view::glossary::Demonstration;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::protocol::page::{Dialog, InspectorTab, Panel};
@@ -40,7 +40,7 @@ pub fn actions(session: &Session) -> Vec<HelpButton> {
         says: word(lang, &format!("{id}.says")),
         does,
     };
-    let offered = |id: &str, attempt: Try| {
+    let offered = |id: &str, attempt: Demonstration| {
         let (title, msg) = attempt.offer(lang, session.run.as_ref()?)?;
         Some(HelpButton { title, says: word(lang, id), does: vec![msg] })
     };
@@ -50,10 +50,10 @@ pub fn actions(session: &Session) -> Vec<HelpButton> {
             "help-create",
             vec![Msg::Build(BuildMsg::Steps(CreateStepsMsg::OfLab(String::new())))],
         )),
-        offered("help-kill", Try::Kill),
+        offered("help-kill", Demonstration::Kill),
         Some(action("help-many", many_keys(session))),
         Some(action("help-line", vec![Msg::Partition(PartitionMsg::Key)])),
-        offered("help-move", Try::Reshard),
+        offered("help-move", Demonstration::Reshard),
         Some(action(
             "help-by-hand",
             vec![Msg::OpenLab("by-hand".into()), Msg::Input(CREATE.into())],

@@ -3,8 +3,8 @@
 use crate::app::Session;
 use crate::app::controls::key_form::{KeySpread, KeysForm};
 use crate::app::controls::view::keys;
-use crate::app::run::Run;
-use crate::app::run::view::server_state::{Member, Members, ProcessState};
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
 use crate::protocol::view::inspector::{Inspector, TabView};
 use crate::protocol::view::keys::{FormView, KeysListing};
 use crate::say::{Arg, Lang, text, word};

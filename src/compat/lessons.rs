@@ -1,11 +1,11 @@
 //! The released methods that take or return a [`Lesson`].
 
 use crate::app::classroom::{Classroom, gradebook::Grader, grading::Grading, results::ClassMarks};
-use crate::app::lessons::{Attended, Class};
+use crate::app::lessons::{ActiveLesson, Lessons};
 use crate::teach::{AnswerLog, ExerciseAttempt, HandIn, Lesson, ParsedLesson};
 use crate::verify::{ExerciseFinding, ExerciseRun};
 
-impl Class {
+impl Lessons {
     /// The lessons in their order; none until they are loaded.
     pub fn lessons(&self) -> &[Lesson] {
         self.released_library.of(self.library())
@@ -15,7 +15,7 @@ impl Class {
         self.named(id).map(ParsedLesson::as_released)
     }
     /// The open lesson.
-    pub fn lesson(&self) -> Option<(&Lesson, &Attended)> {
+    pub fn lesson(&self) -> Option<(&Lesson, &ActiveLesson)> {
         self.open_lesson().map(|(lesson, at)| (lesson.as_released(), at))
     }
     /// The exercise that a student was given and has not begun.

@@ -5,8 +5,12 @@
 pub mod backstage;
 pub mod help;
 mod key_form;
+pub mod lesson_list;
 mod lessons;
+mod node_menu;
+mod renamed_methods;
 pub mod session;
 mod stage;
+mod toolbar;
 pub mod view;
 mod whole_view;

@@ -7,19 +7,29 @@ pub use slotlab_protocol::{article, page};
 
 #[doc(hidden)]
 pub use crate::app::{
-    classroom::gradebook, console::input as console, console::line_editor as typing,
-    controls::key_form as keys, controls::operations as controls, controls::partition as cut,
-    controls::partition_draft as partition, controls::slot_migration as moving,
-    controls::slot_selection as handful, effects as effect, labs::config_sync as spread,
-    labs::editor as lab, labs::ids as spot, labs::incoming_files as arrival, labs::opening as open,
-    labs::pasted_cluster as paste, labs::store as lab_store, labs::trash, lessons::drill,
-    lessons::first_steps as steps, lessons::lab_tours as lesson, narration::current_story as card,
-    playback::auto_speed as director, playback::state as playback, playback::zoom as lens,
-    run::bootstrap as beginning, run::host_access as reach, run::log_importance as weight,
-    run::log_index as index, run::placement as seats, run::replay, run::story_steps as beat,
-    session::start, sharing::embed_options as embedding, sharing::guest,
-    storage::lab_format as kept_lab, storage::open_lab as keeping, undo::history as undo,
-    undo::user_action as action,
+    classroom::gradebook,
+    controls::{
+        key_form as keys, operations as controls, partition_draft as partition,
+        slot_migration as moving, slot_selection as handful,
+    },
+    effects as effect,
+    labs::sharing::{embed_options as embedding, guest},
+    labs::storage::{lab_format as kept_lab, open_lab as keeping},
+    labs::undo::{history as undo, user_action as action},
+    labs::{
+        config_sync as spread, editor as lab, incoming_files as arrival, opening as open,
+        pasted_cluster as paste, store as lab_store, trash,
+    },
+    lessons::{drill, first_steps as steps, lab_tours as lesson},
+    session::start,
+    simulation::console::{input as console, line_editor as typing},
+    simulation::narration::current_story as card,
+    simulation::playback::{auto_speed as director, state as playback, zoom as lens},
+    simulation::run::{
+        bootstrap as beginning, host_access as reach, log_importance as weight, log_index as index,
+        placement as seats, replay, story_steps as beat,
+    },
+    simulation::{ids as spot, partition as cut},
 };
 
 #[doc(hidden)]
@@ -28,9 +38,17 @@ pub mod class {
         draft as author, grading as grade, grading_job as pile, results as marks,
         teacher_storage as drawer,
     };
+    #[doc(hidden)]
+    pub use crate::app::lessons::Attended;
+    #[doc(hidden)]
+    pub use crate::app::lessons::Class;
+    #[doc(hidden)]
+    pub use crate::app::lessons::Given;
+    #[doc(hidden)]
+    pub use crate::app::lessons::Seeing;
     pub use crate::app::lessons::{
-        Attended, Begin, Class, ClassMsg, Given, LessonProgress, LessonVisit, PartPhase, Presented,
-        Progress, Seeing, When,
+        ActiveLesson, Begin, ClassMsg, LessonProgress, LessonVisit, Lessons, PartPhase,
+        PredictionRun, Presented, Progress, StudentAttempt, When,
     };
 }
 
@@ -44,16 +62,21 @@ pub mod classroom {
 
 #[doc(hidden)]
 pub mod run {
-    pub use crate::app::run::{GHOST_US, LOUD_GHOST_US, Run};
+    #[doc(hidden)]
+    pub use crate::app::simulation::run::LOUD_GHOST_US;
+    pub use crate::app::simulation::run::{GHOST_US, IMPORTANT_GHOST_US, Run};
 }
 
 #[doc(hidden)]
 pub mod shell {
-    pub use crate::app::console::shell::{
-        INTERRUPT, LineEffect, LineResult, ShellReply, address, answer, availability as silence,
-        command, complete, container_commands as errand, direct::docker_call, filtered,
-        is_following, notes::localize, pipe_filters as filter, place, prompt, suggest, tables,
-        template, usage,
+    pub use crate::app::simulation::console::shell::{
+        direct::docker_call,
+        notes::localize,
+        {
+            INTERRUPT, LineEffect, LineResult, ShellReply, address, answer,
+            availability as silence, command, complete, container_commands as errand, filtered,
+            is_following, pipe_filters as filter, place, prompt, suggest, tables, template, usage,
+        },
     };
 }
 
@@ -67,7 +90,7 @@ pub use self::{
 #[doc(hidden)]
 pub mod forecast {
     pub use self::FutureRole as Part;
-    pub use crate::app::run::forecast::*;
+    pub use crate::app::simulation::run::forecast::*;
 }
 
 #[doc(hidden)]
@@ -75,11 +98,13 @@ pub mod share {
     pub use self::SharedMoment as Share;
     pub use super::guest::Guest;
     pub use super::open::Opening;
-    pub use crate::app::sharing::recording::*;
+    pub use crate::app::labs::sharing::recording::*;
 }
 
 #[doc(hidden)]
 pub mod terminal {
+    pub use super::typing::LineEditor;
+    #[doc(hidden)]
     pub use super::typing::Typing;
-    pub use crate::app::console::terminal::*;
+    pub use crate::app::simulation::console::terminal::*;
 }

@@ -1,13 +1,13 @@
 //! The released functions that draw the ring without a `DataView`. Keys are ticks there, instead of dots.
 
 use crate::app::Session;
-use crate::app::run::view::slot_owners;
-use crate::app::sharing::view::animation::{self, Look, Reel};
-use crate::app::stage::view::drawing::{self, Stage};
-use crate::app::stage::view::label_layout::LabelLayout;
-use crate::app::stage::view::node_text::{LabelSource, NodeDetails};
-use crate::app::stage::view::scene::Scene;
-use crate::app::stage::view::{node_labels, ring, slot_labels};
+use crate::app::picture::stage::view::drawing::{self, Stage};
+use crate::app::picture::stage::view::label_layout::LabelLayout;
+use crate::app::picture::stage::view::node_text::{LabelSource, NodeDetails};
+use crate::app::picture::stage::view::scene::Scene;
+use crate::app::picture::stage::view::{node_labels, ring, slot_labels};
+use crate::app::simulation::run::view::slot_owners;
+use crate::app::view::animation::{self, PictureFrames, PictureOptions};
 use crate::protocol::internal::data::{DataView, KeyScale};
 use crate::words::Slot;
 
@@ -15,6 +15,7 @@ use crate::words::Slot;
 pub fn draw(scene: &Scene<'_>) -> (Stage, LabelLayout) {
     let runs = &slot_owners::runs(scene.members, scene.service);
     let (mut stage, mut layout) = drawing::unlabelled(scene, runs);
+    stage.tools = super::toolbar::of_scene(scene);
     let details = &|_| NodeDetails::default();
     let labels =
         LabelSource { scene, runs, part: None, hides_counts: false, fullest: None, details };
@@ -26,17 +27,18 @@ pub fn draw(scene: &Scene<'_>) -> (Stage, LabelLayout) {
     (stage, layout)
 }
 
-/// Plays a recording: a link, or the text of a file. An error is a sentence.
-pub fn reel(recording: &str, look: Look) -> Result<Reel, String> {
+/// Replays a recording, given as a link or as a file's text, and captures its frames. The error is a sentence for the
+/// user.
+pub fn reel(recording: &str, look: PictureOptions) -> Result<PictureFrames, String> {
     animation::with_data(recording, look).map(with_ticks)
 }
 
-/// The same for the moment on the page, in the language and theme that were chosen for an article.
-pub fn session_reel(session: &Session, moves: bool) -> Option<Reel> {
+/// Captures the frames for the session's current moment, in the language and theme chosen for the embed.
+pub fn session_reel(session: &Session, moves: bool) -> Option<PictureFrames> {
     animation::session_with_data(session, moves).map(with_ticks)
 }
 
-fn with_ticks((mut reel, data): (Reel, Vec<DataView>)) -> Reel {
+fn with_ticks((mut reel, data): (PictureFrames, Vec<DataView>)) -> PictureFrames {
     for (shot, data) in reel.shots.iter_mut().zip(data) {
         for dot in data.ring.iter().filter(|it| it.scale == KeyScale::Named).flat_map(|it| &it.dots)
         {

@@ -5,32 +5,36 @@ pub use super::whole_view::{View, extra, of};
 pub use crate::app::view::notice;
 
 #[doc(hidden)]
-pub use slotlab_protocol::view::{beside, rich, stroke};
+pub use slotlab_protocol::view::{popup_position as beside, rich, stroke};
 
 #[doc(hidden)]
 pub use crate::app::{
-    classroom::view::draft as author, classroom::view::gradebook,
-    classroom::view::teacher_dialog as classroom, controls::view::node_actions as actions,
-    controls::view::node_menu as menu, controls::view::partition_card as partition,
-    controls::view::partition_effects as sides, controls::view::toolbar as tool,
-    labs::view::lab_list as lab_store, labs::view::paste_dialog as paste,
-    labs::view::sidebar as rail, lessons::view::attempt_warnings as warnings, lessons::view::drill,
-    lessons::view::first_steps as steps, lessons::view::glossary as terms,
-    lessons::view::hand_in as exercise, lessons::view::lesson_list as map,
-    narration::view::caption, narration::view::chapter_row as chapters,
-    narration::view::chapter_symbols as part, narration::view::chapter_text as telling,
-    narration::view::initial_caption as beginning, narration::view::log_sentence as sentence,
-    narration::view::summary_card as story_card, playback::view::buttons as transport,
-    playback::view::magnifier as loupe, playback::view::time_format as clock,
-    run::view::blocked_links as cuts, run::view::cluster_status as state,
-    sharing::view::embed_dialog as embed, sharing::view::embed_snippets as article,
-    sharing::view::qr, sharing::view::share_dialog as share, stage::view::client_sign as client,
-    stage::view::geometry as curve, stage::view::label_layout as labels,
-    stage::view::network_rules as wall, stage::view::node_angles as home,
-    stage::view::packet_path as way, stage::view::packet_routes as ground,
-    stage::view::replication_links as rails, stage::view::ring, stage::view::scene,
-    undo::view as undo, view::keymap, view::page_layout as outline, view::text_width as width,
-    view::top_bar as top,
+    classroom::view::{draft as author, gradebook, teacher_dialog as classroom},
+    controls::view::{
+        node_actions as actions, partition_card as partition, partition_effects as sides,
+    },
+    labs::sharing::view::{qr, share_dialog as share},
+    labs::undo::view as undo,
+    labs::view::{lab_list as lab_store, paste_dialog as paste, sidebar as rail},
+    lessons::view::{
+        attempt_warnings as warnings, drill, first_steps as steps, glossary as terms,
+        hand_in as exercise,
+    },
+    picture::stage::view::{
+        client_sign as client, geometry as curve, label_layout as labels, network_rules as wall,
+        node_angles as home, packet_path as way, packet_routes as ground,
+        replication_links as rails, ring, scene,
+    },
+    simulation::narration::view::{
+        caption, chapter_row as chapters, chapter_symbols as part, chapter_text as telling,
+        initial_caption as beginning, log_sentence as sentence,
+    },
+    simulation::playback::view::{buttons as transport, magnifier as loupe, time_format as clock},
+    simulation::run::view::{blocked_links as cuts, cluster_status as state},
+    view::{
+        embed_dialog as embed, embed_snippets as article, keymap, page_layout as outline,
+        summary_card as story_card, text_width as width, top_bar as top,
+    },
 };
 
 #[doc(hidden)]
@@ -40,17 +44,39 @@ pub mod keys {
 }
 
 #[doc(hidden)]
+pub use super::lesson_list as map;
+
+#[doc(hidden)]
+pub mod menu {
+    pub use crate::compat::node_menu::draw;
+    pub use slotlab_protocol::view::menu::Menu;
+}
+
+#[doc(hidden)]
+pub mod tool {
+    #[doc(hidden)]
+    pub use slotlab_protocol::view::tool::ToolSign;
+    pub use slotlab_protocol::view::tool::{Tool, ToolIcon};
+}
+
+#[doc(hidden)]
 pub mod class {
+    #[doc(hidden)]
+    pub use crate::app::lessons::view::lesson_panel::Counted;
     pub use crate::app::lessons::view::lesson_panel::{
-        Button, CheckView, ClassView, Counted, Hint, MomentLink, PartMark, PieceView, TaskView,
-        draw, presentation as present,
+        Button, CheckView, ClassView, CountedChoice, Hint, MomentLink, PartMark, PieceView,
+        TaskView, draw, presentation as present,
     };
 }
 
 #[doc(hidden)]
 pub mod grades {
+    #[doc(hidden)]
+    pub use crate::app::classroom::view::results::Bars;
+    #[doc(hidden)]
+    pub use crate::app::classroom::view::results::trouble;
     pub use crate::app::classroom::view::results::{
-        Bars, COLUMNS, GradeOutcome, GradeRow, trouble,
+        COLUMNS, GradeOutcome, GradeRow, PredictionBars, hand_in_error_text,
     };
 
     use crate::app::classroom::{results::ClassMarks, view::results};
@@ -61,7 +87,7 @@ pub mod grades {
         results::rows(lang, &exercise.to_parsed(), marks, &[])
     }
     /// The predictions of the class.
-    pub fn bars(exercise: &Lesson, marks: &ClassMarks) -> Vec<Bars> {
+    pub fn bars(exercise: &Lesson, marks: &ClassMarks) -> Vec<PredictionBars> {
         results::bars(&exercise.to_parsed(), marks)
     }
     /// The title, and how many solved it.
@@ -70,7 +96,7 @@ pub mod grades {
     }
     /// The table for a terminal.
     pub fn told(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
-        results::told(lang, &exercise.to_parsed(), marks, &[])
+        results::results_text(lang, &exercise.to_parsed(), marks, &[])
     }
     /// The table for a spreadsheet.
     pub fn csv(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
@@ -80,45 +106,53 @@ pub mod grades {
 
 #[doc(hidden)]
 pub mod moment {
-    pub use crate::app::playback::view::frame::Moment;
+    pub use crate::app::view::frame::Moment;
     pub use crate::compat::whole_view::moment as draw;
 }
 
 #[doc(hidden)]
 pub mod packets {
-    pub use self::PacketSight as Sight;
-    pub use crate::app::stage::view::packets::{
-        Flight, Ghost, Glyph, PacketSight, Packets, Traffic, captions as talk, draw,
+    pub use self::VisiblePacket as Sight;
+    #[doc(hidden)]
+    pub use crate::app::picture::stage::view::packets::PacketSight;
+    pub use crate::app::picture::stage::view::packets::{
+        Flight, Ghost, Glyph, Packets, Traffic, VisiblePacket, captions as talk, draw,
     };
 }
 
 #[doc(hidden)]
 pub mod stage {
     pub use super::rails::ReplicationRail as Rail;
-    pub use super::ring::{Arc, Curved, KeyTick};
+    #[doc(hidden)]
+    pub use super::ring::Curved;
+    pub use super::ring::{Arc, CurvedText, KeyTick};
     pub use super::scene::Scene;
-    pub use crate::app::stage::view::drawing::{Stage, slot_selection as hand};
+    pub use crate::app::picture::stage::view::drawing::{Stage, slot_selection as hand};
     pub use crate::compat::stage::draw;
 }
 
 #[doc(hidden)]
 pub mod timeline {
     pub use self::branches as lanes;
-    pub use self::marks::{TrackMark as Mark, Window};
-    pub use crate::app::playback::view::timeline::{TimelineView, branches, draw, marks, writes};
+    #[doc(hidden)]
+    pub use self::marks::Window;
+    pub use self::marks::{DisruptionSpan, TrackMark as Mark};
+    pub use crate::app::simulation::playback::view::timeline::{
+        TimelineView, branches, draw, marks, writes,
+    };
 }
 
 // The rest adds names from the first release.
 #[doc(hidden)]
 pub mod console {
-    pub use self::{ConsoleLine as Line, InkSpan as Span};
-    pub use crate::app::console::view::*;
+    pub use self::{ConsoleLine as Line, StyledSpan as Span};
+    pub use crate::app::simulation::console::view::*;
 }
 
 #[doc(hidden)]
 pub mod disc {
     pub use self::DiscMark as Mark;
-    pub use crate::app::stage::view::node::*;
+    pub use crate::app::picture::stage::view::node::*;
 }
 
 #[doc(hidden)]
@@ -146,25 +180,25 @@ pub mod ledger {
 #[doc(hidden)]
 pub mod member {
     pub use self::{PeerBelief as Line, ProcessState as State};
-    pub use crate::app::run::view::server_state::*;
+    pub use crate::app::simulation::run::view::server_state::*;
 }
 
 #[doc(hidden)]
 pub mod owners {
     pub use self::OwnedSlots as Run;
-    pub use crate::app::run::view::slot_owners::*;
+    pub use crate::app::simulation::run::view::slot_owners::*;
 }
 
 #[doc(hidden)]
 pub mod place {
     pub use super::home::angle_of;
-    pub use crate::app::stage::view::layout::*;
+    pub use crate::app::picture::stage::view::layout::*;
 }
 
 #[doc(hidden)]
 pub mod story {
     pub use super::caption::Caption;
-    pub use crate::app::narration::view::last_command::*;
+    pub use crate::app::picture::stage::view::last_command::*;
 }
 
 #[doc(hidden)]
@@ -173,5 +207,11 @@ pub use self::{actions as deeds, branches as lanes, classroom as desk, lab_store
 #[doc(hidden)]
 pub mod reel {
     pub use crate::compat::stage::{reel as of, session_reel as of_session};
-    pub use slotlab_protocol::view::reel::{Look, Reel, STAGE, Shot};
+    #[doc(hidden)]
+    pub use slotlab_protocol::view::reel::Look;
+    #[doc(hidden)]
+    pub use slotlab_protocol::view::reel::Reel;
+    #[doc(hidden)]
+    pub use slotlab_protocol::view::reel::Shot;
+    pub use slotlab_protocol::view::reel::{PictureFrame, PictureFrames, PictureOptions, STAGE};
 }

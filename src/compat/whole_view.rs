@@ -1,8 +1,8 @@
 //! The released `View` and `ExtraView`: two selections from the working view.
 
-use crate::app::narration::view::outage;
-use crate::app::playback::view::frame::{self, Moment};
-use crate::app::stage::view::label_layout::LabelLayout;
+use crate::app::picture::stage::view::label_layout::LabelLayout;
+use crate::app::simulation::narration::view::outage;
+use crate::app::view::frame::{self, Moment};
 use crate::app::{self, Session};
 use crate::protocol::{ExtraView, view};
 
@@ -22,6 +22,11 @@ macro_rules! released_view {
             super::key_form::fill(session, all.inspector.as_mut());
             all.advice = all.advice.or_else(|| outage::advice(session));
             all.deeds = super::help::actions(session);
+            all.map = super::lesson_list::draw(session);
+            all.stage.tools = super::toolbar::of_session(session);
+            if let Some(menu) = &mut all.menu {
+                super::node_menu::arrange(session, menu);
+            }
             View { $($name: all.$name,)* taken: all.taken }
         }
     };
@@ -35,6 +40,7 @@ macro_rules! released_extra {
         pub fn extra(session: &Session, _: &View) -> ExtraView {
             let (all, mut extra) = (app::view::of(session), ExtraView::default());
             $(extra.$name = all.$name;)*
+            extra.course.outline = super::lesson_list::outline(session);
             extra
         }
     };

@@ -1,7 +1,7 @@
 //! Reading and running the code blocks of an article.
 
-pub use crate::api::door::article::BlockRunner;
-pub use crate::api::door::block::BlockReply;
+pub use crate::api::connection::article::BlockRunner;
+pub use crate::api::connection::block::BlockReply;
 pub use crate::article::block::{Block, BlockKind, push_block};
 pub use crate::article::header::{BlockOptions, Header};
 pub use crate::article::project::{Project, group};

@@ -1,60 +1,11 @@
 //! Lessons for the command line: reading, grading and testing them.
 
 pub use crate::app::classroom::view::class_plan::check_class;
+pub use crate::app::classroom::view::command_line::results::*;
 pub use crate::app::classroom::view::outside_work::outside_report;
 pub use crate::teach::course::parser::is_class_file;
 pub use crate::teach::handout::parse_exercise;
 pub use crate::teach::lesson::ParsedLesson;
 pub use crate::teach::library::LessonLibrary;
 
-use crate::app::classroom::{gradebook::Grader, view::results};
-use crate::say::{Lang, text};
-use crate::verify::ExerciseReport;
-use std::ops::Range;
-
-/// An empty gradebook for the `selected` exercises, or for all `known` ones if none is selected.
-pub fn grader(known: Vec<ParsedLesson>, selected: &[ParsedLesson]) -> Grader {
-    let mut grader = Grader::of(known);
-    selected.iter().for_each(|exercise| grader.restrict_to(exercise.clone()));
-    grader
-}
-
-/// The detailed results of one exercise, as CSV or for a terminal.
-pub fn results_table(lang: Lang, grader: &Grader, exercise: &ParsedLesson, is_csv: bool) -> String {
-    let marks = grader.marks_of(exercise);
-    if is_csv {
-        return results::graded_csv(lang, exercise, &marks, grader);
-    }
-    results::told(lang, exercise, &marks, &grader.task_scores(exercise))
-}
-
-/// Accepts the graded outside work of these students, each a name, an ID or `all`.
-///
-/// # Errors
-/// A sentence, if a student has no such work.
-pub fn accept_outside(lang: Lang, grader: &mut Grader, students: &[String]) -> Result<(), String> {
-    let (table, mut decisions) = (grader.table(), Vec::new());
-    for student in students {
-        let mut works = grader.outside_work(&table);
-        if student != "all" {
-            let own = table.find(student).map(|row| table.students[row].entries.concat());
-            let is_own = |id| own.iter().flatten().any(|it| it.id == id);
-            works.iter_mut().for_each(|work| work.entries.retain(|it| is_own(it.id)));
-            if works.iter().all(|work| work.entries.is_empty()) {
-                return Err(text(
-                    lang,
-                    "points-option-unknown",
-                    &[("who", student.as_str().into())],
-                ));
-            }
-        }
-        decisions.extend(works.iter().map(|work| work.decide(true)));
-    }
-    decisions.iter().for_each(|it| grader.accept(it, 0));
-    Ok(())
-}
-
-/// Plays an exercise as each of these students.
-pub fn verify(template: &ParsedLesson, students: Range<usize>) -> ExerciseReport {
-    crate::verify::verify(template, students)
-}
+pub use crate::verify::students::verify;

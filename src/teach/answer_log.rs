@@ -19,6 +19,7 @@ pub struct AnswerLog {
     pub answers: Vec<RecordedAnswer>,
     /// The parts whose solution was opened.
     pub solutions: Vec<usize>,
+    /// The actions and typed answers that were left out to fit the submission into SCORM's `suspend_data`.
     #[serde(skip_serializing_if = "OmittedWork::is_empty")]
     pub(crate) omitted: OmittedWork,
     /// Whether that assignment gives points. A grader goes by its own copy, and only learns from this that it needs one.

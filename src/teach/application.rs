@@ -1,13 +1,13 @@
 //! Checks on the application: its downtime, its cached slot map, and what became of its calls.
 
 use super::evaluated::Evaluated;
-use super::seen::{Seen, number, place};
+use super::seen::{CheckContext, number, slot_arg};
 use crate::internal::action::SimAction;
 use crate::internal::sim::EntryExt;
 use crate::sim::history::{ApplicationOutage, ClientKind, Operation};
 use crate::sim::service::SlotAnswer;
 
-impl<'a> Seen<'a> {
+impl<'a> CheckContext<'a> {
     /// The outages of this part, as far as they are known at `now`. The history may reach further.
     fn application_outages(&self) -> Vec<ApplicationOutage> {
         let mut outages = self.world.application_outages(None, self.since, Some(self.now));
@@ -43,7 +43,9 @@ impl<'a> Seen<'a> {
         Evaluated::Span(calls.map(|call| self.now.micros_since(call.since)).max().unwrap_or(0))
     }
     pub(super) fn mapped_master(&self, args: &[Evaluated]) -> Evaluated {
-        self.named(self.world.applications().last().and_then(|it| it.range_of(place(args))?.node))
+        self.named(
+            self.world.applications().last().and_then(|it| it.range_of(slot_arg(args))?.node),
+        )
     }
 
     /// The application's calls that ended in this part.

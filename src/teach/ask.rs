@@ -11,7 +11,7 @@
 pub(super) mod predicate;
 
 use self::predicate::{ExpressionType, Predicate};
-use super::seen::Seen;
+use super::seen::CheckContext;
 use super::topology::NameKind;
 use crate::internal::sim::lacks_writes;
 use crate::teach::evaluated::Evaluated;
@@ -43,12 +43,12 @@ pub enum Expression {
 }
 
 impl Expression {
-    /// Whether it is known to be true. It is not if that depends on operations which the history has dropped.
-    pub fn holds(&self, seen: &Seen<'_>) -> bool {
+    /// Whether it is known to be true. Returns `false` if that depends on operations which the history has dropped.
+    pub fn holds(&self, seen: &CheckContext<'_>) -> bool {
         self.value(seen) == Evaluated::Truth(true) && !self.is_unknown(seen)
     }
     /// Whether operations that the history lacks could change the value.
-    pub(crate) fn is_unknown(&self, seen: &Seen<'_>) -> bool {
+    pub(crate) fn is_unknown(&self, seen: &CheckContext<'_>) -> bool {
         if !lacks_writes(seen.world.history()) {
             return false;
         }
@@ -74,9 +74,9 @@ impl Expression {
             }
         }
     }
-    /// The first word that is not what it shall be: its name, what it is, and whether that is more time than may have
-    /// passed, which no waiting wins back.
-    pub fn miss(&self, seen: &Seen<'_>) -> Option<(&'static str, Evaluated, bool)> {
+    /// Describes the first failing comparison of a function: the function's name, its value, and whether that is a
+    /// duration which already exceeds its limit, so that waiting cannot help.
+    pub fn miss(&self, seen: &CheckContext<'_>) -> Option<(&'static str, Evaluated, bool)> {
         match self {
             Expression::Join(a, true, b) => if a.holds(seen) { b } else { a }.miss(seen),
             Expression::Compare(a, _, b) if !self.holds(seen) => {
@@ -92,8 +92,8 @@ impl Expression {
             _ => None,
         }
     }
-    /// What comes of it.
-    pub fn value(&self, seen: &Seen<'_>) -> Evaluated {
+    /// Evaluates the expression.
+    pub fn value(&self, seen: &CheckContext<'_>) -> Evaluated {
         Evaluated::Truth(match self {
             Expression::Just(value) => return value.clone(),
             Expression::Word(word, _) => match self.defined_value(seen) {
@@ -115,8 +115,8 @@ impl Expression {
         })
     }
 
-    /// None for a calculation without a result, and for a property of a node or slot that does not exist.
-    pub(crate) fn defined_value(&self, seen: &Seen<'_>) -> Option<Evaluated> {
+    /// The value, or `None` for an undefined calculation and for a property of a node or slot that does not exist.
+    pub(crate) fn defined_value(&self, seen: &CheckContext<'_>) -> Option<Evaluated> {
         let Expression::Word(word, literals) = self else { return Some(self.value(seen)) };
         let operands = word.operands.iter().map(|it| it.defined_value(seen));
         let args: Vec<_> =
@@ -135,11 +135,11 @@ impl Expression {
             }
             _ => true,
         };
-        let value = exists.then(|| (word.look)(seen, &args))?;
+        let value = exists.then(|| (word.evaluate)(seen, &args))?;
         (word.gives == ExpressionType::Text || value != NO_VALUE).then_some(value)
     }
 
-    fn lacks_value(&self, seen: &Seen<'_>) -> bool {
+    fn lacks_value(&self, seen: &CheckContext<'_>) -> bool {
         self.terms()
             .iter()
             .any(|it| matches!(it, Expression::Word(..)) && it.defined_value(seen).is_none())

@@ -24,6 +24,11 @@ impl Mechanism {
     pub(crate) const ALL: [Self; 4] =
         [Self::Hashing, Self::Allocation, Self::Replicas, Self::Failover];
 
+    /// Reads the value of the field `name`.
+    pub(super) fn parse(line: usize, name: &str, value: &str) -> Result<Self, LessonError> {
+        choice((line, name, value), &Self::ALL, Self::key)
+    }
+
     pub(crate) fn key(self) -> &'static str {
         match self {
             Self::Hashing => "hashing",

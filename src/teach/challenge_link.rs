@@ -2,7 +2,7 @@
 //! names are part of the format.
 
 use super::HandIn;
-use super::hand_in::{Trouble, unpack_json};
+use super::hand_in::{HandInError, unpack_json};
 use crate::protocol::internal::challenges::CHALLENGE;
 use crate::timeline::link::pack_version;
 use serde::{Deserialize, Serialize};
@@ -33,9 +33,10 @@ impl ChallengeLink {
     }
 
     /// Reads the first such link in a text.
-    pub(crate) fn read(text: &str) -> Result<ChallengeLink, Trouble> {
+    pub(crate) fn read(text: &str) -> Result<ChallengeLink, HandInError> {
         let (_, json) = unpack_json(text, CHALLENGE, VERSION)?;
-        let link: ChallengeLink = serde_json::from_slice(&json).map_err(|_| Trouble::Damaged)?;
+        let link: ChallengeLink =
+            serde_json::from_slice(&json).map_err(|_| HandInError::Damaged)?;
         Ok(ChallengeLink { solution: link.solution.map(HandIn::checked).transpose()?, ..link })
     }
 }

@@ -15,28 +15,28 @@ const DRAWING_NAMES: [&str; 5] = ["name", "student", "random", "rand", "pick"];
 impl Expression {
     /// Reads a check that stands in this line of a file.
     pub fn read(text: &str, line: usize) -> Result<Expression, LessonError> {
-        let mut reader = Reader::new(text, line)?;
-        let (ask, kind) = reader.any()?;
+        let mut reader = Parser::new(text, line)?;
+        let (ask, kind) = reader.parse_or()?;
         reader.end()?;
         reader.expect(ExpressionType::Truth, kind)?;
         Ok(ask)
     }
     /// Reads a value that stands in a sentence.
     pub fn read_value(text: &str, line: usize) -> Result<Expression, LessonError> {
-        let mut reader = Reader::new(text, line)?;
-        let (ask, _) = reader.any()?;
+        let mut reader = Parser::new(text, line)?;
+        let (ask, _) = reader.parse_or()?;
         reader.end()?;
         Ok(ask)
     }
 }
 
-/// Reads words from the left.
-struct Reader {
+/// A recursive-descent parser over the tokens of a check.
+struct Parser {
     tokens: Vec<ExpressionToken>,
     at: usize,
     line: usize,
-    /// Whether everything so far can be asked of an earlier moment.
-    past: Option<&'static str>,
+    /// A function seen so far that cannot be evaluated at an earlier moment, and so cannot be used with `within`.
+    present_only_function: Option<&'static str>,
 }
 
 type Typed = (Expression, ExpressionType);
@@ -52,9 +52,9 @@ fn coerce(found: Typed, wanted: ExpressionType) -> Typed {
     }
 }
 
-impl Reader {
-    fn new(text: &str, line: usize) -> Result<Reader, LessonError> {
-        Ok(Reader { tokens: tokens(text, line)?, at: 0, line, past: None })
+impl Parser {
+    fn new(text: &str, line: usize) -> Result<Parser, LessonError> {
+        Ok(Parser { tokens: tokens(text, line)?, at: 0, line, present_only_function: None })
     }
     fn error(&self, id: &'static str) -> LessonError {
         LessonError::new(self.line, id)
@@ -92,10 +92,10 @@ impl Reader {
         Err(self.error("wrong-type").with("wanted", wanted.key()).with("found", found.key()))
     }
 
-    fn any(&mut self) -> Read {
-        let (mut ask, mut kind) = self.all()?;
+    fn parse_or(&mut self) -> Read {
+        let (mut ask, mut kind) = self.parse_and()?;
         while self.eat("or") {
-            let (other, its) = self.all()?;
+            let (other, its) = self.parse_and()?;
             self.expect(ExpressionType::Truth, kind)?;
             self.expect(ExpressionType::Truth, its)?;
             (ask, kind) =
@@ -103,29 +103,29 @@ impl Reader {
         }
         Ok((ask, kind))
     }
-    fn all(&mut self) -> Read {
-        let (mut ask, mut kind) = self.one()?;
+    fn parse_and(&mut self) -> Read {
+        let (mut ask, mut kind) = self.parse_unary()?;
         while self.eat("and") {
-            let (other, its) = self.one()?;
+            let (other, its) = self.parse_unary()?;
             self.expect(ExpressionType::Truth, kind)?;
             self.expect(ExpressionType::Truth, its)?;
             (ask, kind) = (Expression::Join(ask.into(), true, other.into()), ExpressionType::Truth);
         }
         Ok((ask, kind))
     }
-    fn one(&mut self) -> Read {
+    fn parse_unary(&mut self) -> Read {
         if self.eat("not") {
-            let (ask, kind) = self.one()?;
+            let (ask, kind) = self.parse_unary()?;
             self.expect(ExpressionType::Truth, kind)?;
             return Ok((Expression::Not(ask.into()), kind));
         }
-        let before = self.past.take();
-        let (ask, kind) = self.compared()?;
-        let now = std::mem::replace(&mut self.past, before);
+        let before = self.present_only_function.take();
+        let (ask, kind) = self.parse_comparison()?;
+        let now = std::mem::replace(&mut self.present_only_function, before);
         if !self.eat("within") {
             // An operand in parentheses belongs to the comparison around it.
             if kind != ExpressionType::Truth {
-                self.past = before.or(now);
+                self.present_only_function = before.or(now);
             }
             return Ok((ask, kind));
         }
@@ -140,7 +140,7 @@ impl Reader {
             _ => Err(self.error("wrong-no-span").with("name", "within")),
         }
     }
-    fn compared(&mut self) -> Read {
+    fn parse_comparison(&mut self) -> Read {
         use Ordering::{Equal, Greater, Less};
         const SIGNS: [(&str, &[Ordering]); 6] = [
             ("==", &[Equal]),
@@ -169,7 +169,7 @@ impl Reader {
         self.chain(&["+", "-"], |it| it.chain(&["*", "/", "%"], |it| it.term(&[])))
     }
     /// Operands joined by operators of one precedence, from left to right.
-    fn chain(&mut self, signs: &[&'static str], operand: fn(&mut Reader) -> Read) -> Read {
+    fn chain(&mut self, signs: &[&'static str], operand: fn(&mut Parser) -> Read) -> Read {
         let mut left = operand(self)?;
         while let Some(sign) = signs.iter().find(|sign| self.eat(sign)) {
             let right = operand(self)?;
@@ -198,7 +198,7 @@ impl Reader {
             }
             Some(ExpressionToken::Text(text)) => just(Evaluated::Text(text), ExpressionType::Text),
             Some(ExpressionToken::Sign("(")) => {
-                let inner = self.any()?;
+                let inner = self.parse_or()?;
                 if !self.eat(")") {
                     return Err(self.error("wrong-open-bracket"));
                 }
@@ -246,7 +246,7 @@ impl Reader {
             return Err(LessonError::unknown(self.line, "wrong-check", name, known));
         };
         if !word.past {
-            self.past = Some(word.name);
+            self.present_only_function = Some(word.name);
         }
         let mut args = Vec::new();
         if !word.args.is_empty() && !self.eat("(") {

@@ -1,7 +1,7 @@
 //! What a task demands besides its checks and questions. A grade lists these conditions after them.
 
 use super::score::Score;
-use super::{ParsedLesson, ParsedPart, Seen};
+use super::{CheckContext, ParsedLesson, ParsedPart};
 use crate::design::DesignSpec;
 use crate::say::{Lang, text, word};
 
@@ -33,8 +33,8 @@ impl ParsedLesson {
 }
 
 impl Condition<'_> {
-    /// Testing the failures takes long, so the caller supplies their verdict.
-    pub(crate) fn holds(self, seen: &Seen<'_>, survives: bool) -> bool {
+    /// Whether the condition holds. The failure tests are slow, so the caller supplies their verdict as `survives`.
+    pub(crate) fn holds(self, seen: &CheckContext<'_>, survives: bool) -> bool {
         match self {
             Condition::Budget(score) => score.of(seen).is_some_and(|it| score.allows(it)),
             Condition::Design(spec) => spec.check_world(seen.world).is_ok(),

@@ -5,6 +5,7 @@
 
 pub(crate) mod parser;
 
+use super::drill::Topic;
 use super::{Cached, Handout, Lesson, OWN, ParsedLesson};
 use std::ops::Range;
 
@@ -52,6 +53,7 @@ pub(crate) struct CourseChapter {
     pub(crate) steps: Vec<(usize, usize)>,
     /// The names of the lessons that go deeper.
     pub(crate) library: Vec<String>,
+    pub(crate) practice: Vec<Topic>,
     pub(crate) screens: Vec<Screen>,
     /// Speaker notes. Only the plan shows them.
     pub(crate) notes: Vec<String>,

@@ -53,11 +53,11 @@ pub(super) fn digest(head: &str, body: &str) -> String {
             BlockKind::Fence(..) | BlockKind::Paragraph(_) => {}
         }
     }
-    short(&bones)
+    short_hash(&bones)
 }
 
-/// Eight letters for a text.
-fn short(text: &str) -> String {
+/// The first eight hex digits of a text's SHA-1.
+fn short_hash(text: &str) -> String {
     let sum = Sha1::digest(text.as_bytes());
     sum.iter().take(4).fold(String::new(), |mut said, byte| {
         // Writing to a string cannot fail.
@@ -69,7 +69,7 @@ fn short(text: &str) -> String {
 /// The seed of somebody's run of an exercise: each student has their own, and always the same.
 pub fn seed_of(name: &str, exercise: &str) -> u64 {
     let name: Vec<String> = name.split_whitespace().map(str::to_lowercase).collect();
-    let sum = short(&format!("{exercise}\n{}", name.join(" ")));
+    let sum = short_hash(&format!("{exercise}\n{}", name.join(" ")));
     u64::from_str_radix(&sum, 16).unwrap_or_default()
 }
 

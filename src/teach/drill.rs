@@ -30,7 +30,7 @@ pub struct Drill {
 const PREFIX: &str = "practice-";
 
 pub(crate) struct PracticeFile {
-    name: &'static str,
+    pub(super) name: &'static str,
     template: &'static str,
     /// The message id of each part's question.
     pub(crate) questions: &'static [&'static str],

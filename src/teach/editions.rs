@@ -51,3 +51,13 @@ pub(crate) fn first_step_at(at: CourseStep) -> Option<String> {
 pub(crate) fn first_part_at(id: &str, part: usize) -> Option<&'static str> {
     lines(id).next()?.split(' ').nth(part)
 }
+
+/// Each step or challenge that was replaced by an edited copy, with the name of that copy.
+pub(crate) fn replaced() -> impl Iterator<Item = (&'static str, &'static str)> {
+    lines("replaced").filter_map(|line| line.split_once(" by "))
+}
+
+/// The name of the newest replacement of this step or challenge, or its own name if there is none.
+pub(crate) fn newest(name: &str) -> &str {
+    replaced().fold(name, |name, (old, new)| if old == name { new } else { name })
+}

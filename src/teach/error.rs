@@ -12,15 +12,15 @@ pub struct LessonError {
     /// The id of the sentence that says what is wrong.
     id: &'static str,
     args: Vec<(&'static str, Arg)>,
-    /// The nearest right word, if one is near.
-    near: Option<String>,
+    /// The most similar valid word, if one is similar enough.
+    suggestion: Option<String>,
     /// An error in a client library or its options, which has its own sentence.
     client: Option<Box<ClientError>>,
 }
 
 impl LessonError {
     pub(super) fn new(line: usize, id: &'static str) -> LessonError {
-        LessonError { line, id, args: Vec::new(), near: None, client: None }
+        LessonError { line, id, args: Vec::new(), suggestion: None, client: None }
     }
     pub(super) fn of_client(line: usize, error: ClientError) -> LessonError {
         LessonError { client: Some(Box::new(error)), ..LessonError::new(line, "wrong-directive") }
@@ -38,8 +38,8 @@ impl LessonError {
         self.args.push((name, value.into()));
         self
     }
-    pub(super) fn meaning(self, near: Option<&str>) -> LessonError {
-        LessonError { near: near.map(str::to_owned), ..self }
+    pub(super) fn with_suggestion(self, near: Option<&str>) -> LessonError {
+        LessonError { suggestion: near.map(str::to_owned), ..self }
     }
     /// `found` is none of `known`.
     pub(super) fn unknown<'a>(
@@ -48,7 +48,9 @@ impl LessonError {
         found: &str,
         known: impl IntoIterator<Item = &'a str>,
     ) -> LessonError {
-        LessonError::new(line, id).with("found", found).meaning(super::near::nearest(found, known))
+        LessonError::new(line, id)
+            .with("found", found)
+            .with_suggestion(super::suggestion::nearest(found, known))
     }
 
     /// What is wrong and what was probably meant, for somebody who sees where.
@@ -57,7 +59,7 @@ impl LessonError {
             return error.message(lang);
         }
         let why = text(lang, self.id, &self.args);
-        match self.near.as_deref() {
+        match self.suggestion.as_deref() {
             Some(near) => text(lang, "wrong-near", &[("why", why.into()), ("near", near.into())]),
             None if self.id == "wrong-check" => {
                 text(lang, "wrong-unquoted", &[("why", why.into())])

@@ -1,7 +1,7 @@
 //! What a check can be about, and what comes of it.
 
-/// What is asked about, and answered.
-#[derive(Clone, PartialEq, PartialOrd, Debug)]
+/// An argument or a result in a check.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Debug, serde::Serialize, serde::Deserialize)]
 pub enum Evaluated {
     /// Yes or no.
     Truth(bool),

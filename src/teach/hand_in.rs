@@ -14,16 +14,25 @@ use serde::{Deserialize, Serialize};
 
 /// The version of a hand-in for one exercise.
 const VERSION: u32 = 1;
-/// The longest text of one.
-pub const LONGEST: usize = 200_000;
-/// The most bytes that it unpacks to.
-const MAX_JSON: usize = 2 << 20;
-/// The longest name.
-pub const LONGEST_NAME: usize = 80;
-/// The longest that a part may take, in simulated microseconds: six hours.
-pub const LONGEST_PART: u64 = 6 * 3_600_000_000;
+/// The maximum length of a hand-in's text, in bytes.
+pub const MAX_TEXT_BYTES: usize = 200_000;
 
-/// A hand-in.
+#[doc(hidden)]
+pub use self::MAX_TEXT_BYTES as LONGEST;
+/// The maximum size of its unpacked JSON, in bytes.
+const MAX_JSON: usize = 2 << 20;
+/// The maximum length of a student's name, in characters.
+pub const MAX_NAME_CHARS: usize = 80;
+
+#[doc(hidden)]
+pub use self::MAX_NAME_CHARS as LONGEST_NAME;
+/// The maximum duration of a part, in simulated microseconds: six hours.
+pub const MAX_PART_US: u64 = 6 * 3_600_000_000;
+
+#[doc(hidden)]
+pub use self::MAX_PART_US as LONGEST_PART;
+
+/// A student's submission for one exercise.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct HandIn {
     /// Whose.
@@ -62,8 +71,8 @@ pub struct Work {
 
 /// Why a text is no hand-in.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Trouble {
-    /// It has none in it.
+pub enum HandInError {
+    /// The text contains no hand-in.
     None,
     /// Letters are missing, or were changed.
     Damaged,
@@ -77,6 +86,9 @@ pub enum Trouble {
     OtherExercise,
 }
 
+#[doc(hidden)]
+pub use self::HandInError as Trouble;
+
 impl HandIn {
     /// Letters that can be copied; behind the `#` of the page's address they are a link.
     pub fn to_text(&self) -> String {
@@ -86,12 +98,12 @@ impl HandIn {
         )
     }
 
-    /// The same with a clean name. Grading checks the limits of each part (`limits`).
-    pub(super) fn checked(self) -> Result<HandIn, Trouble> {
+    /// Normalises the name, and rejects an empty one. Grading checks the limits of each part (`limits`).
+    pub(super) fn checked(self) -> Result<HandIn, HandInError> {
         let mut own = self;
         own.name = name(&own.name);
         if own.name.is_empty() {
-            return Err(Trouble::Impossible);
+            return Err(HandInError::Impossible);
         }
         Ok(own)
     }
@@ -113,29 +125,33 @@ impl HandIn {
 }
 
 /// The version and the JSON after the first `mark` in a text.
-pub(crate) fn unpack_json(text: &str, mark: &str, newest: u32) -> Result<(u32, Vec<u8>), Trouble> {
-    let (_, text) = text.split_once(mark).ok_or(Trouble::None)?;
-    if LONGEST < text.len() {
-        return Err(Trouble::TooMuch);
+pub(crate) fn unpack_json(
+    text: &str,
+    mark: &str,
+    newest: u32,
+) -> Result<(u32, Vec<u8>), HandInError> {
+    let (_, text) = text.split_once(mark).ok_or(HandInError::None)?;
+    if MAX_TEXT_BYTES < text.len() {
+        return Err(HandInError::TooMuch);
     }
     match unpack_version(text, newest) {
-        Ok((_, json)) if MAX_JSON < json.len() => Err(Trouble::TooMuch),
+        Ok((_, json)) if MAX_JSON < json.len() => Err(HandInError::TooMuch),
         Ok(read) => Ok(read),
-        Err(timeline::RecordingError::OtherForm { .. }) => Err(Trouble::OtherForm),
-        Err(timeline::RecordingError::TooLarge { .. }) => Err(Trouble::TooMuch),
-        Err(_) => Err(Trouble::Damaged),
+        Err(timeline::RecordingError::OtherForm { .. }) => Err(HandInError::OtherForm),
+        Err(timeline::RecordingError::TooLarge { .. }) => Err(HandInError::TooMuch),
+        Err(_) => Err(HandInError::Damaged),
     }
 }
 
 impl Work {
-    /// Whether it can be played on these servers, as far as can be seen without playing it.
-    pub fn check(&self, spec: &Spec) -> Result<(), Trouble> {
+    /// Checks that the actions can be replayed on these servers, as far as that is possible without replaying them.
+    pub fn check(&self, spec: &Spec) -> Result<(), HandInError> {
         let recording = Recording {
             actions: self.acts.clone(),
             at: self.at,
             ..Recording::new(spec.clone(), Seed(0))
         };
-        recording.check().map_err(|_| Trouble::Impossible)
+        recording.check().map_err(|_| HandInError::Impossible)
     }
 }
 
@@ -143,7 +159,7 @@ impl Work {
 pub fn name(text: &str) -> String {
     let plain: String = text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect();
     let words: Vec<&str> = plain.split_whitespace().collect();
-    words.join(" ").chars().take(LONGEST_NAME).collect::<String>().trim_end().to_owned()
+    words.join(" ").chars().take(MAX_NAME_CHARS).collect::<String>().trim_end().to_owned()
 }
 
 /// The hand-ins in a text, each with its place: a list of links, a mail, a chat.
@@ -155,7 +171,7 @@ pub fn all(text: &str) -> impl Iterator<Item = &str> {
 
 #[cfg(test)]
 mod tests {
-    use super::{HandIn, Trouble, all, name};
+    use super::{HandIn, HandInError, all, name};
 
     fn ada() -> HandIn {
         HandIn { name: "Ada".into(), exercise: "aa".into(), ..HandIn::default() }
@@ -167,9 +183,9 @@ mod tests {
         assert_eq!(HandIn::read(&format!("Hello! https://x.org/#{text} , Ada")), Ok(ada()));
         let (start, end) = text.split_at(text.len() / 2);
         assert_eq!(HandIn::read(&format!("{start}\n{end}")), Ok(ada()));
-        assert_eq!(HandIn::read(&text[..text.len() - 3]), Err(Trouble::Damaged));
-        assert_eq!(HandIn::read("I did it, really"), Err(Trouble::None));
-        assert_eq!(HandIn::read("handin=7.abc"), Err(Trouble::OtherForm));
+        assert_eq!(HandIn::read(&text[..text.len() - 3]), Err(HandInError::Damaged));
+        assert_eq!(HandIn::read("I did it, really"), Err(HandInError::None));
+        assert_eq!(HandIn::read("handin=7.abc"), Err(HandInError::OtherForm));
     }
 
     #[test]

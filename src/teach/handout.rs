@@ -11,8 +11,8 @@ use crate::timeline::link::{pack_version, split_version, unpack_version};
 const VERSION: u32 = 1;
 /// What an exercise is called that came with its file.
 pub const OWN: &str = "own";
-/// The longest file.
-const LONGEST: usize = 400_000;
+/// The maximum size of an exercise file, in bytes.
+const MAX_FILE_BYTES: usize = 400_000;
 
 /// What a link hands out.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -86,8 +86,8 @@ pub(super) fn without_solutions(file: &str) -> String {
 
 fn unpack_file(packed: &str) -> Result<String, RecordingError> {
     let (_, file) = unpack_version(packed, VERSION)?;
-    if LONGEST < file.len() {
-        return Err(RecordingError::TooLarge { most: LONGEST });
+    if MAX_FILE_BYTES < file.len() {
+        return Err(RecordingError::TooLarge { most: MAX_FILE_BYTES });
     }
     String::from_utf8(file).map_err(|_| RecordingError::Damaged)
 }
@@ -96,7 +96,7 @@ fn link_error(error: RecordingError) -> LessonError {
     match error {
         RecordingError::OtherForm { form } => LessonError::newer(1, form),
         RecordingError::TooLarge { .. } => {
-            LessonError::new(1, "wrong-too-large").with("most", LONGEST / 1000)
+            LessonError::new(1, "wrong-too-large").with("most", MAX_FILE_BYTES / 1000)
         }
         _ => LessonError::new(1, "wrong-link"),
     }

@@ -2,24 +2,25 @@
 
 use super::ask::NO_VALUE;
 use super::ask::predicate::ExpressionType::{Number, Text};
-use super::ask::predicate::{Predicate, now, of_data, of_node, of_patterns, word};
+use super::ask::predicate::{Predicate, of_data, of_node, of_patterns, present_only, word};
 use super::data_line::key_set;
 use super::evaluated::Evaluated;
-use super::seen::{Seen, number, text};
+use super::seen::{CheckContext, number, text};
 use crate::internal::traffic::{add_progress, traffic};
 use crate::shapes::spec::ContainerIx;
 use crate::words::Slot;
+use crate::words::slot::hash_tag;
 use std::collections::BTreeMap;
 
 pub(super) const ROWS: &[Predicate] = &[
-    now(word(
+    present_only(word(
         "refused_keys",
         &[],
         Number,
         "How many keys of the last added set could not be written.",
         |s, _| number(add_progress(s.world).map_or(0, |it| it.failures() as usize)),
     )),
-    now(word(
+    present_only(word(
         "keys_named",
         &[Text],
         Number,
@@ -28,14 +29,25 @@ pub(super) const ROWS: &[Predicate] = &[
             number(names(s).filter(|it| String::from_utf8_lossy(it).contains(text(a, 0))).count())
         },
     )),
-    now(of_patterns(word(
+    present_only(word(
+        "keys_per_tag",
+        &[],
+        Number,
+        "The largest number of keys that hash the same text, whichever slots happen to collide.",
+        |s, _| {
+            let mut counts = BTreeMap::new();
+            names(s).for_each(|it| *counts.entry(hash_tag(it)).or_insert(0) += 1);
+            number(counts.into_values().fold(0, usize::max))
+        },
+    )),
+    present_only(of_patterns(word(
         "renamed_keys",
         &[Text],
         Number,
         "How many keys of this pattern exist, under any name that keeps their letters and numbers.",
         |s, a| renames(s, text(a, 0)).map_or(NO_VALUE, |all| number(all.len())),
     ))),
-    now(of_patterns(word(
+    present_only(of_patterns(word(
         "added_characters",
         &[Text],
         Number,
@@ -45,28 +57,28 @@ pub(super) const ROWS: &[Predicate] = &[
                 .map_or(NO_VALUE, |all| number(all.iter().map(Rename::added).fold(0, usize::max)))
         },
     ))),
-    now(of_patterns(word(
+    present_only(of_patterns(word(
         "paired_keys",
         &[Text, Text],
         Number,
         "For how many n the nth keys of these two patterns, renamed or not, share a slot.",
         |s, a| paired_keys(s, text(a, 0), text(a, 1)).map_or(NO_VALUE, number),
     ))),
-    now(of_data(word(
+    present_only(of_data(word(
         "hot_key",
         &[],
         Text,
         "The hot key of the traffic; \"\" if there is none.",
         |s, _| Evaluated::Text(String::from_utf8_lossy(hot_key(s).unwrap_or_default()).into()),
     ))),
-    now(of_node(word(
+    present_only(of_node(word(
         "request_share",
         &[Text],
         Number,
         "The rounded percentage of the traffic that is for this master's keys; 0 without traffic.",
         |s, a| number(s.find(text(a, 0)).map_or(0, |ix| request_share(s, ix))),
     ))),
-    now(word("max_request_share", &[], Number, "The largest request_share.", |s, _| {
+    present_only(word("max_request_share", &[], Number, "The largest request_share.", |s, _| {
         number(s.owners().into_iter().map(|ix| request_share(s, ix)).fold(0, usize::max))
     })),
 ];
@@ -91,12 +103,12 @@ impl Rename<'_> {
     }
 }
 
-fn names<'a>(seen: &Seen<'a>) -> impl Iterator<Item = &'a [u8]> {
+fn names<'a>(seen: &CheckContext<'a>) -> impl Iterator<Item = &'a [u8]> {
     let masters = seen.owners().into_iter().filter_map(|ix| seen.world.node(ix));
     masters.flat_map(|node| node.keyspace().entries().map(|(key, _)| &key[..]))
 }
 
-fn key_count(seen: &Seen<'_>, node: ContainerIx) -> usize {
+fn key_count(seen: &CheckContext<'_>, node: ContainerIx) -> usize {
     seen.world.node(node).map_or(0, |it| it.keyspace().len())
 }
 
@@ -118,11 +130,11 @@ fn pattern(text: &str) -> Option<Vec<Vec<u8>>> {
     key_set(0, text).ok().map(|keys| keys.iter().collect())
 }
 
-fn renames<'a>(seen: &Seen<'a>, text: &str) -> Option<Vec<Rename<'a>>> {
+fn renames<'a>(seen: &CheckContext<'a>, text: &str) -> Option<Vec<Rename<'a>>> {
     Some(renamed(seen, &pattern(text)?).into_iter().flatten().collect())
 }
 
-fn paired_keys(seen: &Seen<'_>, first: &str, second: &str) -> Option<usize> {
+fn paired_keys(seen: &CheckContext<'_>, first: &str, second: &str) -> Option<usize> {
     let patterns = [pattern(first)?, pattern(second)?];
     let found = renamed(seen, &patterns.concat());
     let (first, second) = found.split_at(patterns[0].len());
@@ -131,7 +143,7 @@ fn paired_keys(seen: &Seen<'_>, first: &str, second: &str) -> Option<usize> {
 }
 
 /// Finds a different existing key for each of these names.
-fn renamed<'a>(seen: &Seen<'a>, old: &[Vec<u8>]) -> Vec<Option<Rename<'a>>> {
+fn renamed<'a>(seen: &CheckContext<'a>, old: &[Vec<u8>]) -> Vec<Option<Rename<'a>>> {
     let mut unused: Vec<_> = names(seen).map(Some).collect();
     let mut by_number = BTreeMap::<_, Vec<usize>>::new();
     for (index, name) in unused.iter().flatten().enumerate() {
@@ -159,12 +171,13 @@ fn renamed<'a>(seen: &Seen<'a>, old: &[Vec<u8>]) -> Vec<Option<Rename<'a>>> {
     found
 }
 
-fn hot_key<'a>(seen: &Seen<'a>) -> Option<&'a [u8]> {
+fn hot_key<'a>(seen: &CheckContext<'a>) -> Option<&'a [u8]> {
     traffic(seen.world)?.hot_key.as_deref()
 }
 
-/// Calculated and rounded. A measured share varies, and one lucky moment would solve a task.
-fn request_share(seen: &Seen<'_>, master: ContainerIx) -> usize {
+/// The master's share of the traffic, in percent. It is calculated, because a measured share varies and could solve a
+/// task by chance.
+fn request_share(seen: &CheckContext<'_>, master: ContainerIx) -> usize {
     let owners = seen.owners();
     if traffic(seen.world).is_none() || !owners.contains(&master) {
         return 0;

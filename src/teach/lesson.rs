@@ -1,6 +1,6 @@
 //! The working model of a lesson. `read` fills it, and `compat` derives the released `Lesson` from it.
 
-use super::challenge::Challenge;
+use super::challenge::{Challenge, Mechanism};
 use super::input::InputForm;
 use super::score::Score;
 use super::{Cached, Expression, Lesson, LessonLine, OWN, PartView, Piece, Task, TypedQuestion};
@@ -22,6 +22,8 @@ pub struct ParsedLesson {
     pub(crate) order: u32,
     pub(crate) minutes: u32,
     pub(crate) challenge: Option<Challenge>,
+    /// The page of the manual that its details link to.
+    pub(crate) manual: Option<Mechanism>,
     /// Error messages and search terms that lead to it.
     pub(crate) symptoms: Vec<String>,
     /// Search terms that count less, such as the names of libraries.
@@ -84,7 +86,8 @@ impl ParsedLesson {
         if self.starts_empty() {
             return Some(crate::compose::Files::default());
         }
-        let files = crate::compose::labs::find(&self.lab)?.files_in(lang);
+        let listed = || Some(crate::compose::labs::find(&self.lab)?.files_in(lang));
+        let files = super::labs::files(&self.lab).or_else(listed)?;
         Some(
             self.server
                 .into_iter()
@@ -111,6 +114,12 @@ pub(crate) struct ParsedPart {
     pub(crate) task: Task,
     /// Shown once the task is done.
     pub(crate) after: Vec<Piece>,
+    /// The one sentence that it teaches. Like `commands` and `details`, it is shown once the task is done.
+    pub(crate) rule: Option<String>,
+    /// The commands that do the same on a real cluster.
+    pub(crate) commands: Vec<String>,
+    /// The paragraphs behind Details.
+    pub(crate) details: Vec<String>,
     pub(crate) questions: Vec<TypedQuestion>,
     pub(crate) input: Option<InputForm>,
     pub(crate) design: Option<DesignSpec>,

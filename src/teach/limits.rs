@@ -3,7 +3,7 @@
 //! They bound the time and memory of whoever replays it. The student's page and the grader ask the same function, and
 //! a part that exceeds them is refused alone.
 
-use super::hand_in::{LONGEST_PART, Work};
+use super::hand_in::{MAX_PART_US, Work};
 use crate::internal::action::{ActionCategory, SimAction};
 use crate::shapes::Spec;
 use crate::sim::Action;
@@ -46,7 +46,7 @@ impl Work {
     /// The checks that need no cluster.
     pub(crate) fn check_limits(&self, events: u64) -> Result<(), PartError> {
         let texts = || self.acts.iter().map(|(_, action)| typed_text(action));
-        if LONGEST_PART < self.at {
+        if MAX_PART_US < self.at {
             return Err(PartError::TooLong);
         }
         if MAX_PART_EVENTS < events {

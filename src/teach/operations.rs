@@ -2,11 +2,11 @@
 
 use super::evaluated::Evaluated;
 use super::replies::is_command;
-use super::seen::{Seen, place, text};
+use super::seen::{CheckContext, slot_arg, text};
 use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::words::{Reply, Time};
 
-impl<'a> Seen<'a> {
+impl<'a> CheckContext<'a> {
     /// Whether a step of an operation happened in this part. The part's setup may end at its very first moment.
     pub(super) fn includes(&self, operation: &Operation, at: Option<Time>) -> bool {
         let began_here = self.log.first().is_some_and(|first| first.id <= operation.after);
@@ -34,7 +34,7 @@ impl<'a> Seen<'a> {
     /// Whether a client removed the only copy of a key. `MIGRATE` and a deletion after a copy only move it.
     pub(super) fn deleted(&self, args: &[Evaluated]) -> Evaluated {
         let key = text(args, 0).as_bytes();
-        let owner_at = |at| self.service_at(at).and_then(|it| it.of(place(args)).owner);
+        let owner_at = |at| self.service_at(at).and_then(|it| it.of(slot_arg(args)).owner);
         let (source, target) = (owner_at(self.since), owner_at(self.now));
         let mut holders = Vec::from_iter(source);
         for operation in self.operations().filter(|it| it.outcome == Outcome::Acknowledged) {

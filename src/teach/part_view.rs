@@ -36,6 +36,8 @@ pub(crate) enum Control {
     /// A replica's menu begins with its other masters alone.
     Replicate,
     Prompt,
+    /// Write and Read for the pinned keys, by a client that remembers the master of each slot.
+    Pins,
     Timeline,
     Partition,
     Slots,
@@ -45,11 +47,12 @@ pub(crate) enum Control {
     Views,
 }
 
-const CONTROLS: [(&str, Control); 11] = [
+const CONTROLS: [(&str, Control); 12] = [
     ("nodes", Control::Nodes),
     ("roles", Control::Roles),
     ("replicate", Control::Replicate),
     ("prompt", Control::Prompt),
+    ("write-read", Control::Pins),
     ("timeline", Control::Timeline),
     ("partition", Control::Partition),
     ("slots", Control::Slots),
@@ -85,6 +88,10 @@ const SECTIONS: [(&str, Section, ControlTab); 17] = [
     ("restore", Section::Restore, ControlTab::Failures),
 ];
 
+/// The switches under Traffic that `keys-panel` does not include.
+const SWITCHES: [(&str, Section); 2] =
+    [("wait", Section::Wait), ("topology-refresh", Section::TopologyRefresh)];
+
 /// The sections that belong to a tab.
 pub(crate) fn sections_of(tab: ControlTab) -> impl Iterator<Item = Section> {
     SECTIONS.into_iter().filter(move |it| it.2 == tab).map(|it| it.1)
@@ -99,9 +106,18 @@ pub(crate) enum Pace {
     Slow,
     /// Narrated, and each chapter waits for Next.
     Step,
+    /// Like `Fast`, but the simulation pauses after each fault until Play is pressed.
+    Wait,
 }
 
-const PACES: [(&str, Pace); 3] = [("fast", Pace::Fast), ("slow", Pace::Slow), ("step", Pace::Step)];
+impl Pace {
+    pub(crate) fn is_narrated(self) -> bool {
+        matches!(self, Pace::Slow | Pace::Step)
+    }
+}
+
+const PACES: [(&str, Pace); 4] =
+    [("fast", Pace::Fast), ("slow", Pace::Slow), ("step", Pace::Step), ("wait", Pace::Wait)];
 
 /// Something that a part can leave out of its picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -297,9 +313,8 @@ impl PartView {
     }
 
     fn set_controls(&mut self, line: usize, value: &str) -> Result<(), LessonError> {
-        let known =
-            [&CONTROLS.map(|it| it.0)[..], &PANELS.map(|it| it.0), &SECTIONS.map(|it| it.0)]
-                .concat();
+        let sections = [&SECTIONS.map(|it| it.0)[..], &SWITCHES.map(|it| it.0)].concat();
+        let known = [&CONTROLS.map(|it| it.0)[..], &PANELS.map(|it| it.0), &sections].concat();
         (self.controls, self.sections, self.tabs) = Default::default();
         for word in list(value).map(|word| word.trim_end_matches(',')) {
             position(line, "controls", word, &known)?;
@@ -308,6 +323,9 @@ impl PartView {
                 if name == word || PANELS.contains(&(word, tab)) {
                     self.add_section(section, tab);
                 }
+            }
+            for (_, section) in SWITCHES.into_iter().filter(|it| it.0 == word) {
+                self.add_section(section, ControlTab::Keys);
             }
         }
         Ok(())
@@ -353,7 +371,7 @@ fn default_controls() -> impl Iterator<Item = Control> {
     CONTROLS
         .into_iter()
         .map(|it| it.1)
-        .filter(|it| !matches!(it, Control::Roles | Control::Replicate))
+        .filter(|it| !matches!(it, Control::Roles | Control::Replicate | Control::Pins))
 }
 
 /// The keys of `pin` in a lesson or an address. None if they are malformed or too many.

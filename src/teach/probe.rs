@@ -1,7 +1,7 @@
 //! The check `reply`: what a server would reply to a command now. It is sent in a copy of the world.
 
 use super::evaluated::Evaluated;
-use super::seen::{Seen, text};
+use super::seen::{CheckContext, text};
 use crate::cli::args::ReplyFormat;
 use crate::cli::format::{as_received, format};
 use crate::shapes::ContainerIx;
@@ -11,7 +11,7 @@ use crate::words::{Millis, Reply};
 
 const TIMEOUT: Millis = Millis(2000);
 
-impl Seen<'_> {
+impl CheckContext<'_> {
     /// The reply as redis-cli prints it, on one line; empty if there is none.
     #[inline(never)]
     pub(super) fn reply(&self, args: &[Evaluated]) -> Evaluated {

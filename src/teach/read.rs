@@ -2,7 +2,7 @@
 
 use super::ask::Expression;
 use super::blocks::{BlockKind, LessonBlock, Lines, blocks};
-use super::challenge::Challenge;
+use super::challenge::{Challenge, Mechanism};
 use super::digest::digest;
 use super::error::LessonError;
 use super::lesson::EMPTY_LAB;
@@ -13,20 +13,21 @@ use super::tasks::{check, check_values, mistakes, predict, why};
 use super::values::{SAMPLE, definitions, substitute};
 use super::whitespace::{trimmed, with_plain_spaces};
 use super::{CHAPTERS, Exercise, ParsedLesson, ParsedPart, Piece, Task};
-use super::{design_blocks, input, question};
+use super::{design_blocks, input, labs, question};
 use crate::compose::labs::LABS;
 use crate::shapes::Profile;
 use crate::timeline::{Recording, RecordingError};
 
-/// What stands between two fences, by name.
-const FENCES: [&str; 17] = [
+/// The names of the fenced blocks.
+const BLOCK_NAMES: [&str; 20] = [
     "begin", "do", "output", "predict", "check", "hint", "solution", "wrong", "why", "view",
-    "values", "answer", "score", "mistake", "input", "design", "failures",
+    "values", "answer", "score", "mistake", "input", "design", "failures", "rule", "command",
+    "details",
 ];
-/// What the lines at the top say.
-const HEAD: [&str; 15] = [
+/// The names of the front matter fields.
+const HEAD: [&str; 16] = [
     "version", "id", "title", "chapter", "order", "minutes", "symptoms", "lab", "start", "seed",
-    "run", "replaces", "formerly", "server", "keywords",
+    "run", "replaces", "formerly", "server", "keywords", "manual",
 ];
 /// The newest version of lesson files that this build reads. A file without a `version` line has version 1.
 const VERSION: u32 = 1;
@@ -58,7 +59,7 @@ pub(super) fn parse_substituted(id: &str, text: &str) -> Result<ParsedLesson, Le
         ParsedLesson { id: id.to_owned(), lab: LABS[0].name.into(), ..ParsedLesson::default() };
     let (head, body) = head_and_body(text)?;
     for (line, text) in (2..).zip(head.lines()) {
-        said(&mut lesson, line, text)?;
+        parse_front_matter_line(&mut lesson, line, text)?;
         if lesson.starts_empty() && lesson.server.is_some() {
             return Err(LessonError::new(line, "wrong-empty-server"));
         }
@@ -67,7 +68,7 @@ pub(super) fn parse_substituted(id: &str, text: &str) -> Result<ParsedLesson, Le
         return Err(LessonError::new(1, "wrong-no-title"));
     }
     let blocks = blocks(body, head.lines().count() + 3)?;
-    blocks.iter().try_for_each(|block| put(&mut lesson, block))?;
+    blocks.iter().try_for_each(|block| add_block(&mut lesson, block))?;
     set_views(&mut lesson.parts, head, &blocks)?;
     lesson.text = text.to_owned();
     lesson.challenge = Challenge::parse(head)?;
@@ -92,8 +93,12 @@ fn check_version(head: &str) -> Result<(), LessonError> {
     Ok(())
 }
 
-/// A line of the head.
-fn said(lesson: &mut ParsedLesson, line: usize, text: &str) -> Result<(), LessonError> {
+/// Parses one front matter line into `lesson`.
+fn parse_front_matter_line(
+    lesson: &mut ParsedLesson,
+    line: usize,
+    text: &str,
+) -> Result<(), LessonError> {
     let (name, value) =
         text.split_once(':').ok_or_else(|| LessonError::new(line, "wrong-head-line"))?;
     let value = value.trim();
@@ -115,13 +120,9 @@ fn said(lesson: &mut ParsedLesson, line: usize, text: &str) -> Result<(), Lesson
         "symptoms" => {
             lesson.symptoms = value.split('|').map(|own| own.trim().to_owned()).collect();
         }
-        "lab" if value == EMPTY_LAB || LABS.iter().any(|lab| lab.name == value) => {
-            lesson.lab = value.to_owned()
-        }
-        "lab" => {
-            let names = LABS.iter().map(|lab| lab.name).chain([EMPTY_LAB]);
-            return Err(LessonError::unknown(line, "wrong-lab", value, names));
-        }
+        "lab" if lab_names().any(|name| name == value) => lesson.lab = value.to_owned(),
+        "lab" => return Err(LessonError::unknown(line, "wrong-lab", value, lab_names())),
+        "manual" => lesson.manual = Some(Mechanism::parse(line, name, value)?),
         "start" if ["boot", "whole"].contains(&value) => lesson.from_boot = value == "boot",
         "start" => return Err(LessonError::unknown(line, "wrong-start", value, ["boot", "whole"])),
         "seed" => lesson.seed = Some(u64::from(number()?)),
@@ -155,7 +156,11 @@ fn said(lesson: &mut ParsedLesson, line: usize, text: &str) -> Result<(), Lesson
     Ok(())
 }
 
-fn put(lesson: &mut ParsedLesson, block: &LessonBlock<'_>) -> Result<(), LessonError> {
+fn lab_names() -> impl Iterator<Item = &'static str> + Clone {
+    LABS.iter().map(|lab| lab.name).chain(labs::names()).chain([EMPTY_LAB])
+}
+
+fn add_block(lesson: &mut ParsedLesson, block: &LessonBlock<'_>) -> Result<(), LessonError> {
     let line = block.line;
     match &block.kind {
         BlockKind::Heading(heading) => add_part(lesson, line, heading),
@@ -169,7 +174,7 @@ fn put(lesson: &mut ParsedLesson, block: &LessonBlock<'_>) -> Result<(), LessonE
         }
         BlockKind::Paragraph(text) => {
             check_values(text, line)?;
-            add(lesson, Piece::Text(text.clone()));
+            add_piece(lesson, Piece::Text(text.clone()));
         }
         BlockKind::Fence(name, lines) => fence(lesson, line, name, lines)?,
     }
@@ -192,8 +197,8 @@ fn add_part(lesson: &mut ParsedLesson, line: usize, heading: &str) {
     lesson.parts.push(ParsedPart { name, title, line, ..ParsedPart::default() });
 }
 
-/// What stands below a task is read once it is done.
-fn add(lesson: &mut ParsedLesson, piece: Piece) {
+/// Adds a piece to the last part. Content below a task is shown only once the task is done.
+fn add_piece(lesson: &mut ParsedLesson, piece: Piece) {
     if let Some(part) = lesson.parts.last_mut() {
         let list = if part.task == Task::Read { &mut part.before } else { &mut part.after };
         list.push(piece);
@@ -215,7 +220,7 @@ fn fence(
         _ => None,
     };
     if let Some(piece) = piece {
-        add(lesson, piece);
+        add_piece(lesson, piece);
         return Ok(());
     }
     let Some(part) = lesson.parts.last_mut() else { return Ok(()) };
@@ -260,6 +265,12 @@ fn set_detail(
         ("solution", Task::Exercise(own)) => own.solution = script(lines)?,
         ("wrong", Task::Exercise(own)) => own.wrong = script(lines)?,
         ("mistake", Task::Exercise(_)) => part.mistakes.extend(mistakes(lines)?),
+        ("rule", _) => set_once(&mut part.rule, line, name, || Ok(paragraph(lines)))?,
+        ("command", _) => part.commands.extend(lines.iter().map(|it| it.1.to_owned())),
+        ("details", _) => {
+            lines.iter().try_for_each(|(line, text)| check_values(text, *line))?;
+            part.details.extend(lines.iter().map(|it| it.1.trim().to_owned()));
+        }
         ("input", _) => set_once(&mut part.input, line, name, || input::parse(line, lines))?,
         ("design", _) => {
             set_once(&mut part.design, line, name, || design_blocks::design(line, lines))?
@@ -270,7 +281,7 @@ fn set_detail(
         ("hint" | "solution" | "wrong" | "mistake" | "score", _) => {
             return Err(LessonError::new(line, "wrong-before-check").with("name", name));
         }
-        _ => return Err(LessonError::unknown(line, "wrong-block", name, FENCES)),
+        _ => return Err(LessonError::unknown(line, "wrong-block", name, BLOCK_NAMES)),
     }
     Ok(())
 }

@@ -1,7 +1,7 @@
 //! Checks on what servers sent to clients: errors, redirections, values and pub/sub messages.
 
 use super::evaluated::Evaluated;
-use super::seen::{Seen, number, place, text};
+use super::seen::{CheckContext, number, slot_arg, text};
 use crate::sim::history::{Attempt, Operation};
 use crate::words::Reply;
 use std::collections::BTreeMap;
@@ -31,7 +31,7 @@ fn reads_value(operation: &Operation, reply: &Reply, key: &str, value: &str) -> 
             .any(|(name, it)| name == key.as_bytes() && is_bulk(it, value))
 }
 
-impl<'a> Seen<'a> {
+impl<'a> CheckContext<'a> {
     /// Each command with its result, which for a command in a transaction is an element of the reply to `EXEC`.
     pub(super) fn results(&self) -> Vec<(&'a Operation, &'a Reply)> {
         let mut queued: BTreeMap<_, Vec<&'a Operation>> = BTreeMap::new();
@@ -60,7 +60,7 @@ impl<'a> Seen<'a> {
     }
 
     pub(super) fn redirected(&self, args: &[Evaluated]) -> Evaluated {
-        let (slot, address) = (place(args).number(), text(args, 1));
+        let (slot, address) = (slot_arg(args).number(), text(args, 1));
         let errors = ["MOVED", "ASK"].map(|code| format!("{code} {slot} {address}"));
         let replies = self.operations().flat_map(|it| &it.attempts).filter_map(Attempt::reply);
         Evaluated::Truth(

@@ -3,7 +3,7 @@
 //! Line wrapping, quote marks, percent-encoding, quoted-printable, base64 MIME parts and HTML are undone first.
 //! Invariant: whatever begins like a hand-in is returned, readable or not.
 
-use super::hand_in::{HAND_IN, LONGEST, Trouble};
+use super::hand_in::{HAND_IN, HandInError, MAX_TEXT_BYTES};
 use super::submission::Submission;
 use base64::prelude::{BASE64_STANDARD, Engine};
 
@@ -16,7 +16,7 @@ pub(crate) struct FoundLink {
     pub(crate) context: String,
     /// Its first characters.
     pub(crate) start: String,
-    pub(crate) submission: Result<Submission, Trouble>,
+    pub(crate) submission: Result<Submission, HandInError>,
 }
 
 const WORD: &str = "handin";
@@ -98,7 +98,7 @@ fn mark(text: &str, at: usize) -> Option<(usize, usize, &'static str)> {
 /// The version, its dot and the base64url characters at the start of `rest`.
 fn payload(mut rest: &str, escape: &str) -> String {
     let (mut payload, mut has_dot) = (String::new(), false);
-    while let Some(first) = rest.chars().next().filter(|_| payload.len() <= LONGEST) {
+    while let Some(first) = rest.chars().next().filter(|_| payload.len() <= MAX_TEXT_BYTES) {
         let hex = rest.strip_prefix(escape).and_then(|rest| rest.get(..2));
         let (c, length) = match hex.and_then(|hex| u8::from_str_radix(hex, 16).ok()) {
             Some(byte) => (char::from(byte), escape.len() + 2),
@@ -162,7 +162,7 @@ fn base64_parts(text: &str) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::{BASE64_STANDARD, Engine, Trouble, find_links};
+    use super::{BASE64_STANDARD, Engine, HandInError, find_links};
     use crate::teach::HandIn;
 
     const NAMES: [&str; 3] = ["Ada", "Grace Hopper", "Linus T."];
@@ -218,7 +218,7 @@ mod tests {
         let found = find_links(&chat);
         let places: Vec<_> = found.iter().map(|it| (it.line, it.context.as_str())).collect();
         assert_eq!(places, [(2, "[Ada]"), (4, "Grace")]);
-        assert_eq!(found[0].submission, Err(Trouble::Damaged));
+        assert_eq!(found[0].submission, Err(HandInError::Damaged));
         assert!(found[1].submission.is_ok());
     }
 }

@@ -4,7 +4,7 @@ use super::ask::Expression;
 use super::blocks::Lines;
 use super::error::LessonError;
 use super::tokens::split_at_arrow;
-use super::{Evaluated, ExpressionType, Seen};
+use super::{CheckContext, Evaluated, ExpressionType};
 
 /// Stands for the number in a unit.
 const NUMBER: &str = "{n}";
@@ -66,8 +66,8 @@ impl Score {
         }
     }
 
-    /// None if it is unknown or negative.
-    pub(crate) fn of(&self, seen: &Seen<'_>) -> Option<u64> {
+    /// The run's score, or `None` if it is unknown or negative.
+    pub(crate) fn of(&self, seen: &CheckContext<'_>) -> Option<u64> {
         let Evaluated::Number(score) = self.value.value(seen) else { return None };
         u64::try_from(score).ok().filter(|_| !self.value.is_unknown(seen))
     }

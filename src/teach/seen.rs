@@ -17,7 +17,7 @@ use crate::words::{Slot, SlotSet, Time};
 
 /// What there is to look at.
 #[derive(Clone, Copy)]
-pub struct Seen<'a> {
+pub struct CheckContext<'a> {
     /// The world at the cursor.
     pub world: &'a World,
     /// What became true since the part began.
@@ -32,6 +32,9 @@ pub struct Seen<'a> {
     pub name: &'a dyn Fn(ContainerIx) -> String,
 }
 
+#[doc(hidden)]
+pub use self::CheckContext as Seen;
+
 pub(super) fn number(count: usize) -> Evaluated {
     Evaluated::Number(count as i64)
 }
@@ -43,8 +46,8 @@ pub(super) fn text(args: &[Evaluated], nth: usize) -> &str {
     }
 }
 
-/// The slot with this number, or that of this key.
-pub(super) fn place(args: &[Evaluated]) -> Slot {
+/// The slot that the first argument names: by its number, or by a key.
+pub(super) fn slot_arg(args: &[Evaluated]) -> Slot {
     match args.first() {
         Some(Evaluated::Number(number)) => {
             Slot::all().nth(*number as usize).unwrap_or_else(|| Slot::of(b""))
@@ -57,10 +60,10 @@ fn keys_in_fullest_slot(node: &Node) -> usize {
     Slot::all().map(|slot| node.keyspace().count_in_slot(slot)).max().unwrap_or(0)
 }
 
-impl<'a> Seen<'a> {
+impl<'a> CheckContext<'a> {
     /// The same run, as it was at an earlier moment.
-    pub(super) fn at(&self, now: Time) -> Seen<'a> {
-        Seen { now, ..*self }
+    pub(super) fn at(&self, now: Time) -> CheckContext<'a> {
+        CheckContext { now, ..*self }
     }
     /// The moments since the beginning at which something can have become true, up to so many microseconds.
     pub(super) fn moments(&self, span: u64) -> impl Iterator<Item = Time> {
@@ -145,11 +148,11 @@ impl<'a> Seen<'a> {
     pub(super) fn serves(&self, args: &[Evaluated]) -> Evaluated {
         let service = self.service_at(self.now);
         Evaluated::Truth(
-            service.is_some_and(|own| own.of(place(args)).answer == SlotAnswer::Served),
+            service.is_some_and(|own| own.of(slot_arg(args)).answer == SlotAnswer::Served),
         )
     }
     pub(super) fn master_of(&self, args: &[Evaluated]) -> Evaluated {
-        self.named(self.service_at(self.now).and_then(|own| own.of(place(args)).owner))
+        self.named(self.service_at(self.now).and_then(|own| own.of(slot_arg(args)).owner))
     }
     pub(super) fn slots(&self, args: &[Evaluated]) -> Evaluated {
         let ix = self.find(text(args, 0));
@@ -157,13 +160,13 @@ impl<'a> Seen<'a> {
         Evaluated::Number(own.map(|span| i64::from(span.count())).sum())
     }
     pub(super) fn slot(args: &[Evaluated]) -> Evaluated {
-        Evaluated::Number(i64::from(place(args).number()))
+        Evaluated::Number(i64::from(slot_arg(args).number()))
     }
     pub(super) fn hashed_part(args: &[Evaluated]) -> Evaluated {
         Evaluated::Text(String::from_utf8_lossy(hash_tag(text(args, 0).as_bytes())).into_owned())
     }
     pub(super) fn keys_in_slot(&self, args: &[Evaluated]) -> Evaluated {
-        let slot = place(args);
+        let slot = slot_arg(args);
         let owner = self.service_at(self.now).and_then(|own| self.world.node(own.of(slot).owner?));
         number(owner.map_or(0, |node| node.keyspace().count_in_slot(slot)))
     }
@@ -215,7 +218,7 @@ impl<'a> Seen<'a> {
     }
     /// The value of a key on its master.
     fn stored(&self, args: &[Evaluated]) -> Option<&'a Stored> {
-        let node = self.world.node(self.service_at(self.now)?.of(place(args)).owner?)?;
+        let node = self.world.node(self.service_at(self.now)?.of(slot_arg(args)).owner?)?;
         Some(&node.keyspace().get(text(args, 0).as_bytes())?.value)
     }
     pub(super) fn elements(&self, args: &[Evaluated]) -> Evaluated {
@@ -262,7 +265,7 @@ impl<'a> Seen<'a> {
         number(self.world.nodes().map(|(_, node)| open(node)).max().unwrap_or(0))
     }
     pub(super) fn imported_atomically(&self, args: &[Evaluated]) -> Evaluated {
-        let slot = place(args);
+        let slot = slot_arg(args);
         let owner = self.service_at(self.now).and_then(|own| self.world.node(own.of(slot).owner?));
         Evaluated::Truth(owner.into_iter().flat_map(Node::slot_migrations).any(|job| {
             let is_done = matches!(job.state, JobState::Completed | JobState::Success);
@@ -342,7 +345,7 @@ impl<'a> Seen<'a> {
 
     /// From the beginning on, or from the first moment at which it was served.
     pub(crate) fn outage(&self, args: &[Evaluated]) -> Evaluated {
-        let slot = place(args);
+        let slot = slot_arg(args);
         let mut lasted = 0;
         for (nth, (at, service)) in self.services.iter().enumerate() {
             let next = self.services.get(nth + 1).map_or(self.now, |(next, _)| *next);

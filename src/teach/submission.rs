@@ -3,7 +3,7 @@
 
 use super::answer_log::AnswerLog;
 use super::assignment::max_exercises;
-use super::hand_in::{HAND_IN, HandIn, Trouble, unpack_json};
+use super::hand_in::{HAND_IN, HandIn, HandInError, unpack_json};
 use crate::timeline::link::pack_version;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -40,16 +40,16 @@ impl ExerciseAttempt {
         Submission::of_attempts("", vec![self.clone()]).to_text()
     }
     /// Reads the first hand-in link in a text, if it is for one exercise.
-    pub fn read(text: &str) -> Result<ExerciseAttempt, Trouble> {
+    pub fn read(text: &str) -> Result<ExerciseAttempt, HandInError> {
         let attempts = Submission::read(text)?.attempts();
-        <[_; 1]>::try_from(attempts).map(|[one]| one).map_err(|_| Trouble::OtherForm)
+        <[_; 1]>::try_from(attempts).map(|[one]| one).map_err(|_| HandInError::OtherForm)
     }
 }
 
 impl HandIn {
     /// Reads a link, or the letters alone. Words around them do no harm. [`ExerciseAttempt::read`] also keeps the
     /// recorded answers, which grading needs.
-    pub fn read(text: &str) -> Result<HandIn, Trouble> {
+    pub fn read(text: &str) -> Result<HandIn, HandInError> {
         ExerciseAttempt::read(text).map(|attempt| attempt.hand)
     }
 }
@@ -103,28 +103,29 @@ impl Submission {
         format!("{HAND_IN}{}", pack_version(version, &json))
     }
     /// Reads the first hand-in link of any version in a text.
-    pub fn read(text: &str) -> Result<Submission, Trouble> {
+    pub fn read(text: &str) -> Result<Submission, HandInError> {
         let (version, json) = unpack_json(text, HAND_IN, STATE_VERSION)?;
         let read = match version {
             SET_VERSION..=STATE_VERSION => serde_json::from_slice(&json),
             _ => serde_json::from_slice(&json).map(|one| Submission::new("", vec![one])),
         };
-        let Submission { assignment, hand_ins, logs } = read.map_err(|_| Trouble::Impossible)?;
+        let Submission { assignment, hand_ins, logs } =
+            read.map_err(|_| HandInError::Impossible)?;
         match hand_ins.len() {
-            _ if !logs.values().all(AnswerLog::is_valid) => Err(Trouble::Impossible),
-            0 => Err(Trouble::Impossible),
+            _ if !logs.values().all(AnswerLog::is_valid) => Err(HandInError::Impossible),
+            0 => Err(HandInError::Impossible),
             count if count <= max_exercises(POINTS_VERSION <= version) => {
                 let checked = hand_ins.into_iter().map(HandIn::checked);
                 Ok(Submission { assignment, hand_ins: checked.collect::<Result<_, _>>()?, logs })
             }
-            _ => Err(Trouble::TooMuch),
+            _ => Err(HandInError::TooMuch),
         }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{HandIn, Submission, Trouble};
+    use super::{HandIn, HandInError, Submission};
 
     #[test]
     fn both_versions_are_read_and_a_newer_one_says_so() {
@@ -139,6 +140,6 @@ mod tests {
             Submission::read(&hand("aa").to_text()),
             Ok(Submission::new("", vec![hand("aa")]))
         );
-        assert_eq!(Submission::read("handin=9.abc"), Err(Trouble::OtherForm));
+        assert_eq!(Submission::read("handin=9.abc"), Err(HandInError::OtherForm));
     }
 }

@@ -1,6 +1,6 @@
 //! The table of what checks can ask. `docs/reference/checks.md` is generated from it.
 
-mod actions;
+pub(crate) mod actions;
 mod keys;
 mod requests;
 mod servers;
@@ -8,8 +8,8 @@ mod servers;
 pub use super::ask::predicate::{ExpressionType, Predicate};
 
 pub(super) use super::ask::predicate::word;
-use super::ask::predicate::{naming, now, of_data, of_history, of_node, one_of};
-use super::seen::Seen;
+use super::ask::predicate::{naming, of_data, of_history, of_node, one_of, present_only};
+use super::seen::CheckContext;
 use super::topology::NameKind;
 use crate::what_if::Scope;
 
@@ -86,15 +86,15 @@ const ROWS: &[Predicate] = &[
         ),
     ),
     of_node(word("slots", &[Text], Number, "How many slots this server owns.", |s, a| s.slots(a))),
-    word("slot", &[Text], Number, "The slot of this key.", |_, a| Seen::slot(a)),
+    word("slot", &[Text], Number, "The slot of this key.", |_, a| CheckContext::slot(a)),
     of_data(word(
         "hashed_part",
         &[Text],
         Text,
         "The hash tag of this key, or else the whole key.",
-        |_, a| Seen::hashed_part(a),
+        |_, a| CheckContext::hashed_part(a),
     )),
-    now(word(
+    present_only(word(
         "keys_in_slot",
         &[Place],
         Number,
@@ -109,7 +109,7 @@ const ROWS: &[Predicate] = &[
         "How many slots have another owner than in the beginning.",
         |s, _| s.moved_slots(),
     ),
-    now(one_of(
+    present_only(one_of(
         &["master", "replica", "replaced", "gone"],
         of_node(word(
             "role",
@@ -119,7 +119,7 @@ const ROWS: &[Predicate] = &[
             |s, a| s.role(a),
         )),
     )),
-    now(naming(
+    present_only(naming(
         NameKind::Node,
         of_node(word(
             "follows",
@@ -129,7 +129,7 @@ const ROWS: &[Predicate] = &[
             |s, a| s.follows(a),
         )),
     )),
-    now(naming(
+    present_only(naming(
         NameKind::Node,
         of_node(word(
             "replica_of",
@@ -139,11 +139,11 @@ const ROWS: &[Predicate] = &[
             |s, a| s.replica_of(a),
         )),
     )),
-    now(naming(
+    present_only(naming(
         NameKind::Host,
         of_node(word("host", &[Text], Text, "The host of this server.", |s, a| s.host(a))),
     )),
-    now(naming(
+    present_only(naming(
         NameKind::Zone,
         of_node(word(
             "zone",
@@ -153,154 +153,168 @@ const ROWS: &[Predicate] = &[
             |s, a| s.zone(a),
         )),
     )),
-    now(of_node(word(
+    present_only(of_node(word(
         "replicas",
         &[Text],
         Number,
         "How many replicas copy this server now.",
         |s, a| s.replicas(a),
     ))),
-    now(word(
+    present_only(word(
         "masters_with_replica",
         &[],
         Number,
         "How many servers that own slots have a running replica, synced or not.",
         |s, _| s.masters_with_replica(),
     )),
-    now(word(
+    present_only(word(
         "masters_with_remote_replica",
         &[],
         Number,
         "How many servers that own slots have a synced replica on another host.",
         |s, _| s.masters_with_remote_replica(),
     )),
-    now(word(
+    present_only(word(
         "members",
         &[],
         Number,
         "How many servers the largest cluster has, as its members see it.",
         |s, _| s.members(),
     )),
-    now(of_node(word(
+    present_only(of_node(word(
         "known_by",
         &[Text],
         Number,
         "How many other running servers have this one in their node table.",
         |s, a| s.known_by(a),
     ))),
-    now(of_node(word(
+    present_only(of_node(word(
         "address",
         &[Text],
         Text,
         "The address that this server announces, as ip:port@bus-port.",
         |s, a| s.address(a),
     ))),
-    now(of_node(word("has", &[Text, Text], Truth, "Whether this server has this key.", |s, a| {
-        s.has(a)
-    }))),
-    now(of_node(word(
+    present_only(of_node(word(
+        "has",
+        &[Text, Text],
+        Truth,
+        "Whether this server has this key.",
+        |s, a| s.has(a),
+    ))),
+    present_only(of_node(word(
         "reply",
         &[Text, Text],
         Text,
         "What this server would reply to this command, on one line. It changes nothing.",
         |s, a| s.reply(a),
     ))),
-    now(of_data(word(
+    present_only(of_data(word(
         "value",
         &[Text],
         Text,
         "What the master of this key has under it; \"\" if nothing.",
         |s, a| s.value_of(a),
     ))),
-    now(of_node(word("keys", &[Text], Number, "How many keys this server has.", |s, a| s.keys(a)))),
-    now(word("keys_together", &[], Number, "The largest number of keys in one slot.", |s, _| {
-        s.keys_together()
-    })),
-    now(word(
+    present_only(of_node(word(
+        "keys",
+        &[Text],
+        Number,
+        "How many keys this server has.",
+        |s, a| s.keys(a),
+    ))),
+    present_only(word(
+        "keys_together",
+        &[],
+        Number,
+        "The largest number of keys in one slot.",
+        |s, _| s.keys_together(),
+    )),
+    present_only(word(
         "share_slot",
         &[Text, Text],
         Truth,
         "Whether a key with only the first text in its name shares a slot with a key that has the second.",
         |s, a| s.share_slot(a),
     )),
-    now(of_node(word(
+    present_only(of_node(word(
         "keys_together_on",
         &[Text],
         Number,
         "How many keys the fullest slot of this server has.",
         |s, a| s.keys_together_on(a),
     ))),
-    now(word(
+    present_only(word(
         "total_keys",
         &[],
         Number,
         "How many keys the running masters have together.",
         |s, _| s.total_keys(),
     )),
-    now(word(
+    present_only(word(
         "open_slots",
         &[],
         Number,
         "How many slots are on their way to another master.",
         |s, _| s.open_slots(),
     )),
-    now(word(
+    present_only(word(
         "imported_atomically",
         &[Place],
         Truth,
         "Whether the owner of this slot got it by an atomic slot migration.",
         |s, a| s.imported_atomically(a),
     )),
-    now(word(
+    present_only(word(
         "node_timeout",
         &[],
         Span,
         "cluster-node-timeout, as the first server has it.",
         |s, _| s.node_timeout(),
     )),
-    now(word(
+    present_only(word(
         "masters_together",
         &[],
         Number,
         "The largest number of masters on one host.",
         |s, _| s.masters_together(),
     )),
-    now(word(
+    present_only(word(
         "survives_any_node",
         &[],
         Truth,
         "Whether the What if report shows a recovery from the loss of each node.",
         |s, _| s.survives(Scope::Node),
     )),
-    now(word(
+    present_only(word(
         "survives_any_host",
         &[],
         Truth,
         "Whether the What if report shows a recovery from the loss of each host.",
         |s, _| s.survives(Scope::Host),
     )),
-    now(word(
+    present_only(word(
         "survives_any_zone",
         &[],
         Truth,
         "Whether the What if report shows a recovery from the loss of each zone; no if there are no zones.",
         |s, _| s.survives(Scope::Zone),
     )),
-    now(word(
+    present_only(word(
         "elements",
         &[Text],
         Number,
         "How many elements this list, set, hash or sorted set has; 0 for any other key.",
         |s, a| s.elements(a),
     )),
-    now(word(
+    present_only(word(
         "application_client",
         &[],
         Text,
         "The running application's library, such as \"lettuce:6.8\"; \"\" if none runs.",
         |s, _| s.application_client(),
     )),
-    now(naming(
+    present_only(naming(
         NameKind::Node,
         word(
             "mapped_master",
@@ -310,7 +324,7 @@ const ROWS: &[Predicate] = &[
             |s, a| s.mapped_master(a),
         ),
     )),
-    now(word(
+    present_only(word(
         "application_waiting",
         &[],
         Span,
@@ -436,14 +450,14 @@ const ROWS: &[Predicate] = &[
         "The last error that the client library gave the application; \"\" if none.",
         |s, _| s.application_error(),
     )),
-    now(of_history(word(
+    present_only(of_history(word(
         "duplicated_writes",
         &[],
         Number,
         "How many writes of the application were applied more than once.",
         |s, _| s.duplicated(),
     ))),
-    now(of_history(word(
+    present_only(of_history(word(
         "failed_but_applied_writes",
         &[],
         Number,

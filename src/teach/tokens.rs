@@ -22,8 +22,8 @@ pub(super) enum ExpressionToken {
 const MAX_TOKENS: usize = 200;
 const SIGNS: [&str; 14] =
     ["==", "!=", "<=", ">=", "<", ">", "(", ")", ",", "+", "-", "*", "/", "%"];
-/// What people bring along from other languages, and what that is here.
-const HABITS: [(char, &str); 5] =
+/// Operators from other languages, each with the equivalent to suggest.
+const FOREIGN_OPERATORS: [(char, &str); 5] =
     [('=', "=="), ('&', "and"), ('|', "or"), ('!', "not"), ('\'', "\"")];
 
 /// The words of a check in this line, or why they are none.
@@ -47,9 +47,10 @@ pub(super) fn tokens(text: &str, line: usize) -> Result<Vec<ExpressionToken>, Le
             let is_part = |c: char| c.is_alphanumeric() || c == '_' || c == '.';
             let end = rest.find(|c| !is_part(c)).unwrap_or(rest.len());
             if end == 0 {
-                let meant = HABITS.into_iter().find(|(sign, _)| *sign == first).map(|own| own.1);
+                let meant =
+                    FOREIGN_OPERATORS.into_iter().find(|(sign, _)| *sign == first).map(|own| own.1);
                 let error = LessonError::new(line, "wrong-sign").with("found", first.to_string());
-                return Err(error.meaning(meant));
+                return Err(error.with_suggestion(meant));
             }
             let (own, after) = rest.split_at(end);
             // `2.5 s` are two words, and one span.

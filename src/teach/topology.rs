@@ -1,7 +1,7 @@
 //! Checks on the layout of the cluster: which masters have replicas, who knows whom, and at which address.
 
 use super::evaluated::Evaluated;
-use super::seen::{Seen, number, text};
+use super::seen::{CheckContext, number, text};
 use crate::hosts::{Host, is_placed_by_network};
 use crate::node::Node;
 use crate::shapes::spec::ContainerIx;
@@ -26,7 +26,7 @@ impl NameKind {
     }
 }
 
-impl<'a> Seen<'a> {
+impl<'a> CheckContext<'a> {
     /// The names of all nodes, hosts and zones, running or not.
     pub(crate) fn names(&self) -> Vec<(NameKind, String)> {
         let mut names = Vec::new();

@@ -8,6 +8,7 @@ mod blocks;
 mod names;
 mod report;
 mod run;
+pub(crate) mod students;
 
 pub use report::{ExerciseFinding, ExerciseReport};
 pub use run::ExerciseRun;

@@ -83,7 +83,7 @@ impl ExerciseReport {
             *self.copies.entry(part).or_default() += count;
         }
         for finding in other.findings {
-            match self.findings.iter_mut().find(|it| it.is_like(&finding)) {
+            match self.findings.iter_mut().find(|it| it.is_duplicate_of(&finding)) {
                 Some(known) => known.students += finding.students,
                 None => self.findings.push(finding),
             }
@@ -100,7 +100,7 @@ impl ExerciseReport {
 
     /// Adds a finding to one student's report.
     pub(super) fn add(&mut self, finding: ExerciseFinding) {
-        if !self.findings.iter().any(|it| it.is_like(&finding)) {
+        if !self.findings.iter().any(|it| it.is_duplicate_of(&finding)) {
             self.findings.push(finding);
         }
     }
@@ -183,8 +183,9 @@ impl ExerciseFinding {
         )
     }
 
-    /// The details differ with each student's values.
-    fn is_like(&self, other: &ExerciseFinding) -> bool {
+    /// Whether both are the same kind of problem on the same line. Details are ignored, because they vary with each
+    /// student's values.
+    fn is_duplicate_of(&self, other: &ExerciseFinding) -> bool {
         self.line == other.line && discriminant(&self.problem) == discriminant(&other.problem)
     }
 }

@@ -3,9 +3,9 @@
 use super::report::{ExerciseFinding, Problem};
 use crate::api::sleep_us;
 use crate::app::Session;
-use crate::app::console::failure::{Failure, failures};
 use crate::app::labs::store::LabStore;
-use crate::app::lessons::{ClassMsg, Given, PartPhase};
+use crate::app::lessons::{ClassMsg, PartPhase, StudentAttempt};
+use crate::app::simulation::console::failure::{Failure, failures};
 use crate::protocol::internal::Message;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Page;
@@ -57,10 +57,10 @@ impl ExerciseRun {
         let lesson =
             template.for_student(student, "").map_err(|it| finding(Problem::File(it.into())))?;
         let mut session = Session::empty(Page::default(), LabStore::default());
-        (session.class.own, session.class.unseen) = (Some(template.clone()), true);
+        (session.class.custom_exercise, session.class.is_headless) = (Some(template.clone()), true);
         let hand =
             HandIn { name: student.into(), seed: template.seed_for(student), ..HandIn::default() };
-        session.attend_as(OWN, Some(Given { hand, ..Given::default() }), None);
+        session.start_lesson(OWN, Some(StudentAttempt { hand, ..StudentAttempt::default() }), None);
         if session.class.at.is_none() {
             return Err(finding(Problem::NoStart));
         }
@@ -79,7 +79,7 @@ impl ExerciseRun {
     /// Goes on to the start of a later part.
     pub fn go_to(&mut self, part: usize) {
         if self.part < part && part < self.lesson.parts.len() {
-            self.session.come_on(&self.lesson, part);
+            self.session.replay_to_part(&self.lesson, part);
             (self.part, self.score, self.failure) = (part, None, None);
             self.earlier_names.clear();
         }
@@ -124,10 +124,10 @@ impl ExerciseRun {
             &run.hosts(),
             self.lesson.parts[self.part].failures.as_ref()?,
         );
-        while !test.is_done() && test.first_cross().is_none() {
+        while !test.is_done() && test.first_failure().is_none() {
             test.advance(u32::MAX);
         }
-        self.failure = test.first_cross().map(|it| test.results()[it].0.label(Lang::En));
+        self.failure = test.first_failure().map(|it| test.results()[it].0.label(Lang::En));
         match candidate.filter(|_| test.passed()) {
             Some(solution) => self.session.lessons().accept(solution),
             None => self.session.lessons().reject(),
@@ -230,7 +230,7 @@ impl ExerciseRun {
 
     /// Runs the open prediction, and returns whether one of its choices came true.
     pub(super) fn predict(&mut self) -> bool {
-        self.session.foresee();
+        self.session.run_prediction();
         let phase = self.session.class.at.as_ref().map(|at| at.stage);
         matches!(phase, Some(PartPhase::Watch(seeing)) if seeing.happened.is_some())
     }

@@ -2,6 +2,7 @@
 
 use super::{Cluster, Error, gaps};
 use crate::hosts::{Host, network_owner};
+use crate::internal::fault::FaultKind;
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Restart};
 use crate::sim::{Action, Group, Rule, Verdict, World};
@@ -44,6 +45,18 @@ impl Fault {
             Fault::Crash => "crash",
             Fault::NewAddress { .. } => "new-address",
         }
+    }
+
+    /// The fault with this name or alias, if a report has cases for it.
+    pub(crate) fn named(word: &str) -> Option<Fault> {
+        Some(match FaultKind::named(word)? {
+            FaultKind::Kill | FaultKind::LoseHost => Fault::Lose,
+            FaultKind::CutOff => Fault::Isolate,
+            FaultKind::Freeze => Fault::Freeze,
+            FaultKind::Crash | FaultKind::Restart => Fault::Crash,
+            FaultKind::NewAddress => Fault::NewAddress { keeps_disk: true },
+            _ => return None,
+        })
     }
 
     /// Whether its nodes never come back.
@@ -108,6 +121,12 @@ impl Case {
         let disk =
             if self.fault == (Fault::NewAddress { keeps_disk: false }) { ":no-disk" } else { "" };
         format!("{}:{}:{}{disk}", self.fault.name(), self.scope.name(), self.target)
+    }
+
+    /// An id as [`Case::id`] gives it, from one that may begin with another word for its fault.
+    pub(super) fn own_id(id: &str) -> String {
+        let own = |(word, rest)| Some(format!("{}:{rest}", Fault::named(word)?.name()));
+        id.trim().split_once(':').and_then(own).unwrap_or_else(|| id.to_owned())
     }
 
     /// The loss of each host, zone, shared container and node.
@@ -271,7 +290,7 @@ impl Case {
                 (case.fault, case.scope, case.nodes.first())
                     == (Fault::Isolate, Scope::Node, first_master.as_ref())
             }
-            id => case.id() == id,
+            id => case.id() == Case::own_id(id),
         };
         let case = cases.iter().find(is_wanted).cloned().ok_or_else(|| {
             let mut known: Vec<String> = cases.iter().take(MAX_LISTED).map(Case::id).collect();

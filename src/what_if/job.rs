@@ -6,7 +6,7 @@ use super::fix::{self, Changed};
 use super::rehearsal::run::{Baseline, Moment, Undisturbed};
 use super::search::goal::Goal;
 use super::search::run::{self, Hit};
-use super::search::schedule::{FaultKind, Schedule};
+use super::search::schedule::{Schedule, SearchFault};
 use super::simulation::Simulation;
 use super::trial::{self, Outcome};
 use super::{Case, Cluster, Error, Script};
@@ -64,7 +64,7 @@ pub(super) enum Work {
     Fix(Vec<Cause>),
     /// Changes the number of replicas of each master.
     Replicas(usize),
-    Search(Goal, Vec<FaultKind>),
+    Search(Goal, Vec<SearchFault>),
     Shrink(Goal, Schedule),
     /// Runs a script undisturbed, or with a failure at each step.
     Rehearse {

@@ -33,7 +33,7 @@ pub(crate) fn differences(world: &World, lang: Lang) -> Vec<String> {
     let gaps = paste::gaps(spec);
     if !gaps.is_empty() {
         // Any other difference would follow from these.
-        return gaps.iter().map(|gap| gap.told(lang)).collect();
+        return gaps.iter().map(|gap| gap.message(lang)).collect();
     }
     let listed = listed_lines(spec);
     let running: BTreeSet<NodeId> = listed.iter().map(|(_, line)| line.id).gather();

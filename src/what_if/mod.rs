@@ -62,7 +62,7 @@ mod preconditions;
 mod procedure;
 pub(crate) mod rehearsal;
 pub(crate) mod remedy;
-mod report;
+pub(crate) mod report;
 mod search;
 pub(crate) mod secrets;
 mod service;
@@ -108,7 +108,7 @@ pub(crate) use fix::state::FixState;
 pub(crate) use report::OPTIONAL_FAULTS;
 pub(crate) use search::goal::Goal;
 pub(crate) use search::run::RUNS_PER_SEED;
-pub(crate) use search::schedule::FaultKind;
+pub(crate) use search::schedule::SearchFault;
 pub(crate) use secrets::{Secrets, replace_in_directives};
 pub(crate) use settings::client::{CLIENT, CLIENT_OPTION, option_setting};
 pub(crate) use settings::{

@@ -7,6 +7,7 @@ use super::fix::state::FixState;
 use super::job::{Analysis, Job, Output, Product, Work, run_time, total_time};
 use super::trial::Outcome;
 use super::{Case, Cluster, Error, Fault, Tally, Thresholds, trial};
+use crate::internal::fault::FAULTS;
 use crate::timeline::Recording;
 use std::ops::Range;
 use std::sync::Arc;
@@ -21,7 +22,13 @@ const MAX_SEED_TIME: Duration = Duration::from_secs(1);
 pub(crate) const OPTIONAL_FAULTS: [Fault; 3] =
     [Fault::Crash, Fault::Freeze, Fault::NewAddress { keeps_disk: true }];
 
-/// Which cases a report has.
+/// Every word that [`Report::with_faults`] accepts.
+pub fn fault_words() -> impl Iterator<Item = &'static str> {
+    let words = FAULTS.iter().flat_map(|it| std::iter::once(&it.name).chain(it.aliases));
+    words.copied().filter(|word| Fault::named(word).is_some())
+}
+
+/// The options that select a report's cases.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Selection {
     has_pairs: bool,
@@ -167,12 +174,17 @@ impl Report {
     /// If a name is unknown, or a node cannot get a new address.
     pub fn with_faults(mut self, names: &str) -> Result<Report, Error> {
         for name in names.split(',').map(str::trim).filter(|name| !name.is_empty()) {
-            let fault = OPTIONAL_FAULTS.into_iter().find(|fault| fault.name() == name);
-            self.selection.also.push(fault.ok_or_else(|| Error::UnknownChoice {
+            let fault = Fault::named(name).ok_or_else(|| Error::UnknownChoice {
                 name: "also".into(),
                 value: name.into(),
                 known: OPTIONAL_FAULTS.map(Fault::name).join(", "),
-            })?);
+            })?;
+            match fault {
+                // Every report has these cases.
+                Fault::Lose => {}
+                Fault::Isolate => self.selection.skips_isolation = false,
+                _ => self.selection.also.push(fault),
+            }
         }
         self.select()
     }
@@ -183,7 +195,7 @@ impl Report {
     /// # Errors
     /// If there is no such case.
     pub fn with_only(mut self, ids: &[String]) -> Result<Report, Error> {
-        self.selection.only = ids.to_vec();
+        self.selection.only = ids.iter().map(|id| Case::own_id(id)).collect();
         self.select()
     }
 

@@ -3,7 +3,7 @@
 import { createRequire } from 'node:module';
 import { readFileSync } from 'node:fs';
 import { check, laptop, phone, test } from './harness.mjs';
-import { button, controlTab, details, more, node, nodeIs, panel, pin, press, ready, speed, told, topic, traffic, view } from './learner.mjs';
+import { button, controlTab, details, findLesson, more, node, nodeIs, panel, pin, press, ready, speed, told, topic, traffic, view } from './learner.mjs';
 import { faults } from './look.mjs';
 
 test.use({ realTime: true });
@@ -157,16 +157,16 @@ test('a screen reader finds its way in lessons', async ({ open: opener }) => {
     found.push(...await wrong(page, state));
     found.push(...(await faults(page)).map((fault) => `${state}: ${fault}`));
   };
-  await page.locator('.top').getByRole('button', { name: 'Lessons' }).click();
-  await page.locator('.lesson-card').first().waitFor();
-  await look('the map');
-  await page.getByRole('button', { name: 'Practice' }).click();
+  await page.locator('.top').getByRole('button', { name: 'Learn', exact: true }).click();
+  await page.locator('.learn-link').first().waitFor();
+  await look('the Learn page');
+  await page.getByRole('button', { name: 'Practice', exact: true }).click();
   await look('a drill');
   await page.locator('.drill-choices button').first().click();
   await look('an answered drill');
   await page.keyboard.press('Escape');
-  await page.locator('.top').getByRole('button', { name: 'Lessons' }).click();
-  await page.locator('.chapters-all .lesson-card', { hasText: 'Two masters' }).click();
+  await page.locator('.top').getByRole('button', { name: 'Learn', exact: true }).click();
+  await findLesson(page, 'Two masters down at once');
   await page.getByRole('radio').first().waitFor();
   await look('a question');
   await page.getByRole('button', { name: 'Just watch' }).click();

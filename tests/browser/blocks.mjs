@@ -5,6 +5,7 @@ import { createRequire } from 'node:module';
 import { expect as baseExpect } from '@playwright/test';
 import { article, home } from './elsewhere.mjs';
 import { check, patience, phone, screenshot, test } from './harness.mjs';
+import { startServer } from './server.mjs';
 import { html, project, runBlock, serve } from './site.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
@@ -12,6 +13,8 @@ const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.mi
 const marked = (options, text) => `<pre># redis-cluster ${options}\n${text}</pre>`;
 const blockOf = (page, nth = 0) => page.locator('.slotlab-block').nth(nth);
 const script = `<script src="${home}blocks.js" async></script>`;
+
+const saveData = () => Object.defineProperty(navigator, 'connection', { value: { saveData: true } });
 
 /** The same two lines as sites print them; those that know no such language keep the first line. */
 const SITES = {
@@ -43,7 +46,6 @@ test('marked blocks stay and get buttons below them, and others are not touched'
   expect((await page.locator('main pre:visible').allInnerTexts()).map((it) => it.trimEnd())).toEqual(Array(length).fill('set score 42\nget score'));
   await expect(page.getByRole('button', { name: 'Copy' })).toBeVisible();
   expect(await page.locator('aside').innerHTML()).toBe(others);
-  check(page.frames().length === 1, 'something was loaded that nobody wanted');
 
   await page.locator('.theme-code-block').evaluate((it) => it.replaceWith(it.cloneNode(true)));
   await expect(page.locator('.slotlab-block')).toHaveCount(length);
@@ -95,7 +97,7 @@ test('a failed download names its addresses, and can be tried again', async ({ o
   const files = { 'index.html': html(script + marked('src=./docker-compose.yml', 'ping')) };
   const site = await serve(files);
   const prepare = (context) => context.route('**/embed.js', (route) => route.abort(), { times: 1 });
-  const page = await open({ path: `${site}article/`, prepare, expected: /ERR_FAILED/ });
+  const page = await open({ path: `${site}article/`, prepare, init: saveData, expected: /ERR_FAILED/ });
   await expect(runBlock(blockOf(page))).rejects.toThrow(`${home}embed.js`);
   await page.getByRole('button', { name: 'Try again' }).click();
   await expect(page.getByRole('alert')).toContainText(`${site}article/docker-compose.yml, ${site}docker-compose.yml`);
@@ -146,4 +148,37 @@ test('on a phone long output folds, and the cluster is in view with its text bel
   await output.getByRole('button').click();
   await expect(output).toContainText('1000', { useInnerText: true });
   expect((await page.locator('.results').boundingBox()).height).toBeLessThan(phone.height / 2);
+});
+
+/** An article whose block is far below its top, and the requests for the engine's program. */
+async function longArticle(open, init) {
+  const server = await startServer();
+  const body = `<p style="height: 3000px">Text</p>${marked('', 'ping')}<script src="${server.address}blocks.js"></script>`;
+  const page = await open({ path: await serve({ 'index.html': html(body) }), init });
+  await page.clock.install();
+  await blockOf(page).waitFor();
+  return { page, server, downloads: () => server.requests(/engine_bg/).length };
+}
+
+for (const [name, showInterest] of [
+  ['stays in view', (page) => blockOf(page).scrollIntoViewIfNeeded()],
+  ['gets the focus', (page) => page.locator('.run').evaluate((it) => it.focus({ preventScroll: true }))],
+]) {
+  test(`a block that ${name} downloads the simulator before Run, and only once @published`, async ({ open }) => {
+    const { page, server, downloads } = await longArticle(open);
+    await page.clock.runFor(10_000);
+    expect(page.frames()).toHaveLength(1);
+    await showInterest(page);
+    await expect.poll(downloads).toBe(1);
+    expect(await runBlock(blockOf(page))).toEqual(['PONG']);
+    expect(server.repeated().filter((path) => path.endsWith('.wasm'))).toEqual([]);
+  });
+}
+
+test('a browser that asks to save data downloads nothing before Run', async ({ open }) => {
+  const { page, server } = await longArticle(open, saveData);
+  await page.locator('.run').hover();
+  await page.clock.runFor(10_000);
+  expect(server.log.map(({ path }) => path)).toEqual(['blocks.js']);
+  expect(await runBlock(blockOf(page))).toEqual(['PONG']);
 });

@@ -3,7 +3,7 @@
 import { fastForward } from './clock.mjs';
 import { read, written } from './hand-in.mjs';
 import { check, phone, test } from './harness.mjs';
-import { button, teacherTab } from './learner.mjs';
+import { addExercise, button, lessonFile, teacherTab, tickExercise } from './learner.mjs';
 
 test.use({ realTime: true });
 
@@ -12,14 +12,14 @@ const minute = { timeout: 60_000 };
 test('what a student hands in is played again by the teacher', async ({ open }) => {
   const teacher = await open();
   await teacherTab(teacher, 'hand-out');
-  const choose = teacher.getByLabel('Choose an exercise');
-  await choose.locator('option', { hasText: 'Two masters down at once' }).waitFor({ state: 'attached', ...minute });
-  await choose.selectOption({ label: 'Two masters down at once' });
+  await tickExercise(teacher, 'Checkout');
   const link = await teacher.getByLabel('Link to hand out').inputValue();
-  check(link.endsWith('#exercise=two-masters'), link);
+  check(link.includes('#assignment='), link);
   await teacher.getByText('Show as QR code').click();
   check(await teacher.getByRole('img', { name: /QR code/ }).isVisible(), 'there is a code to scan');
 
+  // Links to single exercises were handed out by earlier releases.
+  await button(teacher, 'New assignment').click();
   const student = await open({ viewport: phone, path: '#exercise=two-masters', reducedMotion: 'reduce' });
   await student.getByLabel('Your name, as your teacher knows it').fill('Ada', minute);
   await student.keyboard.press('Enter');
@@ -72,12 +72,10 @@ test('what a student hands in is played again by the teacher', async ({ open }) 
 
 test('a class is led through a question by a remote control, and is told nothing before', async ({ open }) => {
   const page = await open();
-  await teacherTab(page, 'hand-out');
-  const choose = page.getByLabel('Choose an exercise');
-  await choose.locator('option', { hasText: 'Two masters down at once' }).waitFor({ state: 'attached', ...minute });
-  await choose.selectOption({ label: 'Two masters down at once' });
+  await addExercise(page, lessonFile('two-masters'));
   const small = (await page.locator('[data-node="7001"] .port').first().boundingBox()).width;
   await button(page, 'Present to the class').click();
+  await button(page, /^Next: Two at/).click();
   await page.getByLabel('Hands for “None of them”').fill('3', minute);
   const large = (await page.locator('[data-node="7001"] .port').first().boundingBox()).width;
   check(small * 1.2 < large, `names are drawn ${small} px wide, and ${large} on the wall`);
@@ -89,9 +87,7 @@ test('a class is led through a question by a remote control, and is told nothing
     await next();
   }
   await button(page, 'To the end').waitFor(minute);
-  await next();
-  await button(page, 'Show what happened').waitFor(minute);
-  check(await happened.count() === 0, 'it is told before it is shown');
+  check(await happened.count() === 0, 'it is told before it has happened');
   await next();
   await happened.waitFor(minute);
   const text = await happened.textContent();

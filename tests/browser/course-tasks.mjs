@@ -3,7 +3,7 @@
 import { expect as strictExpect } from '@playwright/test';
 import { fastForward } from './clock.mjs';
 import { patience } from './harness.mjs';
-import { button, node, nodeIs, writePinned } from './learner.mjs';
+import { button, controlTab, node, nodeIs, readPinned, writePinned } from './learner.mjs';
 import { outOfView } from './lesson-screen.mjs';
 
 const expect = strictExpect.configure({ timeout: patience });
@@ -43,45 +43,109 @@ async function fail(page, fault, target) {
 }
 
 const designItem = (page, name) => page.locator(`#design-${name}`);
+const CUT_REPLICATION = /^(Cut replication|복제 끊기)/;
+const KILL = /^(Kill|강제 종료)/;
+
+/** Waits until this many of the step's goals are reached. */
+function reach(page, goals) {
+  return fastForward(page, () => expect(page.locator('#checks .holds')).toHaveCount(goals, { timeout: 3 * patience }));
+}
+
+async function addMaster(page) {
+  await button(page, /^(Add a master|마스터 추가)/).click();
+}
+
+async function rebalance(page) {
+  await page.getByRole('button', { name: /^(Rebalance|리밸런)/ }).last().click();
+}
+
+async function chooseTraffic(page, item) {
+  await page.locator('.traffic-menu > :first-child').click();
+  await button(page.locator('.traffic-menu'), item).click();
+}
+
+async function moveSelectedKey(page) {
+  await page.locator('.pin-key.selected .pin-name > :first-child').click();
+  await button(page.locator('.pin-key.selected'), /^(Move|옮기기)…/).click();
+  await button(page, /^(Move|옮기기)$/).click();
+}
+
+/** Drags the boundary after a master to this share of the ring. */
+async function dragBoundary(page, master, share) {
+  const grip = await page.getByRole('slider', { name: new RegExp(`${master}\\D+${master + 1}`) }).boundingBox();
+  const ring = await page.locator('.stage-svg .band').first().boundingBox();
+  const [x, y] = [grip.x + grip.width / 2, grip.y + grip.height / 2];
+  const center = [ring.x + ring.width / 2, ring.y + ring.height / 2];
+  const [radius, angle] = [Math.hypot(x - center[0], y - center[1]), 2 * Math.PI * share];
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  await page.mouse.move(center[0] + radius * Math.sin(angle), center[1] - radius * Math.cos(angle), { steps: 8 });
+  await page.mouse.up();
+}
+
+async function payWhileCutOff(page) {
+  await fromMenu(page, '7001', /^(Cut off|격리)/);
+  await page.locator('#step-play').waitFor();
+  await writePinned(page, 'paid');
+  await reach(page, 1);
+  await page.locator('#step-play').click();
+}
 
 /** By the name of the step. */
 export const tasks = {
-  'course-servers.fill': (page) => submit(page, 'add', { keys: 'cart:1..200' }),
-  'course-servers.add-masters': (page) => submit(page, 'store', { masters: '4' }),
-  'course-hashing.each-master': async (page) => {
-    for (const name of ['a', 'b', 'c']) await submit(page, 'store', { name });
+  'shop-servers.fill': (page) => page.locator('#add-keys + button').click(),
+  'shop-servers.add-masters': async (page) => {
+    await addMaster(page);
+    await addMaster(page);
+    await rebalance(page);
+    await fastForward(page, () => expect(page.locator('.step-event')).toContainText(/Rebalanced|moved|옮겼|마쳤/, { timeout: 5 * patience }));
+    await controlTab(page, 'keys');
+    await page.locator('#add-keys + button').click();
   },
-  'course-hashing.tag': async (page) => {
+  'shop-hashing.each-master': async (page) => {
+    for (const product of ['pen', 'hat', 'book']) {
+      await page.locator('#add-keys').fill(`order:${product}`);
+      await page.locator('#add-keys').press('Enter');
+      await expect(page.locator('.pin-key.selected')).toContainText(product);
+      await writePinned(page, 'paid');
+      await expect(page.locator('.pin-key.selected ul')).toContainText('paid');
+    }
+  },
+  'shop-hashing.tag': async (page) => {
     await submit(page, 'write');
     await expect(page.locator('#input-result')).toContainText('CROSSSLOT');
-    await submit(page, 'write', { cart: '{ada}:cart', city: '{ada}:city' });
+    await submit(page, 'write', { receipt: '{order:pen}:receipt', address: '{order:pen}:address' });
   },
-  'challenge-checkout.solve': (page) => submit(page, 'rename', { carts: 'cart:{1..100}', orders: 'order:{1..100}' }),
-  'course-hashing.hot-key': async (page) => {
-    await submit(page, 'heat', { name: 'user:1' });
-    await submit(page, 'move', { target: '7001' });
+  'shop-hashing.checkout': (page) => submit(page, 'rename', { carts: 'cart:{1..100}', orders: 'order:{1..100}' }),
+  'shop-hashing.hot-key': async (page) => {
+    await chooseTraffic(page, /^(One hot key|핫 키 하나)/);
+    await moveSelectedKey(page);
   },
-  'course-slots.divide': (page) => submit(page, 'assign', { first: '8192', second: '4096', third: '4096' }),
-  'course-slots.grow': async (page) => {
-    await button(page, /^(Add a master|마스터 추가)/).click();
-    await page.getByRole('button', { name: /^(Rebalance|리밸런)/ }).last().click();
+  'shop-slots.divide': async (page) => {
+    await dragBoundary(page, 7002, 0.75);
+    await fastForward(page, () => expect(page.locator('.step-event')).toContainText(/moved|옮겼/i, { timeout: 5 * patience }));
+    await dragBoundary(page, 7001, 0.5);
   },
-  'challenge-one-too-many.solve': (page) => fromMenu(page, 'node-2', /Drain and remove|슬롯을 옮기고 제거/),
-  'course-redirects.stale-map': async (page) => {
-    await submit(page, 'move', { slot: '10778', target: '7003' });
-    await submit(page, 'write');
+  'shop-slots.grow': async (page) => {
+    await addMaster(page);
+    await rebalance(page);
   },
-  'course-migration.key-by-key': async (page) => {
-    await submit(page, 'move');
-    await submit(page, 'read');
-    await submit(page, 'move', { name: '{user:1}:cart' });
-    await submit(page, 'finish');
-    await submit(page, 'read');
+  'shop-slots.one-too-many': (page) => fromMenu(page, '7004', /Drain and remove|슬롯을 옮기고 제거/),
+  'shop-redirects.stale-map': async (page) => {
+    await moveSelectedKey(page);
+    await expect(page.locator('.pin-key.selected ul')).toContainText('7003');
+    await readPinned(page);
+    await expect(page.locator('.pin-reply')).toContainText('MOVED');
   },
-  'course-replicas.pair': async (page) => {
-    for (const host of [1, 2, 3]) await submit(page, 'pair', { replica: `host-${host}b`, master: `host-${host % 3 + 1}a` });
+  'shop-redirects.key-by-key': async (page) => {
+    const moves = page.locator('.before .do button');
+    await moves.nth(0).click();
+    await readPinned(page);
+    await expect(page.locator('.pin-reply')).toContainText('ASK');
+    await moves.nth(1).click();
+    await moves.nth(2).click();
   },
-  'challenge-bad-neighbours.solve': async (page) => {
+  'shop-placement.bad-neighbours': async (page) => {
     for (const [replica, master] of [[7006, 7001], [7004, 7003]]) {
       await designItem(page, replica).click();
       await designItem(page, master).click();
@@ -89,47 +153,57 @@ export const tasks = {
     }
     await designItem(page, 'test').click();
   },
-  'challenge-old-news.solve': async (page) => {
-    await fail(page, 'Cut replication|복제 끊기', '7004');
-    await submit(page, 'write');
-    await submit(page, 'read', { reader: { index: 2 } });
+  'shop-replicas.old-news': async (page) => {
+    await fromMenu(page, '7004', CUT_REPLICATION);
+    await writePinned(page, 'paid');
+    await readPinned(page, '7004');
   },
-  'course-spare.migrate': async (page) => {
+  'shop-replicas.migrate': async (page) => {
     await fromMenu(page, '7001', /^(Add a replica|레플리카 추가)/);
-    // If a node dies while the new one joins, add-node never ends.
-    await fastForward(page, () => nodeIs(page, '7007', 'replica'));
-    await fromMenu(page, '7005', /^(Kill|강제 종료)/);
+    await fromMenu(page, '7005', KILL);
   },
-  'course-failover.timeout': async (page) => {
+  'shop-failover.timeout': async (page) => {
+    await fromMenu(page, '7002', KILL);
+    await reach(page, 1);
     await submit(page, 'kill', { seconds: '3' });
-    // The button goes once the task is solved, so finding and pressing it are one step.
-    await expect.poll(() => page.evaluate(() => {
-      document.querySelector('.is-working .step-event .main-action')?.click();
-      return Boolean(document.querySelector('.is-solved'));
-    })).toBe(true);
   },
-  'course-failover.rank': (page) => submit(page, 'kill', { replica: '7005', writes: '3' }),
-  'challenge-no-majority.solve': async (page) => {
+  'shop-failover.rank': async (page) => {
+    await fromMenu(page, '7005', CUT_REPLICATION);
+    await writePinned(page, 'paid');
+    await reach(page, 1);
+    await fromMenu(page, '7002', KILL);
+    await page.locator('#step-play').click();
+  },
+  'shop-failover.no-majority': async (page) => {
     for (const name of ['7004', '7005']) await fromMenu(page, name, /Promote…|승격…/, /Without a vote|투표 없이 승격/);
   },
-  'challenge-broken-promise.solve': async (page) => {
-    await fromMenu(page, '7001', /^(Cut off|격리)/);
-    await writePinned(page, 'paid');
-    // The write is lost once 7004 has taken over.
-    await fastForward(page, () => page.locator('#checks .holds').first().waitFor({ state: 'attached' }));
+  'shop-writes.broken-promise': async (page) => {
+    await payWhileCutOff(page);
+    await fastForward(page, () => nodeIs(page, '7004', 'master'));
     await button(page, /Restore all|모두 복구/).click();
+    await fastForward(page, () => nodeIs(page, '7001', 'replica'));
+    await readPinned(page);
   },
-  'course-writes.remedies': (page) => submit(page, 'cut', { copies: '1', connected: '1' }),
-  'challenge-bad-day.solve': async (page) => {
-    for (const [nth, host] of [0, 1, 2, 1, 2, 0, 2].entries()) {
+  'shop-writes.remedies': async (page) => {
+    await chooseTraffic(page, /\(WAIT\)/);
+    await payWhileCutOff(page);
+  },
+  'shop-writes.defaults': async (page) => {
+    await fail(page, 'Kill|강제 종료', '7002');
+    await reach(page, 1);
+    await controlTab(page, 'keys');
+    await chooseTraffic(page, /Topology refresh|토폴로지 갱신/);
+  },
+  'shop-design.bad-day': async (page) => {
+    for (const [nth, host] of [0, 1, 2, 1, 2, 0].entries()) {
       await designItem(page, nth < 3 ? 'master' : 'replica').click();
       await page.locator(`[data-host="${host}"] .design-drop`).click();
       await designItem(page, 7001 + nth).waitFor();
     }
     await designItem(page, 'test').click();
   },
-  'challenge-bad-day.break': async (page) => {
-    // This leaves one master, however far the first failover has got.
-    for (const name of ['7003', '7001']) await fail(page, 'Power off the host|호스트 전원.*', name);
+  'shop-design.break': async (page) => {
+    for (const name of ['7003', '7001']) await fail(page, 'Kill|강제 종료', name);
+    await page.locator('#step-play').click();
   },
 };

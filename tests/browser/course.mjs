@@ -1,4 +1,4 @@
-// The course from the first screen to its end, its addresses, and its outline.
+// The course from the first screen to its end, its addresses, and the Learn page.
 
 import { readFileSync } from 'node:fs';
 import { expect as strictExpect } from '@playwright/test';
@@ -85,7 +85,7 @@ const learners = [
 for (const { name, resume, end, ...device } of learners) {
   test(`the course is finished on ${name}, with a reload in each chapter and a closed tab`, async ({ open }) => {
     test.slow();
-    const complaints = [];
+    const [complaints, forms] = [[], new Set()];
     let page = await open({ ...firstVisit, ...device });
     await page.locator('.course-offer').click();
     for (const step of steps) {
@@ -100,24 +100,28 @@ for (const { name, resume, end, ...device } of learners) {
       }
       await finishStep(page, step, async (phase) => {
         const at = `${step} ${phase}`;
+        if (await page.locator('#lesson-input').count()) forms.add(step);
         expect.soft(await outOfView(page), `${at}: cut off`).toEqual([]);
         if (!tasks[names.get(step)]) expect.soft((await controls(page)).length, at).toBeLessThanOrEqual(MAX_CONTROLS);
         if (phase !== 'selected') await screenshot(page, `course-${device.locale}-${step}-${phase}`);
       });
     }
-    await expect(page.locator('#challenges-title')).toContainText(end);
-    await expect(page.locator('.review-row').first()).toBeAttached();
-    await expect(page.locator('.challenge-card')).toHaveCount(12);
+    await expect(page.locator('.course-ending h3')).toContainText(end);
+    await expect(page.locator('.learn-chapter > .learn-list > .is-done')).toHaveCount(steps.length);
+    await expect(page.locator('.learn-list small').first(), 'a wrong prediction is marked').toBeAttached();
+    expect(forms.size, [...forms].join()).toBeLessThanOrEqual(3);
+    const summary = (await page.pdf({ format: 'A4' })).toString('latin1');
+    expect(summary.match(/\/Type \/Page\b/g), 'the printed pages').toHaveLength(1);
     await screenshot(page, `course-${device.locale}-end`);
     await page.locator('.course-ending .btn.pri').click();
-    await page.locator('.playground [data-node="7007"]').waitFor();
+    await page.locator('.playground [data-node="7006"]').waitFor();
     expect(complaints).toEqual([]);
   });
 
-  test(`the outline opens any chapter on ${name}, and Back, Forward and a reload find the step`, async ({ open }) => {
+  test(`the Learn page opens any chapter on ${name}, and Back, Forward and a reload find the step`, async ({ open }) => {
     const page = await open({ ...firstVisit, ...device, path: '?course' });
-    await expect(page.locator('.course-outline > .pri')).toBeInViewport({ ratio: 1 });
-    await page.locator('.course-chapter').nth(3).click();
+    await expect(page.locator('.learn-top > .pri')).toBeInViewport({ ratio: 1 });
+    await page.locator('.learn-chapter').nth(3).locator('.learn-link').first().click();
     await expectStep(page, '4.1');
     await finishStep(page, '4.1', async () => {});
     await expectStep(page, '4.2');
@@ -126,11 +130,11 @@ for (const { name, resume, end, ...device } of learners) {
       await expectStep(page, step);
     }
     await page.goBack();
-    await expect(page.locator('.course-outline > .pri')).toHaveText(resume);
-    await screenshot(page, `course-${device.locale}-outline`);
+    await expect(page.locator('.learn-chapter.is-current .learn-number')).toHaveText('4');
+    await screenshot(page, `course-${device.locale}-learn`);
     await page.keyboard.type('beginner');
-    await expect(page.locator('.map-search .lesson-card')).toBeInViewport({ ratio: 1 });
-    await page.locator('.map-search .lesson-card').click();
+    await expect(page.locator('.learn-found .learn-link')).toBeInViewport({ ratio: 1 });
+    await page.locator('.learn-found .learn-link').click();
     // Back has restored 4.1 with its answer, so the course continues after it.
     await expectStep(page, '4.2');
     await page.locator('.previous').click();
@@ -138,15 +142,15 @@ for (const { name, resume, end, ...device } of learners) {
     await page.locator('.previous').click();
     await expectStep(page, steps[steps.indexOf('4.1') - 1]);
     await page.locator('.lesson-name').click();
-    await page.locator('.course-related').nth(3).click();
-    await page.locator('.course-outline .lesson-card').first().click();
-    await expect(page).toHaveURL(/\?lesson=moved&step=1$/);
+    await page.locator('.learn-chapter').nth(3).locator('.learn-more').click();
+    await page.locator('.learn-related .learn-list .learn-link').first().click();
+    await expect(page).toHaveURL(/\?lesson=atomic-migration&step=1$/);
   });
 }
 
 test('a teacher assigns the course with one button, and a student goes through its steps', async ({ open }) => {
   const teacher = await open({ path: '?course' });
-  await teacher.locator('.course-outline').waitFor();
+  await teacher.locator('.learn-related').first().waitFor();
   await teacher.getByRole('dialog').getByRole('button', { name: 'For teachers' }).click();
   await teacher.getByRole('tab', { name: 'Hand out' }).click();
   await teacher.getByRole('button', { name: 'Assign the whole course' }).click();
@@ -155,7 +159,8 @@ test('a teacher assigns the course with one button, and a student goes through i
   const student = await open({ ...firstVisit, viewport: laptop, path: link });
   await student.locator('.offer input').fill('Ada');
   await student.locator('.offer input').press('Enter');
-  await student.locator('.offer li', { hasText: '4.2 ' }).getByRole('button').click();
+  await student.locator('.offer li', { hasText: '4.1 ' }).getByRole('button').click();
+  await student.getByRole('button', { name: 'Skip for now' }).click();
   await expect(student.locator('.brand')).toContainText(/Redirects.*Ada.*2\/3/);
   await student.locator('.previous').click();
   await expect(student.locator('.brand')).toContainText(/Redirects.*Ada.*1\/3/);

@@ -21,7 +21,7 @@ test('the fields of a phone have 16 px text, so that iOS does not zoom in', asyn
 });
 
 test("a light diagram's labels stay legible when dark forced colours are turned on", async ({ open }) => {
-  const page = await open({ viewport: laptop, colorScheme: 'light', path: '?course=course-hashing.each-master' });
+  const page = await open({ viewport: laptop, colorScheme: 'light', path: '?lesson=course-hashing&step=1' });
   const label = page.locator('.diagram .halo').first();
   await label.waitFor();
   await page.emulateMedia({ colorScheme: 'dark', forcedColors: 'active' });

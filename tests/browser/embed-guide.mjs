@@ -43,9 +43,12 @@ test('the script tags and the API example run, and docs/reference/faults.md has 
   const names = help.filter((line) => !line.startsWith(' ')).map((line) => line.split(' ')[0]);
   const notFaults = ['nodes', 'info', 'truth', 'service', 'packets', 'begin', 'application'];
   const table = readFileSync(join(root, 'docs/reference/faults.md'), 'utf8').replaceAll('\\|', '/');
-  const examples = table.match(/(?<=^\| `)[^`]+/gm);
+  const examples = table.match(/(?<=^\| `).+?(?=` \|)/gm).flatMap((cell) => cell.split('`, `'));
   expect(examples.map((it) => it.split(' ')[0]).sort()).toEqual(names.filter((name) => !notFaults.includes(name)).sort());
-  const lines = examples.map((it) => it.replace(/NODE(\.\.\.)?/, '7002').replace('A / B', '7002 | rest'));
+  const on = (node) => (it) => it.replace(/NODE(\.\.\.)?/, node).replace('A / B', '7002 | rest');
+  // These need a running replica, so they come before the faults that stop nodes.
+  const isOfReplica = (it) => it.includes('replication');
+  const lines = [...examples.filter(isOfReplica).map(on('7005')), ...examples.filter((it) => !isOfReplica(it)).map(on('7002'))];
   await page.evaluate(async (faults) => {
     const lab = globalThis.slotlab.embed(document.getElementById('lab'));
     for (const fault of faults) await lab.act(fault);

@@ -57,8 +57,8 @@ test('an engine that waits for each file has the same answers and memory, bit fo
   const page = await open({ realTime: true, init: keepRequests, returning: false });
   await page.locator('#cli').pressSequentially('set score 42\nget score\nget user:1\n');
   await page.locator('.answer').getByText('(nil)').waitFor();
-  await button(page, 'Lessons').click();
-  await page.locator('.course-outline').waitFor();
+  await button(page, 'Learn').click();
+  await page.locator('.learn-related').first().waitFor();
   await page.keyboard.press('Escape');
   await say(page, 'hincrby cart apples 21', '(integer) 21');
   await press(page, '7001', 'k');
@@ -72,6 +72,19 @@ test('an engine that waits for each file has the same answers and memory, bit fo
   expect(late.waits.some(({ hasCheckpoint }) => hasCheckpoint)).toBe(true);
   expect(late.answers.equals(whole.answers), 'the answers').toBe(true);
   expect(late.memory.equals(whole.memory), 'the memory').toBe(true);
+});
+
+test('remedies wait for the last part while the controls go on, also in an embed @published', async ({ open }) => {
+  const server = await startServer();
+  const release = server.fault(/engine_rest/, 'hold');
+  const page = await open({ path: `${server.address}?embed&keys=user:1..30` });
+  for (const name of ['7001', '7002']) await press(page, name, 'k');
+  await expect(page.locator('#card')).toContainText('once the rest of the simulator has loaded');
+  await expect(page.locator('#download')).toBeVisible();
+  await press(page, '7006', 'k');
+  await nodeIs(page, '7006', 'off');
+  release();
+  await expect(button(page, 'Apply')).toBeEnabled();
 });
 
 test('the tour needs no later file, and a tab that is closed while the engine waits keeps its work @published', async ({ open }) => {

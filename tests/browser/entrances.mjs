@@ -3,7 +3,8 @@
 import { tasks } from './course-tasks.mjs';
 import { becomes, check } from './harness.mjs';
 import { told } from './learner.mjs';
-import { firstStepsInArticle, html, serve } from './site.mjs';
+import { firstStepsInArticle, html, readmeArticle, runReadmeBlock, serve } from './site.mjs';
+import { pressEveryControl } from './tab-controls.mjs';
 
 /**
  * @typedef {import('@playwright/test').Page} Page
@@ -65,13 +66,11 @@ async function takeTour(page) {
 
 /** @param {Page} page */
 async function solveChapter(page) {
-  await tasks['course-servers.fill'](page);
+  await tasks['shop-servers.fill'](page);
   await page.locator('.is-solved').waitFor();
-  while (!await page.locator('#submit-store').count()) {
-    if (await page.locator('#why .choices').count()) await page.locator('.choices label').first().click();
-    await page.locator('#lesson-main').click();
-  }
-  await tasks['course-servers.add-masters'](page);
+  await page.locator('#lesson-main').click();
+  await page.locator('.is-working').waitFor();
+  await tasks['shop-servers.add-masters'](page);
   await page.locator('.is-solved').waitFor();
 }
 
@@ -89,17 +88,35 @@ function embed(lang) {
   };
 }
 
+/** @param {Page} page */
+async function addFirstKeys(page) {
+  await page.evaluate(() => document.querySelector('#first .main-action').click());
+  await painted(page, '#first .key-dots');
+}
+
+/** @param {Page} page */
+async function useControls(page) {
+  const paths = await pressEveryControl(page, 4);
+  for (const place of ['keys', 'nodes', 'failures', 'master', 'replica', 'pin']) {
+    check(paths.some((path) => path.startsWith(`${place} > `)), `no control of ${place} was found`);
+  }
+}
+
 /** First visits, each with the entrances that it passes in order. @param {string} lang @returns {Visit[]} */
 export function visits(lang) {
   const rest = `engine_rest|/ledger\\.|/${lang === 'ko' ? 'en' : 'ko'}[.-]`;
   const tour = { name: 'tour', later: RegExp(`${rest}|engine_course|-later\\.|/lessons/`), reach: (page) => running(page), use: takeTour };
-  const chapter = { name: 'chapter 1', later: RegExp(rest), reach: (page) => running(page, '#submit-add'), use: solveChapter };
+  const chapter = { name: 'chapter 1', later: RegExp(rest), reach: (page) => running(page, '.has-step #add-keys'), use: solveChapter };
   const all = { name: 'whole page, cached', later: NOTHING, reach: cached, needsEngine: true };
   return [
     visitOf('', '.main-action', { name: 'typing a key', later: PROGRAMS, reach: typeKey }, { ...tour, needsEngine: true }),
-    visitOf('?course', '.course-outline'),
-    visitOf('?challenges', '.challenge-card'),
-    visitOf('?course=course-servers.fill', '.has-step', { ...chapter, needsEngine: true }, all),
+    visitOf('?course', '.learn-top > .pri'),
+    visitOf('?challenges', '.learn-link'),
+    visitOf('?course=shop-servers.fill', '.has-step', { ...chapter, needsEngine: true }, all),
     embed(lang),
+    { url: ({ address }) => address, entrances: [{ name: 'first keys on the ring', later: PROGRAMS, reach: (page) => painted(page, '#first .main-action').then(() => addFirstKeys(page)) }] },
+    { url: ({ address }) => address, entrances: [{ ...tour, name: 'controls of the three tabs', use: useControls, needsEngine: true }] },
+    { url: ({ address }) => `${address}?embed`, entrances: [{ ...tour, name: 'those controls in an embed', use: useControls, needsEngine: true }] },
+    { url: ({ address }) => readmeArticle(lang, address), entrances: [{ ...tour, name: "the README's block", reach: runReadmeBlock, use: undefined, needsEngine: true }] },
   ];
 }

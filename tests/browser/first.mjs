@@ -14,7 +14,7 @@ test.beforeAll(async () => {
 });
 
 const PROGRAMS = /_bg\..*wasm$/;
-const FIRST_STEP = '?course=course-servers.fill';
+const FIRST_STEP = '?course=shop-servers.fill';
 
 /** A page whose modules and programs come when `arrive` is called. */
 async function waiting(open, { held = /\.wasm$|\/early\./, ...options } = {}) {
@@ -49,6 +49,60 @@ for (const [viewport, locale] of [[desktop, 'en-US'], [phone, 'ko-KR']]) {
   });
 }
 
+/** The ring's counts, and every number in the outlines of its keys. */
+const keysOnRing = (page, root) => page.locator(`${root} .stage-svg`).evaluate((ring) => ({
+  counts: [...ring.querySelectorAll('.labels text.b:not(.spike-count, .sec)')].filter((it) => /\d/.test(it.textContent))
+    .map((it) => it.textContent).sort(),
+  outlines: ['a', 'b', 'c'].flatMap((hue) => (ring.querySelector(`.key-dots.sh-${hue}`)?.getAttribute('d') ?? '').split('M').slice(1))
+    .map((outline) => outline.match(/[\d.]+/g).map(Number))
+    // A bar may be drawn from either side.
+    .map((numbers) => (numbers.length === 8 ? [0, 1].map((axis) => (numbers[axis] + numbers[4 + axis]) / 2) : numbers.slice(0, 3))),
+}));
+
+for (const [viewport, locale, patterns] of [
+  [phone, 'ko-KR', []],
+  [desktop, 'en-US', ['cart:{1..50} {shop}:1..40', 'a:9..1', 'cart:{40..90}']],
+  [phone, 'en-US', ['item:1..5000', 'more:1..2000']],
+]) {
+  test(`before the engine, adding ${patterns.join(' and ') || 'the first keys'} draws what the engine will`, async ({ open }) => {
+    const [page, arrive] = await waiting(open, { viewport, locale, held: PROGRAMS });
+    if (!patterns.length) await page.locator('#first .main-action').click();
+    for (const pattern of patterns) {
+      await page.locator('#add-keys-first').fill(pattern);
+      await page.locator('#add-keys-first + button').click();
+    }
+    await page.locator('#first .key-dots').first().waitFor({ state: 'attached' });
+    const early = await keysOnRing(page, '#first');
+    const covered = await page.locator('.coming').evaluate((note) => {
+      const own = note.getBoundingClientRect();
+      const overlaps = ({ left, right, top, bottom }) => left < own.right && own.left < right && top < own.bottom && own.top < bottom;
+      return [...document.querySelectorAll('#first :is(button, textarea, .card-text, .stage)')].filter((it) => overlaps(it.getBoundingClientRect())).length;
+    });
+    expect(covered).toBe(0);
+    await screenshot(page, `first-keys-${locale}-${viewport.width}`);
+    await arrive();
+    await expect.poll(async () => (await keysOnRing(page, '#app')).counts, { timeout: patience }).toEqual(early.counts);
+    const { outlines } = await keysOnRing(page, '#app');
+    expect(outlines).toHaveLength(early.outlines.length);
+    expect(outlines.filter((numbers, nth) => numbers.some((it, at) => 0.5 < Math.abs(it - early.outlines[nth][at])))).toEqual([]);
+    await page.locator('#first-keys').waitFor({ state: 'detached' });
+  });
+}
+
+test('?lang chooses the language of any address, and a later choice outlasts a reload', async ({ open }) => {
+  const [page, arrive] = await waiting(open, { path: '?course&lang=ko', locale: 'en-US' });
+  await expect(page.locator('#first .learn .lang')).toHaveText('English');
+  await arrive();
+  await page.locator('.learn-top > .pri').click();
+  await page.locator('#app .has-step').waitFor();
+  await page.reload();
+  await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
+  expect(await page.evaluate(() => localStorage.getItem('slotlab.lang'))).toBeNull();
+  await page.locator('#app .top .lang').click();
+  await page.reload();
+  await expect(page.locator('#app .top .lang')).toHaveText('한국어');
+});
+
 /** The text, the focus and the places of the controls, on the first screen or in the running page. */
 const appearance = (page) => page.evaluate(() => {
   const root = document.querySelector('#first') ?? document.querySelector('#app');
@@ -66,12 +120,12 @@ for (const [path, viewport, locale, presses] of [
   ['?challenges', phone, 'en-US', []],
   [FIRST_STEP, phone, 'ko-KR', []],
   ['?course', desktop, 'en-US', ['Start the course']],
-  ['', desktop, 'en-US', ['Lessons', 'Close', 'Lessons', 'Challenges', 'Playground', 'Lessons', 'Challenges', 'Close', 'Lessons', 'Challenges', 'Lessons']],
+  ['', desktop, 'en-US', ['Learn$', 'Close', 'Learn$', 'All challenges', 'Back to the playground', 'Learn$', 'All challenges', 'Close', 'Learn$', 'All challenges', 'All chapters']],
 ]) {
   test(`/${path} shows at once what the program will, after ${presses.length} presses, in ${locale}`, async ({ open }) => {
     const [page, arrive] = await waiting(open, { path, viewport, locale });
     for (const name of presses) await page.getByRole('button', { name: new RegExp(`^${name}`) }).last().click();
-    await page.locator('#first :is(.map, .challenges-body, .lesson-text)').evaluate((list) => list.scrollTo(0, 40));
+    await page.locator('#first :is(.learn-body, .lesson-text)').evaluate((list) => list.scrollTo(0, 40));
     const before = await appearance(page);
     await screenshot(page, `first-${path.slice(1)}-${locale}`);
     await arrive();
@@ -84,7 +138,7 @@ const INVALID = ['', 'user:1..', '"open', 'a:1..250001'];
 
 for (const [path, locale, id, valid, invalid] of [
   ['', 'ko-KR', 'add-keys', [...NAMES, 'two words\nb:1..9\n', '1) "a"\n2) "b"\n(0.52s)'], INVALID],
-  [FIRST_STEP, 'en-US', 'input-keys', NAMES, [...INVALID, 'a:1..10001', 'ab '.repeat(400)]],
+  [FIRST_STEP, 'en-US', 'add-keys', NAMES, INVALID],
 ]) {
   test(`keys typed on /${path} get the engine's preview before it has loaded`, async ({ open }) => {
     const [page, arrive] = await waiting(open, { path, locale, held: PROGRAMS });
@@ -115,7 +169,7 @@ for (const [path, locale, id, valid, invalid] of [
 test('input in the first step outlasts a reload, and a composition outlasts the start', async ({ open }) => {
   const [page, arrive] = await waiting(open, { held: PROGRAMS });
   await page.locator('.course-offer').click();
-  const field = page.locator('#input-keys-first');
+  const field = page.locator('#add-keys-first');
   for (const text of ['a:1..20', 'b:1..5']) {
     await field.fill(text);
     await field.press('Enter');
@@ -127,26 +181,26 @@ test('input in the first step outlasts a reload, and a composition outlasts the 
   const compose = (text) => ime.send('Input.imeSetComposition', { text, selectionStart: 1, selectionEnd: 1 });
   await compose('하');
   const arrived = arrive();
-  await page.locator('#app:not([data-awaits]) #input-keys').waitFor({ state: 'attached' });
+  await page.locator('#app:not([data-awaits]) #add-keys').waitFor({ state: 'attached' });
   await compose('한');
   await ime.send('Input.insertText', { text: '한' });
   await arrived;
-  await page.locator('.diagram').getByText('25 keys').waitFor();
+  await page.locator('.stage').getByText('25 keys').first().waitFor();
   await page.keyboard.type('x');
-  expect(await page.locator('#input-keys').inputValue()).toBe('한x:1..3');
+  expect(await page.locator('#add-keys').inputValue()).toBe('한x:1..3');
 });
 
-test('the outline stays until the lessons have loaded, and keeps a search', async ({ open }) => {
+test('the Learn page stays until the lessons have loaded, and keeps a search', async ({ open }) => {
   const [page, arrive] = await waiting(open, { path: '?course', held: /\/lessons\// });
   page.hasty = true;
-  await page.locator('#map-search-first').fill('CROSS');
-  await page.locator('#app .map').waitFor({ state: 'attached' });
+  await page.locator('#learn-search-first').fill('CROSS');
+  await page.locator('#app .learn').waitFor({ state: 'attached' });
   await page.keyboard.type('SL');
-  expect(await page.locator('#map-search-first').inputValue()).toBe('CROSSSL');
+  expect(await page.locator('#learn-search-first').inputValue()).toBe('CROSSSL');
   await arrive();
   await page.keyboard.type('OT');
-  await page.locator('.map-search .lesson-card', { hasText: 'CROSSSLOT' }).waitFor();
-  await expect.poll(() => page.locator('#map-search').inputValue(), { timeout: patience }).toBe('CROSSSLOT');
+  await page.locator('.learn-found .learn-link', { hasText: 'CROSSSLOT' }).first().waitFor();
+  await expect.poll(() => page.locator('#learn-search').inputValue(), { timeout: patience }).toBe('CROSSSLOT');
 });
 
 test('a challenge that is pressed while loading opens, and its learner then gets no prerendered screen', async ({ open }) => {
@@ -301,7 +355,7 @@ test('after one visit the page opens without a network, with lessons and both la
   await told(page);
   await page.getByRole('button', { name: '한국어' }).click();
   await page.getByRole('button', { name: '학습', exact: true }).click();
-  await page.locator('.lesson-card').first().waitFor();
+  await page.locator('.learn-link').first().waitFor();
 });
 
 test('the site and the hashing widget have their licence notices', async () => {

@@ -2,7 +2,7 @@
 
 import { expect } from '@playwright/test';
 import { test } from './harness.mjs';
-import { button, teacherTab } from './learner.mjs';
+import { button, teacherTab, tickExercise } from './learner.mjs';
 
 async function teacher(open) {
   const page = await open();
@@ -14,7 +14,7 @@ test('a teacher copies a lesson and drafts an exercise', async ({ open }) => {
   const page = await teacher(open);
 
   await test.step('a lesson is copied and edited, and a disabled Save says why', async () => {
-    await page.locator('.desk-top select').selectOption('crossslot');
+    await page.locator('.desk-own select').selectOption('one-tag');
     await button(page, 'Copy as my exercise').click();
     const editor = page.getByLabel('The exercise as Markdown');
     await expect(editor).toBeFocused();
@@ -24,7 +24,7 @@ test('a teacher copies a lesson and drafts an exercise', async ({ open }) => {
     await expect(button(page, 'Save and regrade')).toHaveAccessibleDescription(/did you mean check/);
     await editor.fill(text.replace(/^title: .*/m, 'title: Mine'));
     await button(page, 'Save and regrade').click();
-    await expect(page.locator('.desk-top option:checked')).toHaveText('Mine');
+    await expect(page.locator('.desk-own option:checked')).toHaveText('Mine');
   });
 
   await test.step('Hand out says what a draft lacks, and a hash tag does not disable it', async () => {
@@ -42,8 +42,7 @@ test('a teacher copies a lesson and drafts an exercise', async ({ open }) => {
 
 test('an assigned practice question has no solution if the teacher withholds it', async ({ open }) => {
   const page = await teacher(open);
-  await button(page, 'Several exercises').click();
-  await page.getByLabel('Practice: CLUSTER NODES differs per student').click();
+  await tickExercise(page, 'Practice: CLUSTER NODES differs per student');
   await page.getByLabel('Withhold solutions').click();
   await page.getByText('Students get hints, but no solutions.').waitFor();
   const { hash } = new URL(await page.locator('.desk-top input[readonly]').inputValue());

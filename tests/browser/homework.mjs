@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { expect as strictExpect } from '@playwright/test';
 import { patience, phone, screenshot, test } from './harness.mjs';
-import { button, teacherTab } from './learner.mjs';
+import { button, teacherTab, tickExercise } from './learner.mjs';
 
 /** @typedef {import('@playwright/test').Page} Page */
 /** @typedef {{ answers: string[], command: string }} Work */
@@ -71,10 +71,9 @@ async function handOut(teacher) {
   await teacher.locator('.collect input[type=file]').setInputFiles(roster);
   await expect(teacher.locator('.scores tbody tr')).toHaveCount(5);
   await teacherTab(teacher, 'hand-out');
-  await teacher.getByText('Several exercises').click();
   await teacher.getByLabel(/^Title of the assignment/).fill('Week 1');
   await teacher.getByRole('checkbox', { name: /withhold/i }).click();
-  await teacher.getByRole('checkbox', { name: /what is hashed/ }).click();
+  await tickExercise(teacher, /what is hashed/);
   return teacher.getByLabel('Link to hand out').inputValue();
 }
 
@@ -152,7 +151,7 @@ test('an unchecked answer is still there after a reload, and has used no try', a
 test('a phone shows the next question, and the hand-in names an unchecked answer', async ({ open }) => {
   const teacher = await open({ path: '?teachers' });
   await button(teacher, 'Homework').first().click();
-  await expect(teacher.locator('.desk-ticks :checked').last()).toBeInViewport();
+  await expect(teacher.locator('.desk-ticks :checked').first()).toBeInViewport();
   const page = await open({ path: await teacher.getByLabel('Link to hand out').inputValue(), viewport: phone });
   await page.getByLabel('Your name, as your teacher knows it').fill('Alpha One');
   await page.keyboard.press('Enter');

@@ -109,8 +109,8 @@ async function share(user) {
 /** @param {User} user */
 async function finishChapter(user) {
   await user.click('.main-action');
-  await user.click('.course-outline > .pri');
-  await user.fill('#input-keys', 'cart:1..200\n');
+  await user.click('.learn-top > .pri');
+  await user.fill('#add-keys', 'user:1..300\n');
   await user.click('.is-solved #lesson-main');
   await user.sees('.term', 'masters');
   const underline = await user.evaluate(() => {
@@ -119,7 +119,14 @@ async function finishChapter(user) {
   });
   expect.soft(underline, 'a glossary term').toEqual(['underline', 'dotted']);
   expect.soft((await user.observed()).persistRequests, 'Firefox would prompt before a chapter is finished').toBe(0);
-  await user.fill('#input-masters', '4\n');
+  for (const joined of ['7002', '7003']) {
+    await user.click('.control-panel button', 'Master');
+    await user.sees('.step-event', `${joined} joined`);
+  }
+  await user.click('.control-panel button', 'Rebalance');
+  await user.sees('.step-event', 'moved');
+  await user.click('#tab-keys');
+  await user.click('#add-keys + button');
   await user.click('.is-solved #lesson-main');
   await user.sees('.lesson-name', 'Hashing');
 }
@@ -127,8 +134,8 @@ async function finishChapter(user) {
 /** @param {User} user */
 async function solveChallenge(user) {
   await user.click('.lesson-name');
-  await user.click('.course-outline button', 'Challenges');
-  await user.click('.challenge-card', 'Checkout');
+  await user.click('.to-challenges');
+  await user.click('.learn-link', 'Checkout');
   await user.fill('#input-carts', 'cart:{1..100}');
   await user.fill('#input-orders', 'order:{1..100}\n');
   await user.sees('.is-solved');

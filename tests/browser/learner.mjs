@@ -1,5 +1,6 @@
 // What a learner does and sees, in the page's own controls, so that the tests read like what somebody did.
 
+import { readFileSync } from 'node:fs';
 import { check } from './harness.mjs';
 
 export const node = (page, name) => page.locator(`[data-node="${name}"]`);
@@ -203,6 +204,13 @@ export async function writePinned(page, value) {
 
 /** Reads the selected pinned key from its master, or from a replica. @param {Page} page @param {string} [replica] */
 export async function readPinned(page, replica) {
+  await page.locator('.pin-strip').waitFor();
+  // Without replicas there is nothing to choose.
+  const plain = page.locator('.pin-narrow > button:visible');
+  if (await plain.count()) {
+    await plain.click();
+    return;
+  }
   const isNarrow = await openIfNarrow(page, '.pin-read');
   const copies = page.locator(isNarrow ? '.pin-read .dropdown-items' : '.pin-key.selected ul');
   const copy = copies.getByRole('button', { name: replica }).first();
@@ -210,4 +218,31 @@ export async function readPinned(page, replica) {
   if (isNarrow) return;
   await copy.and(page.locator('[aria-pressed=true]')).waitFor();
   await page.locator('.pin-wide > button').last().click();
+}
+
+/** Opens a lesson through the search of the Learn page, which is open. */
+export async function findLesson(page, title) {
+  await page.locator('#learn-search').fill(title);
+  await page.locator('.learn-found .learn-link', { hasText: title }).last().click();
+}
+
+/** Ticks an exercise under Hand out, whose chapter may be folded. */
+export async function tickExercise(page, title) {
+  const label = page.locator('.desk-ticks label', { hasText: title }).first();
+  await label.waitFor({ state: 'attached' });
+  if (!await label.isVisible()) await page.locator('.desk-ticks details', { hasText: title }).first().locator('summary').click();
+  await label.click();
+}
+
+/** A built-in lesson's file. */
+export const lessonFile = (id) => readFileSync(new URL(`../../www/lessons/en/${id}.md`, import.meta.url), 'utf8');
+
+/** Adds the teacher's own exercise, and makes an assignment of it under Hand out. */
+export async function addExercise(page, file) {
+  await teacherTab(page, 'grade');
+  await page.getByLabel(/^Hand-ins/).fill(file);
+  await button(page, 'Add').click();
+  await teacherTab(page, 'hand-out');
+  await page.locator('.desk-ticks details', { hasText: 'Your own exercises' }).locator('label').first().click();
+  await page.getByLabel('Link to hand out').waitFor();
 }

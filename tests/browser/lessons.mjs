@@ -2,7 +2,7 @@
 
 import { readFileSync, readdirSync } from 'node:fs';
 import { check, test } from './harness.mjs';
-import { button, leave, more, node, nodeIs, press, say, teacherTab } from './learner.mjs';
+import { addExercise, button, findLesson, leave, more, node, nodeIs, press, say } from './learner.mjs';
 import { MAX_CONTROLS, controls, fromMore, outOfView, phoneViewport as phone, skipToResult } from './lesson-screen.mjs';
 
 const minute = { timeout: 60_000 };
@@ -10,15 +10,15 @@ const name = (text) => ({ name: text, ...minute });
 
 async function open(page) {
   await page.locator('[data-node="7001"]').waitFor({ state: 'attached', ...minute });
-  await page.getByRole('button', { name: 'Lessons' }).click();
-  await page.locator('.lesson-card').first().waitFor(minute);
+  await page.getByRole('button', { name: 'Learn', exact: true }).click();
+  await page.locator('.learn-link').first().waitFor(minute);
 }
 
 test('who pastes an error is led to its lesson, guesses by keyboard, and sees what happens', async ({ open: visit }) => {
   const page = await visit({ realTime: true });
   await open(page);
   await page.keyboard.type('(error) CLUSTERDOWN The cluster is down');
-  const found = page.locator('.map-search .lesson-card', { hasText: 'Two masters down at once' });
+  const found = page.locator('.learn-found .learn-link', { hasText: 'Two masters down at once' }).last();
   await found.click();
   await page.getByRole('heading', name('Two at the same moment')).waitFor(minute);
   await page.locator('#lesson-title:focus').waitFor();
@@ -53,12 +53,12 @@ test('who pastes an error is led to its lesson, guesses by keyboard, and sees wh
   await page.locator('#labs').waitFor(minute);
 });
 
-test('the list of lessons leads to practice and to a short prediction', async ({ open: visit }) => {
+test('the Learn page leads to practice and to a short prediction', async ({ open: visit }) => {
   const page = await visit();
   await open(page);
 
   await test.step('whoever practises answers by keyboard, reads why, and is asked anew', async () => {
-    await page.getByRole('button', { name: 'Practice' }).click();
+    await page.getByRole('button', { name: 'Practice', exact: true }).click();
     const asks = page.locator('.drill-asks');
     await page.getByRole('button', { name: 'Slot migration' }).click();
     const first = await asks.textContent();
@@ -76,7 +76,7 @@ test('the list of lessons leads to practice and to a short prediction', async ({
   });
 
   await test.step('what takes a moment only is watched to its end, too', async () => {
-    await page.locator('.lesson-card', { hasText: 'Read from a replica' }).first().click();
+    await findLesson(page, 'Read from a replica');
     await page.getByRole('radio').first().check({ timeout: 60_000 });
     await page.locator('#lesson-main').click();
     await page.locator('.was').waitFor(minute);
@@ -87,7 +87,7 @@ test('on a phone a lesson shows the cluster and the question', async ({ open: vi
   const page = await visit({ viewport: phone, locale: 'ko-KR' });
   await page.locator('[data-node="7001"]').waitFor({ state: 'attached', ...minute });
   await more(page, '학습');
-  await page.locator('.lesson-card', { hasText: '마스터 둘이 동시에 꺼지면' }).first().click();
+  await findLesson(page, '마스터 둘이 동시에 꺼지면');
   await page.getByRole('radio').first().waitFor({ state: 'attached', ...minute });
   const wide = await page.evaluate(() => document.querySelector('.lesson-text').scrollWidth - innerWidth);
   check(wide <= 0, `the text is ${wide} pixels too wide`);
@@ -105,7 +105,7 @@ async function reach(page, which, key) {
 const everyLesson = process.env.SLOTLAB_LESSONS === 'all';
 // course.mjs plays the course's own files. A class is no lesson.
 const lessons = readdirSync(new URL('../../www/lessons/en', import.meta.url))
-  .map((file) => file.replace('.md', '')).filter((id) => !/^(course|class-)/.test(id));
+  .map((file) => file.replace('.md', '')).filter((id) => !/^(course|shop-|class-)/.test(id));
 const laptop = { width: 1280, height: 720 };
 
 /**
@@ -125,7 +125,7 @@ async function checkLayout(page, places, maxControls) {
     const place = JSON.stringify(await page.locator('#lesson-main').boundingBox());
     // During a task, Hint shares its row with Skip. On a phone the tabs and the prompt are below the card.
     const below = viewport === phone ? await page.locator('.control-bar, .prompt-row').evaluateAll((all) => all.map((it) => it.clientHeight)) : '';
-    const layout = `${viewport.width} ${await page.locator('.pins-task, #design-test').count()} ${below}`;
+    const layout = `${viewport.width} ${await page.locator('.pins-task.is-working, #design-test').count()} ${below}`;
     check(place === (places.get(layout) ?? place), `${at}: the main button has moved`);
     places.set(layout, place);
   }
@@ -193,7 +193,7 @@ async function runSolution(page) {
 test('a moment opens in the playground, and the lesson continues where it was', async ({ open: visit }) => {
   const page = await visit();
   await open(page);
-  await page.locator('.lesson-card', { hasText: 'Two masters down at once' }).first().click();
+  await findLesson(page, 'Two masters down at once');
   await button(page, 'Just watch').click();
   await skipToResult(page);
   for (const goBack of [() => button(page, 'Back to the lesson').click(), () => page.goBack()]) {
@@ -217,15 +217,13 @@ test('a student types their name at once, and finishes a command from a sentence
   const command = 'redis-cli --cluster call 127.0.0.1:7001 config set cluster-node-timeout';
   const file = ['---', 'title: T', '---', '## T', `Use \`${command}\`.`, '', '```check', '- Short => node_timeout < 2 s', '```', ''];
   const teacher = await visit();
-  await teacherTab(teacher, 'grade');
-  await teacher.getByLabel(/^Hand-ins/).fill(file.join('\n'));
-  await button(teacher, 'Add').click();
-  await teacherTab(teacher, 'hand-out');
+  await addExercise(teacher, file.join('\n'));
   const page = await visit({ path: await teacher.getByLabel('Link to hand out').inputValue() });
   await page.locator('#first').waitFor({ state: 'detached' });
   await page.keyboard.type('Ada');
   check(await page.inputValue('#student') === 'Ada', 'the focus is behind the dialog');
   await page.keyboard.press('Enter');
+  await page.locator('.offer li').getByRole('button').click();
   await page.locator('.prose .command').click();
   await page.keyboard.type('1500');
   const line = await page.inputValue('#cli');
@@ -235,7 +233,7 @@ test('a student types their name at once, and finishes a command from a sentence
 test('an unfinished exercise continues in a new tab', async ({ open: visit }) => {
   const enter = async (page) => {
     await open(page);
-    await page.locator('.lesson-card', { hasText: 'CROSSSLOT' }).first().click();
+    await findLesson(page, 'CROSSSLOT');
   };
   const page = await visit();
   await enter(page);

@@ -207,6 +207,12 @@ test('a waiting command runs once, after two reloads and during a third', PUBLIS
   await say(page, 'zincrby board 1000 ada', '"5711"');
 });
 
+test('a download that fails once is repeated without a question', async ({ open }) => {
+  const prepare = (context) => context.route(/engine_bg/, (route) => route.fulfill({ status: 503 }), { times: 1 });
+  const page = await open({ prepare, expected: /503/ });
+  await say(page, 'set score 42', 'OK');
+});
+
 test('a refused file offers a reload', async ({ open }) => {
   const page = await visit(open, 'about:blank');
   await page.route(/_bg.*\.wasm/, (route) => route.fulfill({ status: 403 }));
@@ -299,11 +305,11 @@ test('the lessons, the ledger and the other language arrive after Retry', PUBLIS
   };
   await runs(page);
   await say(page, 'set mine precious', 'OK');
-  await button(page, 'Lessons').click();
+  await button(page, 'Learn').click();
   await page.locator('#download-cancel').click();
   await button(page, 'Try again').click();
   await recover('en', endLessons);
-  await page.locator('.lesson-card').first().waitFor();
+  await page.locator('.learn-link').first().waitFor();
   await page.keyboard.press('Escape');
   await more(page, 'Help');
   await page.locator('.help .btn').last().click();
@@ -321,7 +327,7 @@ test('the lessons, the ledger and the other language arrive after Retry', PUBLIS
 test('the course starts before the rest is requested, and no file is sent twice', PUBLISHED, async ({ open }) => {
   const server = await startServer({ cacheControl: 'no-store' });
   const [endCourse, endRest] = [/engine_course/, /engine_rest/].map((file) => server.fault(file, 'hold'));
-  const page = await visit(open, `${server.address}?course=course-servers.fill`);
+  const page = await visit(open, `${server.address}?course=shop-servers.fill`);
   await expect(page.locator('#download-percent')).toHaveText(/^[1-9]\d%$/);
   await expect(page.locator('#download')).toBeVisible();
   await screenshot(page, 'download-progress');

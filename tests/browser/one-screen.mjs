@@ -2,8 +2,9 @@
 
 import { expect as baseExpect } from '@playwright/test';
 import { laptop, patience, screenshot, test } from './harness.mjs';
-import { button, controlTab, nodeIs, pin, readPinned, writePinned } from './learner.mjs';
+import { button, controlTab, nodeIs } from './learner.mjs';
 import { faults } from './look.mjs';
+import { loseWrite } from './lost-write.mjs';
 import { embedScript, html, serve } from './site.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
@@ -43,46 +44,15 @@ const PLACES = {
 for (const [name, openPlace] of Object.entries(PLACES)) {
   test(`a confirmed write is lost with the controls alone in ${name}`, async ({ open }) => {
     const [page, screen] = await openPlace(open);
-    const [reply, strip] = [screen.locator('.pin-reply'), screen.locator('.pin-strip')];
-    await screen.locator('#app #add-keys').fill('user:1..30');
-    await screen.locator('#add-keys + button').click();
-    await expect(screen.locator('.stage-svg')).toContainText('30');
-    await pin(screen, 'order:pen');
-    await writePinned(screen, 'unpaid');
-    await expect(strip.locator('.pin-replica')).toContainText('unpaid');
-
-    await controlTab(screen, 'nodes');
-    await button(screen, 'Add a master').click();
-    await button(screen, 'Rebalance').click();
-    await expect(screen.locator('.is-move')).toContainText('slots moved', { timeout: 2 * patience });
-
-    // Time waits from the cut to the write.
-    await controlTab(screen, 'failures');
-    await button(screen, 'Cut network…').click();
-    await button(screen, /Cut off.*7001/).click();
-    // The cut moves the focus, which would close the field for the value.
-    await expect(screen.locator('#failures-panel')).toBeFocused();
-    await writePinned(screen, 'paid');
-    await expect(reply).toContainText(/ paid.*OK/);
-    await screenshot(page, `one-screen-cut-${name}`);
-    await nodeIs(screen, '7004', 'master');
-
-    await button(screen, 'Restore all').click();
-    await nodeIs(screen, '7001', 'replica');
-    // The old master answers CLUSTERDOWN until it has heard from the others.
-    await expect(async () => {
-      await readPinned(screen);
-      await expect(reply).toContainText(/7004.*unpaid/, { timeout: 2000 });
-    }).toPass({ timeout: patience });
-    await expect(strip.locator('del').first()).toHaveText('paid');
-    await expect(strip).toBeInViewport({ ratio: 0.99 });
+    await loseWrite(screen);
+    await expect(screen.locator('.pin-strip')).toBeInViewport({ ratio: 0.99 });
     await screenshot(page, `one-screen-${name}`);
   });
 }
 
 for (const viewport of [laptop, { width: 390, height: 664 }]) {
   test(`a step's goal and the result of a press are both in view at ${viewport.width} px`, async ({ open }) => {
-    const page = await open({ path: '?course=course-slots.grow', viewport });
+    const page = await open({ path: '?course=shop-slots.grow', viewport });
     await button(page, 'Add a master').click();
     await page.locator('.is-working .step-event', { hasText: 'joined' }).waitFor();
     for (const part of ['#checks li', '.step-event h3']) await expect(page.locator(part).first()).toBeInViewport({ ratio: 0.95 });

@@ -72,7 +72,7 @@ test('the arrows work from a vote count, and the timer keeps real time in a reop
   await present(first, 2);
   await first.locator('.to-more').click();
   await first.locator('.more').getByRole('button', { name: 'Two at the same moment' }).click();
-  await first.getByLabel('Hands for “None of them”').pressSequentially('12');
+  await first.getByLabel('Hands for “Neither”').pressSequentially('12');
   // A press during a slow answer is ignored, or it would skip the discussion.
   first.hasty = true;
   if (first.workers().length) {
@@ -90,9 +90,9 @@ test('the arrows work from a vote count, and the timer keeps real time in a reop
   await button(first, 'Vote again').waitFor();
   await first.keyboard.press('ArrowRight');
   await first.getByText('Second vote').waitFor();
-  await first.getByLabel('Hands for “None of them”').pressSequentially('25');
+  await first.getByLabel('Hands for “Neither”').pressSequentially('25');
   await first.keyboard.press('ArrowLeft');
-  await first.getByRole('row', { name: 'C None of them 12 25' }).waitFor();
+  await first.getByRole('row', { name: 'C Neither 12 25' }).waitFor();
   await button(first, 'Vote again').waitFor();
   await button(first, 'Skip step').click();
   await first.getByRole('timer').getByText(/:5\d/).waitFor();

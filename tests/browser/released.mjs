@@ -86,10 +86,13 @@ test('released progress, a hand-in and an exercise file open', async ({ open }) 
   await started(page);
 
   await test.step('a released progress file is loaded', async () => {
-    await button(page, 'Lessons').click();
+    await button(page, 'Learn').click();
     await page.locator('label', { hasText: 'Load progress' }).locator('input').setInputFiles(file('released/741d0831/progress.json'));
-    await page.getByText(/^1 of \d+ lessons done$/).waitFor();
-    await page.getByText(/part 2 of 3/).first().waitFor();
+    await page.getByText('Imported progress for 2 lessons').waitFor();
+    for (const [error, progress] of [['CROSSSLOT', /min, done/], ['MOVED', /part 2 of 3/]]) {
+      await page.locator('#learn-search').fill(error);
+      await page.locator('.learn-found').getByText(progress).waitFor();
+    }
     await page.keyboard.press('Escape');
   });
 

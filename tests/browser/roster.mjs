@@ -63,7 +63,8 @@ test('the workbook reader is downloaded only when a workbook is chosen, and a fa
   expect(await (await fetch(new URL('keeper.js', page.url()))).text()).not.toContain('pkg/workbook');
 
   const choose = () => page.getByLabel('Choose a roster file').setInputFiles(file('page/rosters/korean.xlsx'));
-  await page.route(/workbook_bg/, (route) => route.abort('aborted'), { times: 1 });
+  // The page repeats a failed download once by itself.
+  await page.route(/workbook_bg/, (route) => route.abort('aborted'), { times: 2 });
   await choose();
   await page.locator('#download-cancel').click();
   await expect(page.locator('#roster-status')).toContainText('could not be downloaded');

@@ -2,34 +2,15 @@
 
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { inflateRawSync } from 'node:zlib';
+import { saved, unpacked } from './downloads.mjs';
 import { home, listening } from './elsewhere.mjs';
 import { check, test } from './harness.mjs';
-import { say, teacherTab } from './learner.mjs';
+import { addExercise, lessonFile, say, teacherTab } from './learner.mjs';
 import { skipToResult } from './lesson-screen.mjs';
 
 test.use({ realTime: true });
 
 const minute = { timeout: 120_000 };
-
-/** The files of a zip, by name. */
-function unpacked(zip) {
-  const files = new Map();
-  for (let at = 0; zip.readUInt32LE(at) === 0x04034b50;) {
-    const [packed, name, more] = [zip.readUInt32LE(at + 18), zip.readUInt16LE(at + 26), zip.readUInt16LE(at + 28)];
-    const from = at + 30 + name + more;
-    files.set(zip.toString('utf8', at + 30, at + 30 + name), inflateRawSync(zip.subarray(from, from + packed)));
-    at = from + packed;
-  }
-  return files;
-}
-
-/** The file that a button gives. */
-async function saved(page, button, name) {
-  const [download] = await Promise.all([page.waitForEvent('download', minute), button.click()]);
-  check(download.suggestedFilename() === name, download.suggestedFilename());
-  return readFileSync(await download.path());
-}
 
 const RUNTIME = readFileSync(new URL('../../node_modules/scorm-again/dist/scorm12.js', import.meta.url), 'utf8');
 
@@ -53,10 +34,10 @@ async function system(files, front) {
 test('a learning system keeps each step, resumes it in a new browser, and gets a save that had failed', async ({ open }) => {
   test.skip(!process.env.CI && !(await fetch(new URL('slotlab.html', home))).ok, 'this server has no slotlab.html');
   const teacher = await open();
-  await teacherTab(teacher, 'hand-out');
-  const choose = teacher.getByLabel('Choose an exercise');
-  await choose.locator('option', { hasText: 'Two masters down at once' }).waitFor({ state: 'attached', ...minute });
-  await choose.selectOption({ label: 'Two masters down at once' });
+  await addExercise(teacher, lessonFile('two-masters'));
+  await teacher.locator('#teacher-panel input[maxlength="80"]').fill('Two masters down at once');
+  await teacher.getByLabel('Withhold solutions').click();
+  await teacher.getByText('Students get hints, but no solutions.').waitFor();
   const files = unpacked(await saved(teacher, teacher.getByRole('button', { name: /SCORM/ }), 'Two-masters-down-at-once-scorm.zip'));
   check(files.get('slotlab.html').includes('Valkey contributors'), 'the package has no licence notices');
   check(files.get('imsmanifest.xml').includes('<title>Two masters down at once</title>'), 'the manifest has no title');

@@ -101,3 +101,15 @@ export function keepRequests() {
     postMessage.call(this, message);
   };
 }
+
+/** Serves an article with the README's live block. @param {string} lang @param {string} site Slotlab's address. */
+export function readmeArticle(lang, site = home.href) {
+  const [block] = snippets('console', '../README.md').filter((it) => it.startsWith('# redis-cluster'));
+  return serve({ 'index.html': html(`<div lang="${lang}"><pre><code>${block}</code></pre></div><script src="${site}blocks.js"></script>`) });
+}
+
+/** Runs that block to its last reply. @param {import('@playwright/test').Page} page */
+export async function runReadmeBlock(page) {
+  const outputs = await runBlock(page.locator('.slotlab-block'));
+  if (!outputs.at(-1)?.includes('"Ada"')) throw new Error(`the block printed ${outputs}`);
+}

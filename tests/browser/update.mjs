@@ -106,8 +106,8 @@ test('a half-deployed release is not installed, and the next attempt continues w
 
 test('an exercise goes on through two releases, while another tab and an embed get the new one', async ({ open }) => {
   const { server, page } = await visit(open);
-  await page.goto(`${server.address}?course=course-servers.fill`);
-  await page.locator('#input-keys').fill('cart:1..200');
+  await page.goto(`${server.address}?course=shop-servers.fill`);
+  await page.locator('#add-keys').fill('cart:1..200');
   server.site = second.site;
   const end = server.fault(/keeper/, 'hold');
   await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache');
@@ -124,7 +124,7 @@ test('an exercise goes on through two releases, while another tab and an embed g
   await deploy(third);
 
   expect(await hasFiles(page, first)).toBe(true);
-  await page.locator('#submit-add').click();
+  await page.locator('#add-keys + button').click();
   await page.locator('.is-solved').waitFor();
   await expectRunning(page, first);
   await page.goBack();

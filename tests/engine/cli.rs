@@ -1,7 +1,7 @@
 //! `redis-cli` at a terminal, answered by hand: what is on the screen afterwards.
 
 use slotlab::cli::args;
-use slotlab::cli::{CliAnswer, CliEnv, CliStep, Request, Then};
+use slotlab::cli::{CliAnswer, CliEnv, CliStep, Request, StepOutcome};
 use slotlab::manager::Process;
 use slotlab::words::{Argv, Reply, Time};
 
@@ -73,7 +73,7 @@ fn show(screen: &mut String, step: &CliStep) -> Option<Request> {
         *screen += &String::from_utf8_lossy(&output.bytes);
     }
     match &step.then {
-        Then::Ask(request) => {
+        StepOutcome::Ask(request) => {
             *screen += &match request {
                 Request::Connect { host, port, .. } => format!("[connect {host}:{port}]\n"),
                 Request::Call { argv, .. } => format!("[{}]\n", words(argv)),
@@ -83,7 +83,7 @@ fn show(screen: &mut String, step: &CliStep) -> Option<Request> {
             };
             Some(request.clone())
         }
-        Then::Exit(code) => {
+        StepOutcome::Exit(code) => {
             *screen += &format!("[exit {code}]\n");
             None
         }

@@ -305,8 +305,8 @@ impl Booted {
     fn has_cluster(&self) -> bool {
         self.world.nodes().any(|(_, node)| node.cluster().state_ok())
     }
-    /// Whether that came about which the diagnostic says will. None: it says nothing that a run could show.
-    fn bears_out(&self, diagnostic: &Remark) -> Option<bool> {
+    /// Whether the run confirms what the diagnostic predicts. `None` if it predicts nothing that a run could show.
+    fn confirms(&self, diagnostic: &Remark) -> Option<bool> {
         let arg =
             |name| diagnostic.args.iter().find(|(known, _)| *known == name).map(|(_, text)| text);
         Some(match diagnostic.code {
@@ -359,7 +359,7 @@ fn what_a_diagnostic_says_will_happen_happens() {
         let reading = compose::read(&files);
         let Some(booted) = boot(&reading) else { continue };
         for diagnostic in &reading.remarks {
-            match booted.bears_out(diagnostic) {
+            match booted.confirms(diagnostic) {
                 Some(false) => {
                     wrong.push(format!("{name}: {} {:?}", diagnostic.code.name(), diagnostic.args))
                 }
@@ -427,7 +427,7 @@ fn a_diagnostic_with_its_own_code_keeps_its_released_form() {
         let diagnostic = project.diagnostics.iter().find(|it| it.code.name() == name).expect(name);
         let found = reading.remarks.iter().find(|it| it.code.name() == released).expect(released);
         assert_eq!(found.args.last().map(|(_, value)| value.as_str()), Some(argument));
-        assert_eq!(found.told(Lang::En), diagnostic.told(Lang::En));
+        assert_eq!(found.localize(Lang::En), diagnostic.localize(Lang::En));
     }
 }
 

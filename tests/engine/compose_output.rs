@@ -34,8 +34,8 @@ fn the_table_of_up_is_drawn_as_in_the_article() {
 fn a_line_of_a_log_carries_the_clock_of_its_reader() {
     let at = Time::from_unix_s(1_726_896_968);
     let line = ">>> Performing hash slots allocation on 6 nodes...";
-    assert_eq!(print::stamped(at, KOREA, line), format!("2024-09-21 14:36:08 {line}"));
-    assert_eq!(print::stamped(at, 0, line), format!("2024-09-21 05:36:08 {line}"));
+    assert_eq!(print::timestamped_log_line(at, KOREA, line), format!("2024-09-21 14:36:08 {line}"));
+    assert_eq!(print::timestamped_log_line(at, 0, line), format!("2024-09-21 05:36:08 {line}"));
 }
 
 #[test]

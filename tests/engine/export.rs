@@ -6,7 +6,7 @@ use base64::engine::general_purpose::STANDARD;
 use slotlab::compose::{Files, labs};
 use slotlab::export;
 use slotlab::say::Lang;
-use slotlab::session::effect::Kept;
+use slotlab::session::effect::BrowserState;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 
@@ -32,7 +32,7 @@ fn the_folder_has_the_project_and_a_log_that_other_programs_read() {
 /// What somebody types in the page leaves as what they would type beside real servers.
 #[test]
 fn typed_lines_are_typed_again() {
-    let mut session = Session::start(&Kept::default(), Page::default());
+    let mut session = Session::start(&BrowserState::default(), Page::default());
     for line in [
         "set cart:1 it's",
         "get cart:1",
@@ -110,4 +110,27 @@ fn a_zip_comes_in_again_whoever_packed_it() {
         export::unzip(&whole[at..]);
         export::unzip(&whole[..at]);
     }
+}
+
+#[test]
+fn lifting_one_rule_keeps_the_others() {
+    let mut runner = slotlab::script::Runner::default();
+    for line in [
+        "lab three-hosts",
+        "settle",
+        "partition host-1a | host-2a",
+        "partition host-1b | host-3a",
+        "lift",
+    ] {
+        runner.run(line);
+    }
+    let timeline = runner.timeline().expect("it runs");
+    let files = export::folder(&Files::new(), timeline.world(), timeline.log(), Lang::En);
+    let cuts = |text: &str| {
+        let cuts = text.lines().filter_map(|line| Some(line.split_once(" cut ")?.1.to_owned()));
+        cuts.collect::<Vec<_>>()
+    };
+    let script = text(&files, "lab.sh").split_once("docker compose up -d").expect("it starts").1;
+    let (before, after) = script.split_once(" heal\n").expect("the rules are flushed");
+    assert_eq!((cuts(before).len(), &cuts(before)[..2]), (4, &cuts(after)[..]));
 }

@@ -3,7 +3,7 @@
 use crate::support::drive::{Cluster, drive};
 use crate::support::scripted::Scripted;
 use crate::support::transcript::canonical;
-use slotlab::cli::{CliAnswer, CliEnv, CliStep, Request, Then};
+use slotlab::cli::{CliAnswer, CliEnv, CliStep, Request, StepOutcome};
 use slotlab::manager;
 use slotlab::shapes::spec::Program;
 use slotlab::shapes::{Config, Spec};
@@ -86,7 +86,7 @@ fn a_run_can_be_cloned_at_its_question_and_answered_both_ways() {
     let mut cluster = tutorial();
     let mut run = manager::start(&argv(&line), CliEnv::default());
     let mut step = run.start(ITS_SECOND);
-    while let Then::Ask(request) = &step.then {
+    while let StepOutcome::Ask(request) = &step.then {
         if matches!(request, Request::ReadBytes { .. }) {
             break;
         }
@@ -94,9 +94,9 @@ fn a_run_can_be_cloned_at_its_question_and_answered_both_ways() {
     }
     let answer = |text: &'static [u8]| CliAnswer::Line(Some(text.into()));
     let no = run.clone().resume(ITS_SECOND, answer(b"no\n"));
-    assert_eq!(no, CliStep { printed: Vec::new(), then: Then::Exit(0) });
+    assert_eq!(no, CliStep { printed: Vec::new(), then: StepOutcome::Exit(0) });
     let yes = run.resume(ITS_SECOND, answer(b"yes\n"));
-    assert!(matches!(yes.then, Then::Ask(Request::Call { .. })), "{yes:?}");
+    assert!(matches!(yes.then, StepOutcome::Ask(Request::Call { .. })), "{yes:?}");
 }
 
 /// Three fresh nodes until they are introduced; then two of them say this of the others, for ever.
@@ -137,7 +137,7 @@ fn after_twenty_dots_it_says_who_cannot_be_reached() {
     let mut shown = String::new();
     let mut step = run.start(ITS_SECOND);
     let mut sleeps = 0;
-    while let Then::Ask(request) = &step.then {
+    while let StepOutcome::Ask(request) = &step.then {
         sleeps += usize::from(matches!(request, Request::Sleep(_)));
         if sleeps > 23 {
             break;
@@ -166,9 +166,11 @@ fn a_wrong_password_is_told_before_anything_else() {
     let mut run = manager::start(&argv(line), CliEnv::default());
     run.start(ITS_SECOND);
     let step = run.resume(ITS_SECOND, CliAnswer::Connected);
-    assert!(matches!(&step.then, Then::Ask(Request::Call { argv, .. }) if argv.name() == "auth"));
+    assert!(
+        matches!(&step.then, StepOutcome::Ask(Request::Call { argv, .. }) if argv.name() == "auth")
+    );
     let step = run.resume(ITS_SECOND, CliAnswer::Reply(Reply::error("WRONGPASS no")));
     let text: Vec<_> = step.printed.iter().map(|o| String::from_utf8_lossy(&o.bytes)).collect();
     assert_eq!(text.concat(), "Node h:1 replied with error:\nWRONGPASS no\n");
-    assert_eq!(step.then, Then::Exit(1));
+    assert_eq!(step.then, StepOutcome::Exit(1));
 }

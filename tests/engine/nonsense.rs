@@ -18,12 +18,12 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use std::{env, fs, thread};
 
-/// How many are tried unless somebody wants more.
-const USUAL: u64 = 4000;
-/// Nothing that is bounded takes so long, however busy the machine: a minute was not enough for one.
+/// The default number of cases.
+const DEFAULT_CASES: u64 = 4000;
+/// A timeout that no terminating case reaches, even on a busy machine, where one can take over a minute.
 const WAIT_TIMEOUT: Duration = Duration::from_secs(300);
-/// So long a project's cluster lives, and one in so many projects has one.
-const LIFE: Millis = Millis(1500);
+/// How long a project's cluster is simulated. One in `BOOTED` projects is started.
+const RUN_TIME: Millis = Millis(1500);
 const BOOTED: u64 = 8;
 /// More events than these are no sign of an end that does not come, only slow.
 const MAX_EVENTS: u64 = 20_000;
@@ -184,13 +184,13 @@ fn project(rng: &mut Rng, real: &[Files]) -> Files {
 fn open(files: &Files, boots: bool) {
     let reading = compose::read(files);
     for diagnostic in &reading.remarks {
-        _ = [Lang::En, Lang::Ko].map(|lang| diagnostic.told(lang));
+        _ = [Lang::En, Lang::Ko].map(|lang| diagnostic.localize(lang));
     }
     let Some(spec) = reading.spec else { return };
     spec.check().expect("what is read can be built");
     if boots {
         let mut world = World::new(&spec, Seed(1));
-        let until = spec.start + LIFE;
+        let until = spec.start + RUN_TIME;
         while world.events_handled() < MAX_EVENTS && world.step_event(until, &mut ()) {}
     }
 }
@@ -201,13 +201,13 @@ fn run(shell: &str, script: &str) {
     let start = Start { argv, folder: "/data".into(), hostname: "box".into(), ..Start::default() };
     let mut run = ScriptRun::new(start).guessing();
     for _ in 0..500 {
-        match run.go() {
+        match run.resume() {
             Pause::Ended(_) | Pause::Spent | Pause::Ask(Syscall::Forever) => return,
-            Pause::Ask(Syscall::Resolve(_)) => run.hear(SyscallResult::Found(None)),
+            Pause::Ask(Syscall::Resolve(_)) => run.answer(SyscallResult::Found(None)),
             Pause::Ask(Syscall::Cli { .. } | Syscall::Unknown(_)) => {
-                run.hear(SyscallResult::says("PONG\n"))
+                run.answer(SyscallResult::success("PONG\n"))
             }
-            Pause::Ask(_) => run.hear(SyscallResult::Done(true)),
+            Pause::Ask(_) => run.answer(SyscallResult::Done(true)),
         }
     }
 }
@@ -252,7 +252,7 @@ fn try_all(cases: u64, mut next: impl FnMut(u64) -> (String, Box<dyn FnOnce()>) 
 fn no_project_makes_the_reader_or_its_cluster_panic_or_go_on_for_ever() {
     let mut rng = Rng::new(Seed(number("NONSENSE_SEED", 7)), 0);
     let real = real();
-    try_all(number("NONSENSE", USUAL) / 2, move |nth| {
+    try_all(number("NONSENSE", DEFAULT_CASES) / 2, move |nth| {
         let files = project(&mut rng, &real);
         let told = files.iter().map(|(name, text)| format!("=== {name}\n{text}\n")).collect();
         (told, Box::new(move || open(&files, nth % BOOTED == 0)))
@@ -262,7 +262,7 @@ fn no_project_makes_the_reader_or_its_cluster_panic_or_go_on_for_ever() {
 #[test]
 fn no_line_makes_the_shell_panic_or_go_on_for_ever() {
     let mut rng = Rng::new(Seed(number("NONSENSE_SEED", 7)), 1);
-    try_all(number("NONSENSE", USUAL) / 2, move |nth| {
+    try_all(number("NONSENSE", DEFAULT_CASES) / 2, move |nth| {
         let (shell, script) = (if nth % 2 == 0 { "sh" } else { "bash" }, script(&mut rng));
         (format!("{shell}: {script}"), Box::new(move || run(shell, &script)))
     });

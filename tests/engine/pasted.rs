@@ -16,7 +16,7 @@ fn recorded(name: &str) -> String {
 }
 
 fn summary(pasted: &Pasted) -> String {
-    Summary::of(pasted).map_or("nothing".into(), |summary| summary.told(Lang::En))
+    Summary::of(pasted).map_or("nothing".into(), |summary| summary.message(Lang::En))
 }
 
 /// A node a line: its port, its role, its slots.
@@ -94,7 +94,7 @@ fn start(files: &Files) -> World {
         .remarks
         .iter()
         .filter(|diagnostic| diagnostic.severity() == compose::Severity::Error)
-        .map(|diagnostic| diagnostic.told(Lang::En).says)
+        .map(|diagnostic| diagnostic.localize(Lang::En).says)
         .collect();
     assert_eq!(grave, Vec::<String>::new(), "{files:#?}");
     let spec = reading.spec.expect("it runs");
@@ -134,7 +134,7 @@ fn cluster_nodes_comes_out_as_it_was_pasted() {
 #[test]
 fn what_had_failed_is_down_and_can_be_started() {
     let (mut world, notes) = run(&recorded("nodes-failed.txt"));
-    let said: Vec<String> = notes.iter().map(|note| note.told(Lang::En)).collect();
+    let said: Vec<String> = notes.iter().map(|note| note.message(Lang::En)).collect();
     assert!(said.contains(&"Failed, so not started: redis-7113, redis-7116.".into()), "{said:?}");
     assert_eq!(world.nodes().count(), 4);
     let ix = world.find("redis-7116").expect("its container is made");
@@ -179,10 +179,10 @@ fn several_views_show_where_they_disagree() {
     let pasted = paste::read(&(mine + &theirs));
     assert_eq!(pasted.views.len(), 2);
     let said: Vec<String> =
-        paste::quarrels(&pasted).iter().map(|note| note.told(Lang::En)).collect();
+        paste::disagreements(&pasted).iter().map(|note| note.message(Lang::En)).collect();
     assert_eq!(said, ["The master of slot 5460: 7111 → 7111; 7112 → 7112."]);
     let same = recorded("nodes.txt") + &recorded("nodes-7112.txt");
-    assert_eq!(paste::quarrels(&paste::read(&same)), []);
+    assert_eq!(paste::disagreements(&paste::read(&same)), []);
 }
 
 /// A text that a mistake or a terminal has changed.
@@ -240,7 +240,7 @@ fn no_text_stops_it() {
     for _ in 0..300 {
         for text in &texts {
             let pasted = paste::read(&spoilt(text, &mut rng));
-            paste::quarrels(&pasted);
+            paste::disagreements(&pasted);
             let project = lab::project(&pasted, Lang::Ko);
             if let Some(files) = project.files.filter(|_| rng.below(20) == 0) {
                 let spec = compose::read(&files).spec;
@@ -320,7 +320,7 @@ fn a_thousand_nodes_are_connected_from_the_start() {
 fn five_megabytes_do_not_take_long() {
     let project = lab::project(&paste::read(&many(1001)), Lang::En);
     assert_eq!(project.files, None);
-    let says: Vec<String> = project.notes.iter().map(|note| note.told(Lang::En)).collect();
+    let says: Vec<String> = project.notes.iter().map(|note| note.message(Lang::En)).collect();
     assert_eq!(says, ["It has 1001 nodes; up to 1000 can be opened as a lab."]);
     let thousand = many(1000);
     let greedy = "e7d1eecce10fd6bb5eb35b9f99a514335d9ba9ca :1 master - 0 0 1 connected 0-16383\n";
@@ -331,7 +331,7 @@ fn five_megabytes_do_not_take_long() {
         "\"".repeat(6 << 20),
     ] {
         let pasted = paste::read(&text);
-        paste::quarrels(&pasted);
+        paste::disagreements(&pasted);
         lab::project(&pasted, Lang::En);
     }
 }

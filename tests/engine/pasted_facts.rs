@@ -22,12 +22,17 @@ pub(crate) fn files(text: &str) -> Files {
 pub(crate) fn spec(files: &Files) -> Spec {
     let reading = compose::read(files);
     let errors = reading.remarks.iter().filter(|it| it.severity() == compose::Severity::Error);
-    assert_eq!(errors.map(|it| it.told(Lang::En).says).collect::<Vec<_>>(), [""; 0]);
+    assert_eq!(errors.map(|it| it.localize(Lang::En).says).collect::<Vec<_>>(), [""; 0]);
     reading.spec.expect("a spec")
 }
 
 pub(crate) fn notes(text: &str) -> String {
-    Listing::read(text).project(Lang::En).notes.iter().map(|it| it.told(Lang::En) + "\n").collect()
+    Listing::read(text)
+        .project(Lang::En)
+        .notes
+        .iter()
+        .map(|it| it.message(Lang::En) + "\n")
+        .collect()
 }
 
 fn hosts(files: &Files) -> Vec<Host> {

@@ -17,7 +17,7 @@ fn after_a_minute(text: &str, seed: u64) -> World {
     let files = project.files.unwrap_or_else(|| panic!("no cluster in:\n{text}"));
     let reading = compose::read(&files);
     let errors = reading.remarks.iter().filter(|it| it.severity() == compose::Severity::Error);
-    assert_eq!(errors.map(|it| it.told(Lang::En).says).collect::<Vec<_>>(), [""; 0], "{text}");
+    assert_eq!(errors.map(|it| it.localize(Lang::En).says).collect::<Vec<_>>(), [""; 0], "{text}");
     let mut world = World::new(&reading.spec.expect("it runs"), Seed(seed));
     world.run_until(world.now() + Millis(60_000), &mut ());
     world
@@ -41,7 +41,7 @@ fn assert_healthy(world: &World, counts: [usize; 3], context: &str) {
 }
 
 fn notes(text: &str) -> Vec<String> {
-    paste::read(text).notes.iter().map(|note| note.told(Lang::En)).collect()
+    paste::read(text).notes.iter().map(|note| note.message(Lang::En)).collect()
 }
 
 #[test]

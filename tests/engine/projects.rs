@@ -134,7 +134,7 @@ fn play(folder: &Path) -> Result<(), String> {
     let diagnostics: Vec<String> = reading
         .remarks
         .iter()
-        .map(|diagnostic| diagnostic.told(Lang::En))
+        .map(|diagnostic| diagnostic.localize(Lang::En))
         .map(|told| format!("{} {}", told.says, told.more.join(" ")))
         .collect();
     for wanted in said("says") {

@@ -12,7 +12,7 @@ mod workload;
 
 use crate::support::seeds;
 use slotlab::shapes::Profile;
-use workload::Blows;
+use workload::Disruption;
 
 #[test]
 fn no_fault_breaks_the_rules_and_whatever_heals_converges() {
@@ -36,7 +36,7 @@ fn wherever_the_cursor_wanders_a_moment_looks_as_if_reached_directly() {
 #[test]
 fn no_acknowledged_write_is_lost_by_manual_failovers_or_by_reshards() {
     let broken: Vec<String> = (0..seeds::count(60))
-        .filter_map(|n| workload::run(Profile::default(), n, Blows::Orders))
+        .filter_map(|n| workload::run(Profile::default(), n, Disruption::FailoversOrReshards))
         .collect();
     assert!(broken.is_empty(), "{}", broken.join("\n"));
 }
@@ -44,7 +44,7 @@ fn no_acknowledged_write_is_lost_by_manual_failovers_or_by_reshards() {
 #[test]
 fn no_acknowledged_write_is_lost_by_kills_that_replicas_were_ready_for() {
     let broken: Vec<String> = (0..seeds::count(60))
-        .filter_map(|n| workload::run(Profile::default(), n, Blows::Kills))
+        .filter_map(|n| workload::run(Profile::default(), n, Disruption::Kills))
         .collect();
     assert!(broken.is_empty(), "{}", broken.join("\n"));
 }
@@ -55,8 +55,11 @@ fn the_later_versions_keep_the_rules_and_converge() {
         let chaos = (0..seeds::count(100)).filter_map(|n| chaos::run_on(profile, n));
         let load =
             |blows| (0..seeds::count(10)).filter_map(move |n| workload::run(profile, n, blows));
-        let broken: Vec<String> =
-            chaos.chain(load(Blows::Orders)).chain(load(Blows::Kills)).take(3).collect();
+        let broken: Vec<String> = chaos
+            .chain(load(Disruption::FailoversOrReshards))
+            .chain(load(Disruption::Kills))
+            .take(3)
+            .collect();
         assert!(broken.is_empty(), "{profile}: {}", broken.join("\n"));
     }
 }
@@ -65,7 +68,7 @@ fn the_later_versions_keep_the_rules_and_converge() {
 fn no_acknowledged_write_is_lost_by_atomic_migrations() {
     for profile in [Profile::Redis88, Profile::Valkey91] {
         let broken =
-            (0..seeds::count(30)).find_map(|n| workload::run(profile, n, Blows::Migrations));
+            (0..seeds::count(30)).find_map(|n| workload::run(profile, n, Disruption::Migrations));
         assert!(broken.is_none(), "{profile}: {}", broken.unwrap_or_default());
     }
 }

@@ -14,8 +14,8 @@ use std::path::{Path, PathBuf};
 
 const PROTOCOL: &str = "docs/protocol";
 
-/// Where what servers say is written down, and in what kind of file.
-const SAID: [(&str, &str); 10] = [
+/// The folders and file extensions in which quoted server output is searched.
+const OUTPUT_SOURCES: [(&str, &str); 10] = [
     ("tests/testdata", "txt"),
     ("tests/oracle", "txt"),
     ("tests/oracle", "gz"),
@@ -68,7 +68,7 @@ fn what_is_quoted_as_exact_was_said() {
     if crate::support::recordings::skipped() {
         return;
     }
-    let said = everything_said();
+    let said = all_output_lines();
     assert!(!occurs("ERR this is <said> by nobody", &said), "anything would pass");
     let mut offences = Vec::new();
     for path in files(Path::new(PROTOCOL), "md") {
@@ -111,7 +111,11 @@ fn every_comment_that_names_a_section_leads_to_it() {
 
 /// What follows `Spec:`, up to the end of its sentence.
 fn references(comments: &str) -> Vec<String> {
-    let named = comments.split("pec: ").skip(1);
+    let is_prose = |before: &str| {
+        before.strip_suffix(" s").is_some_and(|it| it.ends_with(char::is_alphabetic))
+    };
+    let marks = comments.match_indices("pec: ").filter(|(at, _)| !is_prose(&comments[..*at]));
+    let named = marks.map(|(at, mark)| &comments[at + mark.len()..]);
     named.filter_map(|rest| Some(rest.split(['.', ')', '\n']).next()?.trim().to_owned())).collect()
 }
 
@@ -180,10 +184,10 @@ fn fixed_parts(line: &str) -> Vec<&str> {
     parts
 }
 
-/// Each line once: recordings repeat themselves.
-fn everything_said() -> String {
+/// The distinct lines of all files in which output is searched.
+fn all_output_lines() -> String {
     let mut lines = BTreeSet::new();
-    for (folder, extension) in SAID {
+    for (folder, extension) in OUTPUT_SOURCES {
         for path in files(Path::new(folder), extension) {
             lines.extend(plain(&path, extension).lines().map(str::to_owned));
         }

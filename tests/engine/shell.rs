@@ -13,16 +13,16 @@ fn printed(shell: &str, script: &str) -> String {
     let mut run = ScriptRun::new(start).guessing();
     let mut out = String::new();
     for _ in 0..500 {
-        let pause = run.go();
+        let pause = run.resume();
         let shown = run.take_printed().into_iter().filter(|(error, _)| !error);
         out.extend(shown.map(|(_, text)| text));
         match pause {
             Pause::Ended(_) | Pause::Spent | Pause::Ask(Syscall::Forever) => break,
-            Pause::Ask(Syscall::Resolve(_)) => run.hear(SyscallResult::Found(None)),
+            Pause::Ask(Syscall::Resolve(_)) => run.answer(SyscallResult::Found(None)),
             Pause::Ask(Syscall::Cli { .. } | Syscall::Unknown(_)) => {
-                run.hear(SyscallResult::says("PONG\n"))
+                run.answer(SyscallResult::success("PONG\n"))
             }
-            Pause::Ask(_) => run.hear(SyscallResult::Done(true)),
+            Pause::Ask(_) => run.answer(SyscallResult::Done(true)),
         }
     }
     out

@@ -36,7 +36,7 @@ fn simulated(script: &str) -> (String, Option<Pause>) {
     let files = FILES.iter().map(|(name, text)| (format!("/data/{name}"), (*text).to_owned()));
     let start = Start { argv, folder: "/data".into(), files: files.collect(), ..Start::default() };
     let mut run = ScriptRun::new(start);
-    let pause = run.go();
+    let pause = run.resume();
     let mut streams = [String::new(), String::new()];
     for (is_error, text) in run.take_printed() {
         streams[usize::from(is_error)] += &text;

@@ -4,10 +4,10 @@
 //! of the plan is bracketed, so what remains to chance are the dots and the order of a hash table. Ours
 //! finds the second on paper, which costs nothing, and then runs in the engine.
 
-use crate::asked;
+use crate::env_vars;
 use crate::server::{Server, redis_cli, say, simulated_cli, unix_second};
 use crate::support::drive::Transcript;
-use crate::support::engine::{Engine, Planned};
+use crate::support::engine::{Engine, ServerSpec};
 use crate::support::needs::{Need, skipped};
 use crate::support::scripted::Scripted;
 use crate::support::transcript::{canonical, compare};
@@ -27,7 +27,7 @@ fn fresh_runs_of_the_real_redis_cli_say_what_ours_says() {
     if skipped(&[Need::ExactServer, Need::LoopbackAddresses]) {
         return;
     }
-    let seed = asked::seed();
+    let seed = env_vars::seed();
     let mut rng = Rng::new(Seed(seed), 0);
     let topologies: Vec<Topology> = (0..TOPOLOGIES).map(|_| Topology::random(&mut rng)).collect();
     side::map_on(CLUSTERS_AT_ONCE, &topologies, |topology| {
@@ -66,7 +66,7 @@ impl fmt::Display for Topology {
 /// Runs the real one on fresh servers and ours with their ids.
 fn same_as_the_real_one(topology: &Topology) -> Result<(), String> {
     let servers: Vec<Server> = topology.hosts.iter().map(|host| Server::start(*host)).collect();
-    let ours: Vec<Planned> = servers.iter().map(Server::planned).collect::<Result<_, _>>()?;
+    let ours: Vec<ServerSpec> = servers.iter().map(Server::planned).collect::<Result<_, _>>()?;
     let mut argv = vec!["--cluster".to_owned(), "create".to_owned()];
     argv.extend(servers.iter().map(Server::address));
     argv.extend(["--cluster-replicas".to_owned(), topology.replicas.to_string()]);
@@ -76,12 +76,12 @@ fn same_as_the_real_one(topology: &Topology) -> Result<(), String> {
     let theirs = redis_cli(&argv, "dumb").map_err(|error| error.to_string())?;
     let after = unix_second();
     let second =
-        (before..=after).find(|second| same(&theirs, &on_paper(&argv, &ours, *second)).is_ok());
+        (before..=after).find(|second| same(&theirs, &run_scripted(&argv, &ours, *second)).is_ok());
     let at = Time::from_unix_s(second.unwrap_or(before)) + INTO_THE_SECOND;
     same(&theirs, &simulated_cli(&argv, &mut Engine::boot(&ours, at)))
 }
 
-fn on_paper(argv: &[String], servers: &[Planned], second: u64) -> Transcript {
+fn run_scripted(argv: &[String], servers: &[ServerSpec], second: u64) -> Transcript {
     let mut cluster = Scripted::default();
     for server in servers {
         cluster.add(&server.address, server.id);

@@ -2,7 +2,7 @@
 //!
 //! Two causes are tried, and all with `SLOTLAB_ALL=1`.
 
-use crate::asked;
+use crate::env_vars;
 use crate::keyed_cluster::{
     KEYS, KeyedCluster, PASSWORD, Variant, ask, bulk, id, lacks_programs, set, wait_until,
 };
@@ -231,6 +231,6 @@ fn the_first_remedy_restores_a_broken_cluster() {
     if lacks_programs() {
         return;
     }
-    let count = if asked::number("SLOTLAB_ALL", 0) == 0 { 2 } else { CASES.len() };
+    let count = if env_vars::number("SLOTLAB_ALL", 0) == 0 { 2 } else { CASES.len() };
     side::map_on(count, &CASES[..count], check);
 }

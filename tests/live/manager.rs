@@ -4,16 +4,15 @@
 //! real entry node names the others (a hash table's) is read and given to ours, so that nothing but the
 //! dots of a join is put aside: what is printed, in which order slots move, and the exit code.
 
-use crate::asked;
+use crate::env_vars;
 use crate::pair::Pair;
 use crate::server::say;
 use crate::support::needs::{Need, skipped};
 use slotlab::words::{Rng, Seed};
 
-/// What an operator does in a day: nodes by their places, `{0}` an address and `<0>` an id; `#` is a
-/// random number of slots. 0 to 2 are masters, 3 to 5 their replicas, 6 and 7 are spare (who has
-/// been forgotten cannot come back for a minute).
-const A_DAY: &[&str] = &[
+/// The commands to run. `{0}` is the address of node 0, `<0>` its ID, and `#` a random number of slots. Nodes 0 to 2
+/// are masters, 3 to 5 their replicas, and 6 and 7 are spares (a forgotten node cannot rejoin for a minute).
+const COMMAND_LINES: &[&str] = &[
     "--cluster check {0}",
     "--cluster info {4}",
     "--cluster call {1} DBSIZE",
@@ -53,10 +52,10 @@ fn a_day_of_the_real_redis_cli_is_a_day_of_ours() {
     if skipped(&[Need::Server]) {
         return;
     }
-    let seed = asked::seed();
+    let seed = env_vars::seed();
     let mut rng = Rng::new(Seed(seed), 0);
     let mut pair = Pair::of_clusters(3, 8, KEYS);
-    for line in A_DAY {
+    for line in COMMAND_LINES {
         let line = line.replace('#', &(1 + rng.below(MAX_SLOTS)).to_string());
         let outcome = pair.play(&line);
         let said = if outcome.is_ok() { "the same" } else { "different" };

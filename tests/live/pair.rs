@@ -2,7 +2,7 @@
 
 use crate::server::{Server, ask, redis_cli, simulated_cli, unix_second};
 use crate::support::drive::Transcript;
-use crate::support::engine::{Engine, Planned};
+use crate::support::engine::{Engine, ServerSpec};
 use crate::support::ordered::{Ordered, Orders};
 use crate::support::transcript::{compare, without_dots};
 use slotlab::manager::allocate::slot_ranges;
@@ -15,8 +15,8 @@ use std::time::{Duration, Instant};
 
 /// How long a cluster may take to agree.
 const WAIT_TIMEOUT: Duration = Duration::from_secs(30);
-const GLANCE: Duration = Duration::from_millis(100);
-/// Agreement may come a moment before the last ping with it.
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
+/// An extra wait, because the views may agree shortly before the last ping that spreads the change.
 const SETTLED: Millis = Millis::from_s(1);
 
 /// The two clusters.
@@ -30,7 +30,7 @@ impl Pair {
     /// `masters` masters, as many replicas, and the rest of `nodes` spare; the masters have keys.
     pub(crate) fn of_clusters(masters: usize, nodes: usize, keys: usize) -> Pair {
         let servers: Vec<Server> = (0..nodes).map(|_| Server::start(1)).collect();
-        let planned: Vec<Planned> =
+        let planned: Vec<ServerSpec> =
             servers.iter().map(|server| server.planned().expect("it answers")).collect();
         let ids = planned.iter().map(|server| server.id).collect();
         let engine = Engine::boot(&planned, Time::from_unix_s(unix_second()));
@@ -75,7 +75,7 @@ impl Pair {
         for (server, lines) in self.servers.iter().zip(&lines) {
             feed(&server.address(), lines);
             for line in lines.lines() {
-                assert_eq!(self.engine.tell(&server.address(), line), Some(Reply::OK), "{line}");
+                assert_eq!(self.engine.send(&server.address(), line), Some(Reply::OK), "{line}");
             }
         }
     }
@@ -85,14 +85,14 @@ impl Pair {
         let began = Instant::now();
         while !self.ask(replica, "INFO replication").contains("master_link_status:up") {
             assert!(began.elapsed() < WAIT_TIMEOUT, "a real replica does not get its dataset");
-            sleep(GLANCE);
+            sleep(POLL_INTERVAL);
         }
     }
 
     fn tell(&mut self, node: usize, command: &str) {
         let address = self.servers[node].address();
         let theirs = self.ask(node, command);
-        let ours = self.engine.tell(&address, command);
+        let ours = self.engine.send(&address, command);
         assert_eq!((theirs.as_str(), ours), ("OK", Some(Reply::OK)), "{address}: {command}");
     }
 
@@ -152,11 +152,11 @@ impl Pair {
             }
             let said = views.iter().map(|view| format!("{view}\n")).collect::<String>();
             assert!(began.elapsed() < WAIT_TIMEOUT, "the real nodes do not agree:\n{said}");
-            sleep(GLANCE);
+            sleep(POLL_INTERVAL);
         }
-        for _ in 0..WAIT_TIMEOUT.as_millis() / GLANCE.as_millis() {
+        for _ in 0..WAIT_TIMEOUT.as_millis() / POLL_INTERVAL.as_millis() {
             let views = self.servers.iter().map(|server| {
-                match self.engine.tell(&server.address(), "CLUSTER NODES") {
+                match self.engine.send(&server.address(), "CLUSTER NODES") {
                     Some(Reply::Bulk(text) | Reply::Verbatim(text)) => {
                         String::from_utf8_lossy(&text).parse().unwrap_or_default()
                     }
@@ -167,7 +167,7 @@ impl Pair {
                 self.engine.wait(SETTLED);
                 return;
             }
-            self.engine.wait(Millis(GLANCE.as_millis() as u64));
+            self.engine.wait(Millis(POLL_INTERVAL.as_millis() as u64));
         }
         panic!("our nodes do not agree");
     }

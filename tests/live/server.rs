@@ -1,7 +1,7 @@
 //! A real redis-server on loopback, and the real redis-cli.
 
 use crate::support::drive::{Cluster, Transcript, drive_until};
-use crate::support::engine::{Planned, recorded_config};
+use crate::support::engine::{ServerSpec, recorded_config};
 use crate::support::ports;
 use slotlab::cli::CliEnv;
 use slotlab::words::NodeId;
@@ -77,9 +77,9 @@ impl Server {
         let line = format!("kill -s {name} {}", self.process.id());
         assert!(Command::new("sh").args(["-c", &line]).status().expect("a shell").success());
     }
-    /// The same server for the engine.
-    pub(crate) fn planned(&self) -> Result<Planned, String> {
-        Ok(Planned {
+    /// The description of an equivalent server for the engine.
+    pub(crate) fn planned(&self) -> Result<ServerSpec, String> {
+        Ok(ServerSpec {
             address: self.address(),
             id: self.id()?,
             config: recorded_config().with_profile(crate::support::programs::profile()),

@@ -2,8 +2,8 @@
 //!
 //! Each loss gets a cluster of its own. Three layouts are tried, and all ten with `SLOTLAB_ALL=1`.
 
-use crate::asked;
 use crate::cluster::{RealCluster, TIMEOUT, holds_within};
+use crate::env_vars;
 use crate::server::{ask, say};
 use crate::support::layout::Layout;
 use crate::support::needs::{Need, skipped};
@@ -120,7 +120,7 @@ fn real_servers_give_the_verdicts_of_the_report() {
     if skipped(&[Need::Server, Need::LoopbackAddresses]) {
         return;
     }
-    let count = if asked::number("SLOTLAB_ALL", 0) == 0 { 3 } else { LAYOUTS.len() };
+    let count = if env_vars::number("SLOTLAB_ALL", 0) == 0 { 3 } else { LAYOUTS.len() };
     let layouts: Vec<Layout> = LAYOUTS[..count].iter().map(|text| Layout::parse(text)).collect();
     let reports: Vec<Value> = layouts.iter().map(report).collect();
     let mut all = Vec::new();

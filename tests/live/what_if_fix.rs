@@ -2,7 +2,7 @@
 //!
 //! Each host is a loopback address. Two layouts are tried, and all with `SLOTLAB_ALL=1`.
 
-use crate::asked;
+use crate::env_vars;
 use crate::keyed_cluster::{
     KEYS, KeyedCluster, PASSWORD, Variant, ask, bulk, id, lacks_programs, wait_until,
 };
@@ -119,7 +119,7 @@ fn a_printed_fix_ends_in_the_promised_state() {
     if lacks_programs() {
         return;
     }
-    let count = if asked::number("SLOTLAB_ALL", 0) == 0 { 2 } else { LAYOUTS.len() };
+    let count = if env_vars::number("SLOTLAB_ALL", 0) == 0 { 2 } else { LAYOUTS.len() };
     side::map_on(6, &LAYOUTS[..count], |(layout, variant)| check_fix(layout, *variant));
     say(&format!("live: the fixes of {count} layouts work"));
 }
@@ -147,6 +147,6 @@ fn a_crash_during_a_fix_stops_the_script_and_loses_no_key() {
         return;
     }
     let all = [(SURPLUS, 0), (SURPLUS, 1), (SWAP, 0), (SWAP, 1), (SWAP, 2)];
-    let count = if asked::number("SLOTLAB_ALL", 0) == 0 { 1 } else { all.len() };
+    let count = if env_vars::number("SLOTLAB_ALL", 0) == 0 { 1 } else { all.len() };
     side::map_on(count, &all[..count], |(layout, shard)| check_crash(layout, *shard));
 }

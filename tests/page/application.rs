@@ -10,7 +10,7 @@ use slotlab::protocol::view::application::ApplicationView;
 use slotlab::protocol::view::partition::Choice;
 use slotlab::session::Msg;
 use slotlab::session::partition::PartitionMsg;
-use slotlab::session::speed::Tempo;
+use slotlab::session::speed::PlaybackSpeed;
 use slotlab::sim::{Action, Place};
 
 const STUCK: &str = "The cluster has recovered.\nYour application has not.";
@@ -121,7 +121,7 @@ fn a_bad_address_gets_the_known_names() {
 fn playback_hurries_to_the_timeout_whichever_master_fails() {
     for node in ["7001", "7002", "7003"] {
         let mut tab = Tab::writing("lettuce:6.8");
-        tab.send(Msg::Tempo(Tempo::Auto));
+        tab.send(Msg::Tempo(PlaybackSpeed::Auto));
         let ix = tab.node(node);
         let is_frozen = node == "7003";
         tab.send(Msg::Act(if is_frozen { Action::Pause(ix) } else { Action::KillProcess(ix) }));

@@ -5,21 +5,21 @@ mod screens;
 
 use crate::browser::lessons;
 use serde_json::{Value, json};
-use slotlab::api::Door;
+use slotlab::api::ArticleConnection;
 use slotlab::node::commands;
 use slotlab::say::Lang;
 use slotlab::script::{DIRECTIVES, Directive};
 use slotlab::session::article::Article;
 use slotlab::session::article::Control;
 use slotlab::session::class::ClassMsg;
-use slotlab::session::effect::{Effect, Kept};
-use slotlab::session::embedding::Pick;
+use slotlab::session::effect::{BrowserState, Effect};
+use slotlab::session::embedding::EmbedMsg;
 use slotlab::session::page::{Dialog, Page, Panel};
 use slotlab::session::{Msg, Session};
 use slotlab::sim::{Action, Application, Group, Place};
 use slotlab::teach::HandIn;
 use slotlab::view;
-use slotlab::view::article::{First, Snippet};
+use slotlab::view::article::{Snippet, SnippetPreparation};
 use slotlab::words::Millis;
 use std::collections::BTreeMap;
 
@@ -31,12 +31,12 @@ fn article(pairs: &[(&str, &str)], always: &[(&str, &str)]) -> Session {
     let asked = [owned(&[("embed", "")]), owned(pairs)].concat();
     let article = Article::read(&asked).expect("it is embedded");
     let page = Page { address: "https://here/".into(), ..Page::default() };
-    let kept = Kept {
+    let kept = BrowserState {
         always: owned(always).into_iter().collect::<BTreeMap<_, _>>(),
         article: Some(article.clone()),
-        ..Kept::default()
+        ..BrowserState::default()
     };
-    Session::start(&kept, article.dress(page))
+    Session::start(&kept, article.apply_to_page(page))
 }
 
 fn pass(session: &mut Session, millis: u64) {
@@ -45,12 +45,12 @@ fn pass(session: &mut Session, millis: u64) {
     }
 }
 
-/// Says something through the door, and waits for the answer to it.
-fn ask(door: &mut Door, session: &mut Session, request: &Value) -> Value {
-    door.hear(&request.to_string(), session);
+/// Sends a request through the embed API and waits for its response.
+fn ask(door: &mut ArticleConnection, session: &mut Session, request: &Value) -> Value {
+    door.receive(&request.to_string(), session);
     for _ in 0..400 {
         let told: Vec<Value> = door
-            .tell(session)
+            .take_outgoing(session)
             .iter()
             .map(|text| serde_json::from_str(text).expect("JSON"))
             .collect();
@@ -168,8 +168,8 @@ fn an_article_that_asks_for_a_lab_in_vain_says_which_there_are() {
 #[test]
 fn a_script_types_kills_watches_and_shares() {
     let mut session = article(&[], &[]);
-    let mut door = Door::default();
-    let first: Value = serde_json::from_str(&door.tell(&mut session)[0]).expect("JSON");
+    let mut door = ArticleConnection::default();
+    let first: Value = serde_json::from_str(&door.take_outgoing(&mut session)[0]).expect("JSON");
     assert_eq!((&first["event"], &first["version"]), (&json!("ready"), &json!(1)));
     assert_eq!(first["state"]["cluster"], "ok");
     let mut talk = |request: Value| ask(&mut door, &mut session, &request);
@@ -196,12 +196,12 @@ fn a_script_types_kills_watches_and_shares() {
 #[test]
 fn a_script_hears_of_every_step_once() {
     let mut session = article(&[], &[]);
-    let mut door = Door::default();
-    door.hear(r#"{"id":1,"do":"run","line":"set score 42"}"#, &mut session);
+    let mut door = ArticleConnection::default();
+    door.receive(r#"{"id":1,"do":"run","line":"set score 42"}"#, &mut session);
     let mut steps = Vec::new();
     for _ in 0..60 {
         pass(&mut session, 50);
-        let told = door.tell(&mut session);
+        let told = door.take_outgoing(&mut session);
         let told = told.iter().map(|text| serde_json::from_str::<Value>(text).expect("JSON"));
         steps.extend(told.filter(|told| told["event"] == "step").map(|told| told["nth"].clone()));
     }
@@ -211,10 +211,10 @@ fn a_script_hears_of_every_step_once() {
 #[test]
 fn what_cannot_be_understood_or_done_is_answered_with_why() {
     let mut session = article(&[], &[]);
-    let mut door = Door::default();
+    let mut door = ArticleConnection::default();
     let mut error = |text: &str| {
-        door.hear(text, &mut session);
-        let told = door.tell(&mut session);
+        door.receive(text, &mut session);
+        let told = door.take_outgoing(&mut session);
         let told = told.iter().map(|text| serde_json::from_str::<Value>(text).expect("JSON"));
         let answer = told.into_iter().find(|told| told.get("id").is_some()).expect("an answer");
         (answer["id"].clone(), answer["error"].as_str().unwrap_or_default().to_owned())
@@ -233,7 +233,7 @@ fn what_cannot_be_understood_or_done_is_answered_with_why() {
 #[test]
 fn every_place_where_people_write_gets_what_it_lets_in() {
     let page = Page { address: "https://here/lab/index.html".into(), ..Page::default() };
-    let mut session = Session::start(&Kept::default(), page);
+    let mut session = Session::start(&BrowserState::default(), page);
     let mut ways = || -> BTreeMap<&str, Snippet> {
         session.update(Msg::Dialog(Some(Dialog::Embed)));
         let ways = view::of(&session).embed.expect("it is open").ways;
@@ -260,7 +260,9 @@ fn every_place_where_people_write_gets_what_it_lets_in() {
         frame.contains("/?embed&amp;lang=en&amp;sketch=arc+") && frame.contains("click#run=2."),
         "{frame}"
     );
-    let First::Pen(pen) = &touched["Velog"].first else { panic!("Velog takes frames of CodePen") };
+    let SnippetPreparation::Pen(pen) = &touched["Velog"].first else {
+        panic!("Velog takes frames of CodePen")
+    };
     let pen: Value = serde_json::from_str(pen).expect("JSON");
     assert!(pen["html"].as_str().is_some_and(|html| html.contains("#run=2.")), "{pen}");
     let picture = &touched["GitHub"].code;
@@ -274,7 +276,7 @@ fn every_place_where_people_write_gets_what_it_lets_in() {
 fn a_page_of_ones_own_computer_says_that_nobody_else_can_open_its_links() {
     let only_here = |address: &str| {
         let page = Page { address: address.into(), ..Page::default() };
-        let mut session = Session::start(&Kept::default(), page);
+        let mut session = Session::start(&BrowserState::default(), page);
         session.update(Msg::Dialog(Some(Dialog::Share)));
         view::of(&session).share.expect("it is open").only_here.is_some()
     };
@@ -287,14 +289,18 @@ fn a_learning_system_hears_how_much_of_an_exercise_is_solved() {
     let link = "#exercise=clusterdown";
     let asked = vec![("embed".to_owned(), String::new())];
     let article = Article::read(&asked).expect("it is embedded");
-    let kept = Kept { link: Some(link.into()), article: Some(article.clone()), ..Kept::default() };
-    let mut session = Session::start(&kept, article.dress(Page::default()));
-    let mut door = Door::default();
-    let told = |door: &mut Door, session: &mut Session| -> Vec<Value> {
-        let told = door.tell(session);
+    let kept = BrowserState {
+        link: Some(link.into()),
+        article: Some(article.clone()),
+        ..BrowserState::default()
+    };
+    let mut session = Session::start(&kept, article.apply_to_page(Page::default()));
+    let mut door = ArticleConnection::default();
+    let told = |door: &mut ArticleConnection, session: &mut Session| -> Vec<Value> {
+        let told = door.take_outgoing(session);
         told.iter().map(|text| serde_json::from_str(text).expect("JSON")).collect()
     };
-    door.hear(r#"{"id":1,"do":"begin","name":"Kim, Ada"}"#, &mut session);
+    door.receive(r#"{"id":1,"do":"begin","name":"Kim, Ada"}"#, &mut session);
     assert!(told(&mut door, &mut session).iter().all(|told| told["id"] != 1), "no lessons yet");
     session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
     let first = told(&mut door, &mut session);
@@ -305,10 +311,9 @@ fn a_learning_system_hears_how_much_of_an_exercise_is_solved() {
     assert_eq!(hand.name, "Kim, Ada");
 }
 
-/// All English lessons as the page fetches them.
 #[test]
 fn the_faults_of_a_code_block_are_no_commands_of_redis() {
-    let (mut door, mut session) = (Door::default(), article(&[], &[]));
+    let (mut door, mut session) = (ArticleConnection::default(), article(&[], &[]));
     let faults = "kill kill-container crash stop start restart pause resume lose-disk new-address \
                   partition one-way heal slow lossy term lose-power clock add reject lift";
     for name in faults.split(' ') {
@@ -323,9 +328,9 @@ fn the_faults_of_a_code_block_are_no_commands_of_redis() {
     }
 }
 
-/// The events of this name that the door has to tell.
-fn events(door: &mut Door, session: &mut Session, name: &str) -> Vec<Value> {
-    let told = door.tell(session).into_iter();
+/// The pending embed API events with this name.
+fn events(door: &mut ArticleConnection, session: &mut Session, name: &str) -> Vec<Value> {
+    let told = door.take_outgoing(session).into_iter();
     let told = told.map(|text| serde_json::from_str::<Value>(&text).expect("JSON"));
     told.filter(|told| told["event"] == name).collect()
 }
@@ -334,14 +339,14 @@ fn events(door: &mut Door, session: &mut Session, name: &str) -> Vec<Value> {
 fn a_script_is_played_before_the_reader_comes_and_stands_at_its_moment() {
     let script = ("script", "set score 42; kill 7001; wait 20 s");
     let mut session = article(&[script, ("at", "2.5")], &[]);
-    let state = &events(&mut Door::default(), &mut session, "ready")[0]["state"];
+    let state = &events(&mut ArticleConnection::default(), &mut session, "ready")[0]["state"];
     assert_eq!(
         [&state["at"], &state["cluster"], &state["playing"]],
         [&json!(2.5), &json!("part"), &json!(false)]
     );
 
     let get = json!({ "id": 1, "do": "run", "line": "get score" });
-    let printed = ask(&mut Door::default(), &mut article(&[script], &[]), &get);
+    let printed = ask(&mut ArticleConnection::default(), &mut article(&[script], &[]), &get);
     assert!(printed["lines"].to_string().contains("42"), "{printed}");
 }
 
@@ -353,7 +358,7 @@ fn an_option_that_does_not_work_is_told_once_with_where_and_why() {
         (("at", "NaN"), "not a valid time"),
         (("lesson", "two-master"), "two-masters"),
     ] {
-        let (mut session, mut door) = (article(&[option], &[]), Door::default());
+        let (mut session, mut door) = (article(&[option], &[]), ArticleConnection::default());
         session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
         let told = events(&mut door, &mut session, "error");
         assert!(told.len() == 1 && told[0].to_string().contains(says), "{option:?}: {told:?}");
@@ -363,7 +368,8 @@ fn an_option_that_does_not_work_is_told_once_with_where_and_why() {
 
 #[test]
 fn an_article_hears_what_its_reader_predicted_and_solved() {
-    let (mut session, mut door) = (article(&[("lesson", "two-masters")], &[]), Door::default());
+    let (mut session, mut door) =
+        (article(&[("lesson", "two-masters")], &[]), ArticleConnection::default());
     assert!(session.take_effects().contains(&Effect::Lessons(Lang::En)));
     for step in [ClassMsg::Book(Lang::En, Some(lessons("en"))), ClassMsg::Guess(0), ClassMsg::Lock]
     {
@@ -374,7 +380,7 @@ fn an_article_hears_what_its_reader_predicted_and_solved() {
     let predicted = json!({ "event": "predicted", "lesson": "two-masters", "part": 1, "guess": 1, "happened": 3 });
     assert_eq!(events(&mut door, &mut session, "predicted"), [predicted]);
     session.update(Msg::Class(ClassMsg::Next));
-    door.hear(r#"{"id":1,"do":"act","what":"start 7001"}"#, &mut session);
+    door.receive(r#"{"id":1,"do":"act","what":"start 7001"}"#, &mut session);
     pass(&mut session, 60_000);
     let passed = json!({ "event": "passed", "lesson": "two-masters", "part": 2, "hints": 0 });
     assert_eq!(events(&mut door, &mut session, "passed"), [passed]);
@@ -384,9 +390,12 @@ fn an_article_hears_what_its_reader_predicted_and_solved() {
 fn what_an_author_chooses_is_in_every_line_and_never_markup() {
     let mut session = article(&[], &[]);
     session.update(Msg::Dialog(Some(Dialog::Embed)));
-    for pick in
-        [Pick::Control(Control::Bar), Pick::Story, Pick::Task("\"><b>&#".into()), Pick::Lang(None)]
-    {
+    for pick in [
+        EmbedMsg::Control(Control::Bar),
+        EmbedMsg::Story,
+        EmbedMsg::Task("\"><b>&#".into()),
+        EmbedMsg::Lang(None),
+    ] {
         session.update(Msg::Embed(pick));
     }
     let embed = view::of(&session).embed.expect("it is open");
@@ -437,17 +446,17 @@ fn a_replay_and_a_lesson_show_their_own_beginning_until_they_are_wanted() {
             .expect(&html)
             .to_owned()
     };
-    assert!(sketch(Pick::Moment).contains("fail"));
-    let replay = sketch(Pick::Beginning);
+    assert!(sketch(EmbedMsg::Moment).contains("fail"));
+    let replay = sketch(EmbedMsg::Beginning);
     assert!(replay.contains("7001") && !replay.contains("fail"), "{replay}");
-    assert_ne!(sketch(Pick::Lesson("docker-ports".into())), replay);
+    assert_ne!(sketch(EmbedMsg::Lesson("docker-ports".into())), replay);
 }
 
 #[test]
 fn the_article_hears_of_a_lost_write_and_of_rewinding_before_it() {
-    let (mut door, mut session) = (Door::default(), article(&[], &[]));
+    let (mut door, mut session) = (ArticleConnection::default(), article(&[], &[]));
     let mut counts = |session: &mut Session| -> Vec<Value> {
-        let events = door.tell(session).into_iter();
+        let events = door.take_outgoing(session).into_iter();
         let events = events.map(|text| serde_json::from_str::<Value>(&text).expect("JSON"));
         events.filter(|it| it["event"] == "lost").map(|it| it["count"].clone()).collect()
     };

@@ -8,12 +8,12 @@ use slotlab::compose::Files;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::say::Lang;
 use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::effect::Kept;
-use slotlab::session::lab::Change;
+use slotlab::session::effect::BrowserState;
+use slotlab::session::lab::FileChange;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{Handout, Homework, Submission, exercise};
-use slotlab::view::{self, exercise::Offer};
+use slotlab::view::{self, exercise::ExerciseOffer};
 
 const ONE_KEY: &str = "---
 title: One key
@@ -81,7 +81,7 @@ impl Student {
         self.say("mset {k}a 1 {k}b 2 {k}c 3");
         assert_eq!(stage(&self.session), PartPhase::Solved);
     }
-    fn offer(&self) -> Offer {
+    fn offer(&self) -> ExerciseOffer {
         view::of(&self.session).offer.expect("the dialog is open")
     }
     /// Opens the list; each exercise's state and button.
@@ -141,7 +141,7 @@ fn a_link_asks_the_name_once_and_lists_the_exercises() {
 fn a_pasted_link_and_a_dropped_file_open_it_too() {
     let text = format!("Homework: https://example.org/{}. Due on Friday.", week_one().to_link());
     let file = Files::new().with("homework.txt", &text);
-    for msg in [Msg::Paste(text), Msg::Files(Change::Take(file))] {
+    for msg in [Msg::Paste(text), Msg::Files(FileChange::Take(file))] {
         let mut ada = Student::open(Browser::new(), None);
         ada.send(msg);
         assert_eq!(ada.offer().title, "Week 1");
@@ -256,7 +256,7 @@ fn a_second_student_in_the_same_tab_has_their_own_work() {
     tab.send(Msg::Paste(week_one().to_link()));
     assert_eq!(tab.offer().list, None, "the link asks again");
     tab.class(ClassMsg::Accept("Grace".into()));
-    assert!(tab.session.given().is_none(), "Ada's exercise is closed");
+    assert!(tab.session.open_attempt().is_none(), "Ada's exercise is closed");
     assert_eq!(tab.states(), ["not started [Begin]"; 3]);
     tab.press(AssignmentMsg::Begin(2));
     assert_eq!(solved(&tab.hand_in().code), [[false]]);
@@ -319,7 +319,7 @@ fn an_exercise_that_cannot_begin_says_why_and_the_others_work() {
 
 #[test]
 fn built_in_lessons_are_waited_for_and_a_failed_fetch_can_be_repeated() {
-    let kept = Kept { link: Some(week_one().to_link()), ..Kept::default() };
+    let kept = BrowserState { link: Some(week_one().to_link()), ..BrowserState::default() };
     let session = Session::start(&kept, Page::default());
     let mut ada = Student { browser: Browser::new(), session };
     assert!(!ada.offer().works && ada.offer().says.starts_with("Loading"));

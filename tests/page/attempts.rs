@@ -39,14 +39,16 @@ fn another_exercise_or_student_does_not_erase_solved_work() {
     solve(&mut browser, &mut session);
     for (exercise, name) in [(BACK, "Grace"), ("#exercise=moved", "Ada")] {
         let mut other = begin(&mut browser, exercise, name);
-        assert!(other.given().expect("begun").hand.works.iter().all(|work| work.acts.is_empty()));
+        assert!(
+            other.open_attempt().expect("begun").hand.works.iter().all(|work| work.acts.is_empty())
+        );
         browser.send(&mut other, Msg::Leave);
     }
     let offer = view::of(&browser.window().load_at(Some(BACK.into()))).offer;
     assert!(offer.expect("it is offered").continues);
     let session = begin(&mut browser, BACK, "ada");
     assert_eq!(stage(&session), PartPhase::Solved);
-    assert_eq!(session.given().expect("begun").hand.guesses, [(0, 1)]);
+    assert_eq!(session.open_attempt().expect("begun").hand.guesses, [(0, 1)]);
 }
 
 #[test]
@@ -58,7 +60,8 @@ fn a_closed_tab_resumes_within_the_part_and_the_result_can_be_graded() {
     let mut session = begin(&mut browser, BACK, "Ada");
     does(&mut browser, &mut session, &["$ cluster failover force"]);
     solve(&mut browser, &mut session);
-    let grade = grade(session.given().expect("begun").hand.clone()).expect("it can be played");
+    let grade =
+        grade(session.open_attempt().expect("begun").hand.clone()).expect("it can be played");
     assert!(grade.is_solved() && grade.tasks[0].same == Some(true), "{:?}", grade.tasks);
     assert_eq!(grade.tasks[0].way, ["cluster failover", "cluster failover force", "start 7001"]);
 }
@@ -75,7 +78,11 @@ fn an_older_tab_does_not_overwrite_a_solved_part() {
     browser.send(&mut two, Msg::Leave);
     let session = begin(&mut browser, BACK, "Ada");
     assert_eq!(stage(&session), PartPhase::Solved);
-    assert_eq!(session.given().expect("begun").hand.guesses, [(0, 1)], "the first one counts");
+    assert_eq!(
+        session.open_attempt().expect("begun").hand.guesses,
+        [(0, 1)],
+        "the first one counts"
+    );
 }
 
 #[test]
@@ -83,7 +90,7 @@ fn the_attempt_that_the_released_page_saved_goes_on() {
     let session = begin(&mut crate::storage::released(), "#exercise=crossslot", "Student D");
     assert_eq!(session.class.at.as_ref().map(|at| at.part), Some(1));
     let run = session.run.as_ref().expect("it runs");
-    let saved = &session.given().expect("begun").hand.works[0].acts;
+    let saved = &session.open_attempt().expect("begun").hand.works[0].acts;
     let replayed = run.timeline().actions().iter().rev().map(|(_, action)| action);
     assert!(
         !saved.is_empty() && saved.iter().rev().map(|(_, it)| it).eq(replayed.take(saved.len()))
@@ -107,7 +114,7 @@ fn the_panel_and_the_hand_in_say_when_work_is_not_saved() {
     for (room, reason) in [(Some(0), "storage is full"), (None, "blocks storage")] {
         let (mut browser, mut session) = student(THREE_KEYS, "Ada", Lang::En);
         assert!(view::of(&session).class.expect("open").warnings.is_empty());
-        browser.room = room;
+        browser.quota = room;
         does(&mut browser, &mut session, &["$ set a 1"]);
         browser.send(&mut session, Msg::Class(ClassMsg::HandIn));
         let view = view::of(&session);
@@ -115,7 +122,7 @@ fn the_panel_and_the_hand_in_say_when_work_is_not_saved() {
         {
             assert!(warnings.concat().contains(reason), "{warnings:?}");
         }
-        browser.room = Some(5_000_000);
+        browser.quota = Some(5_000_000);
         browser.send(&mut session, Msg::Leave);
         assert!(view::of(&session).hand_in.expect("shown").warnings.is_empty());
     }
@@ -151,7 +158,7 @@ fn two_tabs_reloads_closes_and_a_full_quota_lose_no_solved_part_that_was_shown_a
         for _ in 0..16 {
             let nth = random.below(2);
             let Tab { browser, session, events: pending } = &mut tabs[nth];
-            (browser.always, browser.room) = (stored.clone(), quota);
+            (browser.always, browser.quota) = (stored.clone(), quota);
             let part = session.class.at.as_ref().expect("it is open").part;
             match random.below(11) {
                 0..=2 if stage(session) == PartPhase::Work => {
@@ -178,7 +185,7 @@ fn two_tabs_reloads_closes_and_a_full_quota_lose_no_solved_part_that_was_shown_a
             stored = after;
         }
         let mut browser = Browser { always: stored, loads: 900, ..Browser::new() };
-        let given = begin(&mut browser, THREE_KEYS, "Ada").given().expect("begun").clone();
+        let given = begin(&mut browser, THREE_KEYS, "Ada").open_attempt().expect("begun").clone();
         let grade = grade_for(&exercise, given.hand.clone()).expect("it can be played");
         for part in saved {
             assert!(given.has_solved(part) && grade.tasks[part].is_solved(), "seed {seed}: {part}");

@@ -3,16 +3,17 @@
 use crate::browser::{Browser, lessons};
 use crate::classroom::{stage, student};
 use serde_json::Value;
-use slotlab::api::Door;
+use slotlab::api::ArticleConnection;
 use slotlab::internal::page;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::lesson_controls::LessonControlsMessage;
+use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::say::Lang;
 use slotlab::session::article::Article;
 use slotlab::session::class::grade::Grading;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::classroom::{ClassroomMsg, ExerciseEditorMsg};
-use slotlab::session::effect::Kept;
+use slotlab::session::effect::BrowserState;
 use slotlab::session::page::{Dialog, Page};
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{HandIn, LessonLine, exercise, loose_line};
@@ -70,11 +71,19 @@ test
 ```
 ";
 
+/// Begins an assignment's first exercise, unless one is open.
+pub(crate) fn begin(browser: &mut Browser, session: &mut Session) {
+    if session.class.at.is_none() {
+        browser.send(session, Msg::Class(ClassMsg::Assignment(AssignmentMsg::Begin(0))));
+    }
+}
+
 struct Tab(Browser, Session);
 
 impl Tab {
     fn student(file: &str) -> Tab {
-        let (browser, session) = student(file, "Ada", Lang::En);
+        let (mut browser, mut session) = student(file, "Ada", Lang::En);
+        begin(&mut browser, &mut session);
         Tab(browser, session)
     }
     fn send(&mut self, msg: Msg) -> PartPhase {
@@ -102,7 +111,7 @@ impl Tab {
     fn hand_in(&mut self) -> HandIn {
         self.send(Msg::Class(ClassMsg::HandIn));
         self.send(Msg::Dialog(None));
-        self.1.given().expect("it is assigned").hand.clone()
+        self.1.open_attempt().expect("it is assigned").hand.clone()
     }
 }
 
@@ -272,28 +281,35 @@ fn a_teacher_copies_edits_assigns_and_grades_a_challenge() {
     assert!(copy.contains(FILE.split_once("Few keys\n").expect("a title").1.trim_end()), "{copy}");
     send(ClassroomMsg::Editor(ExerciseEditorMsg::Text(copy.replace("budget: 2", "budget: 3"))));
     let (desk, _) = send(ClassroomMsg::Editor(ExerciseEditorMsg::Save));
+    let (key, ..) = desk.exercises.into_iter().find(|it| it.2).expect("the copy is chosen");
+    let (desk, _) =
+        send(ClassroomMsg::HandOut(slotlab::session::classroom::HandOutMsg::Toggle(key)));
 
     let mut ada = Tab::student(&desk.handout);
     assert_eq!(ada.run(&["mset {a}1 1 {a}2 2 {a}3 3"]), PartPhase::Solved);
     let (desk, _) = send(ClassroomMsg::Take(ada.hand_in().to_text()));
-    for csv in [&desk.csv, &desk.gradebook.csv] {
-        assert!(csv.contains("Keys: 3 (par 1)."), "{csv}");
-    }
+    assert!(desk.csv.contains("Keys: 3 (par 1)."), "{}", desk.csv);
+    assert!(!desk.gradebook.csv.contains("par 1"), "a score needs no decision");
     assert_eq!(desk.rows[0].checks[1], ("Keys: at most 3".into(), true));
 }
 
 #[test]
 fn an_embedded_challenge_reports_each_better_hand_in() {
     let article = Article::read(&[("embed".into(), String::new())]).expect("it is embedded");
-    let kept = Kept { link: Some(FILE.into()), article: Some(article.clone()), ..Kept::default() };
-    let mut ada = Tab(Browser::new(), Session::start(&kept, article.dress(Page::default())));
-    let mut door = Door::default();
-    door.hear(r#"{"id":1,"do":"begin","name":"Ada"}"#, &mut ada.1);
+    let kept = BrowserState {
+        link: Some(FILE.into()),
+        article: Some(article.clone()),
+        ..BrowserState::default()
+    };
+    let mut ada =
+        Tab(Browser::new(), Session::start(&kept, article.apply_to_page(Page::default())));
+    let mut door = ArticleConnection::default();
+    door.receive(r#"{"id":1,"do":"begin","name":"Ada"}"#, &mut ada.1);
     ada.1.update(Msg::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
-    door.tell(&mut ada.1);
+    door.take_outgoing(&mut ada.1);
     for (line, score) in [("mset {a}1 1 {a}2 2", 2), ("del {a}1", 1)] {
         ada.run(&[line]);
-        let events = door.tell(&mut ada.1).into_iter();
+        let events = door.take_outgoing(&mut ada.1).into_iter();
         let mut events = events.map(|it| serde_json::from_str::<Value>(&it).expect("JSON"));
         let work = events.rfind(|it| it["event"] == "save").expect("it is reported");
         let hand = HandIn::read(work["handIn"].as_str().expect("a text")).expect("a hand-in");

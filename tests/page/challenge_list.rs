@@ -6,13 +6,12 @@ use serde_json::{Value, json};
 use slotlab::internal::page;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::challenges::{
-    ChallengeCard, ChallengeList, ChallengeStatus, ChallengesDialog, ChallengesMessage,
-    ChallengesView, CourseEnding, ReceivedChallenge,
+    ChallengesDialog, ChallengesMessage, ChallengesView, ReceivedChallenge,
 };
+use slotlab::protocol::internal::learn::{LearnLink, LinkState};
 use slotlab::protocol::msg::course::CourseMsg;
 use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::protocol::page::Dialog;
-use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::teach::LessonLine;
@@ -22,7 +21,7 @@ use slotlab::view;
 const PILE_UP: &str = "lesson=challenge-pile-up";
 
 impl Tab {
-    fn dispatch(&mut self, message: Message) {
+    pub(crate) fn dispatch(&mut self, message: Message) {
         page::dispatch(&mut self.session, message);
         self.send(Msg::Frame { elapsed: 0 });
     }
@@ -32,18 +31,9 @@ impl Tab {
     fn challenges(&self) -> ChallengesView {
         page::view(&self.session).challenges.expect("the lessons are loaded")
     }
-    fn list(&self) -> ChallengeList {
-        let Some(ChallengesDialog::List(list)) = self.challenges().dialog else {
-            panic!("no list")
-        };
-        list
-    }
-    pub(crate) fn ending(&self) -> CourseEnding {
-        *self.list().ending.expect("the course's end")
-    }
     /// A hashing challenge, as a new tab lists it.
-    pub(crate) fn card(&self, index: usize) -> ChallengeCard {
-        Tab::open(self.browser.window(), "challenges").list().groups[0].cards.remove(index)
+    pub(crate) fn card(&self, index: usize) -> LearnLink {
+        Tab::open(self.browser.window(), "challenges").learn().chapters[1].challenges.remove(index)
     }
     fn rename(&mut self, pattern: &str) {
         self.class(ClassMsg::Part(0));
@@ -75,6 +65,11 @@ impl Tab {
     }
 }
 
+/// A challenge's note without its kind and level.
+pub(crate) fn score(link: &LearnLink) -> &str {
+    link.note.rsplit(" · ").next().expect("a note")
+}
+
 fn solved(pattern: &str) -> Tab {
     let mut tab = Tab::at(PILE_UP);
     tab.rename(pattern);
@@ -90,13 +85,13 @@ fn edited(link: &str, pointer: &str, value: Value) -> String {
 }
 
 #[test]
-fn each_mechanism_has_three_challenges_which_the_library_does_not_repeat() {
+fn the_twelve_challenges_are_listed_once_by_chapter() {
     let mut tab = Tab::at("challenges");
-    let groups = tab.list().groups;
-    assert!(groups.iter().map(|it| it.cards.len()).eq([3; 4]));
-    assert_eq!(groups[0].cards[0].status, ChallengeStatus::Next);
-    for (number, card) in (1..).zip(groups.iter().flat_map(|it| &it.cards)) {
-        assert!(card.label.starts_with(&format!("{number} · ")) && card.score.starts_with("Par: "));
+    let learn = tab.learn();
+    assert!(learn.shows_challenges);
+    assert!(learn.chapters.iter().map(|it| it.challenges.len()).eq([0, 3, 2, 1, 2, 1, 2, 1]));
+    for link in learn.chapters.iter().flat_map(|it| &it.challenges) {
+        assert!(score(link).starts_with("Par: ") && !link.summary.is_empty(), "{link:?}");
     }
     tab.press(ChallengesMessage::Outline);
     let library = format!("{:?}", view::of(&tab.session).map);
@@ -129,30 +124,31 @@ fn the_list_and_a_challenge_survive_a_reload_and_back_and_forward() {
 #[test]
 fn a_card_says_continue_once_something_was_done_in_its_challenge() {
     let mut tab = Tab::at(PILE_UP).reloaded();
-    for verb in ["Start", "Continue"] {
+    for state in [LinkState::New, LinkState::Current] {
         tab.send(CourseMsg::Challenges);
-        assert_eq!(tab.list().groups[0].cards[0].verdict, verb);
+        assert_eq!(tab.learn().chapters[1].challenges[0].state, state);
         tab.class(ClassMsg::Leave);
-        assert_eq!([tab.card(0).verdict, tab.card(1).verdict], [verb, "Start"]);
+        assert_eq!([tab.card(0).state, tab.card(1).state], [state, LinkState::New]);
         tab.dispatch(tab.card(0).open);
         tab.rename("longer-user:1..300");
     }
 }
 
 #[test]
-fn sharing_from_a_local_page_suggests_no_file() {
+fn sharing_from_a_local_page_names_the_ways_that_work() {
     let mut tab = Tab::at(PILE_UP);
     tab.session.page.address = "http://localhost:8080/".into();
     tab.press(ChallengesMessage::Share);
     let Some(ChallengesDialog::Share(view)) = tab.challenges().dialog else { panic!("no link") };
-    assert!(view.share.only_here.expect("a warning").ends_with("on a web server first."));
+    let warning = view.share.only_here.expect("a warning");
+    assert!(warning.ends_with("on a web server first, or work in slotlab.html."), "{warning}");
 }
 
 #[test]
 fn the_best_score_of_all_tries_and_tabs_is_kept_and_exported() {
     let (mut one, mut other) =
         (solved("{x}user:1..300"), Tab::open(Tab::at("").browser.window(), PILE_UP));
-    assert_eq!(one.card(0).score, "3 characters, par 2");
+    assert_eq!(score(&one.card(0)), "3 characters, par 2");
     other.rename("{user}:1..300");
     for (key, value) in other.browser.always {
         one.send(Msg::Elsewhere { key, value: Some(value) });
@@ -165,7 +161,7 @@ fn the_best_score_of_all_tries_and_tabs_is_kept_and_exported() {
         let mut tab = Tab::at("");
         tab.import(text);
         let card = tab.card(0);
-        assert_eq!((card.status, &*card.score), (ChallengeStatus::Par, "2 characters"));
+        assert_eq!((card.state, score(&card)), (LinkState::Par, "2 characters, at par"));
     }
 }
 
@@ -180,23 +176,25 @@ fn a_solution_can_be_shared_after_leaving_it_and_closing_the_tab() {
 
 #[test]
 fn only_a_score_after_the_solution_is_marked() {
-    for (first, expected) in
-        [("{x}user:1..300", "2 characters, solution seen"), ("{user}:1..300", "2 characters")]
-    {
+    for (first, expected) in [
+        ("{x}user:1..300", "2 characters, solution seen"),
+        ("{user}:1..300", "2 characters, at par"),
+    ] {
         let mut tab = solved(first);
         tab.class(ClassMsg::Part(0));
         (0..3).for_each(|_| tab.class(ClassMsg::Hint));
         let mut tab = Tab::open(tab.browser.window(), PILE_UP);
         tab.rename("{user}:1..300");
-        assert_eq!(tab.card(0).score, expected);
+        assert_eq!(score(&tab.card(0)), expected);
     }
 }
 
 #[test]
-fn a_challenge_that_is_solved_in_the_course_counts_and_can_be_shared() {
-    let mut tab = Tab::at("course=challenge-checkout.solve");
+fn a_replaced_challenge_still_opens_and_counts_as_solved_without_its_score() {
+    let mut tab = Tab::at("lesson=challenge-checkout");
     tab.answer();
-    assert_eq!(tab.card(1).status, ChallengeStatus::Par);
+    let card = tab.card(1);
+    assert_eq!((card.state, score(&card)), (LinkState::Done, "68 keys in an earlier version"));
     assert_has(&Tab::at("").receive(&tab.link(true)).evidence, "Checked by replaying");
 }
 
@@ -227,10 +225,10 @@ fn a_watched_solution_changes_neither_the_recipients_score_nor_their_work() {
     tab.dispatch(tab.challenges().links[0].message.clone().expect("the way back"));
     assert_has(&tab.received().evidence, "Checked by replaying");
     tab.press(ChallengesMessage::Accept);
-    assert_eq!((work(&tab), tab.card(0).status), (before, ChallengeStatus::Next));
+    assert_eq!((work(&tab), tab.card(0).state), (before, LinkState::Current));
     assert!(tab.session.shelf.used().is_empty());
     tab.rename("{user}:1..300");
-    assert_has(&tab.card(0).score, "solution seen");
+    assert_has(&tab.card(0).note, "solution seen");
 }
 
 #[test]
@@ -268,61 +266,14 @@ fn a_teachers_own_challenge_travels_in_the_link() {
     assert_eq!((&*view.title, &*view.score), ("Challenge: Store it", "Score to beat: 1"));
 }
 
-/// Predicts in the open step, and returns the right choice.
-fn predict(tab: &mut Tab, choice: usize) -> usize {
-    [ClassMsg::Guess(choice), ClassMsg::Lock, ClassMsg::End]
-        .into_iter()
-        .for_each(|it| tab.class(it));
-    let PartPhase::Seen(seeing) = tab.phase() else { panic!("no prediction") };
-    seeing.happened.expect("an outcome")
-}
-
 #[test]
-fn the_end_lists_three_mistakes_until_their_steps_are_done_correctly() {
-    let mut tab = Tab::at("course=challenge-checkout.solve");
-    tab.rename("{a}cart:1..100 {a}order:1..100");
-    for (chapter, step) in [(2, 1), (3, 1), (5, 2)] {
-        tab.send(CourseMsg::Step(chapter, step));
-        if predict(&mut tab, 0) == 0 {
-            tab.class(ClassMsg::Part(tab.session.class.at.as_ref().expect("a step").part));
-            predict(&mut tab, 1);
-        }
-    }
-    let mut tab = Tab::open(tab.browser.window(), "course=end");
-    let rows = tab.ending().review;
-    assert_eq!(rows.len(), 4, "three mistakes, and the open steps");
-    assert_has(&rows[0].text, "200");
-    assert_has(&rows[1].text, "You expected “");
-    tab.dispatch(rows[0].open.clone());
-    tab.class(ClassMsg::Part(0));
+fn exploring_after_a_solution_keeps_its_explanation() {
+    let mut tab = Tab::at("lesson=challenge-half-moved");
     tab.answer();
-    tab.class(ClassMsg::Next);
-    assert_eq!(tab.ending().review[..2], rows[1..3]);
-    tab.send(Msg::Lang(Lang::Ko));
-    assert!(!format!("{:?}", tab.ending()).contains("You expected"));
-}
-
-#[test]
-fn the_end_keeps_the_design_after_the_tab_is_closed() {
-    let mut tab = Tab::at("course=end");
-    assert_eq!((tab.ending().design, tab.ending().share), (None, None));
-    tab.dispatch(tab.ending().main.message.expect("the way to the design"));
-    tab.answer();
-    (0..2).for_each(|_| tab.class(ClassMsg::Next));
-    let ending = tab.ending();
-    assert_eq!((&*ending.title, &*ending.steps), ("You built this cluster", "1 of 26 steps"));
-    tab.send(Msg::Storage(StorageMsg::Export));
-    let mut elsewhere = Tab::at("");
-    elsewhere.import(&tab.browser.files["slotlab-backup.json"]);
-    elsewhere.send(CourseMsg::Ending);
-    assert_eq!(elsewhere.ending(), ending);
-    let mut tab = Tab::open(tab.browser.window(), "course");
-    tab.send(tab.outline().ending.expect("the way to the end").msg);
-    assert_eq!(Tab::at("").receive(&tab.link(true)).score, "Score to beat: 7 nodes");
-    assert_eq!(tab.ending(), ending);
-    tab.dispatch(ending.main.message.expect("Play with my design"));
-    assert!(tab.session.page.dialog.is_none() && tab.session.class.at.is_none());
-    tab.browser.wait(&mut tab.session, 2);
-    assert_eq!(page::view(&tab.session).data.totals.served, 300);
-    assert_eq!(tab.session.run.expect("the design runs").servers().len(), 7);
+    let explanation = |tab: &Tab| view::of(&tab.session).class.expect("it is open").after;
+    let before = explanation(&tab);
+    tab.class(ClassMsg::Do(LessonLine::Do("finish-move".into())));
+    assert_eq!(tab.phase(), PartPhase::Work);
+    assert_eq!(explanation(&tab), before);
+    assert_eq!(page::view(&tab.session).lesson_controls.expect("it is open").mistake, None);
 }

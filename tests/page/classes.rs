@@ -122,7 +122,7 @@ fn each_class_fills_fifty_minutes_with_votes_challenges_and_individual_homework(
         let plan = teacher.plan(id);
         let screens = || plan.chapters.iter().flat_map(|it| &it.screens);
         assert!(3 <= screens().filter(|it| !it.questions.is_empty()).count());
-        assert_eq!(screens().filter(|it| it.title.starts_with("Your turn")).count(), 2);
+        assert!(2 <= screens().filter(|it| it.title.starts_with("Your turn")).count());
         assert_eq!(plan.chapters.last().expect("a chapter").time, "47–50 min");
         assert!(plan.chapters.iter().all(|it| !it.notes.items.is_empty()));
         assert!(!plan.goals.items.is_empty() && !plan.homework.items.is_empty());

@@ -5,16 +5,16 @@ use crate::browser::Browser;
 use slotlab::compose::Files;
 use slotlab::protocol;
 use slotlab::say::Lang;
-use slotlab::session::class::author::{DraftCheck, Draw};
-use slotlab::session::class::grade::{Grade, Grading, Wrong};
+use slotlab::session::class::author::{AuthorMsg, DraftCheck};
+use slotlab::session::class::grade::{Grade, Grading, TaskMistake};
 use slotlab::session::class::marks::ClassMarks;
-use slotlab::session::class::pile::LentPaper;
+use slotlab::session::class::pile::GradingJob;
 use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::lab::Change;
+use slotlab::session::lab::FileChange;
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session, classroom};
 use slotlab::sim::Action;
-use slotlab::teach::hand_in::Trouble;
+use slotlab::teach::hand_in::HandInError;
 use slotlab::teach::{HandIn, Handout, Lesson, LessonLine, PartError, Task, exercise};
 use slotlab::timeline::link::{pack, unpack};
 use slotlab::view;
@@ -58,7 +58,6 @@ fn back() -> Lesson {
     exercise(BACK).expect("it is one")
 }
 
-/// A page on which somebody opened the exercise and said a name.
 pub(crate) fn student(text: &str, name: &str, lang: Lang) -> (Browser, Session) {
     let mut browser = Browser::new();
     browser.always.insert("lang".into(), lang.tag().into());
@@ -93,7 +92,7 @@ pub(crate) fn hand_in(name: &str, lang: Lang, lines: &[&str], seconds: u64) -> H
     browser.send(&mut session, Msg::Class(ClassMsg::Do(LessonLine::Wait(100_000))));
     browser.wait(&mut session, seconds);
     browser.send(&mut session, Msg::Class(ClassMsg::HandIn));
-    let text = session.given().expect("it was handed out").hand.to_text();
+    let text = session.open_attempt().expect("it was handed out").hand.to_text();
     HandIn::read(&text).expect("the page writes what it reads")
 }
 
@@ -101,11 +100,11 @@ pub(crate) fn stage(session: &Session) -> PartPhase {
     session.class.at.as_ref().expect("an exercise is open").stage
 }
 
-pub(crate) fn grade(hand: HandIn) -> Result<Grade, Trouble> {
+pub(crate) fn grade(hand: HandIn) -> Result<Grade, HandInError> {
     grade_for(&back(), hand)
 }
 
-pub(crate) fn grade_for(exercise: &Lesson, hand: HandIn) -> Result<Grade, Trouble> {
+pub(crate) fn grade_for(exercise: &Lesson, hand: HandIn) -> Result<Grade, HandInError> {
     Grading::new(exercise, hand).finish(5_000)
 }
 
@@ -117,7 +116,7 @@ fn who_brought_it_back_has_solved_it_and_who_only_waited_has_not() {
     assert!(ada.is_solved(), "{:?}", ada.tasks);
     assert_eq!(ada.tasks[0].same, Some(true), "it is the run that she saw");
     assert_eq!(ada.tasks[0].way, ["cluster failover", "start 7001"]);
-    assert!(matches!(ada.wrong(), Some(Wrong::Refused(did, _)) if did == "cluster failover"));
+    assert!(matches!(ada.wrong(), Some(TaskMistake::Refused(did, _)) if did == "cluster failover"));
     assert_eq!((ada.guesses[0].guess, ada.guesses[0].happened), (Some(1), Some(1)));
     assert!(!ada.is_borrowed);
     let idle = grade_of(hand_in("Idle", Lang::En, &[], 30));
@@ -138,7 +137,7 @@ fn the_forbidden_way_is_no_solution_and_is_named() {
     ];
     let grade = grade(hand_in("Eve", Lang::En, &lines, 20)).expect("it can be played");
     assert!(!grade.is_solved());
-    let Some(Wrong::Broke(did, 0)) = grade.wrong() else { panic!("{:?}", grade.wrong()) };
+    let Some(TaskMistake::Broke(did, 0)) = grade.wrong() else { panic!("{:?}", grade.wrong()) };
     assert!(did.ends_with("cluster failover takeover"), "{did}");
 }
 
@@ -188,7 +187,7 @@ fn what_is_damaged_or_hostile_is_refused_in_a_sentence() {
     let middle = changed.len() / 2;
     changed[middle] = if changed[middle] == b'A' { b'B' } else { b'A' };
     let changed = String::from_utf8(changed).expect("letters");
-    assert_eq!(HandIn::read(&changed), Err(Trouble::Damaged));
+    assert_eq!(HandIn::read(&changed), Err(HandInError::Damaged));
     let json = unpack(&text["handin=".len()..]).expect("it is one");
     let json = String::from_utf8(json).expect("JSON");
     let later = json.replace("\"at\":", "\"at\":999999");
@@ -200,7 +199,7 @@ fn what_is_damaged_or_hostile_is_refused_in_a_sentence() {
     hand.works[0].acts.insert(0, (3_000_000_000, last));
     assert_eq!(refusal(hand.clone()), Ok(Some(PartError::Impossible)));
     hand.exercise = "00000000".into();
-    assert_eq!(grade(hand), Err(Trouble::OtherExercise));
+    assert_eq!(grade(hand), Err(HandInError::OtherExercise));
 }
 
 #[test]
@@ -215,7 +214,7 @@ fn who_loads_the_page_again_goes_on_and_has_what_was_solved() {
     let mut session = browser.reload(session);
     browser.settle(&mut session);
     browser.wait(&mut session, 1);
-    let given = session.given().expect("the exercise is still open").clone();
+    let given = session.open_attempt().expect("the exercise is still open").clone();
     assert!(grade(given.hand).expect("it can be played").is_solved());
 }
 
@@ -251,7 +250,7 @@ fn a_classroom_takes_what_it_gets_and_plays_it_while_the_page_goes_on() {
     browser.send(&mut session, Msg::Desk(classroom::ClassroomMsg::Take(chat)));
     assert!(says(&session).starts_with("Some hand-ins are for an exercise"), "{}", says(&session));
     let file = Files::new().with("back.md", BACK);
-    browser.send(&mut session, Msg::Files(Change::Take(file)));
+    browser.send(&mut session, Msg::Files(FileChange::Take(file)));
     while session.desk.is_busy() {
         browser.send(&mut session, Msg::Frame { elapsed: 0 });
     }
@@ -300,8 +299,8 @@ fn marks_are_the_same_whoever_helps_and_whatever_is_lost_on_the_way() {
         session.desk.marks.clone()
     };
     let elsewhere = |session: &mut Session| {
-        let lent: LentPaper =
-            protocol::unpack(&protocol::pack(&session.desk.lend().expect("many wait")));
+        let lent: GradingJob =
+            protocol::unpack(&protocol::pack(&session.desk.take_grading_job().expect("many wait")));
         protocol::pack(&lent.grade())
     };
     let mut session = Browser::new().load();
@@ -314,14 +313,13 @@ fn marks_are_the_same_whoever_helps_and_whatever_is_lost_on_the_way() {
     fill(&mut session, 0);
     let [first, _lost, third] = [(); 3].map(|()| elsewhere(&mut session));
     for graded in [third, first, of_another_class] {
-        session.desk.take_back(protocol::unpack(&graded));
+        session.desk.finish_grading_job(protocol::unpack(&graded));
     }
     session.update(Msg::Frame { elapsed: 0 });
     assert_eq!(session.desk.marks.0.len(), 1, "the first is not played once more");
     assert_eq!(marks(&mut session), alone);
 }
 
-/// Time goes on for so many seconds, whether it stood still or not.
 fn play(browser: &mut Browser, session: &mut Session, seconds: u64) {
     if !session.playback.playing {
         browser.send(session, Msg::TogglePlay);
@@ -338,7 +336,7 @@ fn a_moment_becomes_an_exercise_that_can_be_handed_out() {
         browser.send(&mut session, Msg::Act(Action::KillProcess(*ix)));
     }
     play(&mut browser, &mut session, 20);
-    browser.send(&mut session, Msg::Author(Draw::Open));
+    browser.send(&mut session, Msg::Author(AuthorMsg::Open));
     let author = |session: &Session| view::of(session).author.expect("it is open");
     let lights = |session: &Session| -> Vec<bool> {
         author(session).lights.iter().map(|(good, _)| *good).collect()
@@ -346,25 +344,27 @@ fn a_moment_becomes_an_exercise_that_can_be_handed_out() {
     assert_eq!(lights(&session), [false, false]);
     let offers = author(&session).offers;
     let served = offers.iter().find(|own| own.ask == "state == ok").expect("it is not so now");
-    browser.send(&mut session, Msg::Author(Draw::Add(served.clone())));
-    browser.send(&mut session, Msg::Author(Draw::Title("Restore it".into())));
+    browser.send(&mut session, Msg::Author(AuthorMsg::Add(served.clone())));
+    browser.send(&mut session, Msg::Author(AuthorMsg::Title("Restore it".into())));
     assert_eq!(lights(&session), [true, false], "{:?}", author(&session));
     browser.send(&mut session, Msg::Dialog(None));
     browser.send(&mut session, Msg::Act(Action::Start(servers[0])));
     play(&mut browser, &mut session, 30);
-    browser.send(&mut session, Msg::Author(Draw::Open));
+    browser.send(&mut session, Msg::Author(AuthorMsg::Open));
     assert_eq!(lights(&session), [true, true], "{:?}", author(&session));
-    browser.send(&mut session, Msg::Author(Draw::HandOut));
+    browser.send(&mut session, Msg::Author(AuthorMsg::HandOut));
     let link = view::of(&session).desk.and_then(|classroom| classroom.link).expect("it has a link");
 
     let (mut browser, mut session) = student(&link, "Ada", Lang::Ko);
+    crate::challenge_format::begin(&mut browser, &mut session);
     assert_eq!(stage(&session), PartPhase::Work);
     does(&mut browser, &mut session, &["start 7001"]);
     browser.wait(&mut session, 30);
     assert_eq!(stage(&session), PartPhase::Solved);
-    let Some(Handout::File(text)) = Handout::read(&link) else { panic!("it carries the file") };
-    let lesson = exercise(&text).expect("it is one");
-    let hand = session.given().expect("it was handed out").hand.clone();
+    let assignment = slotlab::teach::Homework::read(&link).expect("a link").expect("it is valid");
+    let [Handout::File(text)] = &assignment.exercises[..] else { panic!("it carries the file") };
+    let lesson = exercise(text).expect("it is one");
+    let hand = session.open_attempt().expect("it was handed out").hand.clone();
     let grade = grade_for(&lesson, hand).expect("it can be played");
     assert!(grade.is_solved() && grade.tasks[0].same == Some(true), "{:?}", grade.tasks);
 }
@@ -398,7 +398,7 @@ fn lessons_can_be_solved_under_any_name() {
                 }
                 browser.send(&mut session, Msg::Class(ClassMsg::Next));
             }
-            let hand = session.given().expect("it was handed out").hand.clone();
+            let hand = session.open_attempt().expect("it was handed out").hand.clone();
             let grade = grade_for(&lesson, hand).expect("it can be played");
             assert!(grade.is_solved(), "{id} {name}: {:?}", grade.tasks);
         }
@@ -458,8 +458,13 @@ fn a_teacher_who_tries_their_own_link_has_a_prompt_that_answers_and_finds_back()
         ask: "role(\"7001\") == replica".into(),
         stays: false,
     };
-    let draft =
-        [Draw::Open, Draw::Title("Back".into()), Draw::Add(check), Draw::HandOut].map(Msg::Author);
+    let draft = [
+        AuthorMsg::Open,
+        AuthorMsg::Title("Back".into()),
+        AuthorMsg::Add(check),
+        AuthorMsg::HandOut,
+    ]
+    .map(Msg::Author);
     let failure = [
         Msg::Say("set score 1".into()),
         Msg::Act(Action::KillProcess(first)),
@@ -474,6 +479,7 @@ fn a_teacher_who_tries_their_own_link_has_a_prompt_that_answers_and_finds_back()
     let mut other = browser.window();
     let mut session = other.load_at(view::of(&session).desk.map(|classroom| classroom.handout));
     other.send(&mut session, Msg::Class(ClassMsg::Accept("Ann".into())));
+    crate::challenge_format::begin(&mut other, &mut session);
     assert_eq!(stage(&session), PartPhase::Work);
     assert_ne!(session.asked(), Some(first));
     other.send(&mut session, Msg::Class(ClassMsg::Leave));

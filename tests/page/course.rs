@@ -1,16 +1,20 @@
 //! The course: its file, playing it, continuing it, and its addresses.
 
 mod assigned;
+mod learn;
 mod rearranged;
 mod released;
 mod released_3257ff94;
 mod released_progress;
 mod restored;
+mod steps;
 
 use crate::browser::{Browser, lessons};
 use slotlab::compose::Files;
+use slotlab::protocol::internal::Message;
+use slotlab::protocol::internal::learn::LearnView;
 use slotlab::protocol::msg::course::CourseMsg;
-use slotlab::protocol::msg::lab::Change;
+use slotlab::protocol::msg::lab::FileChange;
 use slotlab::protocol::msg::lesson::LessonMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::msg::storage::StorageMsg;
@@ -25,8 +29,8 @@ use slotlab::view;
 /// Starts in the middle of a lesson, and leaves out the end of another.
 const SHORT: &str = "# Short\n## One\nminutes: 2\nsteps: two-masters 2, moved 1\n## Two\nminutes: 2\nsteps: ask 1, ask 2\n";
 
-const STALE_MAP: &str = "course=course-redirects.stale-map";
-const KEY_BY_KEY: &str = "course=course-migration.key-by-key";
+const STALE_MAP: &str = "course=shop-redirects.stale-map";
+const KEY_BY_KEY: &str = "course=shop-redirects.key-by-key";
 
 fn library(lang: Lang) -> Vec<Lesson> {
     bundle(&lessons(lang.tag())).map(|(id, text)| read(id, text).expect(id)).collect()
@@ -82,8 +86,13 @@ impl Tab {
     fn course(&self) -> CourseView {
         slotlab::internal::page::view(&self.session).course
     }
+    /// The outline in the released course dialog.
     pub(crate) fn outline(&self) -> CourseOutline {
-        self.course().outline.expect("the outline is open")
+        let extra = view::extra(&self.session, &view::of(&self.session));
+        extra.course.outline.expect("the outline is open")
+    }
+    pub(crate) fn learn(&self) -> LearnView {
+        slotlab::internal::page::view(&self.session).learn.expect("the Learn page is open")
     }
     fn address(&self) -> String {
         view::of(&self.session).navigation.query
@@ -142,13 +151,7 @@ fn steps() -> Vec<String> {
     let file = std::fs::read_to_string("www/lessons/en/course.md").expect("the file");
     let names =
         file.lines().filter_map(|it| it.strip_prefix("steps: ")).flat_map(|it| it.split(", "));
-    let steps = names.map(|name| match name {
-        "ask.migrating" => "4.2",
-        "two-masters.together" => "6.3",
-        "errors-after-failover.defaults" => "7.3",
-        name => name,
-    });
-    steps.map(|step| format!("course={step}")).collect()
+    names.map(|step| format!("course={step}")).collect()
 }
 
 #[test]
@@ -196,10 +199,10 @@ fn the_whole_course_is_played_and_the_last_answer_completes_it() {
     }
     Tab::open(tab.browser.window(), "").press_offer("Your design and challenges");
     tab.class(ClassMsg::Next);
-    assert_eq!(tab.ending().steps, "26 of 26 steps");
+    assert!(tab.learn().ending.is_some() && tab.learn().summary.contains("24 of 24 rules"));
     let is_done = |id| tab.session.class.progress.of(id).map(|it| it.done);
     assert_eq!(
-        (is_done("course-servers"), is_done("ask")),
+        (is_done("shop-servers"), is_done("ask")),
         (Some(true), None),
         "only whole lessons count"
     );
@@ -269,7 +272,7 @@ fn skipped_steps_stay_open_at_the_end() {
     tab.send(CourseMsg::Continue);
     tab.answer();
     (0..4).for_each(|_| tab.class(ClassMsg::Next));
-    assert_eq!(tab.ending().review.pop().expect("a row").title, "3 steps are still open");
+    assert!(tab.learn().ending.is_some() && tab.learn().summary.contains("1 of 4 rules"));
     tab.send(CourseMsg::Continue);
     assert_eq!(tab.address(), "?course=moved.wrong-node");
 }
@@ -288,7 +291,8 @@ fn steps_from_two_tabs_add_up_and_survive_an_export() {
     one.class(ClassMsg::SaveProgress);
     for name in ["slotlab-backup.json", "slotlab-progress.json"] {
         let mut elsewhere = Tab::at("");
-        elsewhere.send(Msg::Files(Change::Take(Files::new().with(name, &one.browser.files[name]))));
+        elsewhere
+            .send(Msg::Files(FileChange::Take(Files::new().with(name, &one.browser.files[name]))));
         assert_eq!(elsewhere.reopen().course().progress[3].0, 2, "{name}");
     }
 }
@@ -310,9 +314,7 @@ fn a_library_lesson_continues_counts_with_its_last_answer_and_leads_on() {
     let saved = Tab::open(tab.browser.window(), "").session.class.progress;
     assert!(saved.of("moved").is_some_and(|it| it.done && it.unsolved.is_empty()));
     tab.send(CourseMsg::NextLesson);
-    let chapters = view::of(&Tab::at("course").session).map.expect("the library").chapters;
-    let next = chapters.iter().flat_map(|it| &it.lessons).skip_while(|it| it.id != "moved").nth(1);
-    assert_eq!(tab.address(), format!("?lesson={}&step=1", next.expect("a lesson").id));
+    assert_eq!(tab.address(), "?lesson=one-node-view&step=1", "the first that Learn lists");
 }
 
 #[test]
@@ -322,7 +324,7 @@ fn a_search_for_an_introduction_finds_the_course() {
     let mut finds = |lang, words: &str| {
         tab.send(Msg::Lang(lang));
         tab.class(ClassMsg::Search(words.into()));
-        tab.outline().found.is_some()
+        tab.learn().found.iter().flatten().any(|it| it.open == Message::Course(CourseMsg::Continue))
     };
     for words in ["beginner", "What is Redis Cluster?", "getting started", "basics"] {
         assert!(finds(Lang::En, words), "{words}");

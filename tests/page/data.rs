@@ -4,7 +4,7 @@ use crate::geometry::{faults, labels::nearest};
 use crate::layout::Layout;
 use crate::tab::{Tab, assert_has};
 use slotlab::protocol::article::Article;
-use slotlab::protocol::effect::Kept;
+use slotlab::protocol::effect::BrowserState;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::data::{DataRing, KeyMark, KeyScale, KeyTarget, KeyTotals};
 use slotlab::protocol::internal::keys::{KeysMessage, TrafficMode};
@@ -374,13 +374,13 @@ fn an_embed_shows_its_keys_arrive_and_starts_its_script_at_the_same_moment_at_an
     let actions = [0, 90_000].map(|elapsed| {
         let pairs = [("embed", ""), ("keys", "user:1..4000"), ("script", "del user:4000")];
         let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).to_vec();
-        let kept = Kept { article: Article::read(&pairs), ..Kept::default() };
+        let kept = BrowserState { article: Article::read(&pairs), ..BrowserState::default() };
         let mut tab = Tab { session: Session::start(&kept, Page::default()), ..Tab::new() };
         tab.session.update(Msg::Navigate(NavigationMsg::Start(pairs, NarrationPace::Quick)));
-        assert!(tab.session.is_cued());
+        assert!(tab.session.is_preparing_article());
         assert_has(&format!("{:?}", tab.page().data.ring), "Adding 4,000 keys…");
         for _ in 0..100 {
-            if tab.session.is_cued() {
+            if tab.session.is_preparing_article() {
                 tab.session.update(Msg::Frame { elapsed });
             }
         }
@@ -395,7 +395,7 @@ fn an_embedded_run_with_a_script_refuses_keys() {
     let pairs = [("embed", ""), ("keys", "user:1..9"), ("script", "del user:1")];
     let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).to_vec();
     let link = with_keys("a").session.recording().map(|it| it.to_link());
-    let kept = Kept { link, article: Article::read(&pairs), ..Kept::default() };
+    let kept = BrowserState { link, article: Article::read(&pairs), ..BrowserState::default() };
     let mut tab = Tab { session: Session::start(&kept, Page::default()), ..Tab::new() };
     tab.navigate(NavigationMsg::Start(pairs, NarrationPace::Quick));
     assert_has(&format!("{:?}", tab.view().notice), "must bring its own keys");

@@ -137,13 +137,20 @@ fn edits_keep_to_the_limit_and_leave_no_branches_behind() {
 }
 
 #[test]
-fn the_courses_design_shows_its_spare_migrating_and_is_saved_as_a_lab() {
-    let mut tab = Tab::at("course=challenge-bad-day.solve");
+fn a_design_shows_its_spare_migrating() {
+    let mut tab = Tab::at("lesson=challenge-bad-day");
     place(&mut tab, &AT_PAR);
     assert_eq!(finish(&mut tab, DesignMessage::Test).title, "6 of 6 survived");
     finish(&mut tab, DesignMessage::Play(4));
     let steps = view(&tab).playback.expect("it plays").steps.join(", ");
     assert_has(&steps, "migrates, 7005 dies, Masters agree: 7005 failed");
+}
+
+#[test]
+fn the_courses_design_is_saved_as_a_lab() {
+    let mut tab = Tab::at("course=shop-design.bad-day");
+    place(&mut tab, &AT_PAR);
+    assert_eq!(finish(&mut tab, DesignMessage::Test).title, "3 of 3 survived");
     tab.send(Msg::Class(ClassMsg::Next));
     let mut tab = tab.reopened();
     send(&mut tab, DesignMessage::OpenSaved);
@@ -220,7 +227,7 @@ fn an_assigned_design_without_failures_is_solved_by_its_checks_and_replays() {
         place(&mut tab, &[host]);
         wait(&mut tab, 1);
     }
-    let given = tab.session.given().expect("an attempt");
+    let given = tab.session.open_attempt().expect("an attempt");
     let lesson = slotlab::teach::exercise(&file("lab: empty\n", task)).expect("an exercise");
     let grading = slotlab::session::class::grade::Grading::new(&lesson, given.hand.clone());
     let (grade, _) = grading.finish_with_details(1_500).expect("it replays");

@@ -53,10 +53,10 @@ fn writes(target: Target) -> FailureSpec {
 
 fn first_cross(world: &World, spec: &FailureSpec, slice: u32) -> Option<FailureResult> {
     let mut test = FailureTest::new(world, &hosts(world), spec);
-    while !test.is_done() && test.first_cross().is_none() {
+    while !test.is_done() && test.first_failure().is_none() {
         test.advance(slice);
     }
-    test.results()[test.first_cross()?].1.clone()
+    test.results()[test.first_failure()?].1.clone()
 }
 
 fn reason(line: &str, spec: &FailureSpec) -> Option<Reason> {

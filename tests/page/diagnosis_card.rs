@@ -2,7 +2,7 @@
 
 use crate::tab::{Tab, assert_has};
 use slotlab::internal::page::{self, Backend, Gauges};
-use slotlab::protocol::Cadence;
+use slotlab::protocol::FrameCadence;
 use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
 use slotlab::protocol::internal::diagnosis::{
     CardView, DiagnosisMessage, RemediesView, RemedyResult, RemedyRow,
@@ -15,7 +15,7 @@ use slotlab::protocol::page::Dialog;
 use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::paste::PasteMsg;
-use slotlab::session::speed::Tempo;
+use slotlab::session::speed::PlaybackSpeed;
 use slotlab::sim::Action;
 use slotlab::teach::{Handout, Homework};
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -169,7 +169,7 @@ fn results_follow_time_and_changes_and_keep_the_selection() {
 fn a_press_while_time_runs_takes_effect_once_this_moment_was_tried() {
     let mut tab = without_majority(10);
     let best = tried(&mut tab)[0].id;
-    tab.send(Msg::Tempo(Tempo::Auto.step(true)));
+    tab.send(Msg::Tempo(PlaybackSpeed::Auto.step(true)));
     tab.play(1);
     send(&mut tab, DiagnosisMessage::Apply(best));
     assert_has(&remedies(&tab).notice, "Trying");
@@ -205,13 +205,31 @@ fn the_backend_tries_remedies_in_slices_while_time_is_paused() {
     let gauges = Gauges { wall: || WALL.fetch_add(20_000, Ordering::Relaxed), memory: || 0 };
     let (mut backend, mut update) = Backend::new(without_majority(10).session, gauges);
     let mut frames = 0;
-    while update.cadence == Cadence::Works && frames < 10_000 {
+    while update.cadence == FrameCadence::Works && frames < 10_000 {
         update = backend.handle(Request::Message(Msg::Frame { elapsed: 1000 }.into()));
         frames += 1;
     }
-    assert!(1 < frames && update.cadence == Cadence::Rests);
+    assert!(1 < frames && update.cadence == FrameCadence::Rests);
     let sent = update.changes.diagnosis.open().flatten().and_then(|it| it.card?.remedies);
     assert_eq!(sent.expect("the last frame is drawn").rows[0].result, RemedyResult::Works);
+}
+
+#[test]
+fn remedies_wait_for_the_rest_of_the_program_and_start_without_a_press() {
+    let mut session = without_majority(10).session;
+    page::set_partial(&mut session, true);
+    let (mut backend, mut update) = Backend::new(session, Gauges { wall: || 0, memory: || 0 });
+    let card = update.changes.diagnosis.open().flatten().and_then(|it| it.card).expect("a card");
+    assert!(card.remedies.is_none() && backend.set_partial(true));
+    assert_has(&card.notes.concat(), "once the rest of the simulator has loaded");
+    assert!(!backend.set_partial(false));
+    for _ in 0..10 {
+        if update.cadence != FrameCadence::Rests {
+            update = backend.handle(Request::Message(Msg::Frame { elapsed: 1000 }.into()));
+        }
+    }
+    let sent = update.changes.diagnosis.open().flatten().and_then(|it| it.card?.remedies);
+    assert_eq!(sent.expect("they were tried").rows[0].result, RemedyResult::Works);
 }
 
 fn pasted(listing: &str) -> Tab {

@@ -1,10 +1,10 @@
 //! The director: every step of a failure is seen, at any node timeout and in any number of masters.
 
 use slotlab::compose::Files;
-use slotlab::session::card::Beside;
+use slotlab::session::card::NarrationItem;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
-use slotlab::session::speed::{REAL_TIME, Tempo};
+use slotlab::session::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Group};
@@ -152,20 +152,20 @@ fn that_the_old_master_is_back_is_read_although_the_story_was_told() {
     let first = server(&session, 0);
     session.update(Msg::Act(Action::Pause(first)));
     watch(&mut session, 16_000, 25);
-    let told = session.beside();
-    assert!(matches!(told, Some(Beside::Card(_))), "{told:?}");
+    let told = session.side_card();
+    assert!(matches!(told, Some(NarrationItem::Card(_))), "{told:?}");
     session.update(Msg::Act(Action::Resume(first)));
     let mut read = 0;
     for _ in 0..500 {
         session.update(Msg::Frame { elapsed: 16_000 });
-        if let Some(Beside::Chapter(story, nth)) = session.beside() {
+        if let Some(NarrationItem::Chapter(story, nth)) = session.side_card() {
             let stories = session.run.as_ref().expect("it runs").stories();
             let chapter = stories.all().nth(story).expect("it is told").chapters[nth];
             read += if chapter.kind == ChapterKind::Returned { 16 } else { 0 };
         }
     }
     assert!(1200 <= read, "it stood for {read} ms");
-    assert_eq!(session.beside(), told, "then the whole story is there again");
+    assert_eq!(session.side_card(), told, "then the whole story is there again");
 }
 
 #[test]
@@ -231,14 +231,17 @@ fn what_is_typed_in_the_middle_of_an_election_is_answered_within_a_second() {
 #[test]
 fn a_fixed_speed_ends_auto_until_it_is_chosen_again() {
     let mut session = cluster(3, 5_000);
-    session.update(Msg::Tempo(Tempo::Fixed(REAL_TIME)));
+    session.update(Msg::Tempo(PlaybackSpeed::Fixed(REAL_TIME)));
     let first = server(&session, 0);
     session.update(Msg::Act(Action::KillProcess(first)));
     let before = session.run.as_ref().expect("it runs").world().now();
     watch(&mut session, 16_000, 8);
     let passed = session.run.as_ref().expect("it runs").world().now().since(before);
     assert_eq!(passed, Millis(8_000));
-    assert_eq!(Tempo::of_kept(&session.playback.tempo.kept()), Tempo::Fixed(REAL_TIME));
+    assert_eq!(
+        PlaybackSpeed::from_stored(&session.playback.tempo.to_stored()),
+        PlaybackSpeed::Fixed(REAL_TIME)
+    );
 }
 
 #[test]

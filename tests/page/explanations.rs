@@ -156,7 +156,7 @@ fn drain_moves_the_slots_and_keys_away_and_removes_the_node() {
 
 /// A first visit, at the speed Auto, on which 7001 is killed.
 fn failing(pace: NarrationPace) -> Tab {
-    let mut tab = Tab::of(Browser { room: Some(5_000_000), ..Browser::default() });
+    let mut tab = Tab::of(Browser { quota: Some(5_000_000), ..Browser::default() });
     tab.navigate(NavigationMsg::Start(Vec::new(), pace));
     tab.kill("7001");
     tab

@@ -9,9 +9,9 @@ use slotlab::protocol::internal::failures::FailuresPanelView;
 use slotlab::protocol::internal::keys::KeysMessage;
 use slotlab::protocol::internal::node_menu::MenuItem;
 use slotlab::protocol::internal::pins::PinsMessage;
-use slotlab::protocol::msg::partition::{Harm, PartitionMsg};
+use slotlab::protocol::msg::partition::{PartitionEffect, PartitionMsg};
 use slotlab::session::Msg;
-use slotlab::session::speed::Tempo;
+use slotlab::session::speed::PlaybackSpeed;
 use slotlab::words::Slot;
 
 /// The default lab, after one press on Failures.
@@ -107,7 +107,7 @@ fn restore_all_ends_all_faults_in_one_undo_step() {
 #[test]
 fn a_write_is_lost_in_a_partition_in_five_presses() {
     let mut tab = lab();
-    tab.send(Msg::Tempo(Tempo::Auto));
+    tab.send(Msg::Tempo(PlaybackSpeed::Auto));
     press(&mut tab, &["Cut network…", "7001"]);
     assert!(tab.session.is_paused(), "the node timeout waits for the write");
     tab.dispatch(Message::Pins(PinsMessage::Write));
@@ -327,7 +327,7 @@ fn a_partition_previews_the_addresses_of_its_other_side() {
     tab.send(Msg::Partition(PartitionMsg::Cut));
     assert_eq!(commands(&tab), cut.replace(" -I ", " -D "));
     tab.mark(&["host-2a"]);
-    tab.send(Msg::Partition(PartitionMsg::Harm(Harm::Slow)));
+    tab.send(Msg::Partition(PartitionMsg::Harm(PartitionEffect::Slow)));
     assert_eq!(commands(&tab).matches("netem delay 300000us").count(), 6);
     let mut tab = lab();
     tab.mark(&["7001"]);

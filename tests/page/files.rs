@@ -1,7 +1,7 @@
 //! The files panel: files are made, renamed, deleted and dropped, and nothing of it is final.
 
 use slotlab::compose::Files;
-use slotlab::session::lab::{Change, Workbench};
+use slotlab::session::lab::{FileChange, Workbench};
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::view;
@@ -21,7 +21,7 @@ const OWN: &str = "services:\n  mine:\n    image: redis:7.0\n    command: redis-
 fn a_dropped_compose_file_is_a_project_of_its_own() {
     for name in ["docker-compose.yml", "my cluster.yaml"] {
         let mut session = session();
-        session.update(Msg::Files(Change::Take(Files::new().with(name, OWN))));
+        session.update(Msg::Files(FileChange::Take(Files::new().with(name, OWN))));
         assert!(session.opening.is_none(), "it is no recording");
         assert_eq!(paths(&session), ["docker-compose.yml"]);
         assert_eq!(session.run.as_ref().map(|run| run.servers().len()), Some(1), "it is booted");
@@ -42,7 +42,7 @@ fn a_pasted_compose_file_is_a_project_too() {
 fn a_dropped_folder_keeps_its_paths() {
     let folder = Files::new().with("work/docker-compose.yml", OWN).with("work/conf/redis.conf", "");
     let mut session = session();
-    session.update(Msg::Files(Change::Take(folder)));
+    session.update(Msg::Files(FileChange::Take(folder)));
     assert_eq!(paths(&session), ["conf/redis.conf", "docker-compose.yml", "lab.json"]);
 }
 
@@ -50,7 +50,7 @@ fn a_dropped_folder_keeps_its_paths() {
 fn files_without_a_compose_file_join_the_project() {
     let mut session = session();
     let more = Files::new().with("a.conf", "port 1").with("b.conf", "port 2");
-    session.update(Msg::Files(Change::Take(more)));
+    session.update(Msg::Files(FileChange::Take(more)));
     assert_eq!(paths(&session).len(), 10);
     assert_eq!(session.bench.open_file(), "a.conf");
     session.update(Msg::Undo);
@@ -67,12 +67,12 @@ fn files_that_are_dropped_one_by_one_go_where_they_are_missed() {
     {
         let text = std::fs::read_to_string(format!("{folder}/{path}")).expect("it is there");
         let name = path.rsplit('/').next().unwrap_or(path);
-        session.update(Msg::Files(Change::Take(Files::new().with(name, text))));
+        session.update(Msg::Files(FileChange::Take(Files::new().with(name, text))));
     }
     let all =
         ["compose.yaml", "etc/redis/alpha.conf", "etc/redis/beta.conf", "etc/redis/zeta.conf"];
     assert_eq!(paths(&session), all);
-    session.update(Msg::Files(Change::Take(Files::new().with("notes.txt", "mine"))));
+    session.update(Msg::Files(FileChange::Take(Files::new().with("notes.txt", "mine"))));
     assert!(paths(&session).contains(&"notes.txt"), "what nobody misses lies beside the others");
 }
 
@@ -85,7 +85,7 @@ fn a_diagnostic_that_misses_a_file_offers_to_make_it() {
     };
     let (file, says) = make(&session).expect("conf/redis.conf is missing");
     assert_eq!((file.as_str(), says.as_str()), ("conf/redis.conf", "Create conf/redis.conf"));
-    session.update(Msg::Files(Change::New(file)));
+    session.update(Msg::Files(FileChange::New(file)));
     assert_eq!(session.bench.open_file(), "conf/redis.conf");
     assert_eq!(make(&session), None, "nothing is missing any more");
 }
@@ -95,9 +95,9 @@ fn files_are_renamed_and_deleted_and_come_back() {
     let mut session = session();
     let change = |session: &mut Session, change| session.update(Msg::Files(change));
     let (from, to) = ("redis-master-1.conf".to_owned(), "conf/one.conf".to_owned());
-    change(&mut session, Change::Rename { from: from.clone(), to: to.clone() });
+    change(&mut session, FileChange::Rename { from: from.clone(), to: to.clone() });
     assert!(paths(&session).contains(&to.as_str()) && !paths(&session).contains(&from.as_str()));
-    change(&mut session, Change::Delete(to.clone()));
+    change(&mut session, FileChange::Delete(to.clone()));
     assert_eq!(paths(&session).len(), 7);
     let toast = view::of(&session).undo.toast.expect("it can be undone");
     assert_eq!((toast.says.as_str(), toast.button.as_str()), ("You deleted conf/one.conf", "Undo"));
@@ -113,10 +113,10 @@ fn a_file_never_takes_the_place_of_another_or_leaves_the_project() {
     let before = session.bench.files().clone();
     for to in ["redis-master-2.conf", "../out.conf", "/etc/redis.conf", " "] {
         let from = "redis-master-1.conf".into();
-        session.update(Msg::Files(Change::Rename { from, to: to.into() }));
+        session.update(Msg::Files(FileChange::Rename { from, to: to.into() }));
         assert_eq!(*session.bench.files(), before, "{to}");
     }
-    session.update(Msg::Files(Change::New("redis-master-2.conf".into())));
+    session.update(Msg::Files(FileChange::New("redis-master-2.conf".into())));
     assert_eq!(*session.bench.files(), before, "it is only opened");
 }
 
@@ -153,7 +153,7 @@ fn the_open_file_says_which_servers_read_it() {
     let shared = "x-node: &node {image: 'redis:7.0', command: redis-server /redis.conf, \
         volumes: ['./redis.conf:/redis.conf']}\nservices: {a: *node, b: *node}\n";
     let files = Files::new().with("docker-compose.yml", shared).with("redis.conf", "port 6379");
-    session.update(Msg::Files(Change::Take(files)));
+    session.update(Msg::Files(FileChange::Take(files)));
     assert_eq!(
         readers(&mut session, "redis.conf"),
         "All 2 servers read this file when they start."
@@ -211,7 +211,7 @@ fn one_change_can_be_made_in_all_six_files() {
     let offered = spread(&session).expect("it can be made in the others");
     assert_eq!(offered.label, "Same change in all 6 files");
     assert_eq!(offered.settings, "cluster-node-timeout 2000");
-    session.update(Msg::Files(Change::Spread));
+    session.update(Msg::Files(FileChange::Spread));
     for path in paths(&session).into_iter().filter(|path| path.ends_with(".conf")) {
         assert!(text(&session, path).contains("cluster-node-timeout 2000"), "{path}");
     }

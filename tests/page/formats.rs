@@ -3,7 +3,7 @@
 use crate::browser::Browser;
 use slotlab::compose::Files;
 use slotlab::say::Lang;
-use slotlab::session::lab::Change;
+use slotlab::session::lab::FileChange;
 use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
@@ -118,7 +118,7 @@ fn a_newer_or_damaged_progress_file_says_so_and_changes_nothing() {
         let mut browser = Browser::new();
         let mut session = browser.load();
         let files = Files::new().with("p.json", format!(r#"{{"slotlab":"progress",{rest}}}"#));
-        browser.send(&mut session, Msg::Files(Change::Take(files)));
+        browser.send(&mut session, Msg::Files(FileChange::Take(files)));
         assert!(list(&mut session).storage.contains(reason), "{rest}");
         assert_eq!(session.class.progress.of("moved"), None);
     }

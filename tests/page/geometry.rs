@@ -17,7 +17,7 @@ use slotlab::sim::service::{Service, Silence, SlotAnswer, SlotSpan};
 use slotlab::sim::{Action, Group, Rule, Verdict};
 use slotlab::view::client;
 use slotlab::view::curve::Point;
-use slotlab::view::cuts::Cuts;
+use slotlab::view::cuts::BlockedLinks;
 use slotlab::view::labels::Area;
 use slotlab::view::member::{Belief, Candidate, Member, Members, PeerBelief, ProcessState};
 use slotlab::view::place::Layout;
@@ -174,7 +174,7 @@ impl Cluster {
             candidate: asks.then_some(Candidate { epoch: 7, votes: 1, needed: 2 }),
         }
     }
-    fn cuts(&self) -> Cuts {
+    fn cuts(&self) -> BlockedLinks {
         let first = [ContainerIx(0)];
         let rule = |verdict, both_ways| Rule {
             from: Group::of(first),
@@ -187,9 +187,9 @@ impl Cluster {
             Trouble::Cut | Trouble::Everything => vec![rule(Verdict::Drop, true)],
             Trouble::CutOut => vec![rule(Verdict::Drop, false)],
             Trouble::Slow => vec![rule(Verdict::Slow(200_000), true)],
-            _ => return Cuts::default(),
+            _ => return BlockedLinks::default(),
         };
-        Cuts::new(rules, (0..self.count()).map(|place| ContainerIx(place as u16)).collect())
+        BlockedLinks::new(rules, (0..self.count()).map(|place| ContainerIx(place as u16)).collect())
     }
     fn service(&self) -> Service {
         let span = |place: usize| {

@@ -4,11 +4,11 @@ use crate::browser::{self, Browser};
 use crate::classroom::{does, grade_for, stage, student};
 use crate::skipped::THREE_KEYS;
 use slotlab::say::Lang;
-use slotlab::session::class::grade::{Grade, Judged};
+use slotlab::session::class::grade::{Grade, TaskResult};
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::{Msg, Session};
 use slotlab::sim::{Action, Place};
-use slotlab::teach::hand_in::LONGEST_PART;
+use slotlab::teach::hand_in::MAX_PART_US;
 use slotlab::teach::{HandIn, Lesson, LessonLine, PartError, bundle, exercise, read};
 use slotlab::view;
 
@@ -71,7 +71,7 @@ fn hand_in(browser: &mut Browser, session: &mut Session, file: &str) -> (Vec<boo
 }
 
 fn solved(grade: &Grade) -> Vec<bool> {
-    grade.tasks.iter().map(Judged::is_solved).collect()
+    grade.tasks.iter().map(TaskResult::is_solved).collect()
 }
 
 #[test]
@@ -109,7 +109,7 @@ fn a_refused_part_names_its_reason_and_the_others_are_graded() {
         (hand.works[1].acts, hand.works[1].at) = (acts, at);
         let hand = HandIn::read(&hand.to_text()).expect("it can be read");
         let grade = grade_for(&exercise(THREE_KEYS).expect("it is one"), hand).expect("graded");
-        let refusals: Vec<_> = grade.tasks.iter().map(Judged::refusal).collect();
+        let refusals: Vec<_> = grade.tasks.iter().map(TaskResult::refusal).collect();
         assert_eq!(refusals, [None, Some(error), None]);
         assert_eq!(solved(&grade), [true, false, true], "{error:?}");
         assert_eq!(grade.tasks[2].same, Some(true), "{error:?}");
@@ -190,7 +190,7 @@ fn whatever_a_student_does_the_hand_in_shows_what_the_grader_finds() {
 #[test]
 fn a_part_that_runs_too_long_is_warned_of_and_can_be_rewound() {
     let (mut browser, mut session) = student(RESTORE, "Ada", Lang::En);
-    browser.send(&mut session, Msg::Nudge(LONGEST_PART as i64 - 1_000_000));
+    browser.send(&mut session, Msg::Nudge(MAX_PART_US as i64 - 1_000_000));
     assert_eq!(warning(&session), "");
     browser.send(&mut session, Msg::Nudge(2_000_000));
     assert!(warning(&session).contains("more than 6 hours"), "{}", warning(&session));
@@ -210,7 +210,7 @@ fn the_event_budget_ends_one_part_and_the_next_is_graded() {
     let like = session.run.as_ref().expect("it runs").servers()[0];
     let mut hand = hand_in(&mut browser, &mut session, RESTORE).1.hand;
     let work = hand.work_mut(0);
-    (work.acts, work.at) = (vec![(0, Action::AddServer { like }); 40], LONGEST_PART);
+    (work.acts, work.at) = (vec![(0, Action::AddServer { like }); 40], MAX_PART_US);
     let grade = grade_for(&exercise(RESTORE).expect("it is one"), hand).expect("graded");
     assert_eq!(grade.tasks[0].refusal(), Some(PartError::TooManyEvents));
     assert_eq!(solved(&grade), [false, true]);

@@ -13,7 +13,7 @@ use slotlab::protocol::internal::submitters_message::SubmittersMessage;
 use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::say::Lang;
 use slotlab::session::class::ClassMsg;
-use slotlab::session::class::author::{DraftCheck, Draw};
+use slotlab::session::class::author::{AuthorMsg, DraftCheck};
 use slotlab::session::classroom::{ClassroomMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg};
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
@@ -180,7 +180,7 @@ fn chat_mail_and_files_come_together_and_every_input_is_accounted_for() {
         teacher.rows(),
         [
             "Ada,2026001,100,100,100,100,",
-            "Bob Lee,,100,0,,33,Handed in as lee bob.",
+            "Bob Lee,,100,0,,33,",
             "김하늘,,0,0,100,33,",
             "Dee,,,,,0,Nothing handed in.",
             "'=1+1,,100,,,33,Not on the roster.",
@@ -273,7 +273,7 @@ fn a_corrected_check_regrades_earlier_hand_ins_here_and_wherever_the_file_goes()
     let mut teacher = Teacher::new();
     let hand_ins = [set("Ada", &[true]), set("Bob", &[false])].join("\n");
     teacher.paste(&hand_ins);
-    let old_link = teacher.view().link.expect("it is chosen");
+    let old_link = Handout::File(file(1)).to_link();
     teacher.edit("!= gone", "== gone");
     let corrected = ["Ada,0,0,", "Bob,100,100,"];
     assert_eq!(teacher.rows(), corrected);
@@ -359,7 +359,7 @@ fn an_exercise_made_on_an_english_page_leaves_a_korean_page_korean() {
     // As the browser's language sets it: the student chose none.
     session.page.lang = Lang::Ko;
     browser.send(&mut session, Msg::Class(ClassMsg::Accept("Mina".into())));
-    assert!(session.given().is_some());
+    assert!(session.open_attempt().is_some());
     assert_eq!(session.page.lang, Lang::Ko);
 }
 
@@ -402,17 +402,30 @@ fn a_new_exercise_joins_the_open_assignment_only_until_that_has_hand_ins() {
             teacher.paste(&assigned(&teacher.view().handout, hand("Ada", 1, true)));
         }
         let check = DraftCheck { says: "Four".into(), ask: "masters == 4".into(), stays: false };
-        for step in [Draw::Open, Draw::Title("Grow".into()), Draw::Add(check), Draw::HandOut] {
+        for step in [
+            AuthorMsg::Open,
+            AuthorMsg::Title("Grow".into()),
+            AuthorMsg::Add(check),
+            AuthorMsg::HandOut,
+        ] {
             teacher.send(Msg::Author(step));
         }
         let link = teacher.view().handout;
+        let exercises = Homework::read(&link).expect("a link").expect("it is valid").exercises;
+        assert_eq!(exercises.len(), if has_hand_ins { 1 } else { 2 });
         if has_hand_ins {
             assert_eq!(teacher.rows(), ["Ada,100,100,"]);
-            assert!(link.contains("#exercise="), "{link}");
-        } else {
-            assert!(link.contains("#assignment="), "{link}");
-            let listed = teacher.view().assignment.expect("it is open").exercises;
-            assert_eq!(listed.iter().filter(|(.., is_chosen)| *is_chosen).count(), 2);
         }
     }
+}
+
+#[test]
+fn a_dropped_exercise_shows_no_link_of_another_assignment() {
+    let mut teacher = Teacher::new();
+    teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Toggle(digest(&file(1)))));
+    let link = teacher.view().link.expect("an assignment");
+    teacher.paste(&file(4));
+    assert_eq!(teacher.view().link, None);
+    teacher.paste(&file(1));
+    assert_eq!(teacher.view().link, Some(link));
 }

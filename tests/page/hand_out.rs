@@ -6,7 +6,7 @@ use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::view::class::PieceView;
 use slotlab::say::Lang;
-use slotlab::session::class::author::{DraftCheck, Draw};
+use slotlab::session::class::author::{AuthorMsg, DraftCheck};
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
 use slotlab::session::page::Dialog;
@@ -36,8 +36,8 @@ impl Tab {
     fn author(lab: &str, task: &str) -> Tab {
         let mut tab = Tab::teacher(Browser::new());
         tab.send(Msg::OpenLab(lab.into()));
-        tab.send(Msg::Author(Draw::Open));
-        tab.send(Msg::Author(Draw::Task(task.into())));
+        tab.send(Msg::Author(AuthorMsg::Open));
+        tab.send(Msg::Author(AuthorMsg::Task(task.into())));
         tab
     }
     fn send(&mut self, msg: Msg) {
@@ -161,7 +161,13 @@ fn an_assigned_practice_question_is_graded_in_any_language_and_a_copied_answer_f
 fn every_lesson_can_be_copied() {
     let mut teacher = Tab::teacher(Browser::new());
     let listed = teacher.classroom(ClassroomMsg::Choose(String::new())).exercises;
-    assert!(teacher.1.class.lessons().iter().all(|it| listed.iter().any(|row| row.0 == it.id)));
+    let exercises = teacher.1.class.lessons().iter().filter(|it| it.is_exercise());
+    let unlisted = exercises.filter(|it| listed.iter().all(|row| row.0 != it.id));
+    let replaced = ["challenge-checkout", "challenge-hot-counter", "challenge-worth-the-wait"];
+    assert_eq!(
+        unlisted.map(|it| it.id.as_str()).collect::<std::collections::BTreeSet<_>>(),
+        replaced.into()
+    );
     for (key, title, _) in listed {
         teacher.send(Msg::Desk(ClassroomMsg::Choose(key.clone())));
         let original = teacher.chosen();
@@ -194,10 +200,10 @@ fn editing_a_copy_leaves_the_original_and_other_copies_alone() {
 fn braces_in_a_draft_are_text_and_a_key_in_it_gets_a_check() {
     let task = "`{a}` is a tag. Write {user}:1.\n\nA lone { or {masters} is text.";
     let mut author = Tab::author("tutorial-6", task);
-    author.send(Msg::Author(Draw::Title("{user} tags".into())));
-    author.send(Msg::Author(Draw::Add(author.suggestion("The key {user}:1 exists"))));
+    author.send(Msg::Author(AuthorMsg::Title("{user} tags".into())));
+    author.send(Msg::Author(AuthorMsg::Add(author.suggestion("The key {user}:1 exists"))));
     assert_eq!(author.draft_error(), "");
-    author.send(Msg::Author(Draw::HandOut));
+    author.send(Msg::Author(AuthorMsg::HandOut));
     let link = view::of(&author.1).desk.expect("it is open").handout;
 
     let mut ada = Tab::student(&link, "Ada", Lang::En);
@@ -217,8 +223,8 @@ fn checks_on_hosts_are_suggested_only_where_there_are_several() {
     let mut author = Tab::author("three-hosts", "");
     let offers = view::of(&author.1).author.expect("it is open").offers;
     let check = offers.into_iter().find(|it| it.ask.contains("host(")).expect("one is suggested");
-    author.send(Msg::Author(Draw::Title("Hosts".into())));
-    author.send(Msg::Author(Draw::Add(check)));
+    author.send(Msg::Author(AuthorMsg::Title("Hosts".into())));
+    author.send(Msg::Author(AuthorMsg::Add(check)));
     assert_eq!(author.draft_error(), "");
     let on_one_host = view::of(&Tab::author("tutorial-6", "").1).author.expect("it is open");
     assert!(on_one_host.offers.iter().all(|it| !it.says.contains("host")));
@@ -229,10 +235,10 @@ fn a_draft_that_cannot_be_handed_out_says_why() {
     let mut author = Tab::author("tutorial-6", "");
     assert_eq!(author.draft_error(), "Enter a title.");
     for (step, reason) in [
-        (Draw::Title("One".into()), "Add at least one goal"),
-        (Draw::Add(DraftCheck::default()), "A check is invalid"),
-        (Draw::Asks(0, "masters == 3".into()), "Already true"),
-        (Draw::Asks(0, r#"value("a") == "=>""#.into()), ""),
+        (AuthorMsg::Title("One".into()), "Add at least one goal"),
+        (AuthorMsg::Add(DraftCheck::default()), "A check is invalid"),
+        (AuthorMsg::Asks(0, "masters == 3".into()), "Already true"),
+        (AuthorMsg::Asks(0, r#"value("a") == "=>""#.into()), ""),
     ] {
         author.send(Msg::Author(step));
         let error = author.draft_error();
@@ -247,8 +253,8 @@ fn a_draft_that_cannot_be_handed_out_says_why() {
 fn only_the_renamed_copy_of_a_run_is_noted_as_started_under_another_name() {
     const NOTE: &str = "not started under this name";
     let mut teacher = Tab::teacher(Browser::new());
-    let mut ada =
-        Tab::student(&teacher.classroom(ClassroomMsg::Take(FILE.into())).handout, "Ada", Lang::En);
+    teacher.classroom(ClassroomMsg::Take(FILE.into()));
+    let mut ada = Tab::student(&Handout::File(FILE.into()).to_link(), "Ada", Lang::En);
     ada.run("$ del a");
     ada.run("$ set a 1");
     let original = ada.hand_in();

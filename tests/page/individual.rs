@@ -7,14 +7,14 @@ mod spellings;
 use crate::browser::Browser;
 use crate::classroom::{BACK, does, stage, student};
 use serde_json::{Value, json};
-use slotlab::api::Door;
+use slotlab::api::ArticleConnection;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::say::Lang;
 use slotlab::session::article::Article;
 use slotlab::session::class::grade::{Grade, GradeDetails, Grading};
 use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::effect::Kept;
+use slotlab::session::effect::BrowserState;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::AnswerValue::{Prediction, Typed, Why};
@@ -247,16 +247,23 @@ fn a_learning_system_saves_each_answer_and_resumes_with_it() {
     let mut saved = String::new();
     for (answer, left) in [("-1", "1 try left."), ("-2", "No tries left.")] {
         let article = Article::read(&[("embed".to_owned(), String::new())]).expect("a frame");
-        let kept = Kept { link: Some(link()), article: Some(article.clone()), ..Kept::default() };
-        let (mut session, mut door) =
-            (Session::start(&kept, article.dress(Page::default())), Door::default());
+        let kept = BrowserState {
+            link: Some(link()),
+            article: Some(article.clone()),
+            ..BrowserState::default()
+        };
+        let (mut session, mut door) = (
+            Session::start(&kept, article.apply_to_page(Page::default())),
+            ArticleConnection::default(),
+        );
         let request = json!({ "id": 1, "do": "resume", "name": "Ada", "handIn": saved });
-        door.hear(&request.to_string(), &mut session);
+        door.receive(&request.to_string(), &mut session);
         session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(crate::browser::lessons("en")))));
-        door.tell(&mut session);
+        door.take_outgoing(&mut session);
         session.update(Msg::Navigate(NavigationMsg::Answer(0, answer.into())));
         assert_eq!(status(&session, 0), format!("Not correct: {answer}. {left}"));
-        let mut events = door.tell(&mut session).into_iter().flat_map(|it| it.parse::<Value>());
+        let mut events =
+            door.take_outgoing(&mut session).into_iter().flat_map(|it| it.parse::<Value>());
         let save = events.find(|it| it["event"] == "save").expect("it is saved");
         saved = save["handIn"].as_str().expect("a text").to_owned();
     }

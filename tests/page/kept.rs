@@ -5,7 +5,7 @@ use crate::storage::released;
 use serde_json::Value;
 use slotlab::compose::Files;
 use slotlab::session::class::ClassMsg;
-use slotlab::session::lab::Change;
+use slotlab::session::lab::FileChange;
 use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::page::Dialog;
 use slotlab::session::spot::LabId;
@@ -40,7 +40,7 @@ fn seek(browser: &mut Browser, session: &mut Session, seconds: u64) {
 fn settle(browser: &mut Browser, session: &mut Session) -> usize {
     browser.settle(session);
     let mut frames = 0;
-    while session.run.as_ref().is_some_and(|run| 0 < run.owes()) {
+    while session.run.as_ref().is_some_and(|run| 0 < run.pending_branch_count()) {
         browser.send(session, Msg::Frame { elapsed: 0 });
         frames += 1;
     }
@@ -247,7 +247,7 @@ fn whoever_goes_on_elsewhere_takes_their_progress_along() {
     let mut session = other.load();
     let take = || {
         let files = Files::new().with("slotlab-progress.json", &file);
-        Msg::Files(Change::Take(files))
+        Msg::Files(FileChange::Take(files))
     };
     other.send(&mut session, take());
     assert_eq!(map(&session).came, "Imported progress for 1 lesson");

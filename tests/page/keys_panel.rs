@@ -9,7 +9,7 @@ use slotlab::protocol::article::Article;
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::bar::{BarMessage, ControlTab};
 use slotlab::protocol::internal::keys::{KeysMessage, KeysPanelView, TrafficMode};
-use slotlab::protocol::msg::lab::Change;
+use slotlab::protocol::msg::lab::FileChange;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{NarrationPace, Page};
 use slotlab::session::{Msg, Session};
@@ -208,8 +208,10 @@ fn an_address_starts_a_lab_with_keys_and_traffic() {
 pub(crate) fn embed(options: &[(&str, &str)]) -> Tab {
     let pairs = [("embed", "")].iter().chain(options);
     let pairs: Vec<_> = pairs.map(|&(name, value)| (name.to_owned(), value.to_owned())).collect();
-    let kept =
-        slotlab::protocol::effect::Kept { article: Article::read(&pairs), ..Default::default() };
+    let kept = slotlab::protocol::effect::BrowserState {
+        article: Article::read(&pairs),
+        ..Default::default()
+    };
     let mut tab = Tab { browser: Browser::new(), session: Session::start(&kept, Page::default()) };
     tab.navigate(NavigationMsg::Start(pairs, NarrationPace::Quick));
     tab
@@ -261,7 +263,7 @@ fn the_controls_log_in_only_where_the_servers_ask_for_it() {
         let files =
             [("compose.yaml", compose), ("r.conf", format!("cluster-enabled yes\n{conf}\n"))];
         let files = files.iter().fold(Files::new(), |all, (name, text)| all.with(name, text));
-        tab.send(Msg::Files(Change::Take(files)));
+        tab.send(Msg::Files(FileChange::Take(files)));
         tab.skip(5_000);
         tab.say(&format!(
             "docker compose exec n1 redis-cli {login} --cluster create n1:6379 n2:6379 n3:6379 --cluster-yes"

@@ -3,7 +3,7 @@
 use crate::browser::Browser;
 use slotlab::compose::Files;
 use slotlab::session::lab_store::LabStoreMsg;
-use slotlab::session::spot::{LabId, Spot};
+use slotlab::session::spot::{LabId, RunRef};
 use slotlab::session::{Msg, Notice, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
@@ -176,7 +176,7 @@ fn a_run_that_was_booted_over_is_still_there_after_a_reload() {
     let lab = session.shelf.open().lab;
     let runs = &session.shelf.get(lab).expect("it is on the shelf").runs;
     assert_eq!(runs.iter().map(|run| run.acts).collect::<Vec<_>>(), [1, 0]);
-    let first = Spot { lab, run: runs[0].nth };
+    let first = RunRef { lab, run: runs[0].nth };
     browser.send(&mut session, Msg::Shelf(LabStoreMsg::Run(first)));
     browser.settle(&mut session);
     assert!(!is_up(&session, 0));
@@ -243,7 +243,7 @@ fn a_deleted_lab_can_be_brought_back_after_the_page_was_closed() {
 
 #[test]
 fn a_browser_that_keeps_nothing_is_told_of_once_and_all_works() {
-    let mut browser = Browser { room: None, ..Browser::new() };
+    let mut browser = Browser { quota: None, ..Browser::new() };
     let mut session = browser.load();
     assert_eq!(session.notice, None, "nobody wanted to keep anything yet");
     let kill_one = kill(&session, 0);

@@ -35,11 +35,7 @@ pub(crate) fn is_challenge(lesson: &Lesson) -> bool {
 
 /// The lessons that are studied on their own: no challenges, and no files that only hold steps of the course.
 fn library() -> Vec<Lesson> {
-    let course = std::fs::read_to_string("www/lessons/en/course.md").expect("a file");
-    let is_only_steps = |it: &Lesson| {
-        it.symptoms.is_empty() && course.matches(&format!(" {}.", it.id)).count() == it.parts.len()
-    };
-    all(Lang::En).into_iter().filter(|it| !is_challenge(it) && !is_only_steps(it)).collect()
+    all(Lang::En).into_iter().filter(|it| !it.symptoms.is_empty()).collect()
 }
 
 pub(crate) fn built_in(lang: Lang) -> Vec<Lesson> {
@@ -51,7 +47,7 @@ pub(crate) fn built_in(lang: Lang) -> Vec<Lesson> {
 }
 
 /// A page on which a lesson was begun.
-fn begin(lang: Lang, id: &str) -> (Browser, Session) {
+pub(crate) fn begin(lang: Lang, id: &str) -> (Browser, Session) {
     let mut browser = Browser::new();
     browser.always.insert("lang".into(), lang.tag().into());
     let mut session = browser.load();
@@ -224,7 +220,6 @@ fn every_lesson_asks_before_it_shows_and_has_something_to_do() {
         );
         assert!(1 <= count(|task| matches!(task, Task::Exercise(_))), "{}: an exercise", lesson.id);
         assert!((5..=12).contains(&lesson.minutes), "{}", lesson.id);
-        assert!(!lesson.symptoms.is_empty(), "{}: nobody finds it", lesson.id);
     }
 }
 

@@ -1,7 +1,7 @@
 //! A line through the network, drawn by keyboard: the focus, the keys, and what is said meanwhile.
 
 use slotlab::compose::Files;
-use slotlab::session::cut::{Harm, Scope};
+use slotlab::session::cut::{PartitionEffect, Scope};
 use slotlab::session::effect::Effect;
 use slotlab::session::handful;
 use slotlab::session::lab::Workbench;
@@ -11,7 +11,7 @@ use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Place};
 use slotlab::view;
-use slotlab::view::ground::Ground;
+use slotlab::view::ground::PacketRouter;
 use slotlab::view::partition::PartitionNote;
 
 /// The tutorial's cluster, whole and copied, and its servers: 7001 to 7006.
@@ -108,7 +108,7 @@ fn where_a_disc_is_a_shard_enter_marks_all_its_nodes_and_enter_again_cuts() {
     assert!(note(&session).who.ends_with("with its 2 replicas"), "{}", note(&session).who);
     session.update(Msg::EnterShard(first));
     assert!(session.drawing.is_none());
-    assert_eq!(session.cut().expect("the network is cut").behind, shard);
+    assert_eq!(session.active_partition().expect("the network is cut").behind, shard);
 }
 
 #[test]
@@ -152,7 +152,7 @@ fn two_servers_can_be_parted_from_each_other_alone() {
     cut(
         &mut session,
         &pair,
-        &[PartitionMsg::Scope(Scope::Pair), PartitionMsg::Harm(Harm::Slow)],
+        &[PartitionMsg::Scope(Scope::Pair), PartitionMsg::Harm(PartitionEffect::Slow)],
         1,
     );
     assert_eq!(note(&session).title, "High latency between 7001 and 7004");
@@ -161,7 +161,7 @@ fn two_servers_can_be_parted_from_each_other_alone() {
         (walls.len(), walls[0].says.as_str()),
         (1, "Traffic between 7001 and 7004 is delayed by 300 ms.")
     );
-    session.update(Msg::Partition(PartitionMsg::Harm(Harm::Stop)));
+    session.update(Msg::Partition(PartitionMsg::Harm(PartitionEffect::Stop)));
     let now = session.run.as_ref().expect("it runs").world().now();
     session.update(Msg::Seek(now.plus_micros(30_000_000)));
     let view = view::of(&session);
@@ -174,14 +174,14 @@ fn two_servers_can_be_parted_from_each_other_alone() {
     );
     assert_eq!(view.top.state, "Cluster ok", "there is no failover");
     session.update(Msg::Partition(PartitionMsg::Heal));
-    assert!(session.cut().is_none());
+    assert!(session.active_partition().is_none());
 }
 
 #[test]
 fn only_two_can_be_parted_from_each_other_alone() {
     let (mut session, servers) = tutorial();
     cut(&mut session, &servers[..3], &[PartitionMsg::Scope(Scope::Pair)], 0);
-    assert_eq!(session.cut().map(|cut| cut.scope), Some(Scope::Others));
+    assert_eq!(session.active_partition().map(|cut| cut.scope), Some(Scope::Others));
 }
 
 #[test]
@@ -239,7 +239,7 @@ fn packets_cross_the_wall_once_or_not_at_all() {
             session.update(Msg::Partition(PartitionMsg::Cut));
             let view::View { stage, taken, .. } = view::of(&session);
             let (center, walls, classroom) = (stage.ring.center, &stage.walls, &taken);
-            let ground = Ground { center, walls, desk: classroom };
+            let ground = PacketRouter { center, walls, desk: classroom };
             let pairs = (0..6).flat_map(|one| (0..6).map(move |other| (one, other)));
             for (one, other) in pairs.filter(|(one, other)| one != other) {
                 let way = ground.way(stage.seats[one].1, stage.seats[other].1);

@@ -11,7 +11,7 @@ use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::{ContainerIx, Latency};
 use slotlab::shapes::{Config, Spec};
 use slotlab::sim::{Action, ClientId, Group, PacketId, Place, Refusal, Rule, Verdict, World};
-use slotlab::timeline::check::{LONGEST_DAYS, MAX_ACTIONS, MAX_SERVERS};
+use slotlab::timeline::check::{MAX_ACTIONS, MAX_DAYS, MAX_SERVERS};
 use slotlab::timeline::link::{MARK, MAX_JSON};
 use slotlab::timeline::setting::{MAX_BYTES, MAX_FILES};
 use slotlab::timeline::{Recording, RecordingError, Setting, Timeline};
@@ -191,10 +191,10 @@ fn each_limit_is_kept() {
     check(&busy.to_link(), &RecordingError::TooManyActions { most: MAX_ACTIONS });
     assert!(Recording::read(&recording(vec![(0, Action::Heal); MAX_ACTIONS]).to_link()).is_ok());
 
-    let week = LONGEST_DAYS * 24 * 60 * 60 * 1_000_000;
+    let week = MAX_DAYS * 24 * 60 * 60 * 1_000_000;
     let long = |at| Recording { at, ..recording(vec![]) };
-    check(&long(week + 1).to_link(), &RecordingError::TooLong { days: LONGEST_DAYS });
-    check(&long(u64::MAX).to_link(), &RecordingError::TooLong { days: LONGEST_DAYS });
+    check(&long(week + 1).to_link(), &RecordingError::TooLong { days: MAX_DAYS });
+    check(&long(u64::MAX).to_link(), &RecordingError::TooLong { days: MAX_DAYS });
     assert!(Recording::read(&long(week).to_link()).is_ok());
 
     let mut none = Recording { spec: spec(1), ..recording(vec![]) };

@@ -9,8 +9,8 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-/// Ids that code puts together: the part before the variant's name, and the enums it is made from.
-const MADE: &[(&str, &[&str])] = &[
+/// The message IDs that the code builds at run time: a prefix, and the enums whose variant names follow it.
+const GENERATED_IDS: &[(&str, &[&str])] = &[
     ("fact-", &["Fact", "LogEvent"]),
     ("why-", &["ClearedWhy", "DownWhy", "ReplicaWhy", "Denial", "CannotWhy", "FullWhy"]),
     ("mode-", &["ManualMode"]),
@@ -19,8 +19,8 @@ const MADE: &[(&str, &[&str])] = &[
     ("class-", &["ClientClass"]),
 ];
 
-/// Words over which people stumbled, and what they expected instead.
-const STUMBLED: &[(&str, &str)] = &[
+/// Confusing words that must not be used, and their replacements.
+const AVOIDED_WORDS: &[(&str, &str)] = &[
     ("시간줄", "타임라인"),
     ("무대", "클러스터 화면"),
     ("사건", "이벤트"),
@@ -41,7 +41,7 @@ const STUMBLED: &[(&str, &str)] = &[
 #[test]
 fn words_over_which_people_stumbled_do_not_come_back() {
     let locales = texts(Path::new("www/locales"), ".ftl");
-    for (stumbled, better) in STUMBLED {
+    for (stumbled, better) in AVOIDED_WORDS {
         assert!(!locales.contains(stumbled), "{stumbled:?} is said again; better: {better:?}");
     }
 }
@@ -75,7 +75,7 @@ fn no_sentence_is_written_twice() {
 #[test]
 fn every_fact_and_every_reason_has_a_sentence_and_none_is_left_over() {
     let known: BTreeSet<String> = ids(Lang::En).into_iter().collect();
-    for &(prefix, enums) in MADE {
+    for &(prefix, enums) in GENERATED_IDS {
         let wanted: BTreeSet<String> = enums
             .iter()
             .flat_map(|name| variants(name))
@@ -120,7 +120,7 @@ fn every_other_sentence_is_used_by_the_code() {
             || is_note
             || id.starts_with("remark-")
             || id.strip_prefix("progress-of-").is_some_and(is_predicate)
-            || MADE.iter().any(|(prefix, _)| id.starts_with(prefix))
+            || GENERATED_IDS.iter().any(|(prefix, _)| id.starts_with(prefix))
     };
     let literals: BTreeSet<&str> = code.split('"').collect();
     let unused: Vec<String> = ids(Lang::En)
@@ -177,7 +177,7 @@ fn a_sentence_names_nodes_as_people_do() {
 fn variants(name: &str) -> Vec<String> {
     let source = [
         "crates/common/src/shapes/fact.rs",
-        "crates/common/src/internal/event.rs",
+        "crates/common/src/shapes/event.rs",
         "crates/common/src/shapes/config/limits.rs",
     ]
     .map(|path| fs::read_to_string(path).expect("the facts"))

@@ -4,6 +4,7 @@
 
 #[path = "../support/browser.rs"]
 mod browser;
+mod console_after_failure;
 #[path = "../support/layout.rs"]
 #[allow(dead_code, reason = "other tests use the rest")]
 mod layout;
@@ -97,5 +98,4 @@ mod undo;
 mod uploads;
 mod versions;
 mod views;
-mod way_on;
 mod what_if;

@@ -6,7 +6,7 @@ use slotlab::protocol::internal::{Message, Navigation, Request};
 use slotlab::protocol::page::{NarrationPace, Page};
 use slotlab::say::Lang;
 use slotlab::session::class::ClassMsg;
-use slotlab::session::effect::Kept;
+use slotlab::session::effect::BrowserState;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{Handout, Homework};
 use slotlab::timeline::Recording;
@@ -18,7 +18,8 @@ fn requests(address: &str, then: Option<Msg>) -> usize {
     let link = address.starts_with('#').then(|| address.trim().to_owned());
     let pairs = address.split('&').filter_map(|it| it.split_once('=')).filter(|_| link.is_none());
     let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
-    let session = Session::start(&Kept { link, ..Kept::default() }, Page::default());
+    let session =
+        Session::start(&BrowserState { link, ..BrowserState::default() }, Page::default());
     let (mut backend, first) = Backend::new(session, Gauges { wall: || 0, memory: || 0 });
     let book = Msg::Class(ClassMsg::Book(Lang::En, Some(lessons("en"))));
     let later = [book, Msg::Frame { elapsed: 0 }, Msg::Frame { elapsed: 0 }];

@@ -8,7 +8,7 @@ use slotlab::protocol::internal::button::Button;
 use slotlab::protocol::internal::nodes::{Column, NodesMessage, NodesPanelView, Role};
 use slotlab::protocol::page::NarrationPace;
 use slotlab::session::Msg;
-use slotlab::session::speed::Tempo;
+use slotlab::session::speed::PlaybackSpeed;
 use slotlab::sim::{Action, Place};
 use slotlab::words::Slot;
 use slotlab::words::slot::checksum;
@@ -24,7 +24,7 @@ pub(crate) fn lab(keys: impl Iterator<Item = String>) -> Tab {
     let argv = ["-c", "-p", "7001"].map(str::to_owned).into();
     tab.send(Msg::Act(Action::RunJob { at: Place::Host, argv, stdin }));
     tab.skip(2_000);
-    tab.send(Msg::Tempo(Tempo::Auto));
+    tab.send(Msg::Tempo(PlaybackSpeed::Auto));
     tab.send(Msg::Pace(NarrationPace::Step));
     tab
 }

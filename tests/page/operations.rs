@@ -2,10 +2,10 @@
 
 use crate::tab::{Tab, assert_has};
 use slotlab::protocol::internal::nodes::MigrationView;
-use slotlab::protocol::msg::console::Press;
+use slotlab::protocol::msg::console::PromptKey;
 use slotlab::protocol::page::NarrationPace;
 use slotlab::session::Msg;
-use slotlab::session::speed::Tempo;
+use slotlab::session::speed::PlaybackSpeed;
 use slotlab::sim::{Action, Place};
 
 #[track_caller]
@@ -85,7 +85,7 @@ fn dragged_slots_are_one_migration_with_their_keys() {
 #[test]
 fn each_chapter_waits_for_next_and_undo_removes_them() {
     let mut tab = Tab::new();
-    tab.send(Msg::Tempo(Tempo::Auto));
+    tab.send(Msg::Tempo(PlaybackSpeed::Auto));
     tab.send(Msg::Pace(NarrationPace::Step));
     reshard(&mut tab, "7002", 20);
     for title in ["Slots start moving from 7001 to 7002", "7002 becomes the owner"] {
@@ -108,7 +108,7 @@ fn an_interrupted_reshard_is_not_finished_until_that_is_undone() {
         if kills {
             tab.kill("7001")
         } else {
-            tab.send(Msg::Press(Press::Interrupt))
+            tab.send(Msg::Press(PromptKey::Interrupt))
         }
         let text = summary(&mut tab, "did not finish");
         assert_has(&text, &format!("Slots moved: {}\n", slots(&tab, "7002") - 5462));

@@ -4,7 +4,7 @@ use slotlab::session::lab::Workbench;
 use slotlab::session::page::{ConsoleTab, Page};
 use slotlab::session::{Msg, Session};
 use slotlab::view;
-use slotlab::view::console::Ink;
+use slotlab::view::console::TextStyle;
 
 /// The tutorial's cluster, a while after it was made.
 fn session() -> Session {
@@ -76,13 +76,13 @@ fn its_lines_have_the_colours_of_a_terminal() {
     type_line(&mut session, "redis-cli --cluster check 127.0.0.1:7001");
     session.update(Msg::Nudge(1_000_000));
     let lines = view::of(&session).console.lines;
-    let ink_of = |start: &str| -> Vec<Ink> {
+    let ink_of = |start: &str| -> Vec<TextStyle> {
         let line = lines.iter().find(|line| line.text().starts_with(start)).expect(start);
         line.spans.iter().map(|span| span.ink).collect()
     };
-    assert_eq!(ink_of(">>> Performing Cluster Check"), [Ink::Bold]);
-    assert_eq!(ink_of("M: "), [Ink::Plain]);
-    assert_eq!(ink_of("[OK] All nodes agree"), [Ink::Green]);
+    assert_eq!(ink_of(">>> Performing Cluster Check"), [TextStyle::Bold]);
+    assert_eq!(ink_of("M: "), [TextStyle::Plain]);
+    assert_eq!(ink_of("[OK] All nodes agree"), [TextStyle::Green]);
 }
 
 #[test]
@@ -91,5 +91,5 @@ fn what_a_container_prints_has_none() {
     session.update(Msg::Console(ConsoleTab::Compose));
     let lines = view::of(&session).console.lines;
     let inks = lines.iter().flat_map(|line| &line.spans).map(|span| span.ink);
-    assert!(inks.into_iter().all(|ink| ink == Ink::Plain));
+    assert!(inks.into_iter().all(|ink| ink == TextStyle::Plain));
 }

@@ -4,8 +4,8 @@ use slotlab::compose::Files;
 use slotlab::compose::hosts::{self, Placement};
 use slotlab::protocol::msg::builder::HostMsg;
 use slotlab::say::Lang;
-use slotlab::session::effect::Kept;
-use slotlab::session::lab::Change;
+use slotlab::session::effect::BrowserState;
+use slotlab::session::lab::FileChange;
 use slotlab::session::page::{Dialog, Page};
 use slotlab::session::paste::PasteMsg;
 use slotlab::session::{Msg, Session};
@@ -19,7 +19,7 @@ fn recorded(name: &str) -> String {
 }
 
 fn visit(lang: Lang) -> Session {
-    Session::start(&Kept::default(), Page { lang, ..Page::default() })
+    Session::start(&BrowserState::default(), Page { lang, ..Page::default() })
 }
 
 #[test]
@@ -62,14 +62,14 @@ fn a_cluster_is_offered_wherever_it_is_pasted_or_dropped() {
     let open = |msg: Msg| {
         let mut session = visit(Lang::Ko);
         session.update(msg);
-        session.pasted.map(|draft| draft.summary.expect("it is recognised").told(Lang::Ko))
+        session.pasted.map(|draft| draft.summary.expect("it is recognised").message(Lang::Ko))
     };
     let says = Some("CLUSTER NODES: 노드 6개, 마스터 3개. 이동 중인 슬롯 1개(5460).".to_owned());
     assert_eq!(open(Msg::Paste(recorded("nodes.txt"))), says);
     let in_prompt = |text: &str| Msg::PasteInPrompt { text: text.into(), before: String::new() };
     assert_eq!(open(in_prompt(&recorded("nodes.txt"))), says);
     let file = Files::new().with("nodes.conf", recorded("nodes.conf"));
-    assert_eq!(open(Msg::Files(Change::Take(file))), says);
+    assert_eq!(open(Msg::Files(FileChange::Take(file))), says);
     for text in [
         "set key value",
         "zadd scores 0 10 alice 7001 11 20 bob 7002 21 30 carol 7003 31 40 dave 7004",
@@ -172,5 +172,5 @@ fn guessed_hosts_become_known_by_an_edit_or_a_table_of_pods() {
     session.update(Msg::Paste(table.into()));
     assert_eq!(known(&session), workers);
     let files = Files::new().with("nodes.txt", listing).with("pods.txt", table);
-    assert_eq!(known(&open(Msg::Files(Change::Take(files)))), workers);
+    assert_eq!(known(&open(Msg::Files(FileChange::Take(files)))), workers);
 }

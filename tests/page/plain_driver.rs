@@ -1,6 +1,6 @@
 //! A driver written for Slotlab 0.1.0, which knows only `Effect::Keep` and `Effect::Forget`, keeps saving labs.
 
-use slotlab::session::effect::{Effect, Kept};
+use slotlab::session::effect::{BrowserState, Effect};
 use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
@@ -8,7 +8,7 @@ use slotlab::view;
 
 #[derive(Default)]
 struct Driver {
-    kept: Kept,
+    kept: BrowserState,
     is_full: bool,
 }
 

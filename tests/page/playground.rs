@@ -11,7 +11,7 @@ use slotlab::session::steps::StepsProgress;
 
 /// The speed is Auto, and nothing is stored.
 fn first_visit() -> Tab {
-    started(Tab::of(Browser { room: Some(5_000_000), ..Browser::default() }))
+    started(Tab::of(Browser { quota: Some(5_000_000), ..Browser::default() }))
 }
 
 fn started(mut tab: Tab) -> Tab {
@@ -51,6 +51,20 @@ fn watch(tab: &mut Tab) -> (usize, Vec<String>) {
         paragraphs.extend(page.telling.map(|it| it.says.to_text()).filter(|it| !it.is_empty()));
     }
     panic!("no summary after {:?}", paragraphs.last());
+}
+
+#[test]
+fn the_first_tour_shows_the_vote_without_microseconds() {
+    let mut tab = with_keys();
+    press(&mut tab);
+    let mut paces = Vec::new();
+    for _ in 0..600 {
+        tab.send(Msg::Frame { elapsed: 100_000 });
+        let moment = slotlab::view::moment::draw(&tab.session, &tab.view());
+        assert!(moment.loupe.is_none() && !moment.pace.contains('×'), "{}", moment.pace);
+        paces.push(moment.pace);
+    }
+    assert!(paces.iter().any(|it| it == "slow motion"));
 }
 
 #[test]

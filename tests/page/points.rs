@@ -97,7 +97,7 @@ fn graded(lessons: Vec<Lesson>, texts: &[&str]) -> Grader {
     let mut grader = Grader::new(lessons);
     grader.add(&[Upload { path: String::new(), text: Ok(texts.join("\n\n")) }]);
     while let Some(job) = grader.next_job() {
-        grader.take_back(job.grade());
+        grader.finish_job(job.grade());
     }
     grader
 }

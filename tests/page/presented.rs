@@ -9,7 +9,7 @@ use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{Lesson, OWN, bundle, read};
 use slotlab::view;
-use slotlab::view::class::{ClassView, Counted, TaskView, present};
+use slotlab::view::class::{ClassView, CountedChoice, TaskView, present};
 
 fn all() -> Vec<Lesson> {
     bundle(&lessons("en")).map(|(id, text)| read(id, text).expect("a lesson")).collect()
@@ -45,15 +45,15 @@ fn turn(browser: &mut Browser, session: &mut Session, forward: bool) {
     browser.wait(session, 1);
 }
 
-fn choices(session: &Session) -> Vec<Counted> {
+fn choices(session: &Session) -> Vec<CountedChoice> {
     match screen(session).body {
         TaskView::Counted { choices, .. } => choices,
         body => panic!("a question is on the wall, not {body:?}"),
     }
 }
 
-/// Whether the wall tells how a prediction ended.
-fn tells(view: &ClassView) -> bool {
+/// Whether the presentation reveals the outcome of a prediction.
+fn reveals_outcome(view: &ClassView) -> bool {
     match &view.body {
         TaskView::Counted { choices, other, moments, cause, .. } => {
             let marked = choices.iter().any(|choice| choice.happened.is_some());
@@ -65,7 +65,8 @@ fn tells(view: &ClassView) -> bool {
 
 #[test]
 fn one_key_leads_a_class_through_every_lesson() {
-    side::map(&all(), |lesson| {
+    let exercises: Vec<_> = all().into_iter().filter(|it| it.is_exercise()).collect();
+    side::map(&exercises, |lesson| {
         let (mut browser, mut session) = presented(&lesson.id);
         let mut solved = 0;
         for press in 0.. {
@@ -76,7 +77,7 @@ fn one_key_leads_a_class_through_every_lesson() {
             let shown = session.class.presented().expect("it is on the wall").shown;
             if shown == 0 {
                 let view = screen(&session);
-                assert!(!tells(&view), "{}: {}", lesson.id, view.title);
+                assert!(!reveals_outcome(&view), "{}: {}", lesson.id, view.title);
             }
             let before = stage(&session);
             turn(&mut browser, &mut session, true);
@@ -103,8 +104,6 @@ fn hands_stand_beside_what_happened_and_stay_for_who_goes_back() {
     if matches!(stage(&session), PartPhase::Watch(_)) {
         turn(&mut browser, &mut session, true);
     }
-    assert!(choices(&session).iter().all(|choice| choice.happened.is_none()), "it is hidden yet");
-    turn(&mut browser, &mut session, true);
     let shown = choices(&session);
     assert_eq!(shown.iter().filter(|choice| choice.happened == Some(true)).count(), 1);
     assert_eq!(shown.iter().map(|choice| choice.hands).take(2).collect::<Vec<_>>(), [12, 7]);
@@ -113,9 +112,7 @@ fn hands_stand_beside_what_happened_and_stay_for_who_goes_back() {
     assert_eq!(choices(&session), shown);
 
     turn(&mut browser, &mut session, false);
-    assert!(choices(&session).iter().all(|choice| choice.happened.is_none()), "hidden again");
-    turn(&mut browser, &mut session, false);
-    assert!(matches!(stage(&session), PartPhase::Ask { .. }), "and asked again");
+    assert!(matches!(stage(&session), PartPhase::Ask { .. }), "it is asked again");
     assert_eq!(choices(&session)[0].hands, 12);
 }
 

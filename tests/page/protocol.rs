@@ -3,8 +3,8 @@
 use slotlab::backstage::{Backstage, Gauges};
 use slotlab::protocol::internal::{Message, Navigation};
 use slotlab::protocol::msg::navigation::NavigationMsg;
-use slotlab::protocol::{Cadence, Down, Farewell, Hello, Parting, Up, pack, unpack};
-use slotlab::session::effect::{Effect, Kept};
+use slotlab::protocol::{Down, FrameCadence, Hello, UnloadEffects, UnloadUpdate, Up, pack, unpack};
+use slotlab::session::effect::{BrowserState, Effect};
 use slotlab::session::page::{Dialog, Panel};
 use slotlab::session::{Msg, Notice, Session};
 use slotlab::view;
@@ -12,7 +12,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 const FRAME: Msg = Msg::Frame { elapsed: 50_000 };
 
-fn start(kept: Kept) -> (Backstage, Up) {
+fn start(kept: BrowserState) -> (Backstage, Up) {
     let Hello { kept, page } = unpack(&pack(&Hello { kept, ..Hello::default() }));
     let mut session = Session::start(&kept, page);
     session.enable_atomic_writes();
@@ -27,10 +27,10 @@ fn kill(node: &str) -> Down {
     Down::NodeKey { node: node.into(), key: "k".into() }
 }
 
-fn whole(up: Up) -> Option<Farewell> {
+fn whole(up: Up) -> Option<UnloadEffects> {
     match up.parting? {
-        Parting::Whole(farewell) => Some(farewell),
-        Parting::Postscript(_) => None,
+        UnloadUpdate::Whole(farewell) => Some(farewell),
+        UnloadUpdate::Postscript(_) => None,
     }
 }
 
@@ -44,7 +44,7 @@ fn the_page_has_the_view_of_the_session_after_every_act() {
         };
     }
     let follow = slotlab::protocol::with_parts!(follow);
-    let (mut engine, _) = start(Kept::default());
+    let (mut engine, _) = start(BrowserState::default());
     let mut seen = view::of(engine.session());
     let first = seen.stage.discs[0].ix;
     let acts = [
@@ -68,45 +68,48 @@ fn the_page_has_the_view_of_the_session_after_every_act() {
 
 #[test]
 fn only_what_differs_crosses() {
-    let (mut engine, _) = start(Kept::default());
+    let (mut engine, _) = start(BrowserState::default());
     let still = tell(&mut engine, &Down::Msg(FRAME));
-    assert!(pack(&still).len() < 64 && still.cadence == Cadence::Rests, "{still:?}");
+    assert!(pack(&still).len() < 64 && still.cadence == FrameCadence::Rests, "{still:?}");
     let typed = tell(&mut engine, &Down::Msg(Msg::Input("s".into()))).changes;
     assert!(typed.console.open().is_some() && typed.stage.open().is_none());
-    assert_eq!(tell(&mut engine, &kill("7001")).cadence, Cadence::Plays);
+    assert_eq!(tell(&mut engine, &kill("7001")).cadence, FrameCadence::Plays);
 }
 
 #[test]
 fn idle_gossip_wants_few_frames_and_an_election_all() {
-    let (mut engine, _) = start(Kept::default());
+    let (mut engine, _) = start(BrowserState::default());
     tell(&mut engine, &Down::Msg(Msg::TogglePlay));
-    let idle: Vec<Cadence> =
+    let idle: Vec<FrameCadence> =
         (0..80).map(|_| tell(&mut engine, &Down::Msg(FRAME)).cadence).collect();
-    assert_eq!(idle[40..], [Cadence::Drifts; 40]);
+    assert_eq!(idle[40..], [FrameCadence::Drifts; 40]);
     tell(&mut engine, &kill("7001"));
     let votes = |up: &Up| {
-        up.changes.traffic.open().is_some_and(|all| all.flights.iter().any(|one| one.glyph.loud()))
+        up.changes
+            .traffic
+            .open()
+            .is_some_and(|all| all.flights.iter().any(|one| one.glyph.is_important()))
     };
-    let seen: Vec<Cadence> = (0..400)
+    let seen: Vec<FrameCadence> = (0..400)
         .map(|_| tell(&mut engine, &Down::Msg(FRAME)))
         .filter(votes)
         .map(|up| up.cadence)
         .collect();
-    let smooth = seen.iter().filter(|cadence| **cadence == Cadence::Plays).count();
+    let smooth = seen.iter().filter(|cadence| **cadence == FrameCadence::Plays).count();
     assert!(20 < smooth && seen.len() < smooth + 4, "{seen:?}");
 }
 
 #[test]
 fn a_page_that_is_left_without_a_word_has_kept_the_last_act() {
-    let (mut engine, _) = start(Kept::default());
+    let (mut engine, _) = start(BrowserState::default());
     let mut farewell = whole(tell(&mut engine, &kill("7002"))).expect("each act has one");
-    let mut kept = Kept::default();
-    farewell.clone().take().iter().for_each(|effect| kept.follow(effect));
+    let mut kept = BrowserState::default();
+    farewell.clone().take().iter().for_each(|effect| kept.apply_effect(effect));
     let stage = start(kept.clone()).1.changes.stage.open().expect("the first answer has all");
     assert!(stage.discs.iter().any(|disc| disc.name == "7002" && disc.class.contains("off")));
 
     let lab = kept.always.keys().next().expect("a lab is kept");
-    farewell.outdate(lab);
+    farewell.remove_key(lab);
     assert!(
         farewell.take().iter().all(|effect| effect.key() != Some(lab)),
         "another window wrote it"
@@ -116,22 +119,23 @@ fn a_page_that_is_left_without_a_word_has_kept_the_last_act() {
 /// The wall stands still here, so there is never time for a whole farewell but after an act.
 #[test]
 fn whenever_the_page_is_left_a_reload_shows_the_same_clock() {
-    let (mut engine, _) = start(Kept::default());
-    let (mut kept, mut farewell, mut clock) = (Kept::default(), Farewell::default(), String::new());
+    let (mut engine, _) = start(BrowserState::default());
+    let (mut kept, mut farewell, mut clock) =
+        (BrowserState::default(), UnloadEffects::default(), String::new());
     let frames = || std::iter::repeat_n(Down::Msg(FRAME), 12);
     let acts = [Msg::TogglePlay, Msg::Back, Msg::TogglePlay].map(Down::Msg);
     let acts = [kill("7002")].into_iter().chain(acts).chain([kill("7001"), Down::Msg(Msg::Undo)]);
     for down in acts.flat_map(|act| [act].into_iter().chain(frames())) {
         let up = tell(&mut engine, &down);
         for effect in &up.wishes {
-            kept.follow(effect);
-            effect.key().into_iter().for_each(|key| farewell.outdate(key));
+            kept.apply_effect(effect);
+            effect.key().into_iter().for_each(|key| farewell.remove_key(key));
         }
-        up.parting.into_iter().for_each(|parting| farewell.follow(parting));
+        up.parting.into_iter().for_each(|parting| farewell.apply_update(parting));
         clock = up.changes.moment.open().map_or(clock, |moment| moment.clock);
 
         let mut left = kept.clone();
-        farewell.0.iter().for_each(|effect| left.follow(effect));
+        farewell.0.iter().for_each(|effect| left.apply_effect(effect));
         let found = start(left).1.changes.moment.open().expect("the first answer has all");
         assert_eq!(found.clock, clock, "after {down:?}");
     }
@@ -139,7 +143,7 @@ fn whenever_the_page_is_left_a_reload_shows_the_same_clock() {
 
 #[test]
 fn a_browser_without_room_is_not_asked_for_ever() {
-    let (mut engine, _) = start(Kept::default());
+    let (mut engine, _) = start(BrowserState::default());
     let mut effects = tell(&mut engine, &kill("7001")).wishes;
     effects.extend((0..40).flat_map(|_| tell(&mut engine, &Down::Msg(FRAME)).wishes));
     let mut refusals = 0;
@@ -186,14 +190,15 @@ fn marks_that_are_made_within_one_frame_are_shown() {
         Msg::Desk(slotlab::session::classroom::ClassroomMsg::Take(BACK.into())),
     );
     let link = Some(hand_in("Ada", slotlab::say::Lang::En, &[], 1).to_text());
-    let (mut engine, _) = start(Kept { always: browser.always.clone(), link, ..Kept::default() });
+    let (mut engine, _) =
+        start(BrowserState { always: browser.always.clone(), link, ..BrowserState::default() });
     let classroom = tell(&mut engine, &Down::Msg(FRAME)).changes.desk.open().flatten();
     assert_eq!(classroom.map(|classroom| classroom.rows.len()), Some(1));
 }
 
 #[test]
 fn the_released_backend_keeps_extra_parts_until_they_are_taken() {
-    let (mut engine, first) = start(Kept::default());
+    let (mut engine, first) = start(BrowserState::default());
     assert!(engine.complete(first).extra.course.is_new());
     tell(&mut engine, &Down::Msg(Msg::Navigate(NavigationMsg::AllTools(true))));
     let later = tell(&mut engine, &Down::Msg(Msg::Input("s".into())));

@@ -10,7 +10,7 @@ use slotlab::protocol::page::NarrationPace;
 use slotlab::session::Msg;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::classroom::{ClassroomMsg, GradebookMsg};
-use slotlab::session::lab::Change;
+use slotlab::session::lab::FileChange;
 use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::page::Dialog;
 use slotlab::teach::{Handout, Homework, exercise};
@@ -86,7 +86,7 @@ fn runs_have_their_failed_nodes() {
 #[test]
 fn a_dropped_recording_that_contains_a_nodes_conf_opens_as_a_run() {
     let mut tab = Tab::new();
-    tab.send(Msg::Files(Change::Take(
+    tab.send(Msg::Files(FileChange::Take(
         Files::new().with("run.json", read("recording-what-if.json")),
     )));
     tab.browser.settle(&mut tab.session);
@@ -179,7 +179,7 @@ fn the_browser_storage_has_the_labs_the_gradebook_and_the_unfinished_work() {
 #[test]
 fn the_backup_imports_the_same_data() {
     let mut tab = Tab::new();
-    tab.send(Msg::Files(Change::Take(Files::new().with("backup.json", read("backup.json")))));
+    tab.send(Msg::Files(FileChange::Take(Files::new().with("backup.json", read("backup.json")))));
     tab.session.shelf.listed = true;
     assert_has(&tab.view().shelf.list.expect("it is open").storage, "Imported 5 items");
     assert_saved_data(&tab.browser);

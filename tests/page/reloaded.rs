@@ -3,7 +3,7 @@
 use crate::browser::Browser;
 use crate::classroom::{BACK, does, grade, hand_in, stage, student};
 use slotlab::say::Lang;
-use slotlab::session::class::author::{DraftCheck, Draw};
+use slotlab::session::class::author::{AuthorMsg, DraftCheck};
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::classroom::ClassroomMsg;
 use slotlab::session::page::Dialog;
@@ -58,7 +58,7 @@ fn what_was_done_before_a_reload_counts_in_the_hand_in() {
     assert_eq!(stage(&session), PartPhase::Work);
     browser.wait(&mut session, 60);
     let graded =
-        grade(session.given().expect("it is open").hand.clone()).expect("it can be played");
+        grade(session.open_attempt().expect("it is open").hand.clone()).expect("it can be played");
     assert!(graded.is_solved() && graded.tasks[0].same == Some(true), "{graded:?}");
 }
 
@@ -83,11 +83,11 @@ fn a_teacher_has_their_exercise_in_every_window_and_replays_only_where_the_class
 fn the_words_of_a_draft_outlast_another_beginning_and_a_reload() {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    for draw in [Draw::Open, Draw::Title("Mine".into()), Draw::Anew] {
+    for draw in [AuthorMsg::Open, AuthorMsg::Title("Mine".into()), AuthorMsg::Anew] {
         browser.send(&mut session, Msg::Author(draw));
     }
     let mut session = reload(&mut browser, session);
-    browser.send(&mut session, Msg::Author(Draw::Open));
+    browser.send(&mut session, Msg::Author(AuthorMsg::Open));
     assert_eq!(view::of(&session).author.expect("it is open").title, "Mine");
 }
 
@@ -104,7 +104,7 @@ fn what_an_author_tries_after_a_reload_is_no_part_of_the_exercise() {
         }
         browser.send(&mut session, Msg::Nudge(1_000_000));
         let check = DraftCheck { says: "Served".into(), ask: "state == ok".into(), stays: false };
-        for draw in [Draw::Open, Draw::Add(check)] {
+        for draw in [AuthorMsg::Open, AuthorMsg::Add(check)] {
             browser.send(&mut session, Msg::Author(draw));
         }
         let text = session.draft.as_ref().map(|draft| draft.text());
@@ -114,7 +114,7 @@ fn what_an_author_tries_after_a_reload_is_no_part_of_the_exercise() {
             browser.send(&mut session, Msg::Act(Action::Start(servers[0])));
         }
         browser.send(&mut session, Msg::Nudge(40_000_000));
-        browser.send(&mut session, Msg::Author(Draw::Open));
+        browser.send(&mut session, Msg::Author(AuthorMsg::Open));
         assert_eq!(session.draft.as_ref().map(|draft| draft.text()), text);
         let lights = view::of(&session).author.expect("it is open").lights;
         assert!(lights[0].0 && lights[1].1.starts_with(says), "{lights:?}");
@@ -175,7 +175,7 @@ fn an_author_is_offered_the_dead_server_first_and_told_what_can_be_asked() {
     let second = session.run.as_ref().expect("it runs").servers()[1];
     browser.send(&mut session, Msg::Act(slotlab::sim::Action::KillProcess(second)));
     let check = DraftCheck { ask: "alive(\"7002\")".into(), ..DraftCheck::default() };
-    for draw in [Draw::Open, Draw::Add(check)] {
+    for draw in [AuthorMsg::Open, AuthorMsg::Add(check)] {
         browser.send(&mut session, Msg::Author(draw));
     }
     let author = view::of(&session).author.expect("it is open");

@@ -26,7 +26,10 @@ fn project(compose: &str, output: &str) -> Files {
 
 fn errors(files: &Files, lang: Lang) -> Vec<String> {
     let diagnostics = compose::read(files).remarks.into_iter();
-    diagnostics.filter(|it| it.severity() == Severity::Error).map(|it| it.told(lang).says).collect()
+    diagnostics
+        .filter(|it| it.severity() == Severity::Error)
+        .map(|it| it.localize(lang).says)
+        .collect()
 }
 
 fn spec(compose: &str, output: &str) -> Spec {

@@ -4,11 +4,11 @@ mod assignments;
 
 use crate::browser::lessons;
 use serde_json::{Value, json};
-use slotlab::api::Door;
+use slotlab::api::ArticleConnection;
 use slotlab::say::Lang;
 use slotlab::session::article::Article;
 use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::effect::Kept;
+use slotlab::session::effect::BrowserState;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{HandIn, Task};
@@ -17,7 +17,7 @@ use slotlab::view;
 /// A frame in a browser that has stored nothing.
 struct Frame {
     session: Session,
-    door: Door,
+    door: ArticleConnection,
     told: Vec<Value>,
 }
 
@@ -28,10 +28,10 @@ impl Frame {
     fn at(link: &str, request: &Value) -> Frame {
         let article = Article::read(&[("embed".to_owned(), String::new())]).expect("a frame");
         let link = Some(link.to_owned());
-        let kept = Kept { link, article: Some(article.clone()), ..Kept::default() };
-        let session = Session::start(&kept, article.dress(Page::default()));
-        let mut frame = Frame { session, door: Door::default(), told: Vec::new() };
-        frame.door.hear(&request.to_string(), &mut frame.session);
+        let kept = BrowserState { link, article: Some(article.clone()), ..BrowserState::default() };
+        let session = Session::start(&kept, article.apply_to_page(Page::default()));
+        let mut frame = Frame { session, door: ArticleConnection::default(), told: Vec::new() };
+        frame.door.receive(&request.to_string(), &mut frame.session);
         frame.class([ClassMsg::Book(Lang::En, Some(lessons("en")))]);
         frame
     }
@@ -40,7 +40,7 @@ impl Frame {
     }
     fn send(&mut self, msg: Msg) {
         self.session.update(msg);
-        let told = self.door.tell(&mut self.session);
+        let told = self.door.take_outgoing(&mut self.session);
         self.told.extend(told.iter().map(|text| text.parse::<Value>().expect("JSON")));
     }
     fn class(&mut self, steps: impl IntoIterator<Item = ClassMsg>) {
@@ -148,7 +148,7 @@ fn released_suspend_data_resumes_with_its_first_part_solved() {
         "exercise-hash-tags",
         include_str!("../released/c3ae1202/scorm-suspend-data.txt"),
     );
-    let attempt = frame.session.given().expect("it has begun");
+    let attempt = frame.session.open_attempt().expect("it has begun");
     assert_eq!(
         (&*attempt.hand.name, attempt.has_solved(0), attempt.has_solved(1)),
         ("One, Alpha", true, false)

@@ -5,13 +5,14 @@ use crate::classroom::student;
 use crate::released;
 use crate::tab::Tab;
 use slotlab::compose::Files;
+use slotlab::internal::action::{ScriptMode, SimAction};
 use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::classroom::ClassroomMsg;
-use slotlab::session::lab::Change;
+use slotlab::session::lab::FileChange;
 use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::page::Dialog;
-use slotlab::sim::Action;
+use slotlab::sim::{Action, Place};
 use slotlab::teach::{HandIn, Handout, Homework, exercise};
 use slotlab::timeline::Recording;
 use slotlab::timeline::link::unpack;
@@ -58,7 +59,7 @@ fn check_hand_in(name: &str, text: &str) {
 fn check_progress(text: &str) {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Msg::Files(Change::Take(Files::new().with("p.json", text))));
+    browser.send(&mut session, Msg::Files(FileChange::Take(Files::new().with("p.json", text))));
     let progress = browser.reload(session).class.progress;
     assert!(progress.of("crossslot").is_some_and(|lesson| lesson.done));
     assert_eq!(progress.of("moved").map(|lesson| (lesson.part, lesson.of)), Some((1, 3)));
@@ -135,7 +136,7 @@ fn every_recording_opens_as_a_file_and_says_whether_it_is_the_same() {
     let is_run = |name: &str| name.starts_with("run-") || name.starts_with("recording-");
     for (name, text) in samples(|name| is_run(name) && name.ends_with(".json")) {
         let mut tab = Tab::new();
-        tab.send(Msg::Files(Change::Take(Files::new().with(&name, text))));
+        tab.send(Msg::Files(FileChange::Take(Files::new().with(&name, text))));
         tab.browser.settle(&mut tab.session);
         tab.session.page.show_panels(&["files".into()]);
         let verdict = if name == WITH_A_WRONG_RESULT {
@@ -197,5 +198,40 @@ fn every_action_keeps_its_stored_form() {
         let has_sample =
             |action: &Action| format!("{action:?}").split(['(', ' ']).next() == Some(variant);
         assert!(actions.iter().any(has_sample), "tests/samples/actions.json has no {variant}");
+    }
+}
+
+#[test]
+fn every_stored_action_is_encoded_as_it_was_stored() {
+    let mut stored: Vec<Action> =
+        serde_json::from_str(include_str!("../samples/actions.json")).expect("JSON");
+    for (name, text) in samples(|name| name.contains("recording") && name.ends_with(".json")) {
+        stored.extend(Recording::read(&text).expect(&name).actions.into_iter().map(|it| it.1));
+    }
+    let mut kinds = std::collections::BTreeSet::new();
+    for action in stored {
+        let decoded = SimAction::decode(&action);
+        kinds.extend(format!("{decoded:?}").split(['(', ' ']).next().map(str::to_owned));
+        assert_eq!(decoded.encode(), action);
+    }
+    for kind in ["NewAddress", "Script", "AddKeys", "SetTraffic", "Pin", "StartApplication"] {
+        assert!(kinds.contains(kind), "no sample has {kind}");
+    }
+}
+
+#[test]
+fn an_action_without_a_sample_is_decoded_as_it_was_encoded() {
+    let at = Place::Host;
+    let script = |mode| SimAction::Script { at, line: "echo 1".into(), mode };
+    let copy = |text: Option<&str>, is_mounted| {
+        let files = vec![("/a".into(), text.map(str::to_owned))];
+        SimAction::CopyFiles { at, files, is_mounted }
+    };
+    let scripts = [ScriptMode::Terminal, ScriptMode::Job, ScriptMode::Procedure].map(script);
+    let copies =
+        [copy(None, true), copy(None, false), copy(Some(""), true), copy(Some("b"), false)];
+    let others = [SimAction::CancelAddKeys, SimAction::InvalidScript { at }];
+    for action in scripts.into_iter().chain(copies).chain(others) {
+        assert_eq!(SimAction::decode(&action.clone().encode()), action);
     }
 }

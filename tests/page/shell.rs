@@ -1,7 +1,7 @@
 //! The console as a conversation: lines that are typed, and what is shown.
 
 use slotlab::compose::Files;
-use slotlab::session::console::Press;
+use slotlab::session::console::PromptKey;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::{ConsoleTab, Page};
 use slotlab::session::{Msg, Session};
@@ -65,7 +65,7 @@ fn a_button_types_a_line_and_its_answer_stands_above_the_prompt() {
         entry.answer.iter().map(|line| format!("{}{}", line.prompt, line.text())).collect();
     assert_eq!(answer, ["127.0.0.1:7001> set score 42", "OK"]);
     assert_eq!((entry.ghost.as_str(), entry.line.as_str()), ("get score", ""));
-    session.update(Msg::Press(Press::Older));
+    session.update(Msg::Press(PromptKey::Older));
     assert_eq!(view::of(&session).console.entry.line, "set score 42", "it is in the history");
 }
 
@@ -74,7 +74,7 @@ fn enter_runs_nothing_that_nobody_has_typed() {
     let mut session = tutorial();
     let entry = view::of(&session).console.entry;
     assert_eq!((entry.ghost.as_str(), entry.inside[0].0), ("set score 42", "→"));
-    for suggest in [Msg::Submit, Msg::Press(Press::Complete)] {
+    for suggest in [Msg::Submit, Msg::Press(PromptKey::Complete)] {
         session.update(Msg::Input("  ".into()));
         session.update(Msg::Input(String::new()));
         session.update(suggest);
@@ -123,7 +123,7 @@ fn a_node_that_is_down_is_followed_by_a_way_on() {
     assert!(choice.why.starts_with("7001 has been down since "), "{}", choice.why);
     assert_eq!(choice.label, "Connect to 7004", "it has the key now");
     let before = shown(&session);
-    session.update(Msg::Press(Press::Offer));
+    session.update(Msg::Press(PromptKey::Offer));
     assert_eq!(shown(&session), before, "nothing is asked again by itself");
     let entry = view::of(&session).console.entry;
     assert_eq!((entry.prompt.as_str(), entry.line.as_str()), ("127.0.0.1:7004> ", "get score"));
@@ -185,8 +185,8 @@ fn who_waits_behind_a_cut_is_told_for_whom_and_goes_on_with_another_node() {
     let choice = entry.choice.expect("7002 answers");
     assert!(choice.why.starts_with("7001 has been unreachable since "), "{}", choice.why);
     assert_eq!(choice.label, "Connect to 7002");
-    // Until somebody takes over, the same line would only lead back to 7001.
-    session.update(Msg::Press(Press::Offer));
+    // Until a replica takes over, the same command would only be redirected to 7001 again.
+    session.update(Msg::Press(PromptKey::Offer));
     assert_eq!(prompt(&session), "127.0.0.1:7002> ");
     session.update(Msg::Undo);
     let said = say(&mut session, "get score");
@@ -203,7 +203,7 @@ fn once_somebody_took_over_the_line_that_waits_is_asked_again() {
     let choice = view::of(&session).console.entry.choice.expect("7002 answers");
     assert!(choice.why.starts_with("7001 has been frozen since "), "{}", choice.why);
     pass(&mut session, 20_000);
-    session.update(Msg::Press(Press::Offer));
+    session.update(Msg::Press(PromptKey::Offer));
     session.update(Msg::Submit);
     let lines = shown(&session);
     assert_eq!(lines.last().map(String::as_str), Some("\"42\""), "{lines:?}");
@@ -227,14 +227,14 @@ fn exit_leads_to_a_shell_and_redis_cli_back() {
     assert_eq!(view::of(&session).console.entry.ghost, "redis-cli -c -p 7001");
     say(&mut session, "redis-cli -c -p 7003");
     assert_eq!(prompt(&session), "127.0.0.1:7003> ");
-    session.update(Msg::Press(Press::EndOfInput));
+    session.update(Msg::Press(PromptKey::EndOfInput));
     assert_eq!(prompt(&session), "$ ");
 }
 
 #[test]
 fn what_is_not_there_is_answered_with_what_is() {
     let mut session = tutorial();
-    session.update(Msg::Press(Press::EndOfInput));
+    session.update(Msg::Press(PromptKey::EndOfInput));
     let said = say(&mut session, "kubectl get pods");
     assert_eq!(said[1], "kubectl: not simulated. Type docker help to see what you can run.");
     let help = say(&mut session, "help");
@@ -377,7 +377,7 @@ fn a_named_volume_outlives_down_unless_it_is_told_otherwise() {
     let service = "{image: redis, volumes: [data:/data]}";
     let text = format!("services:\n  one: {service}\nvolumes:\n  data:\n");
     let mut session = at_30_s(Workbench::new(Files::new().with("docker-compose.yml", text)));
-    session.update(Msg::Press(Press::EndOfInput));
+    session.update(Msg::Press(PromptKey::EndOfInput));
     let mut run = |line: &str| {
         let said = say(&mut session, line);
         pass(&mut session, 3000);
@@ -399,7 +399,7 @@ fn ctrl_c_ends_what_listens_and_the_node_answers_again() {
     let mut session = tutorial();
     say(&mut session, "monitor");
     assert!(view::of(&session).console.entry.busy);
-    session.update(Msg::Press(Press::Interrupt));
+    session.update(Msg::Press(PromptKey::Interrupt));
     pass(&mut session, 10);
     assert_eq!(say(&mut session, "ping")[1..], ["PONG"]);
 }
@@ -414,7 +414,7 @@ fn ctrl_c_is_seen_and_leaves_the_prompt_where_it_was() {
     session.update(Msg::Isolate(second));
     say(&mut session, "get name");
     assert_eq!(prompt(&session), "", "it waits");
-    session.update(Msg::Press(Press::Interrupt));
+    session.update(Msg::Press(PromptKey::Interrupt));
     let lines = shown(&session);
     assert_eq!(lines[lines.len() - 2..], ["127.0.0.1:7002> get name", "^C"]);
     assert_eq!(prompt(&session), "127.0.0.1:7002> ");
@@ -462,7 +462,7 @@ fn tab_knows_commands_options_and_the_names_of_this_lab() {
     let mut session = tutorial();
     let mut tab = |line: &str| {
         session.update(Msg::Input(line.to_owned()));
-        session.update(Msg::Press(Press::Complete));
+        session.update(Msg::Press(PromptKey::Complete));
         let line = session.typing.line.clone();
         session.update(Msg::Input(String::new()));
         line

@@ -5,7 +5,7 @@ use slotlab::compose::{self, labs::LABS};
 use slotlab::protocol::storage::checksum;
 use slotlab::say::Lang;
 use slotlab::script::recording_error;
-use slotlab::session::class::author::{DraftCheck, Draw};
+use slotlab::session::class::author::{AuthorMsg, DraftCheck};
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::{Profile, Spec};
@@ -115,10 +115,10 @@ fn a_small_own_exercise_has_a_short_link_and_a_qr_code() {
     let mut session = short_run(&mut browser, "tutorial-6");
     let (says, ask) = ("7001 runs again".into(), r#"role("7001") != gone"#.into());
     for step in [
-        Draw::Open,
-        Draw::Title("Bring 7001 back".into()),
-        Draw::Task("7001 is down. Start it again.".into()),
-        Draw::Add(DraftCheck { says, ask, stays: false }),
+        AuthorMsg::Open,
+        AuthorMsg::Title("Bring 7001 back".into()),
+        AuthorMsg::Task("7001 is down. Start it again.".into()),
+        AuthorMsg::Add(DraftCheck { says, ask, stays: false }),
     ] {
         browser.send(&mut session, Msg::Author(step));
     }

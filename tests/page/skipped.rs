@@ -60,7 +60,7 @@ fn a_student_goes_from_the_hand_in_to_each_unsolved_task_and_straight_back() {
     }
     assert_eq!(ways_back(&session), [None, None, None]);
     let exercise = slotlab::teach::exercise(THREE_KEYS).expect("it is one");
-    let hand = session.given().expect("it is open").hand.clone();
+    let hand = session.open_attempt().expect("it is open").hand.clone();
     let grade = crate::classroom::grade_for(&exercise, hand).expect("it can be played");
     assert!(grade.is_solved(), "{grade:?}");
 }

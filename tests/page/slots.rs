@@ -81,7 +81,7 @@ fn a_part_of_an_arc_is_carried_to_another_master_and_undone_in_one_go() {
     assert!(!session.playback.playing, "time runs while slots are in hand");
 
     let second = server(&session, 1);
-    let under = stage.under(on_the_ring(&stage, 6_000)).expect("7002 has that arc");
+    let under = stage.drop_target_at(on_the_ring(&stage, 6_000)).expect("7002 has that arc");
     assert_eq!(under, second);
     session.update(Msg::Slots(SlotsMsg::Over(Some(under))));
     let hand = view::of(&session).stage.hand.expect("slots in hand");

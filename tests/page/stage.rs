@@ -2,7 +2,7 @@
 
 use slotlab::compose::Files;
 use slotlab::session::class::ClassMsg;
-use slotlab::session::cut::{CutDirection, Harm};
+use slotlab::session::cut::{CutDirection, PartitionEffect};
 use slotlab::session::keys;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
@@ -215,7 +215,7 @@ fn a_slow_line_is_no_partition() {
     let third = server(&session, 2);
     session.update(Msg::Partition(PartitionMsg::Draw));
     session.update(Msg::Partition(PartitionMsg::Mark(third)));
-    session.update(Msg::Partition(PartitionMsg::Harm(Harm::Slow)));
+    session.update(Msg::Partition(PartitionMsg::Harm(PartitionEffect::Slow)));
     session.update(Msg::Partition(PartitionMsg::Cut));
     seek(&mut session, 30);
     let stage = stage(&session);

@@ -2,6 +2,7 @@
 
 use crate::card::{card, press};
 use crate::lesson_controls::{UNSOLVED, enter};
+use crate::lessons::begin;
 use crate::tab::{Tab, assert_has};
 use slotlab::protocol::internal::Message;
 use slotlab::protocol::internal::bar::{BarMessage, ControlTab, Section};
@@ -12,6 +13,7 @@ use slotlab::protocol::msg::Msg;
 use slotlab::protocol::msg::class::ClassMsg;
 use slotlab::protocol::msg::partition::PartitionMsg;
 use slotlab::protocol::page::Panel;
+use slotlab::say::Lang;
 
 const QUESTION: &str = "```answer\n- Which node is the master of slot 0 now? => master_of(0)\n```";
 
@@ -164,4 +166,25 @@ fn on_a_phone_the_files_take_the_place_of_the_console() {
     tab.send(Msg::Show(Panel::Files));
     let open = tab.page().outline.open;
     assert!(open.files && !open.console);
+}
+
+#[test]
+fn an_exercise_that_asks_for_a_master_does_not_draw_the_roles() {
+    let (browser, session) = begin(Lang::En, "exercise-lost-majority");
+    let mut tab = Tab { browser, session };
+    let picture = tab.diagram();
+    let spoken: Vec<_> = picture.targets.iter().map(|it| it.label.clone()).collect();
+    for text in [spoken.join(" "), tab.rows().join(" "), format!("{:?}", picture.shapes)] {
+        assert!(["master", "replica", "refus"].iter().all(|it| !text.contains(it)), "{text}");
+    }
+    assert_has(&spoken.join(" "), "7001");
+}
+
+#[test]
+fn a_step_that_tests_a_design_without_an_editor_reports_a_fault() {
+    let task = format!("```failures\n- each node is killed\n```\n\n{UNSOLVED}");
+    let mut tab = enter(Tab::new(), "controls: fail-node", &task);
+    tab.kill("7001");
+    assert_eq!(card(&tab).title, "7001 died");
+    assert!(tab.page().screen.has_status);
 }

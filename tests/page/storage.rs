@@ -3,7 +3,7 @@
 use crate::browser::Browser;
 use slotlab::compose::Files;
 use slotlab::protocol::msg::storage::StorageMsg;
-use slotlab::session::lab::Change;
+use slotlab::session::lab::FileChange;
 use slotlab::session::lab_store::LabStoreMsg;
 use slotlab::session::{Msg, Session};
 use slotlab::view::{self, lab_store::LabListing};
@@ -43,7 +43,7 @@ fn export(browser: &mut Browser, session: &mut Session) -> String {
 }
 
 fn import(browser: &mut Browser, session: &mut Session, text: &str) -> String {
-    browser.send(session, Msg::Files(Change::Take(Files::new().with("backup.json", text))));
+    browser.send(session, Msg::Files(FileChange::Take(Files::new().with("backup.json", text))));
     list(session).storage
 }
 
@@ -128,7 +128,7 @@ fn a_full_browser_keeps_saved_runs_and_says_what_is_not_saved() {
     browser.send(&mut session, Msg::Say("set a 1".into()));
     browser.send(&mut session, Msg::OpenLab("tutorial-6".into()));
     let saved = browser.always.clone();
-    browser.room = Some(saved.values().map(String::len).sum::<usize>() + 2_000);
+    browser.quota = Some(saved.values().map(String::len).sum::<usize>() + 2_000);
     append(&mut browser, &mut session, "too much");
     assert!(view::of(&session).shelf.unsaved);
     assert_eq!(browser.always, saved);
@@ -192,7 +192,7 @@ fn two_tabs_reloads_closes_and_a_full_quota_lose_nothing_that_was_shown_as_saved
         for step in 0..40 {
             let nth = random(2);
             let Tab { browser, session, events: pending } = &mut tabs[nth];
-            (browser.always, browser.room) = (stored.clone(), quota);
+            (browser.always, browser.quota) = (stored.clone(), quota);
             match random(12) {
                 0..=4 => {
                     let line = format!("<{step}>");

@@ -5,9 +5,9 @@
 //! read line by line. `TRANSCRIPTS=FOLDER` plays other files.
 
 use crate::tab::Tab;
-use slotlab::protocol::msg::console::Press;
+use slotlab::protocol::msg::console::PromptKey;
 use slotlab::session::Msg;
-use slotlab::session::lab::Change;
+use slotlab::session::lab::FileChange;
 use slotlab::session::page::ConsoleTab;
 use slotlab::shapes::files::Upload;
 use std::path::{Path, PathBuf};
@@ -63,7 +63,7 @@ fn take(mut tab: Tab, step: &str, text: &str) -> (Tab, Vec<String>) {
     let (name, argument) = step.split_once(' ').unwrap_or((step, ""));
     tab.send(Msg::Console(ConsoleTab::Cli));
     if ["@type", "@paste"].contains(&name) {
-        tab.send(Msg::Press(Press::Clear));
+        tab.send(Msg::Press(PromptKey::Clear));
     }
     let before = screen(&tab).len();
     match name {
@@ -76,7 +76,7 @@ fn take(mut tab: Tab, step: &str, text: &str) -> (Tab, Vec<String>) {
             )));
         }
         "@file" => {
-            tab.send(Msg::Files(Change::New(argument.into())));
+            tab.send(Msg::Files(FileChange::New(argument.into())));
             tab.send(Msg::Edit { file: tab.session.bench.open_file().into(), text: text.into() });
         }
         // A single line stays in the field until Enter.
@@ -84,7 +84,7 @@ fn take(mut tab: Tab, step: &str, text: &str) -> (Tab, Vec<String>) {
         "@paste" => tab.send(Msg::PasteInPrompt { text: text.into(), before: String::new() }),
         "@type" => type_line(&mut tab, argument),
         "@wait" => tab.play(argument.parse().expect("seconds")),
-        "@interrupt" => tab.send(Msg::Press(Press::Interrupt)),
+        "@interrupt" => tab.send(Msg::Press(PromptKey::Interrupt)),
         "@reopen" => tab = tab.reopened(),
         _ => panic!("no such step: {step}"),
     }

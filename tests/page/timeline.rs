@@ -4,11 +4,11 @@ use slotlab::session::effect::Effect;
 use slotlab::session::lab::Workbench;
 use slotlab::session::lens::Zoom;
 use slotlab::session::page::Page;
-use slotlab::session::speed::Tempo;
+use slotlab::session::speed::PlaybackSpeed;
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
 use slotlab::story::ChapterKind;
-use slotlab::view::timeline::marks::Lack;
+use slotlab::view::timeline::marks::DisruptionKind;
 use slotlab::view::{self, View};
 use slotlab::words::{Millis, Time};
 
@@ -157,8 +157,8 @@ fn slots_without_service_are_hatched_from_the_first_moment_and_densely_while_all
     play_to(&mut session, ChapterKind::ServedAgain);
     pass(&mut session, 2);
     let track = view::of(&session).timeline;
-    let lacks: Vec<Lack> = track.windows.iter().map(|window| window.lack).collect();
-    assert!(lacks.starts_with(&[Lack::Some, Lack::All]), "{lacks:?}");
+    let lacks: Vec<DisruptionKind> = track.windows.iter().map(|window| window.lack).collect();
+    assert!(lacks.starts_with(&[DisruptionKind::Some, DisruptionKind::All]), "{lacks:?}");
     assert!((track.windows[0].from - track.x(killed)).abs() < 0.5);
     assert!(track.windows.iter().all(|window| window.to < track.x(now(&session))), "it is over");
 }
@@ -198,7 +198,7 @@ fn no_mark_lies_on_another_and_zooming_brings_out_what_had_no_room() {
 fn a_chosen_speed_is_kept_for_the_next_visit() {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     session.take_effects();
-    session.update(Msg::Tempo(Tempo::Fixed(0)));
+    session.update(Msg::Tempo(PlaybackSpeed::Fixed(0)));
     let kept = Effect::Keep { key: "speed".into(), value: "1/10000".into() };
     assert!(session.take_effects().contains(&kept));
     assert_eq!(view::transport::speed(session.page.lang, session.playback.tempo), "0.0001×");
@@ -292,7 +292,7 @@ fn a_shard_that_is_served_again_while_another_is_not_says_so() {
 #[test]
 fn at_real_time_what_a_long_frame_has_lost_is_made_up_for_but_not_an_absence() {
     let mut session = failure();
-    let real = Tempo::of_kept("1/1");
+    let real = PlaybackSpeed::from_stored("1/1");
     session.update(Msg::Tempo(real));
     for (frame, owed) in [(600_000, 600_000), (60_000_000, 100_000)] {
         let before = now(&session);

@@ -9,8 +9,8 @@ use slotlab::session::{Msg, Session};
 use slotlab::sim::{Action, Place};
 use slotlab::view::console::transcript;
 
-/// What is read.
-const TOLD: &str = "tests/page/transcript.md";
+/// The file with the expected transcript.
+const EXPECTED_FILE: &str = "tests/page/transcript.md";
 
 #[test]
 fn what_was_typed_and_answered_is_told_with_what_came_of_it() {
@@ -35,9 +35,9 @@ fn what_was_typed_and_answered_is_told_with_what_came_of_it() {
     let told = transcript(Lang::En, run);
     // `REWRITE=1` writes it down; each line of it is then to be read.
     if std::env::var_os("REWRITE").is_some() {
-        std::fs::write(TOLD, &told).expect("it can be written");
+        std::fs::write(EXPECTED_FILE, &told).expect("it can be written");
     }
-    assert_eq!(told, std::fs::read_to_string(TOLD).expect("it is there"));
+    assert_eq!(told, std::fs::read_to_string(EXPECTED_FILE).expect("it is there"));
 
     // Whoever opens the recording reads the same.
     let mut replay = Replay::new(session.recording().expect("it runs"));

@@ -72,8 +72,8 @@ fn a_dead_masters_slots_are_silent_from_the_first_moment_and_served_after_the_fa
     assert_eq!(state(&session), "클러스터 정상, 노드 1개 꺼짐");
 }
 
-/// Sentences that deny each other: never may both stand on the screen.
-const DENY: [(&str, &str); 16] = [
+/// Pairs of contradictory sentences that must never be on the screen together.
+const CONTRADICTIONS: [(&str, &str); 16] = [
     ("may ask for votes", "No replica can take over"),
     ("Until one is promoted", "No replica can take over"),
     ("Cluster ok", "Still down"),
@@ -145,9 +145,9 @@ fn whatever_fails_no_two_sentences_on_the_screen_deny_each_other() {
             }
             let seconds = 20 + step * 2 + rng.below(2);
             for screen in screens(&session) {
-                let said = DENY.iter().flat_map(|(one, other)| [*one, *other]);
+                let said = CONTRADICTIONS.iter().flat_map(|(one, other)| [*one, *other]);
                 seen.extend(said.filter(|words| screen.contains(words)));
-                for (one, other) in DENY {
+                for (one, other) in CONTRADICTIONS {
                     let both = screen.contains(one) && screen.contains(other);
                     assert!(!both, "seed {seed}, step {step}: {one:?} and {other:?} in\n{screen}");
                 }

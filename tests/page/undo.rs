@@ -2,7 +2,7 @@
 
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::{ConsoleTab, Page};
-use slotlab::session::speed::{REAL_TIME, Tempo};
+use slotlab::session::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, ContainerState};
@@ -18,7 +18,7 @@ fn pass(session: &mut Session, seconds: u64) {
 /// The tutorial's lab after ten seconds, and its first master.
 fn lab() -> (Session, ContainerIx) {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
-    session.update(Msg::Tempo(Tempo::Fixed(REAL_TIME)));
+    session.update(Msg::Tempo(PlaybackSpeed::Fixed(REAL_TIME)));
     pass(&mut session, 10);
     let first = session.run.as_ref().expect("it runs").servers()[0];
     (session, first)

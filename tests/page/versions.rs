@@ -8,8 +8,8 @@ use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{NarrationPace, StageKind};
 use slotlab::script::fingerprint;
 use slotlab::session::class::ClassMsg;
-use slotlab::session::effect::Kept;
-use slotlab::session::lab::Change;
+use slotlab::session::effect::BrowserState;
+use slotlab::session::lab::FileChange;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::Profile::{self, Redis70, Redis74, Redis88, Valkey91};
@@ -101,7 +101,7 @@ fn a_new_project_follows_its_image_tags() {
         (["redis:7.0", "valkey/valkey:9"], vec![Redis70, Valkey91], "Several versions"),
     ] {
         for msg in [
-            Msg::Files(Change::Take(project(images))),
+            Msg::Files(FileChange::Take(project(images))),
             Msg::Paste(project(images).compose_file().expect("a file").1.into()),
         ] {
             let mut tab = Tab::new();
@@ -169,7 +169,7 @@ fn an_embed_plays_its_script_on_the_version_that_it_names() {
         let pairs =
             [("embed", ""), ("lab", "three-masters"), ("script", "set a 1"), ("server", server)];
         let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).to_vec();
-        let kept = Kept { article: Article::read(&pairs), ..Kept::default() };
+        let kept = BrowserState { article: Article::read(&pairs), ..BrowserState::default() };
         let mut session = Session::start(&kept, Page::default());
         session.update(Msg::Navigate(NavigationMsg::Start(pairs, NarrationPace::Quick)));
         session
@@ -262,7 +262,7 @@ fn a_command_of_another_version_and_an_inexact_tag_get_a_note() {
     let mut tab = on(Redis88);
     tab.say("cluster migration status all");
     assert_eq!(notes(&tab), "[]");
-    tab.send(Msg::Files(Change::Take(project(["valkey/valkey:8"; 2]))));
+    tab.send(Msg::Files(FileChange::Take(project(["valkey/valkey:8"; 2]))));
     assert_has(&notes(&tab), "runs as Valkey 9.1.0");
 }
 
@@ -271,14 +271,14 @@ fn a_syntax_error_in_lab_json_is_not_blamed_on_yaml() {
     let files = project(["redis:8.8"; 2]).with("lab.json", "{\n\"server\": \"valkey\",\n}");
     let diagnostics = slotlab::compose::read(&files).remarks;
     let says: Vec<String> =
-        diagnostics.iter().map(|it| it.told(slotlab::say::Lang::En).says).collect();
+        diagnostics.iter().map(|it| it.localize(slotlab::say::Lang::En).says).collect();
     assert_has(&says.join("\n"), "Syntax error: trailing comma at line 3");
 }
 
 #[test]
 fn docker_ps_shows_the_tags_of_the_project() {
     let mut tab = Tab::new();
-    tab.send(Msg::Files(Change::Take(project(["redis:6.2.14", "redis:7.0-alpine"]))));
+    tab.send(Msg::Files(FileChange::Take(project(["redis:6.2.14", "redis:7.0-alpine"]))));
     tab.play(3);
     tab.say("docker ps");
     tab.send(Msg::Console(slotlab::session::page::ConsoleTab::Cli));

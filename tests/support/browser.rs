@@ -5,9 +5,9 @@
 use slotlab::protocol::msg::storage::StorageMsg;
 use slotlab::protocol::storage::StorageBackend;
 use slotlab::session::class::ClassMsg;
-use slotlab::session::effect::{Effect, Kept, Visit};
+use slotlab::session::effect::{BrowserState, Effect, HistoryUpdate};
 use slotlab::session::page::Page;
-use slotlab::session::speed::{REAL_TIME, Tempo};
+use slotlab::session::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab::session::{Msg, Session};
 use std::collections::BTreeMap;
 
@@ -18,9 +18,9 @@ pub(crate) struct Browser {
     pub(crate) noted: BTreeMap<String, String>,
     /// The labs of its history's steps.
     pub(crate) steps: Vec<u64>,
-    /// How many bytes it keeps at most; None: it may keep nothing.
-    pub(crate) room: Option<usize>,
-    /// The files that were given to the learner, by name.
+    /// The storage quota in bytes; `None` if storage is unavailable.
+    pub(crate) quota: Option<usize>,
+    /// The downloaded files, by name.
     pub(crate) files: BTreeMap<String, String>,
     /// How many pages were loaded.
     pub(crate) loads: u64,
@@ -29,8 +29,8 @@ pub(crate) struct Browser {
 impl Browser {
     /// One in which the learner chose real time.
     pub(crate) fn new() -> Browser {
-        let mut browser = Browser { room: Some(5_000_000), ..Browser::default() };
-        browser.always.insert("speed".into(), Tempo::Fixed(REAL_TIME).kept());
+        let mut browser = Browser { quota: Some(5_000_000), ..Browser::default() };
+        browser.always.insert("speed".into(), PlaybackSpeed::Fixed(REAL_TIME).to_stored());
         browser
     }
     /// Another window of the same browser.
@@ -48,7 +48,7 @@ impl Browser {
     /// A session whose first effects are pending, so its lessons have not arrived.
     pub(crate) fn start(&mut self, link: Option<String>) -> Session {
         self.loads += 1;
-        let kept = Kept {
+        let kept = BrowserState {
             always: self.always.clone(),
             noted: self.noted.clone(),
             lab: self.steps.last().copied().filter(|_| link.is_none()),
@@ -95,14 +95,14 @@ impl Browser {
         match effect {
             Effect::Keep { ref key, ref value } => {
                 if !self.set(key, value) {
-                    session.update(Msg::NotKept { wish: effect, full: self.room.is_some() });
-                    // As the seam asks after every answer.
+                    session.update(Msg::NotKept { wish: effect, full: self.quota.is_some() });
+                    // The page's backend also calls this after every response.
                     session.last_effects();
                 }
             }
             Effect::Store(ref write) => {
                 if !write.apply(self) {
-                    session.update(Msg::NotKept { wish: effect, full: self.room.is_some() });
+                    session.update(Msg::NotKept { wish: effect, full: self.quota.is_some() });
                     session.last_effects();
                 } else if write.confirm {
                     session.update(Msg::Storage(StorageMsg::Saved(write.key.clone())));
@@ -117,7 +117,7 @@ impl Browser {
             Effect::Note { key, value: None } => {
                 self.noted.remove(&key);
             }
-            Effect::Address(Visit::Same, lab) => {
+            Effect::Address(HistoryUpdate::Same, lab) => {
                 self.steps.pop();
                 self.steps.push(lab);
             }
@@ -154,7 +154,7 @@ impl StorageBackend for Browser {
         let size = value.len() + others.map(|(_, value)| value.len()).sum::<usize>();
         // As in browsers, a write that does not add to the total always succeeds.
         let shrinks = self.always.get(key).is_some_and(|old| value.len() <= old.len());
-        let fits = self.room.is_some_and(|room| size <= room || shrinks);
+        let fits = self.quota.is_some_and(|room| size <= room || shrinks);
         if fits {
             self.always.insert(key.into(), value.into());
         }

@@ -1,6 +1,6 @@
 //! Running `redis-cli` against a cluster, of paper or of the engine, and keeping what it showed.
 
-use slotlab_engine::cli::{CliAnswer, CliEnv, CliStep, Output, OutputStream, Request, Then};
+use slotlab_engine::cli::{CliAnswer, CliEnv, CliStep, Output, OutputStream, Request, StepOutcome};
 use slotlab_engine::manager::Process;
 use slotlab_engine::shapes::Profile;
 use slotlab_engine::words::Time;
@@ -62,19 +62,19 @@ pub(crate) fn drive_until(
             input = chunks.next().unwrap_or_default();
         }
         let answer = match then {
-            Then::Exit(code) => return Transcript { code, ..transcript },
-            Then::Ask(Request::ReadLine { prompt }) => {
+            StepOutcome::Exit(code) => return Transcript { code, ..transcript },
+            StepOutcome::Ask(Request::ReadLine { prompt }) => {
                 let line = take_line(&mut input);
                 transcript.echo(env, &prompt, line);
                 CliAnswer::Line(line.map(|line| line.to_vec().into()))
             }
-            Then::Ask(Request::ReadBytes { most }) => {
+            StepOutcome::Ask(Request::ReadBytes { most }) => {
                 let bytes = take(&mut input, most);
                 // A terminal hands over a line, and shows all of it.
                 transcript.echo(env, "", bytes.map(<[u8]>::trim_ascii_end));
                 CliAnswer::Line(bytes.map(|bytes| bytes.to_vec().into()))
             }
-            Then::Ask(request) => cluster.answer(&request),
+            StepOutcome::Ask(request) => cluster.answer(&request),
         };
         step = program.resume(cluster.now(), answer);
     }

@@ -15,8 +15,8 @@ const BOOT: Millis = Millis::from_s(4);
 
 /// A server to be started.
 #[derive(Clone, Debug)]
-pub(crate) struct Planned {
-    /// `127.0.0.1:7001`
+pub(crate) struct ServerSpec {
+    /// Its address, such as `127.0.0.1:7001`.
     pub(crate) address: String,
     /// Its id.
     pub(crate) id: NodeId,
@@ -45,8 +45,8 @@ pub(crate) struct Engine {
 }
 
 impl Engine {
-    /// Servers that have run for a while when `at` comes.
-    pub(crate) fn boot(servers: &[Planned], at: Time) -> Engine {
+    /// Starts the servers early enough that they have run for `BOOT` at time `at`.
+    pub(crate) fn boot(servers: &[ServerSpec], at: Time) -> Engine {
         let addresses: Vec<(Ipv4Addr, u16)> = servers.iter().map(|s| parse(&s.address)).collect();
         let mut spec = Spec::loopback(at - BOOT, &Config::default(), &addresses);
         for (container, planned) in spec.containers.iter_mut().zip(servers) {
@@ -63,7 +63,7 @@ impl Engine {
         Engine { world, containers, links: BTreeMap::new() }
     }
     /// Sends a command to a server on a connection of its own.
-    pub(crate) fn tell(&mut self, address: &str, command: &str) -> Option<Reply> {
+    pub(crate) fn send(&mut self, address: &str, command: &str) -> Option<Reply> {
         let ix = *self.containers.get(address)?;
         let client = self.world.open(ix);
         let reply = self.world.call(client, Argv::from(command));
@@ -71,7 +71,7 @@ impl Engine {
         reply
     }
     /// Sends commands to a server on one connection.
-    pub(crate) fn tell_together(&mut self, address: &str, commands: &[Argv]) {
+    pub(crate) fn send_all(&mut self, address: &str, commands: &[Argv]) {
         let client = self.world.open(self.containers[address]);
         for command in commands {
             self.world.call(client, command.clone());

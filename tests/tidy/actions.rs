@@ -6,7 +6,7 @@ use super::{files, has_word, product, report};
 const BOUNDARY: [&str; 4] = [
     "crates/common/src/shapes/",
     "crates/client-tools/src/client/spec.rs",
-    "crates/client-tools/src/internal/action/compat.rs",
+    "crates/client-tools/src/action/",
     "crates/client-tools/src/recording/check.rs",
 ];
 /// The variants whose name does not tell what an action is, or covers only some of its kind.

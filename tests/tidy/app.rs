@@ -5,7 +5,30 @@ use super::{File, each_line, files, has_word, report};
 use std::collections::{BTreeMap, BTreeSet};
 
 const APP: [&str; 1] = ["src/app"];
-const MAX_SESSION_FILES: usize = 10;
+
+/// The subjects in reading order. Each imports only its own row and earlier ones.
+const SUBJECTS: [&[&str]; 9] = [
+    &["simulation", "address", "context", "effects", "links", "numbers", "warnings"],
+    &["controls"],
+    &["tools"],
+    &["labs"],
+    &["lessons"],
+    &["picture"],
+    &["classroom"],
+    &["learning"],
+    &["session", "view"],
+];
+
+/// What every subject may import: the helpers of all views, and the `View` that they fill.
+const SHARED: [&str; 3] = ["app/view/build", "app/view/text_width", "app/view/View"];
+/// The one import of a later subject: a lesson's lab is stored together with the learner's place in that lesson.
+const STORED_LESSON: (&str, &str) = ("app/labs/storage/lab_format", "app/lessons/LessonVisit");
+
+/// The row of a path's subject. `app` itself, with the `Session`, is in none.
+fn subject(path: &str) -> Option<usize> {
+    let name = path.strip_prefix("app/")?.split('/').next()?;
+    SUBJECTS.iter().position(|names| names.contains(&name))
+}
 
 fn is_view(module: &str) -> bool {
     module.split('/').any(|name| name == "view")
@@ -21,14 +44,16 @@ fn state_never_imports_a_view() {
 }
 
 #[test]
-fn session_has_its_methods_in_a_few_files() {
-    let mut found = files(&["src"]);
-    found.retain(|file| {
-        file.text.lines().any(|line| line.starts_with("impl") && line.ends_with("Session {"))
+fn a_subject_imports_only_earlier_ones() {
+    let mut offences = each_path(&APP, |file, path| {
+        let module = file.module_path();
+        let is_allowed =
+            SHARED.iter().any(|it| is_within(path, it)) || (&*module, path) == STORED_LESSON;
+        (subject(&module)? < subject(path)? && !is_allowed).then(|| path.to_owned())
     });
-    let names: Vec<String> = found.into_iter().map(|file| file.path).collect();
-    assert!((1..=MAX_SESSION_FILES).contains(&names.len()), "{names:#?}");
-    assert!(names.iter().all(|name| name.starts_with("src/app/session/")), "{names:#?}");
+    let modules = files(&APP).iter().map(File::module_path).collect::<Vec<_>>();
+    offences.extend(modules.into_iter().filter(|it| it != "app" && subject(it).is_none()));
+    report("move it to an earlier subject, or pass in a value (see SUBJECTS)", &offences);
 }
 
 #[test]
@@ -37,8 +62,8 @@ fn the_logic_of_a_feature_does_not_see_the_session() {
     const EXEMPT: [&str; 2] = ["app", "app/classroom/grading"];
     let offences = each_line(&APP, |file, line| {
         let module = file.module_path();
-        let may =
-            is_view(&module) || is_within(&module, "app/session") || EXEMPT.contains(&&*module);
+        let connects = ["app/session", "app/learning/flow"].iter().any(|it| is_within(&module, it));
+        let may = is_view(&module) || connects || EXEMPT.contains(&&*module);
         (!may && has_word(line, "Session")).then(|| line.trim().to_owned())
     });
     report("take the feature's own state and a Context", &offences);

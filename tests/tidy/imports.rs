@@ -19,8 +19,8 @@ pub(super) fn each_path(
     offences
 }
 
-/// The imports that lead back to where they stand.
-pub(super) fn circles(files: &[File]) -> Vec<String> {
+/// The imports that are part of a cycle.
+pub(super) fn import_cycles(files: &[File]) -> Vec<String> {
     let modules: BTreeSet<String> = files.iter().map(File::module_path).collect();
     let mut imports: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
     for file in files {
@@ -29,7 +29,8 @@ pub(super) fn circles(files: &[File]) -> Vec<String> {
         let home = |(_, path): (usize, String)| modules.iter().rfind(|it| is_within(&path, it));
         let used = paths(file).into_iter().filter_map(home).map(String::as_str);
         let used = used.filter(|other| !is_part_of(other, &own) && !is_part_of(&own, other));
-        let used = used.collect();
+        // That module only re-exports, so it is no step of a cycle.
+        let used = used.filter(|other| *other != "internal").collect();
         imports.insert(own, used);
     }
     let all = imports.iter().flat_map(|(from, used)| used.iter().map(move |to| (from, to)));
@@ -120,5 +121,5 @@ fn a_path_is_seen_over_lines_in_braces_and_through_super() {
 fn siblings_make_a_circle_and_a_child_does_not() {
     let a = file("x/a", "use super::b::B;\nuse crate::x::a::c::C;");
     let all = [a, file("x/b", "use crate::x::a::A;"), file("x/a/c", "use super::A;")];
-    assert_eq!(circles(&all), ["x/a -> x/b", "x/b -> x/a"]);
+    assert_eq!(import_cycles(&all), ["x/a -> x/b", "x/b -> x/a"]);
 }

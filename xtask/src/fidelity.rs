@@ -4,11 +4,11 @@ use std::ffi::OsString;
 
 use anyhow::Result;
 
-use crate::{run, say};
+use crate::{progress, run};
 
 /// Runs `crates/fidelity/`, quick to build and optimised; the arguments are passed on.
 pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {
-    say::note("The fidelity report simulates hundreds of runs; it takes minutes.");
+    progress::note("The fidelity report simulates hundreds of runs; it takes minutes.");
     let cargo = ["run", "--profile", "fast", "--bin", "fidelity", "--"];
     let mut command = run::cargo(&cargo);
     command.args(arguments);

@@ -10,9 +10,9 @@ mod measure;
 mod notices;
 mod pictures;
 mod policy;
+mod progress;
 mod project;
 mod run;
-mod say;
 mod serve;
 mod setup;
 mod test;
@@ -30,14 +30,14 @@ fn main() -> ExitCode {
     match dispatch(&command.to_string_lossy(), arguments.collect()) {
         Ok(code) => code,
         Err(error) => {
-            say::failed(format_args!("{error:#}"));
+            progress::failed(format_args!("{error:#}"));
             ExitCode::FAILURE
         }
     }
 }
 
 fn dispatch(command: &str, arguments: Vec<OsString>) -> Result<ExitCode> {
-    if let Some(help) = usage::of(command, &arguments) {
+    if let Some(help) = usage::command_help(command, &arguments) {
         println!("{help}");
         return Ok(ExitCode::SUCCESS);
     }

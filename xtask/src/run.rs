@@ -35,7 +35,7 @@ pub(crate) fn counting_orphans<T>(work: impl FnOnce() -> Result<T>) -> Result<T>
     };
     // An emulator may refuse this. The tests still run then.
     if let Err(error) = nix::sys::prctl::set_child_subreaper(true) {
-        crate::say::note(format_args!("The CPU time omits orphaned processes: {error}"));
+        crate::progress::note(format_args!("The CPU time omits orphaned processes: {error}"));
     }
     let result = work();
     let before = children_time()?;
@@ -47,7 +47,7 @@ pub(crate) fn counting_orphans<T>(work: impl FnOnce() -> Result<T>) -> Result<T>
 /// Runs `work`. Only Linux lets a process wait for the orphans among its descendants.
 #[cfg(not(target_os = "linux"))]
 pub(crate) fn counting_orphans<T>(work: impl FnOnce() -> Result<T>) -> Result<T> {
-    crate::say::note(format_args!("On this system, the CPU time omits orphaned processes"));
+    crate::progress::note(format_args!("On this system, the CPU time omits orphaned processes"));
     work()
 }
 
@@ -89,7 +89,7 @@ pub(crate) fn output(mut command: Command) -> Result<String> {
 }
 
 fn spawn(command: &mut Command) -> Result<Child> {
-    command.spawn().with_context(|| format!("cannot run {}", words(command)))
+    command.spawn().with_context(|| format!("cannot run {}", command_line(command)))
 }
 
 fn wait(mut child: Child) -> Result<ExitStatus> {
@@ -100,13 +100,13 @@ fn wait(mut child: Child) -> Result<ExitStatus> {
 
 fn require_success(command: &Command, status: ExitStatus) -> Result<()> {
     if !status.success() {
-        bail!("{} failed ({status})", words(command));
+        bail!("{} failed ({status})", command_line(command));
     }
     Ok(())
 }
 
 /// What a program printed on stdout, or nothing if it is missing or failed.
-pub(crate) fn answer(program: &str, arguments: &[&str]) -> Option<String> {
+pub(crate) fn try_output(program: &str, arguments: &[&str]) -> Option<String> {
     let output = command(program, arguments).stderr(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
@@ -132,8 +132,8 @@ pub(crate) enum Stream {
     Stderr,
 }
 
-/// Runs it, shows one of its streams as it comes and keeps the text. `true` means that it succeeded.
-pub(crate) fn listen(mut command: Command, stream: Stream) -> Result<(bool, String)> {
+/// Runs the command, echoing and capturing one of its streams. Returns whether it succeeded, and the captured text.
+pub(crate) fn run_and_capture(mut command: Command, stream: Stream) -> Result<(bool, String)> {
     match stream {
         Stream::Stdout => command.stdout(Stdio::piped()),
         Stream::Stderr => command.stderr(Stdio::piped()),
@@ -146,7 +146,7 @@ pub(crate) fn listen(mut command: Command, stream: Stream) -> Result<(bool, Stri
         Stream::Stderr => tee(child.stderr.take(), &mut heard, &mut std::io::stderr())?,
     }
     let status = wait(child)?;
-    Ok((status.success(), plain(&String::from_utf8_lossy(&heard))))
+    Ok((status.success(), strip_terminal_codes(&String::from_utf8_lossy(&heard))))
 }
 
 /// Cargo draws no bar and no colour into a pipe unless it is told that a person looks at the other end.
@@ -172,7 +172,7 @@ fn tee(from: Option<impl Read>, heard: &mut Vec<u8>, shown: &mut impl Write) -> 
 }
 
 /// The text without colours, and without the lines that a progress bar wrote over.
-fn plain(text: &str) -> String {
+fn strip_terminal_codes(text: &str) -> String {
     let mut kept = String::new();
     for line in text.lines() {
         let line = line.rsplit('\r').next().unwrap_or_default();
@@ -189,7 +189,7 @@ fn plain(text: &str) -> String {
     kept
 }
 
-fn words(command: &Command) -> String {
+fn command_line(command: &Command) -> String {
     let mut words = command.get_program().to_string_lossy().into_owned();
     for argument in command.get_args() {
         words.push(' ');
@@ -238,6 +238,6 @@ mod tests {
     #[test]
     fn colours_and_overwritten_progress_do_not_reach_the_page() {
         let shown = "Building [=>  ]\r\x1b[K\x1b[1;31merror\x1b[0m: no\n";
-        assert_eq!(super::plain(shown), "error: no\n");
+        assert_eq!(super::strip_terminal_codes(shown), "error: no\n");
     }
 }

@@ -9,7 +9,7 @@ use std::sync::Mutex;
 
 use anyhow::{Context, Result, bail};
 
-use crate::{project, run, say};
+use crate::{progress, project, run};
 
 const WASM: &str = "wasm32-unknown-unknown";
 
@@ -40,13 +40,13 @@ pub(crate) fn wasm_target() -> Result<()> {
              (Debian: apt install libstd-rust-dev-wasm32)."
         );
     }
-    say::step(format_args!("Adding the Rust target {WASM}"), || {
+    progress::step(format_args!("Adding the Rust target {WASM}"), || {
         run::check(run::command("rustup", &["target", "add", WASM]))
     })
 }
 
 fn have_wasm_target() -> bool {
-    run::answer("rustc", &["--print", "target-libdir", "--target", WASM])
+    run::try_output("rustc", &["--print", "target-libdir", "--target", WASM])
         .is_some_and(|folder| fs::read_dir(folder).is_ok_and(|mut files| files.next().is_some()))
 }
 
@@ -57,7 +57,7 @@ pub(crate) fn have_node() -> bool {
 
 /// Requires npm and a Node that is new enough, or says how to get them.
 pub(crate) fn node() -> Result<()> {
-    check_node(run::answer("node", &["--version"]).filter(|_| have_node()).as_deref())
+    check_node(run::try_output("node", &["--version"]).filter(|_| have_node()).as_deref())
 }
 
 /// The same for commands that can do without Node: only one that is too old is an error.
@@ -90,7 +90,7 @@ pub(crate) fn npm_packages() -> Result<()> {
     if fs::read(&stamp).is_ok_and(|installed| installed == wanted) {
         return Ok(());
     }
-    say::step("Installing the npm packages of package-lock.json", || {
+    progress::step("Installing the npm packages of package-lock.json", || {
         run::check(run::command("npm", &["ci", "--ignore-scripts", "--no-audit", "--no-fund"]))?;
         Ok(fs::write(&stamp, &wanted)?)
     })
@@ -135,14 +135,14 @@ fn npm_install(folder: &Path, package: &str) -> Result<()> {
 
 /// Without pip it does nothing, and the tests that need the packages skip.
 fn pip_install(folder: &Path, requirements: &str) -> Result<()> {
-    let has_pip = |python: &&str| run::answer(python, &["-m", "pip", "--version"]).is_some();
+    let has_pip = |python: &&str| run::try_output(python, &["-m", "pip", "--version"]).is_some();
     let Some(python) = ["python3", "python"].into_iter().find(has_pip) else { return Ok(()) };
     let mut pip = run::command(python, &["-m", "pip", "install", "--quiet", "--upgrade"]);
     // As a variable, because an older pip rejects the option.
     pip.env("PIP_ROOT_USER_ACTION", "ignore").args(["--disable-pip-version-check", "--target"]);
     pip.arg(folder).args(requirements.lines());
     // The dependencies of redis-py vary with the version of Python.
-    let version = run::answer(python, &["-V"]).unwrap_or_default();
+    let version = run::try_output(python, &["-V"]).unwrap_or_default();
     install_once(folder, &format!("{} for {version}", requirements.trim()), pip)
 }
 
@@ -152,7 +152,7 @@ fn install_once(folder: &Path, packages: &str, installer: Command) -> Result<()>
     if fs::read_to_string(&stamp).is_ok_and(|installed| installed == packages) {
         return Ok(());
     }
-    say::step(format_args!("Installing {packages}"), || {
+    progress::step(format_args!("Installing {packages}"), || {
         fs::create_dir_all(folder)?;
         run::check(installer)?;
         Ok(fs::write(&stamp, packages)?)

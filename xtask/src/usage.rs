@@ -6,7 +6,7 @@ use std::ffi::OsString;
 struct Usage {
     name: &'static str,
     arguments: &'static str,
-    says: &'static str,
+    summary: &'static str,
     details: &'static str,
 }
 
@@ -14,20 +14,20 @@ const COMMANDS: [Usage; 7] = [
     Usage {
         name: "serve",
         arguments: "[--port 8080]",
-        says: "Build the page, serve it, rebuild and reload on every change",
+        summary: "Build the page, serve it, rebuild and reload on every change",
         details: "  --port <port>  Listen on 127.0.0.1:<port> (default 8080)",
     },
     Usage {
         name: "build",
         arguments: "[--home <url>]",
-        says: "Build the release page in dist/: static files for any web server and any path",
+        summary: "Build the release page in dist/: static files for any web server and any path",
         details: "  --home <url>  The page's public URL, for link previews in chats and embeds in editors\n                \
                   (default: the environment variable SLOTLAB_HOME)",
     },
     Usage {
         name: "test",
         arguments: "[<option>]..",
-        says: "Run the transcripts, the recordings and the quick session tests",
+        summary: "Run the transcripts, the recordings and the quick session tests",
         details: "  --all            Run every test and lint, as CI=true does. --published is an alias.\n  \
                   --exhaustive     Also run more seeds, every configuration and the newer servers\n  \
                   --only <part>..  Run only these parts, with their slow tests\n\n\
@@ -39,7 +39,7 @@ const COMMANDS: [Usage; 7] = [
     Usage {
         name: "measure",
         arguments: "[<folder>].. [<option>]",
-        says: "Measure a built page's load time on a slow phone and its runtime cost",
+        summary: "Measure a built page's load time on a slow phone and its runtime cost",
         details: "  <folder>..    Outputs of `build` to compare (default dist/)\n  \
                   --diagnosis   Only the card \"Why is it down?\" and the test of a design\n  \
                   --entrances   Only the bytes and seconds until each entrance is usable\n  \
@@ -51,19 +51,19 @@ const COMMANDS: [Usage; 7] = [
     Usage {
         name: "pictures",
         arguments: "[<name>]..",
-        says: "Regenerate the images in docs/images/ from the page in dist/",
+        summary: "Regenerate the images in docs/images/ from the page in dist/",
         details: "  <name>..  Only these files, such as hosts.png (default: all)",
     },
     Usage {
         name: "notices",
         arguments: "",
-        says: "Regenerate the licence notices in LICENSES.txt",
+        summary: "Regenerate the licence notices in LICENSES.txt",
         details: "Run it after changing a dependency or THIRD-PARTY.md, and commit the result.",
     },
     Usage {
         name: "fidelity",
         arguments: "[<seeds>]",
-        says: "Compare our timelines and packets with those of a real cluster",
+        summary: "Compare our timelines and packets with those of a real cluster",
         details: "  <seeds>  Runs per scenario (default 200)\n\n\
                   The reports are written to docs/fidelity/.",
     },
@@ -72,18 +72,18 @@ const COMMANDS: [Usage; 7] = [
 /// All commands.
 pub(crate) fn all() -> String {
     let mut text = String::from("Usage: cargo xtask <command>\n");
-    for Usage { name, arguments, says, .. } in &COMMANDS {
+    for Usage { name, arguments, summary: says, .. } in &COMMANDS {
         let call = format!("{name} {arguments}");
         text += &format!("\n  {call:24}{says}");
     }
     text + "\n\ncargo xtask <command> --help shows details."
 }
 
-/// What one command says of itself, if it is asked to.
-pub(crate) fn of(command: &str, arguments: &[OsString]) -> Option<String> {
+/// The help text of one command, if its arguments include `--help` or `-h`.
+pub(crate) fn command_help(command: &str, arguments: &[OsString]) -> Option<String> {
     let asks = |word: &OsString| word == "--help" || word == "-h";
     let usage = COMMANDS.iter().find(|usage| usage.name == command)?;
-    let Usage { name, arguments: words, says, details } = usage;
+    let Usage { name, arguments: words, summary: says, details } = usage;
     let call = format!("cargo xtask {name} {words}");
     let text = || format!("Usage: {}\n\n{says}\n\n{details}", call.trim_end());
     arguments.iter().any(asks).then(text)
@@ -91,17 +91,17 @@ pub(crate) fn of(command: &str, arguments: &[OsString]) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::{all, of};
+    use super::{all, command_help};
 
     #[test]
     fn every_command_explains_itself() {
         for name in ["serve", "build", "test", "measure", "pictures", "fidelity"] {
-            let said = of(name, &["--help".into()]).expect("a text");
+            let said = command_help(name, &["--help".into()]).expect("a text");
             assert!(said.starts_with(&format!("Usage: cargo xtask {name}")), "{said}");
             assert!(all().contains(&format!("\n  {name} ")), "{name}");
         }
-        let help = of("test", &["--help".into()]).expect("a text").replace('\n', " ");
+        let help = command_help("test", &["--help".into()]).expect("a text").replace('\n', " ");
         assert!(help.contains(&crate::test::names().join(" ")), "{help}");
-        assert_eq!(of("serve", &["--port".into()]), None);
+        assert_eq!(command_help("serve", &["--port".into()]), None);
     }
 }

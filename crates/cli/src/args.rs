@@ -5,16 +5,16 @@ mod commands;
 use crate::conf::{self, Conf};
 use crate::flags::Flags;
 use crate::grade::GradeOptions;
-use crate::source::{self, Simulated};
+use crate::source::{self, ClusterSource};
 use crate::test::TestOptions;
 use crate::what_if::{self, args::WhatIfOptions};
 use clap::error::{ContextKind, ErrorKind};
 use clap_complete::Shell;
 use slotlab::say::Lang;
 use slotlab::session::page::Theme;
-use slotlab::view::reel::Look;
+use slotlab::view::reel::PictureOptions;
 use slotlab::words::Seed;
-use slotlab_ui::still::PictureFormat;
+use slotlab_ui_stage::still::PictureFormat;
 use std::ffi::OsString;
 use std::net::{IpAddr, Ipv4Addr};
 use std::path::PathBuf;
@@ -42,7 +42,7 @@ pub(crate) enum Subcommand {
     },
     Picture {
         path: PathBuf,
-        look: Look,
+        look: PictureOptions,
         format: PictureFormat,
     },
 }
@@ -50,8 +50,8 @@ pub(crate) enum Subcommand {
 /// What is to be served, and how.
 #[derive(Clone, Debug)]
 pub(crate) struct ServeOptions {
-    pub(crate) what: Simulated,
-    /// The version of all servers, if it is not left to the source.
+    pub(crate) source: ClusterSource,
+    /// The version of all servers. `None` keeps the versions of the lab or listing.
     pub(crate) server: Option<slotlab::shapes::Profile>,
     pub(crate) conf: Conf,
     /// A script that runs before clients can connect.
@@ -64,20 +64,20 @@ pub(crate) struct ServeOptions {
     pub(crate) speed: f64,
     pub(crate) seed: Seed,
     pub(crate) record: Option<PathBuf>,
-    pub(crate) prints: Prints,
+    pub(crate) prints: PrintMode,
 }
 
 impl ServeOptions {
     /// Whether the addresses in replies are translated. Those of plain `--nodes` are this process's already.
     pub(crate) fn translates_addresses(&self) -> bool {
-        let are_local = match &self.what {
-            Simulated::Nodes { .. } => {
+        let are_local = match &self.source {
+            ClusterSource::Nodes { .. } => {
                 let announces = |(name, _): &(String, String)| {
                     name.to_ascii_lowercase().starts_with("cluster-announce-")
                 };
                 self.bind == Ipv4Addr::LOCALHOST && !self.conf.typed().any(announces)
             }
-            Simulated::Lab(_) | Simulated::State(_) => false,
+            ClusterSource::Lab(_) | ClusterSource::State(_) => false,
         };
         !are_local && !self.announced_addresses
     }
@@ -85,8 +85,8 @@ impl ServeOptions {
 
 /// What is printed while it runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(crate) enum Prints {
-    /// What becomes true, in sentences.
+pub(crate) enum PrintMode {
+    /// Cluster events, as sentences.
     Facts,
     /// The servers' own logs.
     Logs,
@@ -186,7 +186,7 @@ fn read_test(flags: Flags<'_>) -> TestOptions {
 
 fn read_grade(flags: Flags<'_>) -> Result<Subcommand, String> {
     let options = GradeOptions {
-        what: flags.all("WHAT"),
+        inputs: flags.all("WHAT"),
         exercises: flags.all("exercise"),
         accepted: flags.all("accept-outside"),
         matches: flags.all("match"),
@@ -196,7 +196,7 @@ fn read_grade(flags: Flags<'_>) -> Result<Subcommand, String> {
         csv: flags.value("csv"),
         lang: if flags.value("korean") { Lang::Ko } else { Lang::default() },
     };
-    if options.what.is_empty() {
+    if options.inputs.is_empty() {
         return Err(
             "grade needs hand-ins: a folder, a file or a link (slotlab grade --help)".into()
         );
@@ -205,7 +205,7 @@ fn read_grade(flags: Flags<'_>) -> Result<Subcommand, String> {
 }
 
 fn read_picture(path: PathBuf, flags: Flags<'_>) -> Result<Subcommand, String> {
-    let (mut look, mut format) = (Look::default(), PictureFormat::Svg);
+    let (mut look, mut format) = (PictureOptions::default(), PictureFormat::Svg);
     for name in flags.switches(&["moves", "png", "gif", "light", "korean"]) {
         match name {
             "moves" => look.moves = true,
@@ -227,14 +227,14 @@ fn read_serve(flags: Flags<'_>) -> Result<ServeOptions, String> {
         return Err("--speed must be between 0 and 100000".into());
     }
     let conf = flags.in_order(&["conf", "conf-file"]);
-    if matches!(what, Simulated::Lab(_)) && !conf.is_empty() {
+    if matches!(what, ClusterSource::Lab(_)) && !conf.is_empty() {
         return Err(
             "--conf and --conf-file require --nodes or --state; a lab's files define its settings"
                 .into(),
         );
     }
     Ok(ServeOptions {
-        what,
+        source: what,
         server: flags.get("server"),
         conf: Conf::read(&conf, |line| vec![conf::name_and_value(line)])?,
         setup: flags.get("setup"),
@@ -245,9 +245,9 @@ fn read_serve(flags: Flags<'_>) -> Result<ServeOptions, String> {
         seed: Seed(flags.value("seed")),
         record: flags.get("record"),
         prints: match flags.switches(&["logs", "quiet"]).pop() {
-            Some("logs") => Prints::Logs,
-            Some(_) => Prints::Nothing,
-            None => Prints::Facts,
+            Some("logs") => PrintMode::Logs,
+            Some(_) => PrintMode::Nothing,
+            None => PrintMode::Facts,
         },
     })
 }

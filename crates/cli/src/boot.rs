@@ -11,7 +11,7 @@ use crate::notes::Notes;
 use crate::project::{self, Project};
 use crate::publish::{loopback_ports, ports_to, publish};
 use crate::setup::Setup;
-use crate::source::{LabArgs, Simulated};
+use crate::source::{ClusterSource, LabArgs};
 use crate::state;
 use slotlab::cli::pins;
 use slotlab::compose::server_choice::{self, ServerChoice};
@@ -33,17 +33,17 @@ use std::time::{SystemTime, UNIX_EPOCH};
 /// A port of this machine, and where it leads.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct PortMap {
-    /// Where to listen.
-    pub(crate) here: SocketAddr,
-    /// Where that is, seen from the simulated host.
-    pub(crate) there: SocketAddrV4,
+    /// The real address to listen on.
+    pub(crate) listen_address: SocketAddr,
+    /// The simulated address that it leads to, as seen from the simulated host.
+    pub(crate) simulated_address: SocketAddrV4,
 }
 
 /// What is to be served.
 #[derive(Debug)]
 pub(crate) struct ServePlan {
     pub(crate) spec: Spec,
-    pub(crate) doorways: Vec<PortMap>,
+    pub(crate) port_maps: Vec<PortMap>,
     /// With `--publish`, the port of each server. A container that Compose creates again no longer
     /// publishes it, and is then reached at its own address.
     pub(crate) kept_ports: BTreeMap<ContainerIx, u16>,
@@ -58,19 +58,19 @@ pub(crate) struct ServePlan {
 pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
     let mut hosts = Vec::new();
     let script = options.setup.as_deref();
-    let (mut spec, create, setup) = match &options.what {
-        Simulated::Nodes { count, replicas, empty, port } => {
+    let (mut spec, create, setup) = match &options.source {
+        ClusterSource::Nodes { count, replicas, empty, port } => {
             let spec = loopback(options, *port, *count)?;
             let create = (!empty).then(|| create(*port, *count, *replicas));
             (spec, create, Setup::read(script, language())?)
         }
-        Simulated::Lab(named) => {
+        ClusterSource::Lab(named) => {
             let Lab { spec, files, setup, .. } =
                 read_lab(named, options.server, script, language(), &Notes::Printed)?;
             hosts = Host::of_project(&spec, &files);
             (spec, None, setup)
         }
-        Simulated::State(paths) => {
+        ClusterSource::State(paths) => {
             let mut spec = state::read(paths, options.server, language(), &Notes::Printed)?.0;
             publish(&mut spec);
             report_ignored(&options.conf.configure(&mut spec, language())?);
@@ -81,7 +81,10 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
     pins::move_start(&mut spec, wall_time());
     let doorways: Vec<PortMap> = ports(&spec)
         .into_iter()
-        .map(|(port, there)| PortMap { here: SocketAddr::new(options.bind, port), there })
+        .map(|(port, there)| PortMap {
+            listen_address: SocketAddr::new(options.bind, port),
+            simulated_address: there,
+        })
         .collect();
     if doorways.is_empty() {
         return Err(
@@ -90,9 +93,9 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
                 .into(),
         );
     }
-    let publishes = matches!(&options.what, Simulated::Lab(lab) if lab.publish);
+    let publishes = matches!(&options.source, ClusterSource::Lab(lab) if lab.publish);
     let kept_ports = if publishes { server_ports(&spec) } else { BTreeMap::new() };
-    Ok(ServePlan { spec, doorways, kept_ports, create, setup, hosts })
+    Ok(ServePlan { spec, port_maps: doorways, kept_ports, create, setup, hosts })
 }
 
 /// The servers of `--nodes`. A typed directive applies even if it would be left out of a file.

@@ -30,8 +30,8 @@ use std::thread;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct GradeOptions {
     /// Folders, files with hand-ins, or hand-ins themselves.
-    pub(crate) what: Vec<OsString>,
-    /// Files, links, or names of lessons; none for all that the hand-ins name.
+    pub(crate) inputs: Vec<OsString>,
+    /// The exercises to grade, as files, links or lesson names. If empty, all that the hand-ins name.
     pub(crate) exercises: Vec<String>,
     /// The students whose work outside the assignment counts.
     pub(crate) accepted: Vec<String>,
@@ -52,7 +52,7 @@ pub(crate) fn grade(options: &GradeOptions) -> Result<(String, ExitCode), String
     let Some(file) = &options.feedback.file else { return output(options) };
     let roster = options.roster.iter().filter_map(|it| it.file.as_deref());
     let inputs = options
-        .what
+        .inputs
         .iter()
         .map(Path::new)
         .chain(options.exercises.iter().map(Path::new))
@@ -72,7 +72,7 @@ fn output(options: &GradeOptions) -> Result<(String, ExitCode), String> {
     let lang = options.lang;
     let library = exercises::built_in(lang);
     let (mut selected, mut assignments) = (Vec::new(), Vec::new());
-    let uploads = inputs::read(&options.what);
+    let uploads = inputs::read(&options.inputs);
     for which in &options.exercises {
         let (exercises, assignment) =
             exercises::find(which, &library, uploads.as_deref().unwrap_or_default(), lang)?;
@@ -157,7 +157,7 @@ fn replay_all(grader: &mut Grader) {
         }
         drop(sender);
         for graded in &results {
-            grader.take_back(graded);
+            grader.finish_job(graded);
             progress::show_or_log("graded", grader.progress());
         }
     });

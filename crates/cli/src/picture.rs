@@ -4,13 +4,17 @@ use crate::record::read_text;
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{Options, Tree, fontdb};
 use slotlab::timeline::link::MARK;
-use slotlab::view::reel::Look;
-use slotlab_ui::still::{self, PictureFormat, SIZE};
+use slotlab::view::reel::PictureOptions;
+use slotlab_ui_stage::still::{self, PictureFormat, SIZE};
 use std::io::{IsTerminal, Write, stdout};
 use std::path::Path;
 
 /// Writes the picture of a link or a file to the standard output.
-pub(crate) fn write(path: &Path, look: Look, format: PictureFormat) -> Result<(), String> {
+pub(crate) fn write(
+    path: &Path,
+    look: PictureOptions,
+    format: PictureFormat,
+) -> Result<(), String> {
     if format != PictureFormat::Svg && stdout().is_terminal() {
         return Err("this picture is binary: redirect it to a file with > NAME".into());
     }
@@ -23,12 +27,12 @@ pub(crate) fn write(path: &Path, look: Look, format: PictureFormat) -> Result<()
     let bytes = match format {
         PictureFormat::Svg => print.svg().into_bytes(),
         PictureFormat::Png => {
-            paint(&print.svg(), 2, &fonts()?)?.encode_png().map_err(|why| why.to_string())?
+            rasterize(&print.svg(), 2, &fonts()?)?.encode_png().map_err(|why| why.to_string())?
         }
         PictureFormat::Gif => {
             let (mut gif, fonts) = (print.gif(), fonts()?);
             for (svg, lasts) in print.stills() {
-                gif.add(paint(&svg, 1, &fonts)?.take(), lasts);
+                gif.add(rasterize(&svg, 1, &fonts)?.take(), lasts);
             }
             gif.finish()
         }
@@ -48,8 +52,8 @@ fn fonts() -> Result<Options<'static>, String> {
     Ok(options)
 }
 
-/// With so many points for each pixel of the drawing.
-fn paint(svg: &str, sharp: u16, fonts: &Options<'_>) -> Result<Pixmap, String> {
+/// Rasterizes an SVG at `sharp` times its size.
+fn rasterize(svg: &str, sharp: u16, fonts: &Options<'_>) -> Result<Pixmap, String> {
     let tree = Tree::from_str(svg, fonts).map_err(|why| why.to_string())?;
     let pixels = Pixmap::new((SIZE.0 * sharp).into(), (SIZE.1 * sharp).into());
     let mut pixels = pixels.expect("a picture has a size");

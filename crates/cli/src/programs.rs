@@ -51,8 +51,8 @@ impl Programs {
         self.waiting.iter().any(|waiter| waiter.from == client)
     }
 
-    /// Takes what is meant for somebody.
-    pub(crate) fn hear(&mut self, entry: &Entry) {
+    /// Collects a log entry if it is the output or the end of an awaited program.
+    pub(crate) fn collect_output(&mut self, entry: &Entry) {
         let Who::Client(program) = entry.who else { return };
         if !self.starting && !self.printed.contains_key(&program) {
             return;
@@ -77,7 +77,7 @@ impl Programs {
                 return true;
             }
             let printed = self.printed.remove(&program).unwrap_or_default().0;
-            let mut text = in_words(&printed);
+            let mut text = localize_output(&printed);
             if MAX_OUTPUT_BYTES <= printed.len() {
                 text.extend(b"\nslotlab: the rest of the output is beyond the limit of 64 MB\n");
             }
@@ -93,8 +93,8 @@ impl Programs {
     }
 }
 
-/// Output with the simulator's own lines as sentences.
-fn in_words(printed: &[u8]) -> Vec<u8> {
+/// Replaces the simulator's own message lines in the output with English sentences.
+fn localize_output(printed: &[u8]) -> Vec<u8> {
     let line =
         |line: &[u8]| match str::from_utf8(line).ok().and_then(|line| localize(Lang::En, line)) {
             Some(sentence) => format!("slotlab: {sentence}\n").into_bytes(),

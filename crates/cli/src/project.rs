@@ -11,11 +11,11 @@ use std::collections::{BTreeSet, VecDeque};
 use std::path::{Component, Path, PathBuf};
 use std::{env, fs};
 
-/// The most files of a project.
-const MAX: usize = 2000;
-/// The largest file; a compose file of a thousand services is smaller.
-pub(crate) const LARGEST: u64 = 2 << 20;
-/// Folders that no compose project reads, and that hold more than all others together.
+/// The maximum number of files that are read from a project's folder.
+const MAX_FILES: usize = 2000;
+/// The maximum size of a file, in bytes. A Compose file with a thousand services is smaller.
+pub(crate) const MAX_FILE_BYTES: u64 = 2 << 20;
+/// Folders that no Compose project reads, and that are usually far larger than the rest.
 const SKIPPED: [&str; 5] = [".git", "node_modules", "target", ".venv", "__pycache__"];
 
 /// A project's files, and who calls.
@@ -35,7 +35,7 @@ pub(crate) fn read(lab: &LabArgs) -> Result<Project, String> {
         profiles: lab.profiles.clone(),
         ..Caller::default()
     };
-    let ready = lab.what.as_deref().and_then(labs::find).filter(|_| lab.files.is_empty());
+    let ready = lab.name_or_path.as_deref().and_then(labs::find).filter(|_| lab.files.is_empty());
     match ready {
         // Its own time and names are part of what it teaches; a variable of this shell is not.
         Some(ready) => Ok(Project {
@@ -50,15 +50,15 @@ pub(crate) fn read(lab: &LabArgs) -> Result<Project, String> {
 fn on_disk(lab: &LabArgs, mut caller: Caller) -> Result<Project, String> {
     let mut named: Vec<PathBuf> = Vec::new();
     let mut folder = None;
-    if let Some(what) = &lab.what {
-        let path = whole(what).map_err(|_| no_such(what))?;
+    if let Some(what) = &lab.name_or_path {
+        let path = canonical_path(what).map_err(|_| unknown_lab_error(what))?;
         if path.is_dir() { folder = Some(path) } else { named.push(path) }
     }
     for file in &lab.files {
-        named.push(whole(file)?);
+        named.push(canonical_path(file)?);
     }
     let env_files: Vec<PathBuf> =
-        lab.env_files.iter().map(|file| whole(file)).collect::<Result<_, _>>()?;
+        lab.env_files.iter().map(|file| canonical_path(file)).collect::<Result<_, _>>()?;
     // As for docker compose, the project's folder is that of its first file.
     let first = named.first().and_then(|file| file.parent()).map(Path::to_owned);
     // Whoever names a folder would call docker compose in it.
@@ -66,15 +66,16 @@ fn on_disk(lab: &LabArgs, mut caller: Caller) -> Result<Project, String> {
         .variables
         .extend(folder.iter().map(|folder| ("PWD".to_owned(), folder.display().to_string())));
     let folder = first.or(folder).ok_or("there is no compose file")?;
-    let mut found = Found::default();
-    let compose_files = if named.is_empty() { usual(&folder) } else { named.clone() };
+    let mut found = FileCollector::default();
+    let compose_files =
+        if named.is_empty() { default_compose_files(&folder) } else { named.clone() };
     // These come first, so that a large folder cannot crowd them out.
     compose_files.iter().chain(&env_files).for_each(|file| found.add(file));
     if let Some((path, reason)) = found.skipped.first() {
         return Err(format!("{}: {reason}", path.display()));
     }
     found.walk(&folder);
-    found.follow(&folder);
+    found.add_referenced(&folder);
     let root = found.root(&folder);
     caller.variables.insert(ROOT_VARIABLE.into(), root.display().to_string());
     // PWD may lead to the project through a symbolic link.
@@ -107,8 +108,8 @@ fn on_disk(lab: &LabArgs, mut caller: Caller) -> Result<Project, String> {
     Ok(Project { files, caller, warnings: found.warnings(&folder) })
 }
 
-/// What compose finds by itself in a folder.
-pub(crate) fn usual(folder: &Path) -> Vec<PathBuf> {
+/// The Compose file and override file that Compose would find in a folder by default.
+pub(crate) fn default_compose_files(folder: &Path) -> Vec<PathBuf> {
     let first = |names: &[&str]| names.iter().map(|name| folder.join(name)).find(|p| p.is_file());
     let file = first(&["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"]);
     let over = first(&[
@@ -120,18 +121,18 @@ pub(crate) fn usual(folder: &Path) -> Vec<PathBuf> {
     file.into_iter().chain(over).collect()
 }
 
-fn whole(path: &str) -> Result<PathBuf, String> {
+fn canonical_path(path: &str) -> Result<PathBuf, String> {
     fs::canonicalize(path).map_err(|error| format!("{path}: {error}"))
 }
 
-fn no_such(what: &str) -> String {
+fn unknown_lab_error(what: &str) -> String {
     let names: Vec<&str> = labs::LABS.iter().map(|lab| lab.name).collect();
     format!("--lab {what}: no such file; the built-in labs are {}", names.join(", "))
 }
 
 /// What was read.
 #[derive(Default)]
-struct Found {
+struct FileCollector {
     texts: Vec<(PathBuf, String)>,
     /// The files that have no text, with the reason.
     skipped: Vec<(PathBuf, String)>,
@@ -140,8 +141,8 @@ struct Found {
     walked: BTreeSet<PathBuf>,
 }
 
-impl Found {
-    /// A folder with all that is in it, level by level.
+impl FileCollector {
+    /// Adds all files under a folder, breadth first.
     fn walk(&mut self, folder: &Path) {
         let mut folders = VecDeque::from([folder.to_owned()]);
         while let Some(folder) = folders.pop_front() {
@@ -156,7 +157,7 @@ impl Found {
                 } else if !SKIPPED.contains(&&*name) && !path.is_symlink() {
                     folders.push_back(path);
                 }
-                if MAX <= self.seen.len() {
+                if MAX_FILES <= self.seen.len() {
                     return;
                 }
             }
@@ -165,10 +166,11 @@ impl Found {
 
     /// A file, if it is a text.
     fn add(&mut self, path: &Path) {
-        if !path.is_file() || 2 * MAX <= self.seen.len() || !self.seen.insert(path.to_owned()) {
+        if !path.is_file() || 2 * MAX_FILES <= self.seen.len() || !self.seen.insert(path.to_owned())
+        {
             return;
         }
-        match text_file::read_project_file(path, LARGEST) {
+        match text_file::read_project_file(path, MAX_FILE_BYTES) {
             Ok(text) => self.texts.push((path.to_owned(), text)),
             Err(reason) => self.skipped.push((path.to_owned(), reason)),
         }
@@ -187,19 +189,19 @@ impl Found {
             .iter()
             .filter(is_needed)
             .map(|(path, reason)| format!("skipped {}: {reason}", path.display()));
-        let is_full = MAX <= self.seen.len();
+        let is_full = MAX_FILES <= self.seen.len();
         let full = is_full.then(|| {
             format!(
-                "{}: only the first {MAX} files were read, and those that they name",
+                "{}: only the first {MAX_FILES} files were read, and those that they name",
                 folder.display()
             )
         });
         skipped.chain(full).collect()
     }
 
-    /// Whatever YAML files and Dockerfiles name by a relative path: it may lie above `project`, behind a symbolic
-    /// link, in a skipped folder or beyond the limit.
-    fn follow(&mut self, project: &Path) {
+    /// Adds the files and folders that YAML files and Dockerfiles name by a relative path. They may lie above
+    /// `project`, behind a symbolic link, in a skipped folder or beyond the file limit.
+    fn add_referenced(&mut self, project: &Path) {
         let mut at = 0;
         while let Some((path, text)) = self.texts.get(at) {
             at += 1;

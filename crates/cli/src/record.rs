@@ -19,26 +19,26 @@ use std::fmt::Write;
 use std::fs;
 use std::path::Path;
 
-/// Bytes of JSON around an action: its moment, brackets and commas.
-const AROUND_ACTION: usize = 20;
-/// And of what a recording gets at its end.
-const AT_END: usize = 100;
+/// The bytes of JSON around each action: its time, brackets and commas.
+const ACTION_OVERHEAD_BYTES: usize = 20;
+/// The bytes of JSON reserved for the fields that are set when a recording ends.
+const TRAILER_BYTES: usize = 100;
 
 /// A recording that goes on, until nobody could read a longer one: clients cannot fill the memory with it.
 #[derive(Clone, Debug)]
-pub(crate) struct Record {
+pub(crate) struct Recorder {
     recording: Recording,
     start: Time,
-    /// Bytes of JSON that are left; none once it has ended.
-    room: Option<usize>,
+    /// The bytes of JSON that are left. `None` once the recording is full.
+    bytes_left: Option<usize>,
 }
 
-impl Record {
-    /// Nothing has happened yet.
-    pub(crate) fn new(spec: &Spec, seed: Seed) -> Record {
+impl Recorder {
+    /// Starts an empty recording.
+    pub(crate) fn new(spec: &Spec, seed: Seed) -> Recorder {
         let recording = Recording::new(spec.clone(), seed);
-        let room = Some(MAX_JSON.saturating_sub(recording.to_json().len() + AT_END));
-        Record { recording, start: spec.start, room }
+        let room = Some(MAX_JSON.saturating_sub(recording.to_json().len() + TRAILER_BYTES));
+        Recorder { recording, start: spec.start, bytes_left: room }
     }
 
     /// Does an action, with all that follows at this moment, as a replay will. A refused one is not
@@ -52,12 +52,12 @@ impl Record {
         let now = world.now();
         world.run_until(now, log);
         let left = self.room_after(action);
-        if self.room.is_some() && left.is_none() {
+        if self.bytes_left.is_some() && left.is_none() {
             self.end(world);
         }
         let done = world.apply(action, log)?;
         if left.is_some() {
-            self.room = left;
+            self.bytes_left = left;
             self.recording.actions.push((now.micros_since(self.start), action.clone()));
         }
         world.run_until(now, log);
@@ -65,19 +65,20 @@ impl Record {
     }
 
     fn room_after(&self, action: &Action) -> Option<usize> {
-        let room = self.room.filter(|_| self.recording.actions.len() < MAX_ACTIONS)?;
-        room.checked_sub(serde_json::to_vec(action).ok()?.len() + AROUND_ACTION)
+        let room = self.bytes_left.filter(|_| self.recording.actions.len() < MAX_ACTIONS)?;
+        room.checked_sub(serde_json::to_vec(action).ok()?.len() + ACTION_OVERHEAD_BYTES)
     }
 
     fn end(&mut self, world: &World) {
-        (self.recording, self.room) = (self.until(world), None);
+        (self.recording, self.bytes_left) = (self.snapshot(world), None);
         let count = self.recording.actions.len();
         eprintln!("slotlab: the recording is full and ends here, after {count} actions");
     }
 
-    /// The run until now, where all that is due at this moment is done; or until the recording was full.
-    pub(crate) fn until(&self, world: &World) -> Recording {
-        if self.room.is_none() {
+    /// The recording up to now, or up to the point where it became full. All events that are due now must have been
+    /// run.
+    pub(crate) fn snapshot(&self, world: &World) -> Recording {
+        if self.bytes_left.is_none() {
             return self.recording.clone();
         }
         Recording {
@@ -89,10 +90,14 @@ impl Record {
 
     /// Writes the run until now, and says what it wrote.
     pub(crate) fn save(&self, world: &World, path: &Path) -> Result<String, String> {
-        let recording = self.until(world);
+        let recording = self.snapshot(world);
         fs::write(path, recording.to_json())
             .map_err(|error| format!("{}: {error}", path.display()))?;
-        let end = if self.room.is_some() { mark(world) } else { "until it was full".into() };
+        let end = if self.bytes_left.is_some() {
+            fingerprint_text(world)
+        } else {
+            "until it was full".into()
+        };
         Ok(format!("{}: {} actions, {end}", path.display(), recording.actions.len()))
     }
 }
@@ -110,8 +115,8 @@ pub(crate) fn link(recording: &Recording, page: &str) -> Result<String, String> 
             link.len()
         ));
     }
-    // What the page refuses is better known here.
-    recording.check().map_err(|why| told(&why))?;
+    // Report here any recording that the page would refuse.
+    recording.check().map_err(|why| error_message(&why))?;
     Ok(format!("{}{link}", page.split('#').next().unwrap_or_default()))
 }
 
@@ -119,7 +124,7 @@ pub(crate) fn link(recording: &Recording, page: &str) -> Result<String, String> 
 pub(crate) fn link_to(path: &Path, page: &str) -> Result<String, String> {
     let named = |why: String| format!("{}: {why}", path.display());
     let text = read_text(path).map_err(named)?;
-    let recording = Recording::read(&text).map_err(|why| named(told(&why)))?;
+    let recording = Recording::read(&text).map_err(|why| named(error_message(&why)))?;
     let address = link(&recording, page).map_err(named)?;
     if let Some(warning) = length_warning(Lang::En, &address) {
         eprintln!("slotlab: {warning}");
@@ -127,7 +132,7 @@ pub(crate) fn link_to(path: &Path, page: &str) -> Result<String, String> {
     Ok(address + "\n")
 }
 
-fn told(why: &RecordingError) -> String {
+fn error_message(why: &RecordingError) -> String {
     let (says, advice) = recording_error(Lang::En, why);
     // The page's advice for its limits is to use this command.
     if advice.contains("slotlab replay") { says } else { format!("{says} {advice}") }
@@ -147,7 +152,7 @@ pub(crate) fn replay(path: &Path, print: fn(&str) -> Result<(), String>) -> Resu
     let mut stories = Stories::default();
     stories.read(&world, &log, &services.list);
     said += &stories_told(&world, &stories, Lang::En, false);
-    _ = writeln!(said, "{}", mark(&world));
+    _ = writeln!(said, "{}", fingerprint_text(&world));
     print(&said)?;
     match (recording.fingerprint, fingerprint(&world, &[])) {
         (Some(recorded), reached) if recorded != reached => Err(named(format!(
@@ -167,7 +172,7 @@ pub(crate) fn export(path: &Path, folder: &Path) -> Result<(), String> {
     let files = ready.or_else(|| Some(setting?.files.clone())).unwrap_or_default();
     let mut replay = Replay::new(recording);
     let run = loop {
-        if let Some(run) = replay.play().map_err(|why| told(&why))? {
+        if let Some(run) = replay.play().map_err(|why| error_message(&why))? {
             break run;
         }
     };
@@ -187,10 +192,10 @@ pub(crate) fn export(path: &Path, folder: &Path) -> Result<(), String> {
 fn read(path: &Path) -> Result<Recording, String> {
     let link = path.to_str().filter(|text| text.contains(MARK));
     if let Some(link) = link {
-        return Recording::read(link).map_err(|why| told(&why));
+        return Recording::read(link).map_err(|why| error_message(&why));
     }
     let text = read_text(path)?;
-    Recording::read(&text).map_err(|why| told(&why))
+    Recording::read(&text).map_err(|why| error_message(&why))
 }
 
 /// The text of a recording's file, which is twice as large in UTF-16.
@@ -198,8 +203,8 @@ pub(crate) fn read_text(path: &Path) -> Result<String, String> {
     crate::text_file::read(path, 2 * MAX_JSON as u64)
 }
 
-/// Tells whether a replay came to the same moment.
-pub(crate) fn mark(world: &World) -> String {
+/// The world's fingerprint as text, which shows whether a replay reached the same state.
+pub(crate) fn fingerprint_text(world: &World) -> String {
     format!("fingerprint {:016x}", fingerprint(world, &[]))
 }
 

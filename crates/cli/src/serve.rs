@@ -3,9 +3,9 @@
 use crate::addresses;
 use crate::args::ServeOptions;
 use crate::boot::{self, PortMap, ServePlan};
-use crate::door;
 use crate::host::Host;
-use crate::source::Simulated;
+use crate::sockets;
+use crate::source::ClusterSource;
 use crate::world::{Simulation, SocketEvent};
 use slotlab::internal::limits::{MAX_EVICTION_SAMPLES, exceeds_eviction_samples};
 use std::net::{SocketAddr, TcpListener};
@@ -17,11 +17,11 @@ use tokio::sync::mpsc::unbounded_channel;
 /// Serves until Ctrl-C.
 pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
     let mut plan = boot::plan(options)?;
-    let (control_address, control) = open_control_port(&plan.doorways, options)?;
+    let (control_address, control) = open_control_port(&plan.port_maps, options)?;
     let (port_changes, knocked) = unbounded_channel();
     let mut simulation =
         Simulation::boot(&plan, options.seed, options.speed, options.prints, port_changes)?;
-    if let Simulated::Lab(lab) = &options.what {
+    if let ClusterSource::Lab(lab) = &options.source {
         simulation.host = Host::new(lab);
     }
     if options.translates_addresses() {
@@ -31,21 +31,21 @@ pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
     } else {
         simulation.translates_new_addresses = !options.announced_addresses;
     }
-    if let Simulated::State(_) = options.what {
+    if let ClusterSource::State(_) = options.source {
         simulation.start_servers();
     }
     if let Some(setup) = &plan.setup {
-        plan.doorways = simulation.set_up(setup)?;
+        plan.port_maps = simulation.set_up(setup)?;
         plan.spec = simulation.world.spec().clone();
     }
     let (to_world, messages) = mpsc::channel();
     let world = thread::spawn(move || simulation.run(&messages));
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let runtime = runtime.map_err(|error| error.to_string())?;
-    let on_open = || tell(&plan, control_address, options);
+    let on_open = || print_startup_banner(&plan, control_address, options);
     runtime.block_on(async {
         tokio::select! {
-            () = door::keep((control_address, control), knocked, to_world.clone(), on_open) => {}
+            () = sockets::manage_listeners((control_address, control), knocked, to_world.clone(), on_open) => {}
             _ = tokio::signal::ctrl_c() => {}
         }
     });
@@ -68,7 +68,7 @@ fn open_control_port(
     ports: &[PortMap],
     options: &ServeOptions,
 ) -> Result<(SocketAddr, TcpListener), String> {
-    for PortMap { here, .. } in ports {
+    for PortMap { listen_address: here, .. } in ports {
         probe(*here).map_err(|error| format!("{here}: {error}"))?;
     }
     let wanted = SocketAddr::new(options.bind, options.control_port.unwrap_or(0));
@@ -76,7 +76,7 @@ fn open_control_port(
     loop {
         let listener = TcpListener::bind(wanted).map_err(failed)?;
         let address = listener.local_addr().map_err(failed)?;
-        if ports.iter().all(|port| port.here != address) {
+        if ports.iter().all(|port| port.listen_address != address) {
             return Ok((address, listener));
         }
         if address == wanted {
@@ -94,7 +94,7 @@ fn probe(address: SocketAddr) -> std::io::Result<TcpSocket> {
     Ok(socket)
 }
 
-fn tell(plan: &ServePlan, control: SocketAddr, options: &ServeOptions) {
+fn print_startup_banner(plan: &ServePlan, control: SocketAddr, options: &ServeOptions) {
     if options.translates_addresses() {
         eprintln!("slotlab: clients are given these addresses in place of the simulated ones:");
         for line in addresses::describe(&plan.spec, options.bind, &plan.kept_ports) {
@@ -106,17 +106,22 @@ fn tell(plan: &ServePlan, control: SocketAddr, options: &ServeOptions) {
              simulation, and may write to a real server at that address"
         );
     }
-    let doors: Vec<String> =
-        plan.doorways.iter().map(|PortMap { here, .. }| here.to_string()).collect();
-    // Scripts take the addresses in the line of `--nodes` and `--state` for the list of nodes.
-    let is_in_line = matches!(options.what, Simulated::Lab(_)) || options.control_port.is_some();
+    let doors: Vec<String> = plan
+        .port_maps
+        .iter()
+        .map(|PortMap { listen_address: here, .. }| here.to_string())
+        .collect();
+    // Scripts read every address on this line of `--nodes` and `--state` as a node, so the control port gets its own
+    // line.
+    let is_in_line =
+        matches!(options.source, ClusterSource::Lab(_)) || options.control_port.is_some();
     let separator = if is_in_line { ", " } else { "\nslotlab: " };
     let (doors, seed) = (doors.join(" "), options.seed.0);
     // One write, so that no reader sees half of the line.
     let line = format!("slotlab: serving {doors} (seed {seed}){separator}control port {control}\n");
     eprint!("{line}");
-    if let Some(first) = plan.doorways.first() {
-        let (ip, port) = (first.here.ip(), first.here.port());
+    if let Some(first) = plan.port_maps.first() {
+        let (ip, port) = (first.listen_address.ip(), first.listen_address.port());
         let follow = if options.announced_addresses { "" } else { " -c" };
         eprintln!("slotlab: try  redis-cli{follow} -h {ip} -p {port}    Ctrl-C to stop");
     }

@@ -12,7 +12,7 @@ const DEFAULT_PORT: u16 = 7001;
 
 /// What is simulated.
 #[derive(Clone, Debug)]
-pub(crate) enum Simulated {
+pub(crate) enum ClusterSource {
     /// Servers on one machine.
     Nodes { count: u16, replicas: u16, empty: bool, port: u16 },
     /// A compose project.
@@ -24,9 +24,9 @@ pub(crate) enum Simulated {
 /// A compose project, and what `docker compose` would be told with it.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LabArgs {
-    /// A ready one by name, a folder or a file.
-    pub(crate) what: Option<String>,
-    /// `-f`
+    /// The name of a built-in lab, or the path of a folder or file.
+    pub(crate) name_or_path: Option<String>,
+    /// The Compose files given with `-f`.
     pub(crate) files: Vec<String>,
     pub(crate) profiles: Vec<String>,
     pub(crate) env_files: Vec<String>,
@@ -36,7 +36,7 @@ pub(crate) struct LabArgs {
 
 impl LabArgs {
     fn is_named(&self) -> bool {
-        self.what.is_some() || !self.files.is_empty()
+        self.name_or_path.is_some() || !self.files.is_empty()
     }
     fn has_options(&self) -> bool {
         !self.profiles.is_empty() || !self.env_files.is_empty() || self.publish
@@ -92,10 +92,10 @@ pub(crate) fn args() -> impl Iterator<Item = Arg> {
         .map(|arg| arg.help_heading("Cluster (one of --state, --lab, -f, --nodes)"))
 }
 
-/// What the flags mean together. An error is a sentence.
-pub(crate) fn read(command: &str, flags: Flags<'_>) -> Result<Simulated, String> {
+/// Combines the flags into one cluster source, and rejects contradictory ones. An error is a sentence for the user.
+pub(crate) fn read(command: &str, flags: Flags<'_>) -> Result<ClusterSource, String> {
     let mut lab = LabArgs {
-        what: flags.get("lab"),
+        name_or_path: flags.get("lab"),
         files: flags.all("file"),
         profiles: flags.all("profile"),
         env_files: flags.all("env-file"),
@@ -106,14 +106,16 @@ pub(crate) fn read(command: &str, flags: Flags<'_>) -> Result<Simulated, String>
         match input_path::recognize(&path)? {
             Input::Listing => state.push(path),
             Input::ComposeFile(file) => lab.files.push(file),
-            Input::Project(_) if lab.what.is_some() => return Err("name only one project".into()),
-            Input::Project(what) => lab.what = Some(what),
+            Input::Project(_) if lab.name_or_path.is_some() => {
+                return Err("name only one project".into());
+            }
+            Input::Project(what) => lab.name_or_path = Some(what),
         }
     }
     let (replicas, empty): (u16, bool) = (flags.value("replicas"), flags.value("empty"));
     let port = flags.get("port").unwrap_or(DEFAULT_PORT);
     match (flags.get::<u16>("nodes"), lab.is_named()) {
-        (None, false) if !state.is_empty() => Ok(Simulated::State(state)),
+        (None, false) if !state.is_empty() => Ok(ClusterSource::State(state)),
         _ if !state.is_empty() => {
             Err("a listing (--state) cannot be combined with --nodes or a project (--lab)".into())
         }
@@ -130,7 +132,7 @@ pub(crate) fn read(command: &str, flags: Flags<'_>) -> Result<Simulated, String>
         (None, true) if replicas != 0 || empty || port != DEFAULT_PORT => {
             Err("--replicas, --empty and --port require --nodes; a lab's files define them".into())
         }
-        (None, true) => Ok(Simulated::Lab(lab)),
+        (None, true) => Ok(ClusterSource::Lab(lab)),
         (Some(0), false) => Err("--nodes must be at least 1".into()),
         // Servers that are not joined exchange no packets, so more of them can be served.
         (Some(count), false)
@@ -144,6 +146,6 @@ pub(crate) fn read(command: &str, flags: Flags<'_>) -> Result<Simulated, String>
         (Some(count), false) if 65_535 - 10_000 < u32::from(port) + u32::from(count) - 1 => {
             Err("client ports and bus ports (10000 higher) must be below 65536".into())
         }
-        (Some(count), false) => Ok(Simulated::Nodes { count, replicas, empty, port }),
+        (Some(count), false) => Ok(ClusterSource::Nodes { count, replicas, empty, port }),
     }
 }

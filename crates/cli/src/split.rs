@@ -13,22 +13,22 @@ const NAME: &[u8] = b"slotlab";
 
 /// The most words of a request of ours.
 const MAX_WORDS: u64 = 64;
-/// The most bytes of each: no node sees them, so no limit of a node holds for them.
-const LONGEST_WORD: u64 = 64 * 1024;
+/// The maximum size of each word, in bytes. No node sees these words, so the nodes' limits do not apply.
+const MAX_WORD_BYTES: u64 = 64 * 1024;
 
 /// A part of what a client says.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum RequestPiece {
     /// For the node.
     Through(Bytes),
-    /// For us.
-    Order(Argv),
+    /// A complete `SLOTLAB` command.
+    Command(Argv),
 }
 
 /// Where in a request the stream is.
 #[derive(Debug)]
-enum At {
-    /// At its start: too little has come to know whose it is.
+enum ParserState {
+    /// At the start of a request, with too few bytes to tell whether it is a `SLOTLAB` command.
     Start(BytesMut),
     /// In a line that is not ours.
     Line,
@@ -36,19 +36,19 @@ enum At {
     Header { words: u64, line: Vec<u8> },
     /// In a word, of which so many bytes are to come.
     Word { words: u64, bytes: u64 },
-    /// In a request of ours.
-    Ours(Requests),
-    /// After garbage.
-    Lost,
+    /// In a `SLOTLAB` request.
+    SlotlabRequest(Requests),
+    /// After a protocol error. Everything else is passed on.
+    Malformed,
 }
 
 /// Splits one connection's stream.
 #[derive(Debug)]
-pub(crate) struct Splitter(At);
+pub(crate) struct Splitter(ParserState);
 
 impl Default for Splitter {
     fn default() -> Splitter {
-        Splitter(At::Start(BytesMut::new()))
+        Splitter(ParserState::Start(BytesMut::new()))
     }
 }
 
@@ -66,16 +66,16 @@ impl Splitter {
     /// Reads a part of `said`; what is left is to be read next.
     fn step(&mut self, said: Bytes, pieces: &mut Vec<RequestPiece>) -> Bytes {
         match &mut self.0 {
-            At::Start(held) => {
+            ParserState::Start(held) => {
                 let mut all = std::mem::take(held);
                 all.extend_from_slice(&said);
                 self.begin(all)
             }
-            At::Ours(requests) => {
+            ParserState::SlotlabRequest(requests) => {
                 requests.feed(&said);
-                match requests.next(Limits { largest_bulk: LONGEST_WORD, ..Limits::default() }) {
+                match requests.next(Limits { largest_bulk: MAX_WORD_BYTES, ..Limits::default() }) {
                     Ok(None) => return Bytes::new(),
-                    Ok(Some(argv)) => pieces.push(RequestPiece::Order(argv)),
+                    Ok(Some(argv)) => pieces.push(RequestPiece::Command(argv)),
                     Err(_) => {
                         pieces.push(RequestPiece::Through(Bytes::from_static(b"*1\r\n?\r\n")))
                     }
@@ -84,7 +84,10 @@ impl Splitter {
                 *self = Splitter::default();
                 rest.into()
             }
-            At::Line | At::Header { .. } | At::Word { .. } | At::Lost => {
+            ParserState::Line
+            | ParserState::Header { .. }
+            | ParserState::Word { .. }
+            | ParserState::Malformed => {
                 let end = self.skip(&said);
                 pieces.push(RequestPiece::Through(said.slice(..end)));
                 said.slice(end..)
@@ -94,16 +97,16 @@ impl Splitter {
 
     /// At the start of a request.
     fn begin(&mut self, all: BytesMut) -> Bytes {
-        match whose(&all) {
-            Whose::Unknown => self.0 = At::Start(all),
-            Whose::Ours => {
-                self.0 = At::Ours(Requests::default());
+        match recipient_of(&all) {
+            Recipient::Unknown => self.0 = ParserState::Start(all),
+            Recipient::Slotlab => {
+                self.0 = ParserState::SlotlabRequest(Requests::default());
                 return all.freeze();
             }
-            Whose::Others => {
+            Recipient::Node => {
                 self.0 = match all[0] {
-                    b'*' => At::Header { words: 0, line: Vec::new() },
-                    _ => At::Line,
+                    b'*' => ParserState::Header { words: 0, line: Vec::new() },
+                    _ => ParserState::Line,
                 };
                 return all.freeze();
             }
@@ -117,33 +120,33 @@ impl Splitter {
         while read < said.len() {
             let left = &said[read..];
             match &mut self.0 {
-                At::Start(_) | At::Ours(_) => return read,
-                At::Lost => return said.len(),
-                At::Line => match left.iter().position(|&byte| byte == b'\n') {
+                ParserState::Start(_) | ParserState::SlotlabRequest(_) => return read,
+                ParserState::Malformed => return said.len(),
+                ParserState::Line => match left.iter().position(|&byte| byte == b'\n') {
                     None => return said.len(),
                     Some(end) => {
                         read += end + 1;
                         *self = Splitter::default();
                     }
                 },
-                At::Header { words, line } => {
+                ParserState::Header { words, line } => {
                     let Some(end) = left.iter().position(|&byte| byte == b'\n') else {
                         line.extend_from_slice(left);
-                        self.lose_if_long();
+                        self.check_header_length();
                         return said.len();
                     };
                     line.extend_from_slice(&left[..end]);
                     read += end + 1;
                     self.0 = after_header(*words, line);
                 }
-                At::Word { words, bytes } => {
+                ParserState::Word { words, bytes } => {
                     let taken = (*bytes).min(left.len() as u64);
                     read += taken as usize;
                     *bytes -= taken;
                     match (*bytes, *words) {
                         (1.., _) => {}
                         (0, 0) => *self = Splitter::default(),
-                        (0, words) => self.0 = At::Header { words, line: Vec::new() },
+                        (0, words) => self.0 = ParserState::Header { words, line: Vec::new() },
                     }
                 }
             }
@@ -151,10 +154,10 @@ impl Splitter {
         read
     }
 
-    fn lose_if_long(&mut self) {
+    fn check_header_length(&mut self) {
         const LONGEST: usize = 64;
-        if matches!(&self.0, At::Header { line, .. } if LONGEST < line.len()) {
-            self.0 = At::Lost;
+        if matches!(&self.0, ParserState::Header { line, .. } if LONGEST < line.len()) {
+            self.0 = ParserState::Malformed;
         }
     }
 }
@@ -168,7 +171,7 @@ fn joined(pieces: Vec<RequestPiece>) -> Vec<RequestPiece> {
         match piece {
             RequestPiece::Through(bytes) if only => return vec![RequestPiece::Through(bytes)],
             RequestPiece::Through(bytes) => through.extend_from_slice(&bytes),
-            order @ RequestPiece::Order(_) => {
+            order @ RequestPiece::Command(_) => {
                 out.extend(passed(&mut through));
                 out.push(order);
             }
@@ -182,53 +185,54 @@ fn passed(through: &mut BytesMut) -> Option<RequestPiece> {
     (!through.is_empty()).then(|| RequestPiece::Through(through.split().freeze()))
 }
 
-/// What follows `*3` or `$5`.
-fn after_header(words: u64, line: &[u8]) -> At {
+/// The state that follows a header line such as `*3` or `$5`.
+fn after_header(words: u64, line: &[u8]) -> ParserState {
     let text = line.strip_suffix(b"\r").and_then(|line| std::str::from_utf8(line).ok());
     let number = |mark: char| text?.strip_prefix(mark)?.parse::<u64>().ok();
     match (number('*'), number('$')) {
-        (Some(0), None) if words == 0 => At::Start(BytesMut::new()),
-        (Some(count), None) if words == 0 => At::Header { words: count, line: Vec::new() },
+        (Some(0), None) if words == 0 => ParserState::Start(BytesMut::new()),
+        (Some(count), None) if words == 0 => ParserState::Header { words: count, line: Vec::new() },
         (None, Some(len)) if words != 0 && len < 1 << 40 => {
-            At::Word { words: words - 1, bytes: len + 2 }
+            ParserState::Word { words: words - 1, bytes: len + 2 }
         }
-        _ => At::Lost,
+        _ => ParserState::Malformed,
     }
 }
 
 /// Whose request it is that begins so.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Whose {
-    Ours,
-    Others,
+enum Recipient {
+    Slotlab,
+    Node,
     Unknown,
 }
 
-/// The start of a line that is not whole yet. What grows too long is none of ours.
-fn if_begins(line: &[u8], expected: &[u8]) -> Whose {
+/// Classifies an incomplete header line: undecided while it is short and matches `expected` so far, and otherwise for
+/// the node.
+fn classify_partial_line(line: &[u8], expected: &[u8]) -> Recipient {
     let common = line.len().min(expected.len());
     if line[..common] == expected[..common] && line.len() < 8 {
-        Whose::Unknown
+        Recipient::Unknown
     } else {
-        Whose::Others
+        Recipient::Node
     }
 }
 
-fn whose(bytes: &[u8]) -> Whose {
+fn recipient_of(bytes: &[u8]) -> Recipient {
     let word = match bytes {
-        [] => return Whose::Unknown,
+        [] => return Recipient::Unknown,
         [b'*', ..] => {
             let mut lines = bytes.splitn(3, |&byte| byte == b'\n');
             let count = lines.next().unwrap_or_default();
-            let Some(len) = lines.next() else { return if_begins(count, b"*") };
+            let Some(len) = lines.next() else { return classify_partial_line(count, b"*") };
             let words =
                 std::str::from_utf8(&count[1..]).ok().and_then(|n| n.trim_end().parse().ok());
             if words.is_none_or(|words: u64| words == 0 || MAX_WORDS < words) {
-                return Whose::Others;
+                return Recipient::Node;
             }
-            let Some(word) = lines.next() else { return if_begins(len, b"$7\r") };
+            let Some(word) = lines.next() else { return classify_partial_line(len, b"$7\r") };
             if len != b"$7\r" {
-                return Whose::Others;
+                return Recipient::Node;
             }
             word
         }
@@ -236,12 +240,12 @@ fn whose(bytes: &[u8]) -> Whose {
     };
     let start = &word[..word.len().min(NAME.len())];
     if !NAME[..start.len()].eq_ignore_ascii_case(start) {
-        return Whose::Others;
+        return Recipient::Node;
     }
     match word.get(NAME.len()) {
-        None => Whose::Unknown,
-        Some(byte) if byte.is_ascii_whitespace() => Whose::Ours,
-        Some(_) => Whose::Others,
+        None => Recipient::Unknown,
+        Some(byte) if byte.is_ascii_whitespace() => Recipient::Slotlab,
+        Some(_) => Recipient::Node,
     }
 }
 
@@ -259,7 +263,7 @@ mod tests {
                 for piece in splitter.split(Bytes::copy_from_slice(chunk)) {
                     match piece {
                         RequestPiece::Through(bytes) => seen += &String::from_utf8_lossy(&bytes),
-                        RequestPiece::Order(argv) => {
+                        RequestPiece::Command(argv) => {
                             let words = argv.iter().map(|word| String::from_utf8_lossy(word));
                             seen += &format!("<{}>", words.collect::<Vec<_>>().join(" "));
                         }

@@ -38,10 +38,10 @@ fn listing(
         let one = Listing::read(&text(path)?);
         // A line number needs its file.
         let file = if 1 < paths.len() { format!("{path}: ") } else { String::new() };
-        unread.extend(one.pasted.notes.iter().map(|note| format!("{file}{}", note.told(lang))));
+        unread.extend(one.pasted.notes.iter().map(|note| format!("{file}{}", note.message(lang))));
         listing.join(one);
     }
-    let summary = Summary::of(&listing.pasted).map(|summary| summary.told(lang));
+    let summary = Summary::of(&listing.pasted).map(|summary| summary.message(lang));
     summary.iter().for_each(|line| notes.add(Severity::Hint, line.clone()));
     unread.into_iter().for_each(|line| notes.add(Severity::Warning, line));
     summary.map(|_| listing).ok_or_else(|| Summary::nothing(lang))
@@ -53,20 +53,21 @@ fn build(listing: &Listing, lang: Lang, notes: &Notes) -> Result<(Spec, Files), 
     let specs = built.iter().map(|(spec, _)| spec);
     let stated: Vec<_> =
         specs.flat_map(|it| [paste::gaps(it), outage_assumptions(it)].concat()).collect();
-    for note in paste::quarrels(&listing.pasted) {
-        notes.add(Severity::Hint, note.told(lang));
+    for note in paste::disagreements(&listing.pasted) {
+        notes.add(Severity::Hint, note.message(lang));
     }
     for note in &project.notes {
         let is_stated = DIAGNOSED.contains(&note.id) || stated.contains(note);
-        notes.add(if is_stated { Severity::Hint } else { Severity::Warning }, note.told(lang));
+        notes.add(if is_stated { Severity::Hint } else { Severity::Warning }, note.message(lang));
     }
     built.ok_or_else(|| "none of its nodes can be simulated".into())
 }
 
 fn text(path: &str) -> Result<String, String> {
     let mut bytes = Vec::new();
-    // One character more than is parsed tells that there was more. UTF-16 has two bytes for each, and for its mark.
-    let most = 2 * (paste::LARGEST as u64 + 2);
+    // Read one character more than the parser accepts, so that it detects the excess. UTF-16 needs two bytes for each,
+    // and for its byte order mark.
+    let most = 2 * (paste::MAX_TEXT_BYTES as u64 + 2);
     let read = match path {
         "-" => io::stdin().take(most).read_to_end(&mut bytes),
         path => fs::File::open(path).and_then(|file| file.take(most).read_to_end(&mut bytes)),

@@ -6,19 +6,19 @@
 //! Invariant: the world changes by time and by actions, and every action is recorded with its moment until the
 //! recording is full. A machine that is too slow for the speed loses speed, never events.
 
+mod commands;
 mod control;
-mod orders;
 mod ports;
 mod startup;
 mod translation;
 
 use crate::addresses::has_address;
-use crate::args::Prints;
+use crate::args::PrintMode;
 use crate::boot::{PortMap, ServePlan};
 use crate::clock::PacedClock;
 use crate::host::Host;
 use crate::programs::Programs;
-use crate::record::Record;
+use crate::record::Recorder;
 use crate::split::{RequestPiece, Splitter};
 use bytes::Bytes;
 use slotlab::internal::action::{ActionCategory, SimAction};
@@ -49,15 +49,16 @@ pub(crate) struct SocketId(pub(crate) u64);
 /// The way back to a real connection. It ends with its last sender.
 #[derive(Debug)]
 pub(crate) struct ReplyChannel {
-    pub(crate) say: UnboundedSender<Bytes>,
-    /// How many bytes the socket has not taken yet.
+    pub(crate) sender: UnboundedSender<Bytes>,
+    /// The number of queued bytes that have not been written to the socket yet.
     pub(crate) unsent: Arc<AtomicUsize>,
     /// Ends it at once, whatever waits.
     pub(crate) cut: Arc<Notify>,
     /// Whether it ends with a TCP reset.
     pub(crate) reset: Arc<AtomicBool>,
-    /// Its seat is free when both the socket and the world are done with it.
-    pub(crate) _seat: Arc<OwnedSemaphorePermit>,
+    /// The connection's share of the connection limit. It is released when both the socket task and the simulation have
+    /// dropped it.
+    pub(crate) _permit: Arc<OwnedSemaphorePermit>,
 }
 
 /// What the sockets tell.
@@ -65,23 +66,23 @@ pub(crate) struct ReplyChannel {
 pub(crate) enum SocketEvent {
     /// Somebody connected to a server, or to the control port if `to` is None.
     Opened { socket: SocketId, to: Option<SocketAddrV4>, local: SocketAddr, line: ReplyChannel },
-    /// Somebody said something; the permit is given back when it was heard.
-    Said { socket: SocketId, bytes: Bytes, permit: OwnedSemaphorePermit },
-    /// Somebody's socket took some of what was said to it.
-    Took { socket: SocketId, bytes: u64 },
-    /// Somebody has gone.
+    /// A client sent bytes. The permit is dropped once they are handled, which allows another read.
+    Received { socket: SocketId, bytes: Bytes, permit: OwnedSemaphorePermit },
+    /// This many reply bytes were written to the socket.
+    Written { socket: SocketId, bytes: u64 },
+    /// The connection was closed.
     Closed { socket: SocketId },
     /// Enough.
     Stop,
 }
 
-/// How long events may be handled before the sockets are listened to again.
-const WAIT_TIMEOUT: Duration = Duration::from_millis(20);
-/// How many events are handled between two looks at the wall clock.
-const STRIDE: u32 = 256;
-/// Later than this, on the wall, the clock waits for the world.
-const LATEST: Duration = Duration::from_secs(1);
-/// The most messages of a turn.
+/// The longest real time spent on simulation events, or on socket events, before switching to the other kind.
+const TIME_SLICE: Duration = Duration::from_millis(20);
+/// The number of events handled between two readings of the wall clock.
+const EVENTS_PER_CLOCK_CHECK: u32 = 256;
+/// If the simulation falls behind by more than this much real time, the clock is set back to it.
+const MAX_LAG: Duration = Duration::from_secs(1);
+/// The maximum number of socket events in one turn.
 const MAX_MESSAGES: usize = 4096;
 
 /// Reads the requests of a connection.
@@ -95,7 +96,7 @@ enum Reader {
 #[derive(Debug)]
 struct RealConnection {
     client: ClientId,
-    line: ReplyChannel,
+    replies: ReplyChannel,
     reader: Reader,
     /// The address that the client connected to.
     local: SocketAddr,
@@ -110,17 +111,17 @@ struct Collector {
     pending: BTreeMap<ClientId, Vec<PendingReply>>,
     /// The port for nodes that have none; None if addresses are not translated.
     fallback_port: Option<u16>,
-    /// Who was hung up on, and whether in the middle of an answer.
-    gone: Vec<(ClientId, bool)>,
-    /// Those of them whose connection was reset.
+    /// The clients that the world has disconnected, each with whether that happened in the middle of a reply.
+    disconnected: Vec<(ClientId, bool)>,
+    /// The disconnected clients whose connection was reset.
     reset: BTreeSet<ClientId>,
     /// What somebody wants to read.
     entries: Vec<Entry>,
-    /// What a story may turn on, since the last turn.
-    fresh: Vec<Entry>,
-    prints: Prints,
-    /// A server may have opened or closed its port.
-    stirred: bool,
+    /// The entries that may belong to a failure's story, and that `Stories` has not read yet.
+    story_entries: Vec<Entry>,
+    prints: PrintMode,
+    /// Whether a server may have opened or closed its port.
+    ports_may_have_changed: bool,
     /// Whether a server has moved since the addresses were last translated.
     has_new_addresses: bool,
     /// What programs print whose end somebody outside waits for.
@@ -134,20 +135,20 @@ impl Log for Collector {
             EntryKind::Action(action) => action.is_fault(),
             _ => false,
         };
-        self.stirred |= is_news;
+        self.ports_may_have_changed |= is_news;
         self.has_new_addresses |= matches!(entry.action(), Some(SimAction::NewAddress(_)));
-        self.programs.hear(&entry);
+        self.programs.collect_output(&entry);
         if is_news || matches!(entry.kind(), EntryKind::Write(_)) {
-            self.fresh.push(entry.clone());
+            self.story_entries.push(entry.clone());
         }
         let told = match (self.prints, entry.kind()) {
-            (Prints::Nothing, _) | (Prints::Facts, EntryKind::Logged(_)) => false,
-            (Prints::Logs, kind) => matches!(kind, EntryKind::Logged(_)),
-            // Each command of each client would be too much.
-            (Prints::Facts, EntryKind::Action(action)) => {
+            (PrintMode::Nothing, _) | (PrintMode::Facts, EntryKind::Logged(_)) => false,
+            (PrintMode::Logs, kind) => matches!(kind, EntryKind::Logged(_)),
+            // Printing every command of every client would be too much.
+            (PrintMode::Facts, EntryKind::Action(action)) => {
                 action.category() != ActionCategory::Connection
             }
-            (Prints::Facts, _) => true,
+            (PrintMode::Facts, _) => true,
         };
         if told {
             self.entries.push(entry);
@@ -166,13 +167,13 @@ impl Log for Collector {
         self.reset.insert(client);
     }
     fn hung_up(&mut self, client: ClientId, cut: bool) {
-        self.gone.push((client, cut));
+        self.disconnected.push((client, cut));
     }
 }
 
 impl Collector {
-    /// An answer that no server gave. It looks the same in both protocols.
-    fn tell(&mut self, client: ClientId, reply: &Reply) {
+    /// Queues a reply that comes from Slotlab and not from a server. It must be the same in RESP2 and RESP3.
+    fn queue_reply(&mut self, client: ClientId, reply: &Reply) {
         reply.encode_into(Protocol::Resp2, self.answers.entry(client).or_default());
     }
 }
@@ -182,15 +183,15 @@ impl Collector {
 pub(crate) struct Simulation {
     pub(crate) world: World,
     pub(crate) clock: PacedClock,
-    pub(crate) record: Record,
+    pub(crate) record: Recorder,
     pub(crate) host: Host,
-    ears: Collector,
-    /// What clients get, since the last turn.
+    collector: Collector,
+    /// The history of which slots were served, since `Stories` last read it.
     services: Samples,
     stories: Stories,
-    talks: BTreeMap<SocketId, RealConnection>,
+    connections: BTreeMap<SocketId, RealConnection>,
     sockets: BTreeMap<ClientId, SocketId>,
-    doors: Vec<(PortMap, bool)>,
+    ports: Vec<(PortMap, bool)>,
     /// See [`ServePlan::kept_ports`].
     kept_ports: BTreeMap<ContainerIx, u16>,
     /// Whether address translation begins when a node leaves the address that is served.
@@ -206,22 +207,27 @@ impl Simulation {
         plan: &ServePlan,
         seed: Seed,
         speed: f64,
-        prints: Prints,
+        prints: PrintMode,
         port_changes: UnboundedSender<PortChange>,
     ) -> Result<Simulation, String> {
         let hosts = plan.hosts.iter().map(|host| host.servers.clone()).collect();
         let world = World::new(&plan.spec, seed).with_hosts(hosts);
         let mut simulation = Simulation {
             clock: PacedClock::start(world.now(), speed),
-            record: Record::new(&plan.spec, seed),
+            record: Recorder::new(&plan.spec, seed),
             host: Host::default(),
             world,
-            ears: Collector { prints, entries: Vec::new(), stirred: true, ..Collector::default() },
+            collector: Collector {
+                prints,
+                entries: Vec::new(),
+                ports_may_have_changed: true,
+                ..Collector::default()
+            },
             services: Samples::default(),
             stories: Stories::default(),
-            talks: BTreeMap::new(),
+            connections: BTreeMap::new(),
             sockets: BTreeMap::new(),
-            doors: plan.doorways.iter().map(|&doorway| (doorway, false)).collect(),
+            ports: plan.port_maps.iter().map(|&doorway| (doorway, false)).collect(),
             kept_ports: plan.kept_ports.clone(),
             translates_new_addresses: false,
             port_changes,
@@ -236,11 +242,11 @@ impl Simulation {
 
     /// From now on replies name ports of this process.
     pub(crate) fn translate_addresses(&mut self, fallback_port: u16) {
-        self.ears.fallback_port = Some(fallback_port);
+        self.collector.fallback_port = Some(fallback_port);
     }
 
-    /// Takes turns until it is told to stop; then gives back what there is.
-    pub(crate) fn run(mut self, messages: &Receiver<SocketEvent>) -> (Record, World) {
+    /// Runs the main loop until `SocketEvent::Stop`, and returns the recording and the final world.
+    pub(crate) fn run(mut self, messages: &Receiver<SocketEvent>) -> (Recorder, World) {
         loop {
             let first = match self.wait() {
                 Some(wait) => messages.recv_timeout(wait),
@@ -258,19 +264,19 @@ impl Simulation {
                     self.settle();
                     return (self.record, self.world);
                 }
-                self.hear(message);
-                // Who talks without end must not keep the world from hanging up on it.
-                if WAIT_TIMEOUT < began.elapsed() {
+                self.handle_socket_event(message);
+                // A client that sends endlessly must not delay the replies, or its own disconnection.
+                if TIME_SLICE < began.elapsed() {
                     break;
                 }
             }
-            self.speak();
+            self.flush_output();
         }
     }
 
     /// How long nothing will happen by itself; None: for ever.
     fn wait(&self) -> Option<Duration> {
-        if self.ears.stirred {
+        if self.collector.ports_may_have_changed {
             return Some(Duration::ZERO);
         }
         self.clock.until(self.world.next_event_time()?)
@@ -281,24 +287,24 @@ impl Simulation {
         let due = self.clock.now();
         let began = Instant::now();
         let mut handled = 0;
-        while self.world.step_event(due, &mut self.ears) {
+        while self.world.step_event(due, &mut self.collector) {
             self.services.look(&self.world);
             handled += 1;
             if !self.catches.is_empty() {
                 self.catch();
             }
-            if handled % STRIDE == 0 && WAIT_TIMEOUT < began.elapsed() {
+            if handled % EVENTS_PER_CLOCK_CHECK == 0 && TIME_SLICE < began.elapsed() {
                 let late = due.micros_since(self.world.now()) as f64 / 1e6 / self.clock.speed();
-                if LATEST.as_secs_f64() < late {
+                if MAX_LAG.as_secs_f64() < late {
                     self.clock = PacedClock::start(self.world.now(), self.clock.speed());
                 }
                 return;
             }
         }
-        self.world.run_until(due, &mut self.ears);
+        self.world.run_until(due, &mut self.collector);
     }
 
-    fn hear(&mut self, message: SocketEvent) {
+    fn handle_socket_event(&mut self, message: SocketEvent) {
         match message {
             SocketEvent::Opened { socket, to, local, line } => {
                 let (client, reader) = match to.map(|to| self.act(&Action::Dial { to })) {
@@ -308,12 +314,13 @@ impl Simulation {
                     }
                     Some(_) => return,
                 };
-                let talk = RealConnection { client, line, reader, local, removed_bytes: 0 };
-                self.talks.insert(socket, talk);
+                let talk =
+                    RealConnection { client, replies: line, reader, local, removed_bytes: 0 };
+                self.connections.insert(socket, talk);
                 self.sockets.insert(client, socket);
             }
-            SocketEvent::Said { socket, bytes, permit } => {
-                let Some(talk) = self.talks.get_mut(&socket) else { return };
+            SocketEvent::Received { socket, bytes, permit } => {
+                let Some(talk) = self.connections.get_mut(&socket) else { return };
                 let client = talk.client;
                 let Reader::Server(splitter) = &mut talk.reader else {
                     return self.read_control(socket, &bytes);
@@ -324,31 +331,31 @@ impl Simulation {
                         RequestPiece::Through(bytes) => {
                             _ = self.act(&Action::Bytes { client, bytes })
                         }
-                        RequestPiece::Order(argv) => self.order(client, &argv),
+                        RequestPiece::Command(argv) => self.run_command(client, &argv),
                     }
                 }
                 drop(permit);
             }
-            SocketEvent::Took { socket, bytes } => {
+            SocketEvent::Written { socket, bytes } => {
                 if let Some(&RealConnection { client, reader: Reader::Server(_), .. }) =
-                    self.talks.get(&socket)
+                    self.connections.get(&socket)
                 {
                     // It may have been hung up on.
                     _ = self.act(&Action::Took { client, bytes });
                 }
             }
             SocketEvent::Closed { socket } => {
-                // What it was still told goes out before.
-                self.speak();
-                self.drop_talk(socket);
+                // Send its pending replies first.
+                self.flush_output();
+                self.close_connection(socket);
             }
             SocketEvent::Stop => {}
         }
     }
 
-    /// A connection ends from outside.
-    fn drop_talk(&mut self, socket: SocketId) {
-        if let Some(talk) = self.talks.remove(&socket) {
+    /// Removes a connection that the real client has closed.
+    fn close_connection(&mut self, socket: SocketId) {
+        if let Some(talk) = self.connections.remove(&socket) {
             self.sockets.remove(&talk.client);
             if let Reader::Server(_) = talk.reader {
                 // It may be closed on both sides at once.
@@ -357,9 +364,9 @@ impl Simulation {
         }
     }
 
-    fn order(&mut self, client: ClientId, argv: &Argv) {
-        if let Some(reply) = orders::carry_out(self, argv, client) {
-            self.ears.tell(client, &reply);
+    fn run_command(&mut self, client: ClientId, argv: &Argv) {
+        if let Some(reply) = commands::execute(self, argv, client) {
+            self.collector.queue_reply(client, &reply);
         }
     }
 
@@ -375,12 +382,13 @@ impl Simulation {
             match catch.in_flight(&self.world) {
                 Some((action, said)) => {
                     let done = self.act(&action);
-                    let refused = |why: Refusal| orders::error(&why.to_string());
-                    let reply = done.map_or_else(refused, |_| orders::lines(&said));
-                    self.ears.tell(client, &reply);
+                    let refused = |why: Refusal| commands::error(&why.to_string());
+                    let reply = done.map_or_else(refused, |_| commands::lines(&said));
+                    self.collector.queue_reply(client, &reply);
                 }
                 None if until < self.world.now() => {
-                    self.ears.tell(client, &orders::error("no such packet within a minute"));
+                    self.collector
+                        .queue_reply(client, &commands::error("no such packet within a minute"));
                 }
                 None => self.catches.push((client, catch, until)),
             }
@@ -389,9 +397,9 @@ impl Simulation {
 
     /// Does and records an action, and what follows from it at this moment.
     pub(crate) fn act(&mut self, action: &Action) -> Result<Done, Refusal> {
-        let done = self.record.act(&mut self.world, action, &mut self.ears);
+        let done = self.record.act(&mut self.world, action, &mut self.collector);
         self.services.look(&self.world);
-        if std::mem::take(&mut self.ears.has_new_addresses) {
+        if std::mem::take(&mut self.collector.has_new_addresses) {
             self.translate_new_addresses();
         }
         done
@@ -399,7 +407,7 @@ impl Simulation {
 
     /// The failures so far.
     pub(crate) fn stories(&mut self) -> &Stories {
-        let fresh = std::mem::take(&mut self.ears.fresh);
+        let fresh = std::mem::take(&mut self.collector.story_entries);
         self.stories.read(&self.world, &fresh, &self.services.list);
         // The last one is what changes next.
         let last = self.services.list.len().saturating_sub(1);
@@ -410,50 +418,50 @@ impl Simulation {
     /// The run so far. All that is due now is done, as it is where somebody plays it again.
     pub(crate) fn recording(&mut self) -> Recording {
         self.settle();
-        self.record.until(&self.world)
+        self.record.snapshot(&self.world)
     }
 
     fn settle(&mut self) {
         let now = self.world.now();
-        self.world.run_until(now, &mut self.ears);
+        self.world.run_until(now, &mut self.collector);
     }
 
-    /// Tells the sockets what the world said, and opens and closes doors.
-    fn speak(&mut self) {
-        if std::mem::take(&mut self.ears.stirred) {
+    /// Opens and closes ports, sends the pending replies, closes disconnected clients, and prints the log.
+    fn flush_output(&mut self) {
+        if std::mem::take(&mut self.collector.ports_may_have_changed) {
             // A client that has the reply to a fault must find the ports as the fault left them.
-            _ = self.turn_doors().recv();
+            _ = self.sync_ports().recv();
             self.stories();
         }
         self.translate_replies();
-        for (from, printed) in self.ears.programs.take_replies(&self.world) {
-            self.ears.tell(from, &Reply::bulk(printed));
+        for (from, printed) in self.collector.programs.take_replies(&self.world) {
+            self.collector.queue_reply(from, &Reply::bulk(printed));
         }
-        for (client, said) in std::mem::take(&mut self.ears.answers) {
+        for (client, said) in std::mem::take(&mut self.collector.answers) {
             let Some(&socket) = self.sockets.get(&client) else { continue };
-            let Some(talk) = self.talks.get(&socket) else { continue };
-            talk.line.unsent.fetch_add(said.len(), Ordering::Relaxed);
-            // Who has gone does not listen.
-            _ = talk.line.say.send(said.into());
+            let Some(talk) = self.connections.get(&socket) else { continue };
+            talk.replies.unsent.fetch_add(said.len(), Ordering::Relaxed);
+            // The connection may already be closed.
+            _ = talk.replies.sender.send(said.into());
         }
-        for (client, cut) in std::mem::take(&mut self.ears.gone) {
-            let is_reset = self.ears.reset.remove(&client);
+        for (client, cut) in std::mem::take(&mut self.collector.disconnected) {
+            let is_reset = self.collector.reset.remove(&client);
             // A line that stops the server of its own connection still gets its reply.
-            if self.ears.programs.owes_reply(client) {
-                self.ears.gone.push((client, false));
+            if self.collector.programs.owes_reply(client) {
+                self.collector.disconnected.push((client, false));
                 continue;
             }
             let Some(socket) = self.sockets.remove(&client) else { continue };
-            let Some(talk) = self.talks.remove(&socket) else { continue };
-            talk.line.reset.store(is_reset, Ordering::Release);
+            let Some(talk) = self.connections.remove(&socket) else { continue };
+            talk.replies.reset.store(is_reset, Ordering::Release);
             if cut {
-                talk.line.cut.notify_one();
+                talk.replies.cut.notify_one();
             }
         }
-        for entry in std::mem::take(&mut self.ears.entries) {
-            // Whoever read it may have gone (`slotlab serve ... | head`): the servers stay.
+        for entry in std::mem::take(&mut self.collector.entries) {
+            // The reader may have closed the pipe (`slotlab serve ... | head`). Keep serving without printing.
             if writeln!(io::stdout(), "{}", line(&self.world, &entry)).is_err() {
-                self.ears.prints = Prints::Nothing;
+                self.collector.prints = PrintMode::Nothing;
             }
         }
     }

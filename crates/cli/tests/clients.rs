@@ -11,9 +11,9 @@ use std::io::{BufRead, BufReader, Write};
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 use std::time::{Duration, Instant};
 
-/// How long a cluster may need once nothing is broken any more: as long as in tests/properties/chaos.rs, since
-/// a half-open replication link is given up after 60 s only.
-const PEACE: Duration = Duration::from_secs(90);
+/// The time that a cluster may need to recover after the last fault. It is as long as in `tests/properties/chaos.rs`,
+/// since a half-open replication link is given up only after 60 s.
+const RECOVERY_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// A client at work.
 struct Client {
@@ -83,7 +83,7 @@ fn settled(served: &Served) {
             && ports.clone().filter(|&port| is_up(port)).all(sees_ok)
     };
     let began = Instant::now();
-    while began.elapsed() < PEACE {
+    while began.elapsed() < RECOVERY_TIMEOUT {
         if is_settled() {
             return;
         }
@@ -99,10 +99,10 @@ fn settled(served: &Served) {
 
 /// A failover, a partition and a reshard, with calm phases between.
 ///
-/// The reshard is last, since any later failover can lose the slot that moved last. 7.0.15 clears the mark of a slot
-/// that its owner did not claim (`owner_not_claiming_slot`) only when a claim differs from what it knows: to wait
-/// does not help.
-fn story(name: &str, served: &Served, client: &mut Client) {
+/// The reshard is last, since any later failover can lose the slot that moved last. Redis 7.0.15 clears the mark of a
+/// slot that its owner did not claim (`owner_not_claiming_slot`) only when a claim differs from what it knows, so
+/// waiting does not help.
+fn run_scenario(name: &str, served: &Served, client: &mut Client) {
     let node = |n: u16| (served.port + n).to_string();
     let order = |words: &[&str]| assert_eq!(served.order(served.port, words), "OK\n", "{words:?}");
     let said = |what: &str| format!("{name}, {what}");
@@ -160,7 +160,7 @@ fn redis_py(protocol: &str) {
     let mut command = programs::python().expect("Python");
     command.arg(script).args([&served.port.to_string(), protocol]);
     let mut client = Client::start(&mut command);
-    story(&format!("redis-py, RESP{protocol}"), &served, &mut client);
+    run_scenario(&format!("redis-py, RESP{protocol}"), &served, &mut client);
 }
 
 #[test]
@@ -181,7 +181,7 @@ fn for_node(name: &str, package: &'static str, script: &str) {
     let served = cluster();
     let script = crate::support::harness::root().join("crates/cli/tests/clients").join(script);
     let mut client = Client::start(Command::new("node").arg(script).arg(served.port.to_string()));
-    story(name, &served, &mut client);
+    run_scenario(name, &served, &mut client);
 }
 
 #[test]

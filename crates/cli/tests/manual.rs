@@ -66,7 +66,7 @@ fn every_live_block_passes() {
 
 #[test]
 fn every_dialog_links_to_a_page_that_exists() {
-    let table = read("crates/ui/kit/src/internal/manual.rs");
+    let table = read("crates/ui/kit/src/manual.rs");
     let components: String = files("crates/ui", "rs").iter().map(read).collect();
     let dialogs = captures(r#"<DialogFrame name=("[\w-]+")"#, &components);
     assert_eq!(dialogs.len(), components.matches("<DialogFrame").count());

@@ -3,7 +3,7 @@
 use crate::support::needs::Missing;
 use resvg::tiny_skia::Pixmap;
 use resvg::usvg::fontdb::Database;
-use slotlab::session::effect::Kept;
+use slotlab::session::effect::BrowserState;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
@@ -23,7 +23,7 @@ fn skipped_without_font() -> bool {
 
 /// Of a run in which 7005 was killed.
 fn picture(flags: &[&str]) -> Output {
-    let mut session = Session::start(&Kept::default(), Page::default());
+    let mut session = Session::start(&BrowserState::default(), Page::default());
     session.update(Msg::Act(Action::KillProcess(ContainerIx(4))));
     session.update(Msg::Nudge(10_000_000));
     let link = session.recording().expect("it runs").to_link();

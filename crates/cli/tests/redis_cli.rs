@@ -48,18 +48,18 @@ const STEPS: &[&str] = &[
 ];
 
 /// A cluster that the steps run against.
-struct Bench {
+struct TestCluster {
     port: u16,
-    /// Where no server listens.
-    nobody: u16,
+    /// A port on which no server listens.
+    unused_port: u16,
     ids: Vec<String>,
 }
 
-impl Bench {
-    fn new(port: u16, nobody: u16) -> Bench {
+impl TestCluster {
+    fn new(port: u16, nobody: u16) -> TestCluster {
         let id = |port: u16| text(&redis_cli(&["-p", &port.to_string(), "CLUSTER", "MYID"]).stdout);
         let ids = (port..port + NODES).map(|port| id(port).trim().to_owned()).collect();
-        Bench { port, nobody, ids }
+        TestCluster { port, unused_port: nobody, ids }
     }
     /// Does a step; what was printed on standard output and error, and the exit code.
     fn run(&self, step: &str) -> String {
@@ -86,7 +86,7 @@ impl Bench {
     fn word(&self, word: &str) -> String {
         let node = || word[1..].parse::<u16>().expect("a node's number");
         match word.as_bytes()[0] {
-            b'@' if word == "@9" => format!("127.0.0.1:{}", self.nobody),
+            b'@' if word == "@9" => format!("127.0.0.1:{}", self.unused_port),
             b'@' => format!("127.0.0.1:{}", self.port + node()),
             b'#' => self.ids[usize::from(node())].clone(),
             _ => word.to_owned(),
@@ -117,7 +117,7 @@ impl Bench {
     }
     /// Ids and ports as node numbers; lines in the order of a hash table sorted.
     fn masked(&self, said: &str) -> String {
-        let mut said = said.replace(&format!("127.0.0.1:{}", self.nobody), "node9");
+        let mut said = said.replace(&format!("127.0.0.1:{}", self.unused_port), "node9");
         for n in 0..NODES {
             said = said.replace(&format!("127.0.0.1:{}", self.port + n), &format!("node{n}"));
         }
@@ -173,7 +173,8 @@ fn cluster_commands_say_what_they_say_against_real_servers() {
     let real = Real::start(NODES, true);
     let served = Served::start(NODES, &["--empty"]);
     let nobody = ports::free("127.0.0.1", 1);
-    let (theirs, ours) = (Bench::new(real.port, nobody), Bench::new(served.port, nobody));
+    let (theirs, ours) =
+        (TestCluster::new(real.port, nobody), TestCluster::new(served.port, nobody));
     let mut different = Vec::new();
     for step in STEPS {
         let (theirs, ours) = std::thread::scope(|scope| {

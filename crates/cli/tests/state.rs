@@ -8,9 +8,9 @@ use std::process::{Child, Command, Stdio};
 /// An address that no other test listens on.
 const HERE: &str = "127.0.0.91";
 
-struct Ended(Child);
+struct KillOnDrop(Child);
 
-impl Drop for Ended {
+impl Drop for KillOnDrop {
     fn drop(&mut self) {
         // Whatever fails here has gone already.
         _ = self.0.kill();
@@ -35,7 +35,7 @@ fn a_pipe_from_cluster_nodes_becomes_servers_that_know_what_was_printed() {
         .expect("slotlab starts");
     process.stdin.take().expect("a pipe").write_all(printed).expect("it reads");
     let mut lines = BufReader::new(process.stderr.take().expect("a pipe")).lines();
-    let _ended = Ended(process);
+    let _ended = KillOnDrop(process);
     let first = lines.next().expect("it says something").expect("a text");
     assert_eq!(first, "slotlab: CLUSTER NODES: 6 nodes, 3 masters. Slot 5460 is being migrated.");
     // Who still prints must find a reader.
@@ -66,7 +66,7 @@ fn servers_with_one_port_on_several_loopback_addresses_each_get_a_port() {
         .spawn()
         .expect("slotlab starts");
     let mut lines = BufReader::new(process.stderr.take().expect("a pipe")).lines();
-    let _ended = Ended(process);
+    let _ended = KillOnDrop(process);
     assert!(lines.any(|line| line.expect("a text").contains("serving")));
     let get = |port: u16| {
         let mut stream = TcpStream::connect((BIND, port)).expect("the port is open");

@@ -10,7 +10,7 @@ use std::net::TcpStream;
 use std::time::{Duration, Instant};
 
 /// Some connections to one server, by name.
-struct Stage {
+struct Connections {
     port: u16,
     streams: BTreeMap<char, TcpStream>,
     ids: BTreeMap<char, String>,
@@ -20,10 +20,10 @@ struct Stage {
     received: BTreeMap<char, String>,
 }
 
-impl Stage {
-    fn new(port: u16) -> Stage {
+impl Connections {
+    fn new(port: u16) -> Connections {
         let (streams, ids, received) = Default::default();
-        Stage { port, streams, ids, control: connect(port), received }
+        Connections { port, streams, ids, control: connect(port), received }
     }
     fn enter(&mut self, name: char) {
         if self.streams.contains_key(&name) {
@@ -62,7 +62,7 @@ impl Stage {
         let mut all = String::new();
         for (name, stream) in &mut self.streams {
             let received = self.received.entry(*name).or_default();
-            *received += &heard(stream);
+            *received += &read_available(stream);
             let mut said = received.clone();
             for (other, id) in &self.ids {
                 // HELLO tells the client's own, among others.
@@ -92,8 +92,8 @@ fn ask(mut stream: &TcpStream, request: &[u8]) -> String {
     reply
 }
 
-/// All that has arrived.
-fn heard(stream: &mut TcpStream) -> String {
+/// Reads all the data that has arrived.
+fn read_available(stream: &mut TcpStream) -> String {
     let mut said = Vec::new();
     let mut piece = [0; 4096];
     loop {
@@ -116,7 +116,7 @@ fn check(need: Need, story: &str) {
     }
     let (real, ours) =
         (Real::start(1, false), Served::start(1, &["--empty", "--conf", "cluster-enabled no"]));
-    let mut stages = [Stage::new(real.port), Stage::new(ours.port)];
+    let mut stages = [Connections::new(real.port), Connections::new(ours.port)];
     let mut different = Vec::new();
     for line in story.lines().map(str::trim).filter(|line| !line.is_empty()) {
         stages.iter_mut().for_each(|stage| stage.play(line));

@@ -7,9 +7,15 @@
 use slotlab_common::{say, shapes, words};
 
 // The programs that talk to a server.
+#[doc(hidden)]
+mod action;
 pub mod cli;
 pub mod client;
+#[doc(hidden)]
+mod key_set;
 pub mod manager;
+#[doc(hidden)]
+mod pins;
 pub mod shell;
 pub mod workload;
 

@@ -52,6 +52,8 @@ pub mod cli {
         pub use slotlab_tools::cli::issue::*;
         #[doc(hidden)]
         pub use slotlab_tools::cli::state::Issue;
+        #[doc(hidden)]
+        pub use slotlab_tools::cli::state::PendingCommand;
     }
 
     #[doc(hidden)]
@@ -63,6 +65,8 @@ pub mod cli {
     pub mod session {
         #[doc(hidden)]
         pub use slotlab_tools::cli::CliSession as Session;
+        #[doc(hidden)]
+        pub use slotlab_tools::cli::help::local_help;
         #[doc(hidden)]
         pub use slotlab_tools::cli::help::own_help;
         pub use slotlab_tools::cli::session::*;
@@ -162,9 +166,11 @@ pub mod manager {
 
     #[doc(hidden)]
     pub mod io {
+        #[doc(hidden)]
+        pub use slotlab_tools::cli::Then;
         pub use slotlab_tools::cli::{
             CliAnswer as Answer, CliEnv as Env, CliStep as Step, LinkId, Output,
-            OutputStream as Stream, Request, Then,
+            OutputStream as Stream, Request, StepOutcome,
         };
     }
 

@@ -17,6 +17,8 @@ pub use slotlab_common::{shapes, words};
 
 // The programs that talk to a server, and the way from text to a spec.
 mod compat;
+#[doc(hidden)]
+mod diagnosis;
 pub use compat::compose;
 #[doc(hidden)]
 pub use compat::{cli, manager};

@@ -2,7 +2,7 @@
 //!
 //! `cargo xtask fidelity` writes the whole reports; here they are only held to what they promise.
 
-use crate::{bus, causes, failover, logs, recorded, stories};
+use crate::{bus, experiments, failover, logs, message_order, recorded};
 
 #[test]
 fn steady_clusters_send_as_much_as_real_ones() {
@@ -26,17 +26,17 @@ fn things_happen_on_the_bus_in_the_real_order() {
         return;
     }
     let mut usual = 0;
-    for scenario in causes::EVENTS {
-        let real = causes::real(scenario);
-        let runs = (0..10).map(|seed| causes::ours(scenario, seed));
-        let same = runs.filter(|ours| causes::same_order(&real, ours)).count();
+    for scenario in message_order::EVENTS {
+        let real = message_order::real(scenario);
+        let runs = (0..10).map(|seed| message_order::ours(scenario, seed));
+        let same = runs.filter(|ours| message_order::same_order(&real, ours)).count();
         assert!(1 <= same, "{scenario}: never the order of {real:?}");
         usual += usize::from(8 <= same);
     }
     assert!(
         9 <= usual,
         "only {usual} of {} scenarios usually go as they really do",
-        causes::EVENTS.len()
+        message_order::EVENTS.len()
     );
 }
 
@@ -46,17 +46,24 @@ fn failures_end_as_they_really_did() {
         return;
     }
     let all = recorded::failovers();
-    for (name, script) in stories::STORIES {
+    for (name, script) in experiments::EXPERIMENTS {
         let experiment = all.iter().find(|e| e["experiment"] == *name).expect("it was recorded");
-        let (ours, _) = stories::play(experiment, script, 1);
-        assert!(stories::may_be(experiment, &ours), "{name}: {ours:?}");
+        let (ours, _) = experiments::play(experiment, script, 1);
+        assert!(experiments::is_recorded_outcome(experiment, &ours), "{name}: {ours:?}");
     }
 }
 
-/// Plays some experiments and looks at some of their rows.
-fn look(names: &[&str], quantities: &[&str], seeds: u64, check: impl Fn(&str, &failover::Row)) {
+/// Simulates the named experiments and calls `check` on the rows of the given quantities.
+fn check_rows(
+    names: &[&str],
+    quantities: &[&str],
+    seeds: u64,
+    check: impl Fn(&str, &failover::Row),
+) {
     let (all, runs) = (recorded::failovers(), recorded::runs());
-    for (name, script) in stories::STORIES.iter().filter(|(name, _)| names.contains(&&name[..3])) {
+    for (name, script) in
+        experiments::EXPERIMENTS.iter().filter(|(name, _)| names.contains(&&name[..3]))
+    {
         let experiment = all.iter().find(|e| e["experiment"] == *name).expect("it was recorded");
         let rows = failover::compare(experiment, &runs, script, seeds).rows;
         let told = rows.iter().filter(|row| quantities.contains(&row.quantity));
@@ -77,7 +84,7 @@ fn a_failover_takes_as_long_as_a_real_one() {
     if crate::recordings::skipped() {
         return;
     }
-    look(&["f01", "f02", "f03", "f04", "f05"], &TOLD, 60, |name, row| {
+    check_rows(&["f01", "f02", "f03", "f04", "f05"], &TOLD, 60, |name, row| {
         let ratio = row.ratio.unwrap_or(f64::NAN);
         let quantity = row.quantity;
         assert!(
@@ -102,7 +109,7 @@ fn outcomes_are_as_frequent_as_in_real_runs() {
     if crate::recordings::skipped() {
         return;
     }
-    look(&["f05", "f07", "f08", "f09", "f19", "f20", "f38"], &TOLD, 60, |name, row| {
+    check_rows(&["f05", "f07", "f08", "f09", "f19", "f20", "f38"], &TOLD, 60, |name, row| {
         let failover::Row { quantity, real, ours, p, .. } = row;
         assert!(0.01 <= *p, "{name}: {quantity} is {ours}, really {real}; p = {p}");
     });

@@ -1,10 +1,10 @@
 //! The bus: packets a second and gossip entries per packet in steady clusters, and what follows what
 //! when something happens.
 
-use super::exact;
 use super::lab::{self, Lab};
-use super::numbers::say_p;
+use super::numbers::format_p;
 use super::recorded;
+use super::statistics;
 use serde_json::Value;
 use slotlab::shapes::message::MessageKind;
 use slotlab::shapes::spec::{Latency, Wait};
@@ -94,7 +94,7 @@ pub(crate) fn report(seeds: u64) -> String {
             let (real, mean) = (pick(&real), mean(&ours, pick));
             let percent = 100.0 * (mean / real - 1.0);
             let all: Vec<f64> = ours.iter().map(pick).collect();
-            let p = say_p(exact::same_values(&[real], &all));
+            let p = format_p(statistics::kolmogorov_smirnov(&[real], &all));
             let (least, most) = all
                 .iter()
                 .fold((f64::MAX, f64::MIN), |(least, most), &x| (least.min(x), most.max(x)));
@@ -105,7 +105,7 @@ pub(crate) fn report(seeds: u64) -> String {
             .expect("a String");
         }
     }
-    text + &scale() + &super::causes::report(seeds)
+    text + &scale() + &super::message_order::report(seeds)
 }
 
 /// Messages a second of whole clusters, half masters and half replicas.

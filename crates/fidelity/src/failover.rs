@@ -1,10 +1,10 @@
 //! All failure experiments, each played with many seeds: ours beside the real ones.
 
-use super::exact;
+use super::experiments::{self, Outcome};
 use super::measures::{COUNTS, TIMES};
-use super::numbers::{Sample, say_p};
+use super::numbers::{Sample, format_p};
 use super::recorded;
-use super::stories::{self, Outcome};
+use super::statistics;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -15,25 +15,25 @@ const FEW_KINDS: usize = 8;
 
 /// How near our median of a quantity is to the real one.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(crate) enum Near {
-    /// Within a tenth.
-    Tenth,
-    /// A time, and within 5 ms.
-    Grain,
+pub(crate) enum Closeness {
+    /// Within 10%.
+    WithinTenPercent,
+    /// A time that differs by more than 10%, but by at most 5 ms.
+    WithinFiveMs,
     /// Further away.
     Far,
     /// Not a quantity, or one that only one side has.
     NoMedian,
 }
 
-impl Near {
-    /// As the table has it.
+impl Closeness {
+    /// The text in the report's "Within 10%" column.
     pub(crate) fn word(self) -> &'static str {
         match self {
-            Near::Tenth => "yes",
-            Near::Grain => "5 ms",
-            Near::Far => "no",
-            Near::NoMedian => "-",
+            Closeness::WithinTenPercent => "yes",
+            Closeness::WithinFiveMs => "5 ms",
+            Closeness::Far => "no",
+            Closeness::NoMedian => "-",
         }
     }
 }
@@ -49,29 +49,29 @@ pub(crate) struct Row {
     /// Our median divided by the real one.
     pub(crate) ratio: Option<f64>,
     /// How near the medians are.
-    pub(crate) near: Near,
-    /// Whether the ranges (of an outcome: what may happen) have something in common.
+    pub(crate) near: Closeness,
+    /// Whether the ranges overlap or, for an outcome, whether any value occurs on both sides.
     pub(crate) overlap: bool,
     /// How likely samples at least so different are if they come from one distribution.
     pub(crate) p: f64,
 }
 
 /// An experiment played with many seeds.
-pub(crate) struct Played {
+pub(crate) struct Comparison {
     /// What was compared.
     pub(crate) rows: Vec<Row>,
     /// How the runs ended.
     pub(crate) outcomes: BTreeMap<Outcome, usize>,
 }
 
-/// Plays one experiment with many seeds; no other experiment has the same.
-pub(crate) fn compare(experiment: &Value, runs: &Value, script: &str, seeds: u64) -> Played {
+/// Simulates one experiment with many seeds, which no other experiment uses.
+pub(crate) fn compare(experiment: &Value, runs: &Value, script: &str, seeds: u64) -> Comparison {
     let name = experiment["experiment"].as_str().unwrap_or_default();
     let number: u64 = name[1..3].parse().expect("experiments are numbered");
     let mut samples: BTreeMap<&str, Sample> = BTreeMap::new();
     let mut outcomes: BTreeMap<Outcome, usize> = BTreeMap::new();
     for seed in 0..seeds {
-        let (outcome, measures) = stories::play(experiment, script, number * 1000 + seed);
+        let (outcome, measures) = experiments::play(experiment, script, number * 1000 + seed);
         *outcomes.entry(outcome).or_default() += 1;
         for (quantity, value) in measures {
             samples.entry(quantity).or_default().add(value);
@@ -95,7 +95,7 @@ pub(crate) fn compare(experiment: &Value, runs: &Value, script: &str, seeds: u64
     ];
     let rows = TIMES.into_iter().chain(COUNTS).filter_map(row);
     let rows = of_outcome.into_iter().flatten().chain(rows).collect();
-    Played { rows, outcomes }
+    Comparison { rows, outcomes }
 }
 
 /// A quantity, unless neither side has it. `all`: how many runs there were, real and ours.
@@ -112,7 +112,7 @@ pub(crate) fn row(
     }
     let say = |sample: &Sample, all: usize| match sample.spread() {
         None => "never".to_owned(),
-        Some(_) if !is_time && kinds(sample).len() <= FEW_KINDS => say_kinds(&kinds(sample)),
+        Some(_) if !is_time && kinds(sample).len() <= FEW_KINDS => format_counts(&kinds(sample)),
         Some(spread) if sample.len() == all => spread.to_string(),
         Some(spread) => format!("{spread} (in {})", sample.len()),
     };
@@ -121,45 +121,45 @@ pub(crate) fn row(
             let slack = if is_time { CLOSE_MS } else { 0.0 };
             let apart = (ours.median - real.median).abs();
             let near = match apart {
-                apart if apart <= real.median.abs() * 0.1 => Near::Tenth,
-                apart if apart <= slack => Near::Grain,
-                _ => Near::Far,
+                apart if apart <= real.median.abs() * 0.1 => Closeness::WithinTenPercent,
+                apart if apart <= slack => Closeness::WithinFiveMs,
+                _ => Closeness::Far,
             };
             let overlap = real.min <= ours.max && ours.min <= real.max;
             let ratio = (real.median != 0.0).then(|| ours.median / real.median);
             (near, overlap, ratio)
         }
-        // What occurs in some runs only may not occur in a few.
-        _ => (Near::NoMedian, real.len() < all[0] && ours.len() < all[1], None),
+        // An event that occurs in only some runs may be absent from a small sample.
+        _ => (Closeness::NoMedian, real.len() < all[0] && ours.len() < all[1], None),
     };
-    let p = likelihood(real, ours, all, is_time);
+    let p = p_value(real, ours, all, is_time);
     let (real, ours) = (say(real, all[0]), say(ours, all[1]));
     Some(Row { quantity, real, ours, ratio, near, overlap, p })
 }
 
-/// The values, and in how many runs there are any: if both may differ, two tests count as one.
-fn likelihood(real: &Sample, ours: &Sample, all: [usize; 2], is_time: bool) -> f64 {
+/// The p-value for a quantity. If some runs lack it, its frequency is tested too, and the smaller p-value is doubled.
+fn p_value(real: &Sample, ours: &Sample, all: [usize; 2], is_time: bool) -> f64 {
     let had = |sample: &Sample, all: usize| {
         BTreeMap::from([(true, sample.len()), (false, all - sample.len())])
     };
     let values = match (real.len(), ours.len()) {
         (0, _) | (_, 0) => 1.0,
-        _ if is_time => exact::same_values(&real.0, &ours.0),
+        _ if is_time => statistics::kolmogorov_smirnov(&real.0, &ours.0),
         _ => same_counts(real, ours),
     };
     if [real.len(), ours.len()] == all {
         return values;
     }
-    let occurs = exact::same_kinds(&had(real, all[0]), &had(ours, all[1]));
+    let occurs = statistics::fisher_exact(&had(real, all[0]), &had(ours, all[1]));
     (2.0 * values.min(occurs)).min(1.0)
 }
 
 fn same_counts(real: &Sample, ours: &Sample) -> f64 {
     let (real_kinds, our_kinds) = (kinds(real), kinds(ours));
     if our_kinds.len() <= FEW_KINDS {
-        exact::same_kinds(&real_kinds, &our_kinds)
+        statistics::fisher_exact(&real_kinds, &our_kinds)
     } else {
-        exact::same_values(&real.0, &ours.0)
+        statistics::kolmogorov_smirnov(&real.0, &ours.0)
     }
 }
 
@@ -170,7 +170,7 @@ fn kinds(sample: &Sample) -> BTreeMap<i64, usize> {
     kinds
 }
 
-fn say_kinds<K: std::fmt::Display>(kinds: &BTreeMap<K, usize>) -> String {
+fn format_counts<K: std::fmt::Display>(kinds: &BTreeMap<K, usize>) -> String {
     let kinds: Vec<String> = kinds.iter().map(|(kind, n)| format!("{kind} x{n}")).collect();
     kinds.join(", ")
 }
@@ -182,16 +182,16 @@ fn outcome(
     outcomes: &BTreeMap<Outcome, usize>,
     pick: fn(&Outcome) -> &String,
 ) -> Option<Row> {
-    let real = stories::recorded_outcomes(experiment, what);
+    let real = experiments::recorded_outcomes(experiment, what);
     let mut ours: BTreeMap<String, usize> = BTreeMap::new();
     outcomes.iter().for_each(|(outcome, n)| *ours.entry(pick(outcome).clone()).or_default() += n);
     if real.is_empty() {
         return None;
     }
-    let p = exact::same_kinds(&real, &ours);
+    let p = statistics::fisher_exact(&real, &ours);
     let overlap = real.keys().any(|kind| ours.contains_key(kind));
-    let (real, ours) = (say_kinds(&real), say_kinds(&ours));
-    Some(Row { quantity: what, real, ours, ratio: None, near: Near::NoMedian, overlap, p })
+    let (real, ours) = (format_counts(&real), format_counts(&ours));
+    Some(Row { quantity: what, real, ours, ratio: None, near: Closeness::NoMedian, overlap, p })
 }
 
 impl Row {
@@ -199,7 +199,8 @@ impl Row {
     pub(crate) fn cells(&self, believed: f64) -> String {
         let ratio = self.ratio.map_or("-".to_owned(), |ratio| format!("{ratio:.2}"));
         let overlap = if self.overlap { "yes" } else { "**no**" };
-        let p = if self.p <= believed { format!("**{}**", say_p(self.p)) } else { say_p(self.p) };
+        let p =
+            if self.p <= believed { format!("**{}**", format_p(self.p)) } else { format_p(self.p) };
         let Row { quantity, real, ours, near, .. } = self;
         format!("| {quantity} | {real} | {ours} | {ratio} | {} | {overlap} | {p} |", near.word())
     }

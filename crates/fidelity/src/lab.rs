@@ -12,8 +12,8 @@ use std::collections::BTreeMap;
 
 /// A packet of the bus that was sent.
 #[derive(Clone, Debug)]
-pub(crate) struct Sent {
-    /// When.
+pub(crate) struct SentPacket {
+    /// When it was sent.
     pub(crate) at: Time,
     /// By whom.
     pub(crate) from: ContainerIx,
@@ -27,22 +27,22 @@ pub(crate) struct Sent {
 
 /// Remembers facts, and packets of the bus if asked to.
 #[derive(Default)]
-pub(crate) struct Watch {
-    /// What became true of whom.
+pub(crate) struct EventCollector {
+    /// The facts that the nodes reported, with their time and node.
     pub(crate) facts: Vec<(Time, ContainerIx, Fact)>,
     /// Lines of the servers' logs.
     pub(crate) logged: Vec<(Time, ContainerIx, Line)>,
     /// Replies to commands.
     replies: Vec<Reply>,
-    /// Packets, while `on`.
-    pub(crate) packets: Vec<Sent>,
+    /// The packets sent while `on` was true.
+    pub(crate) packets: Vec<SentPacket>,
     /// Whether packets are remembered.
     pub(crate) on: bool,
     /// Pings that were delivered and not answered yet: by whom, to whom.
     asked: BTreeMap<(ContainerIx, ContainerIx), u32>,
 }
 
-impl Log for Watch {
+impl Log for EventCollector {
     fn entry(&mut self, entry: Entry) {
         match (entry.who, entry.what.clone()) {
             (Who::Container(ix), What::Fact(fact)) => self.facts.push((entry.at, ix, fact)),
@@ -74,7 +74,7 @@ impl Log for Watch {
         let open =
             self.asked.get_mut(&(to, from)).filter(|open| kind == MessageKind::Pong && 0 < **open);
         let is_answer = open.map(|open| *open -= 1).is_some();
-        self.packets.push(Sent { at, from, kind, gossip, is_answer });
+        self.packets.push(SentPacket { at, from, kind, gossip, is_answer });
     }
 }
 
@@ -85,8 +85,8 @@ const TIMEOUT_MS: u64 = 50;
 pub(crate) struct Lab {
     /// The world it runs in.
     pub(crate) world: World,
-    /// What was heard.
-    pub(crate) watch: Watch,
+    /// The events collected so far.
+    pub(crate) watch: EventCollector,
     /// Its members, in the order of their containers.
     pub(crate) members: Vec<Member>,
     /// Randomness of the experimenter: when to act.
@@ -96,15 +96,14 @@ pub(crate) struct Lab {
 impl Lab {
     /// A cluster in which everybody knows everybody, all replicas are in sync and all states are ok.
     pub(crate) fn build(members: &[Member], config: &Config, wake_up: Wait, seed: u64) -> Lab {
-        let mut lab = Lab::strangers(members, config, wake_up, seed, |n| n + 1);
+        let mut lab = Lab::without_meeting(members, config, wake_up, seed, |n| n + 1);
         lab.introduce();
         lab.attach_replicas();
         lab
     }
 
-    /// Servers that run and own slots, but do not know each other.
-    /// Each has the config epoch that `epoch` gives to its number.
-    pub(crate) fn strangers(
+    /// Starts servers that own their slots but have not met. `epoch` maps a member's index to its config epoch.
+    pub(crate) fn without_meeting(
         members: &[Member],
         config: &Config,
         wake_up: Wait,
@@ -122,7 +121,8 @@ impl Lab {
         spec.latency = LOOPBACK;
         let world = World::new(&spec, Seed(seed));
         let rng = Rng::new(Seed(seed), 77);
-        let mut lab = Lab { world, watch: Watch::default(), members: members.to_vec(), rng };
+        let mut lab =
+            Lab { world, watch: EventCollector::default(), members: members.to_vec(), rng };
         lab.run(2000);
         lab.assign_slots(epoch);
         lab

@@ -3,8 +3,8 @@
 //! Numbers and ids are masked; what is left are letters, marks, words and their order. Written to
 //! `docs/fidelity/logs.md`.
 
+use super::experiments;
 use super::recorded::{self, Logs};
-use super::stories;
 use serde_json::Value;
 use slotlab::node::log::Level;
 use slotlab::words::Time;
@@ -13,19 +13,19 @@ use std::collections::{BTreeMap, BTreeSet};
 /// How often each experiment is played.
 pub(crate) const SEEDS: u64 = 4;
 
-/// What our servers wrote in one experiment.
-pub(crate) struct Written {
-    /// In how many seeds a node wrote a line.
+/// The log lines of the simulated servers in one experiment.
+pub(crate) struct SimulatedLogs {
+    /// For each node and line, the number of seeds in which the node logged it.
     pub(crate) lines: BTreeMap<(String, String), u32>,
     /// Which line followed which at once.
     pub(crate) pairs: BTreeSet<(String, String)>,
 }
 
 /// Plays an experiment with each of the seeds.
-pub(crate) fn ours(experiment: &Value, script: &str, seeds: u64) -> Written {
-    let mut written = Written { lines: BTreeMap::new(), pairs: BTreeSet::new() };
+pub(crate) fn ours(experiment: &Value, script: &str, seeds: u64) -> SimulatedLogs {
+    let mut written = SimulatedLogs { lines: BTreeMap::new(), pairs: BTreeSet::new() };
     for seed in 0..seeds {
-        let (lab, start) = stories::run(experiment, script, seed);
+        let (lab, start) = experiments::run(experiment, script, seed);
         let mut last: BTreeMap<&str, (Time, String)> = BTreeMap::new();
         let mut seen = BTreeSet::new();
         for (at, ix, line) in &lab.watch.logged {
@@ -108,30 +108,30 @@ pub(crate) struct Differences {
     /// Lines that a node wrote in every real run and in none of ours.
     pub(crate) missing: Vec<String>,
     /// Lines that a node writes in each of our runs and wrote in no real one.
-    pub(crate) strange: Vec<String>,
-    /// Lines that follow each other here and never did there.
+    pub(crate) unexpected: Vec<String>,
+    /// Pairs of lines that are consecutive in the simulation but never in a recording.
     pub(crate) out_of_order: BTreeSet<(String, String)>,
 }
 
 impl Differences {
-    /// As sentences.
-    pub(crate) fn told(self) -> Vec<String> {
+    /// Formats each difference as a line of text.
+    pub(crate) fn descriptions(self) -> Vec<String> {
         let missing = self.missing.into_iter().map(|line| format!("never said: {line}"));
-        let strange = self.strange.into_iter().map(|line| format!("only here: {line}"));
+        let strange = self.unexpected.into_iter().map(|line| format!("only here: {line}"));
         let order = self.out_of_order.into_iter().map(|(a, b)| format!("order: {a} / {b}"));
         missing.chain(strange).chain(order).collect()
     }
 }
 
-/// All experiments, and what differs in them, each thing once.
-pub(crate) fn differences(recorded: &Logs, mut each: impl FnMut(&Written)) -> Vec<String> {
+/// The distinct differences over all experiments. `each` is called with every experiment's simulated logs.
+pub(crate) fn differences(recorded: &Logs, mut each: impl FnMut(&SimulatedLogs)) -> Vec<String> {
     let all = recorded::failovers();
     let mut told = Vec::new();
-    for (name, script) in stories::STORIES {
+    for (name, script) in experiments::EXPERIMENTS {
         let experiment = all.iter().find(|e| e["experiment"] == *name).expect("it was recorded");
         let written = ours(experiment, script, SEEDS);
         each(&written);
-        told.extend(compare(recorded, name, &written, SEEDS).told());
+        told.extend(compare(recorded, name, &written, SEEDS).descriptions());
     }
     told.sort();
     told.dedup();
@@ -176,7 +176,7 @@ and the message, with numbers and IDs masked. Consecutive lines of one simulatio
 in a recording.\n\n";
 
 /// Compares one experiment.
-pub(crate) fn compare(logs: &Logs, name: &str, written: &Written, seeds: u64) -> Differences {
+pub(crate) fn compare(logs: &Logs, name: &str, written: &SimulatedLogs, seeds: u64) -> Differences {
     let (runs, recorded) = &logs.experiments[name];
     let mut found = Differences::default();
     for own in recorded.iter().filter(|own| own.runs == *runs) {
@@ -188,7 +188,7 @@ pub(crate) fn compare(logs: &Logs, name: &str, written: &Written, seeds: u64) ->
     for ((node, line), count) in &written.lines {
         let known = recorded.iter().any(|own| own.node == *node && same(&own.line, line));
         if u64::from(*count) == seeds && !known {
-            found.strange.push(format!("{name} {node}: {line}"));
+            found.unexpected.push(format!("{name} {node}: {line}"));
         }
     }
     for (before, after) in &written.pairs {

@@ -7,8 +7,7 @@
 #[cfg(test)]
 mod bounds;
 mod bus;
-mod causes;
-mod exact;
+mod experiments;
 mod failover;
 #[cfg(test)]
 #[path = "../../../tests/support/harness.rs"]
@@ -17,13 +16,14 @@ mod lab;
 mod ledger;
 mod logs;
 mod measures;
+mod message_order;
 mod numbers;
 mod recorded;
 #[cfg(test)]
 #[path = "../../../tests/support/recordings.rs"]
 mod recordings;
 mod report;
-mod stories;
+mod statistics;
 mod valkey;
 
 use std::path::Path;

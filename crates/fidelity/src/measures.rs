@@ -52,14 +52,15 @@ const SINCE: Time = Time::from_unix_s(1_700_000_000);
 /// What was measured in one run.
 pub(crate) type Measures = BTreeMap<&'static str, f64>;
 
-/// What happened since, by what it is.
-struct Story<'a> {
+/// The facts reported since the experiment's first action at `start`.
+struct FactsSince<'a> {
     start: Time,
     facts: Vec<&'a (Time, ContainerIx, Fact)>,
 }
 
-impl Story<'_> {
-    /// As a log says it: it has whole milliseconds, the action had its fraction of one.
+impl FactsSince<'_> {
+    /// Milliseconds since `start`, as computed from a log: the log time is truncated to milliseconds, but the action's
+    /// time is not.
     fn ms(&self, at: Time) -> f64 {
         let logged = Time::from_unix_ms(at.unix_ms());
         logged.micros_since(SINCE) as f64 / 1000.0 - self.start.micros_since(SINCE) as f64 / 1000.0
@@ -90,7 +91,7 @@ impl Story<'_> {
 /// Measures what happened since `start`.
 pub(crate) fn of(lab: &mut Lab, start: Time) -> Measures {
     let since = |(at, _, _): &&(Time, ContainerIx, Fact)| start <= *at;
-    let story = Story { start, facts: lab.watch.facts.iter().filter(since).collect() };
+    let story = FactsSince { start, facts: lab.watch.facts.iter().filter(since).collect() };
     let mut measures = Measures::new();
     let mut note = |name: &'static str, value: Option<f64>| {
         value.into_iter().for_each(|value| _ = measures.insert(name, value));
@@ -127,7 +128,7 @@ pub(crate) fn of(lab: &mut Lab, start: Time) -> Measures {
     measures
 }
 
-fn elections(story: &Story<'_>, note: &mut impl FnMut(&'static str, Option<f64>)) {
+fn elections(story: &FactsSince<'_>, note: &mut impl FnMut(&'static str, Option<f64>)) {
     let scheduled = story.first(|fact| matches!(fact, Fact::ElectionScheduled { .. }));
     let started = story.first(|fact| matches!(fact, Fact::ElectionStarted { .. }));
     let won = story.first(|fact| matches!(fact, Fact::ElectionWon { .. }));
@@ -162,8 +163,13 @@ fn is_logged_denial(fact: &Fact) -> bool {
     }
 }
 
-/// When each node that ran all the time first saw the slots go to who was promoted then.
-fn seen_by(story: &Story<'_>, promoted: Time, heir: ContainerIx, id: Option<NodeId>) -> Vec<f64> {
+/// When each node that never restarted first saw slots move to the promoted replica `heir`.
+fn seen_by(
+    story: &FactsSince<'_>,
+    promoted: Time,
+    heir: ContainerIx,
+    id: Option<NodeId>,
+) -> Vec<f64> {
     let mut firsts = BTreeMap::new();
     let restarted =
         |node| story.all(|fact| matches!(fact, Fact::Started { .. })).any(|(_, ix)| ix == node);

@@ -45,8 +45,8 @@ impl std::fmt::Display for Spread {
     }
 }
 
-/// A p-value as it is read.
-pub(crate) fn say_p(p: f64) -> String {
+/// Formats a p-value for the reports.
+pub(crate) fn format_p(p: f64) -> String {
     match p {
         p if 0.1 <= p => format!("{p:.2}"),
         p if 0.001 <= p => format!("{p:.3}"),

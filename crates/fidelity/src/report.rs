@@ -1,9 +1,9 @@
 //! The report `docs/fidelity/failover.md`.
 
-use super::exact;
-use super::failover::{Near, Played, Row, compare};
+use super::experiments::{self, EXPERIMENTS};
+use super::failover::{Closeness, Comparison, Row, compare};
 use super::recorded;
-use super::stories::{self, STORIES};
+use super::statistics;
 use serde_json::Value;
 use std::fmt::Write;
 
@@ -17,11 +17,11 @@ pub(crate) fn report(seeds: u64) -> String {
         let experiment = all.iter().find(|e| e["experiment"] == name).expect("it was recorded");
         (name, experiment, compare(experiment, &runs, script, seeds))
     };
-    let played: Vec<(&str, &Value, Played)> = STORIES.iter().map(play).collect();
+    let played: Vec<(&str, &Value, Comparison)> = EXPERIMENTS.iter().map(play).collect();
     let rows =
         || played.iter().flat_map(|(name, _, played)| played.rows.iter().map(move |r| (*name, r)));
     let p_values: Vec<f64> = rows().map(|(_, row)| row.p).collect();
-    let believed = exact::believed(&p_values, FALSE_DISCOVERY_RATE);
+    let believed = statistics::significance_threshold(&p_values, FALSE_DISCOVERY_RATE);
     let mut text = format!("{TITLE}Each experiment is simulated with its own {seeds} seeds.\n");
     text += &tally(&rows().map(|(_, row)| row).collect::<Vec<_>>(), believed);
     text += "\n## Differences\n\nSignificant, or without overlap:\n\n| Experiment ";
@@ -40,11 +40,11 @@ pub(crate) fn report(seeds: u64) -> String {
 
 fn tally(rows: &[&Row], believed: f64) -> String {
     let count = |what: &dyn Fn(&Row) -> bool| rows.iter().filter(|row| what(row)).count();
-    let quantities = count(&|row| row.near != Near::NoMedian);
-    let tenth = count(&|row| row.near == Near::Tenth);
-    let grain = count(&|row| row.near == Near::Grain);
-    let far = count(&|row| row.near == Near::Far);
-    let far_by_chance = count(&|row| row.near == Near::Far && believed < row.p);
+    let quantities = count(&|row| row.near != Closeness::NoMedian);
+    let tenth = count(&|row| row.near == Closeness::WithinTenPercent);
+    let grain = count(&|row| row.near == Closeness::WithinFiveMs);
+    let far = count(&|row| row.near == Closeness::Far);
+    let far_by_chance = count(&|row| row.near == Closeness::Far && believed < row.p);
     let unlikely = count(&|row| row.p < 0.05);
     let apart = count(&|row| row.p <= believed);
     let overlap = count(&|row| row.overlap);
@@ -58,15 +58,18 @@ fn tally(rows: &[&Row], believed: f64) -> String {
          **Distributions.** Of {tests} tests, {unlikely} give a p-value below 0.05, where chance alone gives \
          about {by_chance:.0}. After the Benjamini-Hochberg correction at a false discovery rate of 5%, \
          the difference is significant in {apart} and not significant in {}.\n",
-        STORIES.len(),
+        EXPERIMENTS.len(),
         tests - apart,
     )
 }
 
-fn table(name: &str, experiment: &Value, played: &Played, seeds: u64, believed: f64) -> String {
+fn table(name: &str, experiment: &Value, played: &Comparison, seeds: u64, believed: f64) -> String {
     let about = experiment["about"].as_str().unwrap_or_default();
     let repeats = &experiment["repeats"];
-    let fits = played.outcomes.iter().filter(|(outcome, _)| stories::may_be(experiment, outcome));
+    let fits = played
+        .outcomes
+        .iter()
+        .filter(|(outcome, _)| experiments::is_recorded_outcome(experiment, outcome));
     let fits: usize = fits.map(|(_, n)| n).sum();
     let mut text = format!(
         "\n## {name}\n\n{about}. Real: {repeats} runs. Simulated: {fits} of {seeds} runs have a recorded outcome.\n\n"

@@ -2,7 +2,7 @@
 
 use crate::failover::{Row, row};
 use crate::numbers::Sample;
-use crate::{exact, recorded, stories};
+use crate::{experiments, recorded, statistics};
 use serde_json::{Map, Value, json};
 
 /// What the recorder reads from the logs.
@@ -42,7 +42,8 @@ fn compare(line: &str, seeds: u64) -> (String, Vec<Row>) {
     let timeout: u64 = timeout.parse().expect("milliseconds");
     let experiment =
         json!({ "nodes": nodes, "config": { "node_timeout_ms": timeout, "server": "valkey:9.1" } });
-    let ours: Vec<_> = (0..seeds).map(|seed| stories::play(&experiment, script, seed).1).collect();
+    let ours: Vec<_> =
+        (0..seeds).map(|seed| experiments::play(&experiment, script, seed).1).collect();
     let recording = recorded::read(&format!("versions/valkey-9.1/timing/{name}.json"));
     let real = recording.as_array().expect("a list of runs");
     let compare = |quantity: &&'static str| {
@@ -58,7 +59,7 @@ fn compare(line: &str, seeds: u64) -> (String, Vec<Row>) {
 /// The p-value at and below which real and simulated runs are told apart.
 fn threshold(failures: &[(String, Vec<Row>)]) -> f64 {
     let all: Vec<f64> = failures.iter().flat_map(|(_, rows)| rows).map(|row| row.p).collect();
-    exact::believed(&all, FALSE_DISCOVERIES)
+    statistics::significance_threshold(&all, FALSE_DISCOVERIES)
 }
 
 pub(crate) fn report(seeds: u64) -> String {

@@ -4,23 +4,21 @@
 
 use crate::exports::KEY;
 use slotlab_common::words::Slot;
-use slotlab_tools::internal::key_set::{KeySet, MAX_KEY_BYTES, MAX_LESSON_KEYS, keys_per_slot};
+use slotlab_tools::internal::key_set::{KeySet, keys_per_slot};
 use std::cell::RefCell;
 
 thread_local! {
     static KEYS: RefCell<Option<KeySet>> = const { RefCell::new(None) };
-    /// The slots that get keys, in order, and how many.
-    static SLOTS: RefCell<Vec<(Slot, u32)>> = const { RefCell::new(Vec::new()) };
+    /// The slots that get keys, in order, each with its number of keys.
+    pub(crate) static SLOTS: RefCell<Vec<(Slot, u32)>> = const { RefCell::new(Vec::new()) };
 }
 
 /// The number of keys, or 0 if the engine refuses the text or only the engine can read it.
 #[unsafe(no_mangle)]
-extern "C" fn parse_key_set(is_in_lesson: bool) -> u32 {
+extern "C" fn parse_key_set() -> u32 {
     let keys = KEY.with_borrow(|bytes| {
         let text = str::from_utf8(bytes).ok()?;
-        let keys = KeySet::parse_without_prompts(text)?.ok()?;
-        let fits_lesson = text.trim().len() <= MAX_KEY_BYTES && keys.count() <= MAX_LESSON_KEYS;
-        (fits_lesson || !is_in_lesson).then_some(keys)
+        KeySet::parse_without_prompts(text)?.ok()
     });
     SLOTS.set(keys_per_slot(&keys));
     KEYS.set(keys);

@@ -6,5 +6,7 @@
 mod exports;
 #[cfg(any(target_arch = "wasm32", clippy))]
 mod key_set;
+#[cfg(any(target_arch = "wasm32", clippy))]
+mod ring;
 
 fn main() {}

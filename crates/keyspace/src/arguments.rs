@@ -1,6 +1,6 @@
 //! Reading the words of a command.
 
-use super::{Refused, number};
+use super::{CommandError, number};
 use crate::words::{Argv, Millis, Time};
 use bytes::Bytes;
 
@@ -19,9 +19,9 @@ pub fn lower(word: &[u8]) -> String {
     text(word).to_ascii_lowercase()
 }
 
-/// An integer.
-pub fn int(word: &[u8]) -> Result<i64, Refused> {
-    number::integer(word).ok_or(Refused::NotInteger)
+/// Parses an integer argument.
+pub fn int(word: &[u8]) -> Result<i64, CommandError> {
+    number::integer(word).ok_or(CommandError::NotInteger)
 }
 
 /// The number at the start of a word, 0 if there is none: C's `atoi`.
@@ -34,16 +34,16 @@ pub fn atoi(word: &[u8]) -> i32 {
     number.clamp(i64::MIN.into(), i64::MAX.into()) as i32
 }
 
-/// A float.
-pub fn float(word: &[u8]) -> Result<f64, Refused> {
-    number::float(word).ok_or(Refused::NotFloat)
+/// Parses a floating-point argument.
+pub fn float(word: &[u8]) -> Result<f64, CommandError> {
+    number::float(word).ok_or(CommandError::NotFloat)
 }
 
-/// How long a client is willing to block: seconds, 0 is for ever.
-pub fn deadline(now: Time, word: &[u8]) -> Result<Option<Time>, Refused> {
-    let seconds = number::float(word).ok_or(Refused::NotInTime)?;
+/// Parses a blocking timeout in seconds into a deadline. A timeout of 0 gives `None`: block forever.
+pub fn deadline(now: Time, word: &[u8]) -> Result<Option<Time>, CommandError> {
+    let seconds = number::float(word).ok_or(CommandError::NotInTime)?;
     if seconds < 0.0 {
-        return Err(Refused::text("ERR timeout is negative"));
+        return Err(CommandError::text("ERR timeout is negative"));
     }
     let ms = (seconds * 1000.0).ceil() as u64;
     Ok(if ms == 0 { None } else { Some(now + Millis(ms)) })

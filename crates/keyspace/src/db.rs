@@ -6,7 +6,7 @@
 //! In Redis: `lookupKey`, `expireIfNeeded`, `signalModifiedKey`, `alsoPropagate` (db.c, server.c).
 
 use super::wait::KeyWait;
-use super::{Keyspace, Refused, Typed, Value};
+use super::{CommandError, Keyspace, Typed, Value};
 use crate::shapes::config::Events;
 use crate::shapes::profile::{Profile, Rules};
 use crate::words::{Argv, Rng, Time};
@@ -58,7 +58,7 @@ pub struct Db<'a> {
     forced: bool,
     rewritten: Option<Vec<Argv>>,
     deleted: Vec<Argv>,
-    ended: Vec<Bytes>,
+    expired_keys: Vec<Bytes>,
     touched: Vec<Bytes>,
     ready: Vec<Bytes>,
     events: Vec<KeyEvent>,
@@ -127,7 +127,7 @@ impl<'a> Db<'a> {
             forced: false,
             rewritten: None,
             deleted: Vec::new(),
-            ended: Vec::new(),
+            expired_keys: Vec::new(),
             touched: Vec::new(),
             ready: Vec::new(),
             events: Vec::new(),
@@ -143,7 +143,8 @@ impl<'a> Db<'a> {
                 None => commands.push(command.clone()),
             }
         }
-        let Db { ended, touched, ready, events, flushed, changes, lookups, .. } = self;
+        let Db { expired_keys: ended, touched, ready, events, flushed, changes, lookups, .. } =
+            self;
         Effects { commands, ended, touched, flushed, ready, events, changes, lookups }
     }
 
@@ -166,12 +167,16 @@ impl<'a> Db<'a> {
         self.touched.push(key.clone());
     }
     /// Publishes what happened to `key`, if keyspace notifications are enabled for it. In Redis: `notifyKeyspaceEvent`.
-    pub fn tell(&mut self, event: &'static str, key: &Bytes) {
-        if self.published.tell(event) {
+    pub fn notify(&mut self, event: &'static str, key: &Bytes) {
+        if self.published.is_enabled_for(event) {
             self.events.push((event, key.clone()));
         }
     }
-    /// Those who wait for `key` may look at it.
+    #[doc(hidden)]
+    pub fn tell(&mut self, event: &'static str, key: &Bytes) {
+        self.notify(event, key)
+    }
+    /// Marks `key` as ready, so that clients blocked on it retry.
     pub fn signal(&mut self, key: &Bytes) {
         self.ready.push(key.clone());
     }
@@ -179,34 +184,54 @@ impl<'a> Db<'a> {
     pub fn flushed(&mut self) {
         self.flushed = true;
     }
-    /// Notes a change that who watches the key is not told of (a consumer group's).
-    pub fn changed_anyway(&mut self) {
+    /// Counts a change that clients watching the key do not see, such as one to a consumer group.
+    pub fn count_change(&mut self) {
         self.changes += 1;
+    }
+    #[doc(hidden)]
+    pub fn changed_anyway(&mut self) {
+        self.count_change()
     }
     /// Propagates the command even if it changed nothing. In Redis: `forceCommandPropagation`.
     pub fn force(&mut self) {
         self.forced = true;
     }
-    /// Whether the command comes from those who know best: the master, or the append-only file.
-    pub fn obeys(&self) -> bool {
+    /// Whether the command comes from the master or the append-only file.
+    pub fn is_from_master_or_aof(&self) -> bool {
         self.expired == Expired::IsThere
     }
-    /// Whether keys that have expired stay where they are, unseen.
-    pub fn hides(&self) -> bool {
+    #[doc(hidden)]
+    pub fn obeys(&self) -> bool {
+        self.is_from_master_or_aof()
+    }
+    /// Whether expired keys are treated as missing without being deleted.
+    pub fn hides_expired_keys(&self) -> bool {
         self.expired == Expired::IsHidden
     }
-    /// Propagates this instead of the command as it was sent.
+    #[doc(hidden)]
+    pub fn hides(&self) -> bool {
+        self.hides_expired_keys()
+    }
+    /// Propagates `command` instead of the original command.
     pub fn rewrite(&mut self, command: Argv) {
         self.rewritten = Some(vec![command]);
     }
 
-    /// Propagates this too, and never the command as it was sent.
-    pub fn also(&mut self, command: Argv) {
+    /// Adds `command` to those that are propagated instead of the original command.
+    pub fn also_propagate(&mut self, command: Argv) {
         self.rewritten.get_or_insert_default().push(command);
     }
-    /// Propagates what [`Db::also`] was told, and nothing else.
-    pub fn nothing_else(&mut self) {
+    #[doc(hidden)]
+    pub fn also(&mut self, command: Argv) {
+        self.also_propagate(command)
+    }
+    /// Prevents the original command from being propagated. Those given to [`Db::also_propagate`] still are.
+    pub fn prevent_propagation(&mut self) {
         self.rewritten.get_or_insert_default();
+    }
+    #[doc(hidden)]
+    pub fn nothing_else(&mut self) {
+        self.prevent_propagation()
     }
 
     /// Whether the deadline of `key` has passed.
@@ -214,12 +239,16 @@ impl<'a> Db<'a> {
         let deadline = self.keys.get(key).and_then(|entry| entry.expires);
         deadline.is_some_and(|at| at < self.now_ms())
     }
-    /// Whether a command that is told this deadline deletes at once: it has passed, and that is ours to
-    /// say. In Redis: `checkAlreadyExpired`.
-    pub fn is_over(&self, at: u64) -> bool {
+    /// Whether setting the expiry time `at` should delete the key at once: the time has passed, and this node deletes
+    /// expired keys itself. In Redis: `checkAlreadyExpired`.
+    pub fn is_already_expired(&self, at: u64) -> bool {
         at <= self.now_ms() && self.expired == Expired::IsDeleted
     }
-    /// Whether `key` is there and has not expired; it stays either way.
+    #[doc(hidden)]
+    pub fn is_over(&self, at: u64) -> bool {
+        self.is_already_expired(at)
+    }
+    /// Whether `key` exists and has not expired. Never deletes it.
     pub fn is_alive(&self, key: &[u8]) -> bool {
         self.keys.get(key).is_some() && (self.expired == Expired::IsThere || !self.is_past(key))
     }
@@ -232,37 +261,49 @@ impl<'a> Db<'a> {
             self.keys.remove(key);
             self.lookups.expired += 1;
             self.deleted.push(Argv::new([Bytes::from_static(b"DEL"), key.clone()]));
-            self.ended.push(key.clone());
-            self.tell("expired", key);
+            self.expired_keys.push(key.clone());
+            self.notify("expired", key);
             self.ready.push(key.clone());
         }
         false
     }
     /// Whether `key` is there, counted as a hit or a miss.
     pub fn look_up(&mut self, key: &Bytes) -> bool {
-        let there = self.look_at(key);
+        let there = self.look_up_quietly(key);
         if !there {
-            self.tell("keymiss", key);
+            self.notify("keymiss", key);
         }
         there
     }
-    /// The same, and a miss is not published.
-    pub fn look_at(&mut self, key: &Bytes) -> bool {
+    /// Like `look_up`, without the `keymiss` notification.
+    pub fn look_up_quietly(&mut self, key: &Bytes) -> bool {
         let there = self.has(key);
         self.lookups.hits += u64::from(there);
         self.lookups.misses += u64::from(!there);
         there
     }
-    /// The command looked up what it reads; where it looks again, that does not count.
-    pub fn has_looked_up(&mut self) {
+    #[doc(hidden)]
+    pub fn look_at(&mut self, key: &Bytes) -> bool {
+        self.look_up_quietly(key)
+    }
+    /// Stops counting hits and misses for the rest of the command, which has already looked up its keys.
+    pub fn stop_counting_lookups(&mut self) {
         self.counts_lookups = false;
     }
-    /// Looks again at what was looked up before, which does not count.
-    pub fn again<T>(&mut self, look: impl FnOnce(&mut Db<'a>) -> T) -> T {
+    #[doc(hidden)]
+    pub fn has_looked_up(&mut self) {
+        self.stop_counting_lookups()
+    }
+    /// Runs `look` without counting hits and misses, for keys that were already looked up.
+    pub fn without_counting_lookups<T>(&mut self, look: impl FnOnce(&mut Db<'a>) -> T) -> T {
         let counts = std::mem::replace(&mut self.counts_lookups, false);
         let seen = look(self);
         self.counts_lookups = counts;
         seen
+    }
+    #[doc(hidden)]
+    pub fn again<T>(&mut self, look: impl FnOnce(&mut Db<'a>) -> T) -> T {
+        self.without_counting_lookups(look)
     }
     /// The value of `key`, of any type.
     pub fn value(&mut self, key: &Bytes) -> Option<&Value> {
@@ -273,21 +314,21 @@ impl<'a> Db<'a> {
         self.keys.get(key).map(|entry| &entry.value)
     }
     /// The value of `key`, if it is there; an error if it is of another type.
-    pub fn get<T: Typed>(&mut self, key: &Bytes) -> Result<Option<&T>, Refused> {
+    pub fn get<T: Typed>(&mut self, key: &Bytes) -> Result<Option<&T>, CommandError> {
         match self.value(key) {
             None => Ok(None),
-            Some(value) => T::of(value).map(Some).ok_or(Refused::WrongType),
+            Some(value) => T::of(value).map(Some).ok_or(CommandError::WrongType),
         }
     }
     /// The value of `key` to be changed, if it is there; an error if it is of another type.
-    pub fn get_mut<T: Typed>(&mut self, key: &Bytes) -> Result<Option<&mut T>, Refused> {
+    pub fn get_mut<T: Typed>(&mut self, key: &Bytes) -> Result<Option<&mut T>, CommandError> {
         if self.get::<T>(key)?.is_none() {
             return Ok(None);
         }
         Ok(self.keys.value_mut(key).and_then(T::of_mut))
     }
     /// The value of `key` to be changed, made empty first if it is not there.
-    pub fn get_or_make<T: Typed>(&mut self, key: &Bytes) -> Result<&mut T, Refused> {
+    pub fn get_or_make<T: Typed>(&mut self, key: &Bytes) -> Result<&mut T, CommandError> {
         if self.get::<T>(key)?.is_none() {
             self.put(key, T::default().into_value(), None);
         }
@@ -296,7 +337,7 @@ impl<'a> Db<'a> {
     /// Stores a value, and tells of a new key.
     pub fn put(&mut self, key: &Bytes, value: Value, expires: Option<u64>) {
         if self.keys.get(key).is_none() {
-            self.tell("new", key);
+            self.notify("new", key);
         }
         self.keys.put(key, value, expires);
     }
@@ -316,10 +357,15 @@ impl<'a> Db<'a> {
         self.put(key, value.into_value(), expires);
         self.changed(key);
     }
-    /// Stores a string that was only looked at to be edited, which may change how it is kept.
-    pub fn stays(&mut self, key: &Bytes, value: impl Typed) {
+    /// Stores a value and keeps the key's expiry, without recording a change. The caller records one if the contents
+    /// changed.
+    pub fn put_keeping_deadline(&mut self, key: &Bytes, value: impl Typed) {
         let expires = self.deadline(key);
         self.put(key, value.into_value(), expires);
+    }
+    #[doc(hidden)]
+    pub fn stays(&mut self, key: &Bytes, value: impl Typed) {
+        self.put_keeping_deadline(key, value)
     }
     /// When `key` expires, in Unix ms.
     pub fn deadline(&mut self, key: &Bytes) -> Option<u64> {
@@ -333,7 +379,7 @@ impl<'a> Db<'a> {
         let there = self.has(key) && self.keys.remove(key).is_some();
         if there {
             self.changed(key);
-            self.tell("del", key);
+            self.notify("del", key);
         } else {
             self.keys.log_deletion(key);
         }
@@ -343,13 +389,13 @@ impl<'a> Db<'a> {
     pub fn clear(&mut self, key: &Bytes) {
         if self.keys.remove(key).is_some() {
             self.changed(key);
-            self.tell("del", key);
+            self.notify("del", key);
         }
     }
     /// So many members were taken out of `key`, which goes with the last one.
     pub fn removed(&mut self, key: &Bytes, count: usize, event: &'static str) {
         self.changed_by(key, count);
-        self.tell(event, key);
+        self.notify(event, key);
         self.drop_if_empty(key);
     }
 
@@ -357,11 +403,11 @@ impl<'a> Db<'a> {
     pub fn drop_if_empty(&mut self, key: &Bytes) {
         if self.keys.get(key).is_some_and(|entry| entry.value.parts() == 0) {
             self.keys.remove(key);
-            self.tell("del", key);
+            self.notify("del", key);
         }
     }
     /// An error unless `key` is there.
-    pub fn refuse_if_missing(&mut self, key: &Bytes) -> Result<(), Refused> {
-        if self.has(key) { Ok(()) } else { Err(Refused::NoSuchKey) }
+    pub fn refuse_if_missing(&mut self, key: &Bytes) -> Result<(), CommandError> {
+        if self.has(key) { Ok(()) } else { Err(CommandError::NoSuchKey) }
     }
 }

@@ -37,12 +37,15 @@ pub struct Cell {
 /// Edges in degrees.
 #[derive(Clone, Copy, PartialEq, Debug)]
 #[expect(missing_docs, reason = "the names say it")]
-pub struct Edges {
+pub struct BoundingBox {
     pub west: f64,
     pub south: f64,
     pub east: f64,
     pub north: f64,
 }
+
+#[doc(hidden)]
+pub use self::BoundingBox as Edges;
 
 impl GeoPoint {
     /// The cell that it lies in.
@@ -84,22 +87,26 @@ impl GeoPoint {
         2.0 * EARTH_RADIUS_M * (u * u + from.cos() * to.cos() * v * v).sqrt().asin()
     }
 
-    /// As other programs write it: eleven letters, over all latitudes.
-    pub fn letters(self) -> String {
+    /// The standard 11-character geohash string, which uses the full latitude range of -90 to 90.
+    pub fn geohash_string(self) -> String {
         const ALPHABET: &[u8; 32] = b"0123456789bcdefghjkmnpqrstuvwxyz";
         let bits = self.cell_within(90.0, STEPS).bits();
         let letter = |at: u32| if at == 10 { 0 } else { bits >> (52 - (at + 1) * 5) & 31 };
         (0..11).map(|at| char::from(ALPHABET[letter(at) as usize])).collect()
     }
+    #[doc(hidden)]
+    pub fn letters(self) -> String {
+        self.geohash_string()
+    }
 
-    /// The edges of a box around it, `width` and `height` metres to each side.
-    fn around(self, width: f64, height: f64) -> Edges {
+    /// The bounding box that extends `width` and `height` metres to each side of the point.
+    fn around(self, width: f64, height: f64) -> BoundingBox {
         let up = (height / EARTH_RADIUS_M).to_degrees();
         let across =
             |latitude: f64| (width / EARTH_RADIUS_M / latitude.to_radians().cos()).to_degrees();
         let wide =
             across(if self.latitude < 0.0 { self.latitude - up } else { self.latitude + up });
-        Edges {
+        BoundingBox {
             west: self.longitude - wide,
             south: self.latitude - up,
             east: self.longitude + wide,
@@ -113,10 +120,10 @@ impl GeoPoint {
         let edges = self.around(width, height);
         let mut steps = self.steps_for(radius);
         let middle = self.cell(steps);
-        let short = middle.by(0, 1).edges().north < edges.north
-            || middle.by(0, -1).edges().south > edges.south
-            || middle.by(1, 0).edges().east < edges.east
-            || middle.by(-1, 0).edges().west > edges.west;
+        let short = middle.neighbour(0, 1).edges().north < edges.north
+            || middle.neighbour(0, -1).edges().south > edges.south
+            || middle.neighbour(1, 0).edges().east < edges.east
+            || middle.neighbour(-1, 0).edges().west > edges.west;
         if 1 < steps && short {
             steps -= 1;
         }
@@ -131,7 +138,8 @@ impl GeoPoint {
                     || x < 0 && own.west < edges.west
                     || 0 < x && own.east > edges.east)
         };
-        let others = AROUND.iter().filter(|side| useful(side)).map(|&(x, y)| middle.by(x, y));
+        let others =
+            AROUND.iter().filter(|side| useful(side)).map(|&(x, y)| middle.neighbour(x, y));
         let mut cells = vec![middle];
         for cell in others {
             if cells.last() != Some(&cell) {
@@ -175,17 +183,17 @@ impl Cell {
         (align(self.bits()), align(self.bits() + 1))
     }
 
-    /// The cell so many columns and rows away; round the Earth, if need be.
-    fn by(self, x: i32, y: i32) -> Cell {
+    /// The cell `x` columns and `y` rows away, wrapping around at the edges of the grid.
+    fn neighbour(self, x: i32, y: i32) -> Cell {
         let mask = (1 << self.steps) - 1;
         let moved = |at: u32, by: i32| at.wrapping_add_signed(by) & mask;
         Cell { x: moved(self.x, x), y: moved(self.y, y), ..self }
     }
 
-    fn edges(self) -> Edges {
+    fn edges(self) -> BoundingBox {
         let cells = f64::from(1u32 << self.steps);
         let edge = |at: u32, most: f64| -most + f64::from(at) / cells * (2.0 * most);
-        Edges {
+        BoundingBox {
             west: edge(self.x, LONGITUDE),
             south: edge(self.y, LATITUDE),
             east: edge(self.x + 1, LONGITUDE),

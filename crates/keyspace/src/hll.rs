@@ -12,8 +12,8 @@ use sparse::{RegisterRun, Runs};
 pub const REGISTERS: usize = 1 << 14;
 const HEADER: usize = 16;
 const MAGIC: &[u8] = b"HYLL";
-/// Longest run of zeros that a register can tell.
-const LONGEST: usize = 50;
+/// The longest run of zero bits that a register can record.
+const MAX_ZERO_RUN: usize = 50;
 /// `hll-sparse-max-bytes`.
 const LARGEST_SPARSE: usize = 3000;
 /// The bit of the estimate that says that it is out of date.
@@ -34,12 +34,15 @@ enum Registers {
 
 /// Why a string is none.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum NoHll {
-    /// It is something else.
+pub enum HllParseError {
+    /// Its header or length is wrong.
     Other,
     /// It begins like one, but its runs do not cover the registers.
     Corrupt,
 }
+
+#[doc(hidden)]
+pub use self::HllParseError as NoHll;
 
 impl Default for Hll {
     fn default() -> Hll {
@@ -48,14 +51,14 @@ impl Default for Hll {
 }
 
 impl Hll {
-    /// Reads the string form.
-    pub fn parse(bytes: &[u8]) -> Result<Hll, NoHll> {
-        let (header, body) = bytes.split_at_checked(HEADER).ok_or(NoHll::Other)?;
+    /// Parses the string value in which Redis stores a HyperLogLog.
+    pub fn parse(bytes: &[u8]) -> Result<Hll, HllParseError> {
+        let (header, body) = bytes.split_at_checked(HEADER).ok_or(HllParseError::Other)?;
         let registers = match header[4] {
-            _ if !header.starts_with(MAGIC) => return Err(NoHll::Other),
+            _ if !header.starts_with(MAGIC) => return Err(HllParseError::Other),
             0 if body.len() == REGISTERS * 6 / 8 => Registers::Dense(unpack(body)),
-            1 => Registers::Sparse(Runs::parse(body).ok_or(NoHll::Corrupt)?),
-            _ => return Err(NoHll::Other),
+            1 => Registers::Sparse(Runs::parse(body).ok_or(HllParseError::Corrupt)?),
+            _ => return Err(HllParseError::Other),
         };
         let estimate = header[8..].iter().rev().fold(0, |all, &byte| all << 8 | u64::from(byte));
         Ok(Hll { registers, estimate })
@@ -74,7 +77,7 @@ impl Hll {
     /// Adds an element; whether a register changed.
     pub fn add(&mut self, element: &[u8]) -> bool {
         let hash = murmur64a(element, 0xadc8_3b19);
-        let run = ((hash >> 14 | 1 << LONGEST).trailing_zeros() + 1) as u8;
+        let run = ((hash >> 14 | 1 << MAX_ZERO_RUN).trailing_zeros() + 1) as u8;
         self.raise(hash as usize % REGISTERS, run)
     }
     /// Sets a register, unless it is as large already; whether it changed.
@@ -157,8 +160,8 @@ pub fn estimate(registers: &[u8]) -> u64 {
         histogram[usize::from(register)] += 1;
     }
     let m = REGISTERS as f64;
-    let mut z = m * tau((m - f64::from(histogram[LONGEST + 1])) / m);
-    for &n in histogram[1..=LONGEST].iter().rev() {
+    let mut z = m * tau((m - f64::from(histogram[MAX_ZERO_RUN + 1])) / m);
+    for &n in histogram[1..=MAX_ZERO_RUN].iter().rev() {
         z = (z + f64::from(n)) * 0.5;
     }
     z += m * sigma(f64::from(histogram[0]) / m);

@@ -12,19 +12,19 @@ pub enum KeyPlaces {
     None,
     /// Every `step`th argument from `first` to `last`, which counts from the end if negative.
     Range {
-        /** The first. */
+        /** The position of the first key. */
         first: usize,
-        /** The last; 0 if the word before the first says how many there are. */
+        /** The position of the last key, or 0 if the argument before the first key gives their number. */
         last: i32,
-        /** How far apart. */
+        /** The distance from one key to the next. */
         step: usize,
     },
     /// The argument at `count` gives the number of keys that follow it. `store` is the position of
     /// a destination key, or 0.
     Counted {
-        /** Where their number is. */
+        /** The position of the number of keys. */
         count: usize,
-        /** Where a destination is. */
+        /** The position of the destination key, or 0. */
         store: usize,
     },
     /// `SORT`: argument 1, and the one after `STORE`.

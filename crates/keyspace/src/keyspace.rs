@@ -9,8 +9,8 @@
 //! In Redis: `redisDb`, `slotToKeyAddEntry` (db.c, cluster.c 7.0.15). Absent: databases other than 0.
 
 use super::Value;
-use crate::internal::key_tracking::{KeyChange, SlotSummary};
-use crate::internal::slot_table::SlotTable;
+use crate::key_tracking::{KeyChange, SlotSummary};
+use crate::slot_table::SlotTable;
 use crate::words::Slot;
 use crate::words::order::Arrange;
 use crate::words::write_id::{WriteId, WriteSet};

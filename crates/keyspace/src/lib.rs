@@ -11,16 +11,20 @@ pub mod commands;
 pub mod db;
 mod digest;
 pub mod dump;
+mod error;
 pub mod geohash;
 mod hll;
 #[doc(hidden)]
 pub mod internal;
 mod key_places;
+#[doc(hidden)]
+mod key_tracking;
 mod keyspace;
 pub mod memory;
 pub mod number;
-mod refused;
 pub mod row;
+#[doc(hidden)]
+mod slot_table;
 pub mod stream;
 pub mod value;
 pub mod wait;
@@ -30,10 +34,16 @@ use slotlab_common::{shapes, words};
 
 pub use db::Db;
 pub use digest::Digest;
-pub use hll::{Hll, NoHll, REGISTERS, estimate};
+#[doc(hidden)]
+pub use error::Answer;
+#[doc(hidden)]
+pub use error::Refused;
+pub use error::{CommandError, CommandResult};
+#[doc(hidden)]
+pub use hll::NoHll;
+pub use hll::{Hll, HllParseError, REGISTERS, estimate};
 pub use key_places::KeyPlaces;
 pub use keyspace::{KeyEntry, Keyspace};
-pub use refused::{Answer, Refused};
 pub use stream::{Stream, StreamId};
 pub use value::{Hash, List, Set, StringForm, Text, Typed, Value};
 pub use words::glob::matches;

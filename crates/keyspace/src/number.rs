@@ -48,15 +48,18 @@ const BITS: u32 = 64;
 /// A number as C's `long double` on x86 holds it, which INCRBYFLOAT computes in: 64 bits and a power
 /// of two. So `1.5 + 0.1` is `1.6`, and `3000 + 0.1` is `3000.10000000000000009`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Extended {
-    /// Less than 2^64 in size.
+pub struct LongDouble {
+    /// The magnitude is below 2^64.
     mantissa: i128,
     exponent: i32,
 }
 
-impl Extended {
+#[doc(hidden)]
+pub use self::LongDouble as Extended;
+
+impl LongDouble {
     /// Reads a decimal number, with an exponent or without.
-    pub fn parse(text: &[u8]) -> Option<Extended> {
+    pub fn parse(text: &[u8]) -> Option<LongDouble> {
         let text = std::str::from_utf8(text).ok()?.to_ascii_lowercase();
         let (number, power) = match text.split_once('e') {
             Some((number, power)) => (number, power.parse::<i32>().ok()?),
@@ -72,18 +75,18 @@ impl Extended {
         }
         let places = &places[..places.len().min(18)];
         let all = format!("{whole}{places}").parse().ok()?;
-        let value = Extended::ratio(all, (places.len() as i32).checked_sub(power)?)?;
-        Some(Extended { mantissa: sign * value.mantissa, ..value })
+        let value = LongDouble::ratio(all, (places.len() as i32).checked_sub(power)?)?;
+        Some(LongDouble { mantissa: sign * value.mantissa, ..value })
     }
 
     /// `digits / 10^places`, rounded to 64 bits.
-    fn ratio(digits: u128, places: i32) -> Option<Extended> {
+    fn ratio(digits: u128, places: i32) -> Option<LongDouble> {
         if digits == 0 {
-            return Some(Extended { mantissa: 0, exponent: 0 });
+            return Some(LongDouble { mantissa: 0, exponent: 0 });
         }
         if places < 0 {
             let digits = digits.checked_mul(10u128.checked_pow(places.unsigned_abs())?)?;
-            return Extended::ratio(digits, 0);
+            return LongDouble::ratio(digits, 0);
         }
         let divisor = 10u128.checked_pow(places as u32)?;
         // As many bits above the point as keep the quotient within 64.
@@ -96,21 +99,21 @@ impl Extended {
             };
             let quotient = round(over, under);
             if quotient < 1 << BITS {
-                return Some(Extended { mantissa: quotient as i128, exponent: -shift });
+                return Some(LongDouble { mantissa: quotient as i128, exponent: -shift });
             }
             shift -= 1;
         }
     }
 
     /// The same number with the smallest mantissa.
-    fn without_zeros(self) -> Extended {
+    fn without_zeros(self) -> LongDouble {
         let zeros = if self.mantissa == 0 { 0 } else { self.mantissa.trailing_zeros() };
-        Extended { mantissa: self.mantissa >> zeros, exponent: self.exponent + zeros as i32 }
+        LongDouble { mantissa: self.mantissa >> zeros, exponent: self.exponent + zeros as i32 }
     }
 
     /// The sum, rounded to 64 bits.
-    pub fn plus(self, other: Extended) -> Extended {
-        let ordered = |one: Extended, other: Extended| {
+    pub fn plus(self, other: LongDouble) -> LongDouble {
+        let ordered = |one: LongDouble, other: LongDouble| {
             if one.exponent < other.exponent { (other, one) } else { (one, other) }
         };
         let (high, low) = ordered(self, other);
@@ -125,7 +128,7 @@ impl Extended {
         let exponent = if low.mantissa == 0 { high.exponent } else { low.exponent };
         let extra = (u128::BITS - sum.unsigned_abs().leading_zeros()).saturating_sub(BITS);
         let size = round(sum.unsigned_abs(), 1 << extra) as i128;
-        Extended { mantissa: sum.signum() * size, exponent: exponent + extra as i32 }
+        LongDouble { mantissa: sum.signum() * size, exponent: exponent + extra as i32 }
     }
 }
 
@@ -136,7 +139,7 @@ fn round(over: u128, under: u128) -> u128 {
     quotient + u128::from(half < rest || half == rest && quotient % 2 == 1)
 }
 
-impl std::fmt::Display for Extended {
+impl std::fmt::Display for LongDouble {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let size = self.mantissa.unsigned_abs();
         let below = (-self.exponent).clamp(0, 127) as u32;

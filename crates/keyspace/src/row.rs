@@ -3,7 +3,7 @@
 //! Each family file holds the rows of its commands; the gate, COMMAND and the errors read them. In
 //! Redis: the JSON files of src/commands (7.0.15), which the rows' numbers and flags were read from.
 
-use super::{Answer, Db, KeyPlaces};
+use super::{CommandResult, Db, KeyPlaces};
 use crate::words::Argv;
 
 /// A command, or a subcommand of one.
@@ -33,7 +33,7 @@ pub trait Executor: 'static {
 /// The implementation of a command.
 pub enum Handler<E: Executor> {
     /// A function that needs only the keyspace.
-    Data(fn(&mut Db<'_>, &Argv) -> Answer),
+    Data(fn(&mut Db<'_>, &Argv) -> CommandResult),
     /// A function that needs the whole server.
     Server(fn(&mut E, &mut E::Call<'_>) -> E::Outcome),
     /// The `HELP` subcommand of a container.
@@ -147,7 +147,7 @@ pub const fn data<E: Executor>(
     arity: i32,
     flags: CommandFlags,
     keys: KeyPlaces,
-    handler: fn(&mut Db<'_>, &Argv) -> Answer,
+    handler: fn(&mut Db<'_>, &Argv) -> CommandResult,
 ) -> CommandRow<E> {
     CommandRow { name, arity, flags, keys, handler: Handler::Data(handler), subcommands: &[] }
 }

@@ -10,8 +10,8 @@ use std::collections::VecDeque;
 use std::hash::{BuildHasherDefault, DefaultHasher};
 use std::sync::Arc;
 
-/// A hasher without a secret: lookups only, never the order of anything.
-type Fixed = BuildHasherDefault<DefaultHasher>;
+/// A hasher without a random key. It is used only for lookups and never determines an order.
+type DeterministicHasher = BuildHasherDefault<DefaultHasher>;
 
 /// The value of a key, by Redis data type. `Text` is a string and `Zset` a sorted set.
 #[derive(Clone, PartialEq, Debug)]
@@ -65,14 +65,14 @@ pub type List = VecDeque<Bytes>;
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Hash {
     /// The fields in order of insertion.
-    pub fields: IndexMap<Bytes, Bytes, Fixed>,
+    pub fields: IndexMap<Bytes, Bytes, DeterministicHasher>,
     large: bool,
 }
 
 /// A set. A small set of integers is encoded as an intset, in ascending order.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Set {
-    members: IndexSet<Bytes, Fixed>,
+    members: IndexSet<Bytes, DeterministicHasher>,
     hashed: bool,
 }
 

@@ -9,9 +9,9 @@ use bytes::Bytes;
 /// A wait for one of some keys.
 #[derive(Clone, PartialEq, Debug)]
 pub struct KeyWait {
-    /// What it is to get.
-    pub wants: Wants,
-    /// Any of them will do.
+    /// The operation to perform when a key is ready.
+    pub wants: BlockedOperation,
+    /// The keys to wait for; any one of them unblocks the client.
     pub keys: Vec<Bytes>,
     /// None is for ever.
     pub until: Option<Time>,
@@ -20,20 +20,23 @@ pub struct KeyWait {
 impl KeyWait {
     /// The wait of a command that is run again when one of the keys has something.
     pub(super) fn to_pop(argv: &Argv, keys: &[Bytes], until: Option<Time>) -> KeyWait {
-        KeyWait { wants: Wants::Pop(argv.clone()), keys: keys.to_vec(), until }
+        KeyWait { wants: BlockedOperation::Pop(argv.clone()), keys: keys.to_vec(), until }
     }
 }
 
 /// The operation that a blocked client performs once a key is ready.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Wants {
+pub enum BlockedOperation {
     /// A blocking pop or move, such as `BLPOP`.
     Pop(Argv),
     /// XREAD and XREADGROUP.
     Read(StreamReader),
 }
 
-/// A client that waits for entries.
+#[doc(hidden)]
+pub use self::BlockedOperation as Wants;
+
+/// The state of a client blocked in `XREAD` or `XREADGROUP`.
 #[derive(Clone, PartialEq, Debug)]
 pub struct StreamReader {
     /// After which id, for each of its keys; of no account for a consumer.
@@ -53,12 +56,12 @@ pub struct GroupReader {
     pub(super) no_ack: bool,
 }
 
-impl Wants {
+impl BlockedOperation {
     /// Whether serving the client modifies the key, as a pop or `XREADGROUP` does.
     pub fn writes(&self) -> bool {
         match self {
-            Wants::Pop(_) => true,
-            Wants::Read(reader) => reader.by.is_some(),
+            BlockedOperation::Pop(_) => true,
+            BlockedOperation::Read(reader) => reader.by.is_some(),
         }
     }
 }

@@ -104,13 +104,17 @@ impl Article {
             without: Control::ALL.into_iter().filter(unnamed).collect(),
         })
     }
-    /// The page as the article wants it.
-    pub fn dress(&self, page: Page) -> Page {
+    /// Applies the embed's language and theme to the page.
+    pub fn apply_to_page(&self, page: Page) -> Page {
         Page {
             lang: self.lang.unwrap_or(page.lang),
             theme: self.theme.unwrap_or(page.theme),
             ..page
         }
+    }
+    #[doc(hidden)]
+    pub fn dress(&self, page: Page) -> Page {
+        self.apply_to_page(page)
     }
 }
 

@@ -67,9 +67,9 @@ pub enum Effect {
     Nodes,
     /// Show what is told from its beginning, however far somebody has scrolled.
     Top,
-    /// The lab with this number is open: the browser's Back and Forward lead to it.
-    Address(Visit, u64),
-    /// Give the document the page's language and theme.
+    /// Record the lab with this ID in the browser's history, so that Back and Forward lead to it.
+    Address(HistoryUpdate, u64),
+    /// Apply the page's language and theme to the document.
     Dress,
     /// Open this address in a window of its own.
     Window(String),
@@ -92,8 +92,8 @@ impl Effect {
 
 /// What opening a lab is in the browser's history.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Visit {
-    /// A step of its own: Back leads to the lab before.
+pub enum HistoryUpdate {
+    /// Add a history entry, so that Back leads to the previous lab.
     Step,
     /// The same step as before; its address is no link to a run any more.
     Same,
@@ -102,10 +102,13 @@ pub enum Visit {
     Opened(String),
 }
 
-/// What the browser has kept, and what else it alone knows; read once, when the page starts.
+#[doc(hidden)]
+pub use self::HistoryUpdate as Visit;
+
+/// The contents of the browser's storage, and other values that only the browser knows. Read once at startup.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct Kept {
-    /// By key, without `slotlab.`.
+pub struct BrowserState {
+    /// Persistent storage, by key without the `slotlab.` prefix.
     pub always: BTreeMap<String, String>,
     /// Of this window alone.
     pub noted: BTreeMap<String, String>,
@@ -121,9 +124,12 @@ pub struct Kept {
     pub article: Option<Article>,
 }
 
-impl Kept {
-    /// Keeps what a browser would: an engine that is started again goes on from here, also without storage.
-    pub fn follow(&mut self, effect: &Effect) {
+#[doc(hidden)]
+pub use self::BrowserState as Kept;
+
+impl BrowserState {
+    /// Applies an effect as the browser would, so that a restarted engine can continue from here even without storage.
+    pub fn apply_effect(&mut self, effect: &Effect) {
         match effect {
             Effect::Keep { key, value } => _ = self.always.insert(key.clone(), value.clone()),
             Effect::Forget(key) => _ = self.always.remove(key),
@@ -135,6 +141,10 @@ impl Kept {
             Effect::Address(_, lab) => (self.lab, self.link) = (Some(*lab), None),
             _ => {}
         }
+    }
+    #[doc(hidden)]
+    pub fn follow(&mut self, effect: &Effect) {
+        self.apply_effect(effect)
     }
 }
 

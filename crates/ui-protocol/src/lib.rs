@@ -6,44 +6,54 @@
 
 pub mod article;
 mod compat;
-mod crossing;
 pub mod effect;
-mod farewell;
 #[doc(hidden)]
 pub mod internal;
+#[doc(hidden)]
+mod links;
 pub mod msg;
 mod packed;
 pub mod page;
 pub mod request;
 pub mod scorm;
 pub mod storage;
+mod unload;
+#[doc(hidden)]
+mod update;
 pub mod view;
+mod wire_format;
 pub mod workbook;
 
 pub use compat::message::Down;
 pub use compat::view::{Changes, ExtraChanges, ExtraView, Response, Up};
-pub use crossing::{Crossing, pack, unpack};
-pub use farewell::{Farewell, Parting};
 pub use packed::Packed;
 pub use slotlab_common::{say, shapes, words};
+#[doc(hidden)]
+pub use unload::Farewell;
+#[doc(hidden)]
+pub use unload::Parting;
+pub use unload::{UnloadEffects, UnloadUpdate};
+#[doc(hidden)]
+pub use wire_format::Crossing;
+pub use wire_format::{WireFormat, pack, unpack};
 
-use crate::effect::Kept;
+use crate::effect::BrowserState;
 use crate::page::Page;
 use serde::{Deserialize, Serialize};
 
 /// What the page says first.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Hello {
-    /// What the browser has kept.
-    pub kept: Kept,
-    /// Language, theme, sizes.
+    /// The contents of the browser's storage.
+    pub kept: BrowserState,
+    /// The page's language, theme and sizes.
     pub page: Page,
 }
 
 /// When the engine wants the next frame.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub enum Cadence {
-    /// Now and then, while somebody sees the page: time stands still.
+pub enum FrameCadence {
+    /// Occasionally, while the page is visible. Simulated time is paused.
     #[default]
     Rests,
     /// With every fourth frame or so: time runs, but nothing moves except the clock.
@@ -54,7 +64,10 @@ pub enum Cadence {
     Works,
 }
 
-crossing::crossing!(Hello);
+#[doc(hidden)]
+pub use self::FrameCadence as Cadence;
+
+wire_format::crossing!(Hello);
 
 #[doc(hidden)]
 pub use self::effect as wish;

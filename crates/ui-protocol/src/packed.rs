@@ -1,6 +1,6 @@
 //! One serialized part of the view.
 
-use crate::crossing::Crossing;
+use crate::wire_format::WireFormat;
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 use std::marker::PhantomData;
@@ -16,8 +16,8 @@ impl<T> Default for Packed<T> {
     }
 }
 
-impl<T: Crossing> Packed<T> {
-    /// A part that may be new.
+impl<T: WireFormat> Packed<T> {
+    /// Serializes a part.
     pub fn of(part: &T) -> Packed<T> {
         Packed(Some(part.to_bytes().into()), PhantomData)
     }

@@ -265,8 +265,8 @@ pub enum Dialog {
 /// In which state claims about Redis are.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Claims {
-    /// Ours does what Redis does.
+pub enum ClaimStatus {
+    /// The simulation behaves like Redis.
     Matches,
     /// It does something else on purpose.
     Differs,
@@ -276,26 +276,30 @@ pub enum Claims {
     Absent,
 }
 
-impl Claims {
+#[doc(hidden)]
+pub use self::ClaimStatus as Claims;
+
+impl ClaimStatus {
     /// All states.
-    pub const ALL: [Claims; 4] = [Claims::Matches, Claims::Differs, Claims::Open, Claims::Absent];
+    pub const ALL: [ClaimStatus; 4] =
+        [ClaimStatus::Matches, ClaimStatus::Differs, ClaimStatus::Open, ClaimStatus::Absent];
 
     /// The id of its name in the locale files.
     pub const fn id(self) -> &'static str {
         match self {
-            Claims::Matches => "ledger-matches",
-            Claims::Differs => "ledger-differs",
-            Claims::Open => "ledger-open-yet",
-            Claims::Absent => "ledger-absent",
+            ClaimStatus::Matches => "ledger-matches",
+            ClaimStatus::Differs => "ledger-differs",
+            ClaimStatus::Open => "ledger-open-yet",
+            ClaimStatus::Absent => "ledger-absent",
         }
     }
     /// Its class in the styles.
     pub const fn class(self) -> &'static str {
         match self {
-            Claims::Matches => "matches",
-            Claims::Differs => "differs",
-            Claims::Open => "open",
-            Claims::Absent => "absent",
+            ClaimStatus::Matches => "matches",
+            ClaimStatus::Differs => "differs",
+            ClaimStatus::Open => "open",
+            ClaimStatus::Absent => "absent",
         }
     }
 }
@@ -306,20 +310,23 @@ pub struct LedgerFilter {
     /// Words that a claim must have.
     pub words: String,
     /// The state it must be in.
-    pub state: Option<Claims>,
+    pub state: Option<ClaimStatus>,
 }
 
 /// A word on the page that was asked what it means.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Asked {
-    /// The term that explains it.
+pub struct OpenTerm {
+    /// The glossary term.
     #[serde(with = "token")]
     pub term: Token,
     /// Which word on the page it is: a term may stand in several places.
     pub place: u32,
 }
 
-/// What of the page is open.
+#[doc(hidden)]
+pub use self::OpenTerm as Asked;
+
+/// The page's settings, sizes and open panels.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[expect(missing_docs, reason = "fields are named for what they are")]
 pub struct Page {
@@ -334,9 +341,9 @@ pub struct Page {
     pub open: Panels,
     pub dialog: Option<Dialog>,
     pub ledger: LedgerFilter,
-    /// The word whose card is open; time stands still meanwhile.
-    pub asked: Option<Asked>,
-    /// The page's own address, without what stands behind its `#`.
+    /// The glossary term whose card is open. Time is paused meanwhile.
+    pub asked: Option<OpenTerm>,
+    /// The page's own address, without the fragment after `#`.
     pub address: String,
     /// Whether the learner's machine asks that nothing on the screen moves.
     pub still: bool,
@@ -378,8 +385,8 @@ const TIGHT: f64 = 640.0;
 
 /// How high the console's panel is in a window that has room for it, in pixels.
 const CONSOLE: f64 = 240.0;
-/// The console's panel is never lower: its tabs and two lines. In pixels.
-const LEAST_CONSOLE: f64 = 88.0;
+/// The minimum height of the console panel, in pixels: its tabs and two lines.
+const MIN_CONSOLE_HEIGHT: f64 = 88.0;
 /// The top bar, topics, chapters, timeline and prompt while the panel is open, in pixels.
 const BARS: f64 = 56.0 + 44.0 + 56.0 + 72.0 + 81.0;
 /// In a window lower than this the bars are flat (`narrow.css`), and take so much.
@@ -419,22 +426,26 @@ impl Page {
     }
     /// Gives the console's panel this height in pixels, or the nearest that it can have.
     pub fn resize_console(&mut self, height: f64) {
-        self.console_height = height.clamp(LEAST_CONSOLE, self.most_console());
+        self.console_height = height.clamp(MIN_CONSOLE_HEIGHT, self.max_console_height());
     }
     /// How high the console's panel is. Until its edge is dragged it leaves the stage its full height, or in a short
     /// or narrow window half of the space.
     pub fn shown_console(&self) -> f64 {
         let (free, is_chosen) = (self.free_height(), 0.5 < (self.console_height - CONSOLE).abs());
         let most = match free - MIN_STAGE {
-            _ if is_chosen => self.most_console(),
-            rest if LEAST_CONSOLE <= rest && !self.is_tight() => rest,
+            _ if is_chosen => self.max_console_height(),
+            rest if MIN_CONSOLE_HEIGHT <= rest && !self.is_tight() => rest,
             _ => free / 2.0,
         };
-        self.console_height.min(most).max(LEAST_CONSOLE)
+        self.console_height.min(most).max(MIN_CONSOLE_HEIGHT)
     }
-    /// How high the console's panel can be: the bars and the slot bar stay.
+    /// The maximum height of the console panel, which leaves room for the bars and the slot bar.
+    pub fn max_console_height(&self) -> f64 {
+        (self.free_height() - SLOT_BAR).max(MIN_CONSOLE_HEIGHT)
+    }
+    #[doc(hidden)]
     pub fn most_console(&self) -> f64 {
-        (self.free_height() - SLOT_BAR).max(LEAST_CONSOLE)
+        self.max_console_height()
     }
     /// What the stage and the console's panel share.
     fn free_height(&self) -> f64 {

@@ -5,8 +5,8 @@
 use crate::words::from_json;
 use serde::Deserialize;
 
-/// A longer text is no request, in bytes.
-const LONGEST: usize = 64 * 1024;
+/// The maximum size of a request, in bytes.
+const MAX_REQUEST_BYTES: usize = 64 * 1024;
 
 /// What an article asks.
 #[derive(Clone, PartialEq, Debug, Deserialize)]
@@ -15,14 +15,14 @@ pub struct ApiRequest {
     pub id: u64,
     /// What to do.
     #[serde(flatten)]
-    pub order: ApiOrder,
+    pub order: ApiCommand,
 }
 
 /// What to do.
 #[derive(Clone, PartialEq, Debug, Deserialize)]
 #[serde(tag = "do", rename_all = "lowercase")]
-pub enum ApiOrder {
-    /// Type a line into the console, and say what came of it.
+pub enum ApiCommand {
+    /// Type a line into the console, and return its result.
     Run {
         /// `set score 42`, `docker kill redis-master-1`
         line: String,
@@ -62,16 +62,19 @@ pub enum ApiOrder {
     },
 }
 
+#[doc(hidden)]
+pub use self::ApiCommand as ApiOrder;
+
 impl ApiRequest {
     /// Reads what an article said.
     ///
     /// # Errors
     /// Its number, or 0 if even that cannot be read, and what is wrong with the rest.
     pub fn read(text: &str) -> Result<ApiRequest, (u64, String)> {
-        let request = if text.len() <= LONGEST {
+        let request = if text.len() <= MAX_REQUEST_BYTES {
             from_json(text).map_err(|error| error.to_string())
         } else {
-            Err(format!("a request has at most {LONGEST} bytes"))
+            Err(format!("a request has at most {MAX_REQUEST_BYTES} bytes"))
         };
         request.map_err(|error| (id_of(text), error))
     }

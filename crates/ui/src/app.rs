@@ -2,46 +2,47 @@
 
 use crate::connection::Connection;
 use crate::events::{self, PageEvent};
-use crate::layout::{PIECES, Screen, ScreenRefs};
-use crate::port::{ArticlePort, Bell};
+use crate::layout::{COMPONENT_COUNT, Screen, ScreenRefs};
+use crate::port::{ArticleListener, ArticlePort};
 use crate::traffic::Painter;
-use crate::{browser, carry, keyboard};
+use crate::{browser, keyboard, transfer};
 use gloo_timers::callback::Timeout;
-use slotlab_protocol::effect::{Effect, Kept};
+use slotlab_protocol::effect::{BrowserState, Effect};
 use slotlab_protocol::internal::bar::{ControlTab, Section};
 use slotlab_protocol::internal::keys::KeysMessage;
 use slotlab_protocol::internal::{Message, Navigation, Request, Update};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::NarrationPace;
-use slotlab_protocol::{Farewell, Hello};
+use slotlab_protocol::{Hello, UnloadEffects};
 use slotlab_ui_kit::internal::{CommandPreviewProvider, ContextParts, Parts};
 use yew::prelude::*;
 
 /// The page.
 #[derive(Debug)]
 pub(super) struct App {
-    wire: Connection,
+    connection: Connection,
     /// None until the engine has answered.
     parts: Option<Parts>,
-    /// What the browser has kept, or would have if it could.
-    kept: Kept,
-    farewell: Farewell,
-    /// One for as long as the page lives, so that a part whose view is the same is not drawn again.
+    /// A copy of the browser's storage, including writes that the browser refused.
+    storage: BrowserState,
+    /// The storage effects to run when the page is hidden or closed.
+    unload_effects: UnloadEffects,
+    /// Created once, so that components whose view is unchanged get equal properties and are not rendered again.
     dispatch: Callback<Message>,
     /// The same for released properties.
     on_msg: Callback<Msg>,
     places: ScreenRefs,
     sizes: crate::sizes::SizeWatcher,
     painter: Painter,
-    /// How much of the first view is drawn, behind the first screen; None once all of it is.
-    pieces: Option<usize>,
-    /// Whether the browser's events are listened to.
+    /// The number of components rendered so far behind the static first screen; `None` once all are.
+    rendered_components: Option<usize>,
+    /// Whether the window's event listeners are installed.
     listens: bool,
     /// What shall have the focus when it is drawn.
     focus: Option<Effect>,
     /// The channel to the article around the page, and what waits for it.
     port: Option<ArticlePort>,
-    bell: Option<Bell>,
+    article_listener: Option<ArticleListener>,
     /// Whether persistent storage was requested since the page was loaded.
     requested_persistence: bool,
     /// The query that was last put into the address.
@@ -57,16 +58,16 @@ impl Component for App {
     type Properties = ();
 
     fn create(ctx: &Context<Self>) -> App {
-        let kept = browser::kept();
+        let kept = browser::load_browser_state();
         events::check_link_kind();
         // Where nobody looks, and in a frame, a browser may be in no hurry with timers.
         let pieces = (kept.article.is_none() && !browser::is_hidden()).then_some(0);
         App {
-            wire: greet(ctx, &kept),
-            pieces,
+            connection: connect_engine(ctx, &kept),
+            rendered_components: pieces,
             parts: None,
-            kept,
-            farewell: Farewell::default(),
+            storage: kept,
+            unload_effects: UnloadEffects::default(),
             dispatch: ctx.link().callback(PageEvent::Message),
             on_msg: ctx.link().callback(PageEvent::from),
             places: ScreenRefs::default(),
@@ -75,16 +76,16 @@ impl Component for App {
             listens: false,
             focus: None,
             port: None,
-            bell: None,
+            article_listener: None,
             requested_persistence: false,
             query: String::new(),
             is_returning: false,
-            initial_query: Some(carry::asked()),
+            initial_query: Some(transfer::query_parameters()),
         }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        if self.parts.is_none() || self.pieces.is_some() {
+        if self.parts.is_none() || self.rendered_components.is_some() {
             return;
         }
         if !std::mem::replace(&mut self.listens, true) {
@@ -92,38 +93,41 @@ impl Component for App {
         }
         self.sizes.watch([&self.places.stage, &self.places.track]);
         if let Some(effect) = self.focus.take() {
-            browser::go_to(&effect);
+            browser::apply_focus_effect(&effect);
         }
     }
 
     fn update(&mut self, ctx: &Context<Self>, input: PageEvent) -> bool {
         match input {
-            PageEvent::Answer(update) => {
-                if self.parts.is_none() && self.pieces.is_some() {
-                    next_piece(ctx);
+            PageEvent::EngineUpdate(update) => {
+                if self.parts.is_none() && self.rendered_components.is_some() {
+                    schedule_next_component(ctx);
                 }
-                let (acts, mut differs) = (self.wire.acts, false);
-                for update in self.wire.receive(update.cadence, *update) {
-                    differs |= self.show(update) || acts != self.wire.acts;
+                let (acts, mut differs) = (self.connection.acts, false);
+                for update in self.connection.receive(update.cadence, *update) {
+                    differs |= self.apply_update(update) || acts != self.connection.acts;
                 }
                 self.paint();
                 return differs || self.focus.is_some();
             }
-            PageEvent::Piece => {
-                self.pieces = self.pieces.map(|drawn| drawn + 1).filter(|drawn| *drawn <= PIECES);
-                if self.pieces.is_some() {
-                    next_piece(ctx);
+            PageEvent::RenderNextComponent => {
+                self.rendered_components = self
+                    .rendered_components
+                    .map(|drawn| drawn + 1)
+                    .filter(|drawn| *drawn <= COMPONENT_COUNT);
+                if self.rendered_components.is_some() {
+                    schedule_next_component(ctx);
                 }
                 return true;
             }
-            PageEvent::Message(msg) => self.take(msg),
-            PageEvent::Frame => self.wire.frame(),
+            PageEvent::Message(msg) => self.handle_message(msg),
+            PageEvent::Frame => self.connection.frame(),
             PageEvent::Resized => self.measure(),
             PageEvent::Key(event) => {
                 let keymap = self.parts.as_ref().map(|parts| &parts.keymap);
                 if let Some(down) = keymap.and_then(|keymap| keyboard::pressed(&event, keymap)) {
                     event.prevent_default();
-                    self.wire.send(&down.into());
+                    self.connection.send(&down.into());
                 } else if is_find_key(&event)
                     && self
                         .parts
@@ -131,23 +135,23 @@ impl Component for App {
                         .any(|it| it.screen.offers(ControlTab::Keys, Section::FindKey))
                 {
                     event.prevent_default();
-                    self.take(Message::Keys(KeysMessage::FocusFind));
+                    self.handle_message(Message::Keys(KeysMessage::FocusFind));
                 } else if keyboard::begins_a_command(&event) {
                     // The browser writes the letter where the focus is by then.
                     browser::focus("cli");
                 }
             }
-            PageEvent::Door(port) => {
+            PageEvent::ArticleConnected(port) => {
                 self.port = Some(port);
-                self.wire.send(&Request::ConnectArticle);
+                self.connection.send(&Request::ConnectArticle);
             }
-            PageEvent::Asked(text) => self.wire.send(&Request::Article(text)),
+            PageEvent::ArticleMessage(text) => self.connection.send(&Request::Article(text)),
             PageEvent::NewEngine => {
-                self.wire = greet(ctx, &self.kept);
+                self.connection = connect_engine(ctx, &self.storage);
                 self.measure();
                 self.follow_address();
                 if self.port.is_some() {
-                    self.wire.send(&Request::ConnectArticle);
+                    self.connection.send(&Request::ConnectArticle);
                 }
             }
         }
@@ -161,7 +165,7 @@ impl Component for App {
             <ContextProvider<Callback<Message>> context={&self.dispatch}>
                 <ContextProvider<ContextParts> {context}>
                     <CommandPreviewProvider>
-                        <Screen {parts} acts={self.wire.acts} pieces={self.pieces} places={self.places.clone()} on_msg={&self.on_msg} />
+                        <Screen {parts} acts={self.connection.acts} pieces={self.rendered_components} places={self.places.clone()} on_msg={&self.on_msg} />
                     </CommandPreviewProvider>
                 </ContextProvider<ContextParts>>
             </ContextProvider<Callback<Message>>>
@@ -170,22 +174,24 @@ impl Component for App {
 }
 
 fn is_find_key(event: &KeyboardEvent) -> bool {
-    let is_taken = event.default_prevented() || browser::is_typing() || browser::is_on(".dialog *");
+    let is_taken =
+        event.default_prevented() || browser::is_typing() || browser::focus_matches(".dialog *");
     event.key() == "/" && !(is_taken || event.ctrl_key() || event.meta_key() || event.alt_key())
 }
 
-fn next_piece(ctx: &Context<App>) {
+fn schedule_next_component(ctx: &Context<App>) {
     let link = ctx.link().clone();
-    Timeout::new(0, move || link.send_message(PageEvent::Piece)).forget();
+    Timeout::new(0, move || link.send_message(PageEvent::RenderNextComponent)).forget();
 }
 
-fn greet(ctx: &Context<App>, kept: &Kept) -> Connection {
+/// Opens the connection to the engine and sends it the page's settings and stored data.
+fn connect_engine(ctx: &Context<App>, kept: &BrowserState) -> Connection {
     let hello = Hello { page: browser::page(kept), kept: kept.clone() };
-    // The language is read now, while the page has nothing else to do.
-    browser::dress(hello.page.lang, hello.page.theme);
+    // Apply the language now, so that its texts are read while the page is idle.
+    browser::apply_to_document(hello.page.lang, hello.page.theme);
     Connection::open(
         &hello,
-        ctx.link().callback(PageEvent::Answer),
+        ctx.link().callback(PageEvent::EngineUpdate),
         ctx.link().callback(|()| PageEvent::Frame),
     )
 }
@@ -194,19 +200,25 @@ impl App {
     /// The first view is on the screen.
     fn begin(&mut self, ctx: &Context<Self>) {
         let link = ctx.link();
-        self.carry_out(Effect::Dress);
+        self.run_effect(Effect::Dress);
         events::listen(&link.callback(|input| input));
         self.measure();
         self.follow_address();
         // An address may have opened a dialog, which has the focus.
         let is_free = self.parts.iter().all(|it| it.outline.dialog.is_none());
-        // Who is busy on the first screen stays there until it is handed over (www/early.js).
-        if is_free && browser::is_desktop() && !browser::is_on("#first *, .dialog *") {
+        // A user who is working in the static first screen keeps the focus until `www/early.js` hands it over.
+        if is_free && browser::is_desktop() && !browser::focus_matches("#first *, .dialog *") {
             browser::focus_on("#cli:not(.playground *)");
         }
-        if self.kept.article.is_some() {
-            let (opened, heard) = (link.callback(PageEvent::Door), link.callback(PageEvent::Asked));
-            self.bell = Bell::hang(move |port| opened.emit(port), move |text| heard.emit(text));
+        if self.storage.article.is_some() {
+            let (opened, heard) = (
+                link.callback(PageEvent::ArticleConnected),
+                link.callback(PageEvent::ArticleMessage),
+            );
+            self.article_listener = ArticleListener::listen(
+                move |port| opened.emit(port),
+                move |text| heard.emit(text),
+            );
         } else {
             slotlab_ui_kit::storage::check_persistence(self.on_msg.clone());
         }
@@ -214,41 +226,43 @@ impl App {
 
     fn measure(&mut self) {
         if let Some(msg) = browser::sizes(&self.places.stage, &self.places.track) {
-            self.take(msg.into());
+            self.handle_message(msg.into());
         }
     }
 
-    fn take(&mut self, msg: Message) {
+    /// Handles the part of a message that needs the browser, and forwards the message to the engine.
+    fn handle_message(&mut self, msg: Message) {
         match &msg {
             // Safari opens the clipboard and the keyboard only while the press is being handled.
-            Message::Basic(Msg::Copy(text)) => return carry::copy_text(text),
+            Message::Basic(Msg::Copy(text)) => return transfer::copy_text(text),
             Message::Navigate(Navigation::Return(..)) => self.is_returning = true,
             Message::Basic(Msg::Prompt) => browser::focus("cli"),
             Message::Basic(Msg::Leave) => {
-                self.farewell.take().into_iter().for_each(|effect| self.carry_out(effect))
+                self.unload_effects.take().into_iter().for_each(|effect| self.run_effect(effect))
             }
             Message::Basic(Msg::Elsewhere { key, value }) => {
                 let key = key.clone();
-                self.note(&match value.clone() {
+                self.record_storage_change(&match value.clone() {
                     Some(value) => Effect::Keep { key, value },
                     None => Effect::Forget(key),
                 });
             }
             _ => {}
         }
-        self.wire.send(&Request::Message(msg));
+        self.connection.send(&Request::Message(msg));
     }
 
-    /// Takes in an answer; whether anything looks different.
-    fn show(&mut self, update: Update) -> bool {
+    /// Applies an update from the engine. Returns whether the page must be rendered again.
+    fn apply_update(&mut self, update: Update) -> bool {
         let differs = self.parts.as_mut().is_none_or(|parts| parts.renew(&update.changes));
         self.parts = self.parts.take().or_else(|| Parts::new(&update.changes));
-        update.effects.into_iter().for_each(|effect| self.carry_out(effect));
+        update.effects.into_iter().for_each(|effect| self.run_effect(effect));
         self.update_address();
         if update.needs_update {
             events::request_update();
         }
-        if update.needs_persistence && self.kept.article.is_none() && !self.requested_persistence {
+        if update.needs_persistence && self.storage.article.is_none() && !self.requested_persistence
+        {
             self.requested_persistence = true;
             slotlab_ui_kit::storage::request_persistence(self.on_msg.clone());
         }
@@ -256,32 +270,35 @@ impl App {
             crate::connection::remember_run(link);
         }
         if let Some(parting) = update.parting {
-            self.farewell.follow(parting);
+            self.unload_effects.apply_update(parting);
         }
         if let Some(port) = &self.port {
-            update.replies.iter().for_each(|text| port.say(text));
+            update.replies.iter().for_each(|text| port.send(text));
         }
         differs
     }
 
     /// Opens the topic and the view that the address names.
     fn follow_address(&mut self) {
-        let query = self.initial_query.take().unwrap_or_else(carry::asked);
-        let stored = self.kept.always.get(NarrationPace::STORAGE_KEY).map(String::as_str);
-        self.take(Message::Navigate(Navigation::Start(query, NarrationPace::stored(stored))));
+        let query = self.initial_query.take().unwrap_or_else(transfer::query_parameters);
+        let stored = self.storage.always.get(NarrationPace::STORAGE_KEY).map(String::as_str);
+        self.handle_message(Message::Navigate(Navigation::Start(
+            query,
+            NarrationPace::stored(stored),
+        )));
     }
 
     /// The address names the topic and the view, so that it can be reloaded and shared.
     fn update_address(&mut self) {
-        let Some(parts) = self.parts.as_ref().filter(|_| self.kept.article.is_none()) else {
+        let Some(parts) = self.parts.as_ref().filter(|_| self.storage.article.is_none()) else {
             return;
         };
-        if self.initial_query.is_some() || self.is_returning && self.wire.is_waiting() {
+        if self.initial_query.is_some() || self.is_returning && self.connection.is_waiting() {
             return;
         }
         if std::mem::take(&mut self.is_returning) || parts.navigation.query != self.query {
             self.query.clone_from(&parts.navigation.query);
-            carry::show_query(&self.query);
+            transfer::show_query(&self.query);
         }
     }
 
@@ -291,37 +308,38 @@ impl App {
         }
     }
 
-    /// Something is kept or forgotten, here or in another window.
-    fn note(&mut self, effect: &Effect) {
-        self.kept.follow(effect);
+    /// Records a storage write or removal, made in this window or in another.
+    fn record_storage_change(&mut self, effect: &Effect) {
+        self.storage.apply_effect(effect);
         if let Some(key) = effect.key() {
-            self.farewell.outdate(key);
+            self.unload_effects.remove_key(key);
         }
     }
 
-    /// Does what the session wants from the browser, and tells it what could not be done.
-    fn carry_out(&mut self, effect: Effect) {
-        self.note(&effect);
+    /// Runs a browser effect for the session, and sends back a message if storing fails.
+    fn run_effect(&mut self, effect: Effect) {
+        self.record_storage_change(&effect);
         match effect {
             Effect::Focus(_)
             | Effect::Select(_)
             | Effect::See(_)
             | Effect::Read(_)
             | Effect::Nodes => self.focus = Some(effect),
-            Effect::Dress => {
-                self.parts.iter().for_each(|it| browser::dress(it.outline.lang, it.outline.theme))
-            }
+            Effect::Dress => self
+                .parts
+                .iter()
+                .for_each(|it| browser::apply_to_document(it.outline.lang, it.outline.theme)),
             Effect::Top => browser::to_top(),
             Effect::Window(address) => browser::open_window(&address),
-            Effect::Address(visit, lab) => carry::visit(&visit, lab),
-            Effect::Copy(text) => carry::copy_text(&text),
-            Effect::Save { name, text } => carry::save(&name, &text),
-            Effect::HandOver { name, text } => carry::hand_over(name, text),
-            Effect::Pack { name, files } => carry::save_lab(name, files),
-            Effect::Lessons(lang) => carry::fetch_lessons(lang, self.on_msg.clone()),
+            Effect::Address(visit, lab) => transfer::visit(&visit, lab),
+            Effect::Copy(text) => transfer::copy_text(&text),
+            Effect::Save { name, text } => transfer::save(&name, &text),
+            Effect::HandOver { name, text } => transfer::copy_or_download(name, text),
+            Effect::Pack { name, files } => transfer::save_lab(name, files),
+            Effect::Lessons(lang) => transfer::fetch_lessons(lang, self.on_msg.clone()),
             Effect::Keep { .. } | Effect::Forget(_) | Effect::Note { .. } | Effect::Store(_) => {
                 if let Some(answer) = browser::store(effect) {
-                    self.take(answer.into());
+                    self.handle_message(answer.into());
                 }
             }
             // It crosses the seam with its text, as `HandOver`.

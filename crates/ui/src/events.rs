@@ -1,7 +1,8 @@
 //! What reaches the page from the browser: keys, sizes, steps of its history, other windows.
 
 use crate::port::ArticlePort;
-use crate::{browser, carry};
+use crate::{browser, transfer};
+use slotlab_protocol::internal::links::has_link;
 use slotlab_protocol::internal::{Message, Navigation, Update};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::lab_store::LabId;
@@ -15,21 +16,21 @@ use yew::Callback;
 pub(super) enum PageEvent {
     /// From a component, or from the browser.
     Message(Message),
-    /// From the engine.
-    Answer(Box<Update>),
-    /// It is time for a frame.
+    /// An update from the engine.
+    EngineUpdate(Box<Update>),
+    /// The next animation frame is due.
     Frame,
     /// A key, wherever the focus is.
     Key(KeyboardEvent),
     /// The window has another size.
     Resized,
-    /// The article around the page wants to talk.
-    Door(ArticlePort),
-    /// It said something.
-    Asked(String),
-    /// It is time for one more piece of the first view.
-    Piece,
-    /// The engine had stopped, and another one waits.
+    /// The article that embeds the page opened a channel.
+    ArticleConnected(ArticlePort),
+    /// The article sent a message.
+    ArticleMessage(String),
+    /// The next component of the first view is due to be rendered.
+    RenderNextComponent,
+    /// The engine had stopped, and a new one is ready to connect.
     NewEngine,
 }
 
@@ -39,29 +40,35 @@ impl From<Msg> for PageEvent {
     }
 }
 
-/// What an event of the window means.
-type Meaning = fn(Event) -> Option<PageEvent>;
+/// Converts a window event into a `PageEvent`, or ignores it.
+type EventMapper = fn(Event) -> Option<PageEvent>;
 
-const EVENTS: [(&str, Meaning); 9] = [
+const EVENTS: [(&str, EventMapper); 9] = [
     ("keydown", |event| event.dyn_into().ok().map(PageEvent::Key)),
     ("paste", |event| {
-        let text = carry::pasted(&event).filter(|_| !browser::is_typing())?;
+        let text = transfer::pasted(&event)?;
+        // On a phone, the field for keys is the only place in view that takes a pasted link.
+        if browser::focus_matches("#add-keys") && has_link(&text) {
+            event.prevent_default();
+        } else if browser::is_typing() {
+            return None;
+        }
         Some(PageEvent::from(Msg::Paste(text)))
     }),
     ("pagehide", |_| Some(PageEvent::from(Msg::Leave))),
     ("visibilitychange", |_| browser::is_hidden().then_some(PageEvent::from(Msg::Leave))),
     ("popstate", |_| {
-        let entry = Navigation::Return(LabId(carry::lab()?), carry::asked());
+        let entry = Navigation::Return(LabId(transfer::lab()?), transfer::query_parameters());
         Some(PageEvent::Message(Message::Navigate(entry)))
     }),
     ("hashchange", |_| {
         check_link_kind();
-        // A step of the browser's history that was made here knows its lab.
-        let link = carry::link().filter(|_| carry::lab().is_none())?;
+        // Ignore history entries that this page made: they already have a lab.
+        let link = transfer::link().filter(|_| transfer::lab().is_none())?;
         Some(PageEvent::from(Msg::Open(link)))
     }),
-    ("storage", |event| browser::elsewhere(event.unchecked_ref()).map(PageEvent::from)),
-    // These two are of `www/wire.js`.
+    ("storage", |event| browser::storage_event_message(event.unchecked_ref()).map(PageEvent::from)),
+    // `www/wire.js` dispatches these two events.
     ("slotlab:engine-stopped", |_| Some(PageEvent::from(Msg::Leave))),
     ("slotlab:new-engine", |_| Some(PageEvent::NewEngine)),
 ];
@@ -76,7 +83,7 @@ pub(super) fn request_update() {
 /// An unknown `#name=` may be a kind of link that a newer release has added.
 pub(super) fn check_link_kind() {
     let fragment = web_sys::window().and_then(|window| window.location().hash().ok());
-    if fragment.is_some_and(|it| it.contains('=')) && carry::link().is_none() {
+    if fragment.is_some_and(|it| it.contains('=')) && transfer::link().is_none() {
         request_update();
     }
 }
@@ -89,7 +96,7 @@ pub(super) fn listen(hear: &Callback<PageEvent>) {
     }
     for name in ["dragover", "drop"] {
         let on_msg = hear.reform(PageEvent::from);
-        on(name, move |event| dragged(event.unchecked_ref(), &on_msg));
+        on(name, move |event| on_file_drag(event.unchecked_ref(), &on_msg));
     }
 }
 
@@ -101,14 +108,14 @@ fn on(name: &str, hear: impl Fn(Event) + 'static) {
     }
 }
 
-/// A file over the page, or dropped on it. Whatever else is dragged is no business of ours.
-fn dragged(event: &DragEvent, on_msg: &Callback<Msg>) {
+/// Handles files that are dragged over the page or dropped on it. Other drags are ignored.
+fn on_file_drag(event: &DragEvent, on_msg: &Callback<Msg>) {
     let Some(held) = event.data_transfer() else { return };
     if !held.types().includes(&"Files".into(), 0) {
         return;
     }
     event.prevent_default();
     if event.type_() == "drop" {
-        carry::take_dropped(&held, on_msg.clone());
+        transfer::upload_dropped(&held, on_msg.clone());
     }
 }

@@ -11,17 +11,15 @@ use crate::author::AuthorDialog;
 use crate::browser;
 use crate::classroom::ClassroomDialog;
 use crate::diagram::DiagramView;
-use crate::drill::DrillDialog;
 use crate::embed::EmbedDialog;
 use crate::exercise::{HandInDialog, OfferDialog};
 use crate::explanation::ExplanationDialog;
+use crate::incremental_render::take_after;
 use crate::key_marks;
 use crate::ledger::Ledger;
-use crate::map::MapView;
 use crate::menu::NodeMenu;
 use crate::opening::OpeningDialog;
 use crate::paste::PasteDialog;
-use crate::pieces::take_after;
 use crate::share::ShareDialog;
 use crate::shared::Shared;
 use crate::stage::StageView;
@@ -37,8 +35,11 @@ use slotlab_protocol::say::word;
 use slotlab_protocol::view::navigation::{NavigationView, SideTab};
 use slotlab_protocol::view::outline::Outline;
 use slotlab_ui_dialogs::help_dialog::HelpDialog;
+use slotlab_ui_dialogs::learn::LearnPage;
 use slotlab_ui_kit::internal::Parts;
 use slotlab_ui_kit::internal::design::DesignStage;
+use slotlab_ui_panels::more::Languages;
+use slotlab_ui_panels::top::Logo;
 use yew::prelude::*;
 
 /// The elements that are measured or painted on.
@@ -86,14 +87,14 @@ pub(crate) fn Screen(props: &ScreenProps) -> Html {
     if let Some(mut kept) = props.pieces {
         take_after(&mut all, &mut kept);
     }
-    with_terms(props, all)
+    with_glossary(props, all)
 }
 
-/// How many components it has while no dialog is open.
-pub(super) const PIECES: usize = 17;
+/// The number of outermost components in the screen while no dialog is open.
+pub(super) const COMPONENT_COUNT: usize = 17;
 
-/// Within it, terms explain themselves.
-pub(super) fn with_terms(ScreenProps { parts, on_msg, .. }: &ScreenProps, inner: Html) -> Html {
+/// Wraps `inner` in the glossary context, which lets terms open their explanations.
+pub(super) fn with_glossary(ScreenProps { parts, on_msg, .. }: &ScreenProps, inner: Html) -> Html {
     let context =
         Glossary { lang: parts.outline.lang, card: parts.term.clone(), on_msg: on_msg.clone() };
     html! { <ContextProvider<Glossary> {context}>{ inner }</ContextProvider<Glossary>> }
@@ -120,8 +121,8 @@ pub(super) fn layout(props: &ScreenProps) -> Html {
     );
     let is_on_card = parts.main_card.iter().any(|it| it.kind == CardKind::Refusal);
     html! {
-        <div {class} onpointermove={Callback::from(term::remember)}>
-            // A link: whoever types without looking presses no button with a space.
+        <div {class} onpointermove={Callback::from(term::record_pointer_position)}>
+            // A link and not a button, so that a space typed by accident does not activate it.
             <a class="skip to-step" href={if body::shows_step(parts) { "#next-step" } else { "#card" }} onclick={to_next_step}>{ word(lang, "shell-to-step") }</a>
             <a class="skip" href="#stage">{ word(lang, "skip-to-stage") }</a>
             { header::view(parts, on_msg) }
@@ -186,14 +187,10 @@ fn dialog(ScreenProps { parts, on_msg, replacements, .. }: &ScreenProps) -> Html
             Some(paste) => html! { <PasteDialog paste={paste.clone()} {lang} {on_msg} /> },
             None => html! {},
         },
-        Some(Dialog::Lessons) => match &*parts.map {
-            Some(map) => html! { <MapView map={map.clone()} {lang} {on_msg} /> },
-            None => html! {},
-        },
-        Some(Dialog::Drill) => match &*parts.drill {
-            Some(drill) => html! { <DrillDialog drill={drill.clone()} {lang} {on_msg} /> },
-            None => html! {},
-        },
+        Some(Dialog::Lessons | Dialog::Drill) => {
+            let (logo, languages) = (html! { <Logo /> }, html! { <Languages {lang} {on_msg} /> });
+            html! { <LearnPage {logo} {languages} practice={(*parts.drill).clone()} {lang} {on_msg} /> }
+        }
         Some(Dialog::Exercise) => match &*parts.offer {
             Some(offer) => {
                 html! { <OfferDialog key={offer.title.clone()} offer={offer.clone()} {lang} {on_msg} /> }

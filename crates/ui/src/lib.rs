@@ -6,11 +6,9 @@
 //! Absent: meaning. What a thing is called, whether a button works and why not, is decided in `view`.
 
 pub use compat::screen;
-use slotlab_ui_dialogs::{
-    author, classroom, drill, exercise, explanation, ledger, map, opening, paste, share,
-};
+use slotlab_ui_dialogs::{author, classroom, exercise, explanation, ledger, opening, paste, share};
 use slotlab_ui_kit::internal::connection;
-use slotlab_ui_kit::{browser, carry, keyboard, term};
+use slotlab_ui_kit::{browser, keyboard, term, transfer};
 pub use slotlab_ui_kit::{parts, shared};
 use slotlab_ui_panels::{console, key_list};
 pub use slotlab_ui_panels::{indent, rail};
@@ -21,12 +19,12 @@ use slotlab_ui_story::{create_steps, navigation, status, timeline};
 mod app;
 mod compat;
 mod events;
+mod incremental_render;
 mod layout;
 mod panic;
-mod pieces;
 pub mod port;
-mod rehearsal;
 mod sizes;
+mod warm_up;
 
 /// Shows the page in `<div id="app">` and keeps it alive. The panel of `www/broken.js` lies beside it.
 pub fn mount() {
@@ -37,5 +35,5 @@ pub fn mount() {
         .expect("index.html has an element with the id app");
     slotlab_protocol::say::fetch_with(connection::text);
     yew::Renderer::<app::App>::with_root(root).render();
-    gloo_timers::callback::Timeout::new(0, || _ = rehearsal::play()).forget();
+    gloo_timers::callback::Timeout::new(0, || _ = warm_up::render_recorded_update()).forget();
 }

@@ -9,37 +9,44 @@ use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, MessagePort, Window};
 
-/// The key under which both sides say their version.
-const NAME: &str = "slotlab";
+/// The property in which both sides send their protocol version.
+const VERSION_KEY: &str = "slotlab";
 
 /// The page's end of the channel.
 #[derive(Debug)]
 pub struct ArticlePort {
     port: MessagePort,
-    _hear: Closure<dyn FnMut(MessageEvent)>,
+    _on_message: Closure<dyn FnMut(MessageEvent)>,
 }
 
 impl ArticlePort {
-    /// Says something to the article. One that is gone hears nothing.
-    pub fn say(&self, text: &str) {
+    /// Sends a message to the article. It is dropped if the article is gone.
+    pub fn send(&self, text: &str) {
         let _ = self.port.post_message(&JsValue::from_str(text));
+    }
+    #[doc(hidden)]
+    pub fn say(&self, text: &str) {
+        self.send(text)
     }
 }
 
 /// Waits for an article that wants to talk.
 #[derive(Debug)]
-pub struct Bell {
-    _rings: Closure<dyn FnMut(MessageEvent)>,
+pub struct ArticleListener {
+    _on_message: Closure<dyn FnMut(MessageEvent)>,
 }
 
-impl Bell {
-    /// Tells the window around the frame that the page is there. `opened` gets the channel, `heard` what comes
-    /// through it.
-    pub fn hang(
+#[doc(hidden)]
+pub use self::ArticleListener as Bell;
+
+impl ArticleListener {
+    /// Starts listening and posts the ready message to the parent window. `opened` receives the channel, and `heard`
+    /// each message that arrives on it.
+    pub fn listen(
         opened: impl Fn(ArticlePort) + 'static,
         heard: impl Fn(String) + Clone + 'static,
-    ) -> Option<Bell> {
-        let around = around()?;
+    ) -> Option<ArticleListener> {
+        let around = parent_window()?;
         let rings = {
             let around = around.clone();
             Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
@@ -54,21 +61,28 @@ impl Bell {
         let listening = rings.as_ref().unchecked_ref();
         web_sys::window()?.add_event_listener_with_callback("message", listening).ok()?;
         let hello = Object::new();
-        Reflect::set(&hello, &NAME.into(), &VERSION.into()).ok()?;
-        // Nothing is said but that the page is there, so anybody may hear it.
+        Reflect::set(&hello, &VERSION_KEY.into(), &VERSION.into()).ok()?;
+        // The message holds only the version, so any origin may receive it.
         around.post_message(&hello, "*").ok()?;
-        Some(Bell { _rings: rings })
+        Some(ArticleListener { _on_message: rings })
+    }
+    #[doc(hidden)]
+    pub fn hang(
+        opened: impl Fn(ArticlePort) + 'static,
+        heard: impl Fn(String) + Clone + 'static,
+    ) -> Option<ArticleListener> {
+        Self::listen(opened, heard)
     }
 }
 
-/// The window around this frame.
-fn around() -> Option<Window> {
+/// The parent window, or `None` outside an iframe.
+fn parent_window() -> Option<Window> {
     let window = web_sys::window()?;
     window.parent().ok()?.filter(|parent| *parent != window)
 }
 
 fn port_of(event: &MessageEvent) -> Option<MessagePort> {
-    let version = Reflect::get(&event.data(), &NAME.into()).ok()?;
+    let version = Reflect::get(&event.data(), &VERSION_KEY.into()).ok()?;
     (version.as_f64() == Some(f64::from(VERSION))).then(|| event.ports().get(0).dyn_into().ok())?
 }
 
@@ -80,5 +94,5 @@ fn connect(port: MessagePort, heard: impl Fn(String) + 'static) -> ArticlePort {
     });
     // This also opens it.
     port.set_onmessage(Some(hear.as_ref().unchecked_ref()));
-    ArticlePort { port, _hear: hear }
+    ArticlePort { port, _on_message: hear }
 }

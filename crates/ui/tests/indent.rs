@@ -1,9 +1,9 @@
 //! Enter and Tab in the editor of files, as in an editor that one is used to.
 
-use slotlab_ui::indent::{self, Stroke};
+use slotlab_ui::indent::{self, TextEdit};
 
-/// What comes of a key in a text where `|` is the cursor, or the two ends of what is selected.
-fn typed(text: &str, stroke: impl Fn(&str, (u32, u32)) -> Option<Stroke>) -> String {
+/// Applies a key's edit to `text`, in which `|` marks the cursor or both ends of the selection.
+fn typed(text: &str, stroke: impl Fn(&str, (u32, u32)) -> Option<TextEdit>) -> String {
     let places: Vec<usize> = text.match_indices('|').map(|(at, _)| at).collect();
     let from = places[0];
     let to = places.get(1).map_or(from, |to| to - 1);

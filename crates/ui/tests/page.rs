@@ -5,7 +5,7 @@ use slotlab::backstage::{Backstage, Gauges};
 use slotlab::compose::Files;
 use slotlab::protocol::Hello;
 use slotlab::say::Lang;
-use slotlab::session::effect::Kept;
+use slotlab::session::effect::BrowserState;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
@@ -33,7 +33,7 @@ fn html_of(session: Session) -> String {
 }
 
 fn first_visit(lang: Lang) -> Hello {
-    Hello { kept: Kept::default(), page: Page { lang, ..Page::default() } }
+    Hello { kept: BrowserState::default(), page: Page { lang, ..Page::default() } }
 }
 
 /// The tutorial after so many seconds at real time.
@@ -72,7 +72,7 @@ fn whoever_waits_for_the_program_reads_what_it_will_say() {
     let index = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../index.html"))
         .expect("UTF-8");
     for lang in Lang::ALL {
-        let session = Session::start(&Kept::default(), Page { lang, ..Page::default() });
+        let session = Session::start(&BrowserState::default(), Page { lang, ..Page::default() });
         let steps = view::of(&session).steps.expect("a first visit has steps");
         let words = |piece: &RichPiece| match piece {
             RichPiece::Text(text) | RichPiece::Code(text) | RichPiece::Term { text, .. } => {

@@ -1,7 +1,7 @@
 //! Sharing and opening, as HTML and as a view, without a browser.
 
 use slotlab::say::Lang;
-use slotlab::session::effect::Kept;
+use slotlab::session::effect::BrowserState;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::{Dialog, Page};
 use slotlab::session::{Msg, Session};
@@ -50,7 +50,7 @@ fn time_stands_still_while_a_moment_is_shared() {
 
 #[test]
 fn whoever_opens_a_moment_of_a_failure_reads_the_chapter_that_was_shared() {
-    let mut mine = Session::start(&Kept::default(), Page::default());
+    let mut mine = Session::start(&BrowserState::default(), Page::default());
     let first = mine.run.as_ref().expect("it runs").servers()[0];
     mine.update(Msg::Act(Action::KillProcess(first)));
     let chapter = |session: &Session| view::of(session).telling.map(|telling| telling.title);
@@ -59,7 +59,7 @@ fn whoever_opens_a_moment_of_a_failure_reads_the_chapter_that_was_shared() {
         mine.update(Msg::Frame { elapsed: 50_000 });
     }
     let link = mine.recording().expect("it runs").to_link();
-    let mut theirs = Session::start(&Kept::default(), Page::default());
+    let mut theirs = Session::start(&BrowserState::default(), Page::default());
     let shown = open(&mut theirs, link);
     assert_eq!(shown.telling.map(|telling| telling.title), chapter(&mine));
 }

@@ -1,20 +1,20 @@
 //! A recorded run as a picture, without a browser.
 
 use slotlab::say::Lang;
-use slotlab::session::effect::Kept;
+use slotlab::session::effect::BrowserState;
 use slotlab::session::page::{Page, Theme};
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
-use slotlab::view::reel::{self, Look};
+use slotlab::view::reel::{self, PictureOptions};
 use slotlab_ui::still;
 
-fn picture(link: &str, look: Look) -> Result<String, String> {
+fn picture(link: &str, look: PictureOptions) -> Result<String, String> {
     Ok(still::print(&reel::of(link, look)?).svg())
 }
 
 /// A link to the moment some seconds after 7001 was killed, as the page gives it.
 fn link(kills: bool) -> String {
-    let mut session = Session::start(&Kept::default(), Page::default());
+    let mut session = Session::start(&BrowserState::default(), Page::default());
     session.update(Msg::Say("set score 42".into()));
     if kills {
         let first = session.run.as_ref().expect("it runs").servers()[0];
@@ -28,7 +28,8 @@ fn link(kills: bool) -> String {
 
 #[test]
 fn a_moment_is_drawn_with_its_colours_and_words() {
-    let drawn = picture(&link(true), Look { theme: Theme::Light, ..Look::default() });
+    let drawn =
+        picture(&link(true), PictureOptions { theme: Theme::Light, ..PictureOptions::default() });
     let drawn = drawn.expect("it opens");
     for part in [">7004</text>", "keytick", "#F5F6F2", "class=\"arc", ".arc{"] {
         assert!(drawn.contains(part), "no {part}");
@@ -41,7 +42,10 @@ fn a_moment_is_drawn_with_its_colours_and_words() {
 
 #[test]
 fn a_failure_is_told_to_its_end_and_begins_again() {
-    let drawn = picture(&link(true), Look { lang: Lang::En, moves: true, ..Look::default() });
+    let drawn = picture(
+        &link(true),
+        PictureOptions { lang: Lang::En, moves: true, ..PictureOptions::default() },
+    );
     let drawn = drawn.expect("it opens");
     let told = ["7001 died", "7004 asks for votes", "animation:f0", "infinite"];
     for part in told {
@@ -52,14 +56,14 @@ fn a_failure_is_told_to_its_end_and_begins_again() {
 
 #[test]
 fn what_cannot_be_drawn_is_said() {
-    let why = picture(&link(false), Look { moves: true, ..Look::default() });
+    let why = picture(&link(false), PictureOptions { moves: true, ..PictureOptions::default() });
     assert!(why.is_err_and(|why| why.contains("nothing failed")));
-    assert!(picture("#run=1.AAAA", Look::default()).is_err());
+    assert!(picture("#run=1.AAAA", PictureOptions::default()).is_err());
 }
 
 #[test]
 fn a_picture_shows_the_keys_and_their_states() {
-    let look = Look { moves: true, ..Look::default() };
+    let look = PictureOptions { moves: true, ..PictureOptions::default() };
     let (reel, data) = slotlab::internal::page::reel(&link(true), look).expect("it opens");
     let drawn = still::internal::print(&reel, &data).svg();
     for part in

@@ -2,9 +2,9 @@
 
 #![expect(unsafe_code, reason = "the script calls by name; no other symbol has one of these")]
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 
-use slotlab::internal::page::Backend;
+use slotlab::internal::page::{self, Backend};
 use slotlab::protocol::internal::{Message, Request};
 use slotlab::protocol::msg::Msg;
 use slotlab::protocol::{Crossing, Hello, pack, unpack};
@@ -12,19 +12,21 @@ use slotlab::session::Session;
 use slotlab::session::class::pile::LentPaper;
 use slotlab::what_if::{Job, Runner};
 
-use crate::host::{GAUGES, give, take};
+use crate::host::{GAUGES, read_buffer, write_buffer};
 
 thread_local! {
     /// There is a session once the engine was greeted.
     static BACKEND: RefCell<Option<Backend>> = const { RefCell::new(None) };
     /// In a worker of the pool: it keeps a settled cluster from one job to the next.
     static RUNNER: RefCell<Runner> = RefCell::default();
+    /// The latest argument of [`set_partial`], which the script also calls before there is a session.
+    static IS_PARTIAL: Cell<bool> = const { Cell::new(false) };
 }
 
 /// The `Update` that answers a `Hello`, and after that a `Request`. An empty request is one that the user has cancelled.
 #[unsafe(no_mangle)]
 extern "C" fn hear() {
-    let said = take();
+    let said = read_buffer();
     let update = BACKEND.with_borrow_mut(|backend| match backend {
         Some(backend) if said.is_empty() => {
             backend.handle(Request::Message(Message::Basic(Msg::Frame { elapsed: 0 })))
@@ -34,32 +36,33 @@ extern "C" fn hear() {
             let Hello { kept, page } = Hello::from_bytes(&said);
             let mut session = Session::start(&kept, page);
             session.enable_atomic_writes();
+            page::set_partial(&mut session, IS_PARTIAL.get());
             let (started, update) = Backend::new(session, GAUGES);
             *backend = Some(started);
             update
         }
     });
-    give(&update.to_bytes());
+    write_buffer(&update.to_bytes());
 }
 
 /// A hand-in for another worker to [`grade`], if many wait.
 #[unsafe(no_mangle)]
 extern "C" fn lend() {
     if let Some(lent) = BACKEND.with_borrow_mut(|backend| backend.as_mut()?.classroom().lend()) {
-        give(&pack(&lent));
+        write_buffer(&pack(&lent));
     }
 }
 
 /// Plays a hand-in that an engine has lent.
 #[unsafe(no_mangle)]
 extern "C" fn grade() {
-    give(&pack(&unpack::<LentPaper>(&take()).grade()));
+    write_buffer(&pack(&unpack::<LentPaper>(&read_buffer()).grade()));
 }
 
 /// What came of it.
 #[unsafe(no_mangle)]
 extern "C" fn take_back() {
-    let graded = unpack(&take());
+    let graded = unpack(&read_buffer());
     BACKEND.with_borrow_mut(|backend| {
         if let Some(backend) = backend {
             backend.classroom().take_back(graded);
@@ -70,9 +73,19 @@ extern "C" fn take_back() {
 /// Takes one byte: whether a pool of workers runs the jobs of the topic "What if". Answers if there are jobs for it.
 #[unsafe(no_mangle)]
 extern "C" fn set_pool() {
-    let has_pool = take() == [1];
+    let has_pool = read_buffer() == [1];
     if BACKEND.with_borrow_mut(|backend| backend.as_mut().is_some_and(|it| it.set_pool(has_pool))) {
-        give(&[1]);
+        write_buffer(&[1]);
+    }
+}
+
+/// Takes one byte: whether parts of this program have yet to be downloaded. Answers if remedies wait for them.
+#[unsafe(no_mangle)]
+extern "C" fn set_partial() {
+    let is_partial = read_buffer() == [1];
+    IS_PARTIAL.set(is_partial);
+    if BACKEND.with_borrow_mut(|it| it.as_mut().is_some_and(|it| it.set_partial(is_partial))) {
+        write_buffer(&[1]);
     }
 }
 
@@ -80,7 +93,9 @@ extern "C" fn set_pool() {
 #[unsafe(no_mangle)]
 extern "C" fn lend_job() {
     if let Some(job) = BACKEND.with_borrow_mut(|backend| backend.as_mut()?.lend_job()) {
-        give(&serde_json::to_vec(&job).expect("a job has no map with other keys than texts"));
+        write_buffer(
+            &serde_json::to_vec(&job).expect("a job has no map with other keys than texts"),
+        );
     }
 }
 
@@ -88,9 +103,9 @@ extern "C" fn lend_job() {
 #[unsafe(no_mangle)]
 extern "C" fn run_job() {
     let (id, job): (u64, Job) =
-        serde_json::from_slice(&take()).expect("both workers are of one build");
+        serde_json::from_slice(&read_buffer()).expect("both workers are of one build");
     let output = RUNNER.with_borrow_mut(|runner| runner.run(&job));
-    give(
+    write_buffer(
         &serde_json::to_vec(&(id, output))
             .expect("an output has no map with other keys than texts"),
     );
@@ -99,6 +114,7 @@ extern "C" fn run_job() {
 /// Takes its output.
 #[unsafe(no_mangle)]
 extern "C" fn accept_output() {
-    let (id, output) = serde_json::from_slice(&take()).expect("both workers are of one build");
+    let (id, output) =
+        serde_json::from_slice(&read_buffer()).expect("both workers are of one build");
     BACKEND.with_borrow_mut(|backend| backend.as_mut().map(|it| it.accept_output(id, output)));
 }

@@ -28,16 +28,16 @@ mod script {
     }
 }
 
-/// Empties the tray.
-pub(crate) fn take() -> Vec<u8> {
+/// Returns the transfer buffer's bytes and empties it.
+pub(crate) fn read_buffer() -> Vec<u8> {
     let mut bytes = vec![0; script::waiting()];
     // SAFETY: there is room for what waits, and nothing has run since that was asked but the allocator.
     unsafe { script::take(bytes.as_mut_ptr()) };
     bytes
 }
 
-/// Puts bytes on the tray.
-pub(crate) fn give(bytes: &[u8]) {
+/// Copies `bytes` into the transfer buffer.
+pub(crate) fn write_buffer(bytes: &[u8]) {
     // SAFETY: the script only reads the slice, and only before it returns.
     unsafe { script::give(bytes.as_ptr(), bytes.len()) };
 }
@@ -45,18 +45,18 @@ pub(crate) fn give(bytes: &[u8]) {
 /// From now on texts come from the script, and a panic is told to it.
 pub(crate) fn connect() {
     std::panic::set_hook(Box::new(|panic| {
-        give(panic.to_string().as_bytes());
+        write_buffer(panic.to_string().as_bytes());
         script::panicked();
     }));
     say::fetch_with(|name| {
-        give(name.as_bytes());
+        write_buffer(name.as_bytes());
         script::text();
-        String::from_utf8(take()).expect("a TextEncoder writes UTF-8")
+        String::from_utf8(read_buffer()).expect("a TextEncoder writes UTF-8")
     });
     set_cp949_decoder(|bytes| {
-        give(bytes);
+        write_buffer(bytes);
         script::decode_cp949();
-        String::from_utf8(take()).expect("a TextEncoder writes UTF-8")
+        String::from_utf8(read_buffer()).expect("a TextEncoder writes UTF-8")
     });
 }
 

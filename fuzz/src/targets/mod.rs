@@ -37,7 +37,7 @@ pub(crate) const TARGETS: &[Target] = &[
     Target { name: "zip", play: project::zip, seeds: seeds::zips },
     Target { name: "nodes_conf", play: server::nodes_conf, seeds: seeds::nodes_confs },
     Target { name: "resp", play: server::resp, seeds: seeds::requests },
-    Target { name: "commands", play: server::commands, seeds: seeds::talks },
+    Target { name: "commands", play: server::commands, seeds: seeds::command_sequences },
     Target { name: "restore", play: server::restore, seeds: server::dumps },
     Target { name: "link", play: shared::link, seeds: seeds::links },
     Target { name: "recording", play: shared::recording, seeds: seeds::recordings },
@@ -62,12 +62,12 @@ impl Target {
 
     /// Its committed inputs, a file each.
     pub(crate) fn kept(&self, root: &Path) -> Inputs {
-        let files = seeds::under(&root.join("fuzz/kept").join(self.name));
+        let files = seeds::files_under(&root.join("fuzz/kept").join(self.name));
         files.iter().map(|path| fs::read(path).expect("a file")).collect()
     }
 }
 
-fn live(world: &mut World, until: Time) {
+fn run_bounded(world: &mut World, until: Time) {
     while world.events_handled() < MAX_EVENTS && world.step_event(until, &mut ()) {}
 }
 

@@ -1,6 +1,6 @@
 //! What somebody drops or pastes: the files of a project, a script, the state of a cluster.
 
-use super::live;
+use super::run_bounded;
 use slotlab::compose::{self, Files};
 use slotlab::say::Lang;
 use slotlab::shapes::Spec;
@@ -23,7 +23,7 @@ pub(super) fn compose(input: &[u8]) {
         files.insert(name, text);
     }
     let reading = compose::read(&files);
-    reading.remarks.iter().for_each(|diagnostic| _ = diagnostic.told(Lang::En));
+    reading.remarks.iter().for_each(|diagnostic| _ = diagnostic.localize(Lang::En));
     reading.spec.iter().for_each(start);
 }
 
@@ -48,14 +48,14 @@ pub(super) fn shell(input: &[u8]) {
         let mut run =
             ScriptRun::new(Start { argv, folder: "/data".into(), ..Start::default() }).guessing();
         for _ in 0..8 {
-            match run.go() {
+            match run.resume() {
                 Pause::Spent => return,
                 Pause::Ended(_) | Pause::Ask(Syscall::Forever) => break,
-                Pause::Ask(Syscall::Resolve(_)) => run.hear(SyscallResult::Found(None)),
+                Pause::Ask(Syscall::Resolve(_)) => run.answer(SyscallResult::Found(None)),
                 Pause::Ask(Syscall::Cli { .. } | Syscall::Unknown(_)) => {
-                    run.hear(SyscallResult::says("PONG\n"))
+                    run.answer(SyscallResult::success("PONG\n"))
                 }
-                Pause::Ask(_) => run.hear(SyscallResult::Done(true)),
+                Pause::Ask(_) => run.answer(SyscallResult::Done(true)),
             }
         }
     }
@@ -67,18 +67,18 @@ pub(super) fn terminal(input: &[u8]) {
     let files = Files::new().with(COMPOSE, one);
     let spec = compose::read(&files).spec.expect("it runs");
     let (mut world, line) = (World::new(&spec, Seed(1)), String::from_utf8_lossy(input));
-    live(&mut world, spec.start + Millis(1000));
+    run_bounded(&mut world, spec.start + Millis(1000));
     let copies = world.file_updates(&files, &line, Place::Host);
     for action in copies.into_iter().chain([Action::script(Place::Host, &line)]) {
         _ = world.apply(&action, &mut ());
     }
-    live(&mut world, spec.start + Millis(3000));
+    run_bounded(&mut world, spec.start + Millis(3000));
 }
 
 pub(super) fn pasted(input: &[u8]) {
     let pasted = paste::read(&String::from_utf8_lossy(input));
     _ = paste::Summary::of(&pasted);
-    _ = paste::quarrels(&pasted);
+    _ = paste::disagreements(&pasted);
     _ = paste::lab::project(&pasted, Lang::En);
 }
 
@@ -97,5 +97,5 @@ fn start(spec: &Spec) {
     if let Err(part) = spec.check() {
         assert!(part.contains(".config."), "what is read can be built: {part}");
     }
-    live(&mut World::new(spec, Seed(1)), spec.start + Millis(1500));
+    run_bounded(&mut World::new(spec, Seed(1)), spec.start + Millis(1500));
 }

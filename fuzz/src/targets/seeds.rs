@@ -16,11 +16,12 @@ use std::net::Ipv4Addr;
 use std::path::{Path, PathBuf};
 
 pub(super) fn projects(root: &Path) -> Inputs {
-    let files = [under(&root.join("tests/testdata")), under(&root.join("www/labs"))].concat();
+    let files =
+        [files_under(&root.join("tests/testdata")), files_under(&root.join("www/labs"))].concat();
     inputs(files.iter().filter(|path| path.ends_with(COMPOSE)).map(|compose| {
         let folder = compose.parent().expect("it is in a folder");
         let is_read = |path: &PathBuf| path != compose && !has_end(path, ".txt");
-        under(folder).into_iter().filter(is_read).fold(text(compose), |all, path| {
+        files_under(folder).into_iter().filter(is_read).fold(text(compose), |all, path| {
             let name = path.strip_prefix(folder).expect("it is under it").display();
             format!("{all}{NEXT_FILE}{name}\n{}", text(&path))
         })
@@ -81,14 +82,15 @@ pub(super) fn requests(root: &Path) -> Inputs {
     }))
 }
 
-/// A few commands each, after those with which their transcript makes its first keys.
-pub(super) fn talks(root: &Path) -> Inputs {
+/// Short command sequences, each preceded by the first commands of its transcript, which create its keys.
+pub(super) fn command_sequences(root: &Path) -> Inputs {
     let told = inputs(typed(root).iter().flat_map(|lines| {
         lines.chunks(4).map(|some| [&lines[..lines.len().min(4)], some].concat().join("\n") + "\n")
     }));
-    let tests = [texts(root, "tests/live", "talk.rs"), texts(root, "tests/live", "patterns.rs")]
-        .concat()
-        .concat();
+    let tests =
+        [texts(root, "tests/live", "random_commands.rs"), texts(root, "tests/live", "patterns.rs")]
+            .concat()
+            .concat();
     let patterns =
         tests.lines().filter_map(|line| line.trim().strip_prefix('"')?.strip_suffix("\","));
     [told, inputs(patterns.map(filled))].concat()
@@ -163,12 +165,12 @@ pub(super) fn typed(root: &Path) -> Vec<Vec<String>> {
 }
 
 /// The files in a folder and below it, in order.
-pub(super) fn under(folder: &Path) -> Vec<PathBuf> {
+pub(super) fn files_under(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
     let paths: BTreeSet<PathBuf> = entries.map(|entry| entry.path()).collect();
     paths
         .into_iter()
-        .flat_map(|path| if path.is_dir() { under(&path) } else { vec![path] })
+        .flat_map(|path| if path.is_dir() { files_under(&path) } else { vec![path] })
         .collect()
 }
 
@@ -211,7 +213,7 @@ fn inputs(all: impl IntoIterator<Item = impl Into<Vec<u8>>>) -> Inputs {
 }
 
 fn texts(root: &Path, folder: &str, end: &str) -> Vec<String> {
-    let mut files = under(&root.join(folder));
+    let mut files = files_under(&root.join(folder));
     files.retain(|path| has_end(path, end));
     assert!(!files.is_empty(), "the seeds in {folder}/*{end} have moved");
     files.iter().map(|path| text(path)).collect()

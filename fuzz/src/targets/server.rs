@@ -17,7 +17,7 @@ const VERSION: [u8; 2] = [10, 0];
 static CHECKSUM: crc::Crc<u64> = crc::Crc::<u64>::new(&crc::CRC_64_REDIS);
 
 thread_local! {
-    static SERVING: Talk = Talk::serving();
+    static SERVING: TestServer = TestServer::serving();
 }
 
 /// Requests are the same wherever the network cuts them.
@@ -41,8 +41,8 @@ pub(super) fn resp(input: &[u8]) {
 
 /// The same bytes, obeyed by a master of all slots.
 pub(super) fn commands(input: &[u8]) {
-    let mut talk = SERVING.with(Talk::clone);
-    talk.say(input);
+    let mut talk = SERVING.with(TestServer::clone);
+    talk.send_bytes(input);
     talk.wait(Millis(100));
 }
 
@@ -51,14 +51,14 @@ pub(super) fn commands(input: &[u8]) {
 pub(super) fn restore(input: &[u8]) {
     let mut payload = [input, &VERSION].concat();
     payload.extend(CHECKSUM.checksum(&payload).to_le_bytes());
-    let mut talk = SERVING.with(Talk::clone);
+    let mut talk = SERVING.with(TestServer::clone);
     let restore = Argv::new([b"RESTORE".to_vec(), b"k".to_vec(), b"0".to_vec(), payload]);
     if talk.ask(restore) != Some(Reply::OK) {
         return;
     }
     let Some(Reply::Simple(kind)) = talk.ask("TYPE k".into()) else { return };
-    talk.say(b"DUMP k\nMEMORY USAGE k\n");
-    talk.say(match &kind[..] {
+    talk.send_bytes(b"DUMP k\nMEMORY USAGE k\n");
+    talk.send_bytes(match &kind[..] {
         b"string" => b"PFCOUNT k\nPFADD k a\nINCR k\n",
         b"list" => b"LINDEX k -1\nRPOP k\n",
         b"set" => b"SRANDMEMBER k -2\nSPOP k\n",
@@ -76,9 +76,9 @@ pub(super) fn restore(input: &[u8]) {
 pub(super) fn dumps(root: &Path) -> Inputs {
     let mut all = Inputs::new();
     for lines in seeds::typed(root) {
-        let mut talk = SERVING.with(Talk::clone);
+        let mut talk = SERVING.with(TestServer::clone);
         for line in lines {
-            talk.say(format!("{line}\n").as_bytes());
+            talk.send_bytes(format!("{line}\n").as_bytes());
             let key = line.split(' ').nth(1).unwrap_or_default().to_owned();
             if let Some(Reply::Bulk(payload)) = talk.ask(Argv::new(["DUMP".into(), key])) {
                 all.push(payload[..payload.len().saturating_sub(VERSION.len() + 8)].to_vec());
@@ -91,9 +91,9 @@ pub(super) fn dumps(root: &Path) -> Inputs {
 
 pub(super) fn nodes_conf(input: &[u8]) {
     let nodes_conf = Some(String::from_utf8_lossy(input).into());
-    let mut talk = Talk::boot(&Disk { nodes_conf, ..Disk::default() });
+    let mut talk = TestServer::boot(&Disk { nodes_conf, ..Disk::default() });
     talk.wait(Millis(100));
-    talk.say(
+    talk.send_bytes(
         b"CLUSTER NODES\nCLUSTER SHARDS\nCLUSTER BUMPEPOCH\nCLUSTER FAILOVER TAKEOVER\nGET k\n",
     );
     talk.wait(Millis(20_000));
@@ -101,36 +101,37 @@ pub(super) fn nodes_conf(input: &[u8]) {
 
 /// A server and its one client, without a world: that is many times as fast.
 #[derive(Clone)]
-struct Talk {
+struct TestServer {
     node: Node,
     now: Time,
     out: Outbox,
 }
 
-impl Talk {
-    fn boot(disk: &Disk) -> Talk {
+impl TestServer {
+    fn boot(disk: &Disk) -> TestServer {
         let config = Config { cluster_enabled: true, ..Config::default() };
         let (now, server) =
             (Time::from_unix_s(1_726_896_968), Server { config, ..Server::default() });
         let mut out = Outbox { next_connection: 1, ..Outbox::default() };
-        let mut talk = Talk { node: Node::boot(now, &server, disk, Seed(1), &mut out), now, out };
+        let mut talk =
+            TestServer { node: Node::boot(now, &server, disk, Seed(1), &mut out), now, out };
         let [peer, local] = [40_000, 6379].map(|port| ([127, 0, 0, 1], port).into());
         talk.step(Input::Accepted { conn: CLIENT, port: Port::Client, peer, local });
         talk
     }
 
-    fn serving() -> Talk {
-        let mut talk = Talk::boot(&Disk::default());
+    fn serving() -> TestServer {
+        let mut talk = TestServer::boot(&Disk::default());
         talk.wait(Millis(100));
-        // Who asks Redis for a string of 512 MB gets one, and so it is here: that is no finding.
-        talk.say(b"CONFIG SET proto-max-bulk-len 1mb\nCLUSTER ADDSLOTSRANGE 0 16383\n");
+        // Like Redis, the server would create a 512 MB string on request. That is not a bug, so the limit is lowered.
+        talk.send_bytes(b"CONFIG SET proto-max-bulk-len 1mb\nCLUSTER ADDSLOTSRANGE 0 16383\n");
         talk.wait(Millis(6000));
         talk.wait(Millis(6000));
         assert_eq!(talk.ask("EXISTS k".into()), Some(Reply::Int(0)), "it serves");
-        Talk { out: Outbox { next_connection: 1, ..Outbox::default() }, ..talk }
+        TestServer { out: Outbox { next_connection: 1, ..Outbox::default() }, ..talk }
     }
 
-    fn say(&mut self, bytes: &[u8]) {
+    fn send_bytes(&mut self, bytes: &[u8]) {
         self.step(Input::Client { conn: CLIENT, data: ClientData::Bytes(bytes.to_vec().into()) });
     }
 

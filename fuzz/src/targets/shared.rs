@@ -1,8 +1,8 @@
 //! What others send: links, recordings, lessons, hand-ins, and the messages of an article.
 
-use super::live;
-use slotlab::api::{ApiRequest, Door};
-use slotlab::session::effect::Kept;
+use super::run_bounded;
+use slotlab::api::{ApiRequest, ArticleConnection};
+use slotlab::session::effect::BrowserState;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::sim::World;
@@ -28,21 +28,21 @@ pub(super) fn recording(input: &[u8]) {
     let Ok(recording) = Recording::read(&String::from_utf8_lossy(input)) else { return };
     let mut world = World::new(&recording.spec, recording.seed);
     for (at, action) in &recording.actions {
-        live(&mut world, recording.spec.start.plus_micros(*at));
+        run_bounded(&mut world, recording.spec.start.plus_micros(*at));
         _ = world.apply(action, &mut ());
     }
-    live(&mut world, recording.spec.start.plus_micros(recording.at) + Millis(500));
+    run_bounded(&mut world, recording.spec.start.plus_micros(recording.at) + Millis(500));
 }
 
 pub(super) fn page(input: &[u8]) {
     let text = String::from_utf8_lossy(input);
-    let fresh = || (Session::start(&Kept::default(), Page::default()), 0);
+    let fresh = || (Session::start(&BrowserState::default(), Page::default()), 0);
     let (mut session, mut heard) = PAGE.take().unwrap_or_else(fresh);
-    let mut door = Door::default();
-    door.hear(&text, &mut session);
+    let mut door = ArticleConnection::default();
+    door.receive(&text, &mut session);
     if serde_json::from_str::<ApiRequest>(&text).is_ok() {
         session.update(Msg::Frame { elapsed: 50_000 });
-        door.tell(&mut session);
+        door.take_outgoing(&mut session);
         heard += 1;
     }
     PAGE.set((heard < MESSAGES_A_PAGE).then_some((session, heard)));

@@ -1,7 +1,7 @@
 //! What somebody did in a part, in a few words that every language writes alike: lines as they were typed, and faults
 //! as a lesson's file names them.
 
-use crate::app::run::{Run, action_impact};
+use crate::app::simulation::run::{Run, action_impact};
 use crate::client::{ApplicationSpec, ClientConfig, WorkloadKind};
 use crate::internal::action::SimAction;
 use crate::internal::sim::EntryExt;

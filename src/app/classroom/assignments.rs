@@ -57,15 +57,15 @@ impl Grader {
 
 impl ClassroomHandler<'_> {
     pub(super) fn on_hand_out(&mut self, msg: HandOutMsg) {
-        let grader = &mut self.desk.grader;
+        let grader = &mut self.classroom.grader;
         let count = grader.book.assignments.len();
-        let index = self.desk.state.assignment.unwrap_or(count).min(count);
+        let index = self.classroom.state.assignment.unwrap_or(count).min(count);
         let saved = grader.book.assignments.get(index).cloned();
-        let mut assignment = saved.unwrap_or_else(|| grader.new_assignment(self.shelf.date()));
+        let mut assignment = saved.unwrap_or_else(|| grader.new_assignment(self.lab_store.date()));
         match msg {
-            HandOutMsg::Single => return self.desk.state.assignment = None,
+            HandOutMsg::Single => return self.classroom.state.assignment = None,
             HandOutMsg::Assignment(index) => {
-                return self.desk.state.assignment = Some(index.min(count));
+                return self.classroom.state.assignment = Some(index.min(count));
             }
             HandOutMsg::Course => return self.assign_course(),
             HandOutMsg::Title(title) => assignment.title = title,
@@ -82,7 +82,7 @@ impl ClassroomHandler<'_> {
                         && is_individual(&key)
                         && !assignment.exercises.iter().any(is_individual)
                     {
-                        assignment.id = new_id(&grader.book, self.shelf.date());
+                        assignment.id = new_id(&grader.book, self.lab_store.date());
                     }
                     grader.assign(&mut assignment, key);
                 }
@@ -94,7 +94,7 @@ impl ClassroomHandler<'_> {
         let changed = Some(assignment).filter(|it| !it.is_blank());
         let is_removed = changed.is_none();
         assignments.splice(index..count.min(index + 1), changed);
-        self.desk.state.assignment = Some(if is_removed { assignments.len() } else { index });
+        self.classroom.state.assignment = Some(if is_removed { assignments.len() } else { index });
         if is_removed {
             self.renumber_choices(index);
         }
@@ -103,13 +103,13 @@ impl ClassroomHandler<'_> {
 
     #[inline(never)]
     pub(crate) fn accept_work(&mut self, work: &AcceptWork) {
-        self.desk.grader.accept(work, self.shelf.date());
+        self.classroom.grader.accept(work, self.lab_store.date());
         self.save_gradebook();
     }
 
     /// Copies the assignments that hand-ins lack from this browser's other gradebooks.
     pub(super) fn adopt_assignments(&mut self) {
-        let grader = &mut self.desk.grader;
+        let grader = &mut self.classroom.grader;
         let missing = grader.book.entries.iter().map(|it| grader.scoring(it));
         let mut missing: Vec<_> =
             missing.filter(|it| matches!(it, Scoring::MissingAssignment(_))).collect();
@@ -134,7 +134,7 @@ impl ClassroomHandler<'_> {
     fn renumber_choices(&mut self, removed: usize) {
         let renumbered =
             |index: usize| (index != removed).then(|| index - usize::from(removed < index));
-        let (book, scope) = (&mut self.desk.grader.book, &mut self.desk.feedback.scope);
+        let (book, scope) = (&mut self.classroom.grader.book, &mut self.classroom.feedback.scope);
         if let Some(ScoreSource::Assignment(index)) = book.roster_options.source {
             book.roster_options.source = renumbered(index).map(ScoreSource::Assignment);
         }
@@ -152,13 +152,14 @@ impl ClassroomHandler<'_> {
         }
         exercises.dedup();
         if !exercises.is_empty() {
-            self.desk.state.assignment = Some(self.add_assignment(course.title.clone(), exercises));
+            self.classroom.state.assignment =
+                Some(self.add_assignment(course.title.clone(), exercises));
         }
     }
 
     /// The index of the assignment with points that has these exercises. A new one withholds solutions.
     pub(crate) fn add_assignment(&mut self, title: String, exercises: Vec<String>) -> usize {
-        let grader = &mut self.desk.grader;
+        let grader = &mut self.classroom.grader;
         let is_same = |it: &SavedAssignment| {
             let [saved, wanted] =
                 [&it.exercises, &exercises].map(|keys| keys.iter().map(|key| grader.column(key)));
@@ -167,31 +168,40 @@ impl ClassroomHandler<'_> {
         if let Some(index) = grader.book.assignments.iter().position(is_same) {
             return index;
         }
-        let new = grader.new_assignment(self.shelf.date());
+        let new = grader.new_assignment(self.lab_store.date());
         let mut assignment = SavedAssignment { title, withholds_solutions: true, ..new };
         exercises.into_iter().for_each(|key| grader.assign(&mut assignment, key));
         grader.book.assignments.push(assignment);
         self.save_gradebook();
-        self.desk.grader.book.assignments.len() - 1
+        self.classroom.grader.book.assignments.len() - 1
     }
 
     /// If the assignment is full, or students have handed it in already, the exercise is handed out alone instead.
     pub(super) fn add_to_open_assignment(&mut self, key: &str) {
-        let Some(index) = self.desk.state.assignment else { return };
-        let grader = &self.desk.grader;
-        let open = grader.book.assignments.get(index);
+        let grader = &self.classroom.grader;
+        let open =
+            self.classroom.state.assignment.and_then(|index| grader.book.assignments.get(index));
         let listed = open.map_or(&[][..], |it| &it.exercises);
         let is_listed = |key: &str| listed.iter().any(|it| grader.column(it) == grader.column(key));
         if is_listed(key) {
             return;
         }
         let has_hand_ins = grader.book.entries.iter().any(|entry| is_listed(&entry.exercise));
-        let is_closed = has_hand_ins || open.is_some_and(|it| it.max_exercises() <= listed.len());
-        self.on_hand_out(if is_closed {
-            HandOutMsg::Single
-        } else {
-            HandOutMsg::Toggle(key.into())
-        });
+        if has_hand_ins || open.is_some_and(|it| it.max_exercises() <= listed.len()) {
+            self.classroom.state.assignment = None;
+        }
+        self.on_hand_out(HandOutMsg::Toggle(key.into()));
+    }
+
+    /// Opens the latest assignment that has the exercise of a dropped file, or else the form for a new one. It saves no
+    /// new assignment, because hand-ins from an earlier link to that exercise would then not count for it.
+    pub(super) fn show_assignment_of_chosen(&mut self) {
+        let (grader, count) =
+            (&self.classroom.grader, self.classroom.grader.book.assignments.len());
+        let has_it = |index: &usize| {
+            self.classroom.chosen.as_ref().is_some_and(|it| grader.is_in(Some(*index), &it.digest))
+        };
+        self.classroom.state.assignment = Some((0..count).rfind(has_it).unwrap_or(count));
     }
 }
 

@@ -7,7 +7,7 @@ use super::own_exercises::copy_title;
 use super::teacher_storage::{ClassFile, OwnClass};
 use super::{Classroom, ExerciseEditorMsg, HandOutMsg};
 use crate::app::effects::Effect;
-use crate::app::lessons::Class;
+use crate::app::lessons::Lessons;
 use crate::protocol::internal::classes::ClassesMsg;
 use crate::protocol::internal::teacher::TeacherTab;
 use crate::shapes::files::Upload;
@@ -40,7 +40,7 @@ pub(crate) enum ImportOutcome {
 }
 
 /// The text of a built-in or an own class.
-pub(crate) fn file<'a>(class: &'a Class, desk: &'a Classroom, id: &str) -> Option<&'a str> {
+pub(crate) fn file<'a>(class: &'a Lessons, desk: &'a Classroom, id: &str) -> Option<&'a str> {
     let built_in = class.course_files.iter().find(|it| it.0 == id).map(|it| it.1.as_str());
     built_in.or_else(|| desk.drawer.class(id).map(|it| it.text.as_str()))
 }
@@ -51,10 +51,10 @@ pub(crate) fn own_exercises(desk: &Classroom) -> Vec<ParsedLesson> {
     saved.filter_map(|it| parse_exercise(&it.text).ok()).collect()
 }
 
-/// None if there is no such class, or its file is invalid.
-pub(crate) fn course(class: &Class, desk: &Classroom, id: &str) -> Option<Course> {
+/// Parses a class into a course. `None` if there is no such class, or its file is invalid.
+pub(crate) fn course(class: &Lessons, desk: &Classroom, id: &str) -> Option<Course> {
     let own = own_exercises(desk);
-    Course::parse_with(
+    Course::parse_class(
         file(class, desk, id)?,
         &own.iter().chain(class.library()).collect::<Vec<_>>(),
     )
@@ -64,31 +64,32 @@ pub(crate) fn course(class: &Class, desk: &Classroom, id: &str) -> Option<Course
 impl ClassroomHandler<'_> {
     #[inline(never)]
     pub(crate) fn on_classes(&mut self, msg: ClassesMsg) {
-        self.desk.state.classes.imports.clear();
+        self.classroom.state.classes.imports.clear();
         match msg {
             ClassesMsg::Plan(id) => {
-                self.desk.state.classes.plan = id;
+                self.classroom.state.classes.plan = id;
                 self.cx.effects.push(Effect::Focus("classes"));
             }
             ClassesMsg::Homework(id) => {
                 if let Some(index) = self.assign_homework(&id) {
                     self.on_hand_out(HandOutMsg::Assignment(index));
-                    self.desk.state.tab = Some(TeacherTab::HandOut);
+                    self.classroom.state.tab = Some(TeacherTab::HandOut);
                     self.cx.effects.push(Effect::Focus("teacher-tab-hand-out"));
                 }
             }
             ClassesMsg::Editor(id, msg) => _ = self.edit_class(&id, msg),
-            ClassesMsg::FindSteps(search) => self.desk.state.classes.search = search,
+            ClassesMsg::FindSteps(search) => self.classroom.state.classes.search = search,
             ClassesMsg::Delete(id) => {
-                if let Some(OwnClass { key, text, .. }) = self.desk.drawer.class(&id).cloned() {
-                    self.desk.state.classes.deleted = Some(text);
+                if let Some(OwnClass { key, text, .. }) = self.classroom.drawer.class(&id).cloned()
+                {
+                    self.classroom.state.classes.deleted = Some(text);
                     self.cx.effects.push(Effect::Store(self.storage.delete(&[key])));
                     self.load_classes();
                     self.cx.effects.push(Effect::Focus("class-restore"));
                 }
             }
             ClassesMsg::Restore => {
-                if let Some(text) = self.desk.state.classes.deleted.take() {
+                if let Some(text) = self.classroom.state.classes.deleted.take() {
                     self.add_class(text);
                     self.cx.effects.push(Effect::Focus("classes"));
                 }
@@ -100,13 +101,13 @@ impl ClassroomHandler<'_> {
     /// A class's homework, which is added to the open gradebook unless it is there.
     pub(crate) fn class_homework(&mut self, id: &str) -> Option<Homework> {
         let index = self.assign_homework(id)?;
-        self.desk.grader.homework(index)
+        self.classroom.grader.homework(index)
     }
 
     fn assign_homework(&mut self, id: &str) -> Option<usize> {
-        self.desk.state.is_active = true;
+        self.classroom.state.is_active = true;
         self.sync_classroom();
-        let course = course(self.class, self.desk, id)?;
+        let course = course(self.class, self.classroom, id)?;
         let exercises: Vec<String> = course.homework().map(|it| it.key.clone()).collect();
         (!exercises.is_empty()).then(|| self.add_assignment(course.title, exercises))
     }
@@ -129,7 +130,7 @@ impl ClassroomHandler<'_> {
             let is_same = |own: &OwnClass| trimmed(&own.text).trim() == text.trim();
             let outcome = if MAX_CLASS_BYTES < text.len() {
                 ImportOutcome::TooLarge
-            } else if self.desk.drawer.classes.iter().any(is_same) {
+            } else if self.classroom.drawer.classes.iter().any(is_same) {
                 ImportOutcome::Duplicate
             } else {
                 self.add_class(text);
@@ -137,9 +138,9 @@ impl ClassroomHandler<'_> {
             };
             imports.push((name.unwrap_or_default(), outcome));
         }
-        let deleted = self.desk.state.classes.deleted.take();
-        self.desk.state.classes = ClassesState { imports, deleted, ..ClassesState::default() };
-        if exercises.is_empty() || !self.desk.grader.has_unreadable_handouts() {
+        let deleted = self.classroom.state.classes.deleted.take();
+        self.classroom.state.classes = ClassesState { imports, deleted, ..ClassesState::default() };
+        if exercises.is_empty() || !self.classroom.grader.has_unreadable_handouts() {
             self.open_tab(TeacherTab::Teach);
             self.cx.effects.push(Effect::Focus("classes"));
         } else {
@@ -149,23 +150,23 @@ impl ClassroomHandler<'_> {
     }
 
     fn edit_class(&mut self, id: &str, msg: ExerciseEditorMsg) -> Option<()> {
-        let text = file(self.class, self.desk, id)?.to_owned();
-        let is_own = self.desk.drawer.class(id).is_some();
+        let text = file(self.class, self.classroom, id)?.to_owned();
+        let is_own = self.classroom.drawer.class(id).is_some();
         match msg {
             ExerciseEditorMsg::Open if is_own => {
-                self.desk.state.classes.editor = Some((id.into(), text));
+                self.classroom.state.classes.editor = Some((id.into(), text));
                 self.cx.effects.push(Effect::Focus("exercise-text"));
             }
             ExerciseEditorMsg::Text(text) if is_own => self.save_class(id, text),
             ExerciseEditorMsg::Save | ExerciseEditorMsg::Cancel => {
-                let (id, original) = self.desk.state.classes.editor.take()?;
+                let (id, original) = self.classroom.state.classes.editor.take()?;
                 if msg == ExerciseEditorMsg::Cancel {
                     self.save_class(&id, original);
                 }
                 self.cx.effects.push(Effect::Focus("classes"));
             }
             ExerciseEditorMsg::Copy => {
-                let saved = self.desk.drawer.classes.iter();
+                let saved = self.classroom.drawer.classes.iter();
                 let taken: Vec<String> =
                     saved.filter_map(|it| Course::title_in(&it.text)).collect();
                 let title = Course::title_in(&text)?;
@@ -186,13 +187,13 @@ impl ClassroomHandler<'_> {
     }
 
     fn add_class(&mut self, text: String) -> String {
-        let id = format!("{:x}", self.shelf.number().0);
+        let id = format!("{:x}", self.lab_store.allocate_id().0);
         self.save_class(&id, text);
         id
     }
 
     fn save_class(&mut self, id: &str, text: String) {
-        let replaced = self.desk.drawer.class(id).map(|it| it.key.clone());
+        let replaced = self.classroom.drawer.class(id).map(|it| it.key.clone());
         self.records().save_copy(id, &ClassFile { text }, replaced.as_slice());
         self.load_classes();
     }

@@ -4,14 +4,16 @@
 //! whether what the author did since makes it true, for else it may be impossible. Absent: which checks are offered
 //! (`classroom::view::draft`).
 
-pub use slotlab_protocol::msg::author::{DraftCheck, Draw};
+#[doc(hidden)]
+pub use slotlab_protocol::msg::author::Draw;
+pub use slotlab_protocol::msg::author::{AuthorMsg, DraftCheck};
 
 use crate::app::effects::{Effect, Effects};
-use crate::app::lessons::{Begin, see};
-use crate::app::run::Run;
-use crate::app::run::replay::played;
+use crate::app::lessons::{Begin, with_check_context};
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::replay::played;
 use crate::sim::World;
-use crate::teach::{Expression, LessonError, Seen, parse_exercise};
+use crate::teach::{CheckContext, Expression, LessonError, parse_exercise};
 use crate::timeline::Recording;
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
@@ -40,12 +42,15 @@ pub struct ExerciseDraft {
 
 /// How a check stands.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Stand {
-    /// It cannot be read.
+pub enum CheckStatus {
+    /// The check's expression cannot be parsed.
     Wrong(LessonError),
     /// Whether it is true at the beginning, and where the author is now; None if that is in another run.
     Known(bool, Option<bool>),
 }
+
+#[doc(hidden)]
+pub use self::CheckStatus as Stand;
 
 impl ExerciseDraft {
     /// A draft that begins at the cursor, with the words and checks of an earlier one. `link` is that moment.
@@ -61,18 +66,18 @@ impl ExerciseDraft {
             link,
             world,
             begin,
-            life: run.life(),
+            life: run.instance_id(),
             is_handed_out: false,
         }
     }
 
     /// Changes or downloads the draft.
-    pub(crate) fn edit(&mut self, draw: Draw, effects: &mut Effects) {
+    pub(crate) fn edit(&mut self, draw: AuthorMsg, effects: &mut Effects) {
         match draw {
-            Draw::Title(title) => self.title = title,
-            Draw::Task(task) => self.task = task,
-            Draw::Add(check) => {
-                // An offer that had the focus is gone; an empty check has to be written.
+            AuthorMsg::Title(title) => self.title = title,
+            AuthorMsg::Task(task) => self.task = task,
+            AuthorMsg::Add(check) => {
+                // Move the focus: the pressed suggestion is gone, and an empty check still has to be filled in.
                 let is_empty = check.ask.is_empty();
                 self.checks.push(check);
                 effects.push(if is_empty {
@@ -81,28 +86,28 @@ impl ExerciseDraft {
                     Effect::See("author-other")
                 });
             }
-            Draw::Says(nth, says) => {
+            AuthorMsg::Says(nth, says) => {
                 self.checks.get_mut(nth).into_iter().for_each(|own| own.says.clone_from(&says));
             }
-            Draw::Asks(nth, ask) => {
+            AuthorMsg::Asks(nth, ask) => {
                 self.checks.get_mut(nth).into_iter().for_each(|own| own.ask.clone_from(&ask));
             }
-            Draw::Drop(nth) if nth < self.checks.len() => {
+            AuthorMsg::Drop(nth) if nth < self.checks.len() => {
                 self.checks.remove(nth);
             }
-            Draw::Drop(_) => {}
-            Draw::Save => {
+            AuthorMsg::Drop(_) => {}
+            AuthorMsg::Save => {
                 let text = self.text();
                 effects.push(Effect::Save { name: "exercise.md".into(), text });
             }
-            Draw::HandOut => self.is_handed_out = true,
-            Draw::Open | Draw::Anew => {}
+            AuthorMsg::HandOut => self.is_handed_out = true,
+            AuthorMsg::Open | AuthorMsg::Anew => {}
         }
     }
 
     /// Whether somebody has begun an exercise in this run and left its dialog, to try it.
     pub(crate) fn is_tried(&self, run: &Run) -> bool {
-        self.life == run.life() && !self.checks.is_empty() && !self.is_handed_out
+        self.life == run.instance_id() && !self.checks.is_empty() && !self.is_handed_out
     }
 
     /// Whether the author has done nothing since the draft's moment: what is true now came by itself.
@@ -111,21 +116,25 @@ impl ExerciseDraft {
         acts.is_some_and(<[_]>::is_empty)
     }
 
-    /// How a question stands.
-    pub(crate) fn stand(&self, run: Option<&Run>, ask: &str) -> Stand {
+    /// Evaluates the check expression `ask` at the draft's start and at the run's cursor.
+    pub(crate) fn check_status(&self, run: Option<&Run>, ask: &str) -> CheckStatus {
         let ask = match Expression::read(ask, 1) {
             Ok(ask) => ask,
-            Err(error) => return Stand::Wrong(error),
+            Err(error) => return CheckStatus::Wrong(error),
         };
-        let run = run.filter(|run| run.life() == self.life);
+        let run = run.filter(|run| run.instance_id() == self.life);
         let Some((run, world)) = run.zip(self.world()) else {
-            return Stand::Known(false, None);
+            return CheckStatus::Known(false, None);
         };
         let (begin, now) = (self.begin, run.world().now());
-        let then =
-            see(run, begin, |seen| ask.holds(&Seen { world, log: &[], now: begin.at, ..*seen }));
+        let then = with_check_context(run, begin, |seen| {
+            ask.holds(&CheckContext { world, log: &[], now: begin.at, ..*seen })
+        });
         let later = run.acts_since(&begin.mark, begin.at).filter(|_| begin.at < now);
-        Stand::Known(then, later.map(|_| see(run, begin, |seen| ask.holds(seen))))
+        CheckStatus::Known(
+            then,
+            later.map(|_| with_check_context(run, begin, |seen| ask.holds(seen))),
+        )
     }
 }
 

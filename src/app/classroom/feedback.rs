@@ -6,8 +6,8 @@ pub(crate) mod wording;
 
 use super::gradebook::scoring::{CountedEntry, Scoring};
 use super::gradebook::{GradebookEntry, Grader, ScoreTable, StudentScores};
-use crate::app::labs::ids::LabId;
-use crate::app::lessons::Class;
+use crate::app::lessons::Lessons;
+use crate::app::simulation::ids::LabId;
 use crate::say::Lang;
 use crate::teach::feedback_link::{ExerciseResult, FeedbackError, ReturnedWork, StudentFeedback};
 use review::WorkReview;
@@ -105,8 +105,8 @@ impl FeedbackState {
     }
 
     /// Replays a piece of the report's hand-ins, one hand-in at a time.
-    pub(crate) fn replay(&mut self, class: &Class) {
-        let lessons = (class.book.as_ref().map(|(lang, _)| *lang), class.failed);
+    pub(crate) fn replay(&mut self, class: &Lessons) {
+        let lessons = (class.loaded_library.as_ref().map(|(lang, _)| *lang), class.failed);
         if std::mem::replace(&mut self.lessons, lessons) != lessons {
             self.reviews.clear();
         }

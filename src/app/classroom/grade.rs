@@ -9,9 +9,9 @@ use serde::{Deserialize, Serialize};
 pub struct Grade {
     /// What was handed in.
     pub hand: HandIn,
-    /// Each part with something to bring about.
-    pub tasks: Vec<Judged>,
-    /// Each question that the run answers.
+    /// The result of each part that has an exercise.
+    pub tasks: Vec<TaskResult>,
+    /// The result of each prediction question.
     pub guesses: Vec<Guess>,
     /// Whether the seed of the run is that of somebody with another name.
     pub is_borrowed: bool,
@@ -19,8 +19,8 @@ pub struct Grade {
 
 /// A part, played again.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Judged {
-    /// Which.
+pub struct TaskResult {
+    /// The index of the part in the lesson.
     pub part: usize,
     /// Which of the things that must become true are, and then which graded questions are answered correctly.
     /// The budget, the limits of a design and its failures follow, if the task has them.
@@ -29,9 +29,9 @@ pub struct Judged {
     pub rules: Vec<bool>,
     /// What was done.
     pub way: Vec<String>,
-    /// The first thing that did not work, or broke a rule.
-    pub wrong: Option<Wrong>,
-    /// How long it took in the run, in microseconds.
+    /// The first command that was rejected or action that broke a rule.
+    pub wrong: Option<TaskMistake>,
+    /// The simulated time that the part took, in microseconds.
     pub took: u64,
     /// Whether the run came to the moment that the student saw; None if that is not known.
     pub same: Option<bool>,
@@ -42,16 +42,22 @@ pub struct Judged {
     pub error: Option<PartError>,
 }
 
-/// A wrong turn.
+#[doc(hidden)]
+pub use self::TaskResult as Judged;
+
+/// A student's mistake in an exercise part.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Wrong {
-    /// Something that was refused, and in which words.
+pub enum TaskMistake {
+    /// A command that was rejected, and its error message.
     Refused(String, String),
     /// Something that broke the rule with this place.
     Broke(String, usize),
 }
 
-/// A prediction.
+#[doc(hidden)]
+pub use self::TaskMistake as Wrong;
+
+/// A student's prediction together with the actual outcome.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Guess {
     /// In which part.
@@ -62,8 +68,8 @@ pub struct Guess {
     pub happened: Option<usize>,
 }
 
-impl Judged {
-    /// Whether all is as it must be.
+impl TaskResult {
+    /// Whether there are goals, all of them are reached and all rules hold.
     pub fn is_solved(&self) -> bool {
         !self.goals.is_empty() && self.goals.iter().chain(&self.rules).all(|holds| *holds)
     }
@@ -77,10 +83,10 @@ impl Judged {
         part: usize,
         exercise: &Exercise,
         error: Option<PartError>,
-    ) -> Judged {
+    ) -> TaskResult {
         let goals = lesson.goal_texts(part).len() + lesson.parts[part].conditions().count();
         let (goals, rules) = (vec![false; goals], vec![true; exercise.rules.len()]);
-        Judged { part, goals, rules, error, ..Judged::default() }
+        TaskResult { part, goals, rules, error, ..TaskResult::default() }
     }
 }
 
@@ -89,7 +95,7 @@ impl Grade {
     pub fn is_solved(&self) -> bool {
         let has_predicted = LessonRef::decode(&self.hand.exercise).parts.is_some()
             && self.guesses.iter().all(|it| it.guess.is_some());
-        (!self.tasks.is_empty() || has_predicted) && self.tasks.iter().all(Judged::is_solved)
+        (!self.tasks.is_empty() || has_predicted) && self.tasks.iter().all(TaskResult::is_solved)
     }
     /// The indexes of the solved parts.
     pub(crate) fn solved(&self) -> Vec<usize> {
@@ -99,8 +105,8 @@ impl Grade {
     pub fn hints(&self) -> usize {
         self.hand.works.iter().map(|work| work.hints).fold(0, usize::saturating_add)
     }
-    /// The first wrong turn of all.
-    pub fn wrong(&self) -> Option<&Wrong> {
+    /// The first mistake in any part.
+    pub fn wrong(&self) -> Option<&TaskMistake> {
         self.tasks.iter().find_map(|task| task.wrong.as_ref())
     }
 }

@@ -1,8 +1,8 @@
 //! Grades the recorded answers of a hand-in, part by part.
 
-use super::grade::{Grade, Judged};
+use super::grade::{Grade, TaskResult};
 use crate::app::lessons::Begin;
-use crate::app::run::Run;
+use crate::app::simulation::run::Run;
 use crate::teach::points::{AttemptPoints, PartPoints, Points, exercise_score};
 use crate::teach::{AnswerLog, AnswerValue, HandIn, ParsedLesson, RecordedAnswer, Task};
 use serde::{Deserialize, Serialize};
@@ -67,7 +67,7 @@ impl GradeDetails {
     pub(super) fn add_points(
         &mut self,
         lesson: &ParsedLesson,
-        judged: &Judged,
+        judged: &TaskResult,
         (run, begin): (&Run, Begin),
         survives: bool,
     ) {

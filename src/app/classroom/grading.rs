@@ -4,22 +4,26 @@
 //! that nobody sees. Invariants: whatever was handed in, it ends, for each part has an event budget; a part that is
 //! refused does not affect the others. Absent: words (`classroom::view::results`).
 
-pub use super::grade::{Grade, Guess, Judged, Wrong};
+#[doc(hidden)]
+pub use super::grade::Judged;
+#[doc(hidden)]
+pub use super::grade::Wrong;
+pub use super::grade::{Grade, Guess, TaskMistake, TaskResult};
 pub use super::grade_details::{GradeDetails, GradedAnswer};
 
 use super::action_summary::{describe_action, describe_actions, failed_with, refused};
 use crate::app::Session;
 use crate::app::labs::store::LabStore;
-use crate::app::lessons::{Begin, Given, PartPhase, see};
-use crate::app::run::Run;
+use crate::app::lessons::{Begin, PartPhase, StudentAttempt, with_check_context};
+use crate::app::simulation::run::Run;
 use crate::protocol::page::Page;
 use crate::script::fingerprint;
-use crate::teach::hand_in::Trouble;
+use crate::teach::hand_in::HandInError;
 use crate::teach::limits::MAX_PART_EVENTS;
 use crate::teach::question::key::AnswerKey;
 use crate::teach::{
-    AnswerLog, AnswerValue, Exercise, ExerciseAttempt, Expression, HandIn, OWN, ParsedLesson,
-    PartError, RecordedAnswer, Seen, Task, Work, seed_of,
+    AnswerLog, AnswerValue, CheckContext, Exercise, ExerciseAttempt, Expression, HandIn, OWN,
+    ParsedLesson, PartError, RecordedAnswer, Task, Work, seed_of,
 };
 use crate::timeline::{Recording, Setting};
 use crate::what_if::failure_test::FailureTest;
@@ -51,7 +55,7 @@ struct Playing {
     played: usize,
     /// The last action in words. It and the mistake come with the microseconds since the part began.
     last: Option<(String, u64)>,
-    wrong: Option<(Wrong, u64)>,
+    wrong: Option<(TaskMistake, u64)>,
     /// Which graded questions are answered correctly.
     answers: Vec<bool>,
 }
@@ -59,7 +63,7 @@ struct Playing {
 /// A part whose actions have been replayed, while its failures are tried.
 #[derive(Debug)]
 struct Replayed {
-    judged: Judged,
+    judged: TaskResult,
     begin: Begin,
     test: Option<Box<FailureTest>>,
 }
@@ -72,7 +76,7 @@ impl Grading {
         // An archived version has no hints or solutions, so the current one tells which were opened.
         let details = GradeDetails::new(exercise, &hand, &log);
         let exercise = exercise.archived(&hand.exercise).as_ref().unwrap_or(exercise).to_own();
-        (session.class.own, session.class.unseen) = (Some(exercise.clone()), true);
+        (session.class.custom_exercise, session.class.is_headless) = (Some(exercise.clone()), true);
         // Work that began in an earlier version keeps that version's seed.
         let seed = |digest| exercise.seed.unwrap_or_else(|| seed_of(&hand.name, digest));
         let is_borrowed = exercise.seed_for(&hand.name) != hand.seed
@@ -91,15 +95,15 @@ impl Grading {
         }
     }
 
-    /// Plays it to its end, in pieces of so many events, where nobody waits for a frame.
-    pub fn finish(self, piece: u64) -> Result<Grade, Trouble> {
+    /// Grades to the end without yielding, in pieces of `piece` events.
+    pub fn finish(self, piece: u64) -> Result<Grade, HandInError> {
         self.finish_with_details(piece).map(|(grade, _)| grade)
     }
 
     /// Like [`Grading::finish`], with the graded answers.
-    pub fn finish_with_details(mut self, piece: u64) -> Result<(Grade, GradeDetails), Trouble> {
+    pub fn finish_with_details(mut self, piece: u64) -> Result<(Grade, GradeDetails), HandInError> {
         loop {
-            if let Some(came) = self.go_on(piece) {
+            if let Some(came) = self.advance(piece) {
                 return Ok((came?, self.details));
             }
         }
@@ -110,8 +114,8 @@ impl Grading {
         std::mem::take(&mut self.details)
     }
 
-    /// Plays on, about so many events; what came of it, once it is known.
-    pub fn go_on(&mut self, events: u64) -> Option<Result<Grade, Trouble>> {
+    /// Replays about `events` more events. Returns the result once grading is complete.
+    pub fn advance(&mut self, events: u64) -> Option<Result<Grade, HandInError>> {
         if let Some(replayed) = self.replayed.take() {
             self.finish_part(replayed, events);
             return None;
@@ -143,26 +147,34 @@ impl Grading {
         }
         None
     }
+    #[doc(hidden)]
+    pub fn go_on(&mut self, events: u64) -> Option<Result<Grade, HandInError>> {
+        self.advance(events)
+    }
 
     /// Opens the exercise. In an individual one, the name decides the values and the seed, whatever the hand-in claims.
-    fn start(&mut self) -> Result<(), Trouble> {
+    fn start(&mut self) -> Result<(), HandInError> {
         let HandIn { name, exercise, seed, .. } = &self.grade.hand;
         if self.exercise.versions().all(|digest| digest != exercise) {
-            return Err(Trouble::OtherExercise);
+            return Err(HandInError::OtherExercise);
         }
         let seed = if self.exercise.is_individual() { self.exercise.seed_for(name) } else { *seed };
         let hand = HandIn { name: name.clone(), seed, ..HandIn::default() };
         let log = AnswerLog { variant: self.log.variant.clone(), ..AnswerLog::default() };
-        self.session.attend_as(OWN, Some(Given { hand, log, ..Given::default() }), None);
+        self.session.start_lesson(
+            OWN,
+            Some(StudentAttempt { hand, log, ..StudentAttempt::default() }),
+            None,
+        );
         // An exercise that cannot begin is its author's mistake.
-        self.exercise = self.session.class.open_lesson().ok_or(Trouble::Impossible)?.0.clone();
+        self.exercise = self.session.class.open_lesson().ok_or(HandInError::Impossible)?.0.clone();
         self.next = Some(self.exercise.steps().start);
         Ok(())
     }
 
     fn predict(&mut self, part: usize, choices: usize) {
-        self.session.come_on(&self.exercise, part);
-        self.session.foresee();
+        self.session.replay_to_part(&self.exercise, part);
+        self.session.run_prediction();
         let happened = match self.session.class.at.as_ref().map(|at| at.stage) {
             Some(PartPhase::Watch(seeing)) => seeing.happened,
             _ => None,
@@ -181,7 +193,7 @@ impl Grading {
         let archived = self.earlier_version().and_then(|digest| self.exercise.archived(digest));
         let grade = std::mem::take(&mut self.grade);
         if let Some((mut current, mut details)) = self.current_grade.take() {
-            let rank = |task: &Judged| (task.is_solved(), task.same);
+            let rank = |task: &TaskResult| (task.is_solved(), task.same);
             for (task, earlier) in current.tasks.iter_mut().zip(grade.tasks) {
                 if rank(task) < rank(&earlier) {
                     details.mistakes.retain(|it| it.0 != task.part);
@@ -220,7 +232,12 @@ impl Grading {
 
     fn refuse(&mut self, part: usize, error: PartError) {
         if let Task::Exercise(exercise) = &self.exercise.parts[part].task {
-            self.grade.tasks.push(Judged::unplayed(&self.exercise, part, exercise, Some(error)));
+            self.grade.tasks.push(TaskResult::unplayed(
+                &self.exercise,
+                part,
+                exercise,
+                Some(error),
+            ));
         }
     }
 
@@ -234,10 +251,10 @@ impl Grading {
         let Some(work) =
             work.or_else(|| answers().next().map(|_| Work { part, ..Work::default() }))
         else {
-            self.grade.tasks.push(Judged::unplayed(&self.exercise, part, exercise, None));
+            self.grade.tasks.push(TaskResult::unplayed(&self.exercise, part, exercise, None));
             return Ok(());
         };
-        self.session.come_on(&self.exercise, part);
+        self.session.replay_to_part(&self.exercise, part);
         let answers =
             grade_typed(&self.log, part, &self.session.class.answer_keys(), &mut self.details);
         let begin = self.session.class.at.as_ref().and_then(|at| at.begin());
@@ -245,7 +262,7 @@ impl Grading {
             return Err(PartError::Impossible);
         };
         work.validate(run.world().spec(), 0)?;
-        run.again(&begin.mark);
+        run.rewind_to_mark(&begin.mark);
         let last_event = run.world().events_handled() + MAX_PART_EVENTS;
         self.playing =
             Some(Playing { work, begin, last_event, played: 0, last: None, wrong: None, answers });
@@ -255,7 +272,7 @@ impl Grading {
     /// Goes on with the failures. Once their verdict is known, it adds the part's conditions and score.
     fn finish_part(&mut self, mut own: Replayed, events: u64) {
         if let Some(test) =
-            own.test.as_mut().filter(|it| !it.is_done() && it.first_cross().is_none())
+            own.test.as_mut().filter(|it| !it.is_done() && it.first_failure().is_none())
         {
             test.advance(u32::try_from(events).unwrap_or(u32::MAX));
             self.replayed = Some(own);
@@ -265,7 +282,7 @@ impl Grading {
         let Some(run) = &self.session.run else { return };
         let (part, survives) =
             (&self.exercise.parts[judged.part], test.is_some_and(|it| it.passed()));
-        see(run, begin, |seen| {
+        with_check_context(run, begin, |seen| {
             judged.goals.extend(part.conditions().map(|it| it.holds(seen, survives)));
             let score = part.score.as_ref().filter(|_| judged.is_solved());
             self.details.scores.extend(score.and_then(|it| Some((judged.part, it.of(seen)?))));
@@ -296,7 +313,7 @@ impl Grading {
             if !has_arrived {
                 break;
             }
-            run.look();
+            run.refresh_derived_state();
             if own.wrong.is_none() {
                 own.wrong = broken(run, own.begin, exercise, own.last.as_ref());
             }
@@ -314,7 +331,7 @@ impl Grading {
                 return Ok(());
             };
             let did = describe_action(run, action);
-            run.repeat(action).map_err(|_| PartError::Impossible)?;
+            run.replay_action(action).map_err(|_| PartError::Impossible)?;
             own.last = did.map(|did| (did, *time)).or(own.last);
             own.played += 1;
             events = events.saturating_sub(10);
@@ -347,7 +364,7 @@ fn grade_typed(
                 response: answer.response.clone(),
                 expected: Some(AnswerValue::Typed(index, keys[index].expected.to_string())),
                 is_right: verdict.is_right,
-                named: verdict.named,
+                named: verdict.canonical,
                 at: answer.at,
             });
         }
@@ -371,7 +388,7 @@ fn setting(exercise: &ParsedLesson, student: &str) -> Box<Setting> {
     setting
 }
 
-fn all(seen: &Seen<'_>, list: &[(String, Expression)]) -> Vec<bool> {
+fn all(seen: &CheckContext<'_>, list: &[(String, Expression)]) -> Vec<bool> {
     list.iter().map(|(_, ask)| ask.holds(seen)).collect()
 }
 
@@ -381,8 +398,8 @@ fn broken(
     begin: Begin,
     exercise: &Exercise,
     last: Option<&(String, u64)>,
-) -> Option<(Wrong, u64)> {
-    let rules = see(run, begin, |seen| all(seen, &exercise.rules));
+) -> Option<(TaskMistake, u64)> {
+    let rules = with_check_context(run, begin, |seen| all(seen, &exercise.rules));
     let broken = rules.iter().position(|holds| !holds)?;
     let log = run.log();
     let failed = exercise.rules[broken].1.terms().into_iter().find_map(|term| match term {
@@ -390,7 +407,7 @@ fn broken(
         _ => None,
     });
     let failed = failed.map(|(command, at)| (command, at.micros_since(begin.at)));
-    failed.as_ref().or(last).map(|(did, at)| (Wrong::Broke(did.clone(), broken), *at))
+    failed.as_ref().or(last).map(|(did, at)| (TaskMistake::Broke(did.clone(), broken), *at))
 }
 
 /// The part's result, and the time of its mistake.
@@ -400,23 +417,24 @@ fn judge(
     exercise: &Exercise,
     former: Option<&Expression>,
     setting: Box<Setting>,
-) -> (Judged, Option<u64>) {
-    run.repeated();
+) -> (TaskResult, Option<u64>) {
+    run.finish_replay();
     let begin = own.begin;
-    let (mut goals, rules) =
-        see(run, begin, |seen| (all(seen, &exercise.goals), all(seen, &exercise.rules)));
-    if former.is_some_and(|goal| see(run, begin, |seen| goal.holds(seen))) {
+    let (mut goals, rules) = with_check_context(run, begin, |seen| {
+        (all(seen, &exercise.goals), all(seen, &exercise.rules))
+    });
+    if former.is_some_and(|goal| with_check_context(run, begin, |seen| goal.holds(seen))) {
         goals.fill(true);
     }
     goals.extend(own.answers);
     let log = run.log();
     let refused = refused(run, &log[begin.log.min(log.len())..]);
     let refused =
-        refused.map(|(did, says, at)| (Wrong::Refused(did, says), at.micros_since(begin.at)));
+        refused.map(|(did, says, at)| (TaskMistake::Refused(did, says), at.micros_since(begin.at)));
     // If one action is both, the broken rule explains the grade.
     let (wrong, mistake) = own.wrong.into_iter().chain(refused).min_by_key(|it| it.1).unzip();
     let way = describe_actions(run, &own.work.acts);
-    let judged = Judged {
+    let judged = TaskResult {
         part: own.work.part,
         goals,
         rules,

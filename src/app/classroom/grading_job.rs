@@ -1,23 +1,26 @@
 //! A hand-in on its way to the thread or worker that grades it, and its result on the way back.
 
 use super::grading::{Grade, GradeDetails, Grading};
-use crate::teach::hand_in::Trouble;
+use crate::teach::hand_in::HandInError;
 use crate::teach::{ExerciseAttempt, OWN, ParsedLesson};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// All that another thread needs to grade a hand-in.
 #[derive(Debug, Serialize, Deserialize)]
-pub struct LentPaper {
+pub struct GradingJob {
     pub(crate) number: u64,
     /// The exercise's file.
     pub(crate) exercise: String,
     #[serde(serialize_with = "to_json", deserialize_with = "from_json")]
-    pub(crate) hand: Result<ExerciseAttempt, Trouble>,
+    pub(crate) hand: Result<ExerciseAttempt, HandInError>,
 }
 
-/// A hand-in leaves out empty fields, which the binary format between workers cannot do.
+#[doc(hidden)]
+pub use self::GradingJob as LentPaper;
+
+/// Serializes the hand-in as a JSON string. It omits empty fields, which the binary format between workers cannot do.
 fn to_json<S: Serializer>(
-    hand: &Result<ExerciseAttempt, Trouble>,
+    hand: &Result<ExerciseAttempt, HandInError>,
     to: S,
 ) -> Result<S::Ok, S::Error> {
     serde_json::to_string(hand).map_err(serde::ser::Error::custom)?.serialize(to)
@@ -25,41 +28,45 @@ fn to_json<S: Serializer>(
 
 fn from_json<'de, D: Deserializer<'de>>(
     from: D,
-) -> Result<Result<ExerciseAttempt, Trouble>, D::Error> {
+) -> Result<Result<ExerciseAttempt, HandInError>, D::Error> {
     serde_json::from_slice(String::deserialize(from)?.as_bytes()).map_err(serde::de::Error::custom)
 }
 
 /// What came of it there.
 #[derive(Debug, Serialize, Deserialize)]
-pub struct GradedPaper {
+pub struct GradingResult {
     pub(crate) number: u64,
-    pub(crate) came: Result<Grade, Trouble>,
+    /// The grade, or why the hand-in could not be graded.
+    pub(crate) came: Result<Grade, HandInError>,
     pub(crate) details: GradeDetails,
 }
 
-/// Events that are played before somebody looks at the clock again.
-pub(crate) const PIECE: u64 = 1_500;
+#[doc(hidden)]
+pub use self::GradingResult as GradedPaper;
 
-impl LentPaper {
-    /// Plays it to its end.
-    pub fn grade(self) -> GradedPaper {
+/// The number of events that are replayed between two checks of the frame's time budget.
+pub(crate) const EVENTS_PER_PIECE: u64 = 1_500;
+
+impl GradingJob {
+    /// Grades the hand-in to the end.
+    pub fn grade(self) -> GradingResult {
         let number = self.number;
-        match self.begin().and_then(|grading| grading.finish_with_details(PIECE)) {
-            Ok((grade, details)) => GradedPaper { number, came: Ok(grade), details },
+        match self.begin().and_then(|grading| grading.finish_with_details(EVENTS_PER_PIECE)) {
+            Ok((grade, details)) => GradingResult { number, came: Ok(grade), details },
             Err(error) => {
-                GradedPaper { number, came: Err(error), details: GradeDetails::default() }
+                GradingResult { number, came: Err(error), details: GradeDetails::default() }
             }
         }
     }
     /// The result to report if grading it panics.
-    pub fn refusal(&self) -> GradedPaper {
-        GradedPaper {
+    pub fn refusal(&self) -> GradingResult {
+        GradingResult {
             number: self.number,
-            came: Err(Trouble::Impossible),
+            came: Err(HandInError::Impossible),
             details: GradeDetails::default(),
         }
     }
-    pub(crate) fn begin(self) -> Result<Grading, Trouble> {
+    pub(crate) fn begin(self) -> Result<Grading, HandInError> {
         let attempt = self.hand?;
         let exercise =
             ParsedLesson::parse(OWN, &self.exercise).expect("it was read before it was lent");

@@ -4,10 +4,10 @@ use crate::app::classroom::gradebook::{Catalog, InputOutcome};
 use crate::app::classroom::{Classroom, STATE_KEY};
 use crate::app::context::Context;
 use crate::app::effects::Effect;
+use crate::app::labs::storage::Storage;
+use crate::app::labs::storage::records::Records;
 use crate::app::labs::store::LabStore;
-use crate::app::lessons::Class;
-use crate::app::storage::Storage;
-use crate::app::storage::records::Records;
+use crate::app::lessons::Lessons;
 use crate::protocol::internal::teacher::TeacherTab;
 use crate::protocol::page::Dialog;
 use crate::shapes::files::Upload;
@@ -16,18 +16,18 @@ use slotlab_protocol::msg::classroom::ClassroomMsg;
 
 /// Handles the teacher's messages. Its methods for one part of the dialog are in that part's file.
 pub(crate) struct ClassroomHandler<'a> {
-    pub(crate) desk: &'a mut Classroom,
-    /// Has the built-in exercises.
-    pub(crate) class: &'a mut Class,
-    /// Has the date, and hands out ids.
-    pub(crate) shelf: &'a mut LabStore,
+    pub(crate) classroom: &'a mut Classroom,
+    /// The lesson state, which provides the built-in exercises.
+    pub(crate) class: &'a mut Lessons,
+    /// The lab store, which provides the date and new ids.
+    pub(crate) lab_store: &'a mut LabStore,
     pub(crate) storage: &'a mut Storage,
     pub(crate) cx: Context<'a>,
 }
 
 impl ClassroomHandler<'_> {
     pub(super) fn records(&mut self) -> Records<'_> {
-        Records { storage: self.storage, effects: self.cx.effects, date: self.shelf.date() }
+        Records { storage: self.storage, effects: self.cx.effects, date: self.lab_store.date() }
     }
 
     pub(crate) fn on_classroom(&mut self, step: ClassroomMsg) {
@@ -37,12 +37,12 @@ impl ClassroomHandler<'_> {
             }
             ClassroomMsg::Files(uploads) => self.receive(&uploads),
             ClassroomMsg::Choose(key) => {
-                (self.desk.found_none, self.desk.exercise_notice) = (false, None);
+                (self.classroom.found_none, self.classroom.exercise_notice) = (false, None);
                 self.choose_exercise(key);
             }
             ClassroomMsg::Sort(column) => {
-                let (by, turned) = self.desk.sorted;
-                self.desk.sorted = (column, by == column && !turned);
+                let (by, turned) = self.classroom.sorted;
+                self.classroom.sorted = (column, by == column && !turned);
             }
             ClassroomMsg::Save(text) => {
                 self.cx.effects.push(Effect::Save { name: "slotlab-class.csv".into(), text })
@@ -57,7 +57,7 @@ impl ClassroomHandler<'_> {
             }
             ClassroomMsg::Gradebook(msg) => self.on_gradebook(msg),
             ClassroomMsg::HandOut(msg) => {
-                self.desk.state.tab = Some(TeacherTab::HandOut);
+                self.classroom.state.tab = Some(TeacherTab::HandOut);
                 self.on_hand_out(msg);
             }
             ClassroomMsg::Editor(msg) => self.on_exercise_editor(msg),
@@ -67,9 +67,9 @@ impl ClassroomHandler<'_> {
     /// Until an exercise is chosen, Hand out shows the latest assignment.
     #[inline(never)]
     pub(crate) fn open_tab(&mut self, tab: TeacherTab) {
-        let Classroom { state, grader, .. } = &mut self.desk;
-        if tab == TeacherTab::HandOut && state.chosen.is_empty() {
-            state.assignment = state.assignment.or(grader.book.assignments.len().checked_sub(1));
+        let Classroom { state, grader, .. } = &mut self.classroom;
+        if tab == TeacherTab::HandOut {
+            state.assignment.get_or_insert(grader.book.assignments.len().saturating_sub(1));
         }
         state.tab = Some(tab);
         self.note_classroom();
@@ -80,34 +80,37 @@ impl ClassroomHandler<'_> {
         if crate::teach::course::parser::are_classes(uploads) {
             return self.import_classes(uploads);
         }
-        let known = self.desk.grader.book.assignments.len();
+        let known = self.classroom.grader.book.assignments.len();
         self.collect(uploads);
-        let Classroom { state, grader, found_none, .. } = &mut self.desk;
+        let Classroom { state, grader, found_none, .. } = &mut self.classroom;
         let are_handouts = !*found_none
             && grader.report.items.iter().all(|it| matches!(it.1, InputOutcome::Handout));
         state.assignment = (known..grader.book.assignments.len()).next_back().or(state.assignment);
         let hands_out = are_handouts && state.tab != Some(TeacherTab::Grade);
         state.tab = Some(if hands_out { TeacherTab::HandOut } else { TeacherTab::Grade });
+        if hands_out && known == grader.book.assignments.len() {
+            self.show_assignment_of_chosen();
+        }
     }
 
     pub(crate) fn note_classroom(&mut self) {
-        let value = serde_json::to_string(&self.desk.state).ok();
+        let value = serde_json::to_string(&self.classroom.state).ok();
         self.cx.effects.push(Effect::Note { key: STATE_KEY.into(), value });
-        self.cx.effects.push(self.desk.drawer.note_hand_ins());
+        self.cx.effects.push(self.classroom.drawer.note_hand_ins());
     }
 
     pub(super) fn choose_exercise(&mut self, key: String) {
-        self.desk.state.chosen = key;
-        self.desk.refresh();
+        self.classroom.state.chosen = key;
+        self.classroom.refresh();
     }
 
     /// After every message: lessons may have arrived, or another tab may have saved something.
     pub(crate) fn sync_classroom(&mut self) {
-        self.desk.state.is_active |= self.cx.page.dialog == Some(Dialog::Desk);
-        if self.desk.state.is_active {
-            let book = &self.desk.grader.book;
+        self.classroom.state.is_active |= self.cx.page.dialog == Some(Dialog::Desk);
+        if self.classroom.state.is_active {
+            let book = &self.classroom.grader.book;
             let is_new = book.entries.is_empty() && book.assignments.is_empty();
-            self.desk.state.tab.get_or_insert(if is_new {
+            self.classroom.state.tab.get_or_insert(if is_new {
                 TeacherTab::Teach
             } else {
                 TeacherTab::Grade
@@ -119,27 +122,31 @@ impl ClassroomHandler<'_> {
     #[inline(never)]
     fn update_catalog(&mut self) {
         let given = self.class.named(OWN);
-        let lang = self.class.book.as_ref().map(|(lang, _)| *lang);
+        let lang = self.class.loaded_library.as_ref().map(|(lang, _)| *lang);
         let source = Some((lang, given.map(|exercise| exercise.digest.clone())));
-        if self.desk.catalog_source != source {
-            let own =
-                self.desk.drawer.exercises.iter().filter_map(|it| parse_exercise(&it.text).ok());
+        if self.classroom.catalog_source != source {
+            let own = self
+                .classroom
+                .drawer
+                .exercises
+                .iter()
+                .filter_map(|it| parse_exercise(&it.text).ok());
             let built_in = self.class.built_in();
             let practice = lang.map(crate::teach::drill::templates).unwrap_or_default();
             let all = given.into_iter().chain(built_in).chain(practice).cloned().chain(own);
-            self.desk.grader.catalog = Catalog::new(all.collect());
-            self.desk.catalog_source = source;
-            self.desk.refresh();
+            self.classroom.grader.catalog = Catalog::new(all.collect());
+            self.classroom.catalog_source = source;
+            self.classroom.refresh();
         }
     }
 
     /// Adds hand-ins and exercises to the open gradebook.
     pub(crate) fn collect(&mut self, uploads: &[Upload]) {
-        self.desk.exercise_notice = None;
-        self.desk.grader.add(uploads);
+        self.classroom.exercise_notice = None;
+        self.classroom.grader.add(uploads);
         self.adopt_roster(uploads);
-        let report = &mut self.desk.grader.report;
-        self.desk.found_none = report.items.is_empty();
+        let report = &mut self.classroom.grader.report;
+        self.classroom.found_none = report.items.is_empty();
         let has_hand_ins = report.items.iter().any(|it| matches!(it.1, InputOutcome::Added(..)));
         let last_exercise = report.last_exercise.take();
         for (exercise, is_file) in std::mem::take(&mut report.exercises) {
@@ -148,26 +155,26 @@ impl ClassroomHandler<'_> {
         }
         self.save_gradebook();
         if let Some(key) = last_exercise {
-            self.desk.state.chosen = key;
+            self.classroom.state.chosen = key;
         }
-        self.desk.refresh();
-        if has_hand_ins && self.desk.count() == 0 {
+        self.classroom.refresh();
+        if has_hand_ins && self.classroom.count() == 0 {
             // The exercise that is being handed out has no hand-ins yet: show one that has.
             self.choose_exercise(String::new());
         }
         self.cx.effects.push(Effect::Read("marks"));
     }
 
-    /// Replays a piece of what waits, and saves the scores once all are there.
-    pub(crate) fn grade_on(&mut self) {
-        if self.desk.is_busy() {
+    /// Replays a piece of the waiting hand-ins, and saves the scores once all are graded.
+    pub(crate) fn advance_grading(&mut self) {
+        if self.classroom.is_busy() {
             self.grade_piece();
         }
     }
 
     #[inline(never)]
     fn grade_piece(&mut self) {
-        let Classroom { grader, details, marks, .. } = &mut self.desk;
+        let Classroom { grader, details, marks, .. } = &mut self.classroom;
         grader.step();
         details.fill(grader, marks);
         if grader.progress().is_none() && grader.has_new_scores {

@@ -5,6 +5,7 @@
 
 pub(crate) mod action_summary;
 pub(crate) mod assignments;
+pub(crate) mod backup;
 pub(crate) mod classes;
 pub mod draft;
 pub(crate) mod feedback;
@@ -32,17 +33,17 @@ pub use slotlab_protocol::msg::classroom::{
 
 pub(crate) use own_exercises::ExerciseNotice;
 
-use crate::app::effects::Kept;
-use crate::app::labs::ids::LabId;
-use crate::app::storage::RecordCopy;
+use crate::app::effects::BrowserState;
+use crate::app::labs::storage::RecordCopy;
+use crate::app::simulation::ids::LabId;
 use crate::protocol::internal::teacher::TeacherTab;
 use crate::say::Lang;
 use crate::teach::{Lesson, ParsedLesson};
 use gradebook::{DetailRows, Gradebook, Grader};
-use grading_job::{GradedPaper, LentPaper};
+use grading_job::{GradingJob, GradingResult};
 use results::ClassMarks;
 use serde::{Deserialize, Serialize};
-use teacher_storage::{Drawer, noted};
+use teacher_storage::{TeacherStorage, noted};
 
 const STATE_KEY: &str = "desk";
 
@@ -59,8 +60,8 @@ pub struct Classroom {
     pub sorted: (usize, bool),
     /// Whether the last text had nothing in it.
     pub found_none: bool,
-    /// Own exercises, and what was removed last.
-    pub drawer: Drawer,
+    /// The teacher's own exercises and classes, and the last removal.
+    pub drawer: TeacherStorage,
     /// The open gradebook.
     pub(crate) grader: Grader,
     /// The saved gradebooks, the oldest first: id and title.
@@ -74,10 +75,10 @@ pub struct Classroom {
     pub(crate) catalog_source: Option<(Option<Lang>, Option<String>)>,
     details: DetailRows,
     pub(crate) feedback: feedback::FeedbackState,
-    /// Whose run is being opened to be watched from its beginning, and what they did.
-    pub(crate) watches: Option<(String, Vec<String>)>,
-    /// The lab that the teacher had open before they watched anybody's.
-    pub(crate) own: Option<LabId>,
+    /// The name and the actions of the student whose run is being opened to be watched from its start.
+    pub(crate) watched_student: Option<(String, Vec<String>)>,
+    /// The lab that the teacher had open before watching a student's run.
+    pub(crate) lab_before_watching: Option<LabId>,
 }
 
 /// What a tab remembers across a reload.
@@ -104,10 +105,10 @@ pub(crate) struct ClassroomState {
 }
 
 impl Classroom {
-    /// As it was before a reload.
-    pub(crate) fn of(kept: &Kept) -> Classroom {
+    /// Restores the state from before a reload.
+    pub(crate) fn of(kept: &BrowserState) -> Classroom {
         Classroom {
-            drawer: Drawer::of(kept),
+            drawer: TeacherStorage::of(kept),
             state: noted(kept, STATE_KEY),
             feedback: noted(kept, feedback::FEEDBACK_KEY),
             ..Classroom::default()
@@ -138,13 +139,21 @@ impl Classroom {
     pub(crate) fn has_hand_ins(&self) -> bool {
         !self.grader.book.entries.is_empty()
     }
-    /// A copy of a hand-in for another thread, if so many wait that this pays.
-    pub fn lend(&mut self) -> Option<LentPaper> {
-        self.grader.lend()
+    /// A grading job for another thread, if enough hand-ins are waiting to make that worthwhile.
+    pub fn take_grading_job(&mut self) -> Option<GradingJob> {
+        self.grader.job_for_worker()
     }
-    /// What came of such a copy; it is among the marks when its turn has come.
-    pub fn take_back(&mut self, graded: GradedPaper) {
-        self.grader.take_back(graded);
+    #[doc(hidden)]
+    pub fn lend(&mut self) -> Option<GradingJob> {
+        self.take_grading_job()
+    }
+    /// Accepts the result of a job from `lend`. It appears in `marks` once all earlier hand-ins are graded.
+    pub fn finish_grading_job(&mut self, graded: GradingResult) {
+        self.grader.finish_job(graded);
+    }
+    #[doc(hidden)]
+    pub fn take_back(&mut self, graded: GradingResult) {
+        self.finish_grading_job(graded)
     }
 
     /// Looks up the chosen exercise and queues what has to be replayed. Call it after every change to the entries,

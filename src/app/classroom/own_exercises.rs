@@ -22,21 +22,21 @@ pub(crate) enum ExerciseNotice {
 
 impl ClassroomHandler<'_> {
     pub(super) fn on_exercise_editor(&mut self, msg: ExerciseEditorMsg) {
-        let chosen = self.desk.chosen.as_ref().map(|it| (it.digest.clone(), it.text.clone()));
+        let chosen = self.classroom.chosen.as_ref().map(|it| (it.digest.clone(), it.text.clone()));
         match (msg, chosen) {
             (ExerciseEditorMsg::Open, chosen) => {
-                (self.desk.state.editor, self.desk.exercise_notice) = (chosen, None);
+                (self.classroom.state.editor, self.classroom.exercise_notice) = (chosen, None);
                 self.cx.effects.push(Effect::Focus("exercise-text"));
             }
             (ExerciseEditorMsg::Text(text), _) => {
-                if let Some((_, draft)) = &mut self.desk.state.editor {
+                if let Some((_, draft)) = &mut self.classroom.state.editor {
                     *draft = text;
                 }
             }
             (ExerciseEditorMsg::Save, _) => self.save_edited_exercise(),
             (ExerciseEditorMsg::Copy, _) => _ = self.copy_exercise(),
             (ExerciseEditorMsg::Cancel, _) => {
-                self.desk.state.editor = None;
+                self.classroom.state.editor = None;
                 self.cx.effects.push(Effect::Focus("exercise-edit"));
             }
             (ExerciseEditorMsg::Download, Some((digest, text))) => {
@@ -50,12 +50,12 @@ impl ClassroomHandler<'_> {
     #[inline(never)]
     fn copy_exercise(&mut self) -> Option<()> {
         // An excerpt of the course has the text of its whole lesson.
-        let original = parse_exercise(&self.desk.chosen.as_ref()?.text).ok()?;
-        let saved = &self.desk.drawer.exercises;
+        let original = parse_exercise(&self.classroom.chosen.as_ref()?.text).ok()?;
+        let saved = &self.classroom.drawer.exercises;
         let taken: Vec<String> = saved.iter().map(|it| it.title.clone()).collect();
         let title = copy_title(self.cx.page.lang, &original.title, &taken)?;
         let digests: String = saved.iter().map(|it| it.digest.as_str()).collect();
-        let id = checksum(&format!("{} {digests}", self.shelf.date())) as u32;
+        let id = checksum(&format!("{} {digests}", self.lab_store.date())) as u32;
         let copy = parse_exercise(&copied_file(&original.text, &title, id)?).ok()?;
         self.save_exercise(&copy, None);
         self.choose_exercise(copy.digest);
@@ -64,11 +64,11 @@ impl ClassroomHandler<'_> {
     }
 
     fn save_edited_exercise(&mut self) {
-        let Some((digest, text)) = &self.desk.state.editor else { return };
+        let Some((digest, text)) = &self.classroom.state.editor else { return };
         // The editor shows what is wrong with the text.
         let Ok(edited) = parse_exercise(text) else { return };
-        let earlier = self.desk.grader.catalog.find(digest).cloned();
-        self.desk.state.editor = None;
+        let earlier = self.classroom.grader.catalog.find(digest).cloned();
+        self.classroom.state.editor = None;
         self.save_exercise(&edited, earlier.as_ref());
         self.choose_exercise(edited.digest);
         self.cx.effects.push(Effect::Focus("exercise-edit"));
@@ -77,7 +77,7 @@ impl ClassroomHandler<'_> {
     /// Saves what was made from a moment, and hands it out: alone, or in the assignment that is open.
     pub(crate) fn hand_out_draft(&mut self, text: &str) {
         let Ok(draft) = parse_exercise(text) else { return };
-        (self.desk.state.is_active, self.desk.exercise_notice) = (true, None);
+        (self.classroom.state.is_active, self.classroom.exercise_notice) = (true, None);
         self.sync_classroom();
         let earlier = self.earlier_version(&draft);
         self.save_exercise(&draft, earlier.as_ref());
@@ -89,7 +89,7 @@ impl ClassroomHandler<'_> {
     /// The saved exercise of which this is another version: it has the same digest, or the same title and start.
     pub(super) fn earlier_version(&self, new: &ParsedLesson) -> Option<ParsedLesson> {
         let saved =
-            self.desk.drawer.exercises.iter().filter_map(|it| parse_exercise(&it.text).ok());
+            self.classroom.drawer.exercises.iter().filter_map(|it| parse_exercise(&it.text).ok());
         let is_version = |old: &ParsedLesson| {
             old.digest == new.digest || (old.title == new.title && old.starts_like(new))
         };
@@ -114,8 +114,8 @@ impl ClassroomHandler<'_> {
         let mut saved = new.clone();
         saved.text = text;
         self.keep_exercise(&saved, replaced.map(|old| &*old.digest));
-        self.desk.exercise_notice = notice.or(self.desk.exercise_notice);
-        self.desk.catalog_source = None;
+        self.classroom.exercise_notice = notice.or(self.classroom.exercise_notice);
+        self.classroom.catalog_source = None;
         self.sync_classroom();
     }
 }

@@ -5,35 +5,38 @@
 use super::grading::Grade;
 use crate::protocol::storage::checksum;
 use crate::teach::HandIn;
-use crate::teach::hand_in::Trouble;
+use crate::teach::hand_in::HandInError;
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A hand-in and what came of it.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Marked {
-    /// Whose it says it is; a file's name or a line's number if it cannot be read.
+pub struct GradedHandIn {
+    /// The student name in the hand-in, or a file name or line number if it cannot be read.
     pub from: String,
-    /// What came of it.
-    pub came: Result<Grade, Trouble>,
-    /// Those before it that are the same run under another name.
+    /// The grade, or why the hand-in could not be graded.
+    pub came: Result<Grade, HandInError>,
+    /// The indexes of earlier hand-ins that have the same run under another name.
     pub like: Vec<usize>,
 }
 
-/// All of them, in the order in which they came.
+#[doc(hidden)]
+pub use self::GradedHandIn as Marked;
+
+/// The graded hand-ins of a class, in the order in which they were received.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct ClassMarks(pub Vec<Marked>);
+pub struct ClassMarks(pub Vec<GradedHandIn>);
 
 impl ClassMarks {
-    /// Adds one.
-    pub fn add(&mut self, from: String, came: Result<Grade, Trouble>) {
+    /// Adds a result and finds the earlier hand-ins with the same run.
+    pub fn add(&mut self, from: String, came: Result<Grade, HandInError>) {
         let grades = self.0.iter().enumerate();
         let like = grades.filter(|(_, other)| match (&came, &other.came) {
             (Ok(mine), Ok(theirs)) => is_same(mine, theirs),
             _ => false,
         });
         let like = like.map(|(nth, _)| nth).collect();
-        self.0.push(Marked { from, came, like });
+        self.0.push(GradedHandIn { from, came, like });
     }
     /// All whose run is the same as this one's, those after it, too.
     pub fn like(&self, nth: usize) -> Vec<usize> {
@@ -89,10 +92,10 @@ impl SameRuns {
         &mut self,
         marks: &mut ClassMarks,
         from: String,
-        came: Result<Grade, Trouble>,
+        came: Result<Grade, HandInError>,
     ) {
         let like = came.as_ref().map(|grade| self.insert(marks, grade)).unwrap_or_default();
-        marks.0.push(Marked { from, came, like });
+        marks.0.push(GradedHandIn { from, came, like });
     }
     fn insert(&mut self, marks: &ClassMarks, grade: &Grade) -> Vec<usize> {
         let (run, seed) = (timed_run(&grade.hand), grade.hand.seed);

@@ -1,8 +1,9 @@
 //! Handling of the roster in the teacher's dialog: choosing its file and columns, and saving it with scores.
 
 use super::handler::ClassroomHandler;
-use super::roster_upload::{choose, upload_csv, worksheet_with_hand_ins};
+use super::roster_upload::{FeedbackTarget, choose, upload_csv_with, worksheet_with_hand_ins};
 use crate::app::effects::Effect;
+use crate::app::links;
 use crate::protocol::msg::roster::RosterMsg;
 use crate::shapes::files::Upload;
 
@@ -12,12 +13,18 @@ impl ClassroomHandler<'_> {
         match msg {
             RosterMsg::Files(sheets) => self.load_roster(&sheets),
             RosterMsg::Choose(choice) => {
-                choose(self.cx.page.lang, &mut self.desk.grader, choice);
+                choose(self.cx.page.lang, &mut self.classroom.grader, choice);
                 self.save_roster();
             }
             RosterMsg::Download => {
-                let site = Some(&*self.cx.page.address).filter(|it| !it.is_empty());
-                if let Ok(text) = upload_csv(self.cx.page.lang, &self.desk.grader, site) {
+                let address = Some(&*self.cx.page.address).filter(|it| !it.is_empty());
+                let target = if links::is_file(self.cx.page) {
+                    Some(FeedbackTarget::File)
+                } else {
+                    address.map(FeedbackTarget::Site)
+                };
+                if let Ok(text) = upload_csv_with(self.cx.page.lang, &self.classroom.grader, target)
+                {
                     self.download_csv("slotlab-upload", text);
                 }
             }
@@ -27,16 +34,16 @@ impl ClassroomHandler<'_> {
 
     /// Takes a roster that came with the hand-ins.
     pub(super) fn adopt_roster(&mut self, uploads: &[Upload]) {
-        if self.desk.grader.adopt_roster(uploads) {
+        if self.classroom.grader.adopt_roster(uploads) {
             self.save_roster();
         }
     }
 
     fn load_roster(&mut self, sheets: &[Upload]) {
-        if self.desk.grader.load_roster(sheets) {
-            self.desk.found_none = false;
+        if self.classroom.grader.load_roster(sheets) {
+            self.classroom.found_none = false;
             self.save_roster();
-            if let Some(worksheet) = worksheet_with_hand_ins(&self.desk.grader, sheets) {
+            if let Some(worksheet) = worksheet_with_hand_ins(&self.classroom.grader, sheets) {
                 self.collect(std::slice::from_ref(worksheet));
             }
         }
@@ -44,8 +51,8 @@ impl ClassroomHandler<'_> {
     }
 
     pub(super) fn save_roster(&mut self) {
-        let date = &mut self.desk.grader.book.roster_options.date;
-        *date = self.shelf.date().max(date.saturating_add(1));
+        let date = &mut self.classroom.grader.book.roster_options.date;
+        *date = self.lab_store.date().max(date.saturating_add(1));
         self.save_gradebook();
     }
 }

@@ -157,22 +157,44 @@ pub fn worksheet_with_hand_ins<'a>(grader: &Grader, sheets: &'a [Upload]) -> Opt
 /// link follows the result.
 ///
 /// # Errors
-/// A sentence, if there is no usable roster, or if a score, the column or the scale is not known.
-#[inline(never)]
+/// A message for the teacher if there is no usable roster, or if a score, the column or the scale is not known.
 pub fn upload_csv(lang: Lang, grader: &Grader, site: Option<&str>) -> Result<String, String> {
+    upload_csv_with(lang, grader, site.map(FeedbackTarget::Site))
+}
+
+/// Where students open their feedback links.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum FeedbackTarget<'a> {
+    /// The page at this address.
+    Site(&'a str),
+    /// Their own copy of `slotlab.html`, into which they paste the link.
+    File,
+}
+
+/// Like [`upload_csv`], with feedback links for either kind of target.
+#[inline(never)]
+pub(crate) fn upload_csv_with(
+    lang: Lang,
+    grader: &Grader,
+    target: Option<FeedbackTarget<'_>>,
+) -> Result<String, String> {
     let (plan, roster) = (UploadPlan::new(lang, grader), grader.roster());
     let (column, scale) = plan.checked(lang)?;
     let (titles, columns) = (titles(lang, grader, &plan.table), &plan.source.columns);
     let score = |student: &StudentScores<'_>| {
         let percent = student.mean(columns).unwrap_or(0);
-        let link = |site: &str| {
-            site.to_owned() + &feedback_for(grader, student, &titles, columns).into_link()
+        let link = |target| {
+            let fragment = feedback_for(grader, student, &titles, columns).into_link();
+            match target {
+                FeedbackTarget::Site(address) => address.to_owned() + &fragment,
+                FeedbackTarget::File => fragment,
+            }
         };
         let feedback = ExportedFeedback {
             comment: student.comment.clone(),
             result: grade_sentence(lang, &scale, percent),
             details: result_sentence(lang, student, columns),
-            link: site.map(link),
+            link: target.map(link),
         };
         ExportedScore { percent, kept_rows: Vec::new(), feedback }
     };
@@ -186,7 +208,11 @@ pub fn upload_csv(lang: Lang, grader: &Grader, site: Option<&str>) -> Result<Str
     // The page has to download another language, so only for a roster with earlier feedback.
     let has_feedback = grader.book.roster.contains(RESULT_START);
     let languages = [lang].into_iter().chain(Lang::ALL.into_iter().filter(|_| has_feedback));
-    let link_labels = &languages.map(|it| word(it, "points-feedback-link")).collect::<Vec<_>>();
+    let mut ids = ["points-feedback-link", "link-paste"];
+    if target == Some(FeedbackTarget::File) {
+        ids.reverse();
+    }
+    let link_labels = &languages.flat_map(|it| ids.map(|id| word(it, id))).collect::<Vec<_>>();
     let layout = ExportLayout { column, scale: &scale, titles: [&title, &feedback], link_labels };
     Ok(roster.export(&scores, &layout))
 }

@@ -4,7 +4,7 @@ use super::GradebookMsg;
 use super::gradebook::{Gradebook, InputReport};
 use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::Effect;
-use crate::app::storage::RecordKind;
+use crate::app::labs::storage::RecordKind;
 use crate::protocol::internal::submitters_message::SubmittersMessage;
 use crate::words::order::Arrange;
 
@@ -14,7 +14,7 @@ fn record_id(book: &Gradebook) -> String {
 
 impl ClassroomHandler<'_> {
     pub(super) fn on_gradebook(&mut self, msg: GradebookMsg) {
-        let book = &mut self.desk.grader.book;
+        let book = &mut self.classroom.grader.book;
         match msg {
             GradebookMsg::New => {
                 self.open_gradebook(Gradebook::default());
@@ -26,21 +26,21 @@ impl ClassroomHandler<'_> {
             }
             GradebookMsg::Rename(title) => book.title = title,
             GradebookMsg::Roster(roster) => {
-                self.desk.grader.set_roster(roster);
+                self.classroom.grader.set_roster(roster);
                 return self.save_roster();
             }
             GradebookMsg::RosterTable(msg) => return self.on_roster(msg),
             GradebookMsg::RemoveStudent(names) => return self.remove_student(&names),
             GradebookMsg::DismissProblems => {
-                self.desk.grader.dismiss_unreadable();
-                self.desk.grader.report = InputReport::default();
-                self.desk.refresh();
+                self.classroom.grader.dismiss_unreadable();
+                self.classroom.grader.report = InputReport::default();
+                self.classroom.refresh();
                 self.cx.effects.push(Effect::Read("marks"));
             }
             GradebookMsg::Download(text) => return self.download_csv("slotlab-gradebook", text),
             GradebookMsg::Delete => return self.delete_gradebook(),
             GradebookMsg::Restore => {
-                let Some(deleted) = self.desk.state.deleted.take() else { return };
+                let Some(deleted) = self.classroom.state.deleted.take() else { return };
                 self.open_gradebook(deleted.with_receipts());
                 self.cx.effects.push(Effect::Read("marks"));
             }
@@ -51,7 +51,7 @@ impl ClassroomHandler<'_> {
 
     #[inline(never)]
     pub(crate) fn on_submitters(&mut self, msg: SubmittersMessage) {
-        let (grader, date) = (&mut self.desk.grader, self.shelf.date());
+        let (grader, date) = (&mut self.classroom.grader, self.lab_store.date());
         match msg {
             SubmittersMessage::Answer(label, answer) => {
                 let owners = grader.owners();
@@ -73,7 +73,7 @@ impl ClassroomHandler<'_> {
 
     /// Downloads a file that is named after the class.
     pub(crate) fn download_csv(&mut self, prefix: &str, text: String) {
-        let title = self.desk.grader.book.title.split(|c: char| !c.is_alphanumeric());
+        let title = self.classroom.grader.book.title.split(|c: char| !c.is_alphanumeric());
         let words = [prefix].into_iter().chain(title.filter(|it| !it.is_empty()));
         let name = words.collect::<Vec<_>>().join("-") + ".csv";
         self.cx.effects.push(Effect::Save { name, text });
@@ -81,25 +81,25 @@ impl ClassroomHandler<'_> {
 
     /// Saves the open gradebook; a new one gets its id here.
     pub(crate) fn save_gradebook(&mut self) {
-        self.desk.grader.remember_accounts();
-        let mut book = std::mem::take(&mut self.desk.grader.book);
+        self.classroom.grader.remember_accounts();
+        let mut book = std::mem::take(&mut self.classroom.grader.book);
         if book.id == 0 {
-            (book.id, book.created) = (self.shelf.number().0, self.shelf.date());
+            (book.id, book.created) = (self.lab_store.allocate_id().0, self.lab_store.date());
         }
         self.records().save_record(&record_id(&book), &book);
-        match self.desk.books.iter_mut().find(|(id, _)| *id == book.id) {
+        match self.classroom.books.iter_mut().find(|(id, _)| *id == book.id) {
             Some((_, title)) => title.clone_from(&book.title),
-            None => self.desk.books.push((book.id, book.title.clone())),
+            None => self.classroom.books.push((book.id, book.title.clone())),
         }
-        self.desk.book_copies = self.storage.copies(RecordKind::Gradebook);
-        self.desk.state.book = Some(book.id);
-        (self.desk.grader.book, self.desk.grader.has_new_scores) = (book, false);
+        self.classroom.book_copies = self.storage.copies(RecordKind::Gradebook);
+        self.classroom.state.book = Some(book.id);
+        (self.classroom.grader.book, self.classroom.grader.has_new_scores) = (book, false);
     }
 
     /// Reads the gradebooks if their stored copies changed. The open one stays open; else the one that was changed
     /// last is opened.
     pub(crate) fn load_gradebooks(&mut self) {
-        if self.storage.copies(RecordKind::Gradebook) != self.desk.book_copies {
+        if self.storage.copies(RecordKind::Gradebook) != self.classroom.book_copies {
             self.reload_gradebooks();
         }
     }
@@ -107,11 +107,11 @@ impl ClassroomHandler<'_> {
     #[inline(never)]
     fn reload_gradebooks(&mut self) {
         let mut books = self.saved_gradebooks();
-        self.desk.book_copies = self.storage.copies(RecordKind::Gradebook);
-        let open = books.iter().find(|book| Some(book.id) == self.desk.state.book).cloned();
+        self.classroom.book_copies = self.storage.copies(RecordKind::Gradebook);
+        let open = books.iter().find(|book| Some(book.id) == self.classroom.state.book).cloned();
         let latest = books.first().cloned();
         books.arrange_by(|book| (book.created, book.id));
-        self.desk.books = books.into_iter().map(|book| (book.id, book.title)).collect();
+        self.classroom.books = books.into_iter().map(|book| (book.id, book.title)).collect();
         match open {
             Some(book) => self.set_gradebook(book),
             None => self.open_gradebook(latest.unwrap_or_default()),
@@ -131,7 +131,7 @@ impl ClassroomHandler<'_> {
     }
 
     fn open_gradebook(&mut self, book: Gradebook) {
-        let classroom = &mut self.desk;
+        let classroom = &mut self.classroom;
         (classroom.grader.report, classroom.found_none) = (InputReport::default(), false);
         classroom.grader.roster_file = None;
         classroom.state.assignment = classroom.state.assignment.map(|_| book.assignments.len());
@@ -140,16 +140,16 @@ impl ClassroomHandler<'_> {
     }
 
     fn set_gradebook(&mut self, book: Gradebook) {
-        (self.desk.grader.book, self.desk.grader.has_new_scores) = (book, false);
-        if self.desk.state.is_active {
-            self.desk.refresh();
+        (self.classroom.grader.book, self.classroom.grader.has_new_scores) = (book, false);
+        if self.classroom.state.is_active {
+            self.classroom.refresh();
         }
     }
 
     fn delete_gradebook(&mut self) {
-        let book = std::mem::take(&mut self.desk.grader.book);
+        let book = std::mem::take(&mut self.classroom.grader.book);
         self.records().delete_record(RecordKind::Gradebook, &record_id(&book));
-        self.desk.state.deleted = Some(book);
+        self.classroom.state.deleted = Some(book);
         self.reload_gradebooks();
         self.records().retry_unsaved();
         self.cx.effects.push(Effect::Focus("gradebook-restore"));

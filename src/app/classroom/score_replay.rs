@@ -1,8 +1,8 @@
 //! Grading outside a gradebook: a shared solution, and work that a student continues.
 
 use super::grading::Grading;
-use crate::app::lessons::Given;
-use crate::teach::hand_in::Trouble;
+use crate::app::lessons::StudentAttempt;
+use crate::teach::hand_in::HandInError;
 use crate::teach::{AnswerLog, ExerciseAttempt, HandIn, ParsedLesson};
 use crate::words::order::Gather;
 
@@ -24,11 +24,11 @@ impl ScoreReplay {
         ScoreReplay(Box::new(Grading::of(lesson, ExerciseAttempt::new(hand, AnswerLog::default()))))
     }
 
-    /// Replays about so many events. The result is that of the first task.
-    pub(crate) fn advance(&mut self, events: u64) -> Option<Result<ReplayedSolution, Trouble>> {
-        Some(self.0.go_on(events)?.and_then(|grade| {
+    /// Replays about `events` events. Returns the result of the first task once grading is complete.
+    pub(crate) fn advance(&mut self, events: u64) -> Option<Result<ReplayedSolution, HandInError>> {
+        Some(self.0.advance(events)?.and_then(|grade| {
             let task = grade.tasks.into_iter().next().filter(|it| !it.link.is_empty());
-            let task = task.ok_or(Trouble::Impossible)?;
+            let task = task.ok_or(HandInError::Impossible)?;
             let score = self.0.take_details().scores.into_iter().find(|it| it.0 == task.part);
             Ok(ReplayedSolution { score: score.map(|it| it.1), link: task.link })
         }))
@@ -36,11 +36,14 @@ impl ScoreReplay {
 }
 
 /// An attempt with the results that a replay of its work gives.
-pub(crate) fn regraded(exercise: &ParsedLesson, given: Given) -> Result<Given, Trouble> {
+pub(crate) fn regraded(
+    exercise: &ParsedLesson,
+    given: StudentAttempt,
+) -> Result<StudentAttempt, HandInError> {
     /// Nothing waits for a frame here, so this only bounds the overshoot of the event limit.
     const EVENTS: u64 = 5_000;
     let (grade, details) = Grading::of(exercise, given.attempt()).finish_with_details(EVENTS)?;
     let points = Some(details.points).filter(|_| given.log.has_points).unwrap_or_default();
     let scores = details.scores.into_iter().gather();
-    Ok(Given { solved: grade.solved(), scores, points, ..given })
+    Ok(StudentAttempt { solved: grade.solved(), scores, points, ..given })
 }

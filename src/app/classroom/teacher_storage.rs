@@ -5,8 +5,8 @@
 
 use super::draft::ExerciseDraft;
 use crate::app::classroom::handler::ClassroomHandler;
-use crate::app::effects::{Effect, Kept};
-use crate::app::storage::{RecordKind, SavedRecord};
+use crate::app::effects::{BrowserState, Effect};
+use crate::app::labs::storage::{RecordKind, SavedRecord};
 use crate::teach::{OWN, ParsedLesson};
 use crate::words::from_json;
 use serde::de::DeserializeOwned;
@@ -17,21 +17,24 @@ const DRAFT: &str = "draft";
 
 /// What is kept.
 #[derive(Debug, Default)]
-pub struct Drawer {
-    /// The exercises that were made here, or brought here to be graded.
+pub struct TeacherStorage {
+    /// The exercises that were authored in this browser, or imported for grading.
     pub exercises: Vec<OwnExercise>,
     /// The one that was changed last comes first.
     pub(crate) classes: Vec<OwnClass>,
     /// Hand-ins that Slotlab 0.1.0 kept for this tab, until they are moved into a gradebook.
     pub(crate) hand_ins: Vec<(String, String)>,
-    /// What was taken off the desk last. It lasts as long as hand-ins do.
-    pub taken: Option<TakenAway>,
+    /// The exercise or hand-ins that were removed last. They can be restored until the browser tab is closed.
+    pub taken: Option<RemovedWork>,
 }
 
-/// An exercise with its hand-ins, until somebody wants them back.
+#[doc(hidden)]
+pub use self::TeacherStorage as Drawer;
+
+/// A removed exercise or student with the hand-ins, kept so that the removal can be undone.
 #[derive(Debug, Serialize, Deserialize)]
-pub struct TakenAway {
-    /// The exercise's title; empty if it was not known.
+pub struct RemovedWork {
+    /// The exercise's title or the student's name; empty if it was not known.
     pub title: String,
     /// Its file, unless every page has it.
     pub(crate) text: Option<String>,
@@ -39,14 +42,17 @@ pub struct TakenAway {
     pub hand_ins: Vec<(String, String)>,
 }
 
-impl TakenAway {
+#[doc(hidden)]
+pub use self::RemovedWork as TakenAway;
+
+impl RemovedWork {
     pub(crate) fn of(
         exercise: Option<&ParsedLesson>,
         hand_ins: Vec<(String, String)>,
-    ) -> TakenAway {
+    ) -> RemovedWork {
         let title = exercise.map(|own| own.title.clone()).unwrap_or_default();
         let text = exercise.filter(|own| own.id == OWN).map(|own| own.text.clone());
-        TakenAway { title, text, hand_ins }
+        RemovedWork { title, text, hand_ins }
     }
 }
 
@@ -84,10 +90,10 @@ pub(crate) struct OwnClass {
     pub(crate) text: String,
 }
 
-impl Drawer {
-    pub(crate) fn of(kept: &Kept) -> Drawer {
+impl TeacherStorage {
+    pub(crate) fn of(kept: &BrowserState) -> TeacherStorage {
         let (hand_ins, taken) = noted(kept, HAND_INS);
-        Drawer { hand_ins, taken, ..Drawer::default() }
+        TeacherStorage { hand_ins, taken, ..TeacherStorage::default() }
     }
     pub(crate) fn class(&self, id: &str) -> Option<&OwnClass> {
         self.classes.iter().find(|class| class.id == id)
@@ -100,7 +106,7 @@ impl Drawer {
 
 impl ClassroomHandler<'_> {
     pub(crate) fn load_classes(&mut self) {
-        self.desk.drawer.classes.clear();
+        self.classroom.drawer.classes.clear();
         if !self.storage.copies(RecordKind::Class).is_empty() {
             self.read_classes();
         }
@@ -111,9 +117,9 @@ impl ClassroomHandler<'_> {
     fn read_classes(&mut self) {
         let files = self.storage.load::<ClassFile>();
         for (copy, file) in self.storage.copies(RecordKind::Class).into_iter().zip(files).rev() {
-            let is_taken = self.desk.drawer.class(&copy.id).is_some();
+            let is_taken = self.classroom.drawer.class(&copy.id).is_some();
             let id = if is_taken { format!("{:x}", copy.revision) } else { copy.id };
-            self.desk.drawer.classes.push(OwnClass { id, key: copy.key, text: file.text });
+            self.classroom.drawer.classes.push(OwnClass { id, key: copy.key, text: file.text });
         }
     }
 
@@ -124,9 +130,9 @@ impl ClassroomHandler<'_> {
             exercises.retain(|other| other.digest != saved.digest);
             exercises.push(saved);
         }
-        if self.desk.drawer.exercises != exercises {
-            self.desk.drawer.exercises = exercises;
-            self.desk.catalog_source = None;
+        if self.classroom.drawer.exercises != exercises {
+            self.classroom.drawer.exercises = exercises;
+            self.classroom.catalog_source = None;
         }
     }
 
@@ -147,7 +153,7 @@ impl ClassroomHandler<'_> {
 }
 
 impl ExerciseDraft {
-    pub(crate) fn of(kept: &Kept) -> Option<ExerciseDraft> {
+    pub(crate) fn of(kept: &BrowserState) -> Option<ExerciseDraft> {
         noted(kept, DRAFT)
     }
     pub(crate) fn note(&self) -> Effect {
@@ -155,7 +161,7 @@ impl ExerciseDraft {
     }
 }
 
-/// What this tab noted under a key.
-pub(crate) fn noted<T: DeserializeOwned + Default>(kept: &Kept, key: &str) -> T {
+/// Reads the JSON value that this browser tab saved under `key`, or the default.
+pub(crate) fn noted<T: DeserializeOwned + Default>(kept: &BrowserState, key: &str) -> T {
     kept.noted.get(key).and_then(|json| from_json(json).ok()).unwrap_or_default()
 }

@@ -1,9 +1,9 @@
 //! The `redis-cli` commands with which the controls change a cluster's layout. They run on the host.
 
 use super::key_form;
-use crate::app::console::shell::{self, LineEffect};
 use crate::app::context::Context;
-use crate::app::run::host_access::{login_options, shell_to};
+use crate::app::simulation::console::shell::{self, LineEffect};
+use crate::app::simulation::run::host_access::{login_options, shell_to};
 use crate::say::{Lang, text};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Place, World};
@@ -98,7 +98,7 @@ pub(crate) fn migrate(
 /// Any bytes as one word of `redis-cli`'s input.
 pub(crate) fn word(bytes: &[u8]) -> String {
     match std::str::from_utf8(bytes) {
-        Ok(text) if !text.contains(char::is_control) => key_form::word(text),
+        Ok(text) if !text.contains(char::is_control) => key_form::quote_argument(text),
         _ => {
             let mut escaped = Vec::new();
             quoted(bytes, &mut escaped);

@@ -2,8 +2,9 @@
 
 use super::cluster_commands::{self, manager, replicate};
 use crate::app::context::Context;
-use crate::app::run::Run;
-use crate::app::run::host_access::address;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::host_access::address;
+use crate::app::simulation::run::operations::sample::open_transfers;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{ClientId, World};
 
@@ -42,6 +43,12 @@ pub(crate) fn advance(cx: &mut Context<'_>, node: ContainerIx) -> Option<ClientI
         cluster_commands::finish(cx, command)?;
     }
     cluster_commands::start(cx, last)
+}
+
+/// Whether a node has been drained. This is used instead of the rebalance's exit code: a master without slots becomes a
+/// replica, so if other masters then exchange slots, `redis-cli` fails when it notifies that node.
+pub(crate) fn is_drained(world: &World, node: ContainerIx) -> bool {
+    world.is_up(node) && !has_slots(world, node) && open_transfers(world).is_empty()
 }
 
 pub(crate) fn has_slots(world: &World, node: ContainerIx) -> bool {

@@ -2,20 +2,20 @@
 
 use crate::app::context::Context;
 use crate::app::controls::key_form::KeysForm;
-use crate::app::controls::partition::Cut;
 use crate::app::controls::partition_draft::{PartitionDraft, shard};
-use crate::app::controls::slot_migration::{Arrival, Moving};
+use crate::app::controls::slot_migration::{Arrival, SlotMigration};
 use crate::app::controls::slot_selection;
-use crate::app::controls::slot_selection::{Handful, piece};
+use crate::app::controls::slot_selection::{SlotSelection, default_selection};
 use crate::app::effects::Effect;
-use crate::app::playback::state::Interaction;
+use crate::app::simulation::partition::Cut;
+use crate::app::simulation::playback::state::Interaction;
 use crate::protocol::msg::Msg;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Group, Rule};
 use crate::words::Slot;
 use crate::words::order::Gather;
-use slotlab_protocol::msg::handful::SlotsMsg;
 use slotlab_protocol::msg::partition::PartitionMsg;
+use slotlab_protocol::msg::slot_selection::SlotsMsg;
 
 /// The menu of a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -28,9 +28,13 @@ pub struct OpenMenu {
 pub(crate) struct ControlsHandler<'a> {
     pub(crate) selected: &'a mut Option<ContainerIx>,
     pub(crate) menu: &'a mut Option<OpenMenu>,
-    pub(crate) drawing: &'a mut Option<PartitionDraft>,
-    pub(crate) hand: &'a mut Option<Handful>,
-    pub(crate) moving: &'a mut Option<Moving>,
+    /// The partition that the user is drawing.
+    pub(crate) partition_draft: &'a mut Option<PartitionDraft>,
+    /// The slots that the user has selected to move to another master.
+    pub(crate) slot_selection: &'a mut Option<SlotSelection>,
+    /// The slot migration in progress.
+    pub(crate) migration: &'a mut Option<SlotMigration>,
+    /// A node of the shard that is expanded on the stage.
     pub(crate) unfolded: &'a mut Option<ContainerIx>,
     pub(crate) keys: &'a mut KeysForm,
     pub(crate) cx: Context<'a>,
@@ -47,10 +51,11 @@ pub(crate) enum ControlsRequest {
 impl ControlsHandler<'_> {
     /// Forgets what belonged to the previous run.
     pub(crate) fn reset_controls(&mut self) {
-        (*self.selected, *self.menu, *self.drawing) = (None, None, None);
-        (*self.hand, *self.moving, *self.unfolded) = (None, None, None);
+        (*self.selected, *self.menu, *self.partition_draft) = (None, None, None);
+        (*self.slot_selection, *self.migration, *self.unfolded) = (None, None, None);
     }
 
+    /// Cuts the node off from all others, or lifts that rule if it already exists.
     pub(crate) fn isolate(&mut self, ix: ContainerIx) {
         let Some(run) = &self.cx.run else { return };
         let cut = Action::partition(Group::of([ix]), Group::all_but([ix]), true);
@@ -61,7 +66,7 @@ impl ControlsHandler<'_> {
 
     pub(crate) fn open_menu(&mut self, ix: ContainerIx) {
         self.close_menu();
-        self.put_down();
+        self.end_slot_selection();
         *self.selected = Some(ix);
         *self.menu = Some(OpenMenu { node: ix });
         self.cx.playback.suspend(Interaction::Menu);
@@ -78,44 +83,46 @@ impl ControlsHandler<'_> {
         match step {
             SlotsMsg::Take { at, key, carried } => {
                 self.close_menu();
-                self.put_down();
+                self.end_slot_selection();
                 let run = self.cx.run.as_ref()?;
                 self.cx.playback.suspend(Interaction::SlotSelection);
-                *self.hand = Some(Handful { carried, ..Handful::take(run, at, key) });
+                *self.slot_selection =
+                    Some(SlotSelection { carried, ..SlotSelection::take(run, at, key) });
             }
             SlotsMsg::All(all) => {
-                if let Some(hand) = &mut self.hand {
-                    hand.slots = if all { hand.run } else { piece(hand.run, hand.at) };
+                if let Some(hand) = &mut self.slot_selection {
+                    hand.slots = if all { hand.run } else { default_selection(hand.run, hand.at) };
                 }
             }
             SlotsMsg::Over(over) => {
-                if let Some(hand) = &mut self.hand {
+                if let Some(hand) = &mut self.slot_selection {
                     hand.over = over.filter(|ix| hand.takers.contains(ix));
                 }
             }
             SlotsMsg::Drop => {
-                let Handful { slots: (first, last), over, .. } = self.put_down()?;
+                let SlotSelection { slots: (first, last), over, .. } = self.end_slot_selection()?;
                 return over.map(|to| Msg::MoveSlots { first, last, to });
             }
-            SlotsMsg::Leave => _ = self.put_down(),
+            SlotsMsg::Leave => _ = self.end_slot_selection(),
         }
         None
     }
 
-    /// Time goes on as it did.
-    fn put_down(&mut self) -> Option<Handful> {
-        let hand = self.hand.take()?;
+    /// Ends the slot selection, resumes playback, and returns the slots that were selected.
+    fn end_slot_selection(&mut self) -> Option<SlotSelection> {
+        let hand = self.slot_selection.take()?;
         self.cx.playback.resume(Interaction::SlotSelection);
         Some(hand)
     }
 
+    /// Applies a message to the partition draft or, if there is no draft, to the latest partition.
     pub(crate) fn partition(&mut self, step: PartitionMsg) {
-        match (step, &mut *self.drawing) {
+        match (step, &mut *self.partition_draft) {
             (PartitionMsg::Draw, None) => self.draw(PartitionDraft::default()),
             (PartitionMsg::Draw, Some(_)) => self.stop_drawing(),
             (PartitionMsg::Key, _) => {
                 self.partition(PartitionMsg::Draw);
-                if self.drawing.is_some() {
+                if self.partition_draft.is_some() {
                     self.cx.effects.push(Effect::Nodes);
                 }
             }
@@ -139,9 +146,9 @@ impl ControlsHandler<'_> {
                     self.cx.act(Action::Rule(cut.rule()));
                 }
             }
-            (PartitionMsg::Scope(scope), None) => self.alter(|cut| cut.scope = scope),
-            (PartitionMsg::Way(way), None) => self.alter(|cut| cut.way = way),
-            (PartitionMsg::Harm(harm), None) => self.alter(|cut| cut.harm = Some(harm)),
+            (PartitionMsg::Scope(scope), None) => self.modify_partition(|cut| cut.scope = scope),
+            (PartitionMsg::Way(way), None) => self.modify_partition(|cut| cut.way = way),
+            (PartitionMsg::Harm(harm), None) => self.modify_partition(|cut| cut.harm = Some(harm)),
             (PartitionMsg::Heal, _) => {
                 self.heal();
                 // Where the button was there is another one now, which the next Space would press.
@@ -166,20 +173,20 @@ impl ControlsHandler<'_> {
 
     fn draw(&mut self, draft: PartitionDraft) {
         self.close_menu();
-        self.put_down();
+        self.end_slot_selection();
         self.cx.effects.push(Effect::Top);
-        *self.drawing = Some(draft);
+        *self.partition_draft = Some(draft);
         self.cx.playback.suspend(Interaction::PartitionDraft);
     }
 
     fn stop_drawing(&mut self) {
-        if self.drawing.take().is_some() {
+        if self.partition_draft.take().is_some() {
             self.cx.playback.resume(Interaction::PartitionDraft);
         }
     }
 
-    /// The line that is there, changed.
-    fn alter(&mut self, change: impl FnOnce(&mut Cut)) {
+    /// Replaces the latest partition with a modified copy.
+    fn modify_partition(&mut self, change: impl FnOnce(&mut Cut)) {
         let Some(mut cut) = self.latest_cut() else { return };
         self.heal();
         change(&mut cut);
@@ -187,13 +194,13 @@ impl ControlsHandler<'_> {
     }
 
     fn heal(&mut self) {
-        if let Some(rule) = self.latest_line() {
+        if let Some(rule) = self.latest_partition_rule() {
             self.cx.act(Action::Lift(rule));
         }
     }
 
-    /// The rule that the line is.
-    fn latest_line(&self) -> Option<Rule> {
+    /// The latest network rule that represents a partition.
+    fn latest_partition_rule(&self) -> Option<Rule> {
         let mut rules = self.cx.run.as_ref()?.world().rules();
         rules.find(|rule| Cut::of(rule).is_some()).cloned()
     }

@@ -48,7 +48,7 @@ impl KeysForm {
         match self.spread {
             KeySpread::One => self.names().iter().map(|key| set(key, &self.value)).collect(),
             KeySpread::Hot => {
-                let key = word(self.name.trim());
+                let key = quote_argument(self.name.trim());
                 vec![format!("incr {key}"); self.count() as usize]
             }
             KeySpread::Even | KeySpread::Tag => {
@@ -73,11 +73,11 @@ impl KeysForm {
 }
 
 fn set(key: &str, value: &str) -> String {
-    format!("set {} {}", word(key), word(value))
+    format!("set {} {}", quote_argument(key), quote_argument(value))
 }
 
-/// A word as `redis-cli` reads it: quoted if it has spaces or quotes, or is empty.
-pub fn word(text: &str) -> String {
+/// Formats `text` as one `redis-cli` argument, quoting it if it is empty or contains spaces or quotes.
+pub fn quote_argument(text: &str) -> String {
     let plain = |byte: u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
     if !text.is_empty() && (text.bytes().all(plain) || text.chars().all(char::is_alphanumeric)) {
         return text.to_owned();
@@ -85,6 +85,9 @@ pub fn word(text: &str) -> String {
     let escaped = text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n");
     format!("\"{escaped}\"")
 }
+
+#[doc(hidden)]
+pub use self::quote_argument as word;
 
 #[doc(hidden)]
 pub use self::MAX as MOST;

@@ -1,7 +1,7 @@
 //! The `iptables` and `tc` commands that add or remove a network rule, for root on Docker's host.
 
 use super::cluster_commands::comment;
-use crate::app::run::Run;
+use crate::app::simulation::run::Run;
 use crate::say::Lang;
 use crate::shapes::spec::{ContainerIx, Port};
 use crate::sim::{Group, Place, Rule, Verdict, World};

@@ -5,7 +5,7 @@
 
 use super::cluster_commands::{self, in_shell, is_running, wait_until};
 use crate::app::context::Context;
-use crate::app::run::operations::sample::{Transfer, open_transfers};
+use crate::app::simulation::run::operations::sample::{Transfer, open_transfers};
 use crate::node::Node;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;

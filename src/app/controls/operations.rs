@@ -4,16 +4,16 @@
 //! Commands are typed into the console, one after the other, so that whoever watches learns them.
 //! Absent: the table of what can be done to a node (`controls::view::node_actions`), and rules of the network.
 
-use super::client_side::{self, applications};
 use super::cluster_commands;
 use super::key_form;
 use super::key_form::KeysMsg;
-use super::slot_migration::{MoveStep, Moving};
-use crate::app::application::setup;
-use crate::app::console::terminal::Foreground;
+use super::slot_migration::{MoveStep, SlotMigration};
+use crate::app::controls::failures::active;
 use crate::app::controls::handler::{ControlsHandler, ControlsRequest};
 use crate::app::effects::Effect;
-use crate::app::failures::active;
+use crate::app::simulation::application::setup;
+use crate::app::simulation::client_side::{self, applications};
+use crate::app::simulation::console::terminal::Foreground;
 use crate::node::Node;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::InspectorTab;
@@ -26,8 +26,8 @@ impl ControlsHandler<'_> {
             Msg::AddServer => self.add_server(),
             Msg::LoseDisk(ix) => self.lose_disk(ix),
             Msg::MoveSlots { first, last, to } => {
-                *self.moving =
-                    self.cx.run.as_ref().and_then(|run| Moving::plan(run, first, last, to));
+                *self.migration =
+                    self.cx.run.as_ref().and_then(|run| SlotMigration::plan(run, first, last, to));
             }
             Msg::Keys(action) => return self.keys_action(action).map(ControlsRequest::Type),
             _ => {}
@@ -100,26 +100,26 @@ impl ControlsHandler<'_> {
         self.cx.act(start);
     }
 
-    /// Does the next step of a slot migration once its moment has come.
-    pub(crate) fn go_on_moving(&mut self) -> Option<ControlsRequest> {
+    /// Performs the next step of the slot migration if it is due.
+    pub(crate) fn advance_migration(&mut self) -> Option<ControlsRequest> {
         let run = self.cx.run.as_ref()?;
-        // A move of one step is there until somebody has noted what it was.
-        *self.moving = self.moving.take().filter(|moving| !moving.is_over());
-        match self.moving.as_mut()?.next(run)? {
-            MoveStep::Type(line) if self.moving.as_ref()?.is_piped => {
-                self.moving.as_mut()?.job = cluster_commands::start(&mut self.cx, line);
+        // A finished migration is only dropped on the next call, so that a one-step migration can still be recorded.
+        *self.migration = self.migration.take().filter(|moving| !moving.is_over());
+        match self.migration.as_mut()?.next(run)? {
+            MoveStep::Type(line) if self.migration.as_ref()?.is_piped => {
+                self.migration.as_mut()?.job = cluster_commands::start(&mut self.cx, line);
             }
             MoveStep::Type(line) => return Some(ControlsRequest::Type(line)),
             MoveStep::Arrived(arrival) => return Some(ControlsRequest::Arrived(arrival)),
-            MoveStep::Pipe(node, lines) => self.moving.as_mut()?.job = self.cx.pipe(node, lines),
-            MoveStep::AskFor(node, key) => self.ask_for(node, key),
+            MoveStep::Pipe(node, lines) => self.migration.as_mut()?.job = self.cx.pipe(node, lines),
+            MoveStep::AskFor(node, key) => self.send_get(node, key),
             MoveStep::Keys(_) | MoveStep::Ask | MoveStep::Wait => {}
         }
         None
     }
 
-    /// Asks one server for a key, as a client that knows no other; nobody typed that.
-    fn ask_for(&mut self, node: ContainerIx, key: String) {
+    /// Sends `GET` to one server from a background `redis-cli` that does not follow redirects.
+    fn send_get(&mut self, node: ContainerIx, key: String) {
         let Some(run) = &self.cx.run else { return };
         let at = run.world().door_from(Place::Host, node);
         let argv = ["-h", &at.ip().to_string(), "-p", &at.port().to_string(), "get", &key];
@@ -132,8 +132,8 @@ impl ControlsHandler<'_> {
         self.keys.fill(&action);
         match action {
             KeysMsg::Send => return self.write_keys(),
-            KeysMsg::Delete(key) => return Some(format!("del {}", key_form::word(&key))),
-            KeysMsg::Open(Some(key)) => self.look_for(&key),
+            KeysMsg::Delete(key) => return Some(format!("del {}", key_form::quote_argument(&key))),
+            KeysMsg::Open(Some(key)) => self.inspect_key(&key),
             KeysMsg::Name(_)
             | KeysMsg::Value(_)
             | KeysMsg::Count(_)
@@ -153,8 +153,8 @@ impl ControlsHandler<'_> {
         None
     }
 
-    /// Whoever has the key is looked at.
-    fn look_for(&mut self, key: &str) {
+    /// Opens the inspector's Keys tab, and selects the master that holds `key` unless the selected node has it.
+    fn inspect_key(&mut self, key: &str) {
         let Some(run) = &self.cx.run else { return };
         let has = |(ix, node): (ContainerIx, &Node)| {
             let there = node.keyspace().get(key.as_bytes()).is_some();

@@ -5,9 +5,9 @@
 
 pub use slotlab_protocol::msg::partition::PartitionMsg;
 
-use super::partition::{Cut, CutDirection, Harm, Scope};
 use super::slot_selection;
-use crate::app::run::Run;
+use crate::app::simulation::partition::{Cut, CutDirection, PartitionEffect, Scope};
+use crate::app::simulation::run::Run;
 use crate::protocol::msg::Msg;
 use crate::shapes::spec::ContainerIx;
 use std::collections::BTreeSet;
@@ -21,9 +21,9 @@ pub struct PartitionDraft {
     pub(super) scope: Scope,
     /// Which ways it will stop.
     pub way: CutDirection,
-    /// What it will do.
-    pub harm: Harm,
-    /// Whether the client will be behind it.
+    /// The effect on packets.
+    pub harm: PartitionEffect,
+    /// Whether the client will be cut off together with the marked nodes.
     pub(crate) has_client: bool,
 }
 

@@ -12,28 +12,28 @@
 
 use super::cluster_commands::{self, cli, in_shell, is_running, manager};
 use super::slot_selection;
-use crate::app::run::Run;
-use crate::app::run::host_access::address;
-use crate::app::run::operations::sample::Transfer;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::host_access::address;
+use crate::app::simulation::run::operations::sample::Transfer;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{ClientId, World};
 use crate::timeline::BranchId;
 use crate::words::{Millis, NodeId, Slot, Time};
 use std::collections::VecDeque;
 
-/// More slots than this are not typed one by one.
-const BY_HAND: usize = 4;
-/// Between two commands of one step,
-const BREATH: Millis = Millis(150);
-/// and between two steps, in virtual time.
-const PAUSE: Millis = Millis(2000);
-/// More slots than this go by `reshard`, if it would take the same ones.
-const PIPED: usize = 1000;
-/// Whoever moves slots may take so long, in virtual time, before nobody waits for it any more.
+/// The maximum number of slots whose commands are typed one by one.
+const MAX_TYPED_SLOTS: usize = 4;
+/// The delay between two commands of one step, in virtual time.
+const COMMAND_DELAY: Millis = Millis(150);
+/// The delay between two steps, in virtual time.
+const STEP_DELAY: Millis = Millis(2000);
+/// Above this number of slots `reshard` is used, provided that it would pick the same slots.
+const MAX_PIPED_SLOTS: usize = 1000;
+/// How long after the start of a migration its completion is still awaited, in virtual time.
 const WAIT_TIMEOUT: Millis = Millis(120_000);
 
 /// The last step of every move.
-const END: (Millis, MoveStep) = (BREATH, MoveStep::Wait);
+const END: (Millis, MoveStep) = (COMMAND_DELAY, MoveStep::Wait);
 
 /// What is to be done next.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -69,7 +69,7 @@ pub struct Arrival {
 
 /// A move that is under way.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Moving {
+pub struct SlotMigration {
     /// The first and the last slot.
     slots: (u16, u16),
     from: ContainerIx,
@@ -80,9 +80,9 @@ pub struct Moving {
     began: Time,
     /// The branch that its first command led to: one that is given in the past parts a new one.
     branch: Option<BranchId>,
-    /// One of the keys that went.
-    gone: Option<String>,
-    /// Whether nobody has noted yet that it began.
+    /// A migrated key, used for the reads that show `ASK` and `MOVED`.
+    migrated_key: Option<String>,
+    /// True until `begun` has reported the migration.
     is_new: bool,
     /// The `redis-cli` of the last piped step. The next step waits for it.
     pub(crate) job: Option<ClientId>,
@@ -90,14 +90,17 @@ pub struct Moving {
     pub(crate) is_piped: bool,
 }
 
-impl Moving {
-    /// Its first command was given.
-    pub(crate) fn is_under_way(&mut self, run: &Run) {
+#[doc(hidden)]
+pub use self::SlotMigration as Moving;
+
+impl SlotMigration {
+    /// Records the current branch, once the first command has been issued.
+    pub(crate) fn record_branch(&mut self, run: &Run) {
         self.branch.get_or_insert(run.timeline().current_branch());
     }
 
-    /// The steps that bring these slots to another master; None if nobody has them, or it has them already.
-    pub fn plan(run: &Run, first: u16, last: u16, to: ContainerIx) -> Option<Moving> {
+    /// Plans the migration of these slots to the master `to`. Returns `None` if they have no owner, or `to` owns them.
+    pub fn plan(run: &Run, first: u16, last: u16, to: ContainerIx) -> Option<SlotMigration> {
         let world = run.world();
         let (first, last) = (Slot::new(first.min(last))?, Slot::new(last.max(first))?);
         let from = slot_selection::owner(run, first).filter(|from| *from != to)?;
@@ -107,13 +110,13 @@ impl Moving {
         let ids = (node.cluster().myself(), world.node(to)?.cluster().myself());
         let transfer = Transfer { from, to, slots: slots.iter().copied().collect() };
         let reshard = reshard_command(world, &transfer);
-        let is_piped = reshard.is_none() && BY_HAND < slots.len();
+        let is_piped = reshard.is_none() && MAX_TYPED_SLOTS < slots.len();
         let steps = match reshard {
             Some(line) => [(Millis(0), MoveStep::Type(line)), END].into(),
             None if is_piped => piped(world, &slots, from, to, ids).into(),
             None => slots.iter().flat_map(|&slot| typed(run, slot, from, to, ids)).collect(),
         };
-        Some(Moving {
+        Some(SlotMigration {
             slots: (first.number(), last.number()),
             from,
             to,
@@ -121,19 +124,24 @@ impl Moving {
             due: world.now(),
             began: world.now(),
             branch: None,
-            gone: None,
+            migrated_key: None,
             is_new: true,
             job: None,
             is_piped,
         })
     }
 
-    /// Which slots go where, the first time that somebody asks: its first command says less.
-    pub(crate) fn begun(&mut self) -> Option<((u16, u16), ContainerIx)> {
+    /// Returns the slot range and the target on the first call only. The first command alone does not show them.
+    pub(crate) fn take_start(&mut self) -> Option<((u16, u16), ContainerIx)> {
         std::mem::take(&mut self.is_new).then_some((self.slots, self.to))
     }
 
-    /// Whether all was done.
+    /// Leaves out the reads that show `ASK` and `MOVED`.
+    pub(crate) fn omit_reads(&mut self) {
+        self.steps.retain(|(_, step)| *step != MoveStep::Ask);
+    }
+
+    /// Whether no steps remain.
     pub fn is_over(&self) -> bool {
         self.steps.is_empty()
     }
@@ -142,7 +150,7 @@ impl Moving {
     pub fn next(&mut self, run: &Run) -> Option<MoveStep> {
         let now = run.world().now();
         let elsewhere = self.branch.is_some_and(|branch| branch != run.timeline().current_branch());
-        if elsewhere || now + PAUSE < self.due {
+        if elsewhere || now + STEP_DELAY < self.due {
             self.steps.clear();
         }
         while self.due <= now && self.job.is_none_or(|job| !is_running(run.world(), job)) {
@@ -150,8 +158,10 @@ impl Moving {
             self.due = now + self.steps.front().map_or(Millis(0), |(wait, _)| *wait);
             let step = match step {
                 MoveStep::Keys(slots) => self.migrate(run, &slots),
-                MoveStep::Ask => self.gone.clone().map(|key| MoveStep::AskFor(self.from, key)),
-                MoveStep::Wait => self.arrive(run),
+                MoveStep::Ask => {
+                    self.migrated_key.clone().map(|key| MoveStep::AskFor(self.from, key))
+                }
+                MoveStep::Wait => self.check_completion(run),
                 step => Some(step),
             };
             if step.is_some() {
@@ -161,8 +171,9 @@ impl Moving {
         None
     }
 
-    /// Whether all slots have arrived; until then it is looked at again and again.
-    fn arrive(&mut self, run: &Run) -> Option<MoveStep> {
+    /// Returns `Arrived` if the target has taken over the slots. Otherwise schedules another check, as long as the run
+    /// is busy and `WAIT_TIMEOUT` has not passed.
+    fn check_completion(&mut self, run: &Run) -> Option<MoveStep> {
         let own = |ix| Some(run.world().node(ix)?.cluster().me().slots());
         let within = || (self.slots.0..=self.slots.1).filter_map(Slot::new);
         let has_some = |ix| own(ix).is_some_and(|own| within().any(|slot| own.contains(slot)));
@@ -170,7 +181,7 @@ impl Moving {
             let now = run.world().now();
             if now < self.began + WAIT_TIMEOUT && run.busy().is_some() {
                 self.steps.push_back(END);
-                self.due = now + BREATH;
+                self.due = now + COMMAND_DELAY;
             }
             return None;
         }
@@ -185,7 +196,8 @@ impl Moving {
         let world = run.world();
         let keyspace = world.node(self.from)?.keyspace();
         let first = slots.iter().find_map(|slot| keyspace.slot_keys(*slot).next());
-        self.gone = self.gone.take().or(first.map(|key| String::from_utf8_lossy(key).into_owned()));
+        self.migrated_key =
+            self.migrated_key.take().or(first.map(|key| String::from_utf8_lossy(key).into_owned()));
         let lines = cluster_commands::migrate(
             world,
             (self.from, self.to),
@@ -207,7 +219,7 @@ pub(crate) fn reshard_command(
 ) -> Option<String> {
     let (count, own) = (usize::from(slots.len()), world.node(*from)?.cluster().me().slots());
     let (source, target) = (world.node_id(*from)?, world.node_id(*to)?);
-    (PIPED < count && own.iter().take(count).eq(slots.iter())).then(|| {
+    (MAX_PIPED_SLOTS < count && own.iter().take(count).eq(slots.iter())).then(|| {
         format!(
             "{} reshard {} --cluster-from {source} --cluster-to {target} --cluster-slots {count} --cluster-yes",
             manager(world, *from),
@@ -229,13 +241,13 @@ fn typed(
         MoveStep::Type(format!("{shell} cluster setslot {slot} {what} {id}"))
     };
     [
-        (BREATH, set(to, "importing", theirs)),
-        (BREATH, set(from, "migrating", ours)),
-        (PAUSE, MoveStep::Keys(vec![slot])),
-        (BREATH, MoveStep::Ask),
-        (PAUSE, set(to, "node", ours)),
-        (BREATH, set(from, "node", ours)),
-        (BREATH, MoveStep::Ask),
+        (COMMAND_DELAY, set(to, "importing", theirs)),
+        (COMMAND_DELAY, set(from, "migrating", ours)),
+        (STEP_DELAY, MoveStep::Keys(vec![slot])),
+        (COMMAND_DELAY, MoveStep::Ask),
+        (STEP_DELAY, set(to, "node", ours)),
+        (COMMAND_DELAY, set(from, "node", ours)),
+        (COMMAND_DELAY, MoveStep::Ask),
         END,
     ]
 }
@@ -257,13 +269,13 @@ fn piped(
         MoveStep::Pipe(node, slots.iter().map(line).collect())
     };
     [
-        (BREATH, set(to, "importing", theirs)),
-        (BREATH, set(from, "migrating", ours)),
-        (PAUSE, MoveStep::Keys(slots.to_vec())),
-        (BREATH, MoveStep::Ask),
-        (PAUSE, set(to, "node", ours)),
-        (BREATH, set(from, "node", ours)),
-        (BREATH, MoveStep::Ask),
+        (COMMAND_DELAY, set(to, "importing", theirs)),
+        (COMMAND_DELAY, set(from, "migrating", ours)),
+        (STEP_DELAY, MoveStep::Keys(slots.to_vec())),
+        (COMMAND_DELAY, MoveStep::Ask),
+        (STEP_DELAY, set(to, "node", ours)),
+        (COMMAND_DELAY, set(from, "node", ours)),
+        (COMMAND_DELAY, MoveStep::Ask),
         END,
     ]
 }

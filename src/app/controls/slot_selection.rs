@@ -3,23 +3,26 @@
 //! A pointer carries them there; who has none chooses the master in a card. Time stands still meanwhile.
 //! Absent: the way that they go then (`slot_migration`), and where all that is drawn.
 
-pub use slotlab_protocol::msg::handful::SlotsMsg;
+pub use slotlab_protocol::msg::slot_selection::SlotsMsg;
 
-use crate::app::run::Run;
+use crate::app::simulation::run::Run;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::ContainerState;
 use crate::words::Slot;
 
-/// So many slots are taken out of a longer run: few enough to be there in seconds, and a part of the ring that
-/// one sees.
-pub const PIECE: u16 = 500;
-/// A piece begins at a round number: that is read at a glance.
-const ROUND: u16 = 100;
+/// The number of slots selected from a longer range: few enough to migrate in seconds, and enough to be visible on the
+/// ring.
+pub const DEFAULT_SELECTION_SIZE: u16 = 500;
 
-/// Slots in hand.
+#[doc(hidden)]
+pub use self::DEFAULT_SELECTION_SIZE as PIECE;
+/// A partial selection starts at a multiple of this, which is easier to read.
+const SELECTION_ALIGNMENT: u16 = 100;
+
+/// A range of slots selected for migration.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Handful {
-    /// The first and the last of them.
+pub struct SlotSelection {
+    /// The first and last selected slot.
     pub slots: (u16, u16),
     /// The run that they are of: slots side by side of one master.
     pub run: (u16, u16),
@@ -37,8 +40,11 @@ pub struct Handful {
     pub(super) at: u16,
 }
 
-impl Handful {
-    pub(super) fn take(run: &Run, at: u16, key: Option<String>) -> Handful {
+#[doc(hidden)]
+pub use self::SlotSelection as Handful;
+
+impl SlotSelection {
+    pub(super) fn take(run: &Run, at: u16, key: Option<String>) -> SlotSelection {
         let at = at.min(Slot::COUNT - 1);
         let owner = Slot::new(at).and_then(|slot| owner(run, slot));
         let ranges = owner.and_then(|ix| run.world().node(ix)).map(|node| {
@@ -48,12 +54,12 @@ impl Handful {
         let own =
             ranges.and_then(|mut all| all.find(|(first, last)| (*first..=*last).contains(&at)));
         let run_of = own.unwrap_or((at, at));
-        Handful {
-            slots: if key.is_some() { (at, at) } else { piece(run_of, at) },
+        SlotSelection {
+            slots: if key.is_some() { (at, at) } else { default_selection(run_of, at) },
             run: run_of,
             key,
             owner,
-            takers: owner.map(|from| takers(run, from)).unwrap_or_default(),
+            takers: owner.map(|from| eligible_targets(run, from)).unwrap_or_default(),
             over: None,
             carried: false,
             at,
@@ -64,7 +70,7 @@ impl Handful {
         let (after, before) = (self.at, self.at.checked_sub(1).unwrap_or(Slot::COUNT - 1));
         let (from, to) = if offset < 0 { (before, after) } else { (after, before) };
         let (taken, more) =
-            (Handful::take(run, from, None), offset.unsigned_abs().saturating_sub(1));
+            (SlotSelection::take(run, from, None), offset.unsigned_abs().saturating_sub(1));
         let slots = if offset < 0 {
             (from.saturating_sub(more).max(taken.run.0), from)
         } else {
@@ -73,24 +79,25 @@ impl Handful {
         let target =
             Slot::new(to).and_then(|slot| owner(run, slot)).filter(|it| taken.takers.contains(it));
         let (takers, over) = (target.into_iter().collect(), target.filter(|_| offset != 0));
-        *self = Handful { slots, takers, over, carried: true, at: after, ..taken };
+        *self = SlotSelection { slots, takers, over, carried: true, at: after, ..taken };
     }
     /// Whether there are more slots beside them that could go with them.
     pub fn is_part(&self) -> bool {
-        self.key.is_none() && piece(self.run, self.at) != self.run
+        self.key.is_none() && default_selection(self.run, self.at) != self.run
     }
 }
 
-/// Some of a run of slots, around one of them.
-pub(super) fn piece((first, last): (u16, u16), at: u16) -> (u16, u16) {
+/// Returns `DEFAULT_SELECTION_SIZE` slots of a range around the slot `at`, or the whole range if it is short.
+pub(super) fn default_selection((first, last): (u16, u16), at: u16) -> (u16, u16) {
     let count = last - first + 1;
-    // What would be left is no more than a splinter.
-    if count <= PIECE + PIECE / 2 {
+    // Take the whole range instead of leaving a small remainder.
+    if count <= DEFAULT_SELECTION_SIZE + DEFAULT_SELECTION_SIZE / 2 {
         return (first, last);
     }
-    let begin = at.saturating_sub(PIECE / 2) / ROUND * ROUND;
-    let begin = begin.clamp(first, last + 1 - PIECE);
-    (begin, begin + PIECE - 1)
+    let begin =
+        at.saturating_sub(DEFAULT_SELECTION_SIZE / 2) / SELECTION_ALIGNMENT * SELECTION_ALIGNMENT;
+    let begin = begin.clamp(first, last + 1 - DEFAULT_SELECTION_SIZE);
+    (begin, begin + DEFAULT_SELECTION_SIZE - 1)
 }
 
 /// The master that answers for a slot: where two hold that they do, the one whose word is newer.
@@ -102,8 +109,8 @@ pub fn owner(run: &Run, slot: Slot) -> Option<ContainerIx> {
     claims.max_by_key(|(_, node)| node.cluster().me().config_epoch()).map(|(ix, _)| ix)
 }
 
-/// The masters that can take slots of another: they answer, and know it.
-pub fn takers(run: &Run, from: ContainerIx) -> Vec<ContainerIx> {
+/// Returns the running masters that know `from` and can therefore receive its slots. Empty unless `from` is running.
+pub fn eligible_targets(run: &Run, from: ContainerIx) -> Vec<ContainerIx> {
     let world = run.world();
     let Some(id) = world.node(from).map(|node| node.cluster().myself()) else { return Vec::new() };
     let runs = |ix: ContainerIx| world.state(ix) == ContainerState::Running;
@@ -118,16 +125,19 @@ pub fn takers(run: &Run, from: ContainerIx) -> Vec<ContainerIx> {
     all.filter(|ix| takes(ix) && runs(from)).collect()
 }
 
+#[doc(hidden)]
+pub use self::eligible_targets as takers;
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
     fn a_piece_is_round_and_stays_within_its_run() {
-        assert_eq!(piece((0, 5460), 2730), (2400, 2899));
-        assert_eq!(piece((0, 5460), 10), (0, 499));
-        assert_eq!(piece((5461, 10922), 5470), (5461, 5960));
-        assert_eq!(piece((5461, 10922), 10922), (10423, 10922));
-        assert_eq!(piece((100, 700), 300), (100, 700), "no splinter is left");
+        assert_eq!(default_selection((0, 5460), 2730), (2400, 2899));
+        assert_eq!(default_selection((0, 5460), 10), (0, 499));
+        assert_eq!(default_selection((5461, 10922), 5470), (5461, 5960));
+        assert_eq!(default_selection((5461, 10922), 10922), (10423, 10922));
+        assert_eq!(default_selection((100, 700), 300), (100, 700), "no splinter is left");
     }
 }

@@ -5,14 +5,14 @@
 //! and names differ on purpose. Absent: compose files.
 
 use crate::app::labs::editor::Workbench;
-use crate::app::undo::history::{Past, Transition};
-use crate::app::undo::user_action::UserAction;
+use crate::app::labs::undo::history::{Transition, UndoHistory};
+use crate::app::labs::undo::user_action::UserAction;
 use std::collections::BTreeSet;
 
 /// What the other files would get.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct EditSpread {
-    /// Their paths and new texts.
+pub struct ConfigSync {
+    /// The path and new text of each file that would change.
     pub files: Vec<(String, String)>,
     /// How many files servers have, if then all of them say the same.
     pub all: Option<usize>,
@@ -20,7 +20,10 @@ pub struct EditSpread {
     pub settings: Vec<String>,
 }
 
-/// A setting that was changed: all its lines before and after, for some stand several times.
+#[doc(hidden)]
+pub use self::ConfigSync as EditSpread;
+
+/// A changed setting with all its lines before and after, since some settings occur several times.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct Change<'a> {
     name: String,
@@ -28,8 +31,8 @@ struct Change<'a> {
     after: Vec<&'a str>,
 }
 
-/// What was changed in the open file and can be changed in the other servers' files, too.
-pub(crate) fn spread(bench: &Workbench, past: &Past) -> Option<EditSpread> {
+/// Finds the changes in the open file that can be copied to the other servers' files.
+pub(crate) fn spread(bench: &Workbench, past: &UndoHistory) -> Option<ConfigSync> {
     let open = bench.open_file();
     let configs: BTreeSet<&str> = bench.reading().configs.values().map(String::as_str).collect();
     let others: Vec<&str> = configs.iter().copied().filter(|path| *path != open).collect();
@@ -43,7 +46,7 @@ pub(crate) fn spread(bench: &Workbench, past: &Past) -> Option<EditSpread> {
         let Some(text) = bench.files().get(path) else { continue };
         let applied: Vec<&Change<'_>> = changes.iter().filter(|change| change.fits(text)).collect();
         let new = applied.iter().fold(text.to_owned(), |text, change| change.apply(&text, now));
-        for said in applied.iter().flat_map(|change| change.says()) {
+        for said in applied.iter().flat_map(|change| change.new_lines()) {
             if !settings.contains(&said) {
                 settings.push(said);
             }
@@ -54,11 +57,11 @@ pub(crate) fn spread(bench: &Workbench, past: &Past) -> Option<EditSpread> {
         }
     }
     let all = (agree == others.len()).then_some(configs.len());
-    (!files.is_empty()).then_some(EditSpread { files, all, settings })
+    (!files.is_empty()).then_some(ConfigSync { files, all, settings })
 }
 
-/// What a file said before the learner wrote in it, since its last change was copied to the others.
-fn before<'a>(past: &'a Past, file: &str) -> Option<&'a str> {
+/// The text of a file before the user's first edit since changes were last copied to the other files.
+fn before<'a>(past: &'a UndoHistory, file: &str) -> Option<&'a str> {
     let spread = past.done.iter().rposition(|step| matches!(step.deed, UserAction::Spread(_)));
     past.done.iter().skip(spread.map_or(0, |at| at + 1)).find_map(|step| {
         match (&step.deed, &step.way) {
@@ -99,7 +102,7 @@ impl Change<'_> {
     fn fits(&self, text: &str) -> bool {
         lines_of(text, &self.name) == self.before
     }
-    fn says(&self) -> Vec<String> {
+    fn new_lines(&self) -> Vec<String> {
         if self.after.is_empty() {
             vec![self.name.clone()]
         } else {

@@ -2,7 +2,11 @@
 //!
 //! Invariant: whatever is typed is kept; nothing that a file says can lose its text.
 
+#[doc(hidden)]
 pub use slotlab_protocol::msg::lab::Change;
+pub use slotlab_protocol::msg::lab::FileChange;
+
+pub use crate::app::simulation::run::seed::SEED;
 
 use crate::compose::labs::{self, LABS};
 use crate::compose::{self, Files, Reading};
@@ -13,10 +17,7 @@ use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
-/// The seed of every run; with equal files a run is the same run.
-pub const SEED: u64 = 0x0005_1075;
-
-/// The files, and which of them is open.
+/// The files of a lab, the one that is open in the editor, and the project parsed from them.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Workbench {
     files: Files,
@@ -30,12 +31,12 @@ pub struct Workbench {
 
 /// A workbench as undo remembers it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(crate) struct BenchSnapshot {
+pub(crate) struct WorkbenchSnapshot {
     files: Files,
     open: String,
 }
 
-impl BenchSnapshot {
+impl WorkbenchSnapshot {
     pub(crate) fn text(&self, file: &str) -> Option<&str> {
         self.files.get(file)
     }
@@ -56,11 +57,11 @@ fn is_blank(files: &Files) -> bool {
 }
 
 impl Workbench {
-    pub(crate) fn of(snapshot: BenchSnapshot) -> Workbench {
+    pub(crate) fn of(snapshot: WorkbenchSnapshot) -> Workbench {
         Workbench { open: snapshot.open, ..Workbench::new(snapshot.files) }
     }
-    pub(crate) fn snapshot(&self) -> BenchSnapshot {
-        BenchSnapshot { files: self.files.clone(), open: self.open.clone() }
+    pub(crate) fn snapshot(&self) -> WorkbenchSnapshot {
+        WorkbenchSnapshot { files: self.files.clone(), open: self.open.clone() }
     }
     /// These files.
     pub fn new(files: Files) -> Workbench {
@@ -122,8 +123,8 @@ impl Workbench {
     pub(crate) fn replaced_by(&self, other: Workbench) -> Workbench {
         Workbench { revision: self.revision + 1, ..other }
     }
-    /// Has the comments of a ready lab in this language. Files that somebody changed stay as they are.
-    pub(crate) fn speak(&mut self, lang: Lang) {
+    /// Translates the comments in a built-in lab's files. Files that the user has edited are left unchanged.
+    pub(crate) fn translate(&mut self, lang: Lang) {
         let translated = labs::translated(&self.files, lang);
         if let Some(files) = translated.filter(|files| *files != self.files) {
             self.reading = LoadedProject::read(&files);
@@ -145,8 +146,8 @@ impl Workbench {
         self.files.insert(file, text);
         self.read();
     }
-    /// Makes a file, unless there is one, and opens it.
-    pub(crate) fn make(&mut self, file: &str) -> bool {
+    /// Creates an empty file unless it exists, and opens it. Returns whether it was created.
+    pub(crate) fn create_file(&mut self, file: &str) -> bool {
         let is_new = self.files.get(file).is_none();
         if is_new {
             self.files.insert(file, "");
@@ -184,8 +185,8 @@ impl Workbench {
         }
         gone
     }
-    /// Takes in more files; the first of them is open then.
-    pub(crate) fn join(&mut self, files: &Files) {
+    /// Adds or overwrites files, and opens the first of them.
+    pub(crate) fn add_files(&mut self, files: &Files) {
         for (path, text) in files.iter() {
             self.files.insert(path, text);
         }

@@ -21,8 +21,8 @@ pub(crate) fn missing_path(diagnostic: &Diagnostic) -> Option<String> {
     diagnostic.missing_file().map(|file| file.trim_start_matches("./").to_owned())
 }
 
-/// The files that a project misses.
-fn misses(project: &LoadedProject) -> Vec<String> {
+/// The paths of the files that a project refers to but lacks.
+fn missing_paths(project: &LoadedProject) -> Vec<String> {
     project.diagnostics.iter().filter_map(missing_path).collect()
 }
 
@@ -46,7 +46,7 @@ fn in_place(files: &Files, missed: &[String]) -> Files {
 /// A project, with the files of its own that came before it.
 pub(crate) fn with_loose(mut files: Files, loose: &Files) -> Files {
     if !loose.is_empty() {
-        let missed = misses(&LoadedProject::read(&files));
+        let missed = missing_paths(&LoadedProject::read(&files));
         for (path, text) in in_place(loose, &missed).iter() {
             if missed.iter().any(|missed| missed == path) {
                 files.insert(path, text);
@@ -58,7 +58,7 @@ pub(crate) fn with_loose(mut files: Files, loose: &Files) -> Files {
 
 /// Further files for a project, each at the path where it is missed or has an older version.
 pub(crate) fn placed(files: &Files, bench: &Workbench) -> Files {
-    let files = in_place(files, &misses(bench.project()));
+    let files = in_place(files, &missing_paths(bench.project()));
     let own: Vec<String> = bench.files().iter().map(|(path, _)| path.to_owned()).collect();
     in_place(&files, &own)
 }

@@ -20,7 +20,7 @@ const CONSEQUENCES: [Code; 7] = [
 const BUS_OFFSET: u32 = 10_000;
 
 /// The missing files, in the order of the Compose file.
-pub(crate) fn paths(reading: &Reading) -> Vec<String> {
+fn paths(reading: &Reading) -> Vec<String> {
     let mut paths = Vec::new();
     let diagnostics =
         reading.remarks.iter().filter(|diagnostic| diagnostic.code == Code::ConfigMissing);
@@ -54,35 +54,6 @@ pub(crate) struct Copies {
     pub(crate) source: String,
     pub(crate) ports: Vec<u16>,
     pub(crate) files: Files,
-}
-
-/// None unless a server in cluster mode has a file, and each missing file belongs to one server.
-#[inline(never)]
-pub(crate) fn copies(bench: &Workbench) -> Option<Copies> {
-    let (reading, paths) = (bench.reading(), paths(bench.reading()));
-    let spec = reading.spec.as_ref()?;
-    let (mut source, mut taken, mut lacking) = (None, Vec::new(), Vec::new());
-    for (ix, server) in spec.servers() {
-        let container = spec.container(ix)?;
-        match (reading.configs.get(&ix), server.config.cluster_enabled) {
-            (None, false) => lacking.push(container),
-            (file, is_clustered) => {
-                taken.push((container.namespace, server.config.port));
-                source = source.or(file.filter(|_| is_clustered).zip(Some(server.config.port)));
-            }
-        }
-    }
-    let (source, old) = source.filter(|_| !paths.is_empty() && paths.len() == lacking.len())?;
-    let text = bench.files().get(source)?;
-    let mut copies = Copies { source: source.to_string(), ports: Vec::new(), files: Files::new() };
-    for (path, container) in paths.iter().zip(lacking) {
-        let mut candidates = expected_ports(spec, container).into_iter().chain(old..=u16::MAX);
-        let port = candidates.find(|port| !taken.contains(&(container.namespace, *port)))?;
-        taken.push((container.namespace, port));
-        copies.ports.push(port);
-        copies.files.insert(path, with_port(text, old, port));
-    }
-    Some(copies)
 }
 
 /// The ports at which `--cluster create` looks for a container by name or address, then its published client ports.
@@ -124,4 +95,42 @@ fn with_port(text: &str, old: u16, new: u16) -> String {
         }
     }
     if has_port || old == new { copy } else { format!("{}\nport {new}\n", copy.trim_end()) }
+}
+
+impl Workbench {
+    /// The paths of the configuration files that the project names but lacks.
+    pub(crate) fn missing_confs(&self) -> Vec<String> {
+        paths(self.reading())
+    }
+
+    /// Generates the missing files, each with its own port. Returns `None` unless a server in cluster mode has a file to
+    /// copy and each missing file belongs to one server.
+    #[inline(never)]
+    pub(crate) fn missing_conf_copies(&self) -> Option<Copies> {
+        let (reading, paths) = (self.reading(), paths(self.reading()));
+        let spec = reading.spec.as_ref()?;
+        let (mut source, mut taken, mut lacking) = (None, Vec::new(), Vec::new());
+        for (ix, server) in spec.servers() {
+            let container = spec.container(ix)?;
+            match (reading.configs.get(&ix), server.config.cluster_enabled) {
+                (None, false) => lacking.push(container),
+                (file, is_clustered) => {
+                    taken.push((container.namespace, server.config.port));
+                    source = source.or(file.filter(|_| is_clustered).zip(Some(server.config.port)));
+                }
+            }
+        }
+        let (source, old) = source.filter(|_| !paths.is_empty() && paths.len() == lacking.len())?;
+        let text = self.files().get(source)?;
+        let mut copies =
+            Copies { source: source.to_string(), ports: Vec::new(), files: Files::new() };
+        for (path, container) in paths.iter().zip(lacking) {
+            let mut candidates = expected_ports(spec, container).into_iter().chain(old..=u16::MAX);
+            let port = candidates.find(|port| !taken.contains(&(container.namespace, *port)))?;
+            taken.push((container.namespace, port));
+            copies.ports.push(port);
+            copies.files.insert(path, with_port(text, old, port));
+        }
+        Some(copies)
+    }
 }

@@ -2,13 +2,14 @@
 
 pub mod config_sync;
 pub mod editor;
-pub mod ids;
 pub mod incoming_files;
 pub(crate) mod missing_conf;
 pub mod opening;
 pub mod pasted_cluster;
-pub(crate) mod server_version;
+pub(crate) mod sharing;
+pub(crate) mod storage;
 pub mod store;
 pub mod trash;
+pub(crate) mod undo;
 pub(crate) mod uploads;
 pub(crate) mod view;

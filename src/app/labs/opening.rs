@@ -1,8 +1,8 @@
 //! A recording that is being replayed before it opens, and what kind of text something is.
 
-use super::ids::Spot;
-use crate::app::run::replay::Replay;
-use crate::app::storage::lab_format::KeptRun;
+use crate::app::labs::storage::lab_format::SavedRun;
+use crate::app::simulation::ids::RunRef;
+use crate::app::simulation::run::replay::Replay;
 use crate::compose::Files;
 use crate::paste;
 use crate::paste::PasteSource;
@@ -25,32 +25,33 @@ pub struct Playing {
     pub replay: Replay,
     /// How long it has taken on the wall, in microseconds.
     pub waited: u64,
-    pub(crate) whose: Whose,
+    pub(crate) origin: RecordingOrigin,
 }
 
+/// The origin of a recording, which decides how it opens after the replay.
 #[derive(Debug)]
-pub(crate) enum Whose {
-    /// Somebody's who told it, in this text.
-    Theirs { text: String, setting: Option<Box<Setting>> },
-    /// The learner's own, which begins: a cluster that was pasted, with its files.
+pub(crate) enum RecordingOrigin {
+    /// A run shared by someone else, with the text that it was read from.
+    Shared { text: String, setting: Option<Box<Setting>> },
+    /// A new run of a cluster that the user pasted, with its generated files.
     Pasted(Files),
     /// A run of the topic "What if", with its title.
     Copy(String),
-    /// The learner's own, as it was kept.
-    Mine { spot: Spot, told: Box<KeptRun> },
+    /// One of the user's own saved runs.
+    Saved { spot: RunRef, told: Box<SavedRun> },
 }
 
 impl Playing {
     /// Whether it is no recording, but servers that start.
     pub fn begins(&self) -> bool {
-        matches!(self.whose, Whose::Pasted(_))
+        matches!(self.origin, RecordingOrigin::Pasted(_))
     }
 }
 
 impl Opening {
-    pub(crate) fn playing(recording: Recording, whose: Whose) -> Opening {
+    pub(crate) fn playing(recording: Recording, whose: RecordingOrigin) -> Opening {
         let replay = Replay::new(recording);
-        Opening::Playing(Box::new(Playing { replay, waited: 0, whose }))
+        Opening::Playing(Box::new(Playing { replay, waited: 0, origin: whose }))
     }
 }
 

@@ -29,7 +29,7 @@ impl PasteDraft {
             given: given.into(),
             summary: Summary::of(pasted),
             notes: pasted.notes.clone(),
-            quarrels: paste::quarrels(pasted),
+            quarrels: paste::disagreements(pasted),
             project: listing.project(lang),
         }
     }

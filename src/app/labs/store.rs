@@ -7,13 +7,13 @@
 pub use slotlab_protocol::msg::lab_store::LabStoreMsg;
 
 use super::editor::Workbench;
-use super::ids::{LabId, Spot};
-use crate::app::effects::{Effects, Kept};
-use crate::app::run::Run;
-use crate::app::sharing::guest::Guest;
-use crate::app::storage::lab_format::{KeptRun, Lab};
-use crate::app::storage::part_snapshots::PartSnapshots;
-use crate::app::undo::history::Past;
+use crate::app::effects::{BrowserState, Effects};
+use crate::app::labs::sharing::guest::Guest;
+use crate::app::labs::storage::lab_format::{Lab, SavedRun};
+use crate::app::labs::storage::part_snapshots::PartSnapshots;
+use crate::app::labs::undo::history::UndoHistory;
+use crate::app::simulation::ids::{LabId, RunRef};
+use crate::app::simulation::run::Run;
 use crate::compose::Files;
 use crate::shapes::spec::ContainerIx;
 use crate::words::order::Arrange;
@@ -21,54 +21,54 @@ use std::collections::BTreeMap;
 
 /// A run that was left, whole, with all that belongs to it.
 #[derive(Debug)]
-pub(crate) struct Away {
-    pub(crate) spot: Spot,
+pub(crate) struct ParkedRun {
+    pub(crate) spot: RunRef,
     pub(crate) bench: Workbench,
     pub(crate) run: Run,
     pub(crate) guest: Option<Guest>,
     pub(crate) asked: Option<ContainerIx>,
 }
 
-/// So many runs are kept whole; older ones are played again.
-const MAX_AWAY: usize = 3;
-/// So many runs of a lab are kept.
+/// The number of left runs kept in memory. Older ones are replayed when they are reopened.
+const MAX_PARKED_RUNS: usize = 3;
+/// The maximum number of saved runs per lab.
 const MAX_RUNS: usize = 6;
 
 /// All labs.
 #[derive(Debug, Default)]
 pub struct LabStore {
     labs: BTreeMap<LabId, Lab>,
-    /// What is open.
-    pub(crate) spot: Spot,
-    /// Whether the list is shown.
+    /// The open lab and run.
+    pub(crate) spot: RunRef,
+    /// Whether the list of labs is shown.
     pub listed: bool,
-    pub(crate) away: Vec<Away>,
+    pub(crate) parked_runs: Vec<ParkedRun>,
     pub(crate) snapshots: PartSnapshots,
-    /// The next new lab's number.
-    fresh: u64,
-    /// The date, in milliseconds since 1970, and what is left of a millisecond.
+    /// The counter from which new lab numbers are taken.
+    last_id: u64,
+    /// The current date in milliseconds since 1970, and the remaining microseconds.
     date: (u64, u64),
-    /// Whether the browser's refusal to keep anything was told.
-    pub(crate) told: bool,
-    /// The lab that was open when the browser had no room for what undo needs. That is not written down again until a
-    /// lab goes: it would be refused, taken away and written without end.
-    cramped: Option<LabId>,
-    /// When what was done is kept, as a date.
+    /// Whether the user has been notified that the browser refuses to save.
+    pub(crate) is_save_failure_reported: bool,
+    /// The lab that was open when the browser ran out of space for the undo history. Its history is not saved again
+    /// until a lab is removed, since it would be refused, dropped and rewritten endlessly.
+    without_history: Option<LabId>,
+    /// The date at which pending changes are to be saved.
     due: Option<u64>,
-    /// When something was kept last, as a date.
-    kept: u64,
+    /// The date of the last save.
+    saved_at: u64,
 }
 
-/// Keeping rests so long in between, in milliseconds: typing and dragging do a hundred things a second.
-const REST_MS: u64 = 1000;
+/// The minimum time between two saves, in milliseconds. Typing and dragging cause a hundred changes a second.
+const MIN_SAVE_INTERVAL_MS: u64 = 1000;
 /// Numbers stay below this, so that JavaScript can hold them.
 const MAX_LABS: u64 = 1 << 53;
 
 impl LabStore {
-    /// Without labs; `storage::lab_records` reads them.
-    pub(crate) fn new(kept: &Kept) -> LabStore {
+    /// Creates an empty store. `storage::lab_records` loads the labs into it.
+    pub(crate) fn new(kept: &BrowserState) -> LabStore {
         LabStore {
-            fresh: kept.luck % MAX_LABS,
+            last_id: kept.luck % MAX_LABS,
             date: (kept.date, 0),
             snapshots: PartSnapshots::restore(kept),
             ..LabStore::default()
@@ -81,8 +81,8 @@ impl LabStore {
         used.arrange_by(|(id, lab)| (std::cmp::Reverse(lab.date), *id));
         used
     }
-    /// The last run of the lab in which something was done last.
-    pub(crate) fn latest(&self) -> Option<Spot> {
+    /// The last run of the most recently used lab.
+    pub(crate) fn latest(&self) -> Option<RunRef> {
         self.used().iter().find_map(|(lab, _)| self.last_run(*lab))
     }
     /// The labs with an unfinished part of this lesson, one for each tab that had it open. The furthest comes last.
@@ -107,62 +107,66 @@ impl LabStore {
         self.labs.get(&lab)
     }
     /// The lab and the run that are open.
-    pub fn open(&self) -> Spot {
+    pub fn open(&self) -> RunRef {
         self.spot
     }
     /// The date, in milliseconds since 1970.
     pub fn date(&self) -> u64 {
         self.date.0
     }
-    pub(crate) fn pass(&mut self, micros: u64) {
+    pub(crate) fn advance_date(&mut self, micros: u64) {
         let rest = self.date.1 + micros;
         self.date = (self.date.0 + rest / 1000, rest % 1000);
     }
-    /// A number for a new lab.
-    pub(crate) fn number(&mut self) -> LabId {
-        self.fresh = (self.fresh + 1) % MAX_LABS;
+    /// Allocates an unused ID for a new lab.
+    pub(crate) fn allocate_id(&mut self) -> LabId {
+        self.last_id = (self.last_id + 1) % MAX_LABS;
         // An engine that is restarted in the same tab counts from the same number.
-        if self.labs.contains_key(&LabId(self.fresh)) { self.number() } else { LabId(self.fresh) }
+        if self.labs.contains_key(&LabId(self.last_id)) {
+            self.allocate_id()
+        } else {
+            LabId(self.last_id)
+        }
     }
-    /// The place of a new run of the lab that is open.
-    pub(crate) fn next_run(&self) -> Spot {
+    /// The identifier for a new run of the open lab.
+    pub(crate) fn next_run(&self) -> RunRef {
         let lab = self.spot.lab;
         let kept = self.get(lab).into_iter().flat_map(|lab| lab.runs.iter().map(|run| run.nth));
-        let away = self.away.iter().map(|away| away.spot).filter(|spot| spot.lab == lab);
+        let away = self.parked_runs.iter().map(|away| away.spot).filter(|spot| spot.lab == lab);
         let known = kept.chain(away.map(|spot| spot.run)).chain([self.spot.run]);
-        Spot { lab, run: known.max().unwrap_or(0) + 1 }
+        RunRef { lab, run: known.max().unwrap_or(0) + 1 }
     }
-    /// Something was done: it is kept with the next frame, unless something was kept just now. A browser that
-    /// crashes tells nobody before.
-    pub(crate) fn touch(&mut self) {
-        self.due.get_or_insert(self.date.0.max(self.kept + REST_MS));
+    /// Schedules a save for the next frame, or `MIN_SAVE_INTERVAL_MS` after the previous save if that is later. Saving cannot wait
+    /// until the page closes, since a browser that crashes gives no warning.
+    pub(crate) fn schedule_save(&mut self) {
+        self.due.get_or_insert(self.date.0.max(self.saved_at + MIN_SAVE_INTERVAL_MS));
     }
     /// Whether what was done shall be kept now; told once.
     pub(crate) fn is_due(&mut self) -> bool {
         let now = self.date.0;
         let is_due = self.due.take_if(|due| *due <= now).is_some();
         if is_due {
-            self.kept = now;
+            self.saved_at = now;
         }
         is_due
     }
     /// A lab of this window has another number now.
     pub(crate) fn renumber(&mut self, from: LabId, to: LabId) {
-        let away = self.away.iter_mut().map(|away| &mut away.spot);
+        let away = self.parked_runs.iter_mut().map(|away| &mut away.spot);
         for spot in away.chain([&mut self.spot]).filter(|spot| spot.lab == from) {
             spot.lab = to;
         }
     }
-    /// Gives a lab a name; the one it had, if there is such a lab.
-    pub(crate) fn christen(&mut self, id: LabId, name: String) -> Option<String> {
+    /// Renames a lab. Returns its previous name, or `None` if there is no such lab.
+    pub(crate) fn rename(&mut self, id: LabId, name: String) -> Option<String> {
         let lab = Lab { name, ..self.labs.get(&id)?.clone() };
-        let nth = self.namesakes(id, &lab);
+        let nth = self.name_ordinal(id, &lab);
         let own = self.labs.get_mut(&id)?;
         own.nth = nth;
         Some(std::mem::replace(&mut own.name, lab.name))
     }
-    /// How many labs of one's own there were under the name of this one before it.
-    pub(crate) fn namesakes(&self, id: LabId, lab: &Lab) -> u32 {
+    /// The number that distinguishes `lab` from other used labs with the same name. It is 0 if there are none.
+    pub(crate) fn name_ordinal(&self, id: LabId, lab: &Lab) -> u32 {
         let same = |other: &Lab| {
             other.name == lab.name && (!lab.name.is_empty() || other.ready == lab.ready)
         };
@@ -173,15 +177,15 @@ impl LabStore {
     pub(crate) fn put(&mut self, id: LabId, lab: Option<Lab>) -> Option<Lab> {
         match lab {
             Some(lab) => self.labs.insert(id, lab),
-            None => self.labs.remove(&id).inspect(|_| self.cramped = None),
+            None => self.labs.remove(&id).inspect(|_| self.without_history = None),
         }
     }
     pub(crate) fn get_mut(&mut self, lab: LabId) -> Option<&mut Lab> {
         self.labs.get_mut(&lab)
     }
-    /// Writes down the files, what was done, and a run of a lab, if it is still there. Of runs in which nothing
-    /// was done only the last one stays, and of the others the last ones.
-    pub(crate) fn write(&mut self, id: LabId, files: &Files, past: String, run: Option<KeptRun>) {
+    /// Updates a lab's files, undo history and one of its runs, if the lab still exists. Earlier runs without actions
+    /// are dropped, and only the last `MAX_RUNS` are kept.
+    pub(crate) fn write(&mut self, id: LabId, files: &Files, past: String, run: Option<SavedRun>) {
         let date = self.date();
         let Some(lab) = self.labs.get_mut(&id) else { return };
         (lab.files, lab.date, lab.past) = (files.clone(), date, past);
@@ -191,50 +195,51 @@ impl LabStore {
             let extra = lab.runs.len().saturating_sub(MAX_RUNS);
             lab.runs.drain(..extra);
         }
-        if self.cramped == Some(id) {
+        if self.without_history == Some(id) {
             lab.forget_past();
         }
     }
-    /// Takes away a lab that is the same as the open one, to the letter, and in which nobody did anything: a link
-    /// was opened again.
-    pub(crate) fn drop_twin(&mut self) -> Option<LabId> {
+    /// Removes a lab that is identical to the open one and has no work in it, which happens when a link is opened
+    /// again.
+    pub(crate) fn drop_duplicate(&mut self) -> Option<LabId> {
         let open = self.get(self.spot.lab)?;
         let told =
             |lab: &Lab| -> Vec<String> { lab.runs.iter().map(|run| run.link.clone()).collect() };
         let same = |lab: &Lab| {
             (&lab.name, &lab.files) == (&open.name, &open.files)
                 && told(lab) == told(open)
-                && !Past::read(&lab.past).has_work()
+                && !UndoHistory::read(&lab.past).has_work()
         };
         let twin = |(id, lab): (&LabId, &Lab)| (*id != self.spot.lab && same(lab)).then_some(*id);
         let twin = self.labs.iter().find_map(twin)?;
         self.labs.remove(&twin);
         Some(twin)
     }
-    /// Keeps a run whole for a while.
-    pub(crate) fn leave(&mut self, away: Away) {
-        self.away.push(away);
-        if MAX_AWAY < self.away.len() {
+    /// Keeps a run that the user leaves in memory, evicting an older one if there are too many.
+    pub(crate) fn park_run(&mut self, away: ParkedRun) {
+        self.parked_runs.push(away);
+        if MAX_PARKED_RUNS < self.parked_runs.len() {
             // A lesson's run is short, while the user's own may be too long to be saved.
             let is_lesson =
-                |it: &Away| self.get(it.spot.lab).is_some_and(|lab| lab.lesson.is_some());
-            let oldest = self.away[..MAX_AWAY].iter().position(is_lesson).unwrap_or(0);
-            self.away.remove(oldest);
+                |it: &ParkedRun| self.get(it.spot.lab).is_some_and(|lab| lab.lesson.is_some());
+            let oldest =
+                self.parked_runs[..MAX_PARKED_RUNS].iter().position(is_lesson).unwrap_or(0);
+            self.parked_runs.remove(oldest);
         }
     }
-    /// Takes back a run that was kept whole.
-    pub(crate) fn fetch(&mut self, spot: Spot) -> Option<Away> {
-        let at = self.away.iter().position(|away| away.spot == spot)?;
-        Some(self.away.remove(at))
+    /// Removes and returns a run that was kept in memory.
+    pub(crate) fn take_parked_run(&mut self, spot: RunRef) -> Option<ParkedRun> {
+        let at = self.parked_runs.iter().position(|away| away.spot == spot)?;
+        Some(self.parked_runs.remove(at))
     }
-    /// The last run of a lab, unless the page stopped in it.
-    pub(crate) fn last_run(&self, lab: LabId) -> Option<Spot> {
+    /// The last run of a lab, unless the page stopped unexpectedly in it.
+    pub(crate) fn last_run(&self, lab: LabId) -> Option<RunRef> {
         let run = self.get(lab)?.runs.last();
         let stopped = run.is_some_and(|run| run.stopped);
-        (!stopped).then(|| Spot { lab, run: run.map_or(0, |run| run.nth) })
+        (!stopped).then(|| RunRef { lab, run: run.map_or(0, |run| run.nth) })
     }
-    /// The page stopped in this run.
-    pub(crate) fn stop(&mut self, spot: Spot) {
+    /// Marks the run in which the page stopped unexpectedly.
+    pub(crate) fn stop(&mut self, spot: RunRef) {
         let runs = self.labs.get_mut(&spot.lab).map(|lab| &mut lab.runs);
         for run in runs.into_iter().flatten().filter(|run| run.nth == spot.run) {
             run.stopped = true;
@@ -248,7 +253,7 @@ impl LabStore {
         let Some(lab) = self.labs.get_mut(&id).filter(has_history) else { return false };
         lab.forget_past();
         if id == self.spot.lab {
-            self.cramped = Some(id);
+            self.without_history = Some(id);
         }
         true
     }

@@ -3,8 +3,8 @@
 //! Undo restores a deleted lab while its step is known; the trash outlives that. It holds a limited number, and is
 //! emptied before work is refused for lack of space. Absent: the list in which they are shown (`labs::view::lab_list`).
 
-use super::ids::LabId;
-use crate::app::storage::lab_format::Lab;
+use crate::app::labs::storage::lab_format::Lab;
+use crate::app::simulation::ids::LabId;
 use crate::words::order::Arrange;
 use std::collections::BTreeMap;
 

@@ -2,7 +2,7 @@
 //!
 //! In assigned work the answers are in the attempt, so restarting a part or reloading gives no tries back.
 
-use super::{Class, PartPhase};
+use super::{Lessons, PartPhase};
 use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use crate::teach::answer_log::MAX_ANSWER_CHARS;
@@ -30,7 +30,7 @@ impl QuestionState<'_> {
     }
 }
 
-impl Class {
+impl Lessons {
     /// The right answers to the open part's graded questions.
     pub fn expected_answers(&self) -> &[ExpectedAnswer] {
         self.at.as_ref().map_or(&[], |at| &at.expected)
@@ -60,7 +60,7 @@ impl<'a> LessonState<'a> {
             let tries = self.given().map(|_| key.question.tries.saturating_sub(omitted));
             let verdicts = key.judge(log.typed(at.part, index), tries.unwrap_or(usize::MAX));
             let right = verdicts.iter().position(|it| it.is_right);
-            let shown = right.or(verdicts.iter().rposition(|it| it.named.is_some()));
+            let shown = right.or(verdicts.iter().rposition(|it| it.canonical.is_some()));
             QuestionState {
                 key,
                 answer: shown.and_then(|nth| log.typed(at.part, index).nth(nth)),
@@ -70,7 +70,7 @@ impl<'a> LessonState<'a> {
                     .filter(|it| !it.is_empty()),
                 is_right: was_right || right.is_some(),
                 tries_left: tries.map(|all| all - verdicts.iter().filter(|it| it.uses_try).count()),
-                named: verdicts.into_iter().filter_map(|it| it.named).collect(),
+                named: verdicts.into_iter().filter_map(|it| it.canonical).collect(),
             }
         })
         .collect()
@@ -87,7 +87,7 @@ impl LessonHandler<'_> {
     #[inline(never)]
     pub(crate) fn submit_answer(&mut self, index: usize, text: &str) {
         // Another tab may have used tries.
-        self.keep_given();
+        self.save_attempt();
         let text = text.trim().replace(char::is_control, " ");
         let Some(at) = self.class.at.as_mut().filter(|at| at.stage == PartPhase::Work) else {
             return;
@@ -108,12 +108,12 @@ impl LessonHandler<'_> {
     #[inline(never)]
     pub(crate) fn save_draft(&mut self, index: usize, text: &str) {
         let Some(question) = self.class.at.as_ref().map(|at| (at.part, index)) else { return };
-        let Some(given) = self.given_mut() else { return };
+        let Some(given) = self.attempt_mut() else { return };
         if given.draft(question).unwrap_or_default() != text {
             given.drafts.retain(|it| it.0 != question);
             // One more character, so that an answer that is too long stays so.
             given.drafts.push((question, text.chars().take(MAX_ANSWER_CHARS + 1).collect()));
-            self.keep_given();
+            self.save_attempt();
         }
     }
 
@@ -129,7 +129,7 @@ impl LessonHandler<'_> {
 
     /// Records a prediction. The first one in a part counts, and the others are only listed.
     pub(crate) fn record_prediction(&mut self, part: usize, choice: usize) {
-        let Some(given) = self.given_mut() else { return };
+        let Some(given) = self.attempt_mut() else { return };
         given.hand.guess(part, choice);
         if !given.hand.guesses.contains(&(part, choice)) {
             self.record_answer(AnswerValue::Prediction(choice));
@@ -144,6 +144,6 @@ impl LessonHandler<'_> {
         let given = self.visit.as_mut().and_then(|visit| visit.given.as_mut());
         let log = given.map_or(&mut at.answers, |given| &mut given.log);
         log.record(RecordedAnswer { part: at.part, response, at: since });
-        self.keep_given();
+        self.save_attempt();
     }
 }

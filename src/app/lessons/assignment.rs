@@ -4,8 +4,8 @@
 //! The browser remembers the link until the student leaves the assignment; the name is remembered only for the tab,
 //! because the next visitor may be another student.
 
-use super::{Class, Given, PartPhase};
-use crate::app::effects::Kept;
+use super::{Lessons, PartPhase, StudentAttempt};
+use crate::app::effects::BrowserState;
 use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use crate::teach::course::CourseStep;
@@ -51,7 +51,7 @@ pub(crate) struct AssignedExercise {
     /// What its file says; None for a built-in lesson.
     file: Option<Result<ParsedLesson, LessonError>>,
     /// The student's saved work, as it was when the list or the hand-in was last shown.
-    pub(crate) attempt: Option<Given>,
+    pub(crate) attempt: Option<StudentAttempt>,
 }
 
 /// Why an exercise cannot be begun.
@@ -78,7 +78,7 @@ impl OpenAssignment {
         }
     }
     /// The assignment of this tab before a reload; else the last one of this browser.
-    pub(crate) fn restore(kept: &Kept) -> Option<OpenAssignment> {
+    pub(crate) fn restore(kept: &BrowserState) -> Option<OpenAssignment> {
         let link = kept.noted.get(LINK_KEY).or(kept.always.get(LINK_KEY))?;
         OpenAssignment::read(link, kept.noted.get(STUDENT_KEY))
     }
@@ -87,8 +87,8 @@ impl OpenAssignment {
         let is_separate = self.id != 0 && (self.has_points || lesson.is_individual());
         if is_separate { self.id.to_string() } else { String::new() }
     }
-    /// Whether an attempt is at this lesson, with this assignment's values.
-    pub(crate) fn matches(&self, lesson: &ParsedLesson, given: &Given) -> bool {
+    /// Whether an attempt belongs to this lesson and has this assignment's variant.
+    pub(crate) fn matches(&self, lesson: &ParsedLesson, given: &StudentAttempt) -> bool {
         lesson.digest == given.hand.exercise && self.variant(lesson) == given.log.variant
     }
     /// Apart from `restore`, which runs at every start and must stay small.
@@ -108,7 +108,7 @@ impl AssignedExercise {
     /// Its lesson, in the page's language if it is built in.
     pub(crate) fn lesson<'a>(
         &'a self,
-        class: &'a Class,
+        class: &'a Lessons,
     ) -> Result<&'a ParsedLesson, UnavailableExercise<'a>> {
         if let Some(file) = &self.file {
             return file.as_ref().map_err(UnavailableExercise::BadFile);
@@ -130,8 +130,9 @@ impl AssignedExercise {
     }
 }
 
-impl Class {
-    /// It holds in every lab, because an exercise's run can be copied, reloaded or opened as a link.
+impl Lessons {
+    /// Whether the assignment hides solutions. This applies in every lab, because an exercise's run can be copied,
+    /// reloaded or opened as a link.
     pub(crate) fn assignment_withholds_solutions(&self) -> bool {
         self.assignment.as_ref().is_some_and(|it| it.withholds_solutions)
     }
@@ -139,7 +140,7 @@ impl Class {
     /// Whether the assignment names built-in lessons that have not been fetched yet.
     pub(crate) fn assignment_lacks_lessons(&self) -> bool {
         let mut exercises = self.assignment.iter().flat_map(|it| &it.exercises);
-        self.book.is_none() && exercises.any(|exercise| exercise.file.is_none())
+        self.loaded_library.is_none() && exercises.any(|exercise| exercise.file.is_none())
     }
 }
 
@@ -233,7 +234,7 @@ impl LessonHandler<'_> {
         let is_at_end = self.class.open_lesson().is_some_and(|(lesson, at)| {
             at.part + 1 == lesson.parts.len() && !matches!(at.stage, PartPhase::Ask { .. })
         });
-        if let Some(given) = self.given_mut() {
+        if let Some(given) = self.attempt_mut() {
             given.was_at_end |= is_at_end;
         }
     }

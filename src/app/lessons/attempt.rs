@@ -18,8 +18,8 @@ use std::collections::BTreeMap;
 
 /// Somebody's run of an exercise that was handed out, as far as it is.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct Given {
-    /// The file that it came with; empty if it is a lesson that every page has.
+pub struct StudentAttempt {
+    /// The text of the exercise file. Empty for a built-in lesson.
     pub(crate) text: String,
     /// What will be handed in.
     pub hand: HandIn,
@@ -51,10 +51,13 @@ pub struct Given {
     pub(crate) micros: u64,
 }
 
-/// Longer frames are pauses: the page was not seen.
-const LONGEST_FRAME: u64 = 1_000_000;
+#[doc(hidden)]
+pub use self::StudentAttempt as Given;
 
-impl Given {
+/// The most time counted for one frame, in microseconds. A longer frame means that the page was not visible.
+const MAX_FRAME_US: u64 = 1_000_000;
+
+impl StudentAttempt {
     /// The hand-in with its answers.
     pub fn attempt(&self) -> ExerciseAttempt {
         ExerciseAttempt::new(self.hand.clone(), self.log.clone())
@@ -109,14 +112,14 @@ impl Given {
 }
 
 impl LessonHandler<'_> {
-    pub(crate) fn given_mut(&mut self) -> Option<&mut Given> {
+    pub(crate) fn attempt_mut(&mut self) -> Option<&mut StudentAttempt> {
         self.visit.as_mut()?.given.as_deref_mut()
     }
 
-    /// The exercise stays on the screen for so many microseconds.
-    pub(crate) fn spend(&mut self, micros: u64) {
-        if let Some(given) = self.given_mut() {
-            given.micros += micros.min(LONGEST_FRAME);
+    /// Adds `micros` to the time spent on the exercise.
+    pub(crate) fn add_time_spent(&mut self, micros: u64) {
+        if let Some(given) = self.attempt_mut() {
+            given.micros += micros.min(MAX_FRAME_US);
             given.hand.seconds = given.micros / 1_000_000;
         }
     }
@@ -134,7 +137,7 @@ impl LessonHandler<'_> {
         };
         let work = self.lesson_state().current_work().and_then(Result::ok).map(seen);
         let work = self.record_points(work);
-        if let Some(given) = self.given_mut().filter(|given| !given.solved.contains(&part)) {
+        if let Some(given) = self.attempt_mut().filter(|given| !given.solved.contains(&part)) {
             given.set_work(part, hints, work);
         }
     }
@@ -155,12 +158,12 @@ impl LessonHandler<'_> {
             if at.presented.is_some() { Effect::See("hints") } else { Effect::Read("last-hint") };
         self.cx.effects.push(scroll);
         self.class.at.iter_mut().for_each(|at| at.hints = hints);
-        let Some(given) = self.given_mut() else { return };
+        let Some(given) = self.attempt_mut() else { return };
         let work = given.hand.work_mut(part);
         work.hints = work.hints.max(hints);
         if is_solution {
             given.log.record_solution(part);
-            self.keep_given();
+            self.save_attempt();
         }
     }
 
@@ -183,11 +186,11 @@ impl LessonHandler<'_> {
     }
 }
 
-impl super::Class {
-    /// Reads an exercise that came with its file.
+impl super::Lessons {
+    /// Parses an exercise that was handed out as a file, and stores the lesson or its error.
     pub(crate) fn take_own(&mut self, handout: &Handout) {
         if let Handout::File(text) = handout {
-            (self.own, self.flaw) = match parse_exercise(text) {
+            (self.custom_exercise, self.flaw) = match parse_exercise(text) {
                 Ok(lesson) => (Some(lesson), None),
                 Err(error) => (None, Some(error)),
             };
@@ -196,7 +199,7 @@ impl super::Class {
     /// The exercise with this digest is offered no more, unless somebody is in it.
     pub(crate) fn forget_own(&mut self, digest: &str) {
         let is_open = self.is_own_open();
-        self.own.take_if(|own| own.digest == digest && !is_open);
+        self.custom_exercise.take_if(|own| own.digest == digest && !is_open);
     }
     pub(crate) fn is_own_open(&self) -> bool {
         self.at.as_ref().is_some_and(|at| at.id == OWN)

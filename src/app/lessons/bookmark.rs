@@ -3,8 +3,8 @@
 //! Invariant: a bookmark counts only in the run and for the checks that it was made with, as a step of undo does.
 //! Otherwise the part begins anew (`session::lessons`). A presentation saves its own place.
 
-use super::{Attended, LessonVisit, PartPhase};
-use crate::app::labs::ids::Spot;
+use super::{ActiveLesson, LessonVisit, PartPhase};
+use crate::app::simulation::ids::RunRef;
 use crate::protocol::page::{StageKind, Topic};
 use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
@@ -13,8 +13,8 @@ use serde::{Deserialize, Serialize};
 pub(crate) struct Bookmark {
     /// Of the lesson: the page may have a newer one by now.
     pub(crate) digest: String,
-    pub(crate) at: Attended,
-    /// Whom the prompt asks, where no terminal was opened yet.
+    pub(crate) at: ActiveLesson,
+    /// The node that the prompt sends commands to while no terminal is open.
     pub(crate) asked: Option<ContainerIx>,
     /// Absent in what earlier builds saved.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -32,6 +32,9 @@ pub(crate) struct SavedScreen {
     pub(crate) shows_chapter: bool,
     pub(crate) is_follow_up_open: bool,
     pub(crate) selected_answer: Option<usize>,
+    /// Whether Write sends `WAIT`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) waits_for_replica: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -59,7 +62,7 @@ impl LessonVisit {
             PartPhase::Solved => !at.best.is_empty(),
             PartPhase::Read | PartPhase::Ask { .. } => false,
         };
-        is_unfinished.then_some(at.part)
+        (is_unfinished || at.result.is_some()).then_some(at.part)
     }
 
     /// Whether the lab was saved in an exercise that is not solved.
@@ -68,7 +71,7 @@ impl LessonVisit {
     }
 
     /// Sets the lab that opens when the lesson is left.
-    pub(crate) fn set_back(&mut self, back: Option<Spot>) {
+    pub(crate) fn set_back(&mut self, back: Option<RunRef>) {
         self.back = back;
         self.bookmark.iter_mut().for_each(|it| it.at.back = back);
     }

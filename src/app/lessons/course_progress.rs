@@ -4,10 +4,9 @@
 
 use super::handler::LessonHandler;
 use super::saved_progress::{ProgressKey, SavedLesson, chapter_key};
-use super::{Class, LessonProgress, PartPhase, Progress};
-use crate::app::labs::ids::LabId;
+use super::{LessonProgress, Lessons, PartPhase, Progress};
+use crate::app::simulation::ids::LabId;
 use crate::protocol::msg::course::CourseMsg;
-use crate::teach::challenge::{Challenge, ChallengeKind};
 use crate::teach::course::{CourseStep, step_name};
 use crate::teach::{ParsedLesson, ParsedPart, Piece, Task};
 use crate::words::order::Arrange;
@@ -84,7 +83,7 @@ impl Progress {
     }
 }
 
-impl Class {
+impl Lessons {
     /// The open step of the course.
     pub(crate) fn course_step(&self) -> Option<CourseStep> {
         let at = self.at.as_ref().filter(|at| at.presented.is_none())?;
@@ -112,26 +111,35 @@ impl Class {
         step.map_or(lesson.steps().start, |(_, part)| part)
     }
 
-    /// The challenges, by their numbers.
+    /// The lessons, exercises and challenges that the Learn page lists, each with the index of its chapter.
+    pub(crate) fn listed(&self) -> impl Iterator<Item = (usize, &ParsedLesson)> {
+        let chapters = self.course.chapters.iter().enumerate();
+        let ids = chapters.flat_map(|(index, it)| it.library.iter().map(move |id| (index, id)));
+        ids.filter_map(|(index, id)| Some((index, self.library().iter().find(|it| it.id == *id)?)))
+    }
+
+    /// The lessons that the search covers: the listed ones, and any others that explain an error message.
+    pub(crate) fn searchable(&self) -> impl Iterator<Item = &ParsedLesson> {
+        let is_listed = |id: &String| self.course.chapters.iter().any(|it| it.library.contains(id));
+        self.library().iter().filter(move |it| !it.symptoms.is_empty() || is_listed(&it.id))
+    }
+
+    /// The listed challenges, by their numbers.
     pub(crate) fn challenges(&self) -> Vec<&ParsedLesson> {
-        let mut all: Vec<_> = self.library().iter().filter(|it| it.challenge.is_some()).collect();
+        let mut all: Vec<_> =
+            self.listed().map(|it| it.1).filter(|it| it.challenge.is_some()).collect();
         all.arrange_by(|it| it.order);
         all
     }
 
-    /// Whether the library lists a lesson. Challenges have their own list, and the outline has the course's steps.
-    pub(crate) fn is_listed(&self, lesson: &ParsedLesson) -> bool {
-        let excerpts = self.course.excerpts.iter().filter(|it| it.source_id() == lesson.id);
-        let steps: usize = excerpts.map(|it| it.steps().len()).sum();
-        lesson.challenge.is_none() && steps < lesson.parts.len()
-    }
-
-    /// The course's last design challenge, and its step.
-    pub(crate) fn design_step(&self) -> Option<(CourseStep, &ParsedLesson)> {
-        let is_design = |it: &Challenge| it.kind == ChallengeKind::Design;
-        let mut scored = self.course.excerpts.iter().rev().filter(|it| it.steps().start == 0);
-        let excerpt = scored.find(|it| it.challenge.iter().any(is_design))?;
-        self.course.step_of(&excerpt.id, 0).zip(self.named(excerpt.source_id()))
+    /// The course's last step in which the learner places the nodes.
+    pub(crate) fn design_step(&self) -> Option<CourseStep> {
+        let is_editable = |at: &CourseStep| {
+            let design =
+                self.course.part(*at).and_then(|(it, part)| it.parts[part].design.as_ref());
+            design.is_some_and(|it| !it.is_fixed)
+        };
+        self.course.steps().filter(is_editable).last()
     }
 
     /// Whether the learner has been at the course's last step.
@@ -142,13 +150,17 @@ impl Class {
 
     /// The next lesson of the library that is not done, or the next unsolved challenge, wrapping around.
     pub(crate) fn lesson_after(&self, id: &str) -> Option<&ParsedLesson> {
-        let (all, nth) = (self.library(), self.library().iter().position(|it| it.id == id)?);
-        if all[nth].challenge.is_some() {
+        let lesson = self.library().iter().find(|it| it.id == id)?;
+        if lesson.challenge.is_some() {
             let others = self.challenges().into_iter().filter(|it| it.id != id);
             let unsolved = others.filter(|it| self.results().best(&it.id).is_none());
-            return unsolved.min_by_key(|it| it.order < all[nth].order);
+            return unsolved.min_by_key(|it| it.order <= lesson.order);
         }
-        let mut others = all[nth + 1..].iter().chain(&all[..nth]).filter(|it| self.is_listed(it));
+        let mut all: Vec<_> =
+            self.listed().map(|it| it.1).filter(|it| it.challenge.is_none()).collect();
+        let next = all.iter().position(|it| it.id == id).map_or(0, |index| index + 1);
+        all.rotate_left(next);
+        let mut others = all.into_iter().filter(|it| it.id != id);
         others.find(|lesson| self.progress.of(&lesson.id).is_none_or(|known| !known.done))
     }
 }
@@ -194,7 +206,7 @@ impl LessonHandler<'_> {
     /// Saves `step` as the one that Continue opens.
     pub(crate) fn continue_at(&mut self, step: CourseStep) {
         self.visit_step(step, false);
-        self.keep_progress();
+        self.persist_progress();
     }
 
     /// Marks a step as done, and its lesson too once every part of that was done as a step. Does not save.

@@ -24,7 +24,7 @@ pub struct Practice {
 pub(crate) struct DrillHandler<'a> {
     pub(crate) practice: &'a mut Option<Practice>,
     /// How many questions this visit has asked.
-    pub(crate) drilled: &'a mut u64,
+    pub(crate) question_count: &'a mut u64,
     /// Milliseconds since 1970.
     pub(crate) date: u64,
     /// Makes the next question.
@@ -54,10 +54,10 @@ impl DrillHandler<'_> {
     }
 
     fn next_drill(&mut self, topic: Option<Topic>, answered: u32, right: u32) {
-        *self.drilled += 1;
+        *self.question_count += 1;
         let of = topic.unwrap_or(Topic::ALL[answered as usize % Topic::ALL.len()]);
-        // Another visit has another date, and with it other questions.
-        let seed = Seed(self.date.wrapping_mul(1000).wrapping_add(*self.drilled));
+        // The seed includes the date, so that each visit gets different questions.
+        let seed = Seed(self.date.wrapping_mul(1000).wrapping_add(*self.question_count));
         let drill = (self.question)(of, seed);
         *self.practice = Some(Practice { topic, drill, answer: None, answered, right });
     }

@@ -3,9 +3,9 @@
 //! Its step follows from the run at the cursor, so any way of doing a step counts, and a rewind or a reload needs no
 //! stored progress. Where no step would be true there is none. The text is in `lessons::view::first_steps`.
 
-use crate::app::effects::{Effect, Effects, Kept};
-use crate::app::run::Run;
-use crate::app::run::log_index::until;
+use crate::app::effects::{BrowserState, Effect, Effects};
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::log_index::until;
 use crate::internal::traffic::is_adding_keys;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::history::{ClientKind, Operation, Outcome};
@@ -56,28 +56,28 @@ pub enum StepsProgress {
     Kill {
         /** The learner's key. */
         key: String,
-        /** Who has it. */
+        /** The master that holds the key. */
         master: ContainerIx,
     },
     /// That master does not answer, and nobody has taken over yet.
     Watch {
         /** The learner's key. */
         key: String,
-        /** Who had it. */
+        /** The master that held the key. */
         master: ContainerIx,
     },
     /// Somebody took over; the key was not read since.
     Read {
         /** The learner's key. */
         key: String,
-        /** Who has it now. */
+        /** The promoted replica, which now holds the key. */
         successor: ContainerIx,
     },
     /// The key was read again from its new master.
     Done {
         /** The learner's key. */
         key: String,
-        /** Who has it now. */
+        /** The promoted replica, which now holds the key. */
         successor: ContainerIx,
     },
 }
@@ -86,7 +86,7 @@ pub enum StepsProgress {
 const LAST_LINES: usize = 64;
 
 impl Steps {
-    pub(crate) fn restore(kept: &Kept) -> Steps {
+    pub(crate) fn restore(kept: &BrowserState) -> Steps {
         Steps { shown: true, is_dismissed: kept.always.contains_key(STORAGE_KEY) }
     }
 

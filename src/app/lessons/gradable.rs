@@ -1,10 +1,10 @@
 //! Whether the student's work in the open part could be graded, by the grader's own limits (`teach::limits`).
 
-use super::{Attended, PartPhase};
+use super::{ActiveLesson, PartPhase};
 use crate::app::effects::Effect;
 use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
-use crate::app::run::Run;
+use crate::app::simulation::run::Run;
 use crate::teach::{PartError, Work};
 use crate::timeline::BranchId;
 
@@ -30,7 +30,7 @@ impl LessonHandler<'_> {
     }
 }
 
-pub(super) fn work(run: &Run, at: &Attended) -> Result<Work, PartError> {
+pub(super) fn work(run: &Run, at: &ActiveLesson) -> Result<Work, PartError> {
     let now = run.world().now();
     let begin = at.begin().filter(|begin| !at.is_rebooted && begin.at <= now);
     let begin = begin.ok_or(PartError::Impossible)?;

@@ -2,11 +2,11 @@
 
 use crate::app::context::Context;
 use crate::app::effects::Effect;
+use crate::app::labs::storage::Storage;
+use crate::app::labs::storage::records::Records;
 use crate::app::lessons::query::LessonState;
-use crate::app::lessons::{Begin, Class, LessonVisit, PartPhase, Presented, see};
-use crate::app::run::Run;
-use crate::app::storage::Storage;
-use crate::app::storage::records::Records;
+use crate::app::lessons::{Begin, LessonVisit, Lessons, PartPhase, Presented, with_check_context};
+use crate::app::simulation::run::Run;
 use crate::say::Lang;
 use crate::teach::library::{LessonLibrary, course_files};
 use crate::teach::question::names::ServerNames;
@@ -16,21 +16,23 @@ use crate::words::Millis;
 
 /// The state of lessons, for changing. Methods about progress and attempts are in their files.
 pub(crate) struct LessonHandler<'a> {
-    pub(crate) class: &'a mut Class,
+    pub(crate) class: &'a mut Lessons,
     /// Present if the open lab belongs to a lesson.
     pub(crate) visit: Option<&'a mut LessonVisit>,
     pub(crate) storage: &'a mut Storage,
     /// Milliseconds since 1970.
     pub(crate) date: u64,
+    /// Whether the commands that move a range of slots have not all been sent.
+    pub(crate) is_moving_range: bool,
     pub(crate) cx: Context<'a>,
 }
 
-/// What is done in a part is done after the moment at which it begins, so that one can go back before it.
-pub(crate) const APART: Millis = Millis(1);
+/// The gap between the start of a part and its first action, so that the learner can rewind to before that action.
+pub(crate) const PART_START_GAP: Millis = Millis(1);
 /// The time between two lines of a solution, in microseconds: enough for a reply.
 pub(crate) const REPLY_US: u64 = 400_000;
-/// One sees that all is calm before something happens.
-const CALM: Millis = Millis(300);
+/// The time for which the undisturbed cluster is shown before a lesson's script acts.
+const LEAD_IN: Millis = Millis(300);
 
 impl LessonHandler<'_> {
     pub(super) fn lesson_state(&self) -> LessonState<'_> {
@@ -39,6 +41,7 @@ impl LessonHandler<'_> {
             visit: self.visit.as_deref(),
             run: self.cx.run,
             storage: self.storage,
+            is_moving_range: self.is_moving_range,
         }
     }
 
@@ -46,22 +49,22 @@ impl LessonHandler<'_> {
         Records { storage: self.storage, effects: self.cx.effects, date: self.date }
     }
 
-    /// Takes in the lessons of a language.
-    pub(crate) fn open_book(&mut self, lang: Lang, text: Option<&str>) {
-        self.class.asked = None;
+    /// Loads the lessons of a language. `text` is `None` if fetching them failed.
+    pub(crate) fn load_library(&mut self, lang: Lang, text: Option<&str>) {
+        self.class.requested_lang = None;
         self.class.failed = text.is_none();
         let Some(text) = text else {
-            // It is asked for again when somebody wants it again.
-            self.class.asked = Some(lang);
+            // Leave the request marked as made, so that it is only repeated when the user asks again.
+            self.class.requested_lang = Some(lang);
             return;
         };
         let LessonLibrary { lessons, course, retired } = LessonLibrary::parse(bundled_files(text));
         (self.class.course, self.class.retired) = (course, retired);
         self.class.course_files = course_files(text);
         self.class.released_library = Cached::default();
-        self.class.book = Some((lang, lessons));
+        self.class.loaded_library = Some((lang, lessons));
         self.class.refresh_progress();
-        self.class.redraw();
+        self.class.reinstantiate();
     }
 
     pub(crate) fn set_stage(&mut self, stage: PartPhase) {
@@ -72,7 +75,7 @@ impl LessonHandler<'_> {
 
     /// Makes the moment at the cursor the beginning of a part.
     pub(crate) fn begin_part(&mut self, lesson: &ParsedLesson, part: usize) -> Option<PartPhase> {
-        if let Some(given) = self.given_mut() {
+        if let Some(given) = self.attempt_mut() {
             given.part = part;
         }
         if let Some((presented, visit)) = self.class.presented_mut().zip(self.visit.as_mut()) {
@@ -83,11 +86,12 @@ impl LessonHandler<'_> {
         let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
         let events_before = run.world().events_handled();
         let questions = lesson.questions(part).iter();
-        let expected: Vec<_> =
-            questions.map(|it| it.expected(see(run, begin, |seen| it.value.value(seen)))).collect();
+        let expected: Vec<_> = questions
+            .map(|it| it.expected(with_check_context(run, begin, |seen| it.value.value(seen))))
+            .collect();
         let servers = server_names(run, begin, &expected);
-        if !self.class.unseen {
-            run.seek(begin.at + APART);
+        if !self.class.is_headless {
+            run.seek(begin.at + PART_START_GAP);
         }
         let at = self.class.at.as_mut()?;
         at.begins.truncate(part);
@@ -105,7 +109,7 @@ impl LessonHandler<'_> {
             Task::Exercise(_) => PartPhase::Work,
         };
         (at.solved_try, at.mistakes, at.design) = (None, Vec::new(), None);
-        at.test_mistakes.clear();
+        (at.test_mistakes, at.result) = (Vec::new(), None);
         let is_over_budget = self.lesson_state().is_over_budget();
         let at = self.class.at.as_mut()?;
         at.starts_over_budget = is_over_budget;
@@ -122,18 +126,22 @@ impl LessonHandler<'_> {
             return;
         }
         let is_spoilt = self.lesson_state().took_too_long().unwrap_or(false);
+        // The end of a slot migration logs nothing either, so keep checking until then.
+        let is_final = !self.lesson_state().is_between_slots();
         let Some(at) = &mut self.class.at else { return };
-        at.looked = now;
+        if is_final {
+            at.looked = now;
+        }
         if !std::mem::replace(&mut at.is_spoilt, is_spoilt) && is_spoilt {
             self.cx.effects.push(Effect::Read("checks"));
         }
         self.evaluate();
     }
 
-    /// Lets a short time pass before something happens.
-    pub(crate) fn wait_calm(&mut self) {
+    /// Advances the run by `LEAD_IN`.
+    pub(crate) fn advance_lead_in(&mut self) {
         if let Some(run) = &mut self.cx.run {
-            run.seek(run.world().now() + CALM);
+            run.seek(run.world().now() + LEAD_IN);
         }
     }
 }
@@ -145,5 +153,5 @@ pub(crate) fn server_names(
     expected: &[ExpectedAnswer],
 ) -> Vec<ServerNames> {
     let has_text = expected.iter().any(|it| matches!(it, ExpectedAnswer::Text(_)));
-    if has_text { see(run, begin, ServerNames::all) } else { Vec::new() }
+    if has_text { with_check_context(run, begin, ServerNames::all) } else { Vec::new() }
 }

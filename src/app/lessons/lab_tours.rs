@@ -6,8 +6,8 @@
 
 use super::first_steps::written;
 use crate::app::labs::editor::Workbench;
-use crate::app::run::Run;
-use crate::app::run::log_index::until;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::log_index::until;
 use crate::compose::Code;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Service, SlotAnswer};
@@ -44,8 +44,8 @@ pub enum Goal {
     ServeRest,
 }
 
-/// The labs with steps of their own, by name.
-const LESSONS: [(&str, &[Goal]); 4] = [
+/// The goals of each lab that has a tour, by lab name.
+const TOURS: [(&str, &[Goal]); 4] = [
     ("three-hosts", &[Goal::LoseMachine, Goal::TakeOver, Goal::LoseMajority]),
     ("bus-port-forgotten", &[Goal::AskNode, Goal::OpenBus, Goal::Join]),
     ("by-hand", &[Goal::Plan, Goal::Agree, Goal::Write]),
@@ -65,29 +65,31 @@ pub struct Tour {
 
 /// The steps of the lab that is open, if it has some of its own.
 pub(crate) fn of(run: &Run, ready: &str, bench: &Workbench) -> Option<Tour> {
-    let &(lab, goals) = LESSONS.iter().find(|(lab, _)| *lab == ready)?;
-    let known = Known::of(run);
+    let &(lab, goals) = TOURS.iter().find(|(lab, _)| *lab == ready)?;
+    let known = RunFailures::of(run);
     let done = goals.iter().rposition(|goal| goal.is_reached(&known, bench));
     Some(Tour { lab, goals, done: done.map_or(0, |last| last + 1) })
 }
 
-/// A run, and what is known of its failures at the cursor.
-struct Known<'a> {
+/// A run and its failures up to the cursor.
+struct RunFailures<'a> {
     run: &'a Run,
     stories: Vec<Story>,
 }
 
 impl Goal {
-    fn is_reached(self, known: &Known<'_>, bench: &Workbench) -> bool {
+    fn is_reached(self, known: &RunFailures<'_>, bench: &Workbench) -> bool {
         let run = known.run;
         match self {
-            Goal::LoseMachine => known.stories.iter().any(|own| known.machine_went(own, own.began)),
+            Goal::LoseMachine => {
+                known.stories.iter().any(|own| known.was_machine_down(own, own.began))
+            }
             Goal::TakeOver => known.stories.iter().any(|own| match own.outcome {
-                StoryOutcome::TookOver { at, .. } => known.machine_went(own, at),
+                StoryOutcome::TookOver { at, .. } => known.was_machine_down(own, at),
                 _ => false,
             }),
             Goal::LoseMajority => known.stories.iter().any(|own| own.was(is_without_majority)),
-            Goal::AskNode => typed(run).any(asks_whom_it_knows),
+            Goal::AskNode => typed(run).any(is_topology_query),
             Goal::OpenBus => {
                 let reading = bench.reading();
                 let closed = [Code::BusPortClosed, Code::BusPortNotPublished];
@@ -108,18 +110,18 @@ impl Goal {
     }
 }
 
-impl Known<'_> {
-    fn of(run: &Run) -> Known<'_> {
+impl RunFailures<'_> {
+    fn of(run: &Run) -> RunFailures<'_> {
         let now = run.world().now();
         let stories = run.stories().all().filter_map(|story| story.until(now));
-        Known { run, stories: stories.filter(|own| own.fault != Fault::Handover).collect() }
+        RunFailures { run, stories: stories.filter(|own| own.fault != Fault::Handover).collect() }
     }
     /// The failures of masters.
     fn masters(&self) -> impl Iterator<Item = &Story> {
         self.stories.iter().filter(|own| !own.slots.is_empty())
     }
-    /// Whether the whole machine of a master that failed was away at this moment.
-    fn machine_went(&self, own: &Story, at: Time) -> bool {
+    /// Whether all servers on the failed node's machine, among them a master, were down at `at`.
+    fn was_machine_down(&self, own: &Story, at: Time) -> bool {
         let machine = self.run.servers_beside(own.of);
         1 < machine.len()
             && self.masters().any(|other| machine.contains(&other.of))
@@ -167,7 +169,7 @@ fn typed(run: &Run) -> impl Iterator<Item = &str> {
     })
 }
 
-fn asks_whom_it_knows(line: &str) -> bool {
+fn is_topology_query(line: &str) -> bool {
     const WAYS: [(&str, &[&str]); 2] =
         [("cluster", &["nodes", "info", "slots", "shards"]), ("--cluster", &["check", "info"])];
     let words: Vec<String> = line.split_whitespace().map(str::to_lowercase).collect();

@@ -9,12 +9,15 @@ pub(crate) mod answers;
 pub(crate) mod assignment;
 pub(crate) mod attempt;
 pub(crate) mod bookmark;
+pub(crate) mod controls;
 pub(crate) mod course_progress;
-mod drawn;
+pub(crate) mod design;
 pub mod drill;
 pub mod first_steps;
 pub(crate) mod gradable;
 pub(crate) mod handler;
+mod individual_exercise;
+pub(crate) mod input;
 pub mod lab_tours;
 pub(crate) mod moments;
 pub(crate) mod output;
@@ -32,20 +35,22 @@ pub(crate) mod view;
 
 pub use slotlab_protocol::msg::class::ClassMsg;
 
+#[doc(hidden)]
 pub use attempt::Given;
+pub use attempt::StudentAttempt;
 pub use presentation::Presented;
 pub use progress::{LessonProgress, Progress};
 
-use crate::app::effects::Kept;
-use crate::app::labs::ids::{LabId, Spot};
-use crate::app::run::Run;
-use crate::app::run::branch_switch::RunMark;
+use crate::app::effects::BrowserState;
+use crate::app::simulation::ids::{LabId, RunRef};
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::branch_switch::RunMark;
 use crate::say::Lang;
 use crate::shapes::spec::ContainerIx;
 use crate::teach::assignment::AssignmentError;
 use crate::teach::{
-    AnswerLog, Cached, Course, ExpectedAnswer, Handout, Lesson, LessonError, OWN, ParsedLesson,
-    PartError, Seen,
+    AnswerLog, Cached, CheckContext, Course, ExpectedAnswer, Handout, Lesson, LessonError, OWN,
+    ParsedLesson, PartError,
 };
 use crate::timeline::BranchId;
 use crate::what_if::survival;
@@ -56,9 +61,9 @@ use std::collections::BTreeMap;
 
 /// All that is known of lessons.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Class {
-    /// The lessons, in their order, and their language.
-    pub(crate) book: Option<(Lang, Vec<ParsedLesson>)>,
+pub struct Lessons {
+    /// The language and the lessons of the loaded library, in order.
+    pub(crate) loaded_library: Option<(Lang, Vec<ParsedLesson>)>,
     /// The course in that language; without chapters until it is loaded.
     pub(crate) course: Course,
     /// The name and text of the course and of each built-in class.
@@ -67,9 +72,9 @@ pub struct Class {
     retired: Vec<ParsedLesson>,
     pub(crate) released_library: Cached<Vec<Lesson>>,
     pub(crate) course_state: course_progress::CourseState,
-    /// The language that was asked for and is not here yet.
-    pub(crate) asked: Option<Lang>,
-    /// Whether that did not work.
+    /// The language whose lessons have been requested but not loaded yet.
+    pub(crate) requested_lang: Option<Lang>,
+    /// Whether loading the lessons failed.
     pub failed: bool,
     /// What is looked for.
     pub wanted: String,
@@ -80,23 +85,23 @@ pub struct Class {
     saved_progress: saved_progress::SavedProgress,
     /// In how many lessons a file that was taken had more, until something else is looked for.
     pub came: Option<usize>,
-    /// Where the learner is now.
-    pub at: Option<Attended>,
-    /// The open lesson with the learner's values, if it is an individual exercise.
-    pub(crate) drawn: Option<ParsedLesson>,
+    /// The open lesson and the learner's position in it.
+    pub at: Option<ActiveLesson>,
+    /// The open lesson instantiated with the learner's own values, if it is an individual exercise.
+    pub(crate) instantiated: Option<ParsedLesson>,
     pub(crate) screen: screen::ScreenState,
     pub(crate) presentation: Option<Box<presentation::Presentation>>,
     /// The class or assignment that was presented last in this browser.
     pub(crate) last_presentation: Option<SavedPresentation>,
     /// What a lesson did that did not work: a mistake of its author.
     pub trouble: Option<String>,
-    /// An exercise that came with its file,
-    pub(crate) own: Option<ParsedLesson>,
-    /// or what is wrong with that file.
+    /// An exercise that was supplied as a file instead of being built in.
+    pub(crate) custom_exercise: Option<ParsedLesson>,
+    /// The parse error of that exercise file, if it is invalid.
     pub flaw: Option<LessonError>,
-    /// Whether nobody looks: a hand-in is played again.
-    pub(crate) unseen: bool,
-    /// What was handed out and is not begun yet.
+    /// Whether the lesson runs without a viewer, as when a hand-in is replayed.
+    pub(crate) is_headless: bool,
+    /// An exercise that was handed out to the student and has not been started yet.
     pub offered: Option<Handout>,
     /// What its file says, if it came with one. `own` may be the exercise that is still open.
     pub(crate) offered_file: Option<ParsedLesson>,
@@ -110,18 +115,21 @@ pub struct Class {
     legacy_attempts: Vec<String>,
 }
 
-/// The lesson that one goes through.
+#[doc(hidden)]
+pub use self::Lessons as Class;
+
+/// The open lesson and the learner's state in it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Attended {
-    /// Which.
+pub struct ActiveLesson {
+    /// The lesson's ID.
     pub id: String,
     /// Its lab.
     pub(crate) lab: LabId,
     /// The run of that lab.
     pub(crate) life: u64,
-    /// What was open before.
-    pub back: Option<Spot>,
-    /// Which part.
+    /// The lab and run that were open before the lesson.
+    pub back: Option<RunRef>,
+    /// The index of the open part.
     pub part: usize,
     /// So many parts lie behind, even if one has gone back into them.
     #[serde(default)]
@@ -136,7 +144,7 @@ pub struct Attended {
     pub why: Option<usize>,
     /// Present in an individual exercise.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) values: Option<drawn::ValueSource>,
+    pub(crate) values: Option<individual_exercise::ValueSource>,
     /// The right answers to the part's graded questions, as they were when it began.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) expected: Vec<ExpectedAnswer>,
@@ -151,6 +159,9 @@ pub struct Attended {
     pub(crate) best: BTreeMap<usize, scoring::Solution>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) solved_try: Option<scoring::SolvedTry>,
+    /// The values for the part's explanation, frozen once a part with a rule or a score is done.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) result: Option<output::ResultValues>,
     /// Whether the task is to bring the score down to its budget.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) starts_over_budget: bool,
@@ -187,7 +198,10 @@ pub struct Attended {
     pub(crate) looked: (BranchId, usize, usize),
 }
 
-/// Where a part begins.
+#[doc(hidden)]
+pub use self::ActiveLesson as Attended;
+
+/// The point in the run at which a part begins.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Begin {
     pub(crate) mark: RunMark,
@@ -207,11 +221,11 @@ pub enum PartPhase {
         /** The choice. */
         guess: Option<usize>,
     },
-    /// One sees what happens,
-    Watch(Seeing),
-    /// or has seen it.
-    Seen(Seeing),
-    /// There is something to bring about,
+    /// The prediction's run is being played.
+    Watch(PredictionRun),
+    /// The prediction's run has been played to its end.
+    Seen(PredictionRun),
+    /// The exercise is not solved yet.
     Work,
     /// and it was.
     Solved,
@@ -219,25 +233,29 @@ pub enum PartPhase {
 
 /// A prediction, and what came of it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Seeing {
-    /// What was guessed, if anything.
+pub struct PredictionRun {
+    /// The index of the choice that the learner guessed, if any.
     pub guess: Option<usize>,
     /// Which choice was right.
     pub happened: Option<usize>,
+    /// The timeline branch in which the prediction was simulated.
     pub(crate) lane: BranchId,
     /// When it is over.
     pub end: Time,
 }
 
-/// At which moment a sentence speaks of the run.
+#[doc(hidden)]
+pub use self::PredictionRun as Seeing;
+
+/// The moment of the run from which a lesson's text takes its values.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum When {
     /// When the part began: what is read first stays as it was.
     Begin,
     /// At the cursor.
     Now,
-    /// When what was watched was over.
-    End(Seeing),
+    /// The end of the prediction's run.
+    End(PredictionRun),
 }
 
 /// What a lab is that belongs to a lesson.
@@ -245,9 +263,9 @@ pub enum When {
 pub struct LessonVisit {
     /// Which.
     pub(crate) id: String,
-    /// What was open before.
-    pub(crate) back: Option<Spot>,
-    /// The part that is on the wall, if a class is led through it.
+    /// The lab and run that were open before the lesson.
+    pub(crate) back: Option<RunRef>,
+    /// The index of the part that is being presented to a class, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) presents: Option<usize>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -257,22 +275,22 @@ pub struct LessonVisit {
     pub(crate) hands: Vec<((usize, usize), u32)>,
     /// What will be handed in, if it was handed out.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) given: Option<Box<Given>>,
+    pub(crate) given: Option<Box<StudentAttempt>>,
     /// Where the learner is in the lab's run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) bookmark: Option<Box<bookmark::Bookmark>>,
 }
 
-impl Class {
-    /// What the browser has kept of a student.
-    pub(crate) fn recall(&mut self, kept: &Kept) {
+impl Lessons {
+    /// Restores the student's name, the assignment and the last presentation from the browser's storage.
+    pub(crate) fn restore(&mut self, kept: &BrowserState) {
         self.student = kept.always.get("student").cloned().unwrap_or_default();
         self.assignment = assignment::OpenAssignment::restore(kept);
         self.last_presentation = SavedPresentation::restore(kept);
     }
     /// The lessons, in their order; none while they are not here.
     pub(crate) fn library(&self) -> &[ParsedLesson] {
-        self.book.as_ref().map_or(&[], |(_, lessons)| lessons)
+        self.loaded_library.as_ref().map_or(&[], |(_, lessons)| lessons)
     }
     /// The lessons, the excerpts of the course, and the earlier editions of both.
     pub(crate) fn built_in(&self) -> impl Iterator<Item = &ParsedLesson> {
@@ -285,17 +303,18 @@ impl Class {
     /// The lesson, or the excerpt of the course, with this name.
     pub(crate) fn named(&self, id: &str) -> Option<&ParsedLesson> {
         if id == OWN {
-            return self.own.as_ref();
+            return self.custom_exercise.as_ref();
         }
         self.built_in()
             .find(|lesson| lesson.id == id)
-            .or_else(|| crate::teach::drill::find(self.book.as_ref()?.0, id))
+            .or_else(|| crate::teach::drill::find(self.loaded_library.as_ref()?.0, id))
             .or_else(|| self.presentation.as_ref()?.deck.lessons.iter().find(|it| it.id == id))
     }
-    /// The lesson that one goes through.
-    pub(crate) fn open_lesson(&self) -> Option<(&ParsedLesson, &Attended)> {
+    /// The open lesson and the learner's state in it.
+    pub(crate) fn open_lesson(&self) -> Option<(&ParsedLesson, &ActiveLesson)> {
         let at = self.at.as_ref()?;
-        let lesson = if at.values.is_some() { self.drawn.as_ref() } else { self.named(&at.id) };
+        let lesson =
+            if at.values.is_some() { self.instantiated.as_ref() } else { self.named(&at.id) };
         Some((lesson?, at))
     }
 }
@@ -307,8 +326,8 @@ impl PartPhase {
     }
 }
 
-impl Seeing {
-    /// The line of history in which it happened.
+impl PredictionRun {
+    /// The timeline branch in which the prediction was simulated.
     pub fn branch_id(&self) -> BranchId {
         self.lane
     }
@@ -318,23 +337,23 @@ impl Seeing {
     }
 }
 
-impl Attended {
-    /// Where the part begins that is on the screen.
+impl ActiveLesson {
+    /// The start of the open part.
     pub fn begin(&self) -> Option<Begin> {
         self.begins.get(self.part).copied()
     }
 }
 
-impl Attended {
-    /// The first part of a lesson, in the run `life` of this lab.
+impl ActiveLesson {
+    /// Creates the state for the first part of a lesson, in the run `life` of this lab.
     pub(crate) fn new(
         id: &str,
         lab: LabId,
         life: u64,
-        back: Option<Spot>,
+        back: Option<RunRef>,
         is_presented: bool,
-    ) -> Attended {
-        Attended {
+    ) -> ActiveLesson {
+        ActiveLesson {
             id: id.to_owned(),
             lab,
             life,
@@ -351,6 +370,7 @@ impl Attended {
             answers: AnswerLog::default(),
             best: BTreeMap::new(),
             solved_try: None,
+            result: None,
             starts_over_budget: false,
             mistakes: Vec::new(),
             inputs: BTreeMap::new(),
@@ -367,7 +387,12 @@ impl Attended {
     }
 }
 
-pub(crate) fn see<T>(run: &Run, begin: Begin, look: impl FnOnce(&Seen<'_>) -> T) -> T {
+/// Calls `look` with the run as a lesson's checks see it: the world at the cursor and the log since `begin`.
+pub(crate) fn with_check_context<T>(
+    run: &Run,
+    begin: Begin,
+    look: impl FnOnce(&CheckContext<'_>) -> T,
+) -> T {
     let name = |ix: ContainerIx| run.name_of(ix);
     let log = run.log();
     let hosts = run.has_declared_hosts().then(|| run.hosts());
@@ -378,7 +403,7 @@ pub(crate) fn see<T>(run: &Run, begin: Begin, look: impl FnOnce(&Seen<'_>) -> T)
         None => run.world().clone(),
     };
     survival::attach(&mut world, hosts, run.survival.clone());
-    look(&Seen {
+    look(&CheckContext {
         world: &world,
         log: &log[begin.log.min(log.len())..],
         services: run.timeline().services(),

@@ -1,8 +1,8 @@
 //! The moments that explain a prediction's run: the chapters of its failures, and its commands.
 
-use super::Seeing;
+use super::PredictionRun;
 use super::query::LessonState;
-use crate::app::run::Run;
+use crate::app::simulation::run::Run;
 use crate::sim::{Action, What, Who};
 use crate::story::{ChapterKind, Story};
 use crate::words::Time;
@@ -20,8 +20,8 @@ pub(crate) enum RunMoment {
     Command(String),
 }
 
-/// In the order of their times.
-pub(crate) fn of(state: LessonState<'_>, seeing: &Seeing) -> Vec<(Time, RunMoment)> {
+/// Returns the moments of a prediction's run in chronological order.
+pub(crate) fn of(state: LessonState<'_>, seeing: &PredictionRun) -> Vec<(Time, RunMoment)> {
     let (Some(run), Some(begin)) = (state.run, state.class.at.as_ref().and_then(|at| at.begin()))
     else {
         return Vec::new();
@@ -47,8 +47,8 @@ pub(crate) fn of(state: LessonState<'_>, seeing: &Seeing) -> Vec<(Time, RunMomen
     found
 }
 
-/// What was typed, with what was answered.
-fn typed(run: &Run, seeing: &Seeing, within: impl Fn(Time) -> bool) -> Vec<(Time, String)> {
+/// The typed lines, each with the beginning of its reply.
+fn typed(run: &Run, seeing: &PredictionRun, within: impl Fn(Time) -> bool) -> Vec<(Time, String)> {
     let log = run.timeline().log_of(seeing.branch_id());
     let mut found: Vec<(Time, String)> = Vec::new();
     let mut waits = false;

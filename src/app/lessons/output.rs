@@ -1,11 +1,13 @@
 //! What a lesson's text takes from the run: the lines of an `output` block, and the values in braces.
 
 use super::When;
+use super::handler::LessonHandler;
 use super::query::LessonState;
-use crate::app::run::Run;
+use crate::app::simulation::run::Run;
 use crate::say::{Lang, text, word};
 use crate::sim::What;
-use crate::teach::{Evaluated, Expression, fill};
+use crate::teach::{Evaluated, Expression, Piece, fill};
+use std::collections::BTreeMap;
 use std::convert::Infallible;
 
 /// More lines of a program are no example.
@@ -48,22 +50,66 @@ fn plain(line: &str) -> String {
     said
 }
 
+/// The values in a part's explanation, by the text in their braces. An unknown one is None.
+pub(crate) type ResultValues = BTreeMap<String, Option<Evaluated>>;
+
 impl LessonState<'_> {
     /// A sentence with values of the run where it has braces.
     pub(crate) fn filled(self, lang: Lang, when: When, sentence: &str) -> String {
-        let value = |source: &str| {
-            let value = Expression::read_value(source, 0).ok()?;
-            self.with_seen_at(when, |seen| {
-                if value.is_unknown(seen) {
-                    "?".to_owned()
-                } else {
-                    shown(lang, &value.value(seen))
-                }
-            })
-        };
-        let filled = fill(sentence, |it| Ok::<_, Infallible>(value(it).unwrap_or_default()));
-        filled.ok().flatten().unwrap_or_else(|| sentence.to_owned())
+        fill_with(lang, sentence, |source| self.evaluate(when, source))
     }
+
+    /// Like `filled`, but uses the values that were frozen when the part was finished.
+    pub(crate) fn filled_result(self, lang: Lang, when: When, sentence: &str) -> String {
+        let kept = |source: &str| self.class.at.as_ref()?.result.as_ref()?.get(source).cloned();
+        fill_with(lang, sentence, |source| kept(source).or_else(|| self.evaluate(when, source)))
+    }
+
+    fn evaluate(self, when: When, source: &str) -> Option<Option<Evaluated>> {
+        let value = Expression::read_value(source, 0).ok()?;
+        self.with_seen_at(when, |seen| (!value.is_unknown(seen)).then(|| value.value(seen)))
+    }
+
+    /// Evaluates the values in the part's explanation. `None` for a part without a rule or score, whose explanation
+    /// stays live.
+    fn result_values(self) -> Option<ResultValues> {
+        let part = self.part().filter(|it| it.rule.is_some() || it.score.is_some())?;
+        let paragraphs = part
+            .after
+            .iter()
+            .filter_map(|it| if let Piece::Text(it) = it { Some(it) } else { None });
+        let mut values = ResultValues::new();
+        for paragraph in paragraphs.chain(&part.details) {
+            fill_with(Lang::En, paragraph, |source| {
+                values.extend(self.evaluate(When::Now, source).map(|it| (source.to_owned(), it)));
+                None
+            });
+        }
+        Some(values)
+    }
+}
+
+impl LessonHandler<'_> {
+    /// Keeps the values of the open part's explanation as they are at the cursor.
+    pub(crate) fn keep_result(&mut self) {
+        if !self.class.is_headless {
+            let values = self.lesson_state().result_values();
+            self.class.at.iter_mut().for_each(|at| at.result.clone_from(&values));
+        }
+    }
+}
+
+/// Replaces the expressions in braces. `value` returns `None` for one that cannot be evaluated, and `Some(None)` for an
+/// unknown value.
+fn fill_with(
+    lang: Lang,
+    sentence: &str,
+    mut value: impl FnMut(&str) -> Option<Option<Evaluated>>,
+) -> String {
+    let as_text = |it: Option<Evaluated>| it.map_or_else(|| "?".into(), |it| shown(lang, &it));
+    let filled =
+        fill(sentence, |it| Ok::<_, Infallible>(value(it).map(as_text).unwrap_or_default()));
+    filled.ok().flatten().unwrap_or_else(|| sentence.to_owned())
 }
 
 pub(crate) fn shown(lang: Lang, value: &Evaluated) -> String {

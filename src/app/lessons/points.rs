@@ -4,18 +4,18 @@
 
 use super::handler::LessonHandler;
 use super::query::LessonState;
-use super::{Begin, Given, PartPhase, see};
-use crate::app::run::Run;
+use super::{Begin, PartPhase, StudentAttempt, with_check_context};
+use crate::app::simulation::run::Run;
 use crate::teach::points::{AttemptPoints, PartPoints, Points, exercise_score};
-use crate::teach::{ParsedLesson, ParsedPart, Seen, Task, Work};
+use crate::teach::{CheckContext, ParsedLesson, ParsedPart, Task, Work};
 
 /// The seconds after the start of a part at which its untouched cluster is checked.
 const UNAIDED_SECONDS: [u64; 8] = [0, 1, 2, 4, 8, 16, 32, 64];
 /// Bounds that simulation in a large or busy cluster.
 const MAX_UNAIDED_EVENTS: u64 = 200_000;
 
-/// Which goals hold, and then which conditions.
-fn reached(part: &ParsedPart, seen: &Seen<'_>, survives: bool) -> Vec<bool> {
+/// Whether each goal holds, followed by the same for each condition.
+fn reached(part: &ParsedPart, seen: &CheckContext<'_>, survives: bool) -> Vec<bool> {
     let Task::Exercise(exercise) = &part.task else { return Vec::new() };
     let goals = exercise.goals.iter().map(|(_, check)| check.holds(seen));
     goals.chain(part.conditions().map(|it| it.holds(seen, survives))).collect()
@@ -24,11 +24,11 @@ fn reached(part: &ParsedPart, seen: &Seen<'_>, survives: bool) -> Vec<bool> {
 /// Which of them hold at the start, or after merely waiting.
 fn unaided(part: &ParsedPart, run: &Run, begin: Begin) -> Vec<bool> {
     let (mut run, mut events) = (run.duplicate(), MAX_UNAIDED_EVENTS);
-    run.again(&begin.mark);
-    run.look();
+    run.rewind_to_mark(&begin.mark);
+    run.refresh_derived_state();
     let at_each = UNAIDED_SECONDS.into_iter().map(|seconds| {
         run.timeline.approach(begin.at.plus_micros(seconds * 1_000_000), &mut events);
-        see(&run, begin, |seen| reached(part, seen, false))
+        with_check_context(&run, begin, |seen| reached(part, seen, false))
     });
     at_each.reduce(|a, b| a.iter().zip(b).map(|(a, b)| *a || b).collect()).unwrap_or_default()
 }
@@ -45,7 +45,7 @@ impl AttemptPoints {
     ) -> PartPoints {
         let part = &lesson.parts[index];
         let Task::Exercise(exercise) = &part.task else { return known };
-        let (holds, breaks_rule) = see(run, begin, |seen| {
+        let (holds, breaks_rule) = with_check_context(run, begin, |seen| {
             let breaks_rule = exercise.rules.iter().any(|(_, check)| !check.holds(seen));
             (reached(part, seen, known.survives), breaks_rule)
         });
@@ -65,7 +65,7 @@ impl AttemptPoints {
     }
 }
 
-impl Given {
+impl StudentAttempt {
     /// The points of this attempt, or its solved tasks if its assignment gives none.
     pub(crate) fn score(&self, lesson: &ParsedLesson) -> Points {
         exercise_score(lesson, &self.solved, self.log.has_points.then_some(&self.points))
@@ -85,29 +85,29 @@ impl LessonHandler<'_> {
     /// Updates the open part's points, and returns the work to hand in for it: None to keep what the hand-in has.
     pub(super) fn record_points(&mut self, work: Option<Work>) -> Option<Work> {
         let Some((part, points, is_current)) = self.points_with(work.as_ref()) else { return work };
-        self.given_mut()?.points.parts.insert(part, points);
+        self.attempt_mut()?.points.parts.insert(part, points);
         work.filter(|_| is_current)
     }
 
     /// Saves the work if its points have changed.
     pub(super) fn follow_points(&mut self) -> Option<()> {
-        self.given_mut().filter(|it| it.log.has_points)?;
+        self.attempt_mut().filter(|it| it.log.has_points)?;
         let work = self.lesson_state().current_work()?.ok();
         let (part, points, _) = self.points_with(work.as_ref())?;
-        (self.given_mut()?.points.of(part) != points).then(|| self.keep_given())
+        (self.attempt_mut()?.points.of(part) != points).then(|| self.save_attempt())
     }
 
     /// Notes that the work has passed its failure test, although it does not solve the task.
     pub(crate) fn record_passed_test(&mut self) -> Option<()> {
         self.record_work();
         let part = self.class.at.as_ref()?.part;
-        self.given_mut()?.points.parts.get_mut(&part)?.survives = true;
+        self.attempt_mut()?.points.parts.get_mut(&part)?.survives = true;
         self.follow_points()
     }
 
     /// The open part, its points, and whether they are those of `work`. Restarting a part keeps a better earlier try.
     fn points_with(&mut self, work: Option<&Work>) -> Option<(usize, PartPoints, bool)> {
-        self.given_mut().filter(|it| it.log.has_points)?;
+        self.attempt_mut().filter(|it| it.log.has_points)?;
         let answers = self.lesson_state().questions().iter().filter(|it| it.is_right).count();
         let (lesson, at) = self.class.open_lesson().filter(|it| it.1.stage == PartPhase::Work)?;
         let given =

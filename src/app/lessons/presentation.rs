@@ -7,7 +7,7 @@ pub(crate) mod deck;
 pub(crate) mod press;
 pub(crate) mod saved;
 
-use super::Class;
+use super::Lessons;
 use crate::protocol::internal::presentation::{Countdown, TimerAction};
 use crate::words::Time;
 use deck::{Deck, Slide, SlideKind};
@@ -102,7 +102,7 @@ impl Presentation {
     }
 }
 
-impl Class {
+impl Lessons {
     /// What a class has seen, if the lesson is being presented.
     pub fn presented(&self) -> Option<&Presented> {
         self.at.as_ref()?.presented.as_ref()

@@ -77,12 +77,12 @@ impl LessonHandler<'_> {
     /// Merges the saved copies: for each lesson the latest counts.
     pub(crate) fn load_progress(&mut self) {
         for saved in self.storage.load::<SavedProgress>().into_iter().rev() {
-            self.class.join_progress(saved);
+            self.class.merge_progress(saved);
         }
     }
 
-    /// The learner goes on in another browser: here is how far they are.
-    pub(crate) fn save_progress(&mut self) {
+    /// Downloads the progress as a file, so that the learner can continue in another browser.
+    pub(crate) fn export_progress(&mut self) {
         let (name, text) = ("slotlab-progress.json".into(), self.class.saved_progress.to_file());
         self.cx.effects.push(Effect::Save { name, text });
     }
@@ -92,11 +92,12 @@ impl LessonHandler<'_> {
         let date = self.class.saved_progress.next_date(self.date);
         if let Some(known) = self.class.saved_progress.lessons.get_mut(id) {
             known.date = date;
-            self.keep_progress();
+            self.persist_progress();
         }
     }
 
-    pub(crate) fn keep_progress(&mut self) {
+    /// Updates the derived progress and writes the saved progress to the browser's storage.
+    pub(crate) fn persist_progress(&mut self) {
         self.class.refresh_progress();
         let progress = self.class.saved_progress.clone();
         self.records().save_record(ID, &progress);
@@ -130,6 +131,6 @@ impl LessonHandler<'_> {
         };
         let saved = SavedLesson::new(&done, &lesson.part_names());
         self.class.saved_progress.lessons.insert(id, saved);
-        self.keep_progress();
+        self.persist_progress();
     }
 }

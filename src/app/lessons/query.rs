@@ -1,23 +1,27 @@
 //! Questions about the open lesson: its checks, its parts and its exercise.
 
-use crate::app::lessons::{Class, Given, LessonVisit, PartPhase, When, see};
-use crate::app::run::Run;
-use crate::app::storage::Storage;
-use crate::teach::{Seen, Task};
+use crate::app::labs::storage::Storage;
+use crate::app::lessons::{
+    LessonVisit, Lessons, PartPhase, StudentAttempt, When, with_check_context,
+};
+use crate::app::simulation::run::Run;
+use crate::teach::{CheckContext, Task};
 
 /// The state of lessons, for reading.
 #[derive(Clone, Copy)]
 pub(crate) struct LessonState<'a> {
-    pub(crate) class: &'a Class,
+    pub(crate) class: &'a Lessons,
     /// Present if the open lab belongs to a lesson.
     pub(crate) visit: Option<&'a LessonVisit>,
     pub(crate) run: &'a Option<Run>,
     pub(crate) storage: &'a Storage,
+    /// Whether the commands that move a range of slots have not all been sent.
+    pub(crate) is_moving_range: bool,
 }
 
 impl<'a> LessonState<'a> {
-    /// What will be handed in, if this is an exercise that was handed out.
-    pub(crate) fn given(self) -> Option<&'a Given> {
+    /// The student's attempt, if the open lesson is an exercise that was handed out.
+    pub(crate) fn given(self) -> Option<&'a StudentAttempt> {
         self.visit?.given.as_deref()
     }
 
@@ -26,22 +30,23 @@ impl<'a> LessonState<'a> {
         self.class.at.as_ref().is_some_and(|at| matches!(at.stage, PartPhase::Watch(_)))
     }
 
-    /// The run as the checks of this part see it.
-    pub(crate) fn with_seen<T>(self, look: impl FnOnce(&Seen<'_>) -> T) -> Option<T> {
+    /// Calls `look` with the run at the cursor, as this part's checks see it.
+    pub(crate) fn with_seen<T>(self, look: impl FnOnce(&CheckContext<'_>) -> T) -> Option<T> {
         let (run, at) = (self.run.as_ref()?, self.class.at.as_ref()?);
-        Some(see(run, at.begin()?, look))
+        Some(with_check_context(run, at.begin()?, look))
     }
 
     /// The same, or as it was at another moment, wherever the cursor is by now.
     pub(crate) fn with_seen_at<T>(
         self,
         when: When,
-        look: impl FnOnce(&Seen<'_>) -> T,
+        look: impl FnOnce(&CheckContext<'_>) -> T,
     ) -> Option<T> {
         let seeing = match when {
             When::Now => return self.with_seen(look),
             When::Begin => {
-                return self.with_seen(|seen| look(&Seen { now: seen.since, log: &[], ..*seen }));
+                return self
+                    .with_seen(|seen| look(&CheckContext { now: seen.since, log: &[], ..*seen }));
             }
             When::End(seeing) => seeing,
         };
@@ -53,7 +58,7 @@ impl<'a> LessonState<'a> {
             let begin = (run.log().len() - seen.log.len()).min(end);
             let log = &log[begin..end];
             let world = &seen.world.with_history(run.timeline().history_of(seeing.lane));
-            look(&Seen { world, log, services, now: seeing.end, ..*seen })
+            look(&CheckContext { world, log, services, now: seeing.end, ..*seen })
         })
     }
 
@@ -76,8 +81,8 @@ impl<'a> LessonState<'a> {
         self.with_seen(|seen| checks.any(|(_, ask)| matches!(ask.miss(seen), Some((.., true)))))
     }
 
-    /// How many parts one has been through. Who was at the hand-in has been through all.
-    pub(crate) fn parts_behind(self) -> usize {
+    /// The number of parts passed. A student who has reached the hand-in has passed all of them.
+    pub(crate) fn parts_passed(self) -> usize {
         let Some((lesson, at)) = self.class.open_lesson() else { return 0 };
         match self.given() {
             Some(given) if given.was_at_end => lesson.parts.len(),
@@ -89,7 +94,7 @@ impl<'a> LessonState<'a> {
     /// Where nobody looks, nobody did anything after a prediction: its end is where the next part comes from. Which
     /// part that is.
     pub(crate) fn foreseen(self) -> Option<usize> {
-        let at = self.class.at.as_ref().filter(|_| self.class.unseen)?;
+        let at = self.class.at.as_ref().filter(|_| self.class.is_headless)?;
         matches!(at.stage, PartPhase::Watch(_)).then_some(at.part + 1)
     }
 }

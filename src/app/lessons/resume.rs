@@ -56,7 +56,7 @@ impl LessonHandler<'_> {
             verdicts
                 .extend(answer.map(|it| AnswerVerdict::new(part, index, it, question.is_right)));
         }
-        self.given_mut()?.add_verdicts(verdicts);
+        self.attempt_mut()?.add_verdicts(verdicts);
         Some(())
     }
 }

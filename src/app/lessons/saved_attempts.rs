@@ -3,10 +3,10 @@
 //!
 //! Copies from other tabs are merged, so a solved part stays solved, and the best score and the first prediction count.
 
-use super::Given;
+use super::StudentAttempt;
+use crate::app::labs::storage::{RecordKind, SavedRecord, data};
 use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
-use crate::app::storage::{RecordKind, SavedRecord, data};
 use crate::protocol::storage::checksum;
 use crate::teach::ParsedLesson;
 use std::cmp::Reverse;
@@ -14,11 +14,11 @@ use std::cmp::Reverse;
 /// The id under which Slotlab 0.1.0 saved its one attempt.
 const LEGACY_ID: &str = "last";
 
-impl SavedRecord for Given {
+impl SavedRecord for StudentAttempt {
     const KIND: RecordKind = RecordKind::Attempt;
 
     /// Version 1 has no recorded answers.
-    fn read_older(_version: u32, text: &str) -> serde_json::Result<Given> {
+    fn read_older(_version: u32, text: &str) -> serde_json::Result<StudentAttempt> {
         data(text)
     }
     fn is_valuable(&self) -> bool {
@@ -30,7 +30,7 @@ fn attempt_id(name: &str, exercise: &str, variant: &str) -> String {
     format!("{:x}", checksum(&format!("{exercise}{variant}\n{}", name.to_lowercase())))
 }
 
-impl Given {
+impl StudentAttempt {
     pub(crate) fn id(&self) -> String {
         attempt_id(&self.hand.name, &self.hand.exercise, &self.log.variant)
     }
@@ -45,13 +45,13 @@ impl Given {
         (goals, Reverse(self.scores.get(&part).copied()), !self.log.omitted.actions.contains(&part))
     }
     /// Adds a browser's copy to that of a server, whose answers and predictions count first.
-    pub(crate) fn merge_local(&mut self, mut local: Given) {
+    pub(crate) fn merge_local(&mut self, mut local: StudentAttempt) {
         std::mem::swap(&mut self.log.answers, &mut local.log.answers);
         std::mem::swap(&mut self.hand.guesses, &mut local.hand.guesses);
         self.merge(local);
     }
     /// Adds another copy's work. Where both have different unsolved work on a part, this copy's stays.
-    fn merge(&mut self, other: Given) {
+    fn merge(&mut self, other: StudentAttempt) {
         for theirs in &other.hand.works {
             let solved = (self.has_solved(theirs.part), other.has_solved(theirs.part));
             let ranks = (self.rank(theirs.part), other.rank(theirs.part));
@@ -116,7 +116,7 @@ impl LessonHandler<'_> {
     pub(crate) fn find_legacy_attempts(&mut self) {
         let copies = self.storage.copies(RecordKind::Attempt).into_iter();
         let legacy = copies.filter(|copy| copy.id == LEGACY_ID);
-        let read = legacy.filter_map(|copy| self.storage.read::<Given>(&copy.key));
+        let read = legacy.filter_map(|copy| self.storage.read::<StudentAttempt>(&copy.key));
         self.class.legacy_attempts = read.map(|given| given.id()).collect();
     }
 
@@ -125,7 +125,7 @@ impl LessonHandler<'_> {
         name: &str,
         digest: &str,
         variant: &str,
-    ) -> Option<Given> {
+    ) -> Option<StudentAttempt> {
         let copies = self.attempt_copies(&attempt_id(name, digest, variant)).into_iter().rev();
         copies.map(|(_, given)| given).reduce(|mut newer, older| {
             newer.merge(older);
@@ -134,7 +134,7 @@ impl LessonHandler<'_> {
     }
 
     /// Saves the work on the open exercise, merged with what other tabs have saved.
-    pub(crate) fn keep_given(&mut self) {
+    pub(crate) fn save_attempt(&mut self) {
         self.record_work();
         let Some(mut given) = self.lesson_state().given().cloned() else { return };
         given.unsolve_ungradable();
@@ -147,17 +147,18 @@ impl LessonHandler<'_> {
             replaced.push(key);
         }
         self.records().save_copy(&id, &given, &replaced);
-        if let Some(open) = self.given_mut() {
-            *open = Given { part: open.part, ..given };
+        if let Some(open) = self.attempt_mut() {
+            *open = StudentAttempt { part: open.part, ..given };
         }
     }
 
-    /// Slotlab 0.1.0 saved one attempt under the id `last`, so the content says whose a copy is.
-    fn attempt_copies(&mut self, id: &str) -> Vec<(String, Given)> {
+    /// Reads all saved copies of an attempt, with their storage keys. Slotlab 0.1.0 saved one attempt under the ID
+    /// `last`, so copies are matched by their content.
+    fn attempt_copies(&mut self, id: &str) -> Vec<(String, StudentAttempt)> {
         let copies = self.storage.copies(RecordKind::Attempt).into_iter();
         let copies = copies.filter(|copy| copy.id == id || copy.id == LEGACY_ID);
         let read = copies.filter_map(|copy| {
-            let mut given: Given = self.storage.read(&copy.key)?;
+            let mut given: StudentAttempt = self.storage.read(&copy.key)?;
             given.unsolve_ungradable();
             Some((copy.key, given))
         });

@@ -4,8 +4,8 @@
 
 pub(crate) mod results;
 
-use super::{Class, LessonProgress, Progress};
-use crate::app::storage::{ReadError, RecordKind, SavedRecord, data};
+use super::{LessonProgress, Lessons, Progress};
+use crate::app::labs::storage::{ReadError, RecordKind, SavedRecord, data};
 use crate::teach::course::{CourseStep, index_of};
 use crate::teach::editions;
 use crate::words::from_json;
@@ -47,6 +47,12 @@ pub(super) struct SavedStep {
     pub(super) done: bool,
     /// When it was last the step to continue at, in milliseconds since 1970.
     pub(super) date: u64,
+}
+
+impl SavedStep {
+    fn merge(&mut self, other: SavedStep) {
+        *self = SavedStep { done: self.done || other.done, date: self.date.max(other.date) };
+    }
 }
 
 #[derive(Deserialize)]
@@ -185,14 +191,24 @@ impl SavedProgress {
     /// The steps as a course with these chapters shows them.
     fn shown_steps(&self, chapters: &[Vec<String>]) -> BTreeMap<String, SavedStep> {
         let mut steps = self.steps.clone();
+        for (old, new) in editions::replaced() {
+            if let Some(&saved) =
+                steps.get(old).filter(|_| chapters.iter().flatten().all(|it| it != old))
+            {
+                steps.entry(new.into()).or_default().merge(saved);
+            }
+        }
+        let own_steps = steps.clone();
         let Some((latest, saved)) = self.steps.iter().max_by_key(|it| it.1.date) else {
             return steps;
         };
         carry_finished_chapters(&mut steps);
-        // If the step that was visited last has left the course, or its chapter was finished in an earlier edition,
-        // the first open one takes its date.
-        let own = chapters.iter().find(|names| names.contains(latest));
-        if own.is_none_or(|names| names.iter().any(|it| steps.get(it) != self.steps.get(it)))
+        // If the step that was visited last has been removed from the course, or its chapter was finished in an earlier
+        // edition, the first unfinished step takes its date.
+        let own = chapters
+            .iter()
+            .find(|it| it.iter().any(|it| it == latest || it == editions::newest(latest)));
+        if own.is_none_or(|names| names.iter().any(|it| steps.get(it) != own_steps.get(it)))
             && let Some(open) =
                 chapters.iter().flatten().find(|it| steps.get(*it).is_none_or(|it| !it.done))
         {
@@ -243,7 +259,7 @@ impl SavedRecord for SavedProgress {
     }
 }
 
-impl Class {
+impl Lessons {
     pub(crate) fn results(&self) -> &SavedResults {
         &self.saved_progress.results
     }
@@ -254,7 +270,7 @@ impl Class {
 
     /// Merges another copy: of a lesson the later entry counts, and a step is done if it is done in either. Returns how
     /// many lessons, challenges and chapters have changed.
-    pub(crate) fn join_progress(&mut self, other: SavedProgress) -> usize {
+    pub(crate) fn merge_progress(&mut self, other: SavedProgress) -> usize {
         let SavedProgress { lessons, steps, results } = &mut self.saved_progress;
         let challenges = results.merge(other.results);
         for (id, theirs) in other.lessons {
@@ -263,8 +279,7 @@ impl Class {
             }
         }
         for (name, theirs) in other.steps {
-            let mine = steps.entry(name).or_default();
-            *mine = SavedStep { done: mine.done || theirs.done, date: mine.date.max(theirs.date) };
+            steps.entry(name).or_default().merge(theirs);
         }
         let before = std::mem::take(&mut self.progress);
         self.refresh_progress();

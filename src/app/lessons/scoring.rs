@@ -5,7 +5,9 @@
 use super::handler::LessonHandler;
 use super::query::LessonState;
 use super::{PartPhase, gradable};
+use crate::app::controls::nodes::cluster::{self, Blocker};
 use crate::app::effects::Effect;
+use crate::app::simulation::run::operations::sample::open_transfers;
 use crate::script::fingerprint;
 use crate::teach::{HandIn, ParsedPart, Work};
 use crate::timeline::BranchId;
@@ -109,6 +111,10 @@ impl<'a> LessonState<'a> {
         let Some(at) = self.class.at.as_ref().filter(|at| at.stage == PartPhase::Work) else {
             return false;
         };
+        // Exploring after a solution is no mistake, but a design that fails its test has one.
+        if at.result.is_some() && at.test_mistakes.is_empty() {
+            return false;
+        }
         !self.mistake_indexes().is_empty()
             || self.checks().is_some_and(|(_, rules)| rules.contains(&false))
             || !at.starts_over_budget && self.is_over_budget()
@@ -127,10 +133,19 @@ impl<'a> LessonState<'a> {
             && self.with_seen(|seen| part.conditions().all(|it| it.holds(seen, true))) == Some(true)
     }
 
+    /// Whether a migration of several slots has finished one and not yet begun the next. That temporary layout does not
+    /// count as a solution.
+    pub(super) fn is_between_slots(self) -> bool {
+        self.run.as_ref().is_some_and(|run| {
+            cluster::blocker(run, self.is_moving_range) == Some(Blocker::Moving)
+                && open_transfers(run.world()).is_empty()
+        })
+    }
+
     /// The solution at the cursor. If the task has failures, it counts once they pass from this moment.
     pub(crate) fn candidate(self) -> Option<Solution> {
         let (run, at) = (self.run.as_ref()?, self.class.at.as_ref()?);
-        if !self.meets_task() {
+        if !self.meets_task() || self.is_between_slots() {
             return None;
         }
         let score = self.live_score();
@@ -204,7 +219,8 @@ impl LessonHandler<'_> {
             self.note_progress(part + 1);
         }
         if is_new || is_best {
-            self.keep_given();
+            self.keep_result();
+            self.save_attempt();
         }
     }
 

@@ -1,8 +1,8 @@
 //! The state of a lesson's step that is not saved: the follow-up question, and the way back from the playground.
 
-use super::{Class, PartPhase};
-use crate::app::labs::ids::{LabId, Spot};
+use super::{Lessons, PartPhase};
 use crate::app::labs::store::LabStore;
+use crate::app::simulation::ids::{LabId, RunRef};
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::page::StageKind;
 use crate::teach::part_view::{Control, Detail, Pace, PartView};
@@ -17,18 +17,18 @@ pub(crate) struct ScreenState {
     /// The graded question that was answered last, and the text, recorded or not.
     pub(crate) submitted: Option<(usize, String)>,
     /// The lab that "Open in playground" made last, and the lesson's run that it is a copy of.
-    pub(crate) copy: Option<(LabId, Spot)>,
+    pub(crate) copy: Option<(LabId, RunRef)>,
 }
 
 impl ScreenState {
     /// The lesson's run, while its copy is open.
-    pub(crate) fn original(&self, lab_store: &LabStore) -> Option<Spot> {
+    pub(crate) fn original(&self, lab_store: &LabStore) -> Option<RunRef> {
         let (copy, original) = self.copy?;
         (copy == lab_store.open().lab && lab_store.get(original.lab).is_some()).then_some(original)
     }
 }
 
-impl Class {
+impl Lessons {
     /// Whether a control is available. Outside a lesson, all are.
     pub(crate) fn allows(&self, control: Control) -> bool {
         self.part_view().is_none_or(|view| view.offers(control))

@@ -5,7 +5,7 @@
 use super::gradable;
 use super::handler::LessonHandler;
 use super::query::LessonState;
-use crate::app::run::Run;
+use crate::app::simulation::run::Run;
 use crate::teach::points::PartPoints;
 use crate::words::{Millis, Time};
 

@@ -1,7 +1,7 @@
 //! Starts an article's run again, with the pins from its output.
 
 use crate::app::Session;
-use crate::app::run::Run;
+use crate::app::simulation::run::Run;
 use crate::compose::Caller;
 use crate::internal::pins::Pins;
 
@@ -16,8 +16,8 @@ pub(crate) fn restart(session: &mut Session, pins: &Pins) -> Result<(), String> 
     let spec = moved.as_ref().unwrap_or(old.built());
     let repeated = Run::pinned(spec, pins, old).map_err(|refusal| refusal.to_string())?;
     let (waits, was_playing) = (session.waits, session.playback.playing);
-    session.enter(session.shelf.open(), repeated);
-    session.transport().recall();
+    session.enter_run(session.shelf.open(), repeated);
+    session.playback_handler().recall();
     session.playback.play_if(was_playing);
     session.waits = waits;
     Ok(())

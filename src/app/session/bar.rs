@@ -1,14 +1,14 @@
 //! Opens the bar's tabs: on request, and when the run has news for one.
 
 use super::screen;
-use crate::app::effects::Kept;
-use crate::app::playground::Playground;
+use crate::app::controls::playground::Playground;
+use crate::app::effects::BrowserState;
 use crate::app::{Notice, Session};
 use crate::protocol::internal::bar::{BarMessage, ControlTab, PanelPlacement};
 use crate::protocol::page::{Panels, StageKind, Topic};
 use crate::protocol::view::navigation::SideTab;
 
-pub(super) fn restore(session: &mut Session, kept: &Kept) {
+pub(super) fn restore(session: &mut Session, kept: &BrowserState) {
     session.playground = Playground::restore(kept);
     session.navigation.tab = session.playground.stored_tab();
 }
@@ -28,7 +28,7 @@ pub(super) fn limit_tabs(session: &mut Session, list: &str) {
 }
 
 pub(super) fn update(session: &mut Session, BarMessage::Open(tab): BarMessage) {
-    let is_open = session.navigation.tab == tab && screen::shows_cluster(session);
+    let is_open = session.navigation.tab == tab && session.shows_cluster();
     if is_open && screen::panel_placement(session) == PanelPlacement::Overlay {
         (session.navigation.is_panel_requested, session.drawing) = (false, None);
     } else if session.screen().tabs.has(tab) {
@@ -77,6 +77,7 @@ pub(super) fn sync(session: &mut Session) {
     }
 }
 
+/// Whether the user has done nothing yet: the run, the panels and the view are as on the first screen.
 fn is_untouched(session: &Session) -> bool {
     let navigation = &session.navigation;
     let is_at_start = session.run.as_ref().is_some_and(|run| {

@@ -1,11 +1,11 @@
 //! Types the command of an article's code block where its prompt says, and writes the article's files.
 
 use crate::app::Session;
-use crate::app::console::pasted_lines::{Command, Reader};
-use crate::app::console::shell::command::{is_docker, is_for_a_shell};
-use crate::app::console::shell::{address, availability, suggest};
-use crate::app::console::terminal::Foreground;
-use crate::app::run::Run;
+use crate::app::simulation::console::pasted_lines::{Command, Reader};
+use crate::app::simulation::console::shell::command::{is_docker, is_for_a_shell};
+use crate::app::simulation::console::shell::{address, availability, suggest};
+use crate::app::simulation::console::terminal::Foreground;
+use crate::app::simulation::run::Run;
 use crate::compose::{HOME, stored_path};
 use crate::internal::action::mount_files;
 use crate::node::commands;
@@ -18,6 +18,7 @@ pub(crate) fn is_redis(name: &str) -> bool {
     commands::find(name.as_bytes()).is_some()
 }
 
+/// Whether the text is a Redis command rather than a shell command.
 fn is_request(text: &str) -> bool {
     let name = text.split_whitespace().next().unwrap_or_default();
     name != "echo" && is_redis(name) && !is_for_a_shell(text)
@@ -34,7 +35,7 @@ pub(crate) fn lost_server(run: &Run, text: &str) -> Option<String> {
         }
         (None, Foreground::Cli(client)) => {
             let (host, port) = world.clients().find(|it| it.id == client)?.address?;
-            let server = availability::asks(run, client);
+            let server = availability::connected_server(run, client);
             server.as_ref().is_none_or(is_stopped).then(|| format!("{host}:{port}"))
         }
         (None, Foreground::Shell(_)) => None,
@@ -50,7 +51,7 @@ fn ended_terminal(run: &Run) -> Option<ContainerIx> {
         What::Action(Action::Shell { .. }) => Some(None),
         _ => None,
     })??;
-    let node = run.book().terminals.get(client)?.node;
+    let node = run.branch_data().terminals.get(client)?.node;
     run.world().clients().all(|it| it.id != client).then_some(node)
 }
 
@@ -73,7 +74,7 @@ pub(crate) fn type_command(
             && run.world().spec().networks.is_empty()
             && text.contains("-cli")
         {
-            session.asked = suggest::home(run);
+            session.asked = suggest::default_server(run);
         }
         return enter(session, Command { text, reader: Reader::Shell });
     }
@@ -82,7 +83,7 @@ pub(crate) fn type_command(
     else {
         // The article has started redis-cli in its prose.
         if in_shell && is_command {
-            session.asked = suggest::home(run);
+            session.asked = suggest::default_server(run);
         }
         return session.update(Msg::Say(text));
     };
@@ -135,7 +136,7 @@ pub(crate) fn connection_error(
 
 fn is_at_prompt_of(run: &Run, front: Option<Foreground>, node: ContainerIx) -> bool {
     matches!(front, Some(Foreground::Cli(client))
-        if run.is_at_command(client) && availability::asks(run, client) == Some(node))
+        if run.is_at_command(client) && availability::connected_server(run, client) == Some(node))
 }
 
 fn host_and_port(target: &str) -> Option<(&str, u16)> {
@@ -164,7 +165,7 @@ pub(crate) fn enter(session: &mut Session, command: Command) {
     session.typing.remember(&command.text);
     session.console().run_command(command);
     session.unfold = unfold;
-    session.note(mark);
+    session.record_run_change(mark);
 }
 
 /// The absolute form of a path that starts at `folder`.
@@ -203,11 +204,11 @@ pub(crate) fn write_file(session: &mut Session, path: &str, text: &str) {
 
 /// Interrupts programs whose output would fill the log.
 pub(crate) fn enforce_log_limit(session: &mut Session) {
-    session.console().curb(true);
+    session.console().enforce_limits(true);
 }
 
 /// Brings the narration to the moment at which a long command has ended.
 pub(crate) fn skip_narration(session: &mut Session) {
-    session.transport().follow_cursor();
-    session.transport().recall();
+    session.playback_handler().follow_cursor();
+    session.playback_handler().recall();
 }

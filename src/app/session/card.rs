@@ -1,7 +1,7 @@
 //! The card's messages, and when its Details closes.
 
 use crate::app::Session;
-use crate::app::card::CardState;
+use crate::app::controls::playground::CardState;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::card::CardMessage;
 use crate::protocol::internal::diagnosis::DiagnosisMessage;

@@ -2,12 +2,13 @@
 
 use super::bar;
 use crate::app::Session;
-use crate::app::diagnosis::trials::{Trials, verdict};
-use crate::app::diagnosis::{DiagnosisCard, Press};
+use crate::app::controls::diagnosis::Visibility;
+use crate::app::controls::diagnosis::trials::{Trials, verdict};
+use crate::app::controls::diagnosis::{DiagnosisCard, Press};
 use crate::app::effects::Effect;
-use crate::app::labs::opening::{Opening, Whose};
-use crate::app::narration::current_story::Beside;
-use crate::app::run::Run;
+use crate::app::labs::opening::{Opening, RecordingOrigin};
+use crate::app::simulation::narration::current_story::NarrationItem;
+use crate::app::simulation::run::Run;
 use crate::internal::diagnosis::{Cause, Waiting};
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::ControlTab;
@@ -19,49 +20,10 @@ use crate::sim::Action;
 use crate::what_if::size::is_large_outage;
 use crate::words::Millis;
 
-/// How much of the card is on the page.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Visibility {
-    /// Only the status pill leads to it.
-    Pill,
-    Button,
-    Open,
-}
-
-/// None if there is nothing to diagnose.
-pub(crate) fn visibility(session: &Session) -> Option<Visibility> {
-    let run = session.run.as_ref().filter(|run| is_allowed(session, run))?;
-    let (diagnosis, is_lesson) = (run.diagnosis(), session.class.at.is_some());
-    let is_intended = !diagnosis.is_down && (is_lesson || session.moving.is_some());
-    if is_intended || diagnosis.causes().all(|it| *it == Cause::NotCreated) {
-        return None;
-    }
-    if session.diagnosis.is_requested && has_panel(session) {
-        return Some(Visibility::Open);
-    }
-    let has_formed = !run.world().spec().is_fresh()
-        || run.timeline().services().iter().any(|(_, service)| 0 < service.served());
-    if !has_formed {
-        return (diagnosis.waiting == Waiting::No).then_some(Visibility::Pill);
-    }
-    // A lesson and a lab's own tour explain the outage first.
-    let is_taught = || {
-        is_lesson
-            || session.steps.shown
-                && matches!(session.beside(), Some(Beside::Chapter(..)))
-                && session.lesson().is_some()
-    };
-    Some(match diagnosis.waiting {
-        Waiting::Yes => Visibility::Pill,
-        Waiting::No if has_panel(session) && !is_taught() => Visibility::Open,
-        Waiting::No | Waiting::Uncertain => Visibility::Button,
-    })
-}
-
 fn is_allowed(session: &Session, run: &Run) -> bool {
     let timeline = run.timeline();
     let is_under_way =
-        is_watching(session) && timeline.actions_played().len() < timeline.actions().len();
+        session.is_watching_remedy() && timeline.actions_played().len() < timeline.actions().len();
     session.navigation.topic != Topic::Build
         && !is_under_way
         && (session.class.at.is_none() || !session.class.withholds_explanations())
@@ -80,16 +42,12 @@ fn has_failures_tab(session: &Session) -> bool {
     screen.follows_run && screen.tabs.has(ControlTab::Failures)
 }
 
-/// Whether the open lab is a copy that plays a remedy.
-pub(crate) fn is_watching(session: &Session) -> bool {
-    session.what_if.watching.is_some() && session.diagnosis.copy_start.is_some()
-}
-
 /// Brings the card up to date with the run. Frames skip it until the view is drawn.
 pub(crate) fn sync(session: &mut Session) {
+    session.diagnosis.awaits_download = false;
     let Some(run) = &session.run else { return session.diagnosis.trials = None };
-    let subject = (run.life(), session.class.at.as_ref().map(|at| at.part));
-    if session.diagnosis.subject != subject && !is_watching(session) {
+    let subject = (run.instance_id(), session.class.at.as_ref().map(|at| at.part));
+    if session.diagnosis.subject != subject && !session.is_watching_remedy() {
         let is_new_listing = run.is_as_pasted() && has_failures_tab(session);
         let is_requested = is_new_listing && !run.diagnosis().is_healthy();
         session.diagnosis = DiagnosisCard { subject, is_requested, ..DiagnosisCard::default() };
@@ -99,30 +57,24 @@ pub(crate) fn sync(session: &mut Session) {
     }
     let card = &session.diagnosis;
     let is_used = card.is_requested || card.selected.is_some() || card.shown.is_some();
-    if is_used && !is_watching(session) && run.diagnosis().is_healthy() {
+    if is_used && !session.is_watching_remedy() && run.diagnosis().is_healthy() {
         session.diagnosis = DiagnosisCard { subject, ..DiagnosisCard::default() };
     }
     let is_wanted = has_panel(session)
         && !session.hides_remedies()
-        && visibility(session) == Some(Visibility::Open)
+        && session.diagnosis_visibility() == Some(Visibility::Open)
         && run.next_step().is_none()
         && !(run.is_pasted() && run.has_command_in_flight())
-        && !awaits_request(session, run);
+        && !session.remedies_await_request(run);
     let is_playing = session.playback.playing && !session.is_held();
     let (card, wall) = (&mut session.diagnosis, session.playback.wall);
     card.press.take_if(|_| is_playing || !is_wanted);
+    card.awaits_download = is_wanted && session.is_program_partial;
     match &mut card.trials {
-        trials if !is_wanted => *trials = None,
+        trials if !is_wanted || card.awaits_download => *trials = None,
         Some(trials) => trials.follow(run, wall, is_playing),
         None => card.trials = Some(Box::new(Trials::new(run, wall))),
     }
-}
-
-/// Whether a pasted cluster is too large for its remedies to be tried unasked.
-pub(crate) fn awaits_request(session: &Session, run: &Run) -> bool {
-    run.is_pasted()
-        && !session.diagnosis.are_trials_requested
-        && is_large_outage(run.world(), &run.diagnosis())
 }
 
 /// Tries the remedies for one slice. Returns whether the card has changed.
@@ -182,6 +134,7 @@ fn select(session: &mut Session, id: u32) {
     }
 }
 
+/// Handles Apply or Watch for a remedy. If its trial is still running, the press is deferred until the trial ends.
 fn press(session: &mut Session, id: u32, message: DiagnosisMessage) {
     let shown = session.diagnosis.trials.as_ref().filter(|it| !it.is_outdated());
     let expected = shown.and_then(|it| verdict(it.listed().get(id)?));
@@ -210,7 +163,7 @@ fn press(session: &mut Session, id: u32, message: DiagnosisMessage) {
     recording.zero = run.zero().micros_since(run.start());
     let title = remedy.title(session.page.lang, &|ix| run.name_of(ix));
     session.diagnosis.copy_start = Some(run.world().now());
-    session.opening = Some(Opening::playing(recording, Whose::Copy(title)));
+    session.opening = Some(Opening::playing(recording, RecordingOrigin::Copy(title)));
 }
 
 /// Skips the pauses between the actions, so that they are one step for Undo.
@@ -227,4 +180,48 @@ fn apply(session: &mut Session, actions: Vec<(Millis, Action)>) {
     session.playback.play();
     (session.diagnosis.is_requested, session.diagnosis.selected) = (false, None);
     session.effects.push(Effect::Focus("stage"));
+}
+
+impl Session {
+    /// How much of the diagnosis to show. `None` if there is nothing to diagnose.
+    pub(crate) fn diagnosis_visibility(&self) -> Option<Visibility> {
+        let run = self.run.as_ref().filter(|run| is_allowed(self, run))?;
+        let (diagnosis, is_lesson) = (run.diagnosis(), self.class.at.is_some());
+        let is_intended = !diagnosis.is_down && (is_lesson || self.moving.is_some());
+        if is_intended || diagnosis.causes().all(|it| *it == Cause::NotCreated) {
+            return None;
+        }
+        if self.diagnosis.is_requested && has_panel(self) {
+            return Some(Visibility::Open);
+        }
+        let has_formed = !run.world().spec().is_fresh()
+            || run.timeline().services().iter().any(|(_, service)| 0 < service.served());
+        if !has_formed {
+            return (diagnosis.waiting == Waiting::No).then_some(Visibility::Pill);
+        }
+        // A lesson and a lab's own tour explain the outage first.
+        let is_taught = || {
+            is_lesson
+                || self.steps.shown
+                    && matches!(self.side_card(), Some(NarrationItem::Chapter(..)))
+                    && self.lab_tour().is_some()
+        };
+        Some(match diagnosis.waiting {
+            Waiting::Yes => Visibility::Pill,
+            Waiting::No if has_panel(self) && !is_taught() => Visibility::Open,
+            Waiting::No | Waiting::Uncertain => Visibility::Button,
+        })
+    }
+
+    /// Whether the open lab is a copy that plays a remedy.
+    pub(crate) fn is_watching_remedy(&self) -> bool {
+        self.what_if.watching.is_some() && self.diagnosis.copy_start.is_some()
+    }
+
+    /// Whether a pasted cluster is so large that its remedies are only tried on request.
+    pub(crate) fn remedies_await_request(&self, run: &Run) -> bool {
+        run.is_pasted()
+            && !self.diagnosis.are_trials_requested
+            && is_large_outage(run.world(), &run.diagnosis())
+    }
 }

@@ -1,6 +1,6 @@
 //! Replaces an embed's initial lab with the file that its article names in `src`.
 
-use crate::app::labs::server_version;
+use crate::app::simulation::server_version;
 use crate::app::{Notice, Session};
 use crate::compose::Files;
 use crate::compose::server_choice;
@@ -35,8 +35,8 @@ impl EmbedSource {
                     Some(profile) => server_choice::switch(&files, profile),
                     None => server_version::for_new_project(files),
                 };
-                session.have_cluster(files, None);
-                session.shelf.christen(session.shelf.open().lab, name);
+                session.open_pasted_lab(files, None);
+                session.shelf.rename(session.shelf.open().lab, name);
             }
             EmbedSource::Recording(text) => {
                 discard_initial_lab(session);
@@ -50,7 +50,8 @@ impl EmbedSource {
             }
         }
         session.open_screen(&address);
-        session.cue = session.article.clone().map(|article| Article { script, at, ..article });
+        session.pending_article =
+            session.article.clone().map(|article| Article { script, at, ..article });
         session.update(Msg::Frame { elapsed: 0 });
         session.notice = session.notice.take().or(address_error);
     }

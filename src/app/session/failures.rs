@@ -1,8 +1,8 @@
 //! Handles the messages of the Failures panel.
 
 use crate::app::Session;
+use crate::app::controls::failures::active;
 use crate::app::effects::Effect;
-use crate::app::failures::active;
 use crate::protocol::internal::Message;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::failures::FailuresMessage;
@@ -17,7 +17,7 @@ const PANEL_ID: &str = "failures-panel";
 pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
     session.controls().close_menu();
     if session.drawing.is_some() || msg == FailuresMessage::TogglePartition {
-        session.take(Msg::Partition(PartitionMsg::Draw));
+        session.route_basic(Msg::Partition(PartitionMsg::Draw));
     }
     let (panel, mut cx) = session.failures_panel();
     match msg {
@@ -26,7 +26,7 @@ pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
         FailuresMessage::CutOff(node) => cut_off(session, node),
         FailuresMessage::AddRule(rule) => {
             if cx.run.as_ref().is_some_and(|run| run.world().rules().all(|it| *it != rule)) {
-                session.take(Msg::Act(Action::Rule(rule)));
+                session.route_basic(Msg::Act(Action::Rule(rule)));
             }
         }
         FailuresMessage::Restore(actions) => {

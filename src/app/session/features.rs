@@ -1,23 +1,23 @@
 //! Lends each feature its own state and the shared context, and does for What if what the context cannot.
 
 use crate::app::Session;
-use crate::app::builder::Builder;
 use crate::app::classroom::handler::ClassroomHandler;
-use crate::app::console::input::ConsoleHandler;
-use crate::app::console::prompt::Prompt;
 use crate::app::context::Context;
+use crate::app::controls::failures::FailuresPanel;
 use crate::app::controls::handler::ControlsHandler;
+use crate::app::controls::hashing::Hashing;
+use crate::app::controls::keys::KeysPanel;
 use crate::app::effects::Effect;
-use crate::app::failures::FailuresPanel;
-use crate::app::hashing::Hashing;
-use crate::app::keys::KeysPanel;
-use crate::app::labs::opening::{Opening, Whose};
+use crate::app::labs::opening::{Opening, RecordingOrigin};
+use crate::app::labs::storage::records::Records;
 use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
-use crate::app::playback::handler::PlaybackHandler;
-use crate::app::storage::records::Records;
-use crate::app::what_if::WhatIf;
-use crate::app::what_if::source::finish_creation;
+use crate::app::simulation::console::input::ConsoleHandler;
+use crate::app::simulation::console::prompt::Prompt;
+use crate::app::simulation::playback::handler::PlaybackHandler;
+use crate::app::tools::builder::Builder;
+use crate::app::tools::what_if::WhatIf;
+use crate::app::tools::what_if::source::finish_creation;
 use crate::compose::Files;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::what_if::WhatIfMsg;
@@ -39,7 +39,7 @@ macro_rules! context {
 }
 
 impl Session {
-    pub(super) fn context(&mut self) -> Context<'_> {
+    pub(crate) fn context(&mut self) -> Context<'_> {
         context!(self)
     }
 
@@ -55,7 +55,7 @@ impl Session {
         (&mut self.failures_panel, context!(self))
     }
 
-    pub(super) fn builder(&mut self) -> (&mut Builder, Context<'_>) {
+    pub(crate) fn builder(&mut self) -> (&mut Builder, Context<'_>) {
         (&mut self.builder, context!(self))
     }
 
@@ -63,7 +63,7 @@ impl Session {
         (&mut self.what_if, self.bench.files(), context!(self))
     }
 
-    pub(super) fn transport(&mut self) -> PlaybackHandler<'_> {
+    pub(crate) fn playback_handler(&mut self) -> PlaybackHandler<'_> {
         PlaybackHandler { lens: &mut self.lens, card: &mut self.card, cx: context!(self) }
     }
 
@@ -73,21 +73,21 @@ impl Session {
             page: &self.page,
             asked: self.asked,
             follow: self.follow,
-            detour: self.detour,
+            detour: self.fallback_node,
             typing: &self.typing,
             in_lesson: self.class.at.is_some(),
         }
     }
 
-    pub(super) fn console(&mut self) -> ConsoleHandler<'_> {
+    pub(crate) fn console(&mut self) -> ConsoleHandler<'_> {
         ConsoleHandler {
             asked: &mut self.asked,
             follow: self.follow,
-            detour: &mut self.detour,
+            detour: &mut self.fallback_node,
             typing: &mut self.typing,
             queue: &mut self.queue,
             files: self.bench.files(),
-            unfold: &mut self.unfold,
+            open_panel_for_long_reply: &mut self.unfold,
             wiped: &mut self.wiped,
             in_lesson: self.class.at.is_some(),
             cx: context!(self),
@@ -98,25 +98,26 @@ impl Session {
         ControlsHandler {
             selected: &mut self.selected,
             menu: &mut self.menu,
-            drawing: &mut self.drawing,
-            hand: &mut self.hand,
-            moving: &mut self.moving,
+            partition_draft: &mut self.drawing,
+            slot_selection: &mut self.hand,
+            migration: &mut self.moving,
             unfolded: &mut self.unfolded,
             keys: &mut self.keys,
             cx: context!(self),
         }
     }
 
-    pub(super) fn records(&mut self) -> Records<'_> {
+    pub(crate) fn records(&mut self) -> Records<'_> {
         Records { storage: &mut self.storage, effects: &mut self.effects, date: self.shelf.date() }
     }
 
     pub(crate) fn lesson_state(&self) -> LessonState<'_> {
         LessonState {
             class: &self.class,
-            visit: self.visit(),
+            visit: self.lesson_visit(),
             run: &self.run,
             storage: &self.storage,
+            is_moving_range: self.moving.is_some(),
         }
     }
 
@@ -128,15 +129,16 @@ impl Session {
             visit,
             storage: &mut self.storage,
             date,
+            is_moving_range: self.moving.is_some(),
             cx: context!(self),
         }
     }
 
-    pub(super) fn classroom(&mut self) -> ClassroomHandler<'_> {
+    pub(crate) fn classroom(&mut self) -> ClassroomHandler<'_> {
         ClassroomHandler {
-            desk: &mut self.desk,
+            classroom: &mut self.desk,
             class: &mut self.class,
-            shelf: &mut self.shelf,
+            lab_store: &mut self.shelf,
             storage: &mut self.storage,
             cx: context!(self),
         }
@@ -149,7 +151,7 @@ const WAIT: Millis = Millis::from_s(10);
 // The messages of "What if" that reach beyond it: time, labs and dialogs.
 impl Session {
     #[inline(never)]
-    pub(super) fn on_what_if(&mut self, msg: WhatIfMsg) {
+    pub(crate) fn on_what_if(&mut self, msg: WhatIfMsg) {
         self.navigation.open(Topic::WhatIf);
         let (what_if, files, mut cx) = self.what_if();
         match msg {
@@ -157,16 +159,16 @@ impl Session {
             WhatIfMsg::OpenExampleProject => self.open_example_project(),
             WhatIfMsg::Share => {
                 if !what_if.share_without_passwords(files, &mut cx) {
-                    self.show(Some(Dialog::Share));
+                    self.show_dialog(Some(Dialog::Share));
                 }
             }
             msg => {
                 let applies = msg == WhatIfMsg::ApplyFix;
                 if let Some((recording, title)) = what_if.update(msg, files, &mut cx) {
                     self.diagnosis.copy_start = None;
-                    self.opening = Some(Opening::playing(recording, Whose::Copy(title)));
+                    self.opening = Some(Opening::playing(recording, RecordingOrigin::Copy(title)));
                 } else if applies {
-                    self.transport().follow_cursor();
+                    self.playback_handler().follow_cursor();
                 }
             }
         }
@@ -174,7 +176,7 @@ impl Session {
 
     fn wait_for_cluster(&mut self) {
         let Some(run) = &self.run else { return };
-        self.take(Msg::Seek(run.world().now() + WAIT));
+        self.route_basic(Msg::Seek(run.world().now() + WAIT));
         self.what_if.refresh();
         self.effects.push(Effect::Focus("what-if-title"));
     }
@@ -183,7 +185,7 @@ impl Session {
         let Some(files) = self.what_if.example_project() else { return };
         self.open_named(files, word(self.page.lang, "what-if-example-project"), None);
         self.run.iter_mut().for_each(finish_creation);
-        self.transport().follow_cursor();
+        self.playback_handler().follow_cursor();
         self.effects.push(Effect::Focus("what-if-title"));
     }
 }

@@ -3,26 +3,28 @@
 use crate::app::Notice;
 use crate::app::Session;
 use crate::app::classroom::ClassroomMsg;
+use crate::app::classroom::backup;
+use crate::app::classroom::backup::is_backup;
 use crate::app::effects::Effect;
-use crate::app::effects::Visit;
-use crate::app::labs::config_sync::EditSpread;
+use crate::app::effects::HistoryUpdate;
+use crate::app::labs::config_sync::ConfigSync;
 use crate::app::labs::editor::with_bus_ports;
 use crate::app::labs::incoming_files;
 use crate::app::labs::missing_conf;
-use crate::app::labs::opening::{Opening, Whose, is_cluster, is_compose};
+use crate::app::labs::opening::{Opening, RecordingOrigin, is_cluster, is_compose};
 use crate::app::labs::pasted_cluster::PasteDraft;
-use crate::app::labs::server_version;
+use crate::app::labs::storage::ReadError;
+use crate::app::labs::undo::history::Transition;
+use crate::app::labs::undo::user_action::UserAction;
 use crate::app::labs::uploads::project_files;
 use crate::app::lessons::saved_progress::SavedProgress;
-use crate::app::run::Run;
-use crate::app::storage::backup::is_backup;
-use crate::app::storage::{ReadError, backup};
-use crate::app::undo::history::Transition;
-use crate::app::undo::user_action::UserAction;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::server_version;
 use crate::compose::lab::LAB_FILE;
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{Files, Severity};
 use crate::protocol::internal::challenges::CHALLENGE;
+use crate::protocol::internal::links::has_link;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg, HostMsg};
 use crate::protocol::msg::feedback::FEEDBACK;
@@ -35,19 +37,18 @@ use crate::shapes::files::Upload;
 use crate::sim::{Place, World};
 use crate::teach::assignment::ASSIGNMENT;
 use crate::teach::hand_in::HAND_IN;
-use crate::teach::{EXERCISE, Handout, Homework};
+use crate::teach::{Handout, Homework};
 use crate::timeline::Recording;
-use crate::timeline::link::MARK;
 use crate::words::Millis;
 use crate::{compose, export, paste};
-use slotlab_protocol::msg::lab::Change;
+use slotlab_protocol::msg::lab::FileChange;
 use slotlab_protocol::msg::paste::PasteMsg;
 
-/// So many servers come up while one waits for the next picture.
-const MAX_AT_ONCE: usize = 100;
-/// By then masters that came back serve, and replicas have their data: a second to connect, five of
-/// `repl-diskless-sync-delay`, and one until the master looks at its clock.
-const SETTLED: Millis = Millis(7500);
+/// The most servers that are started within one frame. Larger pasted clusters start over several frames.
+const MAX_SERVERS_PER_FRAME: usize = 100;
+/// The time until restarted masters serve and replicas have their data: one second to connect, five of
+/// `repl-diskless-sync-delay`, and one until the master next checks its timer.
+const SETTLE_TIME: Millis = Millis(7500);
 
 impl Session {
     /// Writes into a file.
@@ -55,7 +56,7 @@ impl Session {
         let before = self.bench.clone();
         self.bench.edit(file, text);
         if let Some(files) = server_version::after_edit(before.files(), self.bench.files(), file)
-            .filter(|_| self.visit().is_none())
+            .filter(|_| self.lesson_visit().is_none())
         {
             self.bench.replace_files(files);
         }
@@ -77,17 +78,20 @@ impl Session {
         }
         let without_files = self.run.as_ref().filter(|_| self.bench.is_blank());
         let spec = without_files.map(|run| run.built().clone().with_profile(profile));
-        let (spot, before) = (self.shelf.next_run(), self.leave());
+        let (spot, before) = (self.shelf.next_run(), self.leave_run());
         if let Some(spec) = spec {
-            self.enter(spot, Run::whole(&spec, self.seed, Vec::new()));
+            self.enter_run(spot, Run::whole(&spec, self.seed, Vec::new()));
         } else {
             self.bench.replace_files(server_choice::switch(self.bench.files(), profile));
-            self.start_whole(spot);
+            self.start_formed_cluster(spot);
         }
         if let Some(before) = before {
-            self.did(UserAction::Server(server_version::label(profile)), Transition::Spot(before));
+            self.record_undo_step(
+                UserAction::Server(server_version::label(profile)),
+                Transition::Spot(before),
+            );
         }
-        self.effects.push(Effect::Address(Visit::Same, spot.lab.0));
+        self.effects.push(Effect::Address(HistoryUpdate::Same, spot.lab.0));
     }
 
     /// Shows in the editor what the shell has changed in a file, unless the user has edited it since.
@@ -99,8 +103,8 @@ impl Session {
         };
         for (path, text) in run.world().shell_edits(self.bench.files()) {
             self.bench.edit(&path, text);
-            self.shelf.touch();
-            // The host learns that both are the same again, so that the user can take the change back.
+            self.shelf.schedule_save();
+            // Sync the file to the simulated host, so that the user can revert the change later.
             let copies = self
                 .run
                 .iter()
@@ -111,22 +115,22 @@ impl Session {
         }
     }
 
-    /// Does something to the project's files.
-    pub(super) fn change(&mut self, change: Change) {
+    /// Applies a change, such as a new, renamed or deleted file, to the project.
+    pub(super) fn change(&mut self, change: FileChange) {
         let before = self.bench.clone();
         let (done, action) = match change {
-            Change::New(path) => {
-                self.take(Msg::Show(Panel::Files));
+            FileChange::New(path) => {
+                self.route_basic(Msg::Show(Panel::Files));
                 self.effects.push(Effect::Focus("file-text"));
-                (self.bench.make(&compose::stored_path(&path)), UserAction::Made(path))
+                (self.bench.create_file(&compose::stored_path(&path)), UserAction::Made(path))
             }
-            Change::Rename { from, to } => {
+            FileChange::Rename { from, to } => {
                 (self.bench.rename(&from, &to), UserAction::Moved(from, to))
             }
-            Change::Delete(path) => (self.bench.delete(&path), UserAction::Removed(path)),
-            Change::Take(files) => return self.take_files(files),
-            Change::Spread => return self.spread_change(),
-            Change::OpenBus => return self.open_bus(),
+            FileChange::Delete(path) => (self.bench.delete(&path), UserAction::Removed(path)),
+            FileChange::Take(files) => return self.take_files(files),
+            FileChange::Spread => return self.copy_edit_to_other_configs(),
+            FileChange::OpenBus => return self.add_bus_ports(),
         };
         if done {
             self.changed_files(action, before);
@@ -155,8 +159,8 @@ impl Session {
         }
     }
 
-    /// Time waits where its servers have come up.
-    pub(super) fn have_cluster(&mut self, files: Files, run: Option<Run>) {
+    /// Opens a pasted cluster as a new lab, paused at the moment when its servers are up.
+    pub(super) fn open_pasted_lab(&mut self, files: Files, run: Option<Run>) {
         self.leave_builder();
         self.open_named(files, word(self.page.lang, "paste-lab"), run);
     }
@@ -165,8 +169,8 @@ impl Session {
     pub(super) fn create_cluster(&mut self) {
         let (lang, layout) = (self.page.lang, self.builder.layout());
         let args = [("nodes", layout.nodes().into()), ("hosts", layout.hosts.into())];
-        self.dismiss();
-        // The preview's pairs hold for the default seed.
+        self.leave_lesson();
+        // The preview's master-replica pairs are only valid for the default seed.
         let requested = std::mem::replace(&mut self.seed.0, crate::app::labs::editor::SEED);
         self.open_named(self.builder.project(lang), text(lang, "build-size", &args), None);
         self.seed.0 = requested;
@@ -176,26 +180,26 @@ impl Session {
 
     /// A new lab with this name, at the moment when its cluster is whole unless a run is given.
     pub(super) fn open_named(&mut self, files: Files, name: String, run: Option<Run>) {
-        let before = self.leave();
+        let before = self.leave_run();
         self.new_lab(files);
         self.make_hosts_explicit();
         let spot = self.shelf.open();
-        self.shelf.christen(spot.lab, name);
+        self.shelf.rename(spot.lab, name);
         match run {
             Some(run) => {
-                self.enter(spot, run);
+                self.enter_run(spot, run);
                 self.waits = true;
             }
-            None => self.start_whole(spot),
+            None => self.start_formed_cluster(spot),
         }
         if let Some(before) = before {
-            self.did(UserAction::Opened, Transition::Spot(before));
+            self.record_undo_step(UserAction::Opened, Transition::Spot(before));
         }
-        self.effects.push(Effect::Address(Visit::Step, spot.lab.0));
+        self.effects.push(Effect::Address(HistoryUpdate::Step, spot.lab.0));
     }
 
-    /// The learner sees what was written for them, if there is room beside the stage.
-    fn open_bus(&mut self) {
+    /// Adds the cluster bus ports to the compose file, and shows the edit if there is room beside the stage.
+    fn add_bus_ports(&mut self) {
         let Some((path, text)) = self.bench.files().compose_file() else { return };
         let Some((text, line)) = with_bus_ports(text) else { return };
         let path = path.to_owned();
@@ -206,29 +210,29 @@ impl Session {
         }
     }
 
-    /// Does it.
-    fn spread_change(&mut self) {
-        let Some(EditSpread { files, .. }) = self.spread() else { return };
+    /// Copies the edit of the open config file to the other servers' config files.
+    fn copy_edit_to_other_configs(&mut self) {
+        let Some(ConfigSync { files, .. }) = self.config_edit_to_copy() else { return };
         let before = self.bench.clone();
         self.bench.rewrite(&files);
         self.changed_files(UserAction::Spread(files.len() + 1), before);
     }
 
     pub(super) fn copy_conf(&mut self) {
-        if let Some(copies) = missing_conf::copies(&self.bench) {
+        if let Some(copies) = self.bench.missing_conf_copies() {
             self.add_files(&copies.files);
         }
     }
 
     fn add_files(&mut self, files: &Files) {
         let before = self.bench.clone();
-        self.bench.join(files);
+        self.bench.add_files(files);
         self.changed_files(UserAction::Joined(files.iter().count()), before);
     }
 
     pub(super) fn take_uploads(&mut self, uploads: Vec<Upload>) {
         if crate::teach::course::parser::are_classes(&uploads) {
-            self.show(Some(Dialog::Desk));
+            self.show_dialog(Some(Dialog::Desk));
         }
         if self.page.dialog == Some(Dialog::Desk) {
             return self.update_classroom(ClassroomMsg::Files(uploads));
@@ -243,12 +247,13 @@ impl Session {
         if let [Upload { text: Ok(text), .. }] = &uploads[..]
             && self.is_create_output(text)
         {
-            return self.take(Msg::Build(BuildMsg::Steps(CreateStepsMsg::Paste(text.clone()))));
+            return self
+                .route_basic(Msg::Build(BuildMsg::Steps(CreateStepsMsg::Paste(text.clone()))));
         }
         let (files, skipped) = project_files(uploads);
         if files.is_empty() {
             // A dialog would cover the warning.
-            self.show(None);
+            self.show_dialog(None);
             self.shelf.listed = false;
             self.warnings.skipped = Some(skipped);
         } else {
@@ -278,7 +283,7 @@ impl Session {
         if let [(_, text)] = all[..]
             && let Some(progress) = SavedProgress::of_file(text)
         {
-            return self.join_progress(progress);
+            return self.merge_progress(progress);
         }
         if let [(path, text)] = all[..] {
             let is_recording = path.ends_with(".json") && path != LAB_FILE;
@@ -298,7 +303,7 @@ impl Session {
         {
             return self.open_project(files, home);
         }
-        files.iter().for_each(|(path, text)| self.loose.insert(path, text));
+        files.iter().for_each(|(path, text)| self.loose_files.insert(path, text));
         self.add_files(&incoming_files::placed(&files, &self.bench));
     }
 
@@ -320,17 +325,17 @@ impl Session {
         }
     }
 
-    /// Begins to open what a link or a file says. A compose file is no recording, but a project.
-    pub(super) fn open_recording(&mut self, text: &str) {
+    /// Starts to open the content of a link or a file. A compose file opens as a project, not as a recording.
+    pub(crate) fn open_recording(&mut self, text: &str) {
         self.navigation.showed_link_error = false;
-        self.show(None);
+        self.show_dialog(None);
         self.controls().close_menu();
         self.leave_builder();
         if !text.starts_with('{') && text.contains(HAND_IN) {
             return self.open_hand_in(text);
         }
         if !text.starts_with('{') && text.contains(FEEDBACK) {
-            return super::feedback::open_link(self, text);
+            return crate::app::learning::flow::feedback::open_link(self, text);
         }
         if let Some(read) = Homework::read(text).filter(|_| !text.starts_with('{')) {
             return self.open_assignment(read);
@@ -339,12 +344,12 @@ impl Session {
             return self.open_handout(handout);
         }
         if !text.starts_with('{') && text.contains(CHALLENGE) {
-            return super::challenges::open_link(self, text);
+            return crate::app::learning::flow::challenges::open_link(self, text);
         }
         self.opening = Some(match Recording::read(text) {
             Ok(mut recording) => {
                 let setting = recording.setting.take();
-                Opening::playing(recording, Whose::Theirs { text: text.into(), setting })
+                Opening::playing(recording, RecordingOrigin::Shared { text: text.into(), setting })
             }
             Err(_) if is_compose(text) => {
                 return self.open_files(Files::new().with("docker-compose.yml", text));
@@ -355,17 +360,10 @@ impl Session {
 
     /// Opens a pasted text if it is anything that can be opened; others were not meant for the page.
     pub(super) fn paste(&mut self, text: &str) {
-        if text.contains(MARK)
-            || text.contains(EXERCISE)
-            || text.contains(CHALLENGE)
-            || text.contains(FEEDBACK)
-            || text.contains(ASSIGNMENT)
-            || text.contains(HAND_IN)
-            || is_compose(text)
-        {
+        if has_link(text) || is_compose(text) {
             self.open_recording(text);
         } else if self.is_create_output(text) {
-            self.take(Msg::Build(BuildMsg::Steps(CreateStepsMsg::Paste(text.to_owned()))));
+            self.route_basic(Msg::Build(BuildMsg::Steps(CreateStepsMsg::Paste(text.to_owned()))));
         } else if is_cluster(text) {
             self.offer_cluster(text);
         } else if let Some(hosts) = self.hosts_from_pods(text) {
@@ -394,7 +392,10 @@ impl Session {
     pub(super) fn paste_in_prompt(&mut self, text: &str, before: String) {
         let is_file = is_compose(text) && !text.contains("<<") && !text.contains("cat ")
             || missing_conf::pasted(self.bench.reading(), text).is_some();
-        if is_cluster(text) || is_file || self.hosts_from_pods(text).is_some() {
+        // A quoted link is a command's argument.
+        let is_link = before.trim().is_empty()
+            && text.split_whitespace().any(|word| has_link(word) && !word.contains(['"', '\'']));
+        if is_link || is_cluster(text) || is_file || self.hosts_from_pods(text).is_some() {
             self.typing.set(before);
             return self.paste(text);
         }
@@ -411,7 +412,7 @@ impl Session {
 
     /// Opens the dialog with a text in it.
     fn offer_cluster(&mut self, text: &str) {
-        self.show(Some(Dialog::Paste));
+        self.show_dialog(Some(Dialog::Paste));
         self.pasted = Some(PasteDraft::new(text, &paste::Listing::read(text), self.page.lang));
     }
 
@@ -430,20 +431,20 @@ impl Session {
     /// recording is, while what is open stays on the page.
     fn open_cluster(&mut self) {
         let Some(files) = self.pasted.take().and_then(|draft| draft.project.files) else { return };
-        self.show(None);
+        self.show_dialog(None);
         let spec = compose::read(&files).spec;
-        match spec.filter(|spec| MAX_AT_ONCE < spec.servers().count()) {
+        match spec.filter(|spec| MAX_SERVERS_PER_FRAME < spec.servers().count()) {
             Some(spec) => {
-                let at = (World::made_within(&spec).0 + SETTLED.0) * 1000;
+                let at = (World::made_within(&spec).0 + SETTLE_TIME.0) * 1000;
                 let recording = Recording { at, zero: at, ..Recording::new(spec, self.seed) };
-                self.opening = Some(Opening::playing(recording, Whose::Pasted(files)));
+                self.opening = Some(Opening::playing(recording, RecordingOrigin::Pasted(files)));
             }
-            None => self.have_cluster(files, None),
+            None => self.open_pasted_lab(files, None),
         }
     }
 
-    /// Imports an export; the list of labs says what came of it.
-    pub(super) fn import_backup(&mut self, text: &str) {
+    /// Imports a backup file and shows the result in the list of labs.
+    pub(crate) fn import_backup(&mut self, text: &str) {
         let before = self.storage.lab_copies();
         let result = backup::read(text).map(|backup| self.records().import_all(backup));
         if result.is_ok() {
@@ -454,20 +455,20 @@ impl Session {
 
     /// Opens the list of labs, which says how many records a file added or why it cannot be read.
     fn show_import_result(&mut self, result: Result<usize, ReadError>) {
-        self.show(None);
+        self.show_dialog(None);
         (self.storage.imported, self.shelf.listed) = (Some(result), true);
         self.effects.push(Effect::See("storage-status"));
     }
 
-    /// Progress from another browser; whoever went on later is right. The map says what came of it.
-    fn join_progress(&mut self, theirs: Result<SavedProgress, ReadError>) {
+    /// Merges progress from another browser, where the later entry wins. The list of lessons shows the result.
+    fn merge_progress(&mut self, theirs: Result<SavedProgress, ReadError>) {
         let theirs = match theirs {
             Ok(theirs) => theirs,
             Err(error) => return self.show_import_result(Err(error)),
         };
-        self.class.came = Some(self.class.join_progress(theirs));
-        self.lessons().keep_progress();
-        self.show(Some(Dialog::Lessons));
+        self.class.came = Some(self.class.merge_progress(theirs));
+        self.lessons().persist_progress();
+        self.show_dialog(Some(Dialog::Lessons));
     }
 
     /// Gives the learner this moment as a file.
@@ -486,8 +487,8 @@ impl Session {
         self.effects.push(Effect::Pack { name: "slotlab-lab.zip".into(), files });
     }
 
-    /// This moment in a window of its own, where it is kept.
-    pub(super) fn open_whole(&mut self) {
+    /// Opens this moment in the full page in a new window, where the run is saved.
+    pub(crate) fn open_in_new_window(&mut self) {
         let link = self.recording().map(|recording| recording.to_short_link()).unwrap_or_default();
         let pins = self.pins.query('?');
         self.effects.push(Effect::Window(format!("{}{pins}{link}", self.page.address)));

@@ -2,14 +2,14 @@
 //!
 //! A history entry is a lab and an address. Back and Forward never change a run.
 
-use super::design;
 use crate::app::Session;
-use crate::app::builder::Builder;
-use crate::app::effects::{Effect, Visit};
-use crate::app::labs::ids::{LabId, Spot};
-use crate::app::navigation::default_view;
-use crate::app::undo::history::MAX_STEPS;
-use crate::app::undo::page_steps::{Depth, Field, Location, PageState, PageStep, Settings};
+use crate::app::effects::{Effect, HistoryUpdate};
+use crate::app::labs::undo::history::MAX_STEPS;
+use crate::app::labs::undo::page_steps::{Depth, Field, Location, PageState, PageStep, Settings};
+use crate::app::learning::flow::design;
+use crate::app::picture::navigation::default_view;
+use crate::app::simulation::ids::{LabId, RunRef};
+use crate::app::tools::builder::Builder;
 use crate::protocol::internal::{Message, Navigation};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
@@ -19,6 +19,7 @@ use crate::protocol::msg::what_if::WhatIfMsg;
 use crate::protocol::msg::why::Question;
 use crate::protocol::page::{StageKind, Topic};
 
+/// The origin of a change to the page's state.
 #[derive(Clone, Copy, PartialEq)]
 enum Cause {
     User,
@@ -33,7 +34,7 @@ struct Before {
     field: Option<Field>,
     state: PageState,
     address: String,
-    spot: Spot,
+    spot: RunRef,
     part: Option<usize>,
     undone: usize,
     depth: Depth,
@@ -118,8 +119,8 @@ fn after(session: &mut Session, before: Before) {
         session.recorder.field = before.field;
     }
     if has_changed && is_step && is_only_change {
-        // The toast's button would no longer undo what the toast names.
-        session.past.hush();
+        // Hide the toast, because its button would undo this step instead of the action that it names.
+        session.past.hide_toast();
         let steps = &mut session.past.page;
         let before = steps.done.pop_if(|_| continues).map_or(before.state, |step| step.before);
         steps.done.push(PageStep { before, after: now.clone(), depth });
@@ -140,8 +141,8 @@ fn update_browser_history(session: &mut Session, before: &Before, is_new: bool) 
     for effect in session.effects.0.iter_mut().skip(before.effects) {
         if let Effect::Address(visit, _) = effect {
             has_entry = true;
-            if follows_browser && *visit == Visit::Step {
-                *visit = Visit::Same;
+            if follows_browser && *visit == HistoryUpdate::Step {
+                *visit = HistoryUpdate::Same;
             }
         }
     }
@@ -152,7 +153,7 @@ fn update_browser_history(session: &mut Session, before: &Before, is_new: bool) 
     let lab = session.shelf.open().lab;
     let is_other_lab = before.cause == Cause::UndoOrRedo && lab != before.spot.lab;
     if is_other_lab || is_new && session.page_address() != before.address {
-        session.effects.push(Effect::Address(Visit::Step, lab.0));
+        session.effects.push(Effect::Address(HistoryUpdate::Step, lab.0));
     }
 }
 
@@ -170,17 +171,6 @@ fn state(session: &Session) -> PageState {
     };
     let is_text = session.navigation.is_text;
     PageState { location: Location { topic, view, is_text, has_create_steps }, settings }
-}
-
-/// Undoes the last change, whether of the page or of the lab.
-#[inline(never)]
-pub(super) fn undo(session: &mut Session) {
-    let Some(step) = session.past.page.last(session.undo_depth()).cloned() else {
-        return undo_action(session);
-    };
-    restore(session, &step.before, step.is_edit());
-    session.past.page.done.pop();
-    session.past.page.undone.push(step);
 }
 
 /// Undoes the last change of the lab.
@@ -224,7 +214,7 @@ fn restore(session: &mut Session, state: &PageState, is_edit: bool) {
         }
     }
     open(session, state.location);
-    session.past.hush();
+    session.past.hide_toast();
 }
 
 fn open(session: &mut Session, location: Location) {
@@ -247,7 +237,7 @@ fn open(session: &mut Session, location: Location) {
 #[inline(never)]
 pub(super) fn on_return(session: &mut Session, lab: LabId, pairs: &[(String, String)]) {
     if lab != session.shelf.open().lab {
-        session.ask(LabStoreMsg::Return(lab));
+        session.on_lab_store_message(LabStoreMsg::Return(lab));
     }
     if session.shelf.get(lab).is_some_and(|lab| lab.lesson.is_some()) {
         return session.navigation.open(Topic::Failover);
@@ -273,4 +263,17 @@ pub(super) fn on_return(session: &mut Session, lab: LabId, pairs: &[(String, Str
     let view = value("view").and_then(StageKind::named).unwrap_or(default_view(topic));
     let has_create_steps = value("create").is_some();
     open(session, Location { topic, view, is_text: session.navigation.is_text, has_create_steps });
+}
+
+impl Session {
+    /// Undoes the last change, whether of the page or of the lab.
+    #[inline(never)]
+    pub(crate) fn undo_step(&mut self) {
+        let Some(step) = self.past.page.last(self.undo_depth()).cloned() else {
+            return undo_action(self);
+        };
+        restore(self, &step.before, step.is_edit());
+        self.past.page.done.pop();
+        self.past.page.undone.push(step);
+    }
 }

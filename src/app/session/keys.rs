@@ -1,10 +1,9 @@
 //! The messages of the panel Keys, and the keys and traffic that an address asks for.
 
-use super::pin_access::{can_pin, only_pins};
 use crate::app::Session;
+use crate::app::controls::keys::address::KeysRequest;
+use crate::app::controls::keys::{DEFAULT_PATTERN, actions};
 use crate::app::effects::Effect;
-use crate::app::keys::address::KeysRequest;
-use crate::app::keys::{DEFAULT_PATTERN, actions};
 use crate::internal::key_workload::AddProgress;
 use crate::protocol::article::Article;
 use crate::protocol::internal::Message;
@@ -22,12 +21,12 @@ pub(super) fn update(session: &mut Session, msg: KeysMessage) {
         session.navigation.show_tab(ControlTab::Keys);
     }
     session.keys_panel.is_in_lesson = session.class.at.is_some();
-    let (only_pins, pinned) = (only_pins(session), session.pins.selected().map(<[u8]>::to_vec));
+    let (only_pins, pinned) = (session.only_pins(), session.pins.selected().map(<[u8]>::to_vec));
     let (panel, mut cx) = session.keys_panel();
     match msg {
         KeysMessage::Type(text) => {
             panel.set_text(text, cx.effects);
-            if can_pin(session) {
+            if session.can_pin() {
                 session.keys_panel.find(session.run.as_ref());
             }
         }
@@ -48,11 +47,18 @@ pub(super) fn update(session: &mut Session, msg: KeysMessage) {
         }
         KeysMessage::Traffic(mode) => panel.set_traffic(mode, pinned.as_deref(), &mut cx),
         KeysMessage::ReplicaReads(is_on) => panel.set_replica_reads(is_on, &mut cx),
+        KeysMessage::Wait(is_on) => {
+            session.pins.waits_for_replica = is_on;
+            session.shelf.schedule_save();
+        }
+        KeysMessage::TopologyRefresh(is_on) => {
+            _ = crate::app::learning::flow::topology_refresh::set(session, is_on)
+        }
     }
 }
 
 fn pin(session: &mut Session, key: &[u8]) {
-    if can_pin(session) {
+    if session.can_pin() {
         session.pins.pin(key);
         session.keys_panel.selected = None;
         // The pressed button disappears with the list.
@@ -72,7 +78,7 @@ pub(super) fn follow_address(session: &mut Session) {
     };
     let is_empty = run.key_census().total().existing() == 0;
     // An embed's script must not run before its keys are written.
-    let cue = session.cue.take();
+    let cue = session.pending_article.take();
     let is_awaited = cue.as_ref().is_some_and(needs_keys);
     if let Some(keys) = keys.or_else(|| is_empty.then(|| DEFAULT_PATTERN.into())) {
         session.dispatch(Message::Keys(KeysMessage::AddPattern(keys)));
@@ -82,8 +88,8 @@ pub(super) fn follow_address(session: &mut Session) {
     if traffic != TrafficMode::Off {
         session.dispatch(Message::Keys(KeysMessage::Traffic(traffic)));
     }
-    session.past.hush();
-    session.cue = cue;
+    session.past.hide_toast();
+    session.pending_article = cue;
 }
 
 pub(super) fn needs_keys(article: &Article) -> bool {
@@ -106,5 +112,5 @@ fn wait_for_keys(session: &mut Session, count: u32) {
             break;
         }
     }
-    session.transport().follow_cursor();
+    session.playback_handler().follow_cursor();
 }

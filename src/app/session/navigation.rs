@@ -1,8 +1,9 @@
 //! Sends each navigation message to the feature that handles it.
 
-use super::{course_steps, history, lesson_screen, teacher};
+use super::{history, teacher};
 use crate::app::Session;
-use crate::app::effects::Visit;
+use crate::app::effects::HistoryUpdate;
+use crate::app::learning::flow::{course_steps, screen};
 use crate::protocol::internal::Navigation;
 use crate::sim::EntryId;
 use crate::words::Slot;
@@ -17,8 +18,8 @@ pub(super) fn update(session: &mut Session, msg: Navigation) {
         Navigation::Return(lab, pairs) => {
             teacher::close(session);
             course_steps::close_addressed(session);
-            if lesson_screen::is_copy_of(session, lab) {
-                lesson_screen::return_to_lesson(session, Visit::Same);
+            if screen::is_copy_of(session, lab) {
+                screen::return_to_lesson(session, HistoryUpdate::Same);
             } else if course_steps::follow_address(session, &pairs) {
                 super::pins::follow_address(session, &pairs);
             } else {

@@ -1,15 +1,15 @@
 //! Recognizes a link that a newer release may have made, so that the page looks for an update (`www/update.js`).
 
 use crate::app::Session;
-use crate::app::challenges::received::{LinkError, Received};
 use crate::app::classroom::gradebook::{InputError, InputOutcome};
 use crate::app::labs::opening::Opening;
-use crate::app::lessons::Class;
+use crate::app::learning::challenges::received::{LinkError, Received};
+use crate::app::lessons::Lessons;
 use crate::app::lessons::course_progress::ChallengeScreen;
 use crate::protocol::page::Dialog;
 use crate::teach::assignment::AssignmentError;
 use crate::teach::feedback_link::FeedbackError;
-use crate::teach::hand_in::Trouble;
+use crate::teach::hand_in::HandInError;
 use crate::timeline::RecordingError;
 use std::mem::{replace, take};
 
@@ -41,12 +41,12 @@ fn shows_error(session: &Session) -> bool {
 }
 
 /// A file that does not parse may use a newer lab or directive.
-fn is_unknown_exercise(class: &Class) -> bool {
+fn is_unknown_exercise(class: &Lessons) -> bool {
     if class.flaw.is_some() || class.assignment_error == Some(AssignmentError::Newer) {
         return true;
     }
     let mut assigned = class.assignment.iter().flat_map(|it| &it.exercises);
-    class.book.is_some()
+    class.loaded_library.is_some()
         && match class.offered {
             Some(_) => class.offered_lesson().is_none(),
             None => assigned.any(|it| it.lesson(class).is_err()),
@@ -56,16 +56,16 @@ fn is_unknown_exercise(class: &Class) -> bool {
 fn is_newer_input(outcome: &InputOutcome) -> bool {
     matches!(
         outcome,
-        InputOutcome::Unreadable(InputError::HandIn(Trouble::OtherForm))
+        InputOutcome::Unreadable(InputError::HandIn(HandInError::OtherForm))
             | InputOutcome::BadAssignment(AssignmentError::Newer)
     )
 }
 
-fn is_unknown_challenge(received: &Received, class: &Class) -> bool {
+fn is_unknown_challenge(received: &Received, class: &Lessons) -> bool {
     match received.challenge(class) {
-        Ok(_) => matches!(received.replayed, Some(Err(Trouble::OtherExercise))),
-        Err(LinkError::Unreadable(trouble)) => trouble == Trouble::OtherForm,
+        Ok(_) => matches!(received.replayed, Some(Err(HandInError::OtherExercise))),
+        Err(LinkError::Unreadable(trouble)) => trouble == HandInError::OtherForm,
         Err(LinkError::InvalidFile(_)) => true,
-        Err(LinkError::NoChallenge) => class.book.is_some(),
+        Err(LinkError::NoChallenge) => class.loaded_library.is_some(),
     }
 }

@@ -1,31 +1,32 @@
-//! Handles the Nodes control, and follows a change of the layout until it is over.
-
-pub(super) mod line;
+//! Handles the Nodes panel: adds, removes and rebalances nodes and moves slots, and tracks each such layout change
+//! until it ends.
 
 use crate::app::Session;
 use crate::app::context::Context;
 use crate::app::controls::cluster_commands::{self, is_running, wait_until};
+use crate::app::controls::nodes::LayoutChange;
+use crate::app::controls::nodes::add::{add, join};
+use crate::app::controls::nodes::cluster::{self, Blocker};
+use crate::app::controls::nodes::form::MoveForm;
+use crate::app::controls::nodes::request::Request;
+use crate::app::controls::nodes::{removal, speed};
+use crate::app::controls::slot_migration::SlotMigration;
 use crate::app::controls::{drain, open_slots};
 use crate::app::effects::Effect;
-use crate::app::nodes::LayoutChange;
-use crate::app::nodes::cluster::{self, Blocker};
-use crate::app::nodes::form::MoveForm;
-use crate::app::nodes::request::Request;
-use crate::app::nodes::{removal, speed};
-use crate::app::run::Run;
-use crate::app::run::host_access::is_reachable;
-use crate::app::run::operations::sample::{Transfer, open_transfers, running_manager};
-use crate::node::Node;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::host_access::is_reachable;
+use crate::app::simulation::run::operations::sample::{Transfer, open_transfers, running_manager};
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::card::CARD_ID;
 use crate::protocol::internal::nodes::{NodesMessage, Role};
 use crate::protocol::msg::Msg;
-use crate::protocol::msg::handful::SlotsMsg;
-use crate::protocol::msg::speed::Tempo;
+use crate::protocol::msg::slot_selection::SlotsMsg;
+use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Silence, SlotAnswer};
-use crate::sim::{Action, ClientId, Place, World};
-use crate::words::Millis;
+use crate::sim::{Action, ClientId, World};
+use crate::teach::part_view::Control;
+use crate::words::{Millis, Slot};
 
 /// How long the last command of an interrupted program may still be on its way.
 const IN_FLIGHT: Millis = Millis(10);
@@ -110,7 +111,7 @@ pub(super) fn follow(session: &mut Session) {
 
 /// The speed of a change of the layout, if that takes the place of the narration's.
 pub(super) fn speed_percent(session: &Session) -> Option<u64> {
-    let is_auto = session.playback.playing && session.playback.tempo == Tempo::Auto;
+    let is_auto = session.playback.playing && session.playback.tempo == PlaybackSpeed::Auto;
     let run = session.run.as_ref().filter(|_| is_auto && !session.class.ignores_operations())?;
     speed::percent(run, session.nodes_panel.is_changing(), session.moving.is_some())
 }
@@ -122,7 +123,7 @@ pub(super) fn advance(session: &mut Session) {
         // Each press gets its own undo step.
         let mark = session.run.as_ref().map(Run::mark);
         start_next(session);
-        session.note(mark);
+        session.record_run_change(mark);
     }
 }
 
@@ -133,11 +134,11 @@ fn follow_change(session: &mut Session) {
         return;
     }
     let exit_code = change.program.and_then(|it| run.index().ended(it, run.log().len()));
-    change.has_failed |= exit_code == Some(1);
     let drained = change
         .draining
         .take()
-        .filter(|it| !change.has_failed && !drain::has_slots(run.world(), *it));
+        .filter(|it| !change.has_failed && drain::is_drained(run.world(), *it));
+    change.has_failed |= exit_code == Some(1) && drained.is_none();
     if change.has_failed {
         session.nodes_panel.cancel_queue();
     }
@@ -243,7 +244,23 @@ pub(super) fn move_slots(session: &mut Session, first: u16, last: u16, to: Conta
     }
     session.controls().control(Msg::MoveSlots { first, last, to });
     session.advance_migration();
+    if session.class.part_view().is_some_and(|it| it.offers(Control::Pins)) {
+        finish_move(session);
+    }
     record(session, None, true);
+}
+
+/// Completes the slot move at once and without sample reads, for lessons in which the learner reads the keys.
+fn finish_move(session: &mut Session) {
+    const STEP: Millis = Millis(200);
+    const MAX_STEPS: usize = 600;
+    session.moving.iter_mut().for_each(SlotMigration::omit_reads);
+    for _ in 0..MAX_STEPS {
+        let Some(run) = session.run.as_mut().filter(|_| session.moving.is_some()) else { break };
+        run.seek(run.world().now() + STEP);
+        session.advance_migration();
+    }
+    session.playback_handler().follow_cursor();
 }
 
 fn show_panel(session: &mut Session) {
@@ -264,31 +281,6 @@ fn record(session: &mut Session, program: Option<ClientId>, is_ok: bool) {
 fn change(session: &mut Session, start: impl FnOnce(&mut Context<'_>) -> Option<ClientId>) {
     let program = start(&mut session.context());
     record(session, program, program.is_some());
-}
-
-/// Both actions are recorded in one press, so a reload, a link or Redo never has the server without its `add-node`.
-fn add(cx: &mut Context<'_>, role: Role) -> Option<ClientId> {
-    let like = cluster::contact(cx.run.as_ref()?.world(), role)?;
-    cx.act(Action::AddServer { like })?;
-    let node = *cx.run.as_ref()?.shown_servers().last()?;
-    wait_until(cx, |world| !matches!(world.answer_beside(node), SlotAnswer::Silent(_)))?;
-    join(cx, node, role)
-}
-
-fn join(cx: &mut Context<'_>, node: ContainerIx, role: Role) -> Option<ClientId> {
-    let world = cx.run.as_ref()?.world();
-    let contact = world.node_id(cluster::contact(world, role)?)?;
-    let is_direct = cluster::unreachable(world).is_some();
-    let mut program = None;
-    for command in cluster::join_commands(world, world.door_from(Place::Host, node), role)? {
-        let client = *program.insert(cluster_commands::start(cx, command)?);
-        // Unlike `add-node`, a single command does not hold up the next one until the nodes have met.
-        if is_direct {
-            let has_met = |it: &Node| it.cluster().find(&contact).is_some();
-            wait_until(cx, |it| !is_running(it, client) && it.node(node).is_some_and(has_met))?;
-        }
-    }
-    program
 }
 
 fn stop(session: &mut Session) {
@@ -337,6 +329,18 @@ fn open_form(session: &mut Session, master: ContainerIx) {
     } else if let Some(at) = form.and_then(|form| form.first.parse().ok()) {
         session.controls().handle_slots(SlotsMsg::Take { at, key: None, carried: false });
     }
+}
+
+/// Opens the form for one slot, with the next master as its target.
+pub(super) fn propose_move(session: &mut Session, slot: Slot) {
+    let Some(service) = session.run.as_ref().map(|run| run.world().service()) else { return };
+    let (owner, mut masters) = (service.of(slot).owner, service.owners());
+    let next = masters.iter().position(|it| Some(*it) == owner).map_or(0, |index| index + 1);
+    masters.rotate_left(next);
+    let form = MoveForm::new(slot.number(), slot.number(), masters.first().copied());
+    session.nodes_panel.form = Some(form);
+    show_panel(session);
+    session.effects.push(Effect::Focus("move-first"));
 }
 
 fn submit_form(session: &mut Session) {

@@ -3,28 +3,28 @@
 //! A run that is not there whole is played again, in pieces, while the one before stays on the page; that
 //! one is still there if it cannot be played. What is come back to stands still.
 
-use crate::app::console::queue::CommandQueue;
-use crate::app::console::shell::direct::is_plain_up;
-use crate::app::effects::{Effect, Visit};
+use crate::app::effects::{Effect, HistoryUpdate};
 use crate::app::labs::editor::Workbench;
-use crate::app::labs::ids::Spot;
 use crate::app::labs::incoming_files;
-use crate::app::labs::opening::{Opening, Playing, Whose};
-use crate::app::labs::server_version;
-use crate::app::labs::store::Away;
-use crate::app::narration::current_story::ToldStory;
+use crate::app::labs::opening::{Opening, Playing, RecordingOrigin};
+use crate::app::labs::store::ParkedRun;
+use crate::app::simulation::console::queue::CommandQueue;
+use crate::app::simulation::console::shell::direct::is_plain_up;
+use crate::app::simulation::ids::RunRef;
+use crate::app::simulation::narration::current_story::NarrationState;
+use crate::app::simulation::server_version;
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::internal::action::SimAction;
 
-use crate::app::playback::zoom::Lens;
-use crate::app::run::branch_switch::RunMark;
-use crate::app::run::hosts::guess_matters;
-use crate::app::run::{Run, action_impact, replay};
-use crate::app::sharing::guest::Guest;
-use crate::app::storage::lab_format::Lab;
-use crate::app::undo::history::Transition;
-use crate::app::undo::user_action::UserAction;
-use crate::app::what_if::Watching;
+use crate::app::labs::sharing::guest::Guest;
+use crate::app::labs::storage::lab_format::Lab;
+use crate::app::labs::undo::history::Transition;
+use crate::app::labs::undo::user_action::UserAction;
+use crate::app::simulation::playback::zoom::TimelineZoom;
+use crate::app::simulation::run::branch_switch::RunMark;
+use crate::app::simulation::run::hosts::guess_matters;
+use crate::app::simulation::run::{Run, action_impact, replay};
+use crate::app::tools::what_if::Watching;
 use crate::app::{Notice, Session};
 use crate::compose::lab::LAB_FILE;
 use crate::compose::labs::{LABS, ReadyLab};
@@ -39,8 +39,8 @@ use crate::sim::{Action, Place};
 
 use crate::timeline::{Recording, Setting};
 
-/// Pieces of a run that are played before the page is drawn for the first time.
-const AT_ONCE: usize = 120;
+/// The maximum number of pieces of a run that are replayed before the page is first drawn.
+const MAX_INITIAL_PIECES: usize = 120;
 
 impl Session {
     /// Builds what the files say and starts it; the run before is kept. Without files the run that is open
@@ -60,13 +60,13 @@ impl Session {
             self.make_hosts_explicit();
         }
         let spot = self.shelf.next_run();
-        let before = self.leave();
-        self.enter(spot, Run::new(&spec, self.seed, warnings));
+        let before = self.leave_run();
+        self.enter_run(spot, Run::new(&spec, self.seed, warnings));
         self.playback.play();
         if let Some(before) = before {
-            self.did(UserAction::Booted, Transition::Spot(before));
+            self.record_undo_step(UserAction::Booted, Transition::Spot(before));
         }
-        self.effects.push(Effect::Address(Visit::Same, spot.lab.0));
+        self.effects.push(Effect::Address(HistoryUpdate::Same, spot.lab.0));
     }
 
     /// Keeps a new lab from the guess at hosts that is meant for older ones.
@@ -90,8 +90,8 @@ impl Session {
         }
         let Some(project) = labs::find(name) else { return };
         self.effects.push(Effect::Focus("stage"));
-        let before = self.begin(project);
-        self.opened(before);
+        let before = self.begin_built_in_lab(project);
+        self.record_lab_opened(before);
     }
 
     /// A lab without files or servers, for following a tutorial from its first step.
@@ -102,12 +102,12 @@ impl Session {
             self.page.update(Msg::Show(Panel::Files));
         }
         self.effects.push(Effect::Focus("cli"));
-        self.opened(before);
+        self.record_lab_opened(before);
     }
 
     /// Opens a lab without files or servers. Returns the one that was open.
-    pub(super) fn begin_empty(&mut self, server: ServerChoice) -> Option<Spot> {
-        let before = self.leave();
+    pub(super) fn begin_empty(&mut self, server: ServerChoice) -> Option<RunRef> {
+        let before = self.leave_run();
         // Without this field, `docker run` and `redis-server` ignore a fixed version.
         let lab = if server == ServerChoice::Image { "{}" } else { r#"{"all-servers":true}"# };
         self.new_lab(server_choice::write(&Files::new().with(LAB_FILE, lab), server));
@@ -123,7 +123,7 @@ impl Session {
                 project: lab.project.clone(),
                 ..Spec::loopback(lab.starts(), &Config::default(), &[])
             };
-            self.enter(self.shelf.open(), Run::new(&spec, self.seed, Vec::new()));
+            self.enter_run(self.shelf.open(), Run::new(&spec, self.seed, Vec::new()));
             self.waits = true;
         }
     }
@@ -131,7 +131,7 @@ impl Session {
     /// Runs the commands whose turn has come. Returns the mark from which undo takes them back.
     pub(super) fn run_queue(&mut self, mut mark: Option<RunMark>) -> Option<RunMark> {
         while let Some(command) = self.console().next_command() {
-            if !self.boots_anew(&command.text) {
+            if !self.needs_new_run(&command.text) {
                 mark = mark.or_else(|| self.run.as_ref().map(Run::mark));
                 self.console().run_command(command);
                 continue;
@@ -145,9 +145,9 @@ impl Session {
         mark
     }
 
-    /// Whether a line is the `docker compose up` with which the user's work begins. A cluster that the page has
-    /// started, or that of other files, must not be in its way.
-    fn boots_anew(&self, line: &str) -> bool {
+    /// Whether `line` is the `docker compose up` that begins the user's work. It then needs a new run, so that a
+    /// cluster started by the page or from other files is not in its way.
+    fn needs_new_run(&self, line: &str) -> bool {
         let (Some(run), Some(spec)) = (&self.run, &self.bench.reading().spec) else { return false };
         let is_own_lab = self.class.at.is_none() && self.article.is_none();
         let did_something = |(_, action): &(_, Action)| {
@@ -165,52 +165,53 @@ impl Session {
 
     /// Files from elsewhere, as a new lab that is booted.
     pub(super) fn open_files(&mut self, files: Files) {
-        let files = incoming_files::with_loose(files, &std::mem::take(&mut self.loose));
-        let before = self.leave();
+        let files = incoming_files::with_loose(files, &std::mem::take(&mut self.loose_files));
+        let before = self.leave_run();
         self.new_lab(server_version::for_new_project(files));
         self.boot();
-        self.opened(before);
+        self.record_lab_opened(before);
     }
 
-    /// Begins a ready lab where a visit begins: its cluster is whole, and time waits for the learner.
-    pub(crate) fn begin(&mut self, project: &ReadyLab) -> Option<Spot> {
-        let before = self.leave();
+    /// Opens a built-in lab with its cluster formed and playback waiting. Returns the run that was open.
+    pub(crate) fn begin_built_in_lab(&mut self, project: &ReadyLab) -> Option<RunRef> {
+        let before = self.leave_run();
         self.new_lab(project.files_in(self.page.lang));
-        self.start_whole(self.shelf.open());
+        self.start_formed_cluster(self.shelf.open());
         before
     }
 
-    /// A new lab has these files, and its place in the lab store.
-    pub(super) fn new_lab(&mut self, files: Files) {
-        let ready = labs::ready(&files).map(|ready| ready.name.to_owned()).unwrap_or_default();
+    /// Creates a lab with these files in the lab store and makes it the open one.
+    pub(crate) fn new_lab(&mut self, files: Files) {
+        let ready =
+            labs::find_unmodified(&files).map(|ready| ready.name.to_owned()).unwrap_or_default();
         let mut lab = Lab { ready, files: files.clone(), ..Lab::default() };
-        let id = self.shelf.number();
-        lab.nth = self.shelf.namesakes(id, &lab);
+        let id = self.shelf.allocate_id();
+        lab.nth = self.shelf.name_ordinal(id, &lab);
         self.shelf.put(id, Some(lab));
-        self.shelf.spot = Spot { lab: id, run: 0 };
-        self.remember(id);
+        self.shelf.spot = RunRef { lab: id, run: 0 };
+        self.switch_undo_history(id);
         self.bench = self.bench.replaced_by(Workbench::new(files));
     }
 
-    /// Starts what the files say, at the moment at which its cluster is whole.
-    pub(super) fn start_whole(&mut self, spot: Spot) {
+    /// Starts the cluster that the files describe, at the moment when it has formed.
+    pub(super) fn start_formed_cluster(&mut self, spot: RunRef) {
         self.shelf.spot = spot;
         let Some(spec) = self.bench.spec() else {
             self.notice = Some(Notice::NothingToRun);
             return;
         };
         let warnings = print::warnings(self.bench.reading(), &spec);
-        self.enter(spot, Run::whole(&spec, self.seed, warnings));
+        self.enter_run(spot, Run::whole(&spec, self.seed, warnings));
         self.waits = true;
     }
 
-    /// Another lab is open: the browser's Back leads to the one before, and so does undo.
-    fn opened(&mut self, before: Option<Spot>) {
+    /// Records that another lab was opened, so that undo and the browser's Back return to the previous one.
+    fn record_lab_opened(&mut self, before: Option<RunRef>) {
         self.leave_builder();
         if let Some(before) = before {
-            self.did(UserAction::Opened, Transition::Spot(before));
+            self.record_undo_step(UserAction::Opened, Transition::Spot(before));
         }
-        self.effects.push(Effect::Address(Visit::Step, self.shelf.open().lab.0));
+        self.effects.push(Effect::Address(HistoryUpdate::Step, self.shelf.open().lab.0));
     }
 
     /// The preview would hide the lab that was just opened.
@@ -220,32 +221,32 @@ impl Session {
         }
     }
 
-    /// What is open is written down, and kept whole for a while.
-    pub(crate) fn leave(&mut self) -> Option<Spot> {
+    /// Saves the open run and keeps it in memory for a quick return. Returns its place in the lab store.
+    pub(crate) fn leave_run(&mut self) -> Option<RunRef> {
         super::replay::close(self);
-        self.lessons().keep_given();
-        self.write_down();
+        self.lessons().save_attempt();
+        self.update_lab_store();
         let spot = self.shelf.open();
-        self.keep_lab(spot.lab);
+        self.persist_lab(spot.lab);
         let run = self.run.take()?;
         self.shelf.save_snapshot(spot.lab, &mut self.effects);
         let (bench, guest, asked) = (self.bench.clone(), self.guest.take(), self.asked.take());
-        self.shelf.leave(Away { spot, bench, run, guest, asked });
+        self.shelf.park_run(ParkedRun { spot, bench, run, guest, asked });
         Some(spot)
     }
 
-    /// A run takes its place on the page, and stands still.
-    pub(super) fn enter(&mut self, spot: Spot, mut run: Run) {
-        run.begin_life(|| self.shelf.number().0);
+    /// Makes `run` the open run, with playback paused.
+    pub(crate) fn enter_run(&mut self, spot: RunRef, mut run: Run) {
+        run.assign_instance_id(|| self.shelf.allocate_id().0);
         run.declare_hosts(self.bench.files());
         self.application.is_open &=
-            self.shelf.away.last().is_some_and(|it| it.spot.lab == spot.lab);
+            self.shelf.parked_runs.last().is_some_and(|it| it.spot.lab == spot.lab);
         self.shelf.spot = spot;
         self.shelf.listed = false;
         (self.guest, self.replays) = (None, Default::default());
         self.reset_for_run();
         self.run = Some(run);
-        self.shelf.touch();
+        self.shelf.schedule_save();
     }
 
     /// Forgets what refers to the run that was on the stage.
@@ -254,36 +255,36 @@ impl Session {
         self.controls().reset_controls();
         (self.notice, self.asked, self.queue) = (None, None, CommandQueue::default());
         (self.waits, self.page.logs_of, self.wiped) = (false, None, None);
-        (self.card, self.lens) = (ToldStory::default(), Lens::default());
+        (self.card, self.lens) = (NarrationState::default(), TimelineZoom::default());
         self.playback.renew();
     }
 
-    /// Goes to a run of a lab, as it was left.
-    pub(super) fn go_to(&mut self, spot: Spot) {
+    /// Opens a saved run as it was left: from memory if it is still there, otherwise by replaying it.
+    pub(crate) fn go_to(&mut self, spot: RunRef) {
         if self.shelf.get(spot.lab).is_none() {
             return;
         }
-        self.remember(spot.lab);
-        if let Some(away) = self.shelf.fetch(spot) {
-            let Away { spot, bench, run, guest, asked } = away;
-            self.leave();
+        self.switch_undo_history(spot.lab);
+        if let Some(away) = self.shelf.take_parked_run(spot) {
+            let ParkedRun { spot, bench, run, guest, asked } = away;
+            self.leave_run();
             self.bench = self.bench.replaced_by(bench);
-            self.enter(spot, run);
+            self.enter_run(spot, run);
             (self.guest, self.asked) = (guest, asked);
-            self.transport().recall();
+            self.playback_handler().recall();
             return;
         }
         let Some(lab) = self.shelf.get(spot.lab) else { return };
         let told = lab.runs.iter().find(|run| run.nth == spot.run).or(lab.runs.last());
         let Some(told) = told else {
             let files = lab.files.clone();
-            self.leave();
+            self.leave_run();
             self.bench = self.bench.replaced_by(Workbench::new(files));
-            return self.start_whole(spot);
+            return self.start_formed_cluster(spot);
         };
-        let (spot, told) = (Spot { run: told.nth, ..spot }, Box::new(told.clone()));
+        let (spot, told) = (RunRef { run: told.nth, ..spot }, Box::new(told.clone()));
         self.opening = Some(match Recording::read(&told.link) {
-            Ok(recording) => Opening::playing(recording, Whose::Mine { spot, told }),
+            Ok(recording) => Opening::playing(recording, RecordingOrigin::Saved { spot, told }),
             Err(error) => Opening::Failed(error),
         });
     }
@@ -292,34 +293,34 @@ impl Session {
     pub(super) fn close_opening(&mut self) {
         self.opening = None;
         self.effects.push(Effect::Note { key: "trial".into(), value: None });
-        self.remember(self.shelf.open().lab);
+        self.switch_undo_history(self.shelf.open().lab);
         if self.run.is_none() {
-            self.begin(&LABS[0]);
+            self.begin_built_in_lab(&LABS[0]);
         }
-        self.effects.push(Effect::Address(Visit::Same, self.shelf.open().lab.0));
+        self.effects.push(Effect::Address(HistoryUpdate::Same, self.shelf.open().lab.0));
     }
 
-    /// Plays a piece of what is being opened.
-    pub(super) fn play_on(&mut self, elapsed: u64) {
+    /// Replays the next piece of the recording that is being opened.
+    pub(super) fn advance_opening(&mut self, elapsed: u64) {
         let Some(Opening::Playing(playing)) = &mut self.opening else { return };
         playing.waited += elapsed;
         match playing.replay.play() {
             Ok(None) => {}
             Ok(Some(run)) => {
                 if let Some(Opening::Playing(playing)) = self.opening.take() {
-                    self.take_in(*run, *playing);
+                    self.finish_opening(*run, *playing);
                 }
             }
             Err(error) => self.opening = Some(Opening::Failed(error)),
         }
     }
 
-    /// Plays a run that is short before anybody sees the page.
-    pub(super) fn play_at_once(&mut self) {
-        for _ in 0..AT_ONCE {
+    /// Replays the run that is being opened without waiting for frames, so that a short one is ready at once.
+    pub(crate) fn play_at_once(&mut self) {
+        for _ in 0..MAX_INITIAL_PIECES {
             match self.opening {
-                Some(_) => self.play_on(0),
-                None => self.catch_up(replay::PIECE),
+                Some(_) => self.advance_opening(0),
+                None => self.catch_up(replay::EVENTS_PER_BATCH),
             }
         }
         if self.is_opening() {
@@ -328,59 +329,60 @@ impl Session {
         }
     }
 
-    /// What was played takes the place of what is open.
-    fn take_in(&mut self, mut run: Run, playing: Playing) {
+    /// Replaces the open run with the one whose replay has finished.
+    fn finish_opening(&mut self, mut run: Run, playing: Playing) {
         self.effects.push(Effect::Note { key: "trial".into(), value: None });
-        match playing.whose {
-            Whose::Pasted(files) => self.have_cluster(files, Some(run)),
-            Whose::Copy(title) => self.watch_copy(run, title),
-            Whose::Mine { spot, told } => {
-                self.leave();
-                run.recall_branches(&told);
+        match playing.origin {
+            RecordingOrigin::Pasted(files) => self.open_pasted_lab(files, Some(run)),
+            RecordingOrigin::Copy(title) => self.watch_copy(run, title),
+            RecordingOrigin::Saved { spot, told } => {
+                self.leave_run();
+                run.restore_branches(&told);
                 let files = self.shelf.get(spot.lab).map(|lab| lab.files.clone());
                 self.bench = self.bench.replaced_by(Workbench::new(files.unwrap_or_default()));
-                self.enter(spot, run);
+                self.enter_run(spot, run);
                 if let Some(run) = &mut self.run {
                     run.seek(run.start().plus_micros(told.at));
                 }
                 // As on a first visit: the first act is seen to have consequences.
                 self.waits = told.acts == 0;
-                self.guest = self.kept_guest.take_if(|(own, _)| *own == spot).map(|own| own.1);
-                self.transport().recall();
+                self.guest = self.restored_guest.take_if(|(own, _)| *own == spot).map(|own| own.1);
+                self.playback_handler().recall();
             }
-            Whose::Theirs { text, setting } => {
-                let before = self.leave();
-                self.unpack(setting.as_deref());
-                self.enter(self.shelf.open(), run);
-                self.welcome(playing.replay.fingerprint(), before);
-                self.transport().recall();
+            RecordingOrigin::Shared { text, setting } => {
+                let before = self.leave_run();
+                self.new_lab_from_setting(setting.as_deref());
+                self.enter_run(self.shelf.open(), run);
+                self.mark_as_shared(playing.replay.fingerprint(), before);
+                self.playback_handler().recall();
                 self.watch_from_start();
                 if let Some(before) = before {
-                    self.did(UserAction::Opened, Transition::Spot(before));
+                    self.record_undo_step(UserAction::Opened, Transition::Spot(before));
                 }
-                self.effects.push(Effect::Address(Visit::Opened(text), self.shelf.open().lab.0));
+                self.effects
+                    .push(Effect::Address(HistoryUpdate::Opened(text), self.shelf.open().lab.0));
             }
         }
     }
 
-    /// The files that came with a run are a lab of their own; without any it has none.
-    pub(super) fn unpack(&mut self, setting: Option<&Setting>) {
+    /// Creates a lab from the files, name, panels and language that came with a shared run, if any.
+    pub(crate) fn new_lab_from_setting(&mut self, setting: Option<&Setting>) {
         let ready = setting.and_then(|setting| labs::find(&setting.ready));
         let own = || setting.map(|setting| setting.files.clone()).unwrap_or_default();
         let files = ready.map_or_else(own, |ready| ready.files_in(self.page.lang));
         self.new_lab(files);
         let Some(setting) = setting else { return };
         let open = self.shelf.open().lab;
-        self.shelf.christen(open, setting.name.clone());
+        self.shelf.rename(open, setting.name.clone());
         self.page.show_panels(&setting.panels);
-        if !self.speaks && !setting.lang.is_empty() {
+        if !self.has_chosen_language && !setting.lang.is_empty() {
             self.page.lang = Lang::of_tag(&setting.lang);
             self.effects.push(Effect::Dress);
         }
     }
 
-    /// Says whose run this is, once it is on the page.
-    fn welcome(&mut self, recorded: Option<u64>, before: Option<Spot>) {
+    /// Marks the open run as shared by another user, and checks that its replay matches the recorded fingerprint.
+    fn mark_as_shared(&mut self, recorded: Option<u64>, before: Option<RunRef>) {
         let last = || self.shelf.used().into_iter().map(|(id, _)| id).next();
         let before = before.map(|spot| spot.lab).or_else(last);
         let Some(run) = &self.run else { return };
@@ -397,26 +399,26 @@ impl Session {
         });
         let typed = run.index().typed().is_empty();
         self.page.console = if typed { ConsoleTab::Log } else { ConsoleTab::Cli };
-        self.write_down();
-        if let Some(twin) = self.shelf.drop_twin() {
-            self.keep_lab(twin);
+        self.update_lab_store();
+        if let Some(twin) = self.shelf.drop_duplicate() {
+            self.persist_lab(twin);
             let open = self.shelf.open().lab;
             let name = self.shelf.get(open).map(|lab| lab.name.clone()).unwrap_or_default();
-            self.shelf.christen(open, name);
+            self.shelf.rename(open, name);
         }
     }
 
     /// Plays a remedy or a run of the topic "What if" from its beginning, in a lab that is in no list.
     fn watch_copy(&mut self, mut run: Run, title: String) {
-        let Some(back) = self.leave() else { return };
+        let Some(back) = self.leave_run() else { return };
         self.new_lab(Files::new());
         let spot = self.shelf.open();
-        self.shelf.christen(spot.lab, title.clone());
+        self.shelf.rename(spot.lab, title.clone());
         self.shelf.get_mut(spot.lab).into_iter().for_each(|lab| lab.is_hand_in = true);
         let (actions, at) = (run.timeline().actions_played().len(), run.world().now());
         let has_client = self.diagnosis.copy_start.is_none() && run.last_application(at).is_some();
         run.seek(self.diagnosis.copy_start.unwrap_or(run.zero()));
-        self.enter(spot, run);
+        self.enter_run(spot, run);
 
         self.guest = Some(Guest {
             actions,
@@ -431,7 +433,7 @@ impl Session {
         if has_client {
             self.navigation.show_cluster(StageKind::Requests);
         }
-        self.effects.push(Effect::Address(Visit::Step, spot.lab.0));
+        self.effects.push(Effect::Address(HistoryUpdate::Step, spot.lab.0));
         self.play_from_cursor();
     }
 
@@ -442,7 +444,7 @@ impl Session {
         {
             if self.shelf.open().lab == copy && self.navigation.topic == Topic::WhatIf {
                 self.go_to(back);
-                self.effects.push(Effect::Address(Visit::Same, back.lab.0));
+                self.effects.push(Effect::Address(HistoryUpdate::Same, back.lab.0));
             }
             if self.shelf.open().lab == back.lab {
                 self.waits = true;
@@ -468,7 +470,7 @@ impl Session {
     /// A run that was opened to be watched begins.
     fn watch_from_start(&mut self) {
         let (Some(student), Some(run), Some(guest)) =
-            (self.desk.watches.take(), &mut self.run, &mut self.guest)
+            (self.desk.watched_student.take(), &mut self.run, &mut self.guest)
         else {
             return;
         };
@@ -476,14 +478,14 @@ impl Session {
             lab.is_hand_in = true;
         }
         guest.student = Some(student);
-        guest.before = self.desk.own.or(guest.before);
+        guest.before = self.desk.lab_before_watching.or(guest.before);
         run.seek(run.zero());
         self.play_from_cursor();
     }
 
     fn play_from_cursor(&mut self) {
-        self.transport().follow_cursor();
-        // It is told as it happens: a report would say how it ends.
+        self.playback_handler().follow_cursor();
+        // Narrate the events as they happen, because a summary would reveal the outcome.
         self.card.again();
         self.playback.play();
         self.effects.push(Effect::Focus("stage"));

@@ -1,41 +1,54 @@
 //! What may be done with pinned keys. In a lesson they allow no more than its controls do.
 
 use crate::app::Session;
-use crate::app::controls::client_side;
-use crate::app::pins::cut_off;
-use crate::app::pins::request::{Origin, Request, Verb};
+use crate::app::controls::pins::cut_off;
+use crate::app::controls::pins::request::{Origin, Request, Verb, mapped_master};
+use crate::app::simulation::client_side;
 use crate::protocol::internal::bar::{ControlTab, Section};
-use crate::teach::part_view::Control;
+use crate::teach::part_view::{Control, Pace};
+use crate::words::Slot;
 
-pub(crate) fn can_pin(session: &Session) -> bool {
-    session.sections().has(Section::FindKey)
-}
+impl Session {
+    pub(crate) fn can_pin(&self) -> bool {
+        self.sections().has(Section::FindKey)
+    }
 
-/// Whether keys may be read, written and deleted at any time.
-pub(crate) fn can_send(session: &Session) -> bool {
-    can_pin(session) || session.class.allows(Control::Prompt)
-}
+    /// Whether keys may be read, written and deleted at any time.
+    pub(crate) fn can_send_to_pin(&self) -> bool {
+        self.can_pin() || self.class.allows(Control::Prompt) || self.class.allows(Control::Pins)
+    }
 
-/// The Failures panel alone allows a write while a master is cut off.
-pub(crate) fn can_write(session: &Session) -> bool {
-    can_send(session)
-        || session.has_tab(ControlTab::Failures)
-            && session.run.as_ref().and_then(cut_off::master).is_some()
-}
+    /// Whether keys may be written. If only the Failures panel is offered, this requires a master that is cut off.
+    pub(crate) fn can_write_pin(&self) -> bool {
+        self.can_send_to_pin()
+            || self.has_tab(ControlTab::Failures)
+                && self.run.as_ref().and_then(cut_off::master).is_some()
+    }
 
-/// Whether the field's button is Pin: its key is already on the ring, or none may be added.
-pub(crate) fn only_pins(session: &Session) -> bool {
-    let found = || session.run.as_ref()?.find_key(&session.keys_panel.name()?);
-    can_pin(session) && (!session.sections().has(Section::AddKeys) || found().is_some())
-}
+    /// Whether the field's button is Pin: its key is already on the ring, or none may be added.
+    pub(crate) fn only_pins(&self) -> bool {
+        let found = || self.run.as_ref()?.find_key(&self.keys_panel.name()?);
+        self.can_pin() && (!self.sections().has(Section::AddKeys) || found().is_some())
+    }
 
-pub(crate) fn request(session: &Session, key: &[u8], verb: Verb) -> Option<Request> {
-    let run = session.run.as_ref()?;
-    // If only the cut-off master may be written to, the side of the prompt does not matter.
-    let beside = if can_send(session) {
-        client_side::node_beside(run, session.foreground())
-    } else {
-        cut_off::master(run)
-    };
-    Request::new(run, Origin { beside, prompt: session.asked() }, key, verb, session.pins.value())
+    pub(crate) fn pin_request(&self, key: &[u8], verb: Verb) -> Option<Request> {
+        let run = self.run.as_ref()?;
+        // If only the cut-off master may be written to, it does not matter which side of the partition the console is on.
+        let beside = if self.can_send_to_pin() {
+            client_side::node_beside(run, self.foreground())
+        } else {
+            cut_off::master(run)
+        };
+        let has_map = self.class.part_view().is_some_and(|it| it.offers(Control::Pins));
+        let prompt =
+            if has_map { mapped_master(run, Slot::of(key), self.asked()) } else { self.asked() };
+        let request = Request::new(run, Origin { beside, prompt }, key, verb, self.pins.value())?;
+        let request =
+            if self.class.pace() == Some(Pace::Wait) { request.paused() } else { request };
+        Some(if verb == Verb::Write && self.pins.waits_for_replica {
+            request.waiting()
+        } else {
+            request
+        })
+    }
 }

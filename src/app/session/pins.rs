@@ -1,17 +1,16 @@
 //! The messages of the strip of pinned keys, and the pins that an address, a lesson or a partition sets.
 
-use super::pin_access::{can_pin, can_send, can_write, request};
-use crate::app::controls::client_side;
+use crate::app::address;
+use crate::app::controls::pins::request::Verb;
+use crate::app::controls::pins::{Scope, cut_off};
 use crate::app::effects::Effect;
-use crate::app::navigation::address;
-use crate::app::pins::request::Verb;
-use crate::app::pins::{Scope, cut_off};
-use crate::app::requests::text::argument;
+use crate::app::simulation::client_side;
+use crate::app::simulation::requests::text::argument;
 use crate::app::{Notice, Session};
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::internal::pins::{PinsMessage, SELECTED_KEY_ID};
 use crate::protocol::msg::Msg;
-use crate::protocol::msg::handful::SlotsMsg;
+use crate::protocol::msg::slot_selection::SlotsMsg;
 use crate::protocol::page::StageKind;
 use crate::say::word;
 use crate::teach::part_view::parse_pins;
@@ -30,10 +29,18 @@ pub(super) fn update(session: &mut Session, msg: PinsMessage) {
         PinsMessage::Write => send(session, selected, Verb::Write),
         PinsMessage::Read(replica) => send(session, selected, Verb::Read(replica)),
         PinsMessage::Delete(key) => send(session, Some(key), Verb::Delete),
+        // A lesson step may show a diagram, which has no ring to drag the slot on, so open the form instead.
+        PinsMessage::Move(key)
+            if session.class.at.is_some()
+                && !session.screen().has_views
+                && session.has_tab(ControlTab::Nodes) =>
+        {
+            super::nodes::propose_move(session, Slot::of(&key));
+        }
         PinsMessage::Move(key) => {
             session.navigation.set_view(StageKind::Ring);
             let (at, key) = (Slot::of(&key).number(), Some(argument(&key)));
-            session.take(Msg::Slots(SlotsMsg::Take { at, key, carried: false }));
+            session.route_basic(Msg::Slots(SlotsMsg::Take { at, key, carried: false }));
         }
         PinsMessage::Unpin(key) => {
             session.pins.unpin(&key);
@@ -44,8 +51,10 @@ pub(super) fn update(session: &mut Session, msg: PinsMessage) {
 }
 
 fn send(session: &mut Session, key: Option<Vec<u8>>, verb: Verb) {
-    let is_allowed = if verb == Verb::Write { can_write(session) } else { can_send(session) };
-    if let Some(request) = key.filter(|_| is_allowed).and_then(|it| request(session, &it, verb)) {
+    let is_allowed =
+        if verb == Verb::Write { session.can_write_pin() } else { session.can_send_to_pin() };
+    if let Some(request) = key.filter(|_| is_allowed).and_then(|it| session.pin_request(&it, verb))
+    {
         session.pins.sent = request.send(&mut session.context());
     }
 }
@@ -65,18 +74,19 @@ pub(super) fn follow(session: &mut Session) {
     let view = session.class.part_view();
     let awaits_lesson =
         session.class.course_state.pending.is_some() || part.is_some() && view.is_none();
-    if session.opening.is_some() || session.cue.is_some() || awaits_lesson {
+    if session.opening.is_some() || session.pending_article.is_some() || awaits_lesson {
         return;
     }
     let preset = view.map(|it| it.pins.clone()).unwrap_or_default();
-    session.pins.enter(Scope { lab: Some(session.shelf.open().lab), part, preset });
-    // Where the reader cannot pin, the address may still hold the pins of an embed's author or of Cut off.
-    let is_allowed = part.is_none() || can_pin(session) || session.has_tab(ControlTab::Failures);
+    let first = view.and_then(|it| it.followed_key.clone()).map(String::into_bytes);
+    session.pins.enter(Scope { lab: Some(session.shelf.open().lab), part, preset, first });
+    // Even where the reader cannot pin, the address may hold pins set by an embed's author or by the Cut off button.
+    let is_allowed = part.is_none() || session.can_pin() || session.has_tab(ControlTab::Failures);
     if let Some(keys) = session.pins.requested.take().filter(|_| is_allowed) {
         session.pins.set(keys);
     }
     // Without a prompt or a key field, this pin is the only way to write after a drawn partition.
-    if session.pins.selected().is_none() && !can_send(session) {
+    if session.pins.selected().is_none() && !session.can_send_to_pin() {
         pin_cut_off_key(session);
     }
 }
@@ -92,13 +102,13 @@ pub(super) fn follow_cut_off(session: &mut Session) -> bool {
         client_side::open_prompt_behind(&mut session.context());
         session.asked = None;
     } else {
-        session.take(Msg::ClientBehind(true));
+        session.route_basic(Msg::ClientBehind(true));
     }
     true
 }
 
 fn pin_cut_off_key(session: &mut Session) -> bool {
-    let run = session.run.as_ref().filter(|_| can_write(session));
+    let run = session.run.as_ref().filter(|_| session.can_write_pin());
     let key = run.and_then(|run| cut_off::key(run, &session.pins));
     key.map(|key| session.pins.pin(&key)).is_some()
 }

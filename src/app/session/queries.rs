@@ -1,60 +1,62 @@
 //! What views and users of the library can ask of a session. Most answers come from one feature.
 
 use crate::app::Session;
-use crate::app::classroom::draft::{ExerciseDraft, Stand};
-use crate::app::console::shell::suggest::Suggestion;
-use crate::app::console::terminal::Foreground;
-use crate::app::controls::client_side;
-use crate::app::controls::partition::Cut;
+use crate::app::address::Audience;
+use crate::app::address::query;
+use crate::app::classroom::draft::{CheckStatus, ExerciseDraft};
+use crate::app::controls::nodes::cluster::{self, Blocker};
 use crate::app::effects::Effect;
 use crate::app::labs::config_sync;
-use crate::app::labs::config_sync::EditSpread;
-use crate::app::labs::ids::Spot;
-use crate::app::labs::opening::{Opening, Whose};
-use crate::app::lessons::attempt::Given;
+use crate::app::labs::config_sync::ConfigSync;
+use crate::app::labs::opening::{Opening, RecordingOrigin};
+use crate::app::labs::sharing::recording;
+use crate::app::labs::storage::last_moment;
+use crate::app::labs::undo::history::Transition;
+use crate::app::labs::undo::page_steps::Depth;
+use crate::app::labs::undo::user_action::UserAction;
+use crate::app::lessons::attempt::StudentAttempt;
 use crate::app::lessons::lab_tours::Tour;
 use crate::app::lessons::resume::WorkRevision;
 use crate::app::lessons::{LessonVisit, When, lab_tours};
-use crate::app::narration::current_story::Beside;
-use crate::app::navigation::address::Audience;
-use crate::app::navigation::{default_view, query};
-use crate::app::nodes::cluster::{self, Blocker};
-use crate::app::run::Run;
-use crate::app::run::incident::Incident;
-use crate::app::sharing::recording;
-use crate::app::storage::last_moment;
-use crate::app::undo::history::Transition;
-use crate::app::undo::page_steps::Depth;
-use crate::app::undo::user_action::UserAction;
-use crate::app::{application, navigation};
+use crate::app::picture::navigation;
+use crate::app::picture::navigation::default_view;
+use crate::app::simulation::application;
+use crate::app::simulation::client_side;
+use crate::app::simulation::console::shell::suggest::Suggestion;
+use crate::app::simulation::console::terminal::Foreground;
+use crate::app::simulation::ids::RunRef;
+use crate::app::simulation::narration::current_story::NarrationItem;
+use crate::app::simulation::partition::Cut;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::incident::Incident;
 use crate::client::ClientConfig;
 use crate::protocol::internal::bar::{ControlTab, Sections};
 use crate::protocol::internal::screen::ScreenOptions;
-use crate::protocol::msg::speed::Tempo;
+use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::{NarrationPace, StageKind, Topic};
 use crate::protocol::view::navigation::SideTab;
 use crate::shapes::Profile;
 use crate::shapes::spec::ContainerIx;
-use crate::teach::{LessonLine, ParsedLesson, Seen, Submission, Task};
+use crate::teach::{CheckContext, LessonLine, ParsedLesson, Submission, Task};
 use crate::timeline::Recording;
 use crate::timeline::link::LONGEST_LINK;
 use crate::what_if::remedy::Remedies;
 
 impl Session {
-    /// What stands beside the stage, if a failure has anything to say.
-    pub fn beside(&self) -> Option<Beside> {
+    /// The narration chapter or summary card to show beside the stage, if any.
+    pub fn side_card(&self) -> Option<NarrationItem> {
         self.card.beside(self.run.as_ref()?, &self.playback)
     }
-    /// The line that is there, the latest if there are several.
-    pub fn cut(&self) -> Option<Cut> {
+    /// The active network partition; the latest one if there are several.
+    pub fn active_partition(&self) -> Option<Cut> {
         Cut::latest(self.run.as_ref()?.world().rules())
     }
     /// Whether an application keeps writing.
     pub fn is_writing(&self) -> bool {
         self.run.as_ref().is_some_and(|run| !client_side::applications(run).is_empty())
     }
-    /// Notes the moment at the cursor; None if nothing runs, and in an article, which keeps nothing.
-    pub fn note_shown(&self) -> Option<Effect> {
+    /// The effect that saves the cursor's position. `None` without a run, and in an embed, which saves nothing.
+    pub fn save_cursor_effect(&self) -> Option<Effect> {
         let run = self.original_run().filter(|_| self.article.is_none())?;
         Some(last_moment::note(run, self.shelf.open()))
     }
@@ -64,8 +66,8 @@ impl Session {
         built.is_some_and(|built| Some(built) != self.bench.reading().spec.as_ref())
             && !self.bench.is_blank()
     }
-    /// What was changed in the open file and can be changed in the other servers' files, too.
-    pub fn spread(&self) -> Option<EditSpread> {
+    /// The edit of the open config file that can be copied to the other servers' files.
+    pub fn config_edit_to_copy(&self) -> Option<ConfigSync> {
         config_sync::spread(&self.bench, &self.past)
     }
     /// This moment, as it can be told to others.
@@ -79,15 +81,21 @@ impl Session {
     }
     /// In an embed outside a lesson: the run as a link, once something was done in it.
     pub(crate) fn embed_link(&self) -> Option<String> {
-        let is_ready = self.article.is_some() && self.cue.is_none() && self.visit().is_none();
+        let is_ready = self.article.is_some()
+            && self.pending_article.is_none()
+            && self.lesson_visit().is_none();
         recording::report(self.run.as_ref().filter(|run| is_ready && 0 < run.user_actions())?)
     }
-    /// The steps of the lab that is open, if it has some of its own.
-    pub fn lesson(&self) -> Option<Tour> {
+    /// The guided tour of the open lab, if it has one.
+    pub fn lab_tour(&self) -> Option<Tour> {
         let ready = &self.shelf.get(self.shelf.open().lab)?.ready;
         lab_tours::of(self.run.as_ref()?, ready, &self.bench)
     }
-    /// Whether somebody has begun an exercise in this run and left its dialog, to try it.
+    /// Whether a new visitor's tour is open. It leaves out figures that only an expert reads.
+    pub(crate) fn is_in_first_tour(&self) -> bool {
+        self.steps.shown && self.lab_tour().is_none() && self.article.is_none()
+    }
+    /// Whether the author has left the dialog of an exercise draft in order to try the exercise in this run.
     pub fn tries_draft(&self) -> bool {
         self.draft.as_ref().zip(self.run.as_ref()).is_some_and(|(draft, run)| draft.is_tried(run))
     }
@@ -98,12 +106,12 @@ impl Session {
             .zip(self.run.as_ref())
             .is_some_and(|(draft, run)| draft.only_waited(run))
     }
-    /// How a question stands.
-    pub fn stand(&self, draft: &ExerciseDraft, ask: &str) -> Stand {
-        draft.stand(self.run.as_ref(), ask)
+    /// The status of the draft's check `ask` in the open run.
+    pub fn draft_check_status(&self, draft: &ExerciseDraft, ask: &str) -> CheckStatus {
+        draft.check_status(self.run.as_ref(), ask)
     }
-    /// What will be handed in, if this is an exercise that was handed out.
-    pub fn given(&self) -> Option<&Given> {
+    /// The student's work, if the open lesson is a handed-out exercise.
+    pub fn open_attempt(&self) -> Option<&StudentAttempt> {
         self.lesson_state().given()
     }
     /// Whether a part that lies behind has an exercise which was left unsolved.
@@ -114,16 +122,20 @@ impl Session {
     pub(crate) fn work_revision(&self) -> Option<WorkRevision> {
         self.lesson_state().work_revision()
     }
-    /// Whether one watches what was played ahead: nothing may tell how it ends.
-    pub fn is_foreseen(&self) -> bool {
+    /// Whether the learner is watching a prediction that was simulated ahead, so its outcome must stay hidden.
+    pub fn is_watching_prediction(&self) -> bool {
         self.lesson_state().is_foreseen()
     }
-    /// The run as the checks of this part see it.
-    pub fn with_seen<T>(&self, look: impl FnOnce(&Seen<'_>) -> T) -> Option<T> {
+    /// Calls `look` with the run as the open part's checks see it.
+    pub fn with_seen<T>(&self, look: impl FnOnce(&CheckContext<'_>) -> T) -> Option<T> {
         self.lesson_state().with_seen(look)
     }
-    /// The same, or as it was at another moment, wherever the cursor is by now.
-    pub fn with_seen_at<T>(&self, when: When, look: impl FnOnce(&Seen<'_>) -> T) -> Option<T> {
+    /// Like `with_seen`, but for the moment `when`, regardless of the cursor's position.
+    pub fn with_seen_at<T>(
+        &self,
+        when: When,
+        look: impl FnOnce(&CheckContext<'_>) -> T,
+    ) -> Option<T> {
         self.lesson_state().with_seen_at(when, look)
     }
     /// What must become true and what must stay true in this part, as it is at the cursor.
@@ -146,13 +158,13 @@ impl Session {
     pub(crate) fn submission(&self) -> Option<Submission> {
         self.lesson_state().submission()
     }
-    /// The line of the answer that nobody did yet.
-    pub fn next_of_answer(&self) -> Option<&LessonLine> {
+    /// The next line of the exercise's solution that has not been run yet.
+    pub fn next_solution_line(&self) -> Option<&LessonLine> {
         self.lesson_state().next_of_answer()
     }
-    /// How many parts one has been through. Who was at the hand-in has been through all.
-    pub fn parts_behind(&self) -> usize {
-        self.lesson_state().parts_behind()
+    /// The number of parts that the learner has passed. Reaching the hand-in counts as passing all of them.
+    pub fn parts_passed(&self) -> usize {
+        self.lesson_state().parts_passed()
     }
     /// Whether whoever has the keyboard reads nothing now.
     pub fn is_busy(&self) -> bool {
@@ -166,18 +178,18 @@ impl Session {
     pub fn asked(&self) -> Option<ContainerIx> {
         self.prompt().asked()
     }
-    /// What the prompt suggests while nothing is typed.
-    pub fn offer(&self) -> Option<Suggestion> {
+    /// The suggestion that the prompt shows while its input is empty.
+    pub fn prompt_suggestion(&self) -> Option<Suggestion> {
         self.prompt().offer()
     }
     /// Whether what is typed is for the node, not for a shell.
     pub fn types_to_redis(&self) -> bool {
         self.prompt().types_to_redis()
     }
-    /// How each check of the draft stands.
-    pub fn stands(&self) -> Vec<Stand> {
+    /// The status of each check in the exercise draft.
+    pub fn draft_check_statuses(&self) -> Vec<CheckStatus> {
         let Some(draft) = &self.draft else { return Vec::new() };
-        draft.checks.iter().map(|check| self.stand(draft, &check.ask)).collect()
+        draft.checks.iter().map(|check| self.draft_check_status(draft, &check.ask)).collect()
     }
 
     /// Whether the key list's panel is open.
@@ -214,7 +226,7 @@ impl Session {
 
     /// Whether the hosts can be regrouped: they are written to the lab's files, and a lesson's are fixed.
     pub(crate) fn can_edit_hosts(&self) -> bool {
-        !self.bench.is_blank() && self.visit().is_none()
+        !self.bench.is_blank() && self.lesson_visit().is_none()
     }
 
     /// A lesson's version is fixed, a watched run is somebody else's, and containers of `docker run` are in no file.
@@ -232,8 +244,8 @@ impl Session {
         self.run.as_ref().is_some_and(|run| !run.beats().is_empty())
     }
 
-    /// Whether the moment fits into a link.
-    pub fn fits(&self) -> bool {
+    /// Whether the shared moment is short enough for a link.
+    pub fn share_fits_in_link(&self) -> bool {
         self.share.as_ref().is_some_and(|share| share.link.len() <= LONGEST_LINK)
     }
 
@@ -284,9 +296,10 @@ impl Session {
     /// Whether time is paused, and the page does not already offer Next as the way on.
     pub(crate) fn waits_for_play(&self) -> bool {
         let is_stepping =
-            self.playback.pace == NarrationPace::Step && self.playback.tempo == Tempo::Auto;
-        let shows_next =
-            || self.has_next_button() && matches!(self.beside(), Some(Beside::Chapter(..)));
+            self.playback.pace == NarrationPace::Step && self.playback.tempo == PlaybackSpeed::Auto;
+        let shows_next = || {
+            self.has_next_button() && matches!(self.side_card(), Some(NarrationItem::Chapter(..)))
+        };
         self.is_paused() && !(is_stepping && shows_next())
     }
 
@@ -295,15 +308,15 @@ impl Session {
         matches!(self.opening, Some(Opening::Playing(_)))
     }
 
-    /// The saved run that is being played, if one is.
-    pub(super) fn opening_spot(&self) -> Option<Spot> {
+    /// The saved run that is being replayed in order to open it, if any.
+    pub(super) fn opening_spot(&self) -> Option<RunRef> {
         let Some(Opening::Playing(playing)) = &self.opening else { return None };
-        if let Whose::Mine { spot, .. } = playing.whose { Some(spot) } else { None }
+        if let RecordingOrigin::Saved { spot, .. } = playing.origin { Some(spot) } else { None }
     }
 
-    /// Whether the article's lab is still on its way.
-    pub fn is_cued(&self) -> bool {
-        self.cue.is_some() && (self.is_opening() || self.opening.is_none())
+    /// Whether the embedding article's lab is still being prepared.
+    pub fn is_preparing_article(&self) -> bool {
+        self.pending_article.is_some() && (self.is_opening() || self.opening.is_none())
     }
 
     /// Whether the run on the page is a student's.
@@ -314,13 +327,13 @@ impl Session {
     /// Whether a run of this visit, with its branches, has too many actions to be saved.
     pub(crate) fn has_unsaved_run(&self) -> bool {
         let is_own_lab =
-            |spot: &Spot| self.shelf.get(spot.lab).is_some_and(|lab| lab.lesson.is_none());
+            |spot: &RunRef| self.shelf.get(spot.lab).is_some_and(|lab| lab.lesson.is_none());
         self.storage.long_runs.iter().any(is_own_lab)
     }
 
     /// Whether the student is to be told that the exercise in this frame is not saved.
     pub(crate) fn warns_unsaved(&self) -> bool {
-        !self.screen().is_saved && self.given().is_some() && !self.warnings.hides_unsaved
+        !self.screen().is_saved && self.open_attempt().is_some() && !self.warnings.hides_unsaved
     }
 
     /// Whether there is a notice or a warning to dismiss.
@@ -344,8 +357,8 @@ impl Session {
         self.diagnosis.trials.as_ref()?.results()
     }
 
-    /// Whether the open lab is a lesson's, and which.
-    pub(crate) fn visit(&self) -> Option<&LessonVisit> {
+    /// The lesson state stored in the open lab, if it is a lesson's lab.
+    pub(crate) fn lesson_visit(&self) -> Option<&LessonVisit> {
         self.shelf.get(self.shelf.open().lab)?.lesson.as_ref()
     }
 }
@@ -368,7 +381,9 @@ impl Session {
 
     /// The incident whose summary is open.
     pub(crate) fn summarized_incident(&self) -> Option<Incident> {
-        let (Beside::Card(index), run) = (self.beside()?, self.run.as_ref()?) else { return None };
+        let (NarrationItem::Card(index), run) = (self.side_card()?, self.run.as_ref()?) else {
+            return None;
+        };
         Some(Incident::of(run, run.stories().all().nth(index)?))
     }
 
@@ -462,11 +477,11 @@ impl Session {
     /// The version that the lab was just switched to, if the run before had an incident.
     pub(crate) fn version_to_replay(&self) -> Option<Profile> {
         let (UserAction::Server(_), Transition::Spot(spot)) =
-            (self.past.last()?, self.past.way_back()?)
+            (self.past.last()?, self.past.undo_transition()?)
         else {
             return None;
         };
-        Incident::latest(&self.shelf.away.iter().find(|away| away.spot == *spot)?.run)?;
+        Incident::latest(&self.shelf.parked_runs.iter().find(|away| away.spot == *spot)?.run)?;
         self.run.as_ref()?.built().profiles().first().copied()
     }
 

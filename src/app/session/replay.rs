@@ -1,14 +1,15 @@
 //! The messages of the application panel and of replays, which involve playback, undo and saving.
 
 use crate::app::effects::Effect;
-use crate::app::labs::store::Away;
-use crate::app::replay::branch::ClientBranch;
-use crate::app::replay::change::Change;
-use crate::app::replay::compare_options;
-use crate::app::replay::comparison::Comparison;
-use crate::app::undo::history::Transition;
-use crate::app::undo::user_action::UserAction;
-use crate::app::{Notice, Session, application};
+use crate::app::labs::store::ParkedRun;
+use crate::app::labs::undo::history::Transition;
+use crate::app::labs::undo::user_action::UserAction;
+use crate::app::simulation::application;
+use crate::app::simulation::replay::branch::ClientBranch;
+use crate::app::simulation::replay::change::Change;
+use crate::app::simulation::replay::compare_options;
+use crate::app::simulation::replay::comparison::Comparison;
+use crate::app::{Notice, Session};
 use crate::client::ClientConfig;
 use crate::compose::server_choice;
 use crate::internal::action::SimAction;
@@ -17,7 +18,7 @@ use crate::protocol::internal::Message;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::application::{ApplicationMsg, ReplayMsg};
 use crate::protocol::msg::requests::RequestsMsg;
-use crate::protocol::msg::speed::Tempo;
+use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::{StageKind, Topic};
 use crate::say::word;
 use crate::sim::Entry;
@@ -114,7 +115,7 @@ pub(super) fn on_replay(session: &mut Session, msg: ReplayMsg) {
             stage(session, true);
             seek(session, 0);
             session.card.again();
-            session.playback.tempo = Tempo::Auto;
+            session.playback.tempo = PlaybackSpeed::Auto;
             session.playback.play();
         }
         ReplayMsg::Keep => {
@@ -157,27 +158,28 @@ fn compute(session: &mut Session, change: Change) {
     session.replays.comparison = Some(Box::new(Comparison::new(run, incident, change)));
     session.navigation.open(Topic::Failover);
     session.playback.pause();
-    session.past.hush();
+    session.past.hide_toast();
 }
 
 fn seek(session: &mut Session, thousandths: u32) {
     let Some(comparison) = &session.replays.comparison else { return };
     let offset = comparison.span() * u64::from(thousandths.min(1000)) / 1000;
-    session.take(Msg::Seek(comparison.staged_incident().at.plus_micros(offset)));
+    session.route_basic(Msg::Seek(comparison.staged_incident().at.plus_micros(offset)));
 }
 
+/// Puts the replay on the stage if `is_replay`, and otherwise the original run.
 fn stage(session: &mut Session, is_replay: bool) {
     let comparison = session.replays.comparison.as_mut().filter(|it| it.is_staged != is_replay);
     let (Some(comparison), Some(run)) = (comparison, &mut session.run) else { return };
     if let Some(other) = &mut comparison.other {
-        other.begin_life(|| session.shelf.number().0);
+        other.assign_instance_id(|| session.shelf.allocate_id().0);
         other.declare_hosts(session.bench.files());
     }
     comparison.swap(run);
     let was_playing = session.playback.playing;
     session.reset_for_run();
     session.playback.play_if(was_playing);
-    session.transport().recall();
+    session.playback_handler().recall();
 }
 
 /// Discards the replay, and puts the original back on the stage.
@@ -191,19 +193,19 @@ pub(super) fn close(session: &mut Session) {
 
 /// Makes the staged replay a run of the lab. Undo leads back to the original.
 fn keep(session: &mut Session) {
-    session.write_down();
+    session.update_lab_store();
     let Some(comparison) = session.replays.comparison.take() else { return };
     let Some(run) = comparison.other else { return };
     let (spot, bench, guest) = (session.shelf.open(), session.bench.clone(), session.guest.take());
     session.shelf.spot = session.shelf.next_run();
-    session.shelf.leave(Away { spot, bench, run: *run, guest, asked: None });
+    session.shelf.park_run(ParkedRun { spot, bench, run: *run, guest, asked: None });
     if let (Change::Server(profile), false) = (&comparison.change, session.bench.is_blank()) {
         session.bench.replace_files(server_choice::switch(session.bench.files(), *profile));
     }
     session.replays.earlier.clear();
     session.replays.skipped = None;
-    session.did(UserAction::Opened, Transition::Spot(spot));
-    session.past.hush();
+    session.record_undo_step(UserAction::Opened, Transition::Spot(spot));
+    session.past.hide_toast();
 }
 
 fn compare(session: &mut Session) {
@@ -214,8 +216,8 @@ fn compare(session: &mut Session) {
     if it.is_computing() {
         close(session);
     }
-    // What if copies the cluster at the cursor.
-    session.take(Msg::Seek(before_fault));
+    // "What if" copies the cluster at the cursor, so seek to just before the fault.
+    session.route_basic(Msg::Seek(before_fault));
     session.what_if.follow_address(&options);
     session.navigation.open(Topic::WhatIf);
     session.effects.push(Effect::Focus("what-if-title"));
@@ -255,22 +257,22 @@ pub(super) fn advance(session: &mut Session) {
             let story = incident.story(run).and_then(|own| {
                 run.stories().all().position(|it| (it.of, it.began) == (own.of, own.began))
             });
-            session.transport().recall();
-            story.into_iter().for_each(|story| session.transport().open_card(story));
+            session.playback_handler().recall();
+            story.into_iter().for_each(|story| session.playback_handler().open_card(story));
             session.replays.deferred.take().into_iter().for_each(|msg| on_replay(session, msg));
         }
     } else if let Some(branch) = session.replays.branch.take_if(|branch| branch.advance(run)) {
         let is_start =
             |entry: &&Entry| matches!(entry.action(), Some(SimAction::StartApplication { .. }));
         let start = run.timeline().whole_log().iter().rfind(is_start).cloned();
-        let back = Transition::Lane { life: run.life(), to: branch.original, aside: true };
+        let back = Transition::Lane { life: run.instance_id(), to: branch.original, aside: true };
         session.replays.skipped = Some((run.timeline().current_branch(), branch.script.skipped));
-        session.did(
+        session.record_undo_step(
             start.map_or(UserAction::Opened, |entry| UserAction::Acted(Box::new(entry))),
             back,
         );
-        session.past.hush();
-        session.transport().recall();
+        session.past.hide_toast();
+        session.playback_handler().recall();
         session.playback.play();
         let run = session.run.as_ref();
         session.navigation.sync(run, &session.playback, &session.page, &session.class);
@@ -300,7 +302,10 @@ pub(super) fn after(session: &mut Session) {
 
 /// Follows `client` and `replay` in the page's address, once the run has opened.
 pub(super) fn follow_address(session: &mut Session) {
-    if session.opening.is_some() || session.cue.is_some() || session.replays.branch.is_some() {
+    if session.opening.is_some()
+        || session.pending_article.is_some()
+        || session.replays.branch.is_some()
+    {
         return;
     }
     if session.application.requested_replay.is_some() && session.incident().is_none() {

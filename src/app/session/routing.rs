@@ -1,21 +1,23 @@
 //! Sends each message to the feature that handles it.
 
-use super::{bar, card, diagnosis, failures, keys, nodes, pins, teacher};
-use super::{challenges, design, lesson_controls, lesson_input};
-use super::{course_steps, feedback, history, lesson_screen, navigation, replay};
-use crate::app::console::input;
-use crate::app::console::queue::CommandQueue;
-use crate::app::controls::client_side;
+use super::{
+    bar, card, diagnosis, failures, history, keys, navigation, nodes, pins, replay, teacher,
+};
+use crate::app::Session;
 use crate::app::controls::handler::ControlsRequest;
 use crate::app::effects::Effect;
-use crate::app::labs::editor::Change;
+use crate::app::labs::editor::FileChange;
 use crate::app::labs::opening::Opening;
 use crate::app::labs::pasted_cluster::PasteMsg;
-use crate::app::lessons::drill::{DrillHandler, DrillMsg};
-use crate::app::run::pending_branches;
-use crate::app::sharing::embed_options::{Embedding, Pick};
-use crate::app::sharing::recording::SharedMoment;
-use crate::app::{Session, explanation};
+use crate::app::labs::sharing::embed_options::{EmbedMsg, Embedding};
+use crate::app::labs::sharing::recording::SharedMoment;
+use crate::app::learning::flow::{challenges, controls, design, input as lesson_input};
+use crate::app::learning::flow::{course_steps, feedback, screen};
+use crate::app::simulation::client_side;
+use crate::app::simulation::console::input;
+use crate::app::simulation::console::queue::CommandQueue;
+use crate::app::simulation::explanation;
+use crate::app::simulation::run::pending_branches;
 use crate::protocol::internal::Message;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
@@ -39,6 +41,7 @@ impl Session {
 
     fn handle(&mut self, msg: Message) {
         replay::before(self, &msg);
+        controls::before(self, &msg);
         let (before, is_frame) =
             (self.mark(&msg), matches!(msg, Message::Basic(Msg::Frame { .. })));
         // It was an answer to the last press; the next one is about something else.
@@ -54,12 +57,12 @@ impl Session {
         let before = self.run_queue(before);
         self.follow_shell_edits();
         self.follow_changes(&panels, files);
-        self.console().curb(seeks);
-        self.console().unfold();
+        self.console().enforce_limits(seeks);
+        self.console().open_panel_for_long_reply();
         replay::after(self);
         let is_same_run = !std::mem::take(&mut self.design.has_replaced_run);
-        self.note(before.filter(|_| is_same_run));
-        self.take_cue();
+        self.record_run_change(before.filter(|_| is_same_run));
+        self.apply_pending_options();
         replay::follow_address(self);
         self.follow_what_if();
         nodes::follow(self);
@@ -69,8 +72,8 @@ impl Session {
             }
             self.playback.director.check(run.beats());
         }
-        self.look_at_class();
-        lesson_controls::follow(self);
+        self.sync_lessons();
+        controls::follow(self);
         pins::follow(self);
         lesson_input::follow(self);
         challenges::follow(self);
@@ -83,7 +86,7 @@ impl Session {
         if !is_frame {
             diagnosis::sync(self);
         }
-        self.console().keep_detour(is_frame);
+        self.console().update_fallback_node(is_frame);
         self.navigation.sync(self.run.as_ref(), &self.playback, &self.page, &self.class);
     }
 
@@ -96,12 +99,12 @@ impl Session {
         }
     }
 
-    pub(super) fn route(&mut self, msg: Message) {
+    pub(crate) fn route(&mut self, msg: Message) {
         if self.must_wait(&msg) {
             return;
         }
         match msg {
-            Message::Basic(msg) => self.take(msg),
+            Message::Basic(msg) => self.route_basic(msg),
             Message::Navigate(msg) => navigation::update(self, msg),
             Message::UndoAction => history::undo_action(self),
             Message::CopyConf => self.copy_conf(),
@@ -116,27 +119,30 @@ impl Session {
             Message::Nodes(msg) => nodes::update(self, msg),
             Message::Failures(msg) => failures::update(self, msg),
             Message::Diagnosis(msg) => diagnosis::update(self, msg),
-            Message::LessonControls(msg) => lesson_controls::update(self, msg),
+            Message::LessonControls(msg) => controls::update(self, msg),
             Message::LessonInput(msg) => lesson_input::update(self, msg),
             Message::Challenges(msg) => challenges::update(self, msg),
             Message::Design(msg) => _ = design::update(self, msg),
             Message::Application(msg) => replay::on_application(self, msg),
             Message::Replay(msg) => replay::on_replay(self, msg),
-            Message::Lesson(msg) => lesson_screen::update(self, msg),
+            Message::Lesson(msg) => screen::update(self, msg),
             Message::Answer(question, text) => self.lessons().submit_answer(question, &text),
             Message::DraftAnswer(question, text) => self.lessons().save_draft(question, &text),
             Message::Course(msg) => course_steps::on_course(self, msg),
             Message::TeacherTab(msg) => self.classroom().open_tab(msg),
             Message::AcceptWork(msg) => self.classroom().accept_work(&msg),
-            Message::Presentation(msg) => super::presentation::update(self, msg),
+            Message::Presentation(msg) => {
+                crate::app::learning::flow::presentation::update(self, msg)
+            }
             Message::Classes(msg) => self.classroom().on_classes(msg),
             Message::Submitters(msg) => self.classroom().on_submitters(msg),
             Message::Feedback(msg) => feedback::update(self, msg),
         }
     }
 
+    /// Routes a basic message to its handler.
     #[expect(clippy::too_many_lines, reason = "a table: one line says what a message does")]
-    pub(super) fn take(&mut self, msg: Msg) {
+    pub(crate) fn route_basic(&mut self, msg: Msg) {
         if let Some(step) = self.drawing.as_ref().and_then(|draft| draft.intercept(&msg)) {
             return self.on_partition(step);
         }
@@ -149,7 +155,7 @@ impl Session {
         }
         match msg {
             Msg::Frame { elapsed } => {
-                self.pass(elapsed);
+                self.advance_frame(elapsed);
                 self.advance_migration();
                 nodes::advance(self);
             }
@@ -171,23 +177,25 @@ impl Session {
             | Msg::Seek(_)
             | Msg::Nudge(_)
             | Msg::Tempo(_)
-            | Msg::Faster(_) => self.travel(msg),
+            | Msg::Faster(_) => self.on_playback_message(msg),
             Msg::CloseCard => self.card.close(),
-            Msg::Card(story) => self.transport().open_card(story),
+            Msg::Card(story) => self.playback_handler().open_card(story),
             Msg::Copy(text) => self.effects.push(Effect::Copy(text)),
             Msg::Lane(branch) => self.switch(branch),
             Msg::Boot => self.boot(),
             Msg::Server(name) => self.choose_server(&name),
-            Msg::Files(Change::Take(files)) if self.page.dialog == Some(Dialog::Desk) => {
-                self.put_files(&files);
+            Msg::Files(FileChange::Take(files)) if self.page.dialog == Some(Dialog::Desk) => {
+                self.upload_to_classroom(&files);
             }
             Msg::Files(change) => self.change(change),
-            Msg::Shelf(ask) => self.ask(ask),
-            Msg::Leave => self.keep_open(),
-            Msg::Window => self.open_whole(),
-            Msg::Elsewhere { key, value } => self.hear_elsewhere(&key, value.as_deref()),
+            Msg::Shelf(ask) => self.on_lab_store_message(ask),
+            Msg::Leave => self.save_open_lab(),
+            Msg::Window => self.open_in_new_window(),
+            Msg::Elsewhere { key, value } => {
+                self.on_external_storage_change(&key, value.as_deref())
+            }
             Msg::Storage(msg) => self.on_storage(msg),
-            Msg::NotKept { wish: effect, full } => self.not_kept(&effect, full),
+            Msg::NotKept { wish: effect, full } => self.on_save_failed(&effect, full),
             Msg::OpenFile(file) => self.bench.open(&file),
             Msg::ShowRemark { file, line } => self.bench.show(&file, line),
             Msg::Edit { file, text } => self.write(&file, text),
@@ -198,14 +206,14 @@ impl Session {
             Msg::Cluster(step) => self.paste_cluster(step),
             Msg::Fail(error) => self.opening = Some(Opening::Failed(error)),
             Msg::CloseOpening => self.close_opening(),
-            Msg::Dialog(dialog) => self.show(dialog),
+            Msg::Dialog(dialog) => self.show_dialog(dialog),
             Msg::Embed(pick) => self.embedding.iter_mut().for_each(|own| own.pick(pick.clone())),
             // It changes nothing here: another session plays it (`sharing::view::animation`).
             Msg::Shoot { .. } => {}
             Msg::Save => self.save(),
             Msg::Export => self.export(),
             Msg::Transcript => self.effects.push(Effect::Transcript),
-            Msg::Undo => history::undo(self),
+            Msg::Undo => self.undo_step(),
             Msg::Redo => history::redo(self),
             Msg::Act(action) => {
                 self.context().act(action);
@@ -221,13 +229,13 @@ impl Session {
             Msg::MoveSlots { first, last, to } => nodes::move_slots(self, first, last, to),
             Msg::Slots(step) => {
                 if let Some(migration) = self.controls().handle_slots(step) {
-                    self.take(migration);
+                    self.route_basic(migration);
                 }
             }
             Msg::Isolate(ix) => self.controls().isolate(ix),
             Msg::Select(ix) => self.selected = Some(ix),
-            Msg::Enter(ix) => self.take(Msg::Pick(ix)),
-            Msg::EnterShard(ix) => self.take(Msg::Unfold(Some(ix))),
+            Msg::Enter(ix) => self.route_basic(Msg::Pick(ix)),
+            Msg::EnterShard(ix) => self.route_basic(Msg::Unfold(Some(ix))),
             Msg::Pick(ix) if self.page.open.has(Panel::Node) => {
                 self.navigation.front = SideTab::Node;
                 self.controls().open_menu(ix);
@@ -254,7 +262,7 @@ impl Session {
                 self.console().submit();
             }
             Msg::Steps(shown) => {
-                let is_first_tour = self.lesson().is_none() && self.article.is_none();
+                let is_first_tour = self.lab_tour().is_none() && self.article.is_none();
                 self.steps.show(shown, is_first_tour, &mut self.effects);
                 self.navigation.open(Topic::Failover);
             }
@@ -265,11 +273,11 @@ impl Session {
             Msg::Host(msg) => self.on_host(msg),
             Msg::Why(question) => self.ask_why(question),
             Msg::Hash(msg) => self.on_hash(msg),
-            Msg::Class(step) => self.learn(step),
+            Msg::Class(step) => self.on_lesson_message(step),
             Msg::Desk(step) => self.update_classroom(step),
             Msg::Drill(step) => self.practise(step),
-            Msg::Author(draw) => self.draw_up(draw),
-            Msg::Say(line) => self.console().say(&line),
+            Msg::Author(draw) => self.update_exercise_draft(draw),
+            Msg::Say(line) => self.console().run_line(&line),
             Msg::Press(press) => self.console().press(press),
             Msg::WatchBoot => self.console().watch_boot(),
             Msg::Follow(follow) => {
@@ -279,9 +287,9 @@ impl Session {
             Msg::Uploads(uploads) => self.take_uploads(uploads),
             Msg::Greeted => self.guest.iter_mut().for_each(|guest| guest.greets = false),
             Msg::Lang(lang) => {
-                self.speaks = true;
+                self.has_chosen_language = true;
                 self.page.lang = lang;
-                self.bench.speak(lang);
+                self.bench.translate(lang);
                 self.effects.persist("lang", lang.tag());
                 self.effects.push(Effect::Dress);
             }
@@ -295,7 +303,7 @@ impl Session {
             {
                 self.navigation.front = SideTab::Node;
             }
-            Msg::Panel(Panel::Console) => self.console().fold(),
+            Msg::Panel(Panel::Console) => self.console().toggle_panel(),
             Msg::ConsoleHeight(height) => {
                 self.page.resize_console(height);
                 self.effects.persist(input::HEIGHT, format!("{:.0}", self.page.console_height));
@@ -313,12 +321,12 @@ impl Session {
         }
     }
 
-    /// Time passes on the wall. While a recording is opened only that goes on.
-    fn pass(&mut self, elapsed: u64) {
-        self.shelf.pass(elapsed);
-        self.past.pass(self.shelf.date(), self.waits_for_play(), self.page.is_tight());
+    /// Handles a frame of `elapsed` wall-clock microseconds. While a recording opens, only that advances.
+    fn advance_frame(&mut self, elapsed: u64) {
+        self.shelf.advance_date(elapsed);
+        self.past.expire_toast(self.shelf.date(), self.waits_for_play(), self.page.is_tight());
         if self.opening.is_some() {
-            return self.play_on(elapsed);
+            return self.advance_opening(elapsed);
         }
         if self.awaits_keys() {
             return keys::write_awaited(self);
@@ -326,47 +334,47 @@ impl Session {
         if self.replays.is_computing() {
             return replay::advance(self);
         }
-        self.catch_up(pending_branches::PIECE);
-        self.classroom().grade_on();
+        self.catch_up(pending_branches::EVENTS_PER_FRAME);
+        self.classroom().advance_grading();
         if self.what_if.needs_frames() {
             self.what_if.run_job();
         }
         if self.shelf.is_due() {
-            self.keep_open();
+            self.save_open_lab();
         }
-        self.lessons().spend(elapsed);
-        self.builder.pass(elapsed);
+        self.lessons().add_time_spent(elapsed);
+        self.builder.advance(elapsed);
         if self.design.task.is_some() {
-            design::pass(self, elapsed);
+            design::advance_frame(self, elapsed);
         }
         let can_wait = self.has_next_button();
         self.playback.hides_chapters = self.shows_application();
         if self.is_held() {
             self.playback.wall += elapsed;
         } else if let Some(percent) = nodes::speed_percent(self) {
-            self.transport().steady_frame(elapsed, percent);
+            self.playback_handler().steady_frame(elapsed, percent);
         } else {
-            self.transport().frame(elapsed, can_wait);
-            lesson_screen::hurry_command(self, elapsed);
+            self.playback_handler().frame(elapsed, can_wait);
+            screen::hurry_command(self, elapsed);
         }
     }
 
-    /// A message about time: where to, and how fast.
-    fn travel(&mut self, msg: Msg) {
-        self.past.travelled();
+    /// Handles a playback message, such as a seek or a change of speed.
+    fn on_playback_message(&mut self, msg: Msg) {
+        self.past.on_cursor_moved();
         let now = |session: &Session| session.run.as_ref().map(|run| run.world().now());
         let before = now(self);
-        self.transport().turn_to(msg);
-        // What was done later has not happened there.
+        self.playback_handler().handle(msg);
+        // After a rewind, the undo toast and the queued commands refer to the future, so drop them.
         if now(self) < before {
-            self.past.hush();
+            self.past.hide_toast();
             self.queue = CommandQueue::default();
         }
     }
 
     fn on_controls(&mut self, request: Option<ControlsRequest>) {
         match request {
-            Some(ControlsRequest::Type(line)) => self.console().say(&line),
+            Some(ControlsRequest::Type(line)) => self.console().run_line(&line),
             Some(ControlsRequest::Arrived(arrival)) => {
                 self.past.arrived(arrival, self.shelf.date())
             }
@@ -375,10 +383,10 @@ impl Session {
     }
 
     pub(super) fn advance_migration(&mut self) {
-        let request = self.controls().go_on_moving();
+        let request = self.controls().advance_migration();
         self.on_controls(request);
         if let (Some(moving), Some(run)) = (&mut self.moving, &self.run) {
-            moving.is_under_way(run);
+            moving.record_branch(run);
         }
     }
 
@@ -448,18 +456,8 @@ impl Session {
         }
     }
 
-    fn practise(&mut self, step: DrillMsg) {
-        let begins = matches!(step, DrillMsg::Begin(_));
-        let (practice, drilled) = (&mut self.practice, &mut self.drilled);
-        let question = &|topic, seed| super::practice::question(topic, seed, self.page.lang);
-        DrillHandler { practice, drilled, date: self.shelf.date(), question }.practise(step);
-        if begins {
-            self.show(Some(Dialog::Drill));
-        }
-    }
-
-    /// Opens a dialog, or none.
-    pub(super) fn show(&mut self, dialog: Option<Dialog>) {
+    /// Opens a dialog, or closes the open one with `None`.
+    pub(crate) fn show_dialog(&mut self, dialog: Option<Dialog>) {
         if dialog == Some(Dialog::Embed) {
             let untouched = self.run.as_ref().is_some_and(|run| run.user_actions() == 0);
             let chosen = self.embedding.get_or_insert(Embedding::new(self.page.lang, untouched));
@@ -468,7 +466,7 @@ impl Session {
             let is_ours =
                 |id: &&String| self.class.library().iter().any(|lesson| lesson.id == **id);
             if let Some(id) = self.class.at.as_ref().map(|at| &at.id).filter(is_ours) {
-                chosen.pick(Pick::Lesson(id.clone()));
+                chosen.pick(EmbedMsg::Lesson(id.clone()));
             }
         }
         self.share = matches!(dialog, Some(Dialog::Share | Dialog::Embed)).then(|| SharedMoment {

@@ -4,17 +4,17 @@
 //! left. When storage is full, space is freed in this order: legacy values that have a newer copy, the trash, and the
 //! undo history of the lab being saved. Saved labs and runs are never removed; the new work is marked as not saved.
 
-use crate::app::effects::{Effect, Visit};
-use crate::app::labs::ids::{LabId, Spot};
+use crate::app::effects::{Effect, HistoryUpdate};
+use crate::app::labs::storage::lab_format::{Lab, SavedRun};
+use crate::app::labs::storage::lab_records::{LabCopies, SavedLab, has_same_work};
+use crate::app::labs::storage::open_lab::{Open, to_saved_run};
+use crate::app::labs::storage::records::Records;
 use crate::app::labs::store::LabStoreMsg;
-use crate::app::lessons::Given;
+use crate::app::labs::undo::history::{Transition, UndoHistory};
+use crate::app::labs::undo::user_action::UserAction;
+use crate::app::lessons::StudentAttempt;
 use crate::app::lessons::bookmark::Bookmark;
-use crate::app::storage::lab_format::{KeptRun, Lab};
-use crate::app::storage::lab_records::{LabCopies, SavedLab, has_same_work};
-use crate::app::storage::open_lab::{Open, told};
-use crate::app::storage::records::Records;
-use crate::app::undo::history::{Past, Transition};
-use crate::app::undo::user_action::UserAction;
+use crate::app::simulation::ids::{LabId, RunRef};
 use crate::app::{Notice, Session};
 use crate::compose::labs::LABS;
 use crate::protocol::msg::storage::StorageMsg;
@@ -22,19 +22,21 @@ use crate::protocol::storage::StorageWrite;
 use crate::say::text;
 
 impl Session {
-    /// Writes down what is open.
-    pub(super) fn write_down(&mut self) {
+    /// Copies the open lab's files, run and undo history into the in-memory lab store.
+    pub(crate) fn update_lab_store(&mut self) {
         self.set_bookmark();
         let (spot, date) = (self.shelf.open(), self.shelf.date());
         let run = self.replays.hidden_original().or(self.run.as_ref());
-        let told = run.and_then(|run| told(run, spot.run, date));
+        let told = run.and_then(|run| to_saved_run(run, spot.run, date));
         if let Some(run) = run {
-            let lost_branches =
-                |told: &KeptRun| told.lanes.is_empty() && 1 < run.timeline().branch_views().count();
+            let lost_branches = |told: &SavedRun| {
+                told.lanes.is_empty() && 1 < run.timeline().branch_views().count()
+            };
             self.storage.long_runs.retain(|other| *other != spot);
             self.storage.long_runs.extend(told.as_ref().is_none_or(lost_branches).then_some(spot));
         }
-        let past = self.histories.get(&self.past, spot.lab).map(Past::to_text).unwrap_or_default();
+        let past =
+            self.histories.get(&self.past, spot.lab).map(UndoHistory::to_text).unwrap_or_default();
         self.shelf.write(spot.lab, self.bench.files(), past, told);
     }
 
@@ -43,7 +45,7 @@ impl Session {
         else {
             return;
         };
-        let screen = Some(super::lesson_screen::save(self));
+        let screen = Some(crate::app::learning::flow::screen::save(self));
         if let Some(visit) = self.shelf.get_mut(at.lab).and_then(|lab| lab.lesson.as_mut()) {
             visit.bookmark = Some(Box::new(Bookmark {
                 digest: lesson.digest.clone(),
@@ -54,8 +56,8 @@ impl Session {
         }
     }
 
-    /// Keeps what is open, for good if somebody did anything in it.
-    pub(super) fn keep_open(&mut self) {
+    /// Saves the open lab: permanently if the user has done anything in it, otherwise only for this tab's next reload.
+    pub(crate) fn save_open_lab(&mut self) {
         let spot = self.shelf.open();
         if self.is_opening() {
             // Whoever leaves now was not stopped by what is being opened.
@@ -64,10 +66,10 @@ impl Session {
         if self.shelf.get(spot.lab).is_none() {
             return;
         }
-        self.lessons().keep_given();
-        self.write_down();
-        self.keep_lab(spot.lab);
-        // In place of a copy that What if plays, a reload opens the lab that it was made of.
+        self.lessons().save_attempt();
+        self.update_lab_store();
+        self.persist_lab(spot.lab);
+        // If a "What if" copy is open, a reload opens the lab that it was copied from.
         let is_copy = self.shelf.get(spot.lab).is_some_and(|lab| lab.is_hand_in);
         let (spot, guest) = match self.what_if.watching.as_ref().filter(|_| is_copy) {
             Some(watching) => (watching.back, None),
@@ -76,10 +78,11 @@ impl Session {
         let unused = self.shelf.get(spot.lab).filter(|lab| !lab.is_used()).cloned();
         let open = serde_json::to_string(&Open { spot, lab: unused, guest }).ok();
         self.effects.push(Effect::Note { key: "open".into(), value: open });
-        self.note_shown().into_iter().for_each(|effect| self.effects.push(effect));
+        self.save_cursor_effect().into_iter().for_each(|effect| self.effects.push(effect));
     }
 
-    pub(super) fn keep_lab(&mut self, id: LabId) {
+    /// Writes a lab's current state, including its deletion, to the browser's storage.
+    pub(crate) fn persist_lab(&mut self, id: LabId) {
         let mut records = Records {
             storage: &mut self.storage,
             effects: &mut self.effects,
@@ -99,11 +102,11 @@ impl Session {
         self.classroom().load_classes();
         self.classroom().load_gradebooks();
         // Attempts are opened on demand; reading them here lists the damaged ones.
-        self.storage.load::<Given>();
+        self.storage.load::<StudentAttempt>();
     }
 
-    /// Another tab wrote or removed a key.
-    pub(super) fn hear_elsewhere(&mut self, key: &str, value: Option<&str>) {
+    /// Handles a storage key that another browser tab wrote or removed.
+    pub(super) fn on_external_storage_change(&mut self, key: &str, value: Option<&str>) {
         self.what_if.scripts.load(key, value);
         let before = self.storage.lab_copies();
         if self.storage.apply_external(key, value).is_some() {
@@ -123,7 +126,7 @@ impl Session {
 
     fn load_lab(&mut self, id: LabId, saved: Option<SavedLab>) {
         if id == self.shelf.open().lab && self.shelf.get(id).is_some() {
-            self.write_down();
+            self.update_lab_store();
             let theirs = saved.as_ref().filter(|saved| saved.deleted.is_none());
             let pair = theirs.zip(self.shelf.get(id));
             if pair.is_some_and(|(theirs, mine)| has_same_work(&theirs.lab, mine)) {
@@ -133,7 +136,7 @@ impl Session {
         }
         // Runs and undo steps in memory belong to the previous copy, and would overwrite this one.
         self.histories.remove(id);
-        self.shelf.away.retain(|away| away.spot.lab != id);
+        self.shelf.parked_runs.retain(|away| away.spot.lab != id);
         self.shelf.put(id, None);
         self.bin.remove(id);
         match saved {
@@ -149,12 +152,12 @@ impl Session {
 
     /// Another tab changed the lab that is open here, which goes on under a new id.
     fn fork_open_lab(&mut self) {
-        let (id, own) = (self.shelf.open().lab, self.shelf.number());
+        let (id, own) = (self.shelf.open().lab, self.shelf.allocate_id());
         let mine = self.shelf.get(id).cloned();
         self.shelf.put(own, mine);
         self.shelf.renumber(id, own);
         self.histories.renumber(&mut self.past, id, own);
-        self.effects.push(Effect::Address(Visit::Same, own.0));
+        self.effects.push(Effect::Address(HistoryUpdate::Same, own.0));
     }
 
     pub(super) fn on_storage(&mut self, msg: StorageMsg) {
@@ -162,11 +165,11 @@ impl Session {
             StorageMsg::Saved(key) => {
                 self.storage.set_saved(&key, true);
                 // Once everything is saved, a later failure must show the notice again.
-                self.shelf.told &= self.storage.has_unsaved();
+                self.shelf.is_save_failure_reported &= self.storage.has_unsaved();
             }
             StorageMsg::Persistent(granted) => self.storage.is_persistent = granted,
             StorageMsg::Export => {
-                self.keep_open();
+                self.save_open_lab();
                 self.records().export_records();
             }
             StorageMsg::Download(key) => {
@@ -178,8 +181,8 @@ impl Session {
         }
     }
 
-    /// The browser refused a write: it is full, or storage is forbidden.
-    pub(super) fn not_kept(&mut self, effect: &Effect, full: bool) {
+    /// Handles a write that the browser refused because storage is full or blocked.
+    pub(super) fn on_save_failed(&mut self, effect: &Effect, full: bool) {
         let (Effect::Store(StorageWrite { key, .. }) | Effect::Keep { key, .. }) = effect else {
             return;
         };
@@ -191,7 +194,7 @@ impl Session {
                 return self.records().retry_unsaved();
             }
         }
-        if !std::mem::replace(&mut self.shelf.told, true) {
+        if !std::mem::replace(&mut self.shelf.is_save_failure_reported, true) {
             self.notice = Some(Notice::NotKept { full });
         }
     }
@@ -207,7 +210,7 @@ impl Session {
         }
         let lab = self.storage.lab_copies().into_iter().find(|(_, copy)| copy.key == key);
         let Some((id, _)) = lab.filter(|(id, _)| self.shelf.drop_past(*id)) else { return false };
-        self.keep_lab(id);
+        self.persist_lab(id);
         true
     }
 
@@ -215,28 +218,28 @@ impl Session {
     fn empty_trash(&mut self) -> bool {
         let Some(oldest) = self.bin.labs().last().map(|(id, _)| *id) else { return false };
         self.bin.remove(oldest);
-        self.keep_lab(oldest);
+        self.persist_lab(oldest);
         true
     }
 
-    /// What the learner asks of the lab store.
-    pub(super) fn ask(&mut self, ask: LabStoreMsg) {
+    /// Handles a message from the list of labs.
+    pub(crate) fn on_lab_store_message(&mut self, ask: LabStoreMsg) {
         match ask {
             LabStoreMsg::List(listed) => {
                 (self.shelf.listed, self.storage.imported) = (listed, None)
             }
-            LabStoreMsg::Go(lab) => self.go_to_lab(lab, Visit::Step),
+            LabStoreMsg::Go(lab) => self.go_to_lab(lab, HistoryUpdate::Step),
             LabStoreMsg::Return(lab) if self.shelf.get(lab).is_none() => {
-                // Nobody had done anything in it, or it was deleted: a fresh one is as good.
-                self.begin(&LABS[0]);
-                self.effects.push(Effect::Address(Visit::Same, self.shelf.open().lab.0));
+                // The lab was unused and so never saved, or it was deleted. Open a fresh one instead.
+                self.begin_built_in_lab(&LABS[0]);
+                self.effects.push(Effect::Address(HistoryUpdate::Same, self.shelf.open().lab.0));
             }
-            LabStoreMsg::Return(lab) => self.go_to_lab(lab, Visit::Same),
-            LabStoreMsg::Run(spot) => self.go_from(spot, Visit::Step),
+            LabStoreMsg::Return(lab) => self.go_to_lab(lab, HistoryUpdate::Same),
+            LabStoreMsg::Run(spot) => self.go_from(spot, HistoryUpdate::Step),
             LabStoreMsg::Name(id, name) => {
                 let name = name.trim().to_owned();
                 if let Some(before) = self.rename_lab(id, name.clone()) {
-                    self.did(UserAction::Named(name), Transition::Name(id, before));
+                    self.record_undo_step(UserAction::Named(name), Transition::Name(id, before));
                 }
             }
             LabStoreMsg::Delete(id) => self.delete_lab(id),
@@ -245,15 +248,15 @@ impl Session {
         }
     }
 
-    fn go_to_lab(&mut self, lab: LabId, visit: Visit) {
-        let away = self.shelf.away.iter().rev().find(|away| away.spot.lab == lab);
+    fn go_to_lab(&mut self, lab: LabId, visit: HistoryUpdate) {
+        let away = self.shelf.parked_runs.iter().rev().find(|away| away.spot.lab == lab);
         let last = self.shelf.get(lab).and_then(|lab| lab.runs.last());
         let run = away.map(|away| away.spot.run).or(last.map(|run| run.nth)).unwrap_or(0);
-        self.go_from(Spot { lab, run }, visit);
-        super::design::prepare_saved(self, lab);
+        self.go_from(RunRef { lab, run }, visit);
+        crate::app::learning::flow::design::prepare_saved(self, lab);
     }
 
-    fn go_from(&mut self, spot: Spot, visit: Visit) {
+    fn go_from(&mut self, spot: RunRef, visit: HistoryUpdate) {
         self.shelf.listed = false;
         self.leave_builder();
         let before = self.shelf.open();
@@ -263,11 +266,11 @@ impl Session {
         self.go_to(spot);
         self.effects.push(Effect::Focus("stage"));
         if spot.lab == before.lab {
-            self.did(UserAction::Opened, Transition::Spot(before));
-        } else if !super::diagnosis::is_watching(self) {
+            self.record_undo_step(UserAction::Opened, Transition::Spot(before));
+        } else if !self.is_watching_remedy() {
             self.came_from(before);
         }
-        if visit == Visit::Step {
+        if visit == HistoryUpdate::Step {
             self.effects.push(Effect::Address(visit, spot.lab.0));
         }
     }
@@ -275,8 +278,8 @@ impl Session {
     /// Gives a lab a name; the one it had, if that was another.
     pub(super) fn rename_lab(&mut self, id: LabId, name: String) -> Option<String> {
         self.shelf.get(id).filter(|lab| lab.name != name)?;
-        let before = self.shelf.christen(id, name);
-        self.keep_lab(id);
+        let before = self.shelf.rename(id, name);
+        self.persist_lab(id);
         before
     }
 
@@ -285,10 +288,13 @@ impl Session {
         let Some(lab) = self.shelf.get(id) else { return };
         let name = lab.title(self.page.lang);
         if open.lab == id {
-            self.begin(&LABS[0]);
+            self.begin_built_in_lab(&LABS[0]);
         }
         let lab = self.store_lab(id, None);
-        self.did(UserAction::Deleted(name), Transition::Lab { id, lab: lab.map(Box::new), open });
+        self.record_undo_step(
+            UserAction::Deleted(name),
+            Transition::Lab { id, lab: lab.map(Box::new), open },
+        );
     }
 
     /// A lab is in the lab store or in the bin, never in both; what was on the lab store.
@@ -303,7 +309,7 @@ impl Session {
         {
             self.empty_trash();
         }
-        self.keep_lab(id);
+        self.persist_lab(id);
         self.records().retry_unsaved();
         before
     }
@@ -312,31 +318,35 @@ impl Session {
         let Some(lab) = self.bin.remove(id) else { return };
         let name = lab.title(self.page.lang);
         self.store_lab(id, Some(lab));
-        self.did(
+        self.record_undo_step(
             UserAction::Restored(name),
             Transition::Lab { id, lab: None, open: self.shelf.open() },
         );
     }
 
     fn copy_lab(&mut self, id: LabId) {
-        self.write_down();
+        self.update_lab_store();
         let Some(mut lab) = self.shelf.get(id).cloned() else { return };
         let name = lab.title(self.page.lang);
         lab.name = text(self.page.lang, "lab-copy-of", &[("name", name.as_str().into())]);
         lab.is_hand_in = false;
-        let copy = self.shelf.number();
-        lab.nth = self.shelf.namesakes(copy, &lab);
-        let mut past = Past::read(&lab.past);
+        let copy = self.shelf.allocate_id();
+        lab.nth = self.shelf.name_ordinal(copy, &lab);
+        let mut past = UndoHistory::read(&lab.past);
         past.renumber(id, copy);
         lab.past = past.to_text();
         self.shelf.put(copy, Some(lab));
-        self.keep_lab(copy);
+        self.persist_lab(copy);
         let open = self.shelf.open();
-        self.did(UserAction::Copied(name), Transition::Lab { id: copy, lab: None, open });
+        self.record_undo_step(
+            UserAction::Copied(name),
+            Transition::Lab { id: copy, lab: None, open },
+        );
     }
 
-    /// Puts a lab in the lab store, or takes it away, with what was open then; what was there before.
-    pub(super) fn replace_lab(&mut self, id: LabId, lab: Option<Lab>, open: Spot) -> Option<Lab> {
+    /// For undo and redo: restores or removes a lab, and goes to the run `open`. Returns what the lab store held
+    /// before.
+    pub(super) fn replace_lab(&mut self, id: LabId, lab: Option<Lab>, open: RunRef) -> Option<Lab> {
         if lab.is_none() && open != self.shelf.open() {
             self.go_to(open);
         }
@@ -362,7 +372,7 @@ impl Session {
         let before = self.effects.0.len();
         self.storage.is_preview = true;
         if self.article.is_none() {
-            self.keep_open();
+            self.save_open_lab();
         }
         let effects =
             self.storage.for_driver(self.effects.take_from(before, self.article.is_some()));

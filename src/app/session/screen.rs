@@ -45,7 +45,7 @@ fn limit_to_step(options: &mut ScreenOptions, session: &Session, part: &PartView
     }
     let class = &session.class;
     options.has_status = part.picture.is_none()
-        && session.design.task.is_none()
+        && !crate::app::learning::flow::design::shows_board(session)
         && !class.hides_replicas()
         && !class.is_asking()
         && !class.has_graded_questions();
@@ -78,7 +78,7 @@ pub(crate) fn panel_placement(session: &Session) -> PanelPlacement {
     let is_small = screen.is_framed && page.is_tight() && page.window.1 < MIN_STACKED_HEIGHT;
     let needs_column = !screen.follows_run
         || !session.side_panels().is_empty()
-        || screen.has_text && !(is_small && screen.has_bar() && shows_cluster(session));
+        || screen.has_text && !(is_small && screen.has_bar() && session.shows_cluster());
     if needs_column {
         PanelPlacement::Column
     } else if screen.has_bar() && session.navigation.is_panel_requested || session.drawing.is_some()
@@ -89,7 +89,16 @@ pub(crate) fn panel_placement(session: &Session) -> PanelPlacement {
     }
 }
 
-/// Whether the column is about the cluster, and not about a topic or the client settings.
-pub(crate) fn shows_cluster(session: &Session) -> bool {
-    session.navigation.topic == Topic::Failover && !session.shows_application()
+impl Session {
+    /// Whether the column is about the cluster, and not about a topic or the client settings.
+    pub(crate) fn shows_cluster(&self) -> bool {
+        self.navigation.topic == Topic::Failover && !self.shows_application()
+    }
+}
+
+impl Session {
+    /// Whether this tab's panel is in the column.
+    pub(crate) fn shows_tab(&self, tab: ControlTab) -> bool {
+        self.screen().tabs.has(tab) && self.navigation.tab == tab && self.shows_cluster()
+    }
 }

@@ -1,40 +1,40 @@
 //! What the page starts with: a first visit, the last lab, a link, or what an article asks for.
 
-use crate::app::application::ApplicationPanel;
-use crate::app::builder::Builder;
-use crate::app::builder::address::{StepsRequest, has_layout};
-use crate::app::challenges::Challenges;
+use crate::app::address::{self, RING_WITH_TEXT};
 use crate::app::classroom::Classroom;
 use crate::app::classroom::draft::ExerciseDraft;
-use crate::app::console::fallback_node::Detour;
-use crate::app::console::input::Unfold;
-use crate::app::console::line_editor::Typing;
+use crate::app::controls::hashing::Hashing;
 use crate::app::controls::key_form;
-use crate::app::effects::{Effect, Effects, Kept, Visit};
-use crate::app::hashing::Hashing;
-use crate::app::keys::KeysPanel;
-use crate::app::keys::actions::progress;
-use crate::app::keys::address::KeysRequest;
+use crate::app::controls::keys::KeysPanel;
+use crate::app::controls::keys::actions::progress;
+use crate::app::controls::keys::address::KeysRequest;
+use crate::app::effects::{BrowserState, Effect, Effects, HistoryUpdate};
 use crate::app::labs::editor;
 use crate::app::labs::editor::Workbench;
-use crate::app::labs::ids::{LabId, Spot};
-use crate::app::labs::server_version;
+use crate::app::labs::sharing::article_script;
+use crate::app::labs::sharing::article_script::{ANSWER_US, REPLAY, REPLAY_LEAD_IN_US};
+use crate::app::labs::storage::open_lab::Open;
+use crate::app::labs::storage::{Storage, last_moment};
 use crate::app::labs::store::LabStore;
 use crate::app::labs::trash::Trash;
+use crate::app::labs::undo::history::UndoHistory;
+use crate::app::labs::undo::history::saved::Histories;
+use crate::app::learning::challenges::Challenges;
 use crate::app::lessons::first_steps::Steps;
-use crate::app::lessons::{Class, ClassMsg};
-use crate::app::narration::current_story::ToldStory;
-use crate::app::narration::seen::SeenChapters;
-use crate::app::navigation::address::{self, RING_WITH_TEXT};
-use crate::app::playback::state::Playback;
-use crate::app::playback::zoom::Lens;
-use crate::app::sharing::article_script;
-use crate::app::sharing::article_script::{ANSWER_US, CALM_US, REPLAY};
-use crate::app::storage::open_lab::Open;
-use crate::app::storage::{Storage, last_moment};
-use crate::app::undo::history::Past;
-use crate::app::undo::history::saved::Histories;
-use crate::app::what_if::WhatIf;
+use crate::app::lessons::{ClassMsg, Lessons};
+use crate::app::simulation::application::ApplicationPanel;
+use crate::app::simulation::console::fallback_node::FallbackNode;
+use crate::app::simulation::console::input::PanelAutoOpen;
+use crate::app::simulation::console::line_editor::LineEditor;
+use crate::app::simulation::ids::{LabId, RunRef};
+use crate::app::simulation::narration::current_story::NarrationState;
+use crate::app::simulation::narration::seen::SeenChapters;
+use crate::app::simulation::playback::state::Playback;
+use crate::app::simulation::playback::zoom::TimelineZoom;
+use crate::app::simulation::server_version;
+use crate::app::tools::builder::Builder;
+use crate::app::tools::builder::address::{StepsRequest, has_layout};
+use crate::app::tools::what_if::WhatIf;
 use crate::app::{Notice, Session};
 use crate::compose::labs::LABS;
 use crate::compose::server_choice::{self, ServerChoice};
@@ -44,7 +44,7 @@ use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::CreateStepsMsg;
 use crate::protocol::msg::hashing::HashMsg;
 use crate::protocol::msg::lab::EMPTY_LAB;
-use crate::protocol::msg::speed::Tempo;
+use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::{NarrationPace, Page, StageKind, Topic};
 use crate::say::text;
 use crate::teach::LessonLine;
@@ -58,16 +58,16 @@ impl Session {
         Session {
             bench: Workbench::new(Files::new()),
             run: None,
-            playback: Playback::new(Tempo::Auto),
-            lens: Lens::default(),
-            card: ToldStory::default(),
+            playback: Playback::new(PlaybackSpeed::Auto),
+            lens: TimelineZoom::default(),
+            card: NarrationState::default(),
             selected: None,
             asked: None,
             follow: true,
-            detour: Detour::default(),
-            typing: Typing::default(),
+            fallback_node: FallbackNode::default(),
+            typing: LineEditor::default(),
             queue: Default::default(),
-            unfold: Unfold::default(),
+            unfold: PanelAutoOpen::default(),
             wiped: None,
             page,
             navigation: Default::default(),
@@ -78,6 +78,7 @@ impl Session {
             nodes_panel: Default::default(),
             failures_panel: Default::default(),
             diagnosis: Default::default(),
+            is_program_partial: false,
             lesson_controls: Default::default(),
             lesson_input: Default::default(),
             challenges: Default::default(),
@@ -88,7 +89,7 @@ impl Session {
             application: Default::default(),
             replays: Default::default(),
             question: None,
-            class: Class::default(),
+            class: Lessons::default(),
             desk: Classroom::default(),
             draft: None,
             steps: Steps::default(),
@@ -97,13 +98,13 @@ impl Session {
             notice: None,
             share: None,
             pasted: None,
-            loose: Files::new(),
+            loose_files: Files::new(),
             warnings: Default::default(),
             opening: None,
             guest: None,
-            kept_guest: None,
+            restored_guest: None,
             article: None,
-            cue: None,
+            pending_article: None,
             embedding: None,
             omitted_embed_tabs: Default::default(),
             shelf: lab_store,
@@ -113,14 +114,14 @@ impl Session {
             hand: None,
             moving: None,
             unfolded: None,
-            past: Past::default(),
+            past: UndoHistory::default(),
             recorder: Default::default(),
             histories: Histories::default(),
             practice: None,
-            drilled: 0,
-            later: None,
+            practice_count: 0,
+            deferred_message: None,
             waits: false,
-            speaks: false,
+            has_chosen_language: false,
             effects: Effects::default(),
             seed: Seed(editor::SEED),
         }
@@ -134,9 +135,9 @@ impl Session {
         session
     }
 
-    /// What the page starts with: what is in its address; else what was open before; else a first visit, to
-    /// a cluster that is whole and waits. In an article: what its author chose.
-    pub fn start(kept: &Kept, page: Page) -> Session {
+    /// Creates the session at page load. It opens the link in the address, else the lab that was open last, else the
+    /// default lab with its cluster formed and playback waiting. An embed opens what its author chose.
+    pub fn start(kept: &BrowserState, page: Page) -> Session {
         if let Some(article) = &kept.article {
             return Session::in_article(article, kept, page);
         }
@@ -155,9 +156,9 @@ impl Session {
         session.draft = ExerciseDraft::of(kept);
         session.load_records(&BTreeMap::new());
         session.resume_classroom();
-        session.class.recall(kept);
-        session.speaks = kept.always.contains_key("lang");
-        let tempo = kept.always.get("speed").map(|kept| Tempo::of_kept(kept));
+        session.class.restore(kept);
+        session.has_chosen_language = kept.always.contains_key("lang");
+        let tempo = kept.always.get("speed").map(|kept| PlaybackSpeed::from_stored(kept));
         session.playback.tempo = tempo.unwrap_or_default();
         let last = session.last_open(kept);
         match (&kept.link, last) {
@@ -168,12 +169,12 @@ impl Session {
         session.play_at_once();
         if session.run.is_none() && session.opening.is_none() {
             let notice = session.notice.take();
-            session.begin(&LABS[0]);
+            session.begin_built_in_lab(&LABS[0]);
             session.notice = notice;
         }
         let open = last.filter(|_| session.is_opening()).unwrap_or(session.shelf.open());
         if kept.link.is_none() && kept.lab != Some(open.lab.0) {
-            session.effects.push(Effect::Address(Visit::Same, open.lab.0));
+            session.effects.push(Effect::Address(HistoryUpdate::Same, open.lab.0));
         }
         session
     }
@@ -211,7 +212,9 @@ impl Session {
         let topic = Topic::ALL.iter().copied().find(|topic| Some(topic.name()) == value("topic"));
         self.navigation.topic = topic.unwrap_or(self.navigation.topic);
         match (topic, value("key")) {
-            (Some(Topic::Hash), Some(key)) => self.take(Msg::Hash(HashMsg::Show(key.into()))),
+            (Some(Topic::Hash), Some(key)) => {
+                self.route_basic(Msg::Hash(HashMsg::Show(key.into())))
+            }
             (Some(Topic::Build), _) => {
                 if has_layout(pairs) || value("server").is_some() {
                     self.builder = Builder::of_pairs(pairs);
@@ -226,7 +229,7 @@ impl Session {
         {
             self.notice = Some(Notice::Miscued(error));
         }
-        super::course_steps::follow_address(self, pairs);
+        crate::app::learning::flow::course_steps::follow_address(self, pairs);
         let needs_keys = self.article.as_ref().is_some_and(super::keys::needs_keys);
         match KeysRequest::read(pairs, self.page.lang) {
             // The script of a link may have run before the address is read.
@@ -282,24 +285,24 @@ impl Session {
         if lab == EMPTY_LAB {
             self.begin_empty(profile.map_or(ServerChoice::Image, ServerChoice::Fixed));
         } else {
-            self.leave();
+            self.leave_run();
             self.new_lab(labs::find(lab).unwrap_or(&LABS[0]).files_in(self.page.lang));
             if let Some(profile) = profile {
                 self.bench.replace_files(server_choice::switch(self.bench.files(), profile));
             }
-            self.start_whole(self.shelf.open());
+            self.start_formed_cluster(self.shelf.open());
         }
-        self.effects.push(Effect::Address(Visit::Same, self.shelf.open().lab.0));
-        self.cue = self.article.clone();
+        self.effects.push(Effect::Address(HistoryUpdate::Same, self.shelf.open().lab.0));
+        self.pending_article = self.article.clone();
     }
 
     fn is_from_link(&self) -> bool {
         self.guest.is_some() || self.opening.is_some() && self.opening_spot().is_none()
     }
 
-    /// What this window had open; else the lab that was open last, anywhere. A run in which the page stopped
-    /// is not opened by itself again.
-    fn last_open(&mut self, kept: &Kept) -> Option<Spot> {
+    /// The run to reopen: the one that this tab had open, or else the latest of any tab. A run in which the page
+    /// crashed or hung is not reopened automatically.
+    fn last_open(&mut self, kept: &BrowserState) -> Option<RunRef> {
         let noted = |key: &str| kept.noted.contains_key(key);
         for key in ["trial", "fresh"].into_iter().filter(|key| noted(key)) {
             self.effects.push(Effect::Note { key: key.into(), value: None });
@@ -307,7 +310,7 @@ impl Session {
         let open: Option<Open> = kept.noted.get("open").and_then(|it| from_json(it).ok());
         let (mut spot, noted_spot) = (None, open.as_ref().map(|open| open.spot));
         if let Some(Open { spot: open, lab, guest }) = open {
-            self.kept_guest = guest.map(|guest| (open, guest));
+            self.restored_guest = guest.map(|guest| (open, guest));
             if let Some(lab) = lab {
                 self.shelf.put(open.lab, Some(lab));
             }
@@ -320,7 +323,7 @@ impl Session {
             self.shelf.save_snapshot(left.lab, &mut self.effects);
         }
         let of_step = || self.shelf.last_run(LabId(kept.lab?));
-        let known = |spot: &Spot| self.shelf.get(spot.lab).is_some();
+        let known = |spot: &RunRef| self.shelf.get(spot.lab).is_some();
         let spot = spot
             .filter(known)
             .or_else(of_step)
@@ -329,16 +332,16 @@ impl Session {
         if noted("trial") {
             self.notice = Some(Notice::Stopped);
             self.shelf.stop(spot);
-            self.keep_lab(spot.lab);
+            self.persist_lab(spot.lab);
         }
         (!noted("trial") && !noted("fresh")).then_some(spot)
     }
 
-    /// The page in an article: a cluster that is whole and waits, or the moment in the address.
-    fn in_article(article: &Article, kept: &Kept, page: Page) -> Session {
-        let nothing = Kept { date: kept.date, luck: kept.luck, ..Kept::default() };
+    /// Creates the session of an embed: the moment in its link, or else a formed cluster with playback waiting.
+    fn in_article(article: &Article, kept: &BrowserState, page: Page) -> Session {
+        let nothing = BrowserState { date: kept.date, luck: kept.luck, ..BrowserState::default() };
         let mut session = Session::empty(page, LabStore::new(&nothing));
-        session.speaks = article.lang.is_some();
+        session.has_chosen_language = article.lang.is_some();
         session.article = Some(article.clone());
         session.steps.shown = article.steps;
         if let Some(link) = &kept.link {
@@ -350,14 +353,14 @@ impl Session {
             session.begin_empty(ServerChoice::Image);
         } else if needs_lab {
             let project = labs::find(&article.lab);
-            session.begin(project.unwrap_or(&LABS[0]));
+            session.begin_built_in_lab(project.unwrap_or(&LABS[0]));
             if project.is_none() && !article.lab.is_empty() {
                 session.notice = Some(Notice::NoSuchLab(article.lab.clone()));
             }
         }
-        session.cue = Some(article.clone());
-        session.take_cue();
-        session.look_at_class();
+        session.pending_article = Some(article.clone());
+        session.apply_pending_options();
+        session.sync_lessons();
         session
     }
 
@@ -369,15 +372,15 @@ impl Session {
         stage: (f64, f64),
     ) -> Option<Session> {
         const MAX_PIECES: usize = 200;
-        let kept = Kept { link: link.map(str::to_owned), ..Kept::default() };
+        let kept = BrowserState { link: link.map(str::to_owned), ..BrowserState::default() };
         let mut session = Session::in_article(
             article,
             &kept,
             Page { stage, lang: self.page.lang, ..Page::default() },
         );
-        session.class.book.clone_from(&self.class.book);
+        session.class.loaded_library.clone_from(&self.class.loaded_library);
         for _ in 0..MAX_PIECES {
-            if session.cue.is_none() {
+            if session.pending_article.is_none() {
                 return Some(session);
             }
             session.update(Msg::Frame { elapsed: 0 });
@@ -385,11 +388,11 @@ impl Session {
         None
     }
 
-    /// Does what the address asks for and has had to wait for its run.
-    pub(super) fn take_cue(&mut self) {
+    /// Applies the address's options that had to wait until the run was open.
+    pub(super) fn apply_pending_options(&mut self) {
         super::keys::follow_address(self);
         self.prepare_article();
-        let is_ready = self.opening.is_none() && self.cue.is_none();
+        let is_ready = self.opening.is_none() && self.pending_article.is_none();
         let Some(request) = self.builder.requested_steps.take_if(|_| is_ready) else { return };
         self.navigation.open(Topic::Build);
         if request.is_of_lab() {
@@ -402,7 +405,7 @@ impl Session {
 
     /// Whether an embed's `script` or `at` waits for keys that are being written.
     pub(crate) fn awaits_keys(&self) -> bool {
-        self.cue.as_ref().is_some_and(super::keys::needs_keys)
+        self.pending_article.as_ref().is_some_and(super::keys::needs_keys)
             && self.run.as_ref().and_then(progress).is_some_and(|it| it.is_running())
     }
 
@@ -410,9 +413,9 @@ impl Session {
         let has_book = !self.class.library().is_empty() || self.class.failed;
         let is_ready = self.opening.is_none() && !self.awaits_keys();
         let can = |cue: &mut Article| is_ready && (cue.lesson.is_empty() || has_book);
-        let Some(cue) = self.cue.take_if(can) else { return };
+        let Some(cue) = self.pending_article.take_if(can) else { return };
         let done = match cue.lesson.as_str() {
-            "" => self.play_script(&cue.script).and_then(|()| self.stand_at(&cue.at)),
+            "" => self.play_script(&cue.script).and_then(|()| self.seek_to_article_start(&cue.at)),
             lesson => self.open_lesson(lesson),
         };
         self.page.show_panels(&cue.panels);
@@ -427,7 +430,7 @@ impl Session {
             let args = [("name", name.into()), ("all", all.join(", ").into())];
             return Err(text(self.page.lang, "cue-no-lesson", &args));
         }
-        self.learn(ClassMsg::Enter(name.to_owned()));
+        self.on_lesson_message(ClassMsg::Enter(name.to_owned()));
         Ok(())
     }
 
@@ -445,8 +448,8 @@ impl Session {
         if let Some(now) =
             self.run.as_ref().filter(|_| !lines.is_empty()).map(|run| run.world().now())
         {
-            // What the last line began is what the reader came to see.
-            self.transport().seek(now);
+            // Keep playing, so that the reader sees the effects of the script's last line.
+            self.playback_handler().seek(now);
             self.playback.play();
             self.waits = false;
         }
@@ -458,20 +461,21 @@ impl Session {
     pub(super) fn replay(&mut self) {
         let Some(run) = &mut self.run else { return };
         let (beats, acts) = (run.all_beats(), run.timeline().actions());
-        let first =
-            beats.first().map_or(run.zero(), |beat| Time(beat.at.0.saturating_sub(CALM_US)));
+        let first = beats
+            .first()
+            .map_or(run.zero(), |beat| Time(beat.at.0.saturating_sub(REPLAY_LEAD_IN_US)));
         let last = beats.last().map(|beat| beat.at).max(acts.last().map(|(at, _)| *at));
         run.seek(last.unwrap_or(first).plus_micros(ANSWER_US));
-        run.again(&run.mark());
-        run.look();
+        run.rewind_to_mark(&run.mark());
+        run.refresh_derived_state();
         let first = first.max(run.zero());
-        self.transport().seek(first);
+        self.playback_handler().seek(first);
         self.card.again();
         self.playback.play();
         (self.waits, self.steps.shown) = (false, false);
     }
 
-    fn stand_at(&mut self, at: &str) -> Result<(), String> {
+    fn seek_to_article_start(&mut self, at: &str) -> Result<(), String> {
         if at == REPLAY {
             self.replay();
             return Ok(());
@@ -479,8 +483,8 @@ impl Session {
         let Some(run) = self.run.as_mut().filter(|_| !at.is_empty()) else { return Ok(()) };
         let moment = run.zero().plus_micros(article_script::moment(at, self.page.lang)?);
         run.seek(moment);
-        self.transport().seek(moment);
-        // How it ends is not told before it is seen.
+        self.playback_handler().seek(moment);
+        // Narrate from here, because a summary would reveal the outcome.
         self.card.again();
         self.waits = true;
         Ok(())

@@ -1,8 +1,8 @@
 //! The ways into the teacher's dialog: its address, and text that is pasted while it is open.
 
 use crate::app::Session;
+use crate::app::address::{TEACHERS, value};
 use crate::app::classroom::ClassroomMsg;
-use crate::app::navigation::address::{TEACHERS, value};
 use crate::protocol::page::Dialog;
 
 /// Opens the dialog if the address names it. The dialog of a link comes first.
@@ -11,14 +11,14 @@ pub(super) fn follow_address(session: &mut Session, pairs: &[(String, String)]) 
         && session.article.is_none()
         && session.page.dialog.is_none()
     {
-        session.show(Some(Dialog::Desk));
+        session.show_dialog(Some(Dialog::Desk));
     }
 }
 
 /// The browser's Back or Forward leaves the dialog.
 pub(super) fn close(session: &mut Session) {
     if session.page.dialog == Some(Dialog::Desk) {
-        session.show(None);
+        session.show_dialog(None);
     }
 }
 

@@ -1,13 +1,13 @@
 //! Recording what the user did, and undoing it across the run, the files and the list of labs.
 
 use crate::app::Session;
-use crate::app::controls::slot_migration::Moving;
+use crate::app::controls::slot_migration::SlotMigration;
 use crate::app::effects::Effect;
 use crate::app::labs::editor::Workbench;
-use crate::app::labs::ids::{LabId, Spot};
-use crate::app::run::branch_switch::RunMark;
-use crate::app::undo::history::{Transition, UndoStep, UndoToast};
-use crate::app::undo::user_action::UserAction;
+use crate::app::labs::undo::history::{Transition, UndoStep, UndoToast};
+use crate::app::labs::undo::user_action::UserAction;
+use crate::app::simulation::ids::{LabId, RunRef};
+use crate::app::simulation::run::branch_switch::RunMark;
 use crate::compose::labs::LABS;
 use crate::protocol::internal::{Message, Navigation};
 use crate::protocol::msg::Msg;
@@ -29,58 +29,59 @@ impl Session {
         self.run.as_ref().filter(|_| may).map(|run| run.mark())
     }
 
-    /// Notes what a message did to the run, so that it can be taken back.
-    pub(super) fn note(&mut self, before: Option<RunMark>) {
+    /// Records what a message did to the run since the mark `before`, so that it can be undone.
+    pub(super) fn record_run_change(&mut self, before: Option<RunMark>) {
         let (Some(mark), Some(run)) = (before, &self.run) else { return };
-        let Some((entry, parted)) = run.done_since(&mark) else { return };
-        let life = run.life();
+        let Some((entry, parted)) = run.change_since(&mark) else { return };
+        let life = run.instance_id();
         let back = |to| Transition::Lane { life, to, aside: true };
         let way = parted.map_or(Transition::Without(mark), back);
         let entry = entry.map(|entry| UserAction::Acted(Box::new(entry.clone())));
-        let begun = self.moving.as_mut().and_then(Moving::begun);
+        let begun = self.moving.as_mut().and_then(SlotMigration::take_start);
         match entry.map(|entry| begun.map_or(entry, |(slots, to)| UserAction::Slots { slots, to }))
         {
-            Some(action) => self.did(action, way),
-            // Who only looked has nothing to take back.
+            Some(action) => self.record_undo_step(action, way),
+            // Read-only commands leave nothing to undo.
             None => {
                 if self.class.at.is_some() {
-                    super::lesson_undo::record_read(self, mark, way);
+                    crate::app::learning::flow::undo::record_read(self, mark, way);
                 }
-                // Who asks once more in the past still needs the way out of it.
-                let stays = self.past.said().filter(|_| self.past.asks_back_then());
+                // After another read in the past, keep the toast that leads out of the past.
+                let stays = self.past.toast().filter(|_| self.past.sent_command_in_past());
                 let waits = self.is_busy().then_some(UndoToast::Asked);
                 let said = parted.map(UndoToast::Parted).or(stays).or(waits);
-                self.past.said = said.map(|said| (said, self.shelf.date()));
-                self.shelf.touch();
+                self.past.toast = said.map(|said| (said, self.shelf.date()));
+                self.shelf.schedule_save();
             }
         }
         // The first act lets time run.
         self.playback.play_if(std::mem::take(&mut self.waits));
-        // Where www/broken.js finds it when the page has stopped.
+        crate::app::learning::flow::controls::pause_after_fault(self, &mark);
+        // Save a link to the run, so that `www/broken.js` can find it if the page crashes.
         let value = self.report();
         self.effects.push(Effect::Note { key: "report".into(), value });
     }
 
-    /// Notes an action, and the way back.
-    pub(super) fn did(&mut self, action: UserAction, way: Transition) {
-        self.later = None;
-        // Undo takes a replay back first, so no later step may lie on top of one.
+    /// Records an undo step: the action, and the transition that reverts it.
+    pub(super) fn record_undo_step(&mut self, action: UserAction, way: Transition) {
+        self.deferred_message = None;
+        // Undo reverts a replay first, so close the replay before a later step is recorded.
         super::replay::close(self);
         self.replays.undone.clear();
         if let Some(guest) = self.guest.as_mut().filter(|_| action != UserAction::Opened) {
             guest.greets = false;
         }
         self.past.record(UndoStep { deed: action, way }, self.run.as_mut(), self.shelf.date());
-        self.shelf.touch();
+        self.shelf.schedule_save();
     }
 
     pub(super) fn switch(&mut self, branch: BranchId) {
         let Some(run) = &mut self.run else { return };
-        let (from, life) = (run.timeline().current_branch(), run.life());
+        let (from, life) = (run.timeline().current_branch(), run.instance_id());
         if from != branch && run.switch(branch) {
             self.playback.pause();
             self.switched(branch, from, life);
-            self.look_around();
+            self.refresh_after_history_change();
         }
     }
 
@@ -100,11 +101,14 @@ impl Session {
         }
         let from = before.unwrap_or(from);
         if from != to {
-            self.did(UserAction::Switched(to), Transition::Lane { life, to: from, aside: false });
+            self.record_undo_step(
+                UserAction::Switched(to),
+                Transition::Lane { life, to: from, aside: false },
+            );
         }
         // What was said was said of the other run.
         if self.past.kept().is_none() {
-            self.past.hush();
+            self.past.hide_toast();
         }
     }
 
@@ -112,22 +116,22 @@ impl Session {
     pub(super) fn changed_files(&mut self, action: UserAction, before: Workbench) {
         let goes_on = matches!(action, UserAction::Edited(_)) && self.past.last() == Some(&action);
         if goes_on && self.past.can_extend() {
-            return self.shelf.touch();
+            return self.shelf.schedule_save();
         }
-        self.did(action, Transition::Files(Box::new(before.snapshot())));
+        self.record_undo_step(action, Transition::Files(Box::new(before.snapshot())));
     }
 
-    pub(super) fn undo(&mut self) {
+    pub(crate) fn undo(&mut self) {
         if super::replay::undo(self) {
             return;
         }
         let Some(UndoStep { deed: action, way }) = self.past.done.pop() else { return };
         let ran = self.playback.playing;
-        let Some((way, stays)) = self.go(way) else { return self.past.done.clear() };
+        let Some((way, stays)) = self.apply_transition(way) else { return self.past.done.clear() };
         self.playback.play_if(ran);
         self.past.undone.push(UndoStep { deed: action, way });
-        self.past.said = Some((UndoToast::Undone { stays }, self.shelf.date()));
-        self.look_around();
+        self.past.toast = Some((UndoToast::Undone { stays }, self.shelf.date()));
+        self.refresh_after_history_change();
     }
 
     pub(super) fn redo(&mut self) {
@@ -136,42 +140,42 @@ impl Session {
         }
         let Some(UndoStep { deed: action, way }) = self.past.undone.pop() else { return };
         let ran = self.playback.playing;
-        let Some((way, _)) = self.go(way) else { return self.past.undone.clear() };
+        let Some((way, _)) = self.apply_transition(way) else { return self.past.undone.clear() };
         self.playback.play_if(ran);
         self.past.done.push(UndoStep { deed: action, way });
-        self.past.said = Some((UndoToast::Redone, self.shelf.date()));
-        self.look_around();
+        self.past.toast = Some((UndoToast::Redone, self.shelf.date()));
+        self.refresh_after_history_change();
     }
 
-    /// The run goes on from another past: what is told of it begins there.
-    fn look_around(&mut self) {
-        self.transport().follow_cursor();
-        self.run.iter().for_each(|run| self.card.pass_over_return(run, &self.playback));
+    /// Refreshes playback, the card and "What if" after the run's history has changed through undo, redo or a switch.
+    fn refresh_after_history_change(&mut self) {
+        self.playback_handler().follow_cursor();
+        self.run.iter().for_each(|run| self.card.suppress_return_chapter(run, &self.playback));
         self.card.leave();
         self.what_if.refresh();
-        self.shelf.touch();
+        self.shelf.schedule_save();
         self.effects.push(Effect::Top);
     }
 
-    /// Goes a way; the way back, and whether time stayed behind. None if there is no way any more: the run
-    /// has too many branches to be kept, or another Slotlab kept it.
-    fn go(&mut self, way: Transition) -> Option<(Transition, bool)> {
+    /// Applies a transition. Returns its inverse, and whether the run could not reach the same time again. `None` if it
+    /// cannot be applied: the run had too many branches to be saved, or another version of Slotlab saved it.
+    fn apply_transition(&mut self, way: Transition) -> Option<(Transition, bool)> {
         let open = self.shelf.open();
         Some(match way {
             Transition::Without(mark) => {
-                let run = self.run.as_mut().filter(|run| run.life() == mark.life())?;
-                let (life, to) = (run.life(), run.timeline().current_branch());
-                let arrived = run.without(&mark);
+                let run = self.run.as_mut().filter(|run| run.instance_id() == mark.life())?;
+                let (life, to) = (run.instance_id(), run.timeline().current_branch());
+                let arrived = run.undo_since(&mark);
                 (Transition::Lane { life, to, aside: true }, !arrived)
             }
             Transition::Lane { life, to, aside } => {
-                let run = self.run.as_mut().filter(|run| run.life() == life)?;
+                let run = self.run.as_mut().filter(|run| run.instance_id() == life)?;
                 let here = run.timeline().current_branch();
-                if !aside && !run.aside.contains(&to) {
+                if !aside && !run.undone_branches.contains(&to) {
                     run.switch(to);
                     return Some((Transition::Lane { life, to: here, aside }, false));
                 }
-                let (arrived, aside) = run.cross(to, aside);
+                let (arrived, aside) = run.switch_at_current_time(to, aside);
                 (Transition::Lane { life, to: here, aside }, !arrived)
             }
             Transition::Spot(spot) => {
@@ -191,30 +195,29 @@ impl Session {
         })
     }
 
-    /// The past of this lab is the one that undo goes back into from now on.
-    pub(crate) fn remember(&mut self, lab: LabId) {
+    /// Makes this lab's undo history the current one.
+    pub(crate) fn switch_undo_history(&mut self, lab: LabId) {
         let saved = self.shelf.get(lab).map_or("", |lab| &lab.past);
         if self.histories.switch(&mut self.past, lab, saved) {
-            self.later = None;
+            self.deferred_message = None;
         }
     }
 
-    /// Another lab was opened. One in which something was done keeps its own steps: the browser's Back and the
-    /// list lead to the one before.
-    pub(super) fn came_from(&mut self, before: Spot) {
+    /// Records a switch from the lab `before` as an undo step, unless the opened lab has steps of its own. In that case
+    /// the browser's Back and the list of labs lead back.
+    pub(super) fn came_from(&mut self, before: RunRef) {
         if !self.past.has_work() {
             self.past.done.clear();
             self.past.page.done.clear();
-            self.did(UserAction::Opened, Transition::Spot(before));
+            self.record_undo_step(UserAction::Opened, Transition::Spot(before));
         }
     }
 
-    /// Goes back to what was open. Nobody had done anything in a lab that is not there any more: a fresh one is
-    /// as good.
-    fn go_back_to(&mut self, spot: Spot) {
+    /// Returns to a run that was open before. A lab that is gone was unused, so a fresh one opens instead.
+    fn go_back_to(&mut self, spot: RunRef) {
         match self.shelf.get(spot.lab) {
             Some(_) => self.go_to(spot),
-            None => _ = self.begin(&LABS[0]),
+            None => _ = self.begin_built_in_lab(&LABS[0]),
         }
     }
 
@@ -223,7 +226,7 @@ impl Session {
         if let Some(run) = &mut self.run {
             run.catch_up(events);
         }
-        if let Some(msg) = self.later.take() {
+        if let Some(msg) = self.deferred_message.take() {
             self.dispatch(msg);
         }
     }
@@ -233,14 +236,16 @@ impl Session {
         let branch = match msg {
             Message::Basic(Msg::Lane(branch)) => Some(*branch),
             Message::Basic(Msg::Undo) | Message::UndoAction => {
-                self.past.way_back().and_then(Transition::branch_id)
+                self.past.undo_transition().and_then(Transition::branch_id)
             }
-            Message::Basic(Msg::Redo) => self.past.way_forth().and_then(Transition::branch_id),
+            Message::Basic(Msg::Redo) => {
+                self.past.redo_transition().and_then(Transition::branch_id)
+            }
             _ => return false,
         };
         let waits = self.run.as_mut().is_some_and(|run| run.request_branch(branch));
         if waits {
-            self.later = Some(msg.clone());
+            self.deferred_message = Some(msg.clone());
         }
         waits
     }

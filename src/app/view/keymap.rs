@@ -4,17 +4,18 @@
 
 pub use slotlab_protocol::view::keymap::Keymap;
 
-use crate::app::controls::partition_draft::PartitionMsg;
+use crate::app::controls::diagnosis::view::leave_copy;
 use crate::app::controls::slot_selection;
-use crate::app::diagnosis::view::leave_copy;
 use crate::app::labs::store::LabStoreMsg;
-use crate::app::lessons::view::lesson_panel::{presentation, screen};
-use crate::app::playback::view::timeline::branches;
+use crate::app::lessons::view::lesson_panel::presentation;
+use crate::app::lessons::view::lesson_panel::screen;
+use crate::app::simulation::playback::view::timeline::branches;
 use crate::app::{Session, lessons};
 use crate::protocol::internal::Navigation;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::protocol::msg::hashing::HashMsg;
+use crate::protocol::msg::partition::PartitionMsg;
 use crate::protocol::page::{Dialog, Panel, StageKind, Topic};
 
 /// The keys of this moment.
@@ -22,7 +23,7 @@ pub fn draw(session: &Session) -> Keymap {
     let named = ["Enter", "Escape", "Home", "End", "PageDown", "PageUp"].map(String::from);
     let keys = (' '..='~').map(String::from).chain(named);
     let bound = |key: String| {
-        let msg = turn(session, &key).or_else(|| message(session, &key))?;
+        let msg = presenter_key(session, &key).or_else(|| message(session, &key))?;
         screen::allows(session, &msg).then_some((key, msg))
     };
     Keymap(keys.filter_map(bound).collect())
@@ -69,7 +70,7 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
         "[" => Msg::Panel(Panel::Files),
         "]" => Msg::Panel(Panel::Node),
         "l" | "L" => Msg::Partition(PartitionMsg::Key),
-        "h" | "H" => return session.cut().map(|_| Msg::Partition(PartitionMsg::Heal)),
+        "h" | "H" => return session.active_partition().map(|_| Msg::Partition(PartitionMsg::Heal)),
         "?" => Msg::Dialog(Some(Dialog::Help)),
         "Escape" if session.hand.is_some() || session.nodes_panel.held_replica().is_some() => {
             Msg::Slots(slot_selection::SlotsMsg::Leave)
@@ -89,12 +90,12 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
             }
             None => Msg::Deselect,
         },
-        _ => return guess(session, key).or_else(|| view(session, key)),
+        _ => return answer_key(session, key).or_else(|| view(session, key)),
     })
 }
 
-/// What a presenter's remote control does while a lesson is on the wall, wherever the focus is.
-fn turn(session: &Session, key: &str) -> Option<Msg> {
+/// The message for a presenter remote's Page Up or Page Down while a lesson is presented, regardless of the focus.
+fn presenter_key(session: &Session, key: &str) -> Option<Msg> {
     let forward = match key {
         "PageDown" => true,
         "PageUp" => false,
@@ -104,8 +105,8 @@ fn turn(session: &Session, key: &str) -> Option<Msg> {
     if covered { None } else { presentation::turn(session, forward) }
 }
 
-/// The number of an answer chooses it, from wherever the question is read.
-fn guess(session: &Session, key: &str) -> Option<Msg> {
+/// A digit selects that answer to the current question, wherever the focus is.
+fn answer_key(session: &Session, key: &str) -> Option<Msg> {
     screen::select_answer(session, key.parse::<usize>().ok()?.checked_sub(1)?)
 }
 

@@ -4,29 +4,44 @@
 //! decision about the cluster.
 
 pub(crate) mod alerts;
+pub(crate) mod animation;
 pub(crate) mod build;
+pub(crate) mod card;
+pub mod embed_dialog;
+pub mod embed_snippets;
+pub(crate) mod frame;
+pub(crate) mod hints;
 pub mod keymap;
+pub(crate) mod navigation;
 pub mod page_layout;
+pub(crate) mod playground;
+pub(crate) mod server_control;
+pub mod summary_card;
 pub mod text_width;
 pub mod top_bar;
 
 use crate::app::classroom::view::{draft, feedback, gradebook, teacher_dialog};
 use crate::app::controls::view::{inspector, node_actions, node_menu, partition_card};
+use crate::app::controls::{diagnosis, failures, hashing, keys, nodes, pins};
+use crate::app::labs::sharing::view::share_dialog;
+use crate::app::labs::undo;
 use crate::app::labs::view::{lab_list, paste_dialog};
-use crate::app::lessons::view::{
-    course, drill, first_steps, glossary, hand_in, lesson_list, lesson_panel,
-};
-use crate::app::narration::view::hints;
-use crate::app::narration::view::{caption, chapter_row, chapter_text, last_command, summary_card};
-use crate::app::playback::view::{buttons, timeline};
-use crate::app::run::view::server_state::Members;
-use crate::app::sharing::view::{embed_dialog, share_dialog};
-use crate::app::stage::view::current;
-use crate::app::stage::view::label_layout::LabelLayout;
-use crate::app::{Notice, Session, console, undo};
-use crate::app::{application, diagnosis, failures, keys, nodes, pins, playground, replay};
-use crate::app::{builder, diagrams, explanation, hashing, navigation, what_if};
-use crate::app::{card, challenges, design, lesson_controls, lesson_input};
+use crate::app::learning::{challenges, page};
+use crate::app::lessons::view::lesson_panel::screen;
+use crate::app::lessons::view::{course, drill, first_steps, glossary, hand_in, lesson_panel};
+use crate::app::lessons::{controls, design, input};
+use crate::app::picture::diagrams::{self, view::builder};
+use crate::app::picture::stage::view::current;
+use crate::app::picture::stage::view::label_layout::LabelLayout;
+use crate::app::picture::stage::view::last_command;
+use crate::app::simulation::console;
+use crate::app::simulation::explanation;
+use crate::app::simulation::narration::view::{caption, chapter_row, chapter_text};
+use crate::app::simulation::playback::view::{buttons, timeline};
+use crate::app::simulation::run::view::server_state::Members;
+use crate::app::simulation::{application, replay};
+use crate::app::tools::what_if;
+use crate::app::{Notice, Session};
 use crate::protocol::internal::ViewChanges;
 use crate::protocol::{Packed, view};
 use crate::say::word;
@@ -58,14 +73,14 @@ pub fn of(session: &Session) -> View {
     let members = session.run.as_ref().map(Members::of).unwrap_or_default();
     let (stage, taken, data) = current::draw(session, &members);
     let (hashing, key_list) = hashing::view::draw(session, &members, &stage);
-    let (builder, preview) = builder::view::draw(session).unzip();
+    let (builder, preview) = builder::draw(session).unzip();
     let diagram = preview.or_else(|| diagrams::view::draw(session, &members));
     let discs = if diagram.is_some() { &[] } else { &stage.discs[..] };
     let run = session.run.as_ref();
     let comparison = session.replays.comparison.as_ref().filter(|_| session.offers_replay());
     let menu = node_menu::draw(session, &members, discs);
     let mut view = View {
-        navigation: navigation::view::draw(session),
+        navigation: navigation::draw(session),
         explanation: explanation::view::draw(session),
         hints: hints::draw(session),
         what_if: what_if::view::draw(session),
@@ -74,11 +89,11 @@ pub fn of(session: &Session) -> View {
         nodes_panel: nodes::view::draw(session, &members),
         failures_panel: failures::view::draw(session, &members),
         diagnosis: diagnosis::view::draw(session),
-        lesson_controls: lesson_controls::view::draw(session),
-        lesson_input: lesson_input::view::draw(session),
+        lesson_controls: controls::view::draw(session),
+        lesson_input: input::view::draw(session),
         challenges: challenges::view::draw(session),
         design: match diagram.as_ref().filter(|_| builder.is_some()) {
-            Some(preview) => builder::view::editor::draw(session, preview),
+            Some(preview) => builder::editor::draw(session, preview),
             None => design::view::draw(session),
         },
         diagram,
@@ -89,13 +104,13 @@ pub fn of(session: &Session) -> View {
         keymap: keymap::draw(session),
         top: top_bar::draw(session),
         caption: caption::draw(session),
-        telling: chapter_text::draw(session)
-            .filter(|_| !lesson_panel::screen::omits_narration(session)),
+        telling: chapter_text::draw(session).filter(|_| !screen::omits_narration(session)),
         card: summary_card::draw(session),
         chapters: chapter_row::draw(session),
         transport: buttons::draw(session),
         class: lesson_panel::draw(session),
-        map: lesson_list::draw(session),
+        map: None,
+        learn: page::view::draw(session),
         drill: drill::draw(session),
         offer: hand_in::offer(session),
         hand_in: hand_in::hand_in(session),
@@ -140,7 +155,7 @@ pub fn of(session: &Session) -> View {
         action_marks: Vec::new(),
         node_drag: nodes::view::drag::draw(session, &members),
         screen: session.screen(),
-        bar: playground::view::bar(session),
+        bar: playground::bar(session),
         data,
         hand_out: Default::default(),
         roster: Default::default(),
@@ -154,13 +169,13 @@ pub fn of(session: &Session) -> View {
 /// Computes the parts that depend on other parts.
 fn add_derived_parts(session: &Session, members: &Members, view: &mut View) {
     let lang = session.page.lang;
-    view.playground = playground::view::draw(session, view);
+    view.playground = playground::draw(session, view);
     if let (Some((_, back)), Some(msg)) =
         (&mut view.hints.watching, diagnosis::view::leave_copy(session))
     {
         (back.label, back.msg) = (word(lang, "down-back"), Some(msg));
     }
-    view.console.height = playground::view::console_height(session);
+    view.console.height = playground::console_height(session);
     top_bar::count_keys(&mut view.top, &view.data.status);
     view.action_marks = keys::view::marks::draw(session, &mut view.timeline);
     view.main_card = card::view::draw(session, members, view);
@@ -170,10 +185,10 @@ fn add_derived_parts(session: &Session, members: &Members, view: &mut View) {
     view.hand_out = teacher_dialog::hand_out(session, view.author.as_ref());
     if view.desk.is_some() {
         view.teacher = Some(teacher_dialog::tabs(session));
-        view.roster = gradebook::roster::draw(lang, &session.desk.grader, &session.page.address);
+        view.roster = gradebook::roster::draw(&session.page, &session.desk.grader);
     }
     if let Some(run) = &session.run {
-        view.lesson = lesson_panel::screen::draw(session, view);
+        view.lesson = screen::draw(session, view);
         view.flagged_writes = timeline::writes::flagged(&view.timeline, lang, run);
     }
 }

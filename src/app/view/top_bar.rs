@@ -3,8 +3,8 @@
 pub use slotlab_protocol::view::top::Top;
 
 use crate::app::Session;
-use crate::app::run::view::cluster_status;
-use crate::app::run::view::cluster_status::PillState;
+use crate::app::simulation::run::view::cluster_status;
+use crate::app::simulation::run::view::cluster_status::PillState;
 use crate::protocol::page::{ConsoleTab, Topic};
 use crate::say::word;
 

@@ -39,7 +39,7 @@ type Matcher<'a> = &'a dyn Fn(usize, usize) -> bool;
 pub(super) fn align(shown: &[Line], printed: &[Line], is_match: Matcher<'_>) -> Vec<Step> {
     let is_pair = |at: &usize| {
         let presence = shown[*at].presence;
-        presence != Presence::Gap && presence == printed[*at].presence && is_match(*at, *at)
+        presence != Presence::Omission && presence == printed[*at].presence && is_match(*at, *at)
     };
     let start = (0..shown.len().min(printed.len())).take_while(is_pair).count();
     let moves = best_moves(&shown[start..], &printed[start..], &|row, column| {
@@ -73,7 +73,8 @@ pub(super) fn align(shown: &[Line], printed: &[Line], is_match: Matcher<'_>) -> 
 }
 
 fn is_missing(shown: Option<&Line>, printed: &Line) -> bool {
-    printed.presence == Presence::Required && shown.is_none_or(|it| it.presence != Presence::Gap)
+    printed.presence == Presence::Required
+        && shown.is_none_or(|it| it.presence != Presence::Omission)
 }
 
 /// The cheapest move for each row and column; empty if there are too many.
@@ -91,7 +92,7 @@ fn best_moves(shown: &[Line], printed: &[Line], is_match: Matcher<'_>) -> Vec<Ve
             let without_new = old.map(|old| match old.presence {
                 Presence::Required => LINE_COST,
                 Presence::Optional | Presence::Unchecked => 1,
-                Presence::Gap => 0,
+                Presence::Omission => 0,
             });
             let without_old = new.map(|new| u64::from(is_missing(old, new)) * LINE_COST / 2);
             let options = [
@@ -109,7 +110,7 @@ fn best_moves(shown: &[Line], printed: &[Line], is_match: Matcher<'_>) -> Vec<Ve
 
 fn pair_cost(shown: &Line, printed: &Line, is_match: bool) -> Option<u64> {
     match shown.presence {
-        Presence::Gap => None,
+        Presence::Omission => None,
         _ if is_match => Some(0),
         Presence::Optional | Presence::Unchecked => None,
         Presence::Required => {
@@ -136,8 +137,10 @@ fn first_move(
 ) -> Move {
     match (shown.get(row).map(|it| it.presence), printed.get(column).map(|it| it.presence)) {
         (_, None) => Move::Row,
-        (Some(Presence::Gap), _) if row + 1 < shown.len() && is_match(row + 1, column) => Move::Row,
-        (None | Some(Presence::Gap), _) => Move::Column,
+        (Some(Presence::Omission), _) if row + 1 < shown.len() && is_match(row + 1, column) => {
+            Move::Row
+        }
+        (None | Some(Presence::Omission), _) => Move::Column,
         (Some(Presence::Required), Some(Presence::Required)) => Move::Both,
         _ if is_match(row, column) => Move::Both,
         (Some(Presence::Required), _) => Move::Column,

@@ -52,8 +52,8 @@ pub(super) fn is_misspelling(name: &str, real: &str) -> bool {
         || name.replace("replica", "slave").replace("primary", "master") == real
 }
 
-/// What must be equal in a field, and what may differ with a warning.
-pub(super) fn meaning(name: &str, value: &str) -> (String, String) {
+/// Splits a field into the text that must be equal, and the text that may differ with only a warning.
+pub(super) fn comparison_key(name: &str, value: &str) -> (String, String) {
     let is_among = |parts: &str| parts.split(',').any(|part| name.contains(part));
     if is_entry(name, "slave") || is_entry(name, "db") {
         let varying = ["offset=", "lag=", "avg_ttl=", "subexpiry=0", "io-thread=", "keys_with_"];

@@ -1,6 +1,6 @@
 //! Commands that only look at the author's machine. Other output than the simulation's does not make them false.
 
-use super::{Comparison, Edit, Source};
+use super::{CommandInfo, Comparison, Edit};
 use crate::internal::shell::Pattern;
 
 static MACHINE: Pattern = Pattern::new(
@@ -36,7 +36,7 @@ pub(crate) fn is_inspection(text: &str) -> bool {
 
 /// Whether the command is one of these, and the simulation neither confirms nor refutes the article.
 pub(super) fn is_unchecked(
-    source: &Source,
+    source: &CommandInfo,
     comparison: &Comparison,
     shown: &[String],
     printed: &[String],

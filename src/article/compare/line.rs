@@ -1,7 +1,7 @@
 //! Reduces a line of output to what two real runs have in common.
 
 use super::notation::{self, ANY_TEXT, is_number, split_numbering, without_hex, without_numbers};
-use super::source::{SCANS, Source};
+use super::source::{CommandInfo, SCANS};
 use super::{info, tools};
 
 /// All numbers in their replies are times, sizes or counters.
@@ -24,8 +24,8 @@ pub(super) enum Presence {
     Optional,
     /// The article gets a warning.
     Unchecked,
-    /// It stands for any lines.
-    Gap,
+    /// The line is an omission mark, which matches any number of lines.
+    Omission,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -52,7 +52,7 @@ pub(super) struct Line {
 
 impl Line {
     pub(super) fn gap() -> Line {
-        Line { presence: Presence::Gap, ..Line::default() }
+        Line { presence: Presence::Omission, ..Line::default() }
     }
 
     /// Whether this line of an article says the same as a printed one.
@@ -68,7 +68,7 @@ impl Line {
             && self.ttl.zip(printed.ttl).is_none_or(is_in_time)
     }
 
-    pub(super) fn has_number_of(&self, printed: &Line) -> bool {
+    pub(super) fn has_same_numbering(&self, printed: &Line) -> bool {
         let [own, other] = [self, printed].map(|it| split_numbering(&it.text).0.split_whitespace());
         own.clone().next().is_none() && self.has_wildcards() || own.eq(other)
     }
@@ -105,9 +105,9 @@ enum Form {
     Other,
 }
 
-/// Reads both outputs of a command.
-pub(super) struct Reader<'a> {
-    source: &'a Source,
+/// Normalises both outputs of a command: the article's and the printed one.
+pub(super) struct LineNormalizer<'a> {
+    source: &'a CommandInfo,
     printed: &'a [String],
     form: Form,
     ids: Vec<&'a str>,
@@ -115,8 +115,8 @@ pub(super) struct Reader<'a> {
     has_nodes: bool,
 }
 
-impl<'a> Reader<'a> {
-    pub(super) fn new(source: &'a Source, printed: &'a [String]) -> Reader<'a> {
+impl<'a> LineNormalizer<'a> {
+    pub(super) fn new(source: &'a CommandInfo, printed: &'a [String]) -> LineNormalizer<'a> {
         let is_program = |names| source.commands.is_empty() && source.has_word(names);
         let has_cursor =
             printed.first().is_some_and(|it| it.starts_with("1) ") && it != "1) \"0\"");
@@ -144,7 +144,7 @@ impl<'a> Reader<'a> {
         let has_ids = !source.prints_data();
         let ids = notation::ids_in(printed.iter().chain(&source.uncut).filter(|_| has_ids));
         let (has_info, has_nodes) = (source.sent("info,cluster info"), source.lists_nodes());
-        Reader { source, printed, form, ids, has_info, has_nodes }
+        LineNormalizer { source, printed, form, ids, has_info, has_nodes }
     }
 
     /// The lines of the article.
@@ -223,7 +223,7 @@ impl<'a> Reader<'a> {
         let mut words: Vec<&str> = new.split_inclusive(separator).collect();
         let is_true = |text: &str| {
             let line = self.line(text, "");
-            line.matches(printed) && line.has_number_of(printed)
+            line.matches(printed) && line.has_same_numbering(printed)
         };
         let is_short = old.len().max(new.len()) <= MAX_CORRECTED_BYTES;
         let count = if is_short { words.len().min(100) } else { 0 };
@@ -356,7 +356,7 @@ impl<'a> Reader<'a> {
                 line.presence = Presence::Optional;
             }
         } else if let Some((name, value)) = info::field(&line.plain).filter(|_| self.has_info) {
-            (line.key, line.detail) = info::meaning(name, value);
+            (line.key, line.detail) = info::comparison_key(name, value);
         } else if !item.starts_with("-> ") && !item.starts_with("Could not connect") {
             self.mask(&mut line, previous);
         }

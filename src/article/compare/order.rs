@@ -5,7 +5,7 @@
 use super::align::{Step, align, similarity};
 use super::line::{Line, Presence};
 use super::notation::{is_id, is_number, split_numbering};
-use super::source::{MAPS, SCANS, SETS, Source};
+use super::source::{CommandInfo, MAPS, SCANS, SETS};
 use std::ops::Range;
 
 /// How the lines begin in which `redis-cli --cluster` reports its steps.
@@ -31,9 +31,9 @@ enum Part {
     Outside,
 }
 
-/// The printed lines in the article's order. `uncut` has those from which `head` or `tail` took them.
-pub(super) fn follow(
-    source: &Source,
+/// The printed lines in the article's order. `uncut` is the output before a final `head` or `tail`.
+pub(super) fn match_article_order(
+    source: &CommandInfo,
     shown: &[Line],
     printed: Vec<Line>,
     uncut: Vec<Line>,
@@ -46,7 +46,7 @@ pub(super) fn follow(
         return sorted(source, shown, printed);
     };
     let mut wanted: Vec<Line> =
-        shown.iter().filter(|it| it.presence != Presence::Gap).cloned().collect();
+        shown.iter().filter(|it| it.presence != Presence::Omission).cloned().collect();
     let has_gaps = wanted.len() < shown.len();
     wanted.insert(if is_tail { 0 } else { wanted.len() }, Line::gap());
     let start = if is_tail { uncut.len() - count } else { 0 };
@@ -54,7 +54,7 @@ pub(super) fn follow(
     if has_gaps { sorted(source, shown, cut) } else { cut }
 }
 
-fn sorted(source: &Source, shown: &[Line], mut printed: Vec<Line>) -> Vec<Line> {
+fn sorted(source: &CommandInfo, shown: &[Line], mut printed: Vec<Line>) -> Vec<Line> {
     for parts in [outer_parts, inner_parts] {
         let lists = lists(&parts(source, &printed));
         for (list, rows) in lists.iter().zip(regions(shown, &printed, &lists)) {
@@ -79,7 +79,7 @@ fn part(is_start: bool, is_inside: bool) -> Part {
     }
 }
 
-fn outer_parts(source: &Source, lines: &[Line]) -> Vec<Part> {
+fn outer_parts(source: &CommandInfo, lines: &[Line]) -> Vec<Part> {
     let [is_set, is_map, is_slots, is_shards, is_role] =
         [SETS, MAPS, "cluster slots", "cluster shards", "role"].map(|it| source.sent_only(it));
     let (is_call, is_data, has_nodes) =
@@ -146,7 +146,7 @@ fn program_part(line: &str, is_row: bool) -> Part {
 }
 
 /// The lists within the entries of another.
-fn inner_parts(source: &Source, lines: &[Line]) -> Vec<Part> {
+fn inner_parts(source: &CommandInfo, lines: &[Line]) -> Vec<Part> {
     let [is_slots, is_shards] = ["cluster slots", "cluster shards"].map(|it| source.sent_only(it));
     let is_called = source.is_call() && (source.sent_only(SETS) || source.lists_nodes());
     // `grep` may have left only the details of each node.
@@ -224,7 +224,7 @@ fn regions(shown: &[Line], printed: &[Line], lists: &[List]) -> Vec<Range<usize>
 fn positions(shown: &[Line], entries: &[&[Line]]) -> Vec<usize> {
     let shown: Vec<&Line> = shown.iter().filter(|it| it.presence != Presence::Optional).collect();
     let mut found = vec![None; entries.len()];
-    let mut is_free: Vec<bool> = shown.iter().map(|it| it.presence != Presence::Gap).collect();
+    let mut is_free: Vec<bool> = shown.iter().map(|it| it.presence != Presence::Omission).collect();
     // From the best evidence to the weakest: a whole entry, a line that only one has, a first line, a similar one.
     for pass in 0..4 {
         for (row, line) in shown.iter().enumerate() {
@@ -255,7 +255,7 @@ fn positions(shown: &[Line], entries: &[&[Line]]) -> Vec<usize> {
             }
         }
     }
-    let gap = shown.iter().rposition(|it| it.presence == Presence::Gap).unwrap_or(shown.len());
+    let gap = shown.iter().rposition(|it| it.presence == Presence::Omission).unwrap_or(shown.len());
     found.into_iter().map(|row| row.unwrap_or(gap)).collect()
 }
 

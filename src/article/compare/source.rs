@@ -10,7 +10,7 @@ const LISTENERS: &str = "subscribe,psubscribe,ssubscribe,monitor,blpop,brpop,blm
 
 /// A command that has run.
 #[derive(Debug, Default)]
-pub(crate) struct Source {
+pub(crate) struct CommandInfo {
     /// The typed line.
     pub(crate) text: String,
     /// The first two words of each Redis command that it has sent, in lower case.
@@ -35,7 +35,7 @@ pub(crate) struct Source {
     pub(crate) is_running: bool,
 }
 
-impl Source {
+impl CommandInfo {
     /// Whether it has sent one of these comma-separated commands.
     pub(super) fn sent(&self, names: &str) -> bool {
         self.commands.iter().any(|command| is_among(command, names))

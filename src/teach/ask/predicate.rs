@@ -2,7 +2,7 @@
 
 use super::Expression;
 use crate::teach::evaluated::Evaluated;
-use crate::teach::seen::Seen;
+use crate::teach::seen::CheckContext;
 use crate::teach::topology::NameKind;
 
 /// What a value is.
@@ -60,7 +60,7 @@ pub struct Predicate {
     pub(crate) gives_data: bool,
     /// Its arguments, if any of them is computed. Empty in the rows of the table.
     pub(crate) operands: &'static [Expression],
-    pub(in crate::teach) look: fn(&Seen<'_>, &[Evaluated]) -> Evaluated,
+    pub(in crate::teach) evaluate: fn(&CheckContext<'_>, &[Evaluated]) -> Evaluated,
 }
 
 impl PartialEq for Predicate {
@@ -71,7 +71,11 @@ impl PartialEq for Predicate {
 
 impl Predicate {
     /// The values of its arguments in a call with these `literals`.
-    pub(crate) fn arguments(&self, literals: &[Evaluated], seen: &Seen<'_>) -> Vec<Evaluated> {
+    pub(crate) fn arguments(
+        &self,
+        literals: &[Evaluated],
+        seen: &CheckContext<'_>,
+    ) -> Vec<Evaluated> {
         literals.iter().cloned().chain(self.operands.iter().map(|it| it.value(seen))).collect()
     }
 
@@ -96,7 +100,7 @@ pub(in crate::teach) const fn word(
     args: &'static [ExpressionType],
     gives: ExpressionType,
     says: &'static str,
-    look: fn(&Seen<'_>, &[Evaluated]) -> Evaluated,
+    look: fn(&CheckContext<'_>, &[Evaluated]) -> Evaluated,
 ) -> Predicate {
     Predicate {
         name,
@@ -111,12 +115,12 @@ pub(in crate::teach) const fn word(
         result_name: None,
         gives_data: false,
         operands: &[],
-        look,
+        evaluate: look,
     }
 }
 
-/// One that can be asked of the present only.
-pub(in crate::teach) const fn now(word: Predicate) -> Predicate {
+/// Marks a function that can be evaluated only at the present time.
+pub(in crate::teach) const fn present_only(word: Predicate) -> Predicate {
     Predicate { past: false, ..word }
 }
 

@@ -3,12 +3,23 @@
 use super::{Course, CourseChapter, CourseExercise, CourseStep, Screen, index_of};
 use crate::shapes::files::Upload;
 use crate::teach::assignment::MAX_EXERCISES;
-use crate::teach::near::nearest;
+use crate::teach::drill::{PracticeFile, Topic};
+use crate::teach::suggestion::nearest;
 use crate::teach::whitespace::with_plain_spaces;
 use crate::teach::{Handout, LessonError, OWN, ParsedLesson};
 
-const FIELDS: [&str; 9] =
-    ["goal", "question", "minutes", "steps", "your-turn", "note", "mistake", "homework", "library"];
+const FIELDS: [&str; 10] = [
+    "goal",
+    "question",
+    "minutes",
+    "steps",
+    "your-turn",
+    "note",
+    "mistake",
+    "homework",
+    "library",
+    "practice",
+];
 pub(crate) const MAX_CLASS_BYTES: usize = 100_000;
 /// The most steps and your-turn screens in a class.
 pub(crate) const MAX_SCREENS: usize = 100;
@@ -48,8 +59,12 @@ impl Course {
         Parser::read(text, &lessons.iter().collect::<Vec<_>>(), false)
     }
 
-    /// Reads a class: a course within the limits, with the title and the minutes that its plan needs.
-    pub(crate) fn parse_with(text: &str, lessons: &[&ParsedLesson]) -> Result<Course, LessonError> {
+    /// Parses a class file. Unlike the built-in course, it has size limits, and needs a title and the minutes of each
+    /// chapter.
+    pub(crate) fn parse_class(
+        text: &str,
+        lessons: &[&ParsedLesson],
+    ) -> Result<Course, LessonError> {
         if MAX_CLASS_BYTES < text.len() {
             return Err(
                 LessonError::new(1, "wrong-class-size").with("most", MAX_CLASS_BYTES / 1000)
@@ -141,6 +156,10 @@ impl<'a> Parser<'a> {
             "library" => {
                 let names = items.map(|name| self.lesson(name).map(|_| name.into()));
                 self.chapter().library = names.collect::<Result<_, _>>()?;
+            }
+            "practice" => {
+                let topics = items.map(|name| self.topic(name));
+                self.chapter().practice = topics.collect::<Result<_, _>>()?;
             }
             "steps" => {
                 let steps: Vec<_> = items.map(|it| self.step(it)).collect::<Result<_, _>>()?;
@@ -242,6 +261,13 @@ impl<'a> Parser<'a> {
             let known: Vec<_> = self.lessons.iter().map(|it| it.file_stem()).collect();
             self.unknown("wrong-course-lesson", name, &known)
         })
+    }
+
+    fn topic(&self, name: &str) -> Result<Topic, LessonError> {
+        let name_of = |topic| PracticeFile::of(topic).name;
+        let known = Topic::ALL.map(|it| name_of(it).to_owned());
+        let found = Topic::ALL.into_iter().find(|it| name_of(*it) == name);
+        found.ok_or_else(|| self.unknown("wrong-course-lesson", name, &known))
     }
 
     fn step(&self, item: &str) -> Result<(&'a ParsedLesson, usize), LessonError> {

@@ -1,6 +1,8 @@
 //! Finds a key, a value or another free text in a typed answer.
 
-use super::words::{Meaning, Unclear, Word, check_affirmative, has, narrowed, single, split};
+use super::words::{
+    Meaning, Unclear, Word, check_affirmative, has, normalize_characters, single, split,
+};
 
 /// The most words that are dropped before a text, or after it.
 const MAX_MARGIN: usize = 8;
@@ -10,7 +12,7 @@ const QUOTES: [char; 3] = ['"', '\'', '`'];
 
 /// The text without the words around it, in each way that they can be removed. The shortest is last.
 pub(super) fn readings(typed: &str, is_one_word: bool) -> Result<Vec<String>, Unclear> {
-    let typed = narrowed(typed);
+    let typed = normalize_characters(typed);
     let words: Vec<&str> = typed.split_whitespace().collect();
     if words.iter().all(|it| it.trim_matches(QUOTES).trim_matches(['?', '.']).is_empty()) {
         return Err(Unclear::Nothing);

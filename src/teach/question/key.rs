@@ -30,8 +30,9 @@ pub(crate) enum AnswerKind {
 /// A recorded answer with its verdict.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Verdict {
-    /// What it names, in one spelling. Earlier versions also recorded texts that name nothing.
-    pub(crate) named: Option<String>,
+    /// The answer in canonical form. `None` if it cannot be parsed, which a saved file from an older release may
+    /// contain.
+    pub(crate) canonical: Option<String>,
     pub(crate) is_right: bool,
     /// False if it names nothing, or the same as an earlier answer.
     pub(crate) uses_try: bool,
@@ -84,12 +85,12 @@ impl<'a> AnswerKey<'a> {
             if tries == 0 {
                 break;
             }
-            let named = self.read(text).ok().or_else(|| self.read_as_released(text));
-            // Whatever `accepts` takes was right in earlier versions, and stays so.
+            let named = self.read(text).ok().or_else(|| self.read_legacy(text));
+            // Older releases judge with `accepts` alone, so anything that it takes must stay right.
             let is_right = self.accepts(text) || named.as_ref().is_some_and(|it| self.is_right(it));
-            let uses_try = named.is_some() && verdicts.iter().all(|it| it.named != named);
+            let uses_try = named.is_some() && verdicts.iter().all(|it| it.canonical != named);
             tries -= usize::from(uses_try);
-            verdicts.push(Verdict { named, is_right, uses_try });
+            verdicts.push(Verdict { canonical: named, is_right, uses_try });
         }
         verdicts
     }
@@ -112,8 +113,9 @@ impl<'a> AnswerKey<'a> {
         }
     }
 
-    /// Earlier versions took a port behind any address. That uses a try, whichever node has the port.
-    fn read_as_released(&self, text: &str) -> Option<String> {
+    /// Parses an answer by the looser rule of older releases, which accept a port after any address. Such an answer
+    /// uses a try, whichever node has the port.
+    fn read_legacy(&self, text: &str) -> Option<String> {
         let mut names = self.index().names().iter().map(|it| (*it).to_owned());
         names.find(|it| ExpectedAnswer::Text(it.clone()).accepts(text) == Some(true))
     }

@@ -5,7 +5,7 @@
 
 use super::NONE;
 use super::words::{Meaning, Unclear, Word, check_affirmative, has, single, split};
-use crate::teach::seen::Seen;
+use crate::teach::seen::CheckContext;
 use crate::teach::topology::NameKind;
 use crate::what_if::survival::hosts_of;
 use serde::{Deserialize, Serialize};
@@ -34,7 +34,7 @@ pub(crate) struct ServerNames {
 impl ServerNames {
     /// Every server of a cluster, running or not.
     #[inline(never)]
-    pub(crate) fn all(seen: &Seen<'_>) -> Vec<ServerNames> {
+    pub(crate) fn all(seen: &CheckContext<'_>) -> Vec<ServerNames> {
         let (spec, hosts) = (seen.world.spec(), hosts_of(seen.world));
         let servers = spec.servers().filter_map(|(ix, server)| {
             let (container, node) = (spec.container(ix)?, seen.world.node(ix));

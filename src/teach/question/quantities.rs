@@ -5,7 +5,7 @@ use crate::teach::tokens::span;
 
 /// The one whole number in a text. That of a calculation is its result.
 pub(super) fn number(text: &str) -> Result<i64, Unclear> {
-    let words = result(text)?;
+    let words = result_words(text)?;
     let is_calculation = |it: &[Word]| {
         it[1].meaning == Meaning::Operator && is_numeric(&it[0].text) && is_numeric(&it[2].text)
     };
@@ -23,7 +23,7 @@ pub(super) fn number(text: &str) -> Result<i64, Unclear> {
 /// Each number and range in a text, such as `0-5460` for `slots 0 to 5,460`.
 pub(super) fn ranges(text: &str) -> Result<Vec<String>, Unclear> {
     let (mut found, mut is_open) = (Vec::<String>::new(), false);
-    for word in result(text)? {
+    for word in result_words(text)? {
         let text = digits(&word.text).replace("..", "-");
         if is_numeric(&text) && word.meaning != Meaning::Ordinal {
             match found.last_mut().filter(|it| !it.contains('-')) {
@@ -41,9 +41,10 @@ pub(super) fn ranges(text: &str) -> Result<Vec<String>, Unclear> {
 
 /// The one duration in a text, in microseconds. Every number needs a unit.
 pub(super) fn duration(text: &str) -> Result<u64, Unclear> {
-    // The unit is also an ordinal.
-    let words =
-        result(&text.to_lowercase().replace("seconds", "second").replace("second", "seconds"))?;
+    // "second" would be read as an ordinal, so always use the plural.
+    let words = result_words(
+        &text.to_lowercase().replace("seconds", "second").replace("second", "seconds"),
+    )?;
     let found = words.iter().enumerate().filter_map(|(at, word)| {
         let number = word.text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
         let unit = match &word.text[number.len()..] {
@@ -55,8 +56,9 @@ pub(super) fn duration(text: &str) -> Result<u64, Unclear> {
     single(found)?.ok_or(Unclear::Nothing)
 }
 
-/// The words after the last `=` that a number follows, or else all, with each numeral as one word.
-fn result(text: &str) -> Result<Vec<Word>, Unclear> {
+/// The words after the last `=` that is followed by a number, or all words if there is none. A spelled-out number
+/// becomes one word.
+fn result_words(text: &str) -> Result<Vec<Word>, Unclear> {
     let mut words = with_numerals(split(text));
     check_affirmative(&words)?;
     if has(&words, Meaning::Or) {

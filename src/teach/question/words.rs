@@ -5,12 +5,15 @@ use std::sync::LazyLock;
 /// Why a text is no answer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Unclear {
+    /// It contains no recognizable answer.
     Nothing,
+    /// It contains more than one answer.
     Several,
     /// A negation or a description, such as `not 7004` or `the replica of 7004`.
     Indirect,
 }
 
+/// The grammatical role of a word, as listed in `words.txt`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Meaning {
     Plain,
@@ -122,8 +125,8 @@ pub(super) fn single<T: PartialEq>(all: impl IntoIterator<Item = T>) -> Result<T
     if all.all(|it| it == first) { Ok(first) } else { Err(Unclear::Several) }
 }
 
-/// With ASCII for full-width characters, dashes and quotes, and without invisible characters.
-pub(super) fn narrowed(text: &str) -> String {
+/// Replaces full-width characters, dashes and quotes with their ASCII forms, and removes invisible characters.
+pub(super) fn normalize_characters(text: &str) -> String {
     let narrow = |c: char| match c {
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(c) - 0xfee0),
         '\u{2010}'..='\u{2013}' | '\u{2212}' => Some('-'),
@@ -137,7 +140,7 @@ pub(super) fn narrowed(text: &str) -> String {
 
 /// The words of an answer, without a reason that follows it.
 pub(super) fn split(text: &str) -> Vec<Word> {
-    let mut text = narrowed(text).to_lowercase().replace("n't", " not");
+    let mut text = normalize_characters(text).to_lowercase().replace("n't", " not");
     for unequal in ["!=", "<>", "\u{2260}"] {
         text = text.replace(unequal, " not ");
     }

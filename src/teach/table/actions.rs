@@ -8,8 +8,8 @@ use crate::shapes::fact::ReplicaWhy;
 use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::sim::{ClockChange, Entry, Life, Who};
 use crate::teach::ask::predicate::ExpressionType::Number;
-use crate::teach::ask::predicate::{Predicate, now, of_history, word};
-use crate::teach::seen::{Seen, number};
+use crate::teach::ask::predicate::{Predicate, of_history, present_only, word};
+use crate::teach::seen::{CheckContext, number};
 use crate::words::Time;
 
 pub(super) const ROWS: &[Predicate] = &[
@@ -20,7 +20,7 @@ pub(super) const ROWS: &[Predicate] = &[
         "How many faults were injected. Ending or adjusting one does not count.",
         |s, _| number(interventions(s).into_iter().filter(|it| !is_repair(it)).count()),
     ),
-    now(word(
+    present_only(word(
         "network_rules",
         &[],
         Number,
@@ -83,7 +83,7 @@ const ADMIN_COMMANDS: [(&str, &[&str]); 7] = [
 ];
 
 /// The faults and repairs. The page adjusts a network rule by lifting it and adding another, which is neither.
-fn interventions<'a>(seen: &Seen<'a>) -> Vec<&'a SimAction> {
+fn interventions<'a>(seen: &CheckContext<'a>) -> Vec<&'a SimAction> {
     let mut all: Vec<(Time, &SimAction)> = Vec::new();
     for entry in seen.entries() {
         let Some(action) = entry.action().filter(|it| it.is_fault()) else { continue };
@@ -99,6 +99,11 @@ fn interventions<'a>(seen: &Seen<'a>) -> Vec<&'a SimAction> {
         }
     }
     all.into_iter().map(|(_, action)| action).collect()
+}
+
+/// Whether `faults` counts this action.
+pub(crate) fn injects_fault(action: &SimAction) -> bool {
+    action.is_fault() && !is_repair(action)
 }
 
 fn is_repair(action: &SimAction) -> bool {
@@ -122,7 +127,7 @@ fn is_admin_command(words: &[impl AsRef<[u8]>]) -> bool {
     })
 }
 
-fn admin_commands(seen: &Seen<'_>) -> usize {
+fn admin_commands(seen: &CheckContext<'_>) -> usize {
     let mut calls = Vec::new();
     let sent = seen.world.history().operations().filter(|it| {
         seen.includes(it, Some(it.started_at))
@@ -148,12 +153,12 @@ fn begins_call<'a>(calls: &mut Vec<&'a Operation>, next: &'a Operation) -> bool 
     is_new
 }
 
-fn is_stop(seen: &Seen<'_>, entry: &Entry) -> bool {
+fn is_stop(seen: &CheckContext<'_>, entry: &Entry) -> bool {
     matches!(entry.kind(), EntryKind::Life(Life::Exited(_)) | EntryKind::Event(LogEvent::PowerLost))
         && matches!(entry.who, Who::Container(ix) if seen.world.server(ix).is_some())
 }
 
-fn new_masters(seen: &Seen<'_>, reason: ReplicaWhy) -> usize {
+fn new_masters(seen: &CheckContext<'_>, reason: ReplicaWhy) -> usize {
     let facts = seen.entries().filter_map(Entry::fact);
     facts.filter(|it| matches!(it, Fact::BecameReplica { why, .. } if *why == reason)).count()
 }

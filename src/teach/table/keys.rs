@@ -6,60 +6,68 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::service::Service;
 use crate::teach::ask::NO_VALUE;
 use crate::teach::ask::predicate::ExpressionType::{Number, Text};
-use crate::teach::ask::predicate::{Predicate, naming, now, of_history, word};
+use crate::teach::ask::predicate::{Predicate, naming, of_history, present_only, word};
 use crate::teach::evaluated::Evaluated;
 use crate::teach::replies::is_command;
-use crate::teach::seen::{Seen, number};
+use crate::teach::seen::{CheckContext, number};
 use crate::teach::topology::NameKind;
 use crate::what_if::survival::census_of;
 use crate::words::order::Gather;
 use std::collections::BTreeSet;
 
 pub(super) const ROWS: &[Predicate] = &[
-    now(word("keys_served", &[], Number, "How many keys a client can read.", |s, _| {
+    present_only(word("keys_served", &[], Number, "How many keys a client can read.", |s, _| {
         in_state(s, KeyState::Served)
     })),
-    now(word(
+    present_only(word(
         "keys_unavailable",
         &[],
         Number,
         "How many keys have a copy but cannot be read.",
         |s, _| in_state(s, KeyState::Unavailable),
     )),
-    now(word(
+    present_only(word(
         "keys_lost",
         &[],
         Number,
         "How many keys have no copy in memory or on disk.",
         |s, _| in_state(s, KeyState::Lost),
     )),
-    now(of_history(word(
+    present_only(of_history(word(
         "keys_kept",
         &[],
         Number,
         "How many of the part's starting keys still have a copy, and were not written since.",
         |s, _| kept(s),
     ))),
-    now(word(
+    present_only(word(
         "keys_moved",
         &[],
         Number,
         "How often a key migrated to another node. There and back counts twice.",
         |s, _| key_moves(s.world.history(), s.since, s.now).map_or(NO_VALUE, number),
     )),
-    now(word("max_keys", &[], Number, "How many keys the fullest slot owner has.", |s, _| {
-        keys_by_owner(s).into_iter().max().map_or(NO_VALUE, |(keys, _)| number(keys))
-    })),
-    now(word("min_keys", &[], Number, "How many keys the emptiest slot owner has.", |s, _| {
-        keys_by_owner(s).into_iter().min().map_or(NO_VALUE, |(keys, _)| number(keys))
-    })),
-    now(naming(
+    present_only(word(
+        "max_keys",
+        &[],
+        Number,
+        "How many keys the fullest slot owner has.",
+        |s, _| keys_by_owner(s).into_iter().max().map_or(NO_VALUE, |(keys, _)| number(keys)),
+    )),
+    present_only(word(
+        "min_keys",
+        &[],
+        Number,
+        "How many keys the emptiest slot owner has.",
+        |s, _| keys_by_owner(s).into_iter().min().map_or(NO_VALUE, |(keys, _)| number(keys)),
+    )),
+    present_only(naming(
         NameKind::Node,
         word("fullest_master", &[], Text, "The slot owner with the most keys.", |s, _| {
             s.named(keys_by_owner(s).into_iter().max().map(|(_, ix)| ix))
         }),
     )),
-    now(naming(
+    present_only(naming(
         NameKind::Node,
         word("emptiest_master", &[], Text, "The slot owner with the fewest keys.", |s, _| {
             s.named(keys_by_owner(s).into_iter().min().map(|(_, ix)| ix))
@@ -81,12 +89,12 @@ pub(super) const ROWS: &[Predicate] = &[
     ),
 ];
 
-fn in_state(seen: &Seen<'_>, state: KeyState) -> Evaluated {
+fn in_state(seen: &CheckContext<'_>, state: KeyState) -> Evaluated {
     Evaluated::Number(census_of(seen.world).total().of(state).into())
 }
 
-fn kept(seen: &Seen<'_>) -> Evaluated {
-    // A write changes its key before its client has the reply, so those that still wait count too.
+fn kept(seen: &CheckContext<'_>) -> Evaluated {
+    // A write changes its key before the client gets the reply, so pending writes count too.
     let operations = seen.world.history().operations().filter(|it| !is_command(it, "migrate"));
     let applied = operations.flat_map(|it| &it.attempts).filter_map(|it| it.applied.as_ref());
     let written: BTreeSet<_> =
@@ -97,7 +105,7 @@ fn kept(seen: &Seen<'_>) -> Evaluated {
 }
 
 /// The keys in each owner's slots. Unlike `DBSIZE`, this does not fall when a master is down or a slot is half moved.
-fn keys_by_owner(seen: &Seen<'_>) -> Vec<(usize, ContainerIx)> {
+fn keys_by_owner(seen: &CheckContext<'_>) -> Vec<(usize, ContainerIx)> {
     let census = census_of(seen.world);
     let keys = |owner| {
         let spans = seen.spans().filter(|it| it.owner == Some(owner));
@@ -106,7 +114,7 @@ fn keys_by_owner(seen: &Seen<'_>) -> Vec<(usize, ContainerIx)> {
     seen.owners().into_iter().map(|owner| (keys(owner), owner)).collect()
 }
 
-fn slot_spread(seen: &Seen<'_>) -> Evaluated {
+fn slot_spread(seen: &CheckContext<'_>) -> Evaluated {
     let slots =
         |owner| seen.spans().filter(|it| it.owner == Some(owner)).map(|it| it.count()).sum();
     let counts: Vec<u32> = seen.owners().into_iter().map(slots).collect();
@@ -114,7 +122,7 @@ fn slot_spread(seen: &Seen<'_>) -> Evaluated {
     range.map_or(NO_VALUE, |(max, min)| Evaluated::Number((max - min).into()))
 }
 
-fn slot_moves(seen: &Seen<'_>) -> Evaluated {
+fn slot_moves(seen: &CheckContext<'_>) -> Evaluated {
     let after = |time| seen.services.partition_point(|(at, _)| *at <= time);
     let services = seen.services.get(after(seen.since).saturating_sub(1)..after(seen.now));
     number(services.unwrap_or_default().windows(2).map(|it| reassigned(&it[0].1, &it[1].1)).sum())

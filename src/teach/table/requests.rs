@@ -1,11 +1,11 @@
 //! Checks on the requests of all clients: writes, errors, and reads that returned an overwritten value.
 
-use crate::sim::history::{Operation, Outcome};
-use crate::teach::ask::predicate::ExpressionType::{Number, Span, Text};
-use crate::teach::ask::predicate::{Predicate, now, of_history, word};
+use crate::sim::history::{Attempt, Operation, Outcome};
+use crate::teach::ask::predicate::ExpressionType::{Number, Place, Span, Text};
+use crate::teach::ask::predicate::{Predicate, of_history, present_only, word};
 use crate::teach::evaluated::Evaluated;
 use crate::teach::replies::is_command;
-use crate::teach::seen::{Seen, number};
+use crate::teach::seen::{CheckContext, number, slot_arg};
 use crate::words::order::Gather;
 use crate::words::{Reply, Time};
 use bytes::Bytes;
@@ -49,7 +49,25 @@ pub(super) const ROWS: &[Predicate] = &[
         "The longest time from such a write to the stale read; 0 if there was none.",
         |s, _| Evaluated::Span(stale_ages(s).into_iter().max().unwrap_or(0)),
     )),
-    now(word(
+    present_only(of_history(word(
+        "redirections",
+        &[Place],
+        Number,
+        "How often the last command in this slot was redirected.",
+        |s, a| {
+            let last = s.operations().rfind(|it| it.slot() == Some(slot_arg(a)));
+            let is_redirection = |it: &&Attempt| matches!(it.error_code(), Some("MOVED" | "ASK"));
+            number(last.map_or(0, |it| it.attempts.iter().filter(is_redirection).count()))
+        },
+    ))),
+    of_history(word(
+        "failed_waits",
+        &[],
+        Number,
+        "How often WAIT reported fewer replicas than it asked for.",
+        |s, _| number(s.operations().filter(|it| is_failed_wait(it)).count()),
+    )),
+    present_only(word(
         "application_wait",
         &[],
         Number,
@@ -58,7 +76,13 @@ pub(super) const ROWS: &[Predicate] = &[
     )),
 ];
 
-/// A key after a write.
+fn is_failed_wait(operation: &Operation) -> bool {
+    let wanted = || str::from_utf8(operation.command.get(1)?).ok()?.parse::<i64>().ok();
+    is_command(operation, "wait")
+        && matches!(operation.reply(), Some(Reply::Int(count)) if Some(*count) < wanted())
+}
+
+/// The value of a key after one write.
 struct Version {
     applied_at: Time,
     acknowledged_at: Option<Time>,
@@ -74,7 +98,7 @@ enum Value {
 }
 
 /// For each stale read, how long before it the value was overwritten, in microseconds.
-fn stale_ages(seen: &Seen<'_>) -> Vec<u64> {
+fn stale_ages(seen: &CheckContext<'_>) -> Vec<u64> {
     let mut reads = Vec::new();
     for (read, reply) in seen.results() {
         let values = match reply {

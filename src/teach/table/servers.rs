@@ -5,22 +5,26 @@ use crate::shapes::Fact;
 use crate::sim::Who;
 use crate::teach::ask::NO_VALUE;
 use crate::teach::ask::predicate::ExpressionType::{Number, Text, Truth};
-use crate::teach::ask::predicate::{Predicate, now, of_node, word};
+use crate::teach::ask::predicate::{Predicate, of_node, present_only, word};
 use crate::teach::evaluated::Evaluated;
-use crate::teach::seen::{Seen, number, text};
+use crate::teach::seen::{CheckContext, number, text};
 
 pub(super) const ROWS: &[Predicate] = &[
-    now(word("nodes", &[], Number, "How many servers the lab has, running or not.", |s, _| {
-        number(s.world.spec().servers().count())
-    })),
-    now(word(
+    present_only(word(
+        "nodes",
+        &[],
+        Number,
+        "How many servers the lab has, running or not.",
+        |s, _| number(s.world.spec().servers().count()),
+    )),
+    present_only(word(
         "setting",
         &[Text],
         Text,
         "This directive as CONFIG GET gives it; \"\" unless all running servers agree.",
         |s, a| Evaluated::Text(setting(s, text(a, 0)).unwrap_or_default()),
     )),
-    now(of_node(word(
+    present_only(of_node(word(
         "lag",
         &[Text],
         Number,
@@ -34,7 +38,7 @@ pub(super) const ROWS: &[Predicate] = &[
         "This replica's rank in its last scheduled election, 0 for the freshest; no value without one.",
         |s, a| election_rank(s, text(a, 0)).map_or(NO_VALUE, |rank| Evaluated::Number(rank.into())),
     )),
-    now(word(
+    present_only(word(
         "stays_down",
         &[],
         Truth,
@@ -46,7 +50,7 @@ pub(super) const ROWS: &[Predicate] = &[
     )),
 ];
 
-fn election_rank(seen: &Seen<'_>, name: &str) -> Option<u32> {
+fn election_rank(seen: &CheckContext<'_>, name: &str) -> Option<u32> {
     let replica = Who::Container(seen.find(name)?);
     seen.entries().rev().filter(|it| it.who == replica).find_map(|it| match it.fact()? {
         Fact::ElectionScheduled { rank, .. } | Fact::RankUpdated { rank, .. } => Some(*rank),
@@ -54,13 +58,13 @@ fn election_rank(seen: &Seen<'_>, name: &str) -> Option<u32> {
     })
 }
 
-fn setting(seen: &Seen<'_>, name: &str) -> Option<String> {
+fn setting(seen: &CheckContext<'_>, name: &str) -> Option<String> {
     let mut values = seen.world.nodes().map(|(_, node)| node.config().get(name));
     let first = values.next()?;
     if values.all(|it| it == first) { first } else { None }
 }
 
-fn lag(seen: &Seen<'_>, args: &[Evaluated]) -> Option<u64> {
+fn lag(seen: &CheckContext<'_>, args: &[Evaluated]) -> Option<u64> {
     let replica = seen.node(args)?;
     let Some(master) = replica.cluster().my_master() else { return Some(0) };
     let master = seen.world.node(seen.world.had_id(master)?)?;

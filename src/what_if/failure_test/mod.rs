@@ -64,7 +64,7 @@ impl FailureTest {
     /// Whether a world survives every failure. It stops at the first that it does not.
     pub fn passes(world: &World, hosts: &[Host], spec: &FailureSpec) -> bool {
         let mut test = FailureTest::interleaved(world, hosts, spec);
-        while !test.is_done() && test.first_cross().is_none() {
+        while !test.is_done() && test.first_failure().is_none() {
             test.advance(u32::MAX);
         }
         test.passed()
@@ -118,7 +118,7 @@ impl FailureTest {
 
     /// Whether it is done, and every failure was survived.
     pub fn passed(&self) -> bool {
-        self.is_done() && self.first_cross().is_none()
+        self.is_done() && self.first_failure().is_none()
     }
 
     /// The moment that is tested.
@@ -132,11 +132,12 @@ impl FailureTest {
     }
 
     /// The index of the first failure that was not survived.
-    pub fn first_cross(&self) -> Option<usize> {
+    pub fn first_failure(&self) -> Option<usize> {
         self.results.iter().position(|(_, result)| result.as_ref().is_some_and(|it| !it.passed()))
     }
 }
 
+/// The result of a case that could not be run.
 fn untried(world: &World, reason: Reason) -> FailureResult {
     let (diagnosis, now) = (Diagnosis::of(world), world.now());
     FailureResult { reason, diagnosis, seed: 0, actions: Vec::new(), fault_at: now, end: now }

@@ -99,6 +99,8 @@ impl Layout {
             zones: (0..cases.len()).filter(|domain| cases[*domain].scope == Scope::Zone).collect(),
             initial: (domains.len(), cases.len()),
             domains,
+            // A write needs the replicas that the client waits for (`cluster.wait`) or that `min-replicas-to-write`
+            // demands, whichever is more.
             needed: 1 + cluster.configs().map(to_write).fold(cluster.wait, u32::max) as usize,
         }
     }
@@ -281,6 +283,8 @@ impl Layout {
         let fatal = Some(layout.fatal_domains()).filter(|fatal| *fatal < self.fatal_domains())?;
         for index in (0..moves.len()).rev() {
             let shorter = [&moves[..index], &moves[index + 1..]].concat();
+            // The move is dropped if that leaves no more fatal domains (`it.0`) and no more moves that weaken a shard
+            // (`it.1`).
             if self.after(&shorter).is_some_and(|it| it.0.fatal_domains() <= fatal && it.1 <= risks)
             {
                 moves = shorter;

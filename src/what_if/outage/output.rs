@@ -80,7 +80,7 @@ impl Outage {
             Source::Project | Source::Simulation => "outage-assumptions.project",
         };
         let notes = outage_assumptions(self.world.spec());
-        notes.iter().map(|note| note.told(lang)).chain([word(lang, general)]).collect()
+        notes.iter().map(|note| note.message(lang)).chain([word(lang, general)]).collect()
     }
 
     /// The names that a report gives the nodes.

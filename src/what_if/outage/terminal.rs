@@ -62,7 +62,7 @@ impl Findings {
             return lines;
         };
         let managed = provider(outage.world.spec()).filter(|_| !is_verbose);
-        lines.extend(managed.map(|name| gap_note(ListingGap::Managed, name).told(lang)));
+        lines.extend(managed.map(|name| gap_note(ListingGap::Managed, name).message(lang)));
         match (outage.instructions(lang), remedies) {
             (Some((sentences, command)), _) => {
                 lines.extend(sentences);

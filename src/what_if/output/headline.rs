@@ -79,7 +79,7 @@ pub(super) fn guesses(lang: Lang, cluster: &Cluster) -> Vec<String> {
         };
         *last += &format!(" {}", word(lang, id));
     }
-    all.extend(verdict_assumptions(&cluster.spec).iter().map(|note| note.told(lang)));
+    all.extend(verdict_assumptions(&cluster.spec).iter().map(|note| note.message(lang)));
     if cluster.is_pasted() && !has_settings(&cluster.spec) {
         all.push(word(lang, "what-if-guess-settings"));
     }

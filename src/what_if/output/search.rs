@@ -5,7 +5,7 @@ use crate::internal::client::Measurement;
 use crate::say::{Arg, Lang, text, word};
 use crate::shapes::spec::ContainerIx;
 use crate::what_if::search::run::{Finding, Hit};
-use crate::what_if::search::schedule::{Event, FaultKind};
+use crate::what_if::search::schedule::{Event, SearchFault};
 use crate::what_if::{Analysis, Cluster, Goal, Search};
 use crate::words::Millis;
 use serde::Serialize;
@@ -59,12 +59,12 @@ fn parts(event: &Event) -> (&'static str, &[ContainerIx], Option<Millis>) {
     match event {
         Event::Write { master, is_beside: false } => ("write", from_ref(master), None),
         Event::Write { master, is_beside: true } => ("write-beside", from_ref(master), None),
-        Event::Kill(ix) => (FaultKind::Kill.name(), from_ref(ix), None),
-        Event::Restart(ix, span) => (FaultKind::Restart.name(), from_ref(ix), Some(*span)),
-        Event::Pause(ix, span) => (FaultKind::Pause.name(), from_ref(ix), Some(*span)),
-        Event::Partition(nodes, span) => (FaultKind::Partition.name(), nodes, Some(*span)),
-        Event::Disconnect(ix) => (FaultKind::Disconnect.name(), from_ref(ix), None),
-        Event::Failover(ix) => (FaultKind::Failover.name(), from_ref(ix), None),
+        Event::Kill(ix) => (SearchFault::Kill.name(), from_ref(ix), None),
+        Event::Restart(ix, span) => (SearchFault::Restart.name(), from_ref(ix), Some(*span)),
+        Event::Pause(ix, span) => (SearchFault::Pause.name(), from_ref(ix), Some(*span)),
+        Event::Partition(nodes, span) => (SearchFault::Partition.name(), nodes, Some(*span)),
+        Event::Disconnect(ix) => (SearchFault::Disconnect.name(), from_ref(ix), None),
+        Event::Failover(ix) => (SearchFault::Failover.name(), from_ref(ix), None),
     }
 }
 

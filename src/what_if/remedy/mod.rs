@@ -168,6 +168,8 @@ impl Remedy {
 
     /// Lower is better. Those that fail keep the order of the candidates.
     fn rank(&self) -> (u8, u32, bool, Option<Risk>, usize) {
+        // Class 0 restores service in every seed, class 1 might restore it, class 2 restores part of it, and class 3
+        // holds the rest. `may_rejoin` means that a started server might become the replica that is missing.
         let class = match self.outcome.as_ref().map(|it| it.service) {
             _ if self.restores() => 0,
             _ if self.outcome.as_ref().is_some_and(|it| it.may_rejoin) => 1,
@@ -193,6 +195,7 @@ impl Remedy {
                     next.replaced.extend(replicas.iter().filter_map(master));
                 }
                 let nodes = step.nodes().unwrap_or_default().iter().map(|ix| ix.0);
+                // The id is hashed as in FNV-1a, whose 32-bit prime is the multiplier.
                 for part in step.name().bytes().map(u16::from).chain(nodes) {
                     next.id = (next.id ^ u32::from(part)).wrapping_mul(0x0100_0193);
                 }

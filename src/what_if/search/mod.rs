@@ -9,7 +9,7 @@ use super::{Cluster, Error, gaps};
 use crate::timeline::Recording;
 use goal::Goal;
 use run::{Hit, RUNS_PER_SEED};
-use schedule::{FaultKind, Schedule};
+use schedule::{Schedule, SearchFault};
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
@@ -24,7 +24,7 @@ use std::time::Duration;
 pub struct Search {
     pub(crate) cluster: Arc<Cluster>,
     pub(crate) goal: Goal,
-    pub(crate) kinds: Vec<FaultKind>,
+    pub(crate) kinds: Vec<SearchFault>,
     pub(crate) seeds: Range<u64>,
     /// The hit after shrinking.
     pub(crate) hit: Option<Hit>,
@@ -56,8 +56,8 @@ impl Search {
         faults: &str,
     ) -> Result<Search, Error> {
         cluster.prepare()?;
-        let kinds = FaultKind::parse(faults)?;
-        if kinds.contains(&FaultKind::Restart) {
+        let kinds = SearchFault::parse(faults)?;
+        if kinds.contains(&SearchFault::Restart) {
             for member in &cluster.members {
                 gaps::check(&cluster.spec, member.ix, gaps::AT_RESTART)?;
             }

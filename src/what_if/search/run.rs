@@ -1,11 +1,11 @@
 //! Plays schedules on a copy until one reaches the goal, and shrinks that one.
 
 use super::goal::Goal;
-use super::schedule::{self, FaultKind, Schedule, Step};
+use super::schedule::{self, Schedule, SearchFault, Step};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::Samples;
 use crate::sim::{Action, ClientId, ContainerState, World};
-use crate::teach::{Expression, Seen};
+use crate::teach::{CheckContext, Expression};
 use crate::timeline::Recording;
 use crate::what_if::clients::{RunLog, lost_writes};
 use crate::what_if::secrets::Secrets;
@@ -49,7 +49,7 @@ pub(in crate::what_if) fn first_hit(
     cluster: &Cluster,
     settled: &Simulation,
     goal: &Goal,
-    kinds: &[FaultKind],
+    kinds: &[SearchFault],
 ) -> Result<Option<(u64, Schedule)>, Error> {
     for nth in 0..RUNS_PER_SEED {
         let rng = &mut Rng::new(settled.world.seed(), SCHEDULE_STREAM + nth);
@@ -203,7 +203,7 @@ impl<'a> Watcher<'a> {
         let name = |ix| self.cluster.name(ix).to_owned();
         let log = self.log.entries.as_deref().unwrap_or_default();
         check
-            .holds(&Seen {
+            .holds(&CheckContext {
                 world,
                 log,
                 services: &samples.list,

@@ -1,5 +1,6 @@
 //! Random schedules of faults. The generator knows which nodes form a shard, and nothing about any goal.
 
+use crate::internal::fault::FaultKind;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Place, World};
 use crate::what_if::case::isolation;
@@ -14,7 +15,7 @@ const LEAD_IN: u64 = 1000;
 
 /// A kind of fault that a search may use.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(crate) enum FaultKind {
+pub(crate) enum SearchFault {
     Kill,
     Restart,
     Pause,
@@ -23,40 +24,53 @@ pub(crate) enum FaultKind {
     Disconnect,
 }
 
-impl FaultKind {
-    pub(crate) const ALL: [FaultKind; 6] = [
-        FaultKind::Kill,
-        FaultKind::Restart,
-        FaultKind::Pause,
-        FaultKind::Partition,
-        FaultKind::Failover,
-        FaultKind::Disconnect,
+impl SearchFault {
+    pub(crate) const ALL: [SearchFault; 6] = [
+        SearchFault::Kill,
+        SearchFault::Restart,
+        SearchFault::Pause,
+        SearchFault::Partition,
+        SearchFault::Failover,
+        SearchFault::Disconnect,
     ];
 
     pub(crate) const fn name(self) -> &'static str {
         match self {
-            FaultKind::Kill => "kill",
-            FaultKind::Restart => "restart",
-            FaultKind::Pause => "pause",
-            FaultKind::Partition => "partition",
-            FaultKind::Failover => "failover",
-            FaultKind::Disconnect => "disconnect",
+            SearchFault::Kill => "kill",
+            SearchFault::Restart => "restart",
+            SearchFault::Pause => "pause",
+            SearchFault::Partition => "partition",
+            SearchFault::Failover => "failover",
+            SearchFault::Disconnect => "disconnect",
         }
     }
 
-    /// Names with commas between them. Their order does not matter.
-    pub(super) fn parse(text: &str) -> Result<Vec<FaultKind>, Error> {
-        let names: Vec<&str> = text.split(',').map(str::trim).collect();
-        let known = FaultKind::ALL.map(FaultKind::name);
+    /// The search's name for a fault's name or alias. Any other word is returned as it is.
+    pub(crate) fn own_name(word: &str) -> &str {
+        let own = match FaultKind::named(word.trim()) {
+            Some(FaultKind::Kill) => SearchFault::Kill,
+            Some(FaultKind::Restart | FaultKind::Crash) => SearchFault::Restart,
+            Some(FaultKind::Freeze) => SearchFault::Pause,
+            Some(FaultKind::CutOff) => SearchFault::Partition,
+            _ => return word.trim(),
+        };
+        own.name()
+    }
+
+    /// Parses comma-separated names. Their order does not matter.
+    pub(super) fn parse(text: &str) -> Result<Vec<SearchFault>, Error> {
+        let names: Vec<&str> = text.split(',').map(SearchFault::own_name).collect();
+        let known = SearchFault::ALL.map(SearchFault::name);
         match names.iter().find(|name| !known.contains(name)) {
             Some(name) => Err(Error::UnknownChoice {
                 name: "faults".into(),
                 value: (*name).into(),
                 known: known.join(", "),
             }),
-            None => {
-                Ok(FaultKind::ALL.into_iter().filter(|kind| names.contains(&kind.name())).collect())
-            }
+            None => Ok(SearchFault::ALL
+                .into_iter()
+                .filter(|kind| names.contains(&kind.name()))
+                .collect()),
         }
     }
 }
@@ -94,7 +108,7 @@ pub(super) enum Step {
 pub(crate) type Schedule = Vec<(Millis, Event)>;
 
 /// A schedule whose faults mostly hit one shard, which two clients write to.
-pub(super) fn generate(cluster: &Cluster, kinds: &[FaultKind], rng: &mut Rng) -> Schedule {
+pub(super) fn generate(cluster: &Cluster, kinds: &[SearchFault], rng: &mut Rng) -> Schedule {
     let masters: Vec<ContainerIx> = cluster.masters().map(|master| master.ix).collect();
     let master = pick(&masters, rng);
     let shard: Vec<ContainerIx> = [master].into_iter().chain(cluster.replicas(master)).collect();
@@ -112,12 +126,12 @@ pub(super) fn generate(cluster: &Cluster, kinds: &[FaultKind], rng: &mut Rng) ->
     let mut at = if cluster.client.is_some() { application::MAP_AGE.0 } else { LEAD_IN };
     for _ in 0..=rng.below(MAX_FAULTS) {
         let event = match pick(kinds, rng) {
-            FaultKind::Kill => Event::Kill(node(rng)),
-            FaultKind::Restart => Event::Restart(node(rng), span(rng)),
-            FaultKind::Pause => Event::Pause(node(rng), span(rng)),
-            FaultKind::Failover => Event::Failover(node(rng)),
-            FaultKind::Disconnect => Event::Disconnect(node(rng)),
-            FaultKind::Partition => {
+            SearchFault::Kill => Event::Kill(node(rng)),
+            SearchFault::Restart => Event::Restart(node(rng), span(rng)),
+            SearchFault::Pause => Event::Pause(node(rng), span(rng)),
+            SearchFault::Failover => Event::Failover(node(rng)),
+            SearchFault::Disconnect => Event::Disconnect(node(rng)),
+            SearchFault::Partition => {
                 let mut nodes: Vec<ContainerIx> = (0..=rng.below(3)).map(|_| node(rng)).collect();
                 nodes.arrange(Ord::cmp);
                 nodes.dedup();

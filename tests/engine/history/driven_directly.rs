@@ -1,7 +1,7 @@
 //! A node or client that is driven without a world reports lost writes itself.
 
 use super::{Lab, MASTER};
-use slotlab::cli::io::{CliAnswer, CliStep, Request, Then};
+use slotlab::cli::io::{CliAnswer, CliStep, Request, StepOutcome};
 use slotlab::node::io::{Input, Outbox};
 use slotlab::shapes::Fact;
 use slotlab::shapes::writer::Writer;
@@ -42,8 +42,8 @@ fn serve(mut resume: impl FnMut(CliAnswer) -> CliStep) {
     let (mut list, mut pushes, mut answer) = (Vec::new(), 0, CliAnswer::Done);
     while pushes < 90 {
         answer = match resume(answer).then {
-            Then::Ask(Request::Connect { .. }) => CliAnswer::Connected,
-            Then::Ask(Request::Call { argv, .. }) if argv[0] == "RPUSH" => {
+            StepOutcome::Ask(Request::Connect { .. }) => CliAnswer::Connected,
+            StepOutcome::Ask(Request::Call { argv, .. }) if argv[0] == "RPUSH" => {
                 pushes += 1;
                 if pushes == 81 {
                     list.truncate(76);
@@ -52,12 +52,12 @@ fn serve(mut resume: impl FnMut(CliAnswer) -> CliStep) {
                 let length = Reply::Int(list.len() as i64);
                 if pushes == 79 { CliAnswer::Done } else { CliAnswer::Reply(length) }
             }
-            Then::Ask(Request::Call { argv, .. }) if argv[0] == "LRANGE" => {
+            StepOutcome::Ask(Request::Call { argv, .. }) if argv[0] == "LRANGE" => {
                 CliAnswer::Reply(Reply::Array(list[list.len() - 64..].to_vec()))
             }
-            Then::Ask(Request::Call { .. }) => CliAnswer::Reply(Reply::Array(Vec::new())),
-            Then::Ask(_) => CliAnswer::Done,
-            Then::Exit(code) => panic!("it exits with {code}"),
+            StepOutcome::Ask(Request::Call { .. }) => CliAnswer::Reply(Reply::Array(Vec::new())),
+            StepOutcome::Ask(_) => CliAnswer::Done,
+            StepOutcome::Exit(code) => panic!("it exits with {code}"),
         };
     }
 }

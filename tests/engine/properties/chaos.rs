@@ -11,7 +11,7 @@ use slotlab::words::{Millis, Rng, Seed, Time};
 
 const START: Time = Time::from_unix_s(1_726_896_960);
 /// How long a cluster has to converge once all faults are healed.
-const PEACE: Millis = Millis(90_000);
+const CONVERGENCE_TIMEOUT: Millis = Millis(90_000);
 
 /// A run, and the directives that repeat it.
 struct Run {
@@ -59,12 +59,12 @@ impl Run {
     fn play(&mut self, rng: &mut Rng, timeout: u64) -> Result<(), String> {
         self.pass(Millis(3000 + timeout).0 * 1000)?;
         for _ in 0..4 + rng.below(10) {
-            self.trouble(rng)?;
+            self.random_fault(rng)?;
             let most = if rng.below(3) == 0 { 100 } else { timeout * 3 };
             self.pass(rng.below(most * 1000))?;
         }
-        self.make_peace()?;
-        let deadline = self.world.now() + PEACE;
+        self.heal_all()?;
+        let deadline = self.world.now() + CONVERGENCE_TIMEOUT;
         while self.world.now() < deadline {
             self.pass(250_000)?;
             if converged(&self.world) {
@@ -81,13 +81,13 @@ impl Run {
         while self.world.step_event(until, &mut self.log) {
             self.services.look(&self.world);
             if !self.log.is_empty() {
-                self.rules.hear(&self.world, &self.log)?;
+                self.rules.check_entries(&self.world, &self.log)?;
                 self.seek_wanted()?;
                 self.log.clear();
             }
         }
         self.world.run_until(until, &mut self.log);
-        self.rules.hear(&self.world, &self.log)?;
+        self.rules.check_entries(&self.world, &self.log)?;
         for (_, node) in self.world.nodes() {
             node.cluster().check();
         }
@@ -114,8 +114,8 @@ impl Run {
         Ok(())
     }
 
-    /// One random fault or command, if it is possible now.
-    fn trouble(&mut self, rng: &mut Rng) -> Result<(), String> {
+    /// Applies one random fault or command, if it is possible now.
+    fn random_fault(&mut self, rng: &mut Rng) -> Result<(), String> {
         let count = self.world.spec().containers.len() as u64;
         let ix = ContainerIx(rng.below(count) as u16);
         let other = ContainerIx(rng.below(count) as u16);
@@ -171,8 +171,8 @@ impl Run {
         self.act(&action, format!("latency {base_us}us {base_us}us"))
     }
 
-    /// Takes all faults back.
-    fn make_peace(&mut self) -> Result<(), String> {
+    /// Heals all faults.
+    fn heal_all(&mut self) -> Result<(), String> {
         self.act(&Action::Heal, "heal".into())?;
         let calm = Action::Latency(Latency::default());
         self.act(&calm, "latency 30us 60us".into())?;

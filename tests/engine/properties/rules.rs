@@ -19,8 +19,8 @@ pub(crate) struct Rules {
 }
 
 impl Rules {
-    /// Takes what became true; the rule that it breaks, if it breaks one.
-    pub(crate) fn hear(&mut self, world: &World, entries: &[Entry]) -> Result<(), String> {
+    /// Processes new log entries. The error describes a violated invariant.
+    pub(crate) fn check_entries(&mut self, world: &World, entries: &[Entry]) -> Result<(), String> {
         for entry in entries {
             let Who::Container(ix) = entry.who else { continue };
             match &entry.what {

@@ -9,9 +9,9 @@ const WAIT_TIMEOUT: Millis = Millis(100);
 
 /// What a client hears.
 #[derive(Default)]
-struct Ears(Vec<(ClientId, Reply)>);
+struct ReplyCollector(Vec<(ClientId, Reply)>);
 
-impl Log for Ears {
+impl Log for ReplyCollector {
     fn entry(&mut self, _: Entry) {}
     fn answer(&mut self, answer: sim::OutsideReply<'_>) {
         self.0.push((answer.to, answer.reply.clone()));
@@ -54,7 +54,7 @@ fn ask(
     key: &str,
     before: &Service,
 ) -> Option<Option<Reply>> {
-    let mut ears = Ears::default();
+    let mut ears = ReplyCollector::default();
     let dial = Action::Dial { to: world.front_door(owner) };
     let client = world.apply(&dial, &mut ears).expect("anybody may try").client?;
     let bytes = format!("SET {key} 1\r\n").into();

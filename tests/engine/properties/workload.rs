@@ -17,22 +17,22 @@ use std::collections::BTreeSet;
 
 const START: Time = Time::from_unix_s(1_726_896_960);
 const MASTERS: u64 = 3;
-/// How long the cluster has to come to rest after each blow.
-const PEACE: Millis = Millis(60_000);
+/// How long the cluster has to settle after each disruption.
+const SETTLE_TIMEOUT: Millis = Millis(60_000);
 
 /// What is done to the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Blows {
+pub(crate) enum Disruption {
     /// Manual failovers, or reshards, under load.
-    Orders,
+    FailoversOrReshards,
     /// A node is killed and comes back, between two loads.
     Kills,
     /// Atomic slot migrations, some of them cancelled.
     Migrations,
 }
 
-/// Plays the run of a seed; what was lost and how it came to that, if anything was.
-pub(crate) fn run(profile: Profile, seed: u64, blows: Blows) -> Option<String> {
+/// Runs one seed. Returns the lost writes and the steps that led to them, if there are any.
+pub(crate) fn run(profile: Profile, seed: u64, blows: Disruption) -> Option<String> {
     let mut rng = Rng::new(Seed(seed), 777);
     let mut config = Config { cluster_enabled: true, ..Config::default() }.with_profile(profile);
     config.cluster_node_timeout = Millis([500, 1000, 2000][rng.below(3) as usize]);
@@ -49,9 +49,9 @@ pub(crate) fn run(profile: Profile, seed: u64, blows: Blows) -> Option<String> {
     let mut run =
         Run { world, rules: Rules::default(), script, log: Vec::new(), asked: BTreeSet::new() };
     let played = match blows {
-        Blows::Orders => run.play_orders(&mut rng),
-        Blows::Kills => run.play_kills(&mut rng),
-        Blows::Migrations => run.play_migrations(&mut rng, profile),
+        Disruption::FailoversOrReshards => run.play_orders(&mut rng),
+        Disruption::Kills => run.play_kills(&mut rng),
+        Disruption::Migrations => run.play_migrations(&mut rng, profile),
     };
     played.err().map(|broken| format!("seed {seed}: {broken}\n{}\n", run.script.join("\n\n")))
 }
@@ -175,7 +175,7 @@ impl Run {
         let seen = self.reports().count();
         let check = Action::Type { client, line: "check".into() };
         self.act(&check, "check".into())?;
-        let deadline = self.world.now() + PEACE;
+        let deadline = self.world.now() + SETTLE_TIMEOUT;
         while self.reports().count() == seen {
             if deadline < self.world.now() {
                 return Err("the lists cannot be read".into());
@@ -253,7 +253,7 @@ impl Run {
 
     fn settle(&mut self) -> Result<(), String> {
         self.script.push("settle".into());
-        let deadline = self.world.now() + PEACE;
+        let deadline = self.world.now() + SETTLE_TIMEOUT;
         while !converged(&self.world) {
             if deadline < self.world.now() {
                 return Err("it does not converge".into());
@@ -272,7 +272,7 @@ impl Run {
         let until = self.world.now().plus_micros(us);
         let seen = self.log.len();
         self.world.run_until(until, &mut self.log);
-        self.rules.hear(&self.world, &self.log[seen..])
+        self.rules.check_entries(&self.world, &self.log[seen..])
     }
 
     fn act(

@@ -11,9 +11,9 @@ fn run(script: &str) -> (String, Vec<String>) {
     let argv = ["bash", "-c", script].map(str::to_owned).into();
     let mut run = ScriptRun::new(Start { argv, folder: "/data".into(), ..Start::default() });
     let mut arguments = Vec::new();
-    while let Pause::Ask(Syscall::Cli { mut argv, .. }) = run.go() {
+    while let Pause::Ask(Syscall::Cli { mut argv, .. }) = run.resume() {
         arguments.extend(argv.pop());
-        run.hear(SyscallResult::says(""));
+        run.answer(SyscallResult::success(""));
     }
     let errors = run.take_printed().into_iter().filter(|(is_error, _)| *is_error);
     (errors.map(|(_, text)| text).collect(), arguments)

@@ -1,11 +1,11 @@
 //! Users, scripts and a full memory: conversations on several connections, and random ACL rules.
 
+use super::connection::Connection;
 use super::value::Value;
-use super::wire::Wire;
 use super::{Ours, SHOWN, start_real};
-use crate::asked::seed;
+use crate::env_vars::seed;
+use crate::random_commands;
 use crate::support::needs::Need;
-use crate::talk;
 use bytes::Bytes;
 use slotlab::shapes::config::AclUser;
 use slotlab::shapes::spec::ContainerIx;
@@ -48,7 +48,7 @@ fn report(different: &[String]) {
 fn users_scripts_and_a_full_memory_are_answered_as_by_a_real_server() {
     let Some(theirs) = start_real(Need::Redis70) else { return };
     let mut ours = Ours::start();
-    let mut connections: BTreeMap<&str, (Wire, ClientId)> = BTreeMap::new();
+    let mut connections: BTreeMap<&str, (Connection, ClientId)> = BTreeMap::new();
     let mut different = Vec::new();
     let lines = include_str!("conversations.txt").lines();
     for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
@@ -88,7 +88,8 @@ fn random_rules_allow_and_are_described_as_by_a_real_server() {
         let rules = format!("ACL SETUSER u {} {}", random_rule(&mut rng), random_rule(&mut rng));
         let mut questions = vec![Argv::from(rules.as_str()), Argv::from("ACL LIST")];
         for _ in 0..20 {
-            let (dryrun, command) = (Argv::from("ACL DRYRUN u"), talk::command(&mut rng));
+            let (dryrun, command) =
+                (Argv::from("ACL DRYRUN u"), random_commands::command(&mut rng));
             questions.push(Argv::new(dryrun.iter().chain(command.iter()).cloned()));
         }
         for argv in questions {

@@ -6,16 +6,16 @@
 //! Most tests need Redis 7.0: the later profiles keep its command documentation, help, ACL descriptions, stream
 //! format, keyspace notifications and memory estimate. `differential` compares their replies.
 
+mod connection;
 mod conversations;
 mod facts;
 mod real;
 mod value;
-mod wire;
 
-use crate::asked::{number, seed};
+use crate::env_vars::{number, seed};
+use crate::random_commands;
 use crate::support::needs::{Need, skipped};
 use crate::support::programs;
-use crate::talk;
 use real::Real;
 use slotlab::shapes::config::Config;
 use slotlab::shapes::spec::{ContainerIx, Spec};
@@ -206,8 +206,10 @@ fn every_help_is_that_of_a_real_server() {
         for line in ["HELP", "HELP me", "NOSUCH", ""] {
             let argv = Argv::from(format!("{} {line}", command.name).as_str());
             let (real, simulated) = (theirs.ask(&argv), ours.ask(&argv));
-            let (real, simulated) =
-                (talk::canonical(&argv, &real), talk::canonical(&argv, &simulated));
+            let (real, simulated) = (
+                random_commands::canonical(&argv, &real),
+                random_commands::canonical(&argv, &simulated),
+            );
             assert!(command.name == "command" && line.is_empty() || real == simulated, "{argv:?}");
         }
     }
@@ -229,10 +231,11 @@ fn random_commands_on_streams_get_the_answers_of_a_real_server() {
     let mut rng = Rng::new(Seed(seed()), 0);
     let mut ours = Ours::start();
     for nth in 0..commands() {
-        let argv = talk::stream_command(&mut rng);
+        let argv = random_commands::stream_command(&mut rng);
         let told = || argv.iter().map(|w| w.escape_ascii().to_string()).collect::<Vec<_>>();
         let (real, simulated) = (theirs.ask(&argv), ours.ask(&argv));
-        let same = talk::canonical(&argv, &real) == talk::canonical(&argv, &simulated);
+        let same = random_commands::canonical(&argv, &real)
+            == random_commands::canonical(&argv, &simulated);
         let (real, simulated) = (real.escape_ascii(), simulated.escape_ascii());
         assert!(same, "seed {}, {nth}: {:?}\n real {real}\n ours {simulated}", seed(), told());
         if nth % 20 == 0 {
@@ -284,9 +287,10 @@ fn compare_answers(hello: &Argv) {
     assert_eq!(theirs.ask(hello).first(), ours.ask(hello).first());
     let mut different = Vec::new();
     for _ in 0..commands() {
-        let argv = talk::command(&mut rng);
+        let argv = random_commands::command(&mut rng);
         let (real, simulated) = (theirs.ask(&argv), ours.ask(&argv));
-        if talk::canonical(&argv, &real) != talk::canonical(&argv, &simulated) {
+        if random_commands::canonical(&argv, &real) != random_commands::canonical(&argv, &simulated)
+        {
             let words: Vec<String> = argv.iter().map(|w| w.escape_ascii().to_string()).collect();
             let (real, simulated) = (real.escape_ascii(), simulated.escape_ascii());
             different.push(format!("{words:?}\n    real {real}\n    ours {simulated}"));
@@ -320,7 +324,8 @@ fn a_monitor_sees_what_one_of_a_real_server_sees() {
     let watcher = ours.world.open(ContainerIx(0));
     ours.world.call(watcher, "MONITOR");
     let mut rng = Rng::new(Seed(11), 0);
-    let mut commands: Vec<Argv> = (0..COMMANDS / 2).map(|_| talk::command(&mut rng)).collect();
+    let mut commands: Vec<Argv> =
+        (0..COMMANDS / 2).map(|_| random_commands::command(&mut rng)).collect();
     commands.extend(MONITORED.lines().chain(["PING the-end"]).map(Argv::from));
     for argv in &commands {
         theirs.ask(argv);
@@ -343,8 +348,8 @@ fn a_monitor_sees_what_one_of_a_real_server_sees() {
     assert_eq!(real.len(), simulated.len());
 }
 
-/// Commands whose events are worth a look, in this order.
-const TOLD: &str = include_str!("told.txt");
+/// Commands whose keyspace notifications are compared, in this order.
+const NOTIFYING_COMMANDS: &str = include_str!("told.txt");
 
 #[test]
 fn who_listens_to_keys_hears_what_one_of_a_real_server_hears() {
@@ -358,10 +363,10 @@ fn who_listens_to_keys_hears_what_one_of_a_real_server_hears() {
     let letters = Argv::from("CONFIG SET notify-keyspace-events KEAnm");
     assert_eq!(theirs.ask(&letters), ours.ask(&letters));
     let mut rng = Rng::new(Seed(seed()), 0);
-    let mut all: Vec<Argv> = TOLD.lines().map(Argv::from).collect();
+    let mut all: Vec<Argv> = NOTIFYING_COMMANDS.lines().map(Argv::from).collect();
     all.extend((0..commands() / 2).map(|nth| match nth % 3 {
-        0 => talk::stream_command(&mut rng),
-        _ => talk::command(&mut rng),
+        0 => random_commands::stream_command(&mut rng),
+        _ => random_commands::command(&mut rng),
     }));
     let mut different = Vec::new();
     for argv in &all {

@@ -1,6 +1,6 @@
 //! A real redis-server on loopback that owns all slots, and a connection to it.
 
-use super::wire::Wire;
+use super::connection::Connection;
 use crate::support::ports;
 use slotlab::words::Argv;
 use std::path::PathBuf;
@@ -13,7 +13,7 @@ pub(crate) struct Real {
     server: Child,
     folder: PathBuf,
     port: u16,
-    wire: Wire,
+    wire: Connection,
 }
 
 impl Real {
@@ -30,7 +30,7 @@ impl Real {
             .stdout(Stdio::null())
             .spawn()
             .expect("redis-server starts");
-        let mut real = Real { server, folder, port, wire: Wire::open(port) };
+        let mut real = Real { server, folder, port, wire: Connection::open(port) };
         real.ask(&Argv::from("CLUSTER ADDSLOTSRANGE 0 16383"));
         while real.ask(&Argv::from("GET x")) != b"$-1\r\n" {
             sleep(Duration::from_millis(100));
@@ -42,8 +42,8 @@ impl Real {
         self.wire.ask(argv)
     }
     /// Another connection.
-    pub(crate) fn another(&self) -> Wire {
-        Wire::open(self.port)
+    pub(crate) fn another(&self) -> Connection {
+        Connection::open(self.port)
     }
 }
 

@@ -5,34 +5,34 @@ use super::value::Value;
 use bytes::Bytes;
 use slotlab::words::{Argv, Millis};
 
-/// How many connections there are.
-pub(crate) const LINES: usize = NODES * CONNECTIONS;
-/// So often a connection that waits is passed over before it is opened anew.
+/// The total number of connections. A `line` is an index into them.
+pub(crate) const TOTAL_CONNECTIONS: usize = NODES * CONNECTIONS;
+/// How often a blocked connection is skipped before it is reopened.
 const PASSED_OVER: u32 = 12;
 
 /// How a server calls a connection.
 #[derive(Clone, Default, Debug)]
-pub(crate) struct Handle {
+pub(crate) struct ClientIdentity {
     /// CLIENT ID.
     id: String,
     /// Its address.
     address: String,
 }
 
-impl Handle {
+impl ClientIdentity {
     /// Read from CLIENT INFO.
-    pub(crate) fn of(info: &Value) -> Handle {
+    pub(crate) fn of(info: &Value) -> ClientIdentity {
         let text = String::from_utf8_lossy(info.text().unwrap_or_default()).into_owned();
         let field = |name: &str| {
             let found = text.split(' ').find_map(|word| word.strip_prefix(name));
             found.unwrap_or_default().to_owned()
         };
-        Handle { id: field("id="), address: field("addr=") }
+        ClientIdentity { id: field("id="), address: field("addr=") }
     }
 }
 
-/// A command in which `<id3>` and `<addr3>` are the number and the address of the fourth connection.
-pub(crate) fn filled(argv: &Argv, handles: &[Handle]) -> Argv {
+/// Replaces placeholders such as `<id3>` and `<addr3>` with the ID and address of the connection with that index.
+pub(crate) fn filled(argv: &Argv, handles: &[ClientIdentity]) -> Argv {
     let known = |word: &Bytes| {
         let text = std::str::from_utf8(word).ok()?.strip_prefix('<')?.strip_suffix('>')?;
         let (name, line) = text.split_at_checked(text.len().checked_sub(1)?)?;
@@ -91,9 +91,9 @@ impl Client {
         self.passed_over += 1;
         Some(PASSED_OVER < self.passed_over)
     }
-    /// Notes what is asked; in a transaction, nothing can be looked up after a random pick or in the
-    /// middle of a scan.
-    pub(crate) fn asks(&mut self, argv: &Argv) -> Argv {
+    /// Records a command and returns the one to send. In a transaction, random picks and partial scans cannot be
+    /// verified afterwards, so they are replaced.
+    pub(crate) fn prepare_command(&mut self, argv: &Argv) -> Argv {
         let argv = match () {
             () if self.is_owed => Argv::from("PING"),
             // When it stops to wait nobody could hear.
@@ -115,7 +115,7 @@ impl Client {
             return Argv::from("PING");
         }
         let is_pick = ["spop", "srandmember", "hrandfield"].contains(&argv.name().as_str());
-        let told = |last: &Argv| tells_all(last) && last.get(1) == key;
+        let told = |last: &Argv| reads_whole_collection(last) && last.get(1) == key;
         if is_pick && self.queue.last().is_some_and(told) { argv.clone() } else { whole(argv) }
     }
     /// Whether it waits for a key, or for replicas.
@@ -145,8 +145,8 @@ impl Client {
             Some(Millis(wait)) => Millis(USUAL.0 + wait),
         }
     }
-    /// Notes what was heard right after it asked.
-    pub(crate) fn heard(&mut self, answers: &[Value]) {
+    /// Updates the state from the replies received right after its command.
+    pub(crate) fn on_replies(&mut self, answers: &[Value]) {
         let name = self.asked.name();
         self.mute = self.mute.saturating_sub(1);
         if self.is_owed && !answers.is_empty() {
@@ -154,7 +154,7 @@ impl Client {
             self.asked = Argv::from("EXEC");
             // What was kept back is made up for by what is said after.
             let length = self.queue.len();
-            self.queue = said(&self.queue);
+            self.queue = replied_commands(&self.queue);
             self.queue.resize(length, Argv::from("PING"));
         }
         if self.silences_itself() && answers.is_empty() {
@@ -187,8 +187,8 @@ impl Client {
         let ends = ["exec", "discard", "reset"].contains(&name.as_str()) && self.asked.len() == 1;
         self.in_transaction &= !ends;
     }
-    /// Notes what was heard while others asked.
-    pub(crate) fn overheard(&mut self, value: &Value) {
+    /// Updates the state from a value that arrived during another connection's command.
+    pub(crate) fn on_async_value(&mut self, value: &Value) {
         self.waits &= matches!(value, Value::Many(b'>', _));
     }
 
@@ -202,8 +202,8 @@ impl Client {
     }
 }
 
-/// The commands of a transaction that are answered.
-fn said(queue: &[Argv]) -> Vec<Argv> {
+/// The commands of a transaction whose replies are not suppressed.
+fn replied_commands(queue: &[Argv]) -> Vec<Argv> {
     let mut off = false;
     let mut said = Vec::new();
     for argv in queue {
@@ -256,8 +256,8 @@ fn longest_wait(argv: &Argv) -> Option<Millis> {
     }
 }
 
-/// Whether a command tells all that a set or a hash holds.
-pub(crate) fn tells_all(argv: &Argv) -> bool {
+/// Whether a command returns all elements of a set or hash.
+pub(crate) fn reads_whole_collection(argv: &Argv) -> bool {
     ["smembers", "hgetall"].contains(&argv.name().as_str()) && argv.len() == 2
 }
 

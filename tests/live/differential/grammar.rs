@@ -4,9 +4,9 @@
 //! commands, and in short stretches on one connection. Their keys are spread over hash tags, mostly one
 //! tag a command.
 
-use super::every;
 use super::patterns::{BURSTS, CLUSTER, DATA, OWNERS};
-use crate::talk;
+use super::wrong_arity;
+use crate::random_commands;
 use bytes::Bytes;
 use slotlab::words::{Argv, NodeId, Rng};
 
@@ -53,7 +53,7 @@ pub(crate) const SLOTS: [(u16, usize); 5] = [(5, 0), (3300, 0), (7365, 1), (1129
 
 /// What of the cluster the commands name.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Places<'a> {
+pub(crate) struct TargetContext<'a> {
     /// The nodes' ids.
     pub(crate) ids: &'a [NodeId],
     /// The first node's port.
@@ -62,21 +62,21 @@ pub(crate) struct Places<'a> {
     pub(crate) node: usize,
 }
 
-impl Places<'_> {
-    /// A connection to the node that is asked: each node has numbers of its own.
+impl TargetContext<'_> {
+    /// A random connection to the target node, since client IDs are specific to a node.
     fn line(self, rng: &mut Rng) -> usize {
         self.node * CONNECTIONS + rng.below(CONNECTIONS as u64) as usize
     }
 }
 
-/// So many random commands, and a few more.
-pub(crate) fn ops(rng: &mut Rng, places: Places<'_>, count: usize) -> Vec<Op> {
+/// Generates at least `count` random operations.
+pub(crate) fn ops(rng: &mut Rng, places: TargetContext<'_>, count: usize) -> Vec<Op> {
     let mut ops = Vec::new();
     while ops.len() < count {
         let node = rng.below(NODES as u64) as usize;
         let conn = rng.below(CONNECTIONS as u64) as usize;
         let mut say = |node, argv| ops.push(Op { node, conn, act: Act::Ask(argv) });
-        let places = Places { node, ..places };
+        let places = TargetContext { node, ..places };
         match rng.below(20) {
             0..4 => {
                 let tag = tag(rng);
@@ -88,10 +88,10 @@ pub(crate) fn ops(rng: &mut Rng, places: Places<'_>, count: usize) -> Vec<Op> {
                 let owner = owner.map_or(0, |(_, owner)| *owner);
                 say(owner, of_the_cluster(rng, places, OWNERS, tag));
             }
-            5 => say(node, every::wrong_arity(rng)),
+            5 => say(node, wrong_arity::wrong_arity(rng)),
             6..8 => {
                 let tag = tag(rng);
-                let burst = talk::one(rng, BURSTS);
+                let burst = random_commands::one(rng, BURSTS);
                 for pattern in burst {
                     say(node, of_the_cluster(rng, places, &[pattern], tag));
                     if rng.below(5) == 0 {
@@ -109,26 +109,29 @@ pub(crate) fn ops(rng: &mut Rng, places: Places<'_>, count: usize) -> Vec<Op> {
 fn of_data(rng: &mut Rng) -> Argv {
     let argv = match rng.below(3) {
         0 => {
-            let pattern = talk::one(rng, DATA);
-            Argv::new(talk::expand(rng, pattern, talk::word))
+            let pattern = random_commands::one(rng, DATA);
+            Argv::new(random_commands::expand(rng, pattern, random_commands::word))
         }
-        _ => talk::command(rng),
+        _ => random_commands::command(rng),
     };
-    tamed(spread(rng, &argv))
+    without_full_listing(spread(rng, &argv))
 }
 
-/// `S`: a slot; `N`: a node's id; `K`: a key; `P`: a node's port; `C`: a client's number; `A`: its address.
-fn of_the_cluster(rng: &mut Rng, places: Places<'_>, patterns: &[&str], tag: &str) -> Argv {
-    let pattern = talk::one(rng, patterns);
-    let words = talk::expand(rng, pattern, |rng, token| match token {
+/// Expands a cluster pattern. `S` is a slot, `N` a node ID, `K` a key, `P` a node's port, `C` a client ID and `A` a
+/// client's address.
+fn of_the_cluster(rng: &mut Rng, places: TargetContext<'_>, patterns: &[&str], tag: &str) -> Argv {
+    let pattern = random_commands::one(rng, patterns);
+    let words = random_commands::expand(rng, pattern, |rng, token| match token {
         "S" => slot(rng, tag).into(),
         "N" => id(rng, places.ids).into(),
-        "K" => format!("{{{tag}}}{}", talk::one(rng, NAMES)).into(),
+        "K" => format!("{{{tag}}}{}", random_commands::one(rng, NAMES)).into(),
         "P" => (places.first_port + rng.below(NODES as u64) as u16).to_string().into(),
         "C" => format!("<id{}>", places.line(rng)).into(),
         "A" => format!("<addr{}>", places.line(rng)).into(),
         token if token.starts_with("{t}") => format!("{{{tag}}}{}", &token[3..]).into(),
-        _ => Bytes::from(talk::one(rng, &token.split('|').collect::<Vec<_>>()).to_owned()),
+        _ => {
+            Bytes::from(random_commands::one(rng, &token.split('|').collect::<Vec<_>>()).to_owned())
+        }
     });
     Argv::new(words)
 }
@@ -147,23 +150,23 @@ fn spread(rng: &mut Rng, argv: &Argv) -> Argv {
         let Some(rest) = word.strip_prefix(b"{t}") else { return word.clone() };
         let tag = if apart { tag(rng) } else { one };
         let name = match rest {
-            [b'a'..=b'f'] if typed => talk::one(rng, NAMES).as_bytes(),
+            [b'a'..=b'f'] if typed => random_commands::one(rng, NAMES).as_bytes(),
             rest => rest,
         };
         Bytes::from([b"{", tag.as_bytes(), b"}", name].concat())
     }))
 }
 
-/// Without what is the business of another test: all commands at once.
-fn tamed(argv: Argv) -> Argv {
+/// Replaces requests that list all commands, which another test covers.
+fn without_full_listing(argv: Argv) -> Argv {
     match argv.name().as_str() {
         "command" if argv.len() < 3 => Argv::from("COMMAND COUNT"),
         _ => argv,
     }
 }
 
-/// Whether a command gives a key a life that ends before anybody looks.
-pub(crate) fn is_brief(argv: &Argv) -> bool {
+/// Whether a command sets a time to live so short that the key expires before the next command.
+pub(crate) fn sets_short_ttl(argv: &Argv) -> bool {
     let ms = |word: Option<&Bytes>| word.is_some_and(|word| word == "3");
     match argv.name().as_str() {
         "psetex" | "pexpire" => ms(argv.get(2)),

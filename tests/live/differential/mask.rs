@@ -52,13 +52,20 @@ const RULES: &[(&str, Rule)] = &[
     ("client|info", Rule::Text(|text, _| fields::client_list(text))),
 ];
 
-/// Masks what may differ in two answers to a command; those of EXEC by what was queued.
-pub(crate) fn settle(argv: &Argv, queue: &[Argv], node: usize, real: &mut Value, ours: &mut Value) {
+/// Masks what may differ in the two replies to a command. The elements of an `EXEC` reply are masked by their queued
+/// commands.
+pub(crate) fn mask_replies(
+    argv: &Argv,
+    queue: &[Argv],
+    node: usize,
+    real: &mut Value,
+    ours: &mut Value,
+) {
     let name = name_of(argv);
     if name == "exec" && real.parts().len() == queue.len() && ours.parts().len() == queue.len() {
         let parts = real.parts_mut().iter_mut().zip(ours.parts_mut());
         for (argv, (real, ours)) in queue.iter().zip(parts) {
-            settle(argv, &[], node, real, ours);
+            mask_replies(argv, &[], node, real, ours);
         }
         return;
     }

@@ -5,28 +5,28 @@
 //! live differential` plays more. A difference is shrunk and told as a transcript; with `SHOW_ALL=1` all are
 //! told as they are, and what follows may follow from them; `SLOTLAB_SKIP=41000` leaves so many out.
 
+mod classify;
 mod clients;
-mod every;
 mod fields;
+mod generated_ids;
 mod grammar;
 mod known;
 mod mask;
-mod moments;
 mod order;
-mod ours;
 mod pair;
 mod patterns;
 mod randomness;
 mod real;
-mod said;
 mod shrink;
+mod simulated;
 mod socket;
 mod traffic;
 mod value;
+mod wrong_arity;
 
-use crate::asked::{number, seed};
+use crate::env_vars::{number, seed};
 use crate::support::needs::{Need, skipped};
-use grammar::Places;
+use grammar::TargetContext;
 use pair::Pair;
 use slotlab::words::{Rng, Seed};
 
@@ -35,9 +35,9 @@ const COMMANDS: u64 = 5000;
 /// A sequence starts anew after so many, so that what fails is short to begin with.
 const SEQUENCE: u64 = 1000;
 
-/// A busy machine may hold up a real server at any moment: one in so many commands may be answered
-/// otherwise, as long as it is not when the same sequence is played again.
-const RARELY: u64 = 2500;
+/// A busy machine can stall a real server at any time. One in this many commands may therefore differ, provided that it
+/// matches when the sequence is repeated.
+const COMMANDS_PER_FLAKE: u64 = 2500;
 
 #[test]
 fn random_clients_of_a_cluster_get_the_answers_of_a_real_one() {
@@ -52,14 +52,14 @@ fn random_clients_of_a_cluster_get_the_answers_of_a_real_one() {
     let (mut played, mut different, mut once) = (0, 0, 0);
     while played < commands {
         let length = SEQUENCE.min(commands - played);
-        let places = Places { ids: &pair.ids, first_port: pair.first_port, node: 0 };
+        let places = TargetContext { ids: &pair.ids, first_port: pair.first_port, node: 0 };
         let ops = grammar::ops(&mut rng, places, length as usize);
         if played < skipped {
             played += length;
             continue;
         }
         if everything {
-            different += pair.tell_all(&ops, played);
+            different += pair.print_all_differences(&ops, played);
         } else if let Some(first) = pair.play(&ops) {
             let Some((ops, difference)) = shrink::shrink(&mut pair, ops) else {
                 eprintln!("differential: this did not differ again: {first:#?}");
@@ -73,7 +73,7 @@ fn random_clients_of_a_cluster_get_the_answers_of_a_real_one() {
         played += length;
     }
     assert_eq!(different, 0, "seed {seed}: unlisted differences in {played} commands");
-    assert!(once <= played / RARELY, "seed {seed}: {once} sequences differed once");
+    assert!(once <= played / COMMANDS_PER_FLAKE, "seed {seed}: {once} sequences differed once");
     if COMMANDS <= commands && skipped == 0 {
         let unseen = pair.known.unseen(seed);
         assert!(unseen.is_empty(), "these no longer differ; remove their rows: {unseen:?}");

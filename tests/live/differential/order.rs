@@ -8,7 +8,7 @@ use slotlab::words::Argv;
 
 /// What has no order in an answer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Loose {
+enum Unordered {
     /// Its elements.
     Elements,
     /// Its pairs, flat or not.
@@ -21,30 +21,30 @@ enum Loose {
     PairsOfTable,
 }
 
-const LOOSE: &[(&str, Loose, &str)] = &[
-    ("keys", Loose::Elements, "the keyspace is a hash table"),
-    ("sinter", Loose::Elements, "a set that is not all integers is a hash table"),
-    ("sunion", Loose::Elements, "the result is a set"),
-    ("sdiff", Loose::Elements, "the result is a set"),
-    ("smembers", Loose::OfTable, "all integers have an order"),
-    ("hkeys", Loose::OfTable, "a small hash is a list"),
-    ("hvals", Loose::OfTable, "a small hash is a list"),
-    ("hgetall", Loose::PairsOfTable, "a small hash is a list"),
-    ("spop", Loose::Elements, "which of a set come first is luck"),
-    ("srandmember", Loose::Elements, "which of a set come first is luck"),
-    ("hrandfield", Loose::Pairs, "which of a hash come first is luck"),
-    ("scan", Loose::Scanned, "the keyspace is a hash table"),
-    ("sscan", Loose::Scanned, "a set is a hash table"),
-    ("hscan", Loose::ScannedPairs, "a hash is a hash table"),
-    ("zscan", Loose::ScannedPairs, "a large sorted set is scanned through its hash table"),
-    ("config|get", Loose::Pairs, "directives are in a hash table"),
-    ("command|list", Loose::Elements, "commands are in a hash table"),
-    ("pubsub|channels", Loose::Elements, "channels are in a hash table"),
-    ("pubsub|shardchannels", Loose::Elements, "channels are in a hash table"),
-    ("cluster|shards", Loose::Elements, "nodes are in a hash table"),
-    ("cluster|links", Loose::Elements, "nodes are in a hash table"),
-    ("cluster|replicas", Loose::Elements, "nodes are in a hash table"),
-    ("cluster|slaves", Loose::Elements, "nodes are in a hash table"),
+const UNORDERED_REPLIES: &[(&str, Unordered, &str)] = &[
+    ("keys", Unordered::Elements, "the keyspace is a hash table"),
+    ("sinter", Unordered::Elements, "a set that is not all integers is a hash table"),
+    ("sunion", Unordered::Elements, "the result is a set"),
+    ("sdiff", Unordered::Elements, "the result is a set"),
+    ("smembers", Unordered::OfTable, "all integers have an order"),
+    ("hkeys", Unordered::OfTable, "a small hash is a list"),
+    ("hvals", Unordered::OfTable, "a small hash is a list"),
+    ("hgetall", Unordered::PairsOfTable, "a small hash is a list"),
+    ("spop", Unordered::Elements, "which of a set come first is luck"),
+    ("srandmember", Unordered::Elements, "which of a set come first is luck"),
+    ("hrandfield", Unordered::Pairs, "which of a hash come first is luck"),
+    ("scan", Unordered::Scanned, "the keyspace is a hash table"),
+    ("sscan", Unordered::Scanned, "a set is a hash table"),
+    ("hscan", Unordered::ScannedPairs, "a hash is a hash table"),
+    ("zscan", Unordered::ScannedPairs, "a large sorted set is scanned through its hash table"),
+    ("config|get", Unordered::Pairs, "directives are in a hash table"),
+    ("command|list", Unordered::Elements, "commands are in a hash table"),
+    ("pubsub|channels", Unordered::Elements, "channels are in a hash table"),
+    ("pubsub|shardchannels", Unordered::Elements, "channels are in a hash table"),
+    ("cluster|shards", Unordered::Elements, "nodes are in a hash table"),
+    ("cluster|links", Unordered::Elements, "nodes are in a hash table"),
+    ("cluster|replicas", Unordered::Elements, "nodes are in a hash table"),
+    ("cluster|slaves", Unordered::Elements, "nodes are in a hash table"),
 ];
 
 /// The name of a command with its subcommand as the tables of this test write it.
@@ -65,26 +65,27 @@ pub(crate) fn name_of(argv: &Argv) -> String {
 /// Sorts what has no order. `is_table` says whether the command's key holds a hash table.
 pub(crate) fn sort(argv: &Argv, answer: &mut Value, is_table: bool) {
     let name = name_of(argv);
-    let loose = LOOSE.iter().find(|(command, ..)| *command == name).map(|(_, loose, _)| *loose);
+    let loose =
+        UNORDERED_REPLIES.iter().find(|(command, ..)| *command == name).map(|(_, loose, _)| *loose);
     let loose = match loose {
-        Some(Loose::OfTable) => is_table.then_some(Loose::Elements),
-        Some(Loose::PairsOfTable) => is_table.then_some(Loose::Pairs),
+        Some(Unordered::OfTable) => is_table.then_some(Unordered::Elements),
+        Some(Unordered::PairsOfTable) => is_table.then_some(Unordered::Pairs),
         None if name == "sort" || name == "sort_ro" => {
             // Without an order, a set's elements come as its table has them.
             let nosort = argv.iter().any(|word| word.eq_ignore_ascii_case(b"nosort"));
-            nosort.then_some(Loose::Elements)
+            nosort.then_some(Unordered::Elements)
         }
         other => other,
     };
     match (loose, answer) {
-        (Some(Loose::Elements), Value::Many(_, parts)) => parts.sort(),
-        (Some(Loose::Pairs), answer) => sort_pairs(answer, argv),
-        (Some(Loose::Scanned), answer) => {
+        (Some(Unordered::Elements), Value::Many(_, parts)) => parts.sort(),
+        (Some(Unordered::Pairs), answer) => sort_pairs(answer, argv),
+        (Some(Unordered::Scanned), answer) => {
             if let [_, Value::Many(_, found)] = answer.parts_mut() {
                 found.sort();
             }
         }
-        (Some(Loose::ScannedPairs), answer) => {
+        (Some(Unordered::ScannedPairs), answer) => {
             if let [_, found] = answer.parts_mut() {
                 sort_pairs(found, argv);
             }
@@ -112,8 +113,9 @@ fn sort_pairs(answer: &mut Value, argv: &Argv) {
 /// Whether only the encoding of its key says if an answer has an order.
 pub(crate) fn depends_on_encoding(argv: &Argv) -> bool {
     let name = argv.name();
-    let by_encoding = |loose: &Loose| matches!(loose, Loose::OfTable | Loose::PairsOfTable);
-    LOOSE.iter().any(|(command, loose, _)| *command == name && by_encoding(loose))
+    let by_encoding =
+        |loose: &Unordered| matches!(loose, Unordered::OfTable | Unordered::PairsOfTable);
+    UNORDERED_REPLIES.iter().any(|(command, loose, _)| *command == name && by_encoding(loose))
 }
 
 /// Sorts values that came one after another: the channels that a client leaves all at once, and the

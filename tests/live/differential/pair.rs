@@ -1,15 +1,17 @@
 //! A real cluster and ours, side by side: what both say to a sequence of commands.
 
-use super::clients::{Client, Handle, LINES, filled, may_wait, node_of};
-use super::grammar::{Act, CONNECTIONS, NODES, Op, REPLICA, SLOTS, is_brief};
+use super::classify::{
+    commands_of_values, differing_lines, may_publish, may_yield_several_values, moves_slots,
+};
+use super::clients::{Client, ClientIdentity, TOTAL_CONNECTIONS, filled, may_wait, node_of};
+use super::generated_ids::GeneratedIds;
+use super::grammar::{Act, CONNECTIONS, NODES, Op, REPLICA, SLOTS, sets_short_ttl};
 use super::known::{Known, Subject};
 use super::mask;
-use super::moments::Moments;
 use super::order;
-use super::ours::Ours;
 use super::real::Real;
-use super::said::{may_publish, moves_slots, said_in, says_more, told_apart};
-use super::traffic::{self, Beyond};
+use super::simulated::SimulatedCluster;
+use super::traffic::{self, UntrackedTraffic};
 use super::value::Value;
 use crate::support::ports;
 use slotlab::words::{Argv, Millis, NodeId};
@@ -19,24 +21,24 @@ use std::time::{Duration, Instant};
 /// Both clusters.
 pub(crate) struct Pair {
     pub(super) real: Real,
-    pub(super) ours: Ours,
-    /// Ours as it began: a sequence starts from here.
-    fresh: Ours,
+    pub(super) ours: SimulatedCluster,
+    /// The simulated cluster's initial state, from which every sequence starts.
+    fresh: SimulatedCluster,
     clients: Vec<Client>,
-    handles: [Vec<Handle>; 2],
-    /// The node whose clients were paused last, and by when that is over.
+    handles: [Vec<ClientIdentity>; 2],
+    /// The node whose clients were last paused, and when that pause is over.
     pauses: Option<(usize, Instant)>,
     /// When MIGRATE may have opened connections that are still there.
     migrated: Vec<Instant>,
     /// Whether the replica may not have heard of all yet.
     behind: bool,
-    /// Bytes that the nodes count beyond those that the test said and heard.
-    beyond: Beyond,
+    /// The bytes that the nodes count in addition to the test's own traffic.
+    untracked_traffic: UntrackedTraffic,
     /// Published messages sent and not counted as received, on each side: Valkey's RESETSTAT clears a node's share.
     imbalance: [i64; 2],
-    /// The ids that both sides made of their clocks.
-    pub(super) moments: Moments,
-    /// What is known to differ.
+    /// The stream IDs that both sides generated from their clocks.
+    pub(super) generated_ids: GeneratedIds,
+    /// The known differences.
     pub(crate) known: Known,
     /// The nodes' ids, which are the same.
     pub(crate) ids: Vec<NodeId>,
@@ -59,26 +61,26 @@ pub(crate) struct Difference {
 
 /// How long ours may take for what a real one has said already.
 const WAIT_TIMEOUT: Millis = Millis(3000);
-/// So many commands before a difference are told with it.
-const BEFORE: usize = 8;
-/// Our clock may be ahead by so much.
-const AHEAD: Millis = Millis(60);
-/// No pause lasts longer: a real server looks whether it is over ten times a second.
+/// How many preceding commands are printed with a difference.
+const CONTEXT_COMMANDS: usize = 8;
+/// How far the simulated clock may be ahead of the real one.
+const MAX_CLOCK_LEAD: Millis = Millis(60);
+/// The longest that a client pause lasts, in ms. A real server checks for its end ten times a second.
 const PAUSE: u64 = 125;
 /// By then every node has looked at the state of the cluster.
 const CRON: u64 = 130;
-/// By then every client that waits was looked at: five of them every 100 ms.
-const LOOKED_AT: u64 = 250;
-/// By then every key that lives briefly is past its end.
-const BRIEFLY: u64 = 8;
-/// By then every such key has been deleted, if nothing keeps it.
-const CYCLES: u64 = 350;
+/// The time within which the cron has checked every blocked client, at five per 100 ms.
+const BLOCKED_CHECK_MS: u64 = 250;
+/// The time after which every short-lived key has expired, in ms.
+const SHORT_TTL_MS: u64 = 8;
+/// The time within which active expiry has deleted every such key, in ms.
+const ACTIVE_EXPIRY_MS: u64 = 350;
 
 impl Pair {
     /// Starts both.
     pub(crate) fn start() -> Pair {
         let first_port = ports::free("127.0.0.1", NODES as u16);
-        let mut ours = Ours::start(first_port);
+        let mut ours = SimulatedCluster::start(first_port);
         let confs: Vec<String> = (0..NODES).map(|node| ours.conf(node)).collect();
         let real = Real::start(first_port, &confs);
         let ids = ours.ids();
@@ -86,7 +88,7 @@ impl Pair {
         let (fresh, known) =
             (ours.clone(), Known::read(crate::support::programs::profile().name()));
         let (behind, migrated, pauses) = (false, Vec::new(), None);
-        let (moments, beyond) = (Moments::default(), Beyond::default());
+        let (moments, beyond) = (GeneratedIds::default(), UntrackedTraffic::default());
         Pair {
             real,
             ours,
@@ -96,9 +98,9 @@ impl Pair {
             pauses,
             migrated,
             behind,
-            beyond,
+            untracked_traffic: beyond,
             imbalance: [0, 0],
-            moments,
+            generated_ids: moments,
             known,
             ids,
             first_port,
@@ -112,19 +114,19 @@ impl Pair {
             found.map(|(line, real, ours)| Difference { at, line, real, ours })
         })
     }
-    /// Plays commands to their end and prints all that differs; how much it was.
-    pub(crate) fn tell_all(&mut self, ops: &[Op], played: u64) -> usize {
+    /// Runs all of `ops`, prints every difference, and returns their number.
+    pub(crate) fn print_all_differences(&mut self, ops: &[Op], played: u64) -> usize {
         self.reset();
         let mut different = 0;
         for (at, op) in ops.iter().enumerate() {
             if let Some((line, real, ours)) = self.step(op) {
                 different += 1;
-                let (real, ours) = told_apart(&real, &ours);
+                let (real, ours) = differing_lines(&real, &ours);
                 eprintln!("after {played} + {at}: {op:?} on {line}");
                 eprintln!("    real {real}\n    ours {ours}");
                 let before = ops[..at].iter().rev().filter(|before| before.node == op.node);
                 before
-                    .take(BEFORE)
+                    .take(CONTEXT_COMMANDS)
                     .for_each(|op| eprintln!("        after {} {:?}", op.conn, op.act));
             }
         }
@@ -142,7 +144,7 @@ impl Pair {
 
     fn step(&mut self, op: &Op) -> Option<(usize, Vec<String>, Vec<String>)> {
         let ahead = self.ours.follow();
-        if AHEAD < ahead {
+        if MAX_CLOCK_LEAD < ahead {
             sleep(Duration::from_millis(ahead.0 / 2));
         }
         self.outlive_connections();
@@ -176,8 +178,9 @@ impl Pair {
             // It deletes the expired keys that it meets by chance: here there are none.
             _ = self.control(node, "SCAN 0 COUNT 100000");
         }
-        let argv = if self.is_news(node, line, argv) { Argv::from("PING") } else { argv.clone() };
-        let argv = self.clients[line].asks(&argv);
+        let argv =
+            if self.spreads_over_bus(node, line, argv) { Argv::from("PING") } else { argv.clone() };
+        let argv = self.clients[line].prepare_command(&argv);
         if may_wait(&argv)
             && self.pauses.is_some_and(|(of, until)| of == node && Instant::now() < until)
         {
@@ -192,7 +195,7 @@ impl Pair {
         let timeout = self.clients[line].timeout();
         self.real.send(line, &filled(&argv, &self.handles[0]));
         self.ours.ask(line, &filled(&argv, &self.handles[1]), timeout);
-        if says_more(&argv) {
+        if may_yield_several_values(&argv) {
             self.ours.rest(Millis(2));
         }
         if may_publish(&argv) {
@@ -202,18 +205,19 @@ impl Pair {
             // A node that is its own target hears of that in its next rounds.
             self.rest(2);
         }
-        let (mut real, mut ours) = self.hear();
+        let (mut real, mut ours) = self.receive_all();
         if ours[line].is_empty() {
             // What nobody answers has been heard once something else is answered.
             _ = self.control(node, "PING");
         }
-        self.clients[line].heard(&ours[line]);
-        for other in (0..LINES).filter(|&other| other != line) {
-            ours[other].iter().for_each(|value| self.clients[other].overheard(value));
+        self.clients[line].on_replies(&ours[line]);
+        for other in (0..TOTAL_CONNECTIONS).filter(|&other| other != line) {
+            ours[other].iter().for_each(|value| self.clients[other].on_async_value(value));
         }
-        self.go_on(line, &argv, &mut real[line], &mut ours[line]);
+        self.finish_scan(line, &argv, &mut real[line], &mut ours[line]);
         let (commands, known_before) = (self.commands(line), self.known.count);
-        let different = (0..LINES).find_map(|line| self.compare(line, &mut real, &mut ours));
+        let different =
+            (0..TOTAL_CONNECTIONS).find_map(|line| self.compare(line, &mut real, &mut ours));
         self.after(line, &argv, &ours);
         if known_before < self.known.count {
             // Different replies may have been counted differently.
@@ -229,13 +233,13 @@ impl Pair {
     }
 
     fn reset_counters(&mut self, node: usize) {
-        self.beyond.forget(node);
+        self.untracked_traffic.forget(node);
         _ = self.control(node, "CONFIG RESETSTAT");
     }
 
-    /// Whether a command would have others hear of it in time: it assigns a slot that is not the
-    /// node's, or ends an import, which takes an epoch. A real node would keep that for the next sequence.
-    fn is_news(&mut self, node: usize, line: usize, argv: &Argv) -> bool {
+    /// Whether a command has effects that spread to other nodes over time: it assigns a slot that is not the node's, or
+    /// ends an import, which bumps the epoch. A real node would carry that into the next sequence.
+    fn spreads_over_bus(&mut self, node: usize, line: usize, argv: &Argv) -> bool {
         let words: Vec<String> =
             argv.iter().map(|word| String::from_utf8_lossy(word).to_lowercase()).collect();
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
@@ -268,18 +272,18 @@ impl Pair {
         commands: &[Argv],
     ) -> Option<(usize, Vec<String>, Vec<String>)> {
         let node = node_of(line);
-        let heard = [self.real.traffic(node).heard, self.ours.traffic(node).heard];
+        let heard = [self.real.traffic(node).received, self.ours.traffic(node).received];
         let (mut real, mut ours) = self.control(node, COUNTERS);
         let sent = [self.real.traffic(node).sent, self.ours.traffic(node).sent];
         let beyond = [(&real, 0), (&ours, 1)].map(|(said, side)| {
             let input = traffic::counted(said, "total_net_input_bytes") - sent[side] as i64;
             [input, traffic::counted(said, "total_net_output_bytes") - heard[side] as i64]
         });
-        mask::settle(&Argv::from(COUNTERS), &[], node, &mut real, &mut ours);
-        // Half an answer may hold what is masked, and was not heard yet.
+        mask::mask_replies(&Argv::from(COUNTERS), &[], node, &mut real, &mut ours);
+        // An incomplete reply may contain masked data that has not been received yet.
         let mut owed = self.clients[node * CONNECTIONS..(node + 1) * CONNECTIONS].iter();
         if !owed.any(Client::is_owed)
-            && let Some((real, ours)) = self.beyond.compare(node, beyond)
+            && let Some((real, ours)) = self.untracked_traffic.compare(node, beyond)
         {
             return Some((line, real, ours));
         }
@@ -293,11 +297,12 @@ impl Pair {
         (!is_known).then_some((line, real, ours))
     }
 
-    /// All that was said on all connections, as many values on one side as on the other.
-    fn hear(&mut self) -> (Vec<Vec<Value>>, Vec<Vec<Value>>) {
-        let mut ours: Vec<Vec<Value>> = (0..LINES).map(|l| self.ours.take(l).into()).collect();
-        let mut real = vec![Vec::new(); LINES];
-        for line in 0..LINES {
+    /// Reads the pending values on all connections, the same number from the real cluster as from the simulated one.
+    fn receive_all(&mut self) -> (Vec<Vec<Value>>, Vec<Vec<Value>>) {
+        let mut ours: Vec<Vec<Value>> =
+            (0..TOTAL_CONNECTIONS).map(|l| self.ours.take(l).into()).collect();
+        let mut real = vec![Vec::new(); TOTAL_CONNECTIONS];
+        for line in 0..TOTAL_CONNECTIONS {
             while real[line].len() < ours[line].len() {
                 let Some(value) = self.real.next(line) else { break };
                 real[line].push(value);
@@ -330,17 +335,17 @@ impl Pair {
         let Client { asked, queue, .. } = self.clients[line].clone();
         order::of_values(&asked, real);
         order::of_values(&asked, ours);
-        let (queue, mut after) = said_in(&asked, &queue, real);
+        let (queue, mut after) = commands_of_values(&asked, &queue, real);
         for (place, (real, ours)) in real.iter_mut().zip(ours.iter_mut()).enumerate() {
             let next = if place == 0 { None } else { after.pop_front() };
             let (asked, queue) = match &next {
                 Some(queued) => (queued, &[][..]),
                 None => (&asked, &queue[..]),
             };
-            mask::settle(asked, queue, node_of(line), real, ours);
-            self.moments.settle(asked, queue, real, ours);
+            mask::mask_replies(asked, queue, node_of(line), real, ours);
+            self.generated_ids.settle(asked, queue, real, ours);
             if real != ours {
-                self.look_closer(line, asked, queue, real, ours);
+                self.explain_difference(line, asked, queue, real, ours);
             }
         }
         if real == ours {
@@ -368,12 +373,13 @@ impl Pair {
         let moved = moves_slots(argv) || argv.name() == "exec" && queue.iter().any(moves_slots);
         let refused = ours[line].first().is_some_and(Value::is_error);
         if moved && !refused && self.clients[of_node].iter().any(Client::is_waiting) {
-            // Who waits for keys is sent elsewhere by the cron.
-            self.rest(LOOKED_AT);
+            // The cron redirects clients that are blocked on keys.
+            self.rest(BLOCKED_CHECK_MS);
         }
-        if is_brief(argv) || argv.name() == "exec" && self.clients[line].queue.iter().any(is_brief)
+        if sets_short_ttl(argv)
+            || argv.name() == "exec" && self.clients[line].queue.iter().any(sets_short_ttl)
         {
-            self.rest(BRIEFLY);
+            self.rest(SHORT_TTL_MS);
         }
     }
 
@@ -384,7 +390,7 @@ impl Pair {
     /// Lets both delete what nobody asks for.
     fn expire(&mut self) {
         (0..NODES).for_each(|node| _ = self.control(node, "DEBUG SET-ACTIVE-EXPIRE 1"));
-        self.rest(CYCLES);
+        self.rest(ACTIVE_EXPIRY_MS);
         (0..NODES).for_each(|node| _ = self.control(node, "DEBUG SET-ACTIVE-EXPIRE 0"));
     }
     /// Waits until what was published has come everywhere over the bus: whoever subscribes after that hears
@@ -437,13 +443,14 @@ impl Pair {
         self.ours = self.fresh.clone();
         self.real.reconnect();
         self.ours.reconnect();
-        self.clients = vec![Client::default(); LINES];
+        self.clients = vec![Client::default(); TOTAL_CONNECTIONS];
         self.migrated.clear();
-        self.moments = Moments::default();
-        self.beyond = Beyond::default();
+        self.generated_ids = GeneratedIds::default();
+        self.untracked_traffic = UntrackedTraffic::default();
         self.imbalance = [0, 0];
-        let handles = (0..LINES).map(|line| (self.real.handle(line), self.ours.handle(line)));
-        let (real, ours): (Vec<Handle>, Vec<Handle>) = handles.unzip();
+        let handles =
+            (0..TOTAL_CONNECTIONS).map(|line| (self.real.handle(line), self.ours.handle(line)));
+        let (real, ours): (Vec<ClientIdentity>, Vec<ClientIdentity>) = handles.unzip();
         self.handles = [real, ours];
         _ = self.control(REPLICA, "READONLY");
         for line in RESET {

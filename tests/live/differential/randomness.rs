@@ -1,6 +1,6 @@
 //! Random picks and scans: an answer must be possible, and afterwards both sides are the same again.
 
-use super::clients::{node_of, tells_all};
+use super::clients::{node_of, reads_whole_collection};
 use super::grammar::REPLICA;
 use super::order;
 use super::pair::Pair;
@@ -13,9 +13,9 @@ const ROUNDS: usize = 2000;
 const WAIT_TIMEOUT: Millis = Millis(5000);
 
 impl Pair {
-    /// Two answers differ: if the order of a hash table or randomness may be why, that is looked up on the
-    /// spot.
-    pub(super) fn look_closer(
+    /// Handles two differing replies: if hash table order or randomness could explain them, checks that by querying
+    /// both clusters.
+    pub(super) fn explain_difference(
         &mut self,
         line: usize,
         argv: &Argv,
@@ -27,7 +27,7 @@ impl Pair {
         let pairs = real.parts().len() == queue.len() && ours.parts().len() == queue.len();
         if argv.name() == "exec" && pairs {
             for at in 0..queue.len() {
-                let before = at.checked_sub(1).filter(|&at| tells_all(&queue[at]));
+                let before = at.checked_sub(1).filter(|&at| reads_whole_collection(&queue[at]));
                 let all = before.map(|at| [&*real, &*ours].map(|all| elements(&all.parts()[at])));
                 let (real, ours) = (&mut real.parts_mut()[at], &mut ours.parts_mut()[at]);
                 match all {
@@ -163,8 +163,8 @@ impl Pair {
         (self.real.control(node, &argv), self.ours.control(node, &argv))
     }
 
-    /// A scan goes on to its end, on each side by its own cursors, with as many calls.
-    pub(super) fn go_on(
+    /// Continues a scan to its end, each side with its own cursors but the same number of calls.
+    pub(super) fn finish_scan(
         &mut self,
         line: usize,
         argv: &Argv,

@@ -1,6 +1,6 @@
 //! Four real redis-servers on loopback, with the ids and the nodes.conf of ours.
 
-use super::clients::Handle;
+use super::clients::ClientIdentity;
 use super::grammar::{CONNECTIONS, NODES};
 use super::socket::{Socket, Traffic};
 use super::value::Value;
@@ -90,10 +90,10 @@ impl Real {
         lines.iter().chain([&self.control[node]]).for_each(|socket| all += socket.traffic);
         all
     }
-    /// Its number and address, as the server sees them.
-    pub(crate) fn handle(&mut self, line: usize) -> Handle {
+    /// A connection's ID and address as the server sees them.
+    pub(crate) fn handle(&mut self, line: usize) -> ClientIdentity {
         self.send(line, &Argv::from("CLIENT INFO"));
-        Handle::of(&self.next(line).unwrap_or(Value::Closed))
+        ClientIdentity::of(&self.next(line).unwrap_or(Value::Closed))
     }
 
     fn wait_until_whole(&mut self) {

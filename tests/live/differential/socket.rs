@@ -8,7 +8,7 @@ use std::net::TcpStream;
 use std::time::{Duration, Instant};
 
 /// How often a read checks whether it has timed out.
-const GLANCE: Duration = Duration::from_millis(50);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// A connection.
 pub(crate) struct Socket {
@@ -24,14 +24,14 @@ pub(crate) struct Socket {
 pub(crate) struct Traffic {
     /// What it was sent.
     pub(crate) sent: u64,
-    /// What it said, as far as it was heard.
-    pub(crate) heard: u64,
+    /// The bytes read from the server so far.
+    pub(crate) received: u64,
 }
 
 impl std::ops::AddAssign for Traffic {
     fn add_assign(&mut self, other: Traffic) {
         self.sent += other.sent;
-        self.heard += other.heard;
+        self.received += other.received;
     }
 }
 
@@ -39,7 +39,7 @@ impl Socket {
     /// Connects to a port of the loopback, as soon as somebody listens.
     pub(crate) fn open(port: u16) -> Socket {
         Socket {
-            stream: dial::connect(port, GLANCE),
+            stream: dial::connect(port, POLL_INTERVAL),
             unread: Vec::new(),
             gone: false,
             traffic: Traffic::default(),
@@ -81,7 +81,7 @@ impl Socket {
     fn whole(&mut self) -> Option<Value> {
         let (value, len) = read(&self.unread)?;
         self.unread.drain(..len);
-        self.traffic.heard += len as u64;
+        self.traffic.received += len as u64;
         Some(value)
     }
     /// Reads what is there; whether it is the end.

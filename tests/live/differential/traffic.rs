@@ -13,12 +13,12 @@ type Bytes = [i64; 2];
 
 /// How many there were at first, of the real cluster and of ours, by node.
 #[derive(Clone, Default, Debug)]
-pub(crate) struct Beyond {
+pub(crate) struct UntrackedTraffic {
     first: [Option<[Bytes; 2]>; NODES],
 }
 
-impl Beyond {
-    /// Both sides, if they have not come as far since the first time.
+impl UntrackedTraffic {
+    /// Returns both sides' figures if their remainders have grown by different amounts since the first call.
     pub(crate) fn compare(
         &mut self,
         node: usize,

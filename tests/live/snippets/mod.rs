@@ -6,8 +6,8 @@
 
 mod caller;
 
-use crate::asked;
 use crate::cluster::{RealCluster, TIMEOUT, holds_within};
+use crate::env_vars;
 use crate::server::{Server, ask, say};
 use crate::support::layout::Layout;
 use crate::support::needs::{Need, skipped};
@@ -157,7 +157,7 @@ fn summary(runs: &[Recovery]) -> String {
 #[test]
 fn snippets_run_as_printed_and_recover_as_simulated() {
     let (mut configs, mut node_timeouts) = (configs(), vec![Millis(2000), Millis(5000)]);
-    if asked::number("SLOTLAB_ALL", 0) == 0 {
+    if env_vars::number("SLOTLAB_ALL", 0) == 0 {
         configs.truncate(2);
         node_timeouts.truncate(1);
     }

@@ -4,7 +4,7 @@ use super::{ask, pass};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
-use slotlab::api::Door;
+use slotlab::api::ArticleConnection;
 use slotlab::compose::labs;
 use slotlab::internal::page;
 use slotlab::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
@@ -12,8 +12,8 @@ use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{NarrationPace, Topic};
 use slotlab::say::Lang;
 use slotlab::session::article::Article;
-use slotlab::session::effect::{Effect, Kept};
-use slotlab::session::embedding::Pick;
+use slotlab::session::effect::{BrowserState, Effect};
+use slotlab::session::embedding::EmbedMsg;
 use slotlab::session::page::{Dialog, Page};
 use slotlab::session::{Msg, Session};
 use slotlab::timeline::link::unpack;
@@ -46,7 +46,7 @@ pub(super) fn open(address: &str) -> Session {
     let pairs = pairs.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
     let pairs: Vec<_> = pairs.map(|(name, value)| (name.to_owned(), decoded(value))).collect();
     let link = (!link.is_empty()).then(|| link.to_owned());
-    let kept = Kept { article: Article::read(&pairs), link, ..Kept::default() };
+    let kept = BrowserState { article: Article::read(&pairs), link, ..BrowserState::default() };
     let mut session = Session::start(&kept, Page::default());
     session.update(Msg::Navigate(NavigationMsg::Start(pairs, NarrationPace::default())));
     while session.is_opening() {
@@ -88,7 +88,7 @@ fn load<'a>(address: &str, files: impl Iterator<Item = (&'a str, &'a str)>) -> S
     let file = |(path, text): (&str, &str)| json!({ "path": path, "status": 200, "data": BASE64.encode(text) });
     let files: Vec<Value> = files.map(file).collect();
     let (mut session, request) = (open(address), json!({ "id": 1, "do": "load", "files": files }));
-    assert_eq!(ask(&mut Door::default(), &mut session, &request), json!({ "id": 1 }));
+    assert_eq!(ask(&mut ArticleConnection::default(), &mut session, &request), json!({ "id": 1 }));
     session
 }
 
@@ -102,7 +102,7 @@ fn an_invalid_file_is_named_with_the_reason() {
     ] {
         let file = json!({ "path": path, "status": 200, "data": BASE64.encode(text) });
         let request = json!({ "id": 1, "do": "load", "files": [file] });
-        let reply = ask(&mut Door::default(), &mut open("?embed"), &request);
+        let reply = ask(&mut ArticleConnection::default(), &mut open("?embed"), &request);
         let error = reply["error"].as_str().unwrap_or_default();
         assert!(
             error.split_once(path).is_some_and(|(_, reason)| reason.contains(expected)),
@@ -212,8 +212,8 @@ fn the_element_has_a_height_only_if_one_is_chosen_and_a_replay_has_no_topic() {
     let element = snippets(&mut author).1;
     assert!(element.contains(r#"seed="7" topic="hash" data-key="a""#), "{element}");
     assert!(!element.contains("height"), "{element}");
-    author.update(Msg::Embed(Pick::Height(360)));
-    author.update(Msg::Embed(Pick::Beginning));
+    author.update(Msg::Embed(EmbedMsg::Height(360)));
+    author.update(Msg::Embed(EmbedMsg::Beginning));
     let element = snippets(&mut author).1;
     assert!(element.contains(r#"height="360""#) && !element.contains("topic"), "{element}");
 }

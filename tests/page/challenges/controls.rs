@@ -43,6 +43,7 @@ fn step(tab: &mut Tab, line: &str, id: &str) {
         "key-by-key" => tab.dispatch(Message::Nodes(NodesMessage::SetKeyByKey(true))),
         // Seconds of wall time, without pressing Play.
         "idle" => tab.browser.wait(&mut tab.session, rest.parse().expect(line)),
+        "play" => tab.send(Msg::TogglePlay),
         "submit" => tab.send(Msg::Class(ClassMsg::Do(loose_line(line)))),
         "score" => {
             let at = tab.session.class.at.as_ref().expect(id);
@@ -55,6 +56,14 @@ fn step(tab: &mut Tab, line: &str, id: &str) {
             let best = &json!(at)["best"]["0"];
             assert_eq!(best["score"].to_string(), rest, "{id}");
             assert!(best["work"].is_object(), "{id}: too large to share or to grade");
+        }
+        "unsolved" => {
+            let at = tab.session.class.at.as_ref().expect(id);
+            assert_eq!(
+                (at.stage, &json!(at)["best"]["0"]),
+                (PartPhase::Work, &Value::Null),
+                "{id}"
+            );
         }
         _ => panic!("{id}: {line}"),
     }

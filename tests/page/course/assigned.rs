@@ -90,7 +90,7 @@ fn graded(course: &Course, code: String) -> Grader {
     let mut grader = Grader::new([&library(Lang::En), course.excerpts()].concat());
     grader.add(&[Upload { path: String::new(), text: Ok(code) }]);
     while let Some(job) = grader.next_job() {
-        grader.take_back(job.grade());
+        grader.finish_job(job.grade());
     }
     grader
 }

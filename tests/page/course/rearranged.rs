@@ -113,13 +113,14 @@ fn progress_in_a_lesson_stays_with_its_parts() {
 fn an_address_opens_the_same_step() {
     for (query, address) in [
         ("course=1", "?course=one-server.all-keys"),
-        ("course=4.2", "?course=ask.migrating"),
         ("course=hashing.braces", "?course=hashing.braces"),
         ("course=4.1", "?lesson=moved&step=wrong-node"),
     ] {
         let later = later_build(Browser::new(), query);
         assert_eq!((title(&later), &*later.address()), (title(&Tab::at(query)), address));
     }
+    // This build has an edited copy of that step, which the later course does not use.
+    assert_eq!(later_build(Browser::new(), "course=4.2").address(), "?course=ask.migrating");
 }
 
 #[test]

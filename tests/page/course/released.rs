@@ -7,7 +7,7 @@ use crate::tab::assert_has;
 use slotlab::compose::Files;
 use slotlab::protocol::msg::class::AssignmentMsg;
 use slotlab::protocol::msg::classroom::ClassroomMsg;
-use slotlab::protocol::msg::lab::Change;
+use slotlab::protocol::msg::lab::FileChange;
 use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{Dialog, NarrationPace};
 use slotlab::say::Lang;
@@ -27,7 +27,7 @@ pub(super) fn stored() -> Browser {
 
 impl Tab {
     pub(crate) fn import(&mut self, text: &str) {
-        self.send(Msg::Files(Change::Take(Files::new().with("file.json", text))));
+        self.send(Msg::Files(FileChange::Take(Files::new().with("file.json", text))));
     }
 
     /// The gradebook as CSV, after these texts were added.

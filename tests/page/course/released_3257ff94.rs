@@ -55,7 +55,11 @@ fn hand_ins_keep_their_scores() {
         ("course-handin.txt", "course-assignment.txt"),
     ] {
         let graded = Tab::at("").gradebook(&[read(assignment), read(work)]);
-        assert_eq!(scores(&graded), scores(&read(&work.replace(".txt", ".csv"))), "{work}");
+        let released = read(&work.replace(".txt", ".csv"));
+        let mut expected = scores(&released);
+        // That release also had a note with each challenge's score.
+        expected[1].1 &= assignment != "challenges-assignment.txt";
+        assert_eq!(scores(&graded), expected, "{work}");
     }
 }
 
@@ -100,8 +104,8 @@ fn assert_progress(browser: &Browser) {
     assert_has(&outline, "1 of 8 chapters done");
     assert_has(&outline, "Continue chapter 2");
     let checkout = tab.card(1);
-    assert_eq!(checkout.title, "Checkout");
-    assert_has(&checkout.score, "72 keys");
+    assert_eq!(checkout.label.to_text(), "Checkout");
+    assert_has(&checkout.note, "72 keys");
 }
 
 fn assert_saved_data(browser: &Browser) {

@@ -31,16 +31,18 @@ fn every_release_shows_the_chapters_and_lessons_that_were_finished() {
     let all = ["local-storage.json", "backup.json", "progress.json"];
     for (release, files, chapters, lessons) in [
         ("1f724b2", &["run-1.link"][..], 0, ""),
-        ("741d0831", &["storage.json", "progress.json"], 0, "crossslot Done, moved Open"),
+        ("741d0831", &["storage.json", "progress.json"], 0, "moved Open, crossslot Done"),
         ("b53bc98d", &all[..2], 0, ""),
         ("c3ae1202", &all, 1, "one-server Done"),
         ("3257ff94", &all, 1, ""),
     ] {
         for file in files.iter().map(|it| format!("{release}/{it}")) {
-            let outline = opened(&file).outline();
+            let tab = opened(&file);
+            let (outline, map) =
+                (tab.outline(), slotlab::view::of(&tab.session).map.expect("open"));
             assert_eq!(outline.done, format!("{chapters} of 8 chapters done"), "{file}");
             assert!(outline.chapters[chapters].is_current, "{file}");
-            let cards = outline.chapters.iter().flat_map(|it| &it.library);
+            let cards = map.chapters.iter().flat_map(|it| &it.lessons);
             let begun = cards
                 .map(|it| format!("{} {:?}", it.id, it.stands))
                 .filter(|it| !it.ends_with("New"));

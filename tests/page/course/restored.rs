@@ -8,7 +8,7 @@ use slotlab::protocol::msg::navigation::NavigationMsg;
 use slotlab::protocol::page::{NarrationPace, Topic};
 use slotlab::session::Msg;
 use slotlab::session::class::{ClassMsg, PartPhase};
-use slotlab::session::speed::{REAL_TIME, Tempo};
+use slotlab::session::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab::session::spot::LabId;
 use slotlab::teach::{LessonLine, Piece, Task};
 use slotlab::view;
@@ -25,6 +25,10 @@ impl Tab {
         // Nor is a passing event: while time runs, the narration may still be catching up with the run.
         if view.transport.playing {
             (view.telling, view.lesson.time_button, view.main_card) = (None, None, None);
+        }
+        // The narration of a fault begins with the next frame, which a step that waits for Play does not have.
+        if view.lesson_controls.as_ref().is_some_and(|it| it.awaits_play) {
+            view.telling = None;
         }
         // The design editor takes the picture's place.
         let board = view.design.and_then(|it| it.board);
@@ -101,13 +105,16 @@ impl Tab {
 
     /// Only frames pass, so a stopped clock fails.
     fn wait_until_solved(&mut self) {
-        self.session.playback.tempo = Tempo::Fixed(REAL_TIME);
+        self.session.playback.tempo = PlaybackSpeed::Fixed(REAL_TIME);
+        if self.controls().awaits_play {
+            self.send(Msg::TogglePlay);
+        }
         let is_solved = (0..120).any(|_| {
             self.browser.wait(&mut self.session, 1);
             self.phase() == PartPhase::Solved
         });
         assert!(is_solved, "{}", self.address());
-        self.session.playback.tempo = Tempo::Auto;
+        self.session.playback.tempo = PlaybackSpeed::Auto;
     }
 
     /// Does the open step with interruptions.
@@ -175,7 +182,7 @@ fn every_step_survives_a_reload_and_back_and_forward() {
             tab.pop_state(&next);
         }
     }
-    assert_eq!(tab.ending().steps, "26 of 26 steps");
+    assert!(tab.learn().summary.contains("24 of 24 rules"));
     let mut tab = tab.reloaded();
     for (entry, work) in finished.iter().rev() {
         tab.pop_state(entry);
@@ -198,7 +205,7 @@ fn every_part_of_a_library_lesson_survives_a_reload_and_back_and_forward() {
     }
     for (entry, work) in finished.iter().rev() {
         tab.pop_state(entry);
-        assert_eq!((tab.work(), tab.session.parts_behind()), (work.clone(), parts));
+        assert_eq!((tab.work(), tab.session.parts_passed()), (work.clone(), parts));
     }
 }
 
@@ -220,7 +227,7 @@ fn back_in_a_library_lesson_leaves_no_second_copy_of_unfinished_work() {
 
 #[test]
 fn a_step_whose_snapshot_is_damaged_starts_again() {
-    let mut tab = Tab::at("course=4.2");
+    let mut tab = Tab::at("lesson=ask");
     let (first, start) = (tab.entry(), tab.phase());
     tab.answer();
     tab.class(ClassMsg::Next);

@@ -348,6 +348,20 @@ fn no_score_goes_to_the_owner_of_a_mistyped_id_or_to_a_partner() {
 }
 
 #[test]
+fn feedback_from_a_file_on_a_disk_says_what_to_paste_and_names_no_folder() {
+    let header = "Identifier,Full name,Grade,Maximum Grade,Feedback comments";
+    let mut teacher = Teacher::with_roster(&format!("{header}\nParticipant 7,Ada,,20.00,"));
+    teacher.paste(&set("Ada", &[true]));
+    teacher.1.page.address = "file:///home/teacher/slotlab.html".into();
+    let lines = teacher.upload();
+    assert!(lines[1].contains("Open slotlab.html and paste"), "{lines:?}");
+    assert!(lines[1].contains("#feedback=") && !lines[1].contains("file:"), "{lines:?}");
+    assert!(!lines[1].contains("href"), "a link without an address leads nowhere: {lines:?}");
+    teacher.load_roster(&lines.join("\n"));
+    assert_eq!(teacher.upload(), lines, "the link is not added twice");
+}
+
+#[test]
 fn comments_from_the_learning_system_are_kept() {
     let header = "Identifier,Full name,Grade,Maximum Grade,Feedback comments";
     let bob = "Participant 8,Bob,18.00,20.00,Oral exam";

@@ -1,7 +1,7 @@
 //! The blocks `values` and `answer`, and the hand-in with recorded answers.
 
 use super::FILE;
-use slotlab::teach::hand_in::Trouble;
+use slotlab::teach::hand_in::HandInError;
 use slotlab::teach::{
     AnswerLog, AnswerValue, Evaluated, ExerciseAttempt, ExpectedAnswer, HandIn, RecordedAnswer,
     exercise, fill, read,
@@ -126,6 +126,6 @@ fn only_recorded_answers_need_version_3_and_they_are_plain_text() {
     assert_eq!(HandIn::read(&attempt.to_text()), Ok(hand));
     for text in ["\u{1b}[2J".to_owned(), "a".repeat(501)] {
         attempt.log.answers = vec![RecordedAnswer::new(0, AnswerValue::Typed(0, text))];
-        assert_eq!(ExerciseAttempt::read(&attempt.to_text()), Err(Trouble::Impossible));
+        assert_eq!(ExerciseAttempt::read(&attempt.to_text()), Err(HandInError::Impossible));
     }
 }

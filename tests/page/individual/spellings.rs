@@ -125,7 +125,7 @@ fn wrong_answers_are_grouped_by_the_node_that_they_name() {
         text: Ok(recorded(&file, name, &[answer]).to_text()),
     }));
     while let Some(job) = grader.next_job() {
-        grader.take_back(job.grade());
+        grader.finish_job(job.grade());
     }
     let csv = wrong_answers_csv(Lang::En, &grader, None);
     let rows: Vec<&str> = csv.lines().skip(1).collect();

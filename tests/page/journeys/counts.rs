@@ -3,7 +3,7 @@
 use super::findings::{Findings, number_before};
 use super::writes::{Write, count};
 use slotlab::protocol::view::story_card::StoryCard;
-use slotlab::protocol::view::writes::Fate;
+use slotlab::protocol::view::writes::WriteResult;
 use slotlab::session::run::Run;
 use slotlab::sim::{Action, What};
 use slotlab::view::View;
@@ -50,7 +50,7 @@ pub(super) fn check(run: &Run, view: &View, writes: &[Write], findings: &mut Fin
     let on_timeline = if has_written { writes } else { &[] };
     counter(view, on_timeline, findings);
     marks(view, on_timeline, findings);
-    let lost = count(writes, Fate::Lost);
+    let lost = count(writes, WriteResult::Lost);
     if let Some(note) = &view.hints.lost_writes {
         findings.require(0 < *lost.end(), "note on lost writes", note.to_text(), &lost);
     }
@@ -64,7 +64,7 @@ pub(super) fn check(run: &Run, view: &View, writes: &[Write], findings: &mut Fin
 
 fn counter(view: &View, writes: &[Write], findings: &mut Findings) {
     let legend = &view.timeline.writes.legend;
-    let found = Fate::ALL.map(|fate| (fate, count(writes, fate)));
+    let found = WriteResult::ALL.map(|fate| (fate, count(writes, fate)));
     for (fate, range) in &found {
         let text = legend.iter().find(|(own, _)| own == fate);
         let shown = text.map_or(0, |(_, text)| number_before(text, " ").expect("a count"));
@@ -103,15 +103,15 @@ fn summary(run: &Run, card: &StoryCard, spoken: &str, writes: &[Write], findings
     let faults = run.log().iter().filter(|it| matches!(&it.what, What::Action(it) if is_fault(it)));
     let is_only = faults.count() == 1 && run.stories().all().count() == 1;
     for (kind, shown, fate) in [
-        ("summary: rejected", table.rejected, Fate::Refused),
-        ("summary: unanswered", table.unanswered, Fate::Unanswered),
-        ("summary: lost", table.lost, Fate::Lost),
+        ("summary: rejected", table.rejected, WriteResult::Refused),
+        ("summary: unanswered", table.unanswered, WriteResult::Unanswered),
+        ("summary: lost", table.lost, WriteResult::Lost),
     ] {
         let found = count(writes, fate);
         let holds = if is_only { found.contains(&shown) } else { shown <= *found.end() };
         findings.require(holds, kind, shown, found);
     }
-    let own = count(writes.iter().filter(|it| is_only_in(run, card.story, it)), Fate::Lost);
+    let own = count(writes.iter().filter(|it| is_only_in(run, card.story, it)), WriteResult::Lost);
     findings.require(*own.start() <= table.lost, "summary: lost in its slots", table.lost, own);
     let opening: String = card.began.iter().map(|piece| piece.text.as_str()).collect();
     let claims_loss = opening.contains(" lost.");

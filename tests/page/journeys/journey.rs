@@ -9,7 +9,7 @@ use super::{card, counts, status};
 use crate::tab::Tab;
 use slotlab::protocol::page::Topic;
 use slotlab::session::Msg;
-use slotlab::session::card::Beside;
+use slotlab::session::card::NarrationItem;
 
 /// More than any failover has.
 const MAX_CHAPTERS: usize = 14;
@@ -59,7 +59,7 @@ impl Journey {
             step.take(&mut self.tab, self.findings.step);
             self.check();
             if step != Step::Summary
-                || !matches!(self.tab.session.beside(), Some(Beside::Chapter(..)))
+                || !matches!(self.tab.session.side_card(), Some(NarrationItem::Chapter(..)))
             {
                 break;
             }

@@ -23,7 +23,7 @@ use controls::Control::*;
 use journey::{Journey, shorten};
 use slotlab::protocol::internal::failures::FaultKind;
 use slotlab::protocol::internal::keys::TrafficMode;
-use slotlab::protocol::view::writes::Fate;
+use slotlab::protocol::view::writes::WriteResult;
 use slotlab::story::{Stories, StoryOutcome};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -66,7 +66,10 @@ fn writes_lost_on_the_minority_side_are_counted_alike_everywhere() {
     assert!(journey.tab.view().card.is_some());
     for is_typed in [true, false] {
         assert!(
-            journey.writes.iter().any(|it| it.is_typed == is_typed && it.fates == [Fate::Lost])
+            journey
+                .writes
+                .iter()
+                .any(|it| it.is_typed == is_typed && it.fates == [WriteResult::Lost])
         );
     }
     check(&[&steps[..], &[Heal, Wait(12_000)]].concat());
@@ -76,7 +79,7 @@ fn writes_lost_on_the_minority_side_are_counted_alike_everywhere() {
 fn a_client_on_the_majority_side_is_told_of_no_lost_writes() {
     let journey = check(&[KeepWriting(true), Partition(1), Summary]);
     assert!(journey.tab.view().card.is_some());
-    assert!(journey.writes.iter().all(|write| write.fates != [Fate::Lost]));
+    assert!(journey.writes.iter().all(|write| write.fates != [WriteResult::Lost]));
 }
 
 #[test]

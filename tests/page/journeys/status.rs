@@ -3,7 +3,7 @@
 use super::findings::{Findings, number_before};
 use super::probe::{ALL_SLOTS, Answer, Cluster};
 use slotlab::protocol::view::disc::Disc;
-use slotlab::protocol::view::marks::Lack;
+use slotlab::protocol::view::marks::DisruptionKind;
 use slotlab::session::run::Run;
 use slotlab::shapes::Fact;
 use slotlab::sim::{ContainerState, Entry, Verdict, Who};
@@ -143,12 +143,12 @@ fn outage(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings) {
         return;
     }
     let found = match cluster.slots(Answer::Ok) {
-        0 => Some(Lack::All),
+        0 => Some(DisruptionKind::All),
         ALL_SLOTS => None,
-        _ => Some(Lack::Some),
+        _ => Some(DisruptionKind::Some),
     };
     let window = timeline.windows.iter().rfind(|it| (it.from..=it.to).contains(&timeline.x(now)));
-    let shown = window.map(|window| window.lack).filter(|lack| *lack != Lack::Wall);
+    let shown = window.map(|window| window.lack).filter(|lack| *lack != DisruptionKind::Wall);
     findings.require(shown == found, "timeline: outage", shown, &cluster.answers);
 }
 

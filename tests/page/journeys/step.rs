@@ -3,11 +3,11 @@
 use super::controls::{Control, Node, server};
 use crate::tab::Tab;
 use slotlab::protocol::msg::application::{ApplicationMsg, ReplayMsg};
-use slotlab::protocol::msg::partition::{CutDirection, Harm, PartitionMsg};
+use slotlab::protocol::msg::partition::{CutDirection, PartitionEffect, PartitionMsg};
 use slotlab::protocol::msg::what_if::WhatIfMsg;
 use slotlab::protocol::page::{NarrationPace, Topic};
 use slotlab::session::Msg;
-use slotlab::session::speed::{REAL_TIME, Tempo};
+use slotlab::session::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab::shapes::action::ClockChange;
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
@@ -142,15 +142,15 @@ impl Step {
             Step::PartitionWithClient(node) => partition(tab, &[node], Msg::ClientBehind(true)),
             Step::DropOutgoing(node) => way(node, CutDirection::Out),
             Step::DropIncoming(node) => way(node, CutDirection::In),
-            Step::Slow(node) => harm(node, Harm::Slow),
-            Step::Lossy(node) => harm(node, Harm::Lose),
+            Step::Slow(node) => harm(node, PartitionEffect::Slow),
+            Step::Lossy(node) => harm(node, PartitionEffect::Lose),
             Step::ClientBehind(is_behind) => vec![Msg::ClientBehind(is_behind)],
             Step::Start(node) => act(Action::Start, node),
             Step::Resume(node) => act(Action::Resume, node),
             Step::Heal => vec![Msg::Partition(PartitionMsg::Heal)],
             Step::Wait(_) | Step::UntilSlotsMove | Step::Use(_) => Vec::new(),
             Step::Next | Step::Summary => {
-                vec![Msg::Tempo(Tempo::Auto), Msg::Pace(NarrationPace::Step), Msg::Continue]
+                vec![Msg::Tempo(PlaybackSpeed::Auto), Msg::Pace(NarrationPace::Step), Msg::Continue]
             }
             Step::Back => vec![Msg::Back],
             Step::Rewind(ms) => vec![Msg::Nudge(-1000 * ms)],
@@ -181,7 +181,7 @@ fn partition(tab: &Tab, nodes: &[Node], option: Msg) -> Vec<Msg> {
 }
 
 fn play(tab: &mut Tab, ms: u64) {
-    tab.send(Msg::Tempo(Tempo::Fixed(REAL_TIME)));
+    tab.send(Msg::Tempo(PlaybackSpeed::Fixed(REAL_TIME)));
     if !tab.session.playback.playing {
         tab.send(Msg::TogglePlay);
     }
@@ -199,10 +199,10 @@ fn play_until_slots_move(tab: &mut Tab) {
 }
 
 fn play_chapter(tab: &mut Tab) {
-    let before = tab.session.beside();
+    let before = tab.session.side_card();
     for _ in 0..MAX_FRAMES {
         tab.send(Msg::Frame { elapsed: FRAME_MS * 1000 });
-        if !tab.session.playback.playing || tab.session.beside() != before {
+        if !tab.session.playback.playing || tab.session.side_card() != before {
             return;
         }
     }

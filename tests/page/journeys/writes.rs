@@ -4,7 +4,7 @@
 //! after an error reply or without a connection, and unanswered if it was sent and no reply came.
 
 use super::probe::{Cluster, slot_of};
-use slotlab::protocol::view::writes::Fate;
+use slotlab::protocol::view::writes::WriteResult;
 use slotlab::session::run::Run;
 use slotlab::sim::{Action, Entry, What, Who, WriteOutcome};
 use slotlab::words::{Reply, Time};
@@ -21,7 +21,7 @@ pub(super) struct Write {
     pub(super) sent_at: Time,
     pub(super) is_typed: bool,
     /// How the page may count it; more than one where either is true.
-    pub(super) fates: Vec<Fate>,
+    pub(super) fates: Vec<WriteResult>,
     /// Its client has reported no result, so the page need not count it.
     pub(super) is_open: bool,
 }
@@ -29,7 +29,7 @@ pub(super) struct Write {
 /// The least and the greatest number of writes with this fate.
 pub(super) fn count<'a>(
     writes: impl IntoIterator<Item = &'a Write>,
-    fate: Fate,
+    fate: WriteResult,
 ) -> RangeInclusive<usize> {
     let possible: Vec<_> = writes.into_iter().filter(|it| it.fates.contains(&fate)).collect();
     possible.iter().filter(|it| it.fates.len() == 1 && !it.is_open).count()..=possible.len()
@@ -41,17 +41,18 @@ pub(super) fn observe(run: &Run, cluster: &Cluster, ever_lost: &mut EverLost) ->
     let mut writes: Vec<Write> = (0..log.len()).filter_map(at).collect();
     writes.extend((0..log.len()).filter_map(|index| interrupted(run, &log[index..])));
     let mut stored = BTreeMap::new();
-    for write in
-        writes.iter_mut().filter(|it| matches!(it.fates[..], [Fate::Fine | Fate::Redirected]))
+    for write in writes
+        .iter_mut()
+        .filter(|it| matches!(it.fates[..], [WriteResult::Fine | WriteResult::Redirected]))
     {
         let id = (write.key.clone(), write.sent_at);
         match stored.entry(write.key.clone()).or_insert_with(|| read(cluster, &write.key)) {
             Some(values) if !values.contains(&Reply::bulk(write.value.clone())) => {
-                write.fates = vec![Fate::Lost];
+                write.fates = vec![WriteResult::Lost];
                 ever_lost.insert(id);
             }
             // It was lost before the owner went down, so it may stay counted.
-            None if ever_lost.contains(&id) => write.fates.push(Fate::Lost),
+            None if ever_lost.contains(&id) => write.fates.push(WriteResult::Lost),
             _ => {}
         }
     }
@@ -62,10 +63,10 @@ pub(super) fn observe(run: &Run, cluster: &Cluster, ever_lost: &mut EverLost) ->
 fn of_application(entry: &Entry) -> Option<Write> {
     let What::Write(write) = &entry.what else { return None };
     let fate = match write.came {
-        WriteOutcome::Fine => Fate::Fine,
-        WriteOutcome::Redirected { .. } => Fate::Redirected,
-        WriteOutcome::Refused(_) => Fate::Refused,
-        WriteOutcome::NoAnswer => Fate::Unanswered,
+        WriteOutcome::Fine => WriteResult::Fine,
+        WriteOutcome::Redirected { .. } => WriteResult::Redirected,
+        WriteOutcome::Refused(_) => WriteResult::Refused,
+        WriteOutcome::NoAnswer => WriteResult::Unanswered,
         WriteOutcome::Lost => return None,
     };
     let (key, value) = (write.key.clone(), write.nth.to_string());
@@ -92,9 +93,9 @@ fn interrupted(run: &Run, log: &[Entry]) -> Option<Write> {
     }
     let last = log[..end.unwrap_or(log.len())].iter().rfind(|it| of_application(it).is_some());
     let sent_at = last.map_or(log[0].at, |entry| entry.at + application.every);
-    let (key, value, mut fates) = (String::new(), String::new(), vec![Fate::Refused]);
+    let (key, value, mut fates) = (String::new(), String::new(), vec![WriteResult::Refused]);
     // Only a write that had time to be sent can be unanswered.
-    fates.extend(end.is_none_or(|end| sent_at < log[end].at).then_some(Fate::Unanswered));
+    fates.extend(end.is_none_or(|end| sent_at < log[end].at).then_some(WriteResult::Unanswered));
     let write = Write { key, value, sent_at, is_typed: false, fates, is_open: true };
     end.is_none_or(|end| sent_at <= log[end].at).then_some(write)
 }
@@ -118,14 +119,14 @@ fn typed(log: &[Entry]) -> Option<Write> {
     let has = |start: &str| printed.lines().any(|line| line.starts_with(start));
     let is_acknowledged = has("OK") || has("(integer)");
     let fates = match () {
-        () if is_acknowledged && has("-> Redirected") => vec![Fate::Redirected],
-        () if is_acknowledged => vec![Fate::Fine],
-        () if has("(error)") || has("Could not connect") => vec![Fate::Refused],
+        () if is_acknowledged && has("-> Redirected") => vec![WriteResult::Redirected],
+        () if is_acknowledged => vec![WriteResult::Fine],
+        () if has("(error)") || has("Could not connect") => vec![WriteResult::Refused],
         // The output does not tell whether the connection broke before the command was sent.
-        () if has("Error") => vec![Fate::Refused, Fate::Unanswered],
-        () => vec![Fate::Unanswered],
+        () if has("Error") => vec![WriteResult::Refused, WriteResult::Unanswered],
+        () => vec![WriteResult::Unanswered],
     };
-    let is_open = fates == [Fate::Unanswered];
+    let is_open = fates == [WriteResult::Unanswered];
     Some(Write {
         key: key.into(),
         value: value.into(),

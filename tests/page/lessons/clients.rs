@@ -92,7 +92,7 @@ fn every_students_solution_is_graded_as_solved_and_summarized() {
             (0..part).for_each(|_| browser.send(&mut session, Msg::Class(ClassMsg::Next)));
             does(&mut browser, &mut session, &exercise.solution, id);
             assert_eq!(stage(&session), PartPhase::Solved, "{id}, {name}");
-            let text = session.given().expect("it was handed out").hand.to_text();
+            let text = session.open_attempt().expect("it was handed out").hand.to_text();
             let hand = HandIn::read(&text).expect("a hand-in");
             let grade = Grading::new(&lesson, hand).finish(5_000).expect("a grade");
             let task = &grade.tasks[0];

@@ -5,13 +5,13 @@ use crate::browser::{Browser, lessons};
 use crate::classroom::{does, student};
 use crate::side;
 use serde_json::json;
-use slotlab::api::Door;
+use slotlab::api::ArticleConnection;
 use slotlab::say::Lang;
 use slotlab::session::article::Article;
 use slotlab::session::class::grade::Grading;
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::classroom::ClassroomMsg;
-use slotlab::session::effect::Kept;
+use slotlab::session::effect::BrowserState;
 use slotlab::session::page::{Dialog, Page};
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{HandIn, Lesson, bundle, hand_in};
@@ -69,7 +69,7 @@ fn finish(browser: &mut Browser, session: &mut Session) {
     assert_eq!(stage(session), PartPhase::Work);
     does(browser, session, THIRD_KEY);
     assert_eq!(stage(session), PartPhase::Solved);
-    if let Some(given) = session.given() {
+    if let Some(given) = session.open_attempt() {
         assert_eq!(given.hand.exercise, hashing().digest);
         let grade = Grading::new(&hashing(), given.hand.clone()).finish(5_000).expect("a grade");
         assert!(grade.is_solved() && !grade.is_borrowed, "{grade:?}");
@@ -112,7 +112,7 @@ fn an_open_tab_keeps_its_work_when_a_reload_brings_the_correction() {
 fn an_open_tab_no_longer_shows_a_wrong_answer_as_solved() {
     let (mut browser, earlier) = earlier_page(as_ada(), SCATTERED_KEYS);
     assert_eq!(stage(&earlier), PartPhase::Solved);
-    assert!(!reload(&mut browser).given().expect("it is open").has_solved(2));
+    assert!(!reload(&mut browser).open_attempt().expect("it is open").has_solved(2));
 }
 
 #[test]
@@ -127,22 +127,26 @@ fn a_saved_attempt_continues_from_the_link() {
 #[test]
 fn an_embedded_exercise_resumes_from_an_earlier_hand_in() {
     let (_, earlier) = earlier_page(as_ada(), TWO_KEYS);
-    let hand_in = earlier.given().expect("it is open").hand.to_text();
+    let hand_in = earlier.open_attempt().expect("it is open").hand.to_text();
     let article = Article::read(&[("embed".to_owned(), String::new())]).expect("a frame");
-    let kept = Kept { link: Some(LINK.into()), article: Some(article.clone()), ..Kept::default() };
-    let mut session = Session::start(&kept, article.dress(Page::default()));
-    let mut door = Door::default();
+    let kept = BrowserState {
+        link: Some(LINK.into()),
+        article: Some(article.clone()),
+        ..BrowserState::default()
+    };
+    let mut session = Session::start(&kept, article.apply_to_page(Page::default()));
+    let mut door = ArticleConnection::default();
     let request = json!({ "id": 1, "do": "resume", "name": "Ada", "handIn": hand_in });
-    door.hear(&request.to_string(), &mut session);
+    door.receive(&request.to_string(), &mut session);
     session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
-    door.tell(&mut session);
+    door.take_outgoing(&mut session);
     finish(&mut Browser::new(), &mut session);
 }
 
 #[test]
 fn the_gradebook_uses_the_correction_unless_the_teacher_has_a_copy_of_the_earlier_file() {
     let (_, earlier) = earlier_page(as_ada(), SCATTERED_KEYS);
-    let hand_in = earlier.given().expect("it is open").hand.to_text();
+    let hand_in = earlier.open_attempt().expect("it is open").hand.to_text();
     let book = earlier_lessons();
     let (_, file) = bundle(&book).find(|(id, _)| *id == "hashing").expect("it is built in");
     let mut browser = Browser::new();
@@ -168,7 +172,7 @@ fn what_an_earlier_text_allowed_is_solved_only_in_work_on_that_version() {
         browser.send(&mut session, Msg::Class(ClassMsg::Next));
         does(&mut browser, &mut session, &lines);
         browser.send(&mut session, Msg::Class(ClassMsg::Next));
-        let hand = session.given().expect("it is open").hand.clone();
+        let hand = session.open_attempt().expect("it is open").hand.clone();
         let grade = |hand| Grading::new(&lesson, hand).finish(5_000).expect("a grade");
         assert!(!grade(hand.clone()).is_solved());
         let earlier = grade(HandIn { exercise: "ecef1af4".into(), ..hand });
@@ -219,11 +223,11 @@ fn an_open_exercise_with_another_setup_stays_solved_or_begins_anew() {
         browser.wait(&mut session, 20);
         browser.send(&mut session, Msg::Leave);
         let mut session = reload(&mut browser);
-        assert_eq!(session.given().expect("it is open").has_solved(1), was_solved);
+        assert_eq!(session.open_attempt().expect("it is open").has_solved(1), was_solved);
         does(&mut browser, &mut session, FIX);
         browser.wait(&mut session, 20);
         assert_eq!(stage(&session), PartPhase::Solved);
-        let hand = session.given().expect("it is open").hand.clone();
+        let hand = session.open_attempt().expect("it is open").hand.clone();
         let lesson = session.class.find("ask").expect("it is built in");
         let grade = Grading::new(lesson, hand).finish(5_000).expect("a grade");
         assert!(grade.is_solved() && grade.tasks[0].same == Some(true), "{grade:?}");

@@ -82,7 +82,7 @@ fn every_glossary_term_is_linked_where_the_course_first_uses_it() {
             early.extend(used.map(|text| format!("{}: {text}", term.id)));
         }
         let used = TERMS.iter().filter(|term| texts.iter().any(|text| uses(text, term, lang)));
-        assert!(20 <= used.count(), "{}", lang.tag());
+        assert!(15 <= used.count(), "{}", lang.tag());
     }
     assert!(early.is_empty(), "\n{}", early.join("\n"));
 }

@@ -2,7 +2,7 @@
 
 use slotlab::shapes::{Config, ContainerIx};
 use slotlab::sim::World;
-use slotlab::teach::{Expression, Seen};
+use slotlab::teach::{CheckContext, Expression};
 use slotlab::words::{Millis, Seed, Time};
 
 #[test]
@@ -18,7 +18,8 @@ fn only_what_the_remaining_operations_prove_holds() {
         world.call(client, "SET score 1");
     }
     let name = &|_| String::new();
-    let seen = Seen { world: &world, log: &[], services: &[], since, now: world.now(), name };
+    let seen =
+        CheckContext { world: &world, log: &[], services: &[], since, now: world.now(), name };
     for (check, expected) in [
         ("never CROSSSLOT", false),
         ("lost_writes == 0", false),

@@ -224,7 +224,7 @@ fn both_votes_survive_a_reload_a_closed_tab_and_another_language_but_not_a_new_s
             .collect::<Vec<_>>()
     };
     let (shown, expected) =
-        (teacher.view(), ["A [12, 0] false", "B [0, 0] false", "C [0, 20] true", "D [0, 0] false"]);
+        (teacher.view(), ["A [12, 0] false", "B [0, 0] false", "C [0, 20] true"]);
     assert_eq!(rows(&teacher), expected);
     assert_eq!(view(&teacher.session).navigation.query, "?present");
 
@@ -258,7 +258,7 @@ fn a_timer_follows_the_real_clock_through_a_pause_and_a_reload() {
     teacher.go_to("Your turn");
     assert_eq!(
         teacher.text().link.expect("a link").label,
-        "example.org/?lesson=challenge-checkout"
+        "example.org/?lesson=challenge-checkout-2"
     );
     assert_eq!(teacher.text().warning, None);
     teacher.session.page.address = "http://localhost:8080/".into();
@@ -291,7 +291,7 @@ fn a_timer_follows_the_real_clock_through_a_pause_and_a_reload() {
 #[test]
 fn a_solution_works_after_a_wrong_try_and_with_long_pauses() {
     let mut teacher = Teacher::presenting("course", Lang::En);
-    teacher.go_to("Broken promise");
+    teacher.go_to("Lose a payment");
     let slide = teacher.view().slide;
     teacher.send(Msg::Class(ClassMsg::Do(slotlab::teach::LessonLine::Do("kill 7001 7002".into()))));
     while teacher.phase() != PartPhase::Solved {

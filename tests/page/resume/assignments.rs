@@ -154,7 +154,7 @@ fn a_local_copy_fills_in_what_was_omitted_and_replaces_nothing_newer() {
 fn work_on_anything_else_is_neither_resumed_nor_saved() {
     let mut frame = half_done(LIMIT);
     let retake = Frame::launch(&assignment(8), LIMIT, frame.text("state"), "");
-    assert!(retake.events("save").is_empty() && retake.session.given().is_none());
+    assert!(retake.events("save").is_empty() && retake.session.open_attempt().is_none());
     let saves = frame.events("save").len();
     for link in ["#exercise=moved".into(), assignment(8)] {
         frame.send(Msg::Open(link));
@@ -168,6 +168,7 @@ fn work_on_anything_else_is_neither_resumed_nor_saved() {
 fn a_single_exercise_is_packaged_without_solutions_and_resumes_released_data() {
     let mut tab = teacher();
     tab.send(Msg::Desk(ClassroomMsg::Take("#exercise=exercise-hash-tags".into())));
+    tab.send(Msg::Desk(ClassroomMsg::HandOut(HandOutMsg::Single)));
     let link = slotlab::internal::page::view(&tab.session).scorm.withheld_link.expect("a link");
     let released = include_str!("../../released/c3ae1202/scorm-suspend-data.txt");
     for (state, score) in [("", Value::Null), (released, json!(50))] {
@@ -196,7 +197,7 @@ fn the_course_reaches_100_across_browsers_within_the_limit() {
         if (count - nth) % 6 == 1 {
             let next = Frame::launch(&link, LIMIT, frame.text("state"), "");
             assert_eq!(next.last("score"), frame.last("score"));
-            assert!(next.session.given().is_some(), "an exercise is behind the list");
+            assert!(next.session.open_attempt().is_some(), "an exercise is behind the list");
             frame = next;
         }
     }

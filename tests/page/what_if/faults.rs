@@ -4,13 +4,14 @@ use super::{FAILS, finish, follow, report, row, send};
 use crate::tab::{Tab, assert_has};
 use slotlab::compose::Files;
 use slotlab::export;
+use slotlab::internal::fault::{FAULTS, FaultKind};
 use slotlab::protocol::msg::what_if::WhatIfMsg;
 use slotlab::protocol::view::actions::NodeButton;
 use slotlab::say::Lang;
 use slotlab::script::{ScriptRequest, live};
 use slotlab::session::Msg;
 use slotlab::sim::Action;
-use slotlab::what_if::{Analysis, Cluster, Error, Report, Verdict};
+use slotlab::what_if::{Analysis, Cluster, Error, Report, Search, Verdict};
 use slotlab::words::Millis;
 
 fn explanation(tab: &mut Tab, group: &str, target: &str) -> String {
@@ -182,4 +183,50 @@ fn an_exported_kill_stays_down_and_leaves_the_shared_network() {
     for command in ["kill redis-master-2", "pause redis-master-1", "unpause redis-master-1"] {
         assert_has(script, &format!("docker {command}"));
     }
+}
+
+#[test]
+fn every_fault_of_the_page_is_a_directive_with_the_same_action() {
+    let mut tab = Tab::new();
+    tab.skip(10_000);
+    let actions = |tab: &Tab, line: &str| match live(tab.world(), line) {
+        Ok(ScriptRequest::Act(actions)) => actions,
+        _ => panic!("{line} is no action"),
+    };
+    for (word, released) in [
+        ("freeze 7004", "pause 7004"),
+        ("power-off 7004", "lose-power 7004"),
+        ("wipe-disk 7004", "lose-disk 7004"),
+        ("clock-ahead 7004", "clock 7004 ahead 60s"),
+        ("clock-back 7004", "clock 7004 back 60s"),
+        ("cut-off 7004", "partition 7004 | rest"),
+        ("cut-replication 7004", "partition 7001 | 7004"),
+        ("slow-replication 7004", "slow 2s 7001 | 7004"),
+    ] {
+        assert_eq!(actions(&tab, word), actions(&tab, released), "{word}");
+    }
+    assert!(live(tab.world(), "cut-replication 7001").is_err_and(|it| it.contains("replica")));
+    for fault in FAULTS {
+        assert!(slotlab::script::DIRECTIVES.iter().any(|it| it.name == fault.name), "{fault:?}");
+    }
+    assert_eq!(FaultKind::named("pause"), Some(FaultKind::Freeze));
+}
+
+#[test]
+fn the_words_of_the_page_select_the_same_faults_in_a_report_and_a_search() {
+    let mut tab = Tab::new();
+    tab.skip(10_000);
+    let cluster = || Cluster::capture(tab.world(), &[]).expect("a cluster");
+    let report = || Report::new(cluster(), 0..1, false).expect("a report");
+    let ids = |report: Result<Report, Error>| {
+        report.expect("the words are known").cases().map(|it| it.0.id()).collect::<Vec<_>>()
+    };
+    assert_eq!(
+        ids(report().with_faults("freeze,kill,cut-off")),
+        ids(report().with_faults("pause"))
+    );
+    assert_eq!(ids(report().with_only(&["cut-off:node:7001".into()])), ["isolate:node:7001"]);
+    assert!(report().with_faults("wipe-disk").is_err());
+    assert!(Search::new(cluster(), 0..1, "lost-write", "crash, freeze,cut-off").is_ok());
+    assert!(Search::new(cluster(), 0..1, "lost-write", "wipe-disk").is_err());
 }

@@ -3,7 +3,7 @@
 use super::{choose, column, follow, frame, press, run, send, text_area, type_in};
 use crate::tab::{Tab, assert_has};
 use slotlab::compose::Files;
-use slotlab::protocol::msg::lab::Change;
+use slotlab::protocol::msg::lab::FileChange;
 use slotlab::protocol::msg::what_if::WhatIfMsg;
 use slotlab::protocol::page::Topic;
 use slotlab::session::Msg;
@@ -94,7 +94,7 @@ fn typed_scripts_outlast_examples_addresses_and_the_tab() {
 #[test]
 fn a_file_of_the_lab_is_rehearsed_and_an_edit_outdates_its_results() {
     let mut tab = open("");
-    tab.send(Msg::Files(Change::Take(Files::new().with("stop.sh", STOP_REPLICA))));
+    tab.send(Msg::Files(FileChange::Take(Files::new().with("stop.sh", STOP_REPLICA))));
     choose(&mut tab, "File: stop.sh");
     choose(&mut tab, "Without failures");
     assert!(text_area(&tab, "script").is_read_only);

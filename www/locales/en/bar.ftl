@@ -5,7 +5,6 @@ bar-nodes = Nodes
 bar-keys = Keys
 bar-failures = Failures
 bar-column = Control panel
-bar-lab-actions = Change the cluster
 more-lab = This lab
 more-explore = Explore
 more-node = Node details

@@ -6,6 +6,7 @@ speed-auto = Auto
 speed-auto-says = slow where it matters
 time-waits = press Play
 time-stands = paused
+time-slow-motion = slow motion
 time-magnified = { $times }× slower
 notice-nothing-ahead = Nothing more will happen until you act. Start or kill a node, or partition or heal the network.
 

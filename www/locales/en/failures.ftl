@@ -86,6 +86,7 @@ down-simulated-reply = # The reply of the simulated node, not of yours.
 down-remedies = Remedies
 down-tried-now = each tried on a copy of this moment
 down-tried-at = each tried on a copy made at { $at } s
+down-awaits-download = Remedies appear once the rest of the simulator has loaded.
 down-trying-again = Trying it on this moment first…
 down-changed = Nothing was done: this moment has a new result. Check it first.
 down-not-noticed = The remaining masters stop serving too, once they notice.

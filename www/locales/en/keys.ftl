@@ -51,6 +51,10 @@ traffic-mode-hot = One hot key
 traffic-needs-key = Add a key first.
 traffic-make-hot = Make { $key } the hot key
 traffic-replica-reads = Read from replicas too
+traffic-wait = Wait for a replica after Write (WAIT)
+traffic-is-waiting = Traffic: WAIT
+traffic-refresh = Topology refresh
+traffic-is-refreshing = Traffic: refresh on
 traffic-note-window = { $count ->
     [one] 1 request so far.
    *[other] Shares of the last { $number } requests.
@@ -87,6 +91,7 @@ pin-read-replica = From replica { $who }
 pin-move = Move…
 pin-unpin = Unpin
 pin-replied = { $who } replied { $reply }
+pin-confirmations = { $reply } · WAIT: { $count }
 pin-large-reply = { $who } replied with more than 16 KiB
 pin-waiting = Waiting for { $who }…
 pin-no-reply = No reply from { $who }

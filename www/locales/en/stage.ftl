@@ -58,7 +58,7 @@ tag-pfail = { $count ->
         [one] PFAIL: 1 master suspects it, { $needed } needed
        *[other] PFAIL: { $count } masters suspect it, { $needed } needed
     }
-tag-pfail-only = PFAIL: { $who } suspects it, { $needed } needed
+tag-pfail-only = PFAIL: { $who } suspects it, { $needed } masters needed
 tag-pfail-enough = PFAIL: { $count } masters suspect it, FAIL once they exchange reports
 tag-off = down
 tag-paused = frozen

@@ -294,7 +294,9 @@ share-length = { $count } characters
 share-too-long = As a link, this run would be { $count } characters long, and the limit is { $most }. Download it as a file instead: anyone who drops it on this page sees the same moment.
 share-nothing = Nothing is running, so there is no moment to share. Boot a lab first.
 share-article = In an article or a class
-share-only-here = This page is only on your computer, so nobody else can open the link. Put the page on a web server first, or send a file.
+share-only-here = This page is only on your computer, so nobody else can open the link. Put the page on a web server first, or work in slotlab.html.
+link-paste = Open slotlab.html and paste this into it
+link-needs-file = This page is a file, so its links cannot be clicked. Send slotlab.html too: the copied text says what to open and paste.
 share-code-copy = Copy
 window-open = Open in a new window
 notice-no-such-lab = There is no lab named “{ $name }”. Available labs: { $labs }.
@@ -353,7 +355,7 @@ flaw-too-much = Replaying this recording exceeds the page’s memory limit.
 
 ## Doors to what is said in the files that come later
 
-lesson-title = Lessons
+lesson-title = Learn
 lesson-door-says = One idea each: predict, watch, then do it yourself.
 lesson-back = Back to my lab
 desk-open = For teachers

@@ -5,7 +5,6 @@ bar-nodes = 노드
 bar-keys = 키
 bar-failures = 장애
 bar-column = 조작 패널
-bar-lab-actions = 클러스터 변경
 more-lab = 현재 실습 환경
 more-explore = 살펴보기
 more-node = 노드 상세 정보

@@ -122,7 +122,7 @@ keys-expires = { $type }, { $seconds }초 남음
 keys-more = 오래된 키 { $count }개는 생략했습니다.
 keys-facts = { $kind } · 항목 { $parts }개 · { $bytes }바이트 · 슬롯 { $slot }
 keys-value-more = { $count }개 더 있음
-keys-move = 이 슬롯을 옮길 마스터
+keys-move = 이 슬롯을 받을 마스터
 keys-delete = 삭제
 
 ## Only the released components use these.

@@ -6,6 +6,7 @@ speed-auto = 자동
 speed-auto-says = 중요한 순간은 천천히
 time-waits = 시작 대기 중
 time-stands = 일시 정지
+time-slow-motion = 느린 화면
 time-magnified = { $times }배 느리게
 notice-nothing-ahead = 지금 상태로는 더 일어날 일이 없습니다. 노드를 시작하거나 종료하거나, 네트워크를 끊거나 복구해 보세요.
 

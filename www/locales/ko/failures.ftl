@@ -83,6 +83,7 @@ down-simulated-reply = # 실제 노드가 아니라 시뮬레이션한 노드의
 down-remedies = 복구 방법
 down-tried-now = 현재 상태의 복사본에서 시험한 결과
 down-tried-at = { $at }초 시점을 복사해서 미리 해 본 결과
+down-awaits-download = 시뮬레이터의 나머지 기능을 불러오면 해결 방법이 나타납니다.
 down-trying-again = 지금 시점에서 먼저 시험하는 중…
 down-changed = 지금 시점의 결과가 새로 나와서 실행하지 않았습니다. 결과를 먼저 확인하세요.
 down-not-noticed = 남은 마스터도 이를 알아차리면 요청 처리를 멈춥니다.

@@ -14,7 +14,7 @@ pub(super) const PROGRAM: &str = "slotlab-hash-widget";
 pub(super) const FOLDER: &str = "hash";
 
 /// The locale files that its messages come from.
-const LOCALE_FILES: [&str; 2] = ["later/hashing.ftl", "widget/hash.ftl"];
+const LOCALE_FILES: [&str; 2] = ["hashing.ftl", "widget/hash.ftl"];
 
 /// Writes the widget into `page`. `built` is where cargo left its program.
 pub(super) fn write(built: &Path, page: &Path) -> Result<()> {
@@ -50,14 +50,30 @@ pub(super) fn program_for(script: &str, built: &Path) -> Result<Vec<u8>> {
 }
 
 /// The lines of `fluent` whose ids begin with `prefix`, and which `script` has in single quotes.
+/// The singular of a message that ends with a choice by count becomes `id.one`.
 pub(super) fn used_messages(script: &str, prefix: &str, fluent: &str) -> Result<String> {
     let mut messages = String::new();
     for rest in script.split(&format!("'{prefix}")).skip(1) {
         let id = format!("{prefix}{}", rest.split('\'').next().unwrap_or_default());
-        let value = fluent.lines().find_map(|line| line.strip_prefix(&id)?.strip_prefix(" = "));
-        let value = value.with_context(|| format!("a script needs {id} on one line"))?;
-        ensure!(is_simple(value), "{id}: a script formats only variables and literals");
-        messages += &format!("{id} = {value}\n");
+        let start = format!("{id} = ");
+        let mut lines = fluent.lines().skip_while(|line| !line.starts_with(&start));
+        let value = &lines.next().with_context(|| format!("a script needs {id}"))?[start.len()..];
+        let forms = match value.strip_suffix("{ $count ->") {
+            None => vec![("", value.to_owned())],
+            Some(before) => {
+                let mut form = |key: &str| {
+                    Some(format!("{before}{}", lines.next()?.trim().strip_prefix(key)?))
+                };
+                let (one, other) = form("[one] ")
+                    .zip(form("*[other] "))
+                    .with_context(|| format!("{id}: a script knows only [one] and *[other]"))?;
+                vec![(".one", one), ("", other)]
+            }
+        };
+        for (suffix, value) in forms {
+            ensure!(is_simple(&value), "{id}: a script formats only variables and literals");
+            messages += &format!("{id}{suffix} = {value}\n");
+        }
     }
     Ok(messages)
 }
@@ -82,6 +98,15 @@ mod tests {
         assert_eq!(
             used_messages("t('hash-a')", "hash-", fluent).unwrap(),
             "hash-a = slot { $slot }\n"
+        );
+    }
+
+    #[test]
+    fn a_choice_by_count_becomes_two_messages() {
+        let fluent = "hash-a = { $n } { $count ->\n    [one] key\n   *[other] keys\n}\n";
+        assert_eq!(
+            used_messages("t('hash-a')", "hash-", fluent).unwrap(),
+            "hash-a.one = { $n } key\nhash-a = { $n } keys\n"
         );
     }
 

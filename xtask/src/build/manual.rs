@@ -4,7 +4,7 @@ use std::path::Path;
 
 use anyhow::Result;
 
-use crate::{project, run, say, setup};
+use crate::{progress, project, run, setup};
 
 /// The manual's folder beside index.html.
 pub(crate) const FOLDER: &str = "manual";
@@ -19,14 +19,14 @@ pub(crate) fn write(site: &Path) -> Result<()> {
     setup::npm_packages()?;
     let mut node = run::command("node", &["docs/.vitepress/build.js"]);
     node.arg(site.join(FOLDER));
-    say::step("Building the manual", || run::check(node))?;
+    progress::step("Building the manual", || run::check(node))?;
     write_source(site)
 }
 
 /// Packs the last commit, without the recorded output of Redis: see THIRD-PARTY.md.
 fn write_source(site: &Path) -> Result<()> {
     if !project::root().join(".git").exists() || run::which("git").is_none() {
-        say::note(format_args!("Without a Git checkout, the site has no {SOURCE}"));
+        progress::note(format_args!("Without a Git checkout, the site has no {SOURCE}"));
         return Ok(());
     }
     let mut git = run::command("git", &["archive", "--prefix=slotlab/", "--output"]);

@@ -12,17 +12,18 @@ mod embed_scripts;
 mod files;
 mod first;
 mod hash_widget;
+mod hashed_names;
 mod keeper;
+mod link_preview;
 pub(crate) mod manual;
-mod names;
-mod ratchet;
 mod reorder;
 mod shrink;
 pub(crate) mod single;
+mod site_zip;
+mod size_budget;
 mod sizes;
 mod split;
 mod texts;
-mod unfurl;
 mod visit;
 
 use std::ffi::OsString;
@@ -34,19 +35,19 @@ use anyhow::{Context, Result};
 use lexopt::prelude::*;
 
 use crate::run::{self, Stream};
-use crate::{policy, project, say, setup};
+use crate::{policy, progress, project, setup};
 
 use bind::all_programs;
 pub(crate) use files::under;
 
-/// What is compiled in, or gathered into other files: nobody would ask a server for it.
-const INSIDE: [&str; 2] = ["labs", "locales"];
+/// Folders of `www/` that are not published, because they are compiled in or bundled into other files.
+const UNPUBLISHED_FOLDERS: [&str; 2] = ["labs", "locales"];
 
 /// How a build ended when nothing was wrong with the machine.
 pub(crate) enum Outcome {
     Built,
-    /// The compiler said no; its words.
-    Refused(String),
+    /// Compilation failed, with the compiler's output.
+    CompileError(String),
 }
 
 /// The profile of xtask itself and of the development page.
@@ -58,13 +59,13 @@ const RELEASE: &str = "release";
 /// Builds the page for the dev server, into `target/page`.
 pub(crate) fn dev() -> Result<Outcome> {
     let cargo = run::cargo(&["build", "--target", "wasm32-unknown-unknown", "--profile", QUICK]);
-    let (success, said) = run::listen(with_programs(cargo), Stream::Stderr)?;
+    let (success, said) = run::run_and_capture(with_programs(cargo), Stream::Stderr)?;
     if !success {
-        return Ok(Outcome::Refused(said));
+        return Ok(Outcome::CompileError(said));
     }
     let next = project::target().join("page-next");
     assemble(QUICK, &next)?;
-    hash_widget::write(&built(QUICK), &next)?;
+    hash_widget::write(&output_dir(QUICK), &next)?;
     if article::can_write() {
         article::write(&next)?;
     }
@@ -91,31 +92,33 @@ pub(crate) fn dist(home: Option<&str>) -> Result<()> {
     let from_environment = std::env::var("SLOTLAB_HOME").ok().filter(|url| !url.is_empty());
     let home = home.or(from_environment.as_deref());
     setup::optional_node()?;
+    let has_browser = visit::has_browser()?;
+    if !has_browser {
+        progress::note(visit::WITHOUT_BROWSER);
+    }
     setup::wasm_target()?;
-    say::step("Compiling the page (the slow part: minutes on a cold machine)", || {
+    progress::step("Compiling the page (the slow part: minutes on a cold machine)", || {
         run::check(with_programs(compile::release("build")))
     })?;
     let next = project::target().join("dist-next");
-    say::step("Writing its JavaScript with wasm-bindgen", || assemble(RELEASE, &next))?;
+    progress::step("Writing its JavaScript with wasm-bindgen", || assemble(RELEASE, &next))?;
     shrink::programs(&next)?;
     texts::join_styles(&next)?;
     let index = next.join("index.html");
     fs::write(&index, policy::with_meta(&fs::read_to_string(&index)?)?)?;
-    // A file from a disk can fetch nothing later: its program is whole.
-    let single = say::step("Packing the page into one file", || single::of(&next))?;
-    first::draw(&next, &built(RELEASE))?;
+    // Pack before the engine is split: a page opened from disk cannot fetch further parts.
+    let single =
+        progress::step("Packing the page into one file", || single::build_single_file(&next))?;
+    first::draw(&next, &output_dir(RELEASE))?;
     split::engine(&next)?;
     reorder::all(&next)?;
     texts::list_files(&next)?;
-    keeper::announce(&next)?;
-    names::hash(&next)?;
-    hash_widget::write(&built(RELEASE), &next)?;
-    names::hash(&next.join(hash_widget::FOLDER))?;
+    keeper::add_manifest(&next)?;
+    hashed_names::hash(&next)?;
+    hash_widget::write(&output_dir(RELEASE), &next)?;
+    hashed_names::hash(&next.join(hash_widget::FOLDER))?;
     shrink::texts(&next)?;
     keeper::write(&next)?;
-    if let Some(home) = home {
-        unfurl::write(&next, home)?;
-    }
     files::replace(&next, &project::dist())?;
     sizes::print(&project::dist())?;
     if setup::have_node() {
@@ -124,13 +127,21 @@ pub(crate) fn dist(home: Option<&str>) -> Result<()> {
         // After the service worker and the single file, which must not contain it.
         manual::write(&project::dist())?;
     } else {
-        say::note("Node is missing, so dist/ has no example article and no manual");
+        progress::note("Node is missing, so dist/ has no example article and no manual");
     }
     crate::notices::copy_into(&[project::dist(), project::dist().join(hash_widget::FOLDER)])?;
     fs::write(project::dist().join(single::NAME), &single)?;
-    say::note(format_args!("{}: {} bytes, works from a disk", single::NAME, single.len()));
-    ratchet::check(single.len())?;
-    say::ready("dist/ is ready: copy it to any web server, under any path");
+    progress::note(format_args!("{}: {} bytes, works from a disk", single::NAME, single.len()));
+    size_budget::check(single.len())?;
+    progress::step("Packing the site as a zip", || site_zip::write(&project::dist()))?;
+    // After the zip, which is for other hosts.
+    if let Some(home) = home {
+        link_preview::write(&project::dist(), home)?;
+    }
+    if !has_browser {
+        progress::note(visit::WITHOUT_BROWSER);
+    }
+    progress::ready("dist/ is ready: copy it to any web server, under any path");
     Ok(())
 }
 
@@ -143,20 +154,20 @@ fn with_programs(mut cargo: Command) -> Command {
     cargo
 }
 
-/// Where cargo leaves the programs.
-fn built(profile: &str) -> PathBuf {
+/// Cargo's output directory for the wasm programs.
+fn output_dir(profile: &str) -> PathBuf {
     project::target().join("wasm32-unknown-unknown").join(profile)
 }
 
 /// Puts the compiled page and the hand-written files together in `folder`.
 fn assemble(profile: &str, folder: &Path) -> Result<()> {
     files::empty(folder)?;
-    all_programs().try_for_each(|program| program.bind(&built(profile), folder))?;
+    all_programs().try_for_each(|program| program.bind(&output_dir(profile), folder))?;
     fs::copy(project::root().join("index.html"), folder.join("index.html"))
         .context("cannot copy index.html")?;
     files::copy(&project::root().join("www"), &folder.join("www"))?;
     texts::gather(&folder.join("www"))?;
-    for known in INSIDE {
+    for known in UNPUBLISHED_FOLDERS {
         files::remove(&folder.join("www").join(known))?;
     }
     embed_scripts::write(folder)

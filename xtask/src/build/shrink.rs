@@ -8,7 +8,7 @@ use anyhow::{Result, bail, ensure};
 
 use super::bind::{PROGRAMS, Program, WASM, all_programs};
 use super::files;
-use crate::{project, run, say, setup};
+use crate::{progress, project, run, setup};
 
 const WASM_OPT: &str = "node_modules/binaryen/bin/wasm-opt";
 
@@ -34,7 +34,9 @@ const COMPATIBILITY_LAYER: [&str; 2] = ["slotlab::compat", "slotlab_seam::compat
 pub(super) fn programs(page: &Path) -> Result<()> {
     PROGRAMS.iter().try_for_each(|program| strip_names(program, page))?;
     if !setup::have_node() {
-        say::note("wasm-opt skipped: it needs Node (https://nodejs.org); the page is only larger.");
+        progress::note(
+            "wasm-opt skipped: it needs Node (https://nodejs.org); the page is only larger.",
+        );
         return Ok(());
     }
     setup::npm_packages()?;
@@ -83,14 +85,17 @@ fn check_linked(symbols: &[&str]) -> Result<()> {
 fn optimize(program: &Program, page: &Path) -> Result<()> {
     let file = program.file(page, WASM);
     let before = fs::metadata(&file)?.len();
-    say::step("Shrinking the wasm with wasm-opt", || {
+    progress::step("Shrinking the wasm with wasm-opt", || {
         let mut command = run::command("node", &[]);
         command.arg(project::root().join(WASM_OPT)).arg("-Oz");
         command.args((program.name == "engine").then_some(KEEP_FUNCTIONS));
         command.args(FEATURES).arg(&file).arg("-o").arg(&file);
         run::check(command)
     })?;
-    say::note(format_args!("wasm-opt: {before} bytes before, {} after", fs::metadata(file)?.len()));
+    progress::note(format_args!(
+        "wasm-opt: {before} bytes before, {} after",
+        fs::metadata(file)?.len()
+    ));
     Ok(())
 }
 

@@ -13,18 +13,18 @@ use base64::engine::general_purpose::STANDARD as BASE64;
 use sha2::{Digest, Sha256};
 
 use super::texts::reference;
-use super::{files, hash_widget, names, sizes};
+use super::{files, hash_widget, hashed_names, sizes};
 use crate::{notices, policy};
 
 /// The file's name.
 pub(crate) const NAME: &str = "slotlab.html";
 
 const START: &str = include_str!("single/start.js");
-/// What is read where the page cannot run.
-const PLAIN: &str = include_str!("single/plain.html");
+/// The fallback content, shown where the page cannot run.
+const FALLBACK_HTML: &str = include_str!("single/plain.html");
 
-/// Makes it from the page in `folder`, be it published or not.
-pub(crate) fn of(folder: &Path) -> Result<String> {
+/// Builds the file from the page in `folder`, which may be a dev or a release build.
+pub(crate) fn build_single_file(folder: &Path) -> Result<String> {
     let mut parts = Vec::new();
     for path in files::under(folder)? {
         let bytes = fs::read(folder.join(&path))?;
@@ -101,21 +101,21 @@ fn packed(page: &[Part]) -> Result<String> {
         head = policy::with_meta(&head)?;
     }
     let head = head
-        .replace(policy::CONTENT_SECURITY_POLICY, &allowed(START, &styles))
+        .replace(policy::CONTENT_SECURITY_POLICY, &security_policy(START, &styles))
         .replace("</head>", &format!("<style>{styles}</style>\n  </head>"))
-        .replace("<body>", &format!("<body>\n{PLAIN}"));
+        .replace("<body>", &format!("<body>\n{FALLBACK_HTML}"));
     Ok(head.replace("</body>", &format!("{data}<script>{START}</script>\n  </body>")))
 }
 
 /// `single:3` instead of the third part's name.
 fn numbered(text: &str, path: &Path, parts: &[&Part]) -> String {
     parts.iter().enumerate().fold(text.to_owned(), |text, (nth, (other, _))| {
-        names::renamed(&text, path, other, &format!("single:{nth}"))
+        hashed_names::renamed(&text, path, other, &format!("single:{nth}"))
     })
 }
 
-/// The policy of a file whose only script and style these are.
-fn allowed(script: &str, style: &str) -> String {
+/// The Content Security Policy that allows exactly this inline script and style.
+fn security_policy(script: &str, style: &str) -> String {
     let hash = |text: &str| format!("'sha256-{}'", BASE64.encode(Sha256::digest(text)));
     format!(
         "default-src 'none'; script-src {} blob: 'wasm-unsafe-eval'; style-src {}; \
@@ -127,7 +127,7 @@ fn allowed(script: &str, style: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{of, packed, with_notices};
+    use super::{build_single_file, packed, with_notices};
     use crate::{notices, project};
 
     #[test]
@@ -135,7 +135,7 @@ mod tests {
         let folder = project::target().join("tmp/single-notices");
         std::fs::create_dir_all(&folder).unwrap();
         std::fs::copy(project::root().join("index.html"), folder.join("index.html")).unwrap();
-        let html = of(&folder).unwrap();
+        let html = build_single_file(&folder).unwrap();
         assert!(html.contains(&format!("{}</script>\n</body>", notices::read().unwrap())));
     }
 

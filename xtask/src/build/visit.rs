@@ -10,8 +10,28 @@ use crate::{project, run, serve, setup};
 /// How `visit.mjs` ends on a machine without Chromium.
 const NO_BROWSER: i32 = 3;
 
-/// What a script beside this file prints about the page in `folder`; None without Node or Chromium.
-pub(super) fn play(script: &str, folder: &Path) -> Result<Option<String>> {
+/// The warning printed at the start and the end of a build without a browser.
+pub(super) const WITHOUT_BROWSER: &str = "WARNING: Node with Chrome, Chromium or Edge was not found. Without them the site \
+    has no prerendered first screen and its engine is not split, so a first visit loads about twice as much. \
+    Install them and build again, or name the browser in SLOTLAB_CHROMIUM.";
+
+/// Whether the scripts that visit the page will find a browser.
+pub(super) fn has_browser() -> Result<bool> {
+    const SCRIPT: &str = "import { findBrowser } from './tests/browser/programs.mjs'; \
+        console.log(findBrowser() ?? '');";
+    if !setup::have_node() {
+        return Ok(false);
+    }
+    setup::npm_packages()?;
+    let mut node = run::command("node", &["--input-type=module", "--eval", SCRIPT]);
+    let output = node.current_dir(project::root()).stderr(Stdio::inherit()).output()?;
+    ensure!(output.status.success(), "the search for a browser failed; the reason stands above");
+    Ok(!output.stdout.trim_ascii().is_empty())
+}
+
+/// Serves the page in `folder`, runs a script of this directory against it, and returns the script's output. `None`
+/// without Node or Chromium.
+pub(super) fn run_script(script: &str, folder: &Path) -> Result<Option<String>> {
     if !setup::have_node() {
         return Ok(None);
     }

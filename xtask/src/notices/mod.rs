@@ -15,7 +15,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
 
-use crate::{project, say};
+use crate::{progress, project};
 use dependencies::Dependency;
 use license::Terms;
 
@@ -35,7 +35,7 @@ pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {
         return Err(argument.unexpected().into());
     }
     fs::write(project::root().join(FILE), render(&dependencies::shipped()?)?)?;
-    say::ready(format_args!("{FILE} is up to date"));
+    progress::ready(format_args!("{FILE} is up to date"));
     Ok(())
 }
 

@@ -57,8 +57,8 @@ export const SCENES = {
 
   async 'course.png'(page) {
     await page.setViewportSize(LAPTOP);
-    await page.goto(`${address}?course=4.2`);
-    await page.locator('.has-step .diagram-svg').waitFor();
+    await page.goto(`${address}?course=shop-replicas.old-news`);
+    await page.locator('.has-step .pin-key').first().waitFor();
     return screenshot(page);
   },
 
@@ -140,7 +140,7 @@ export const SCENES = {
 
   async 'challenge.png'(page) {
     await page.setViewportSize(LAPTOP);
-    await page.goto(`${address}?lesson=challenge-checkout`);
+    await page.goto(`${address}?lesson=challenge-checkout-2`);
     await page.locator('.has-step').getByRole('textbox').first().waitFor();
     return screenshot(page);
   },

@@ -3,28 +3,28 @@
 use std::fs;
 use std::path::{Component, Path, PathBuf};
 
-use super::http::Answer;
+use super::http::Response;
 use super::reload;
 
 /// The file for a path, or 404. With `reloads`, pages carry the script that waits for the next build.
-pub(super) fn answer(folder: &Path, url_path: &str, reloads: bool) -> Answer {
-    let Some(path) = inside(url_path) else { return Answer::not_found() };
+pub(super) fn answer(folder: &Path, url_path: &str, reloads: bool) -> Response {
+    let Some(path) = inside(url_path) else { return Response::not_found() };
     let kind = content_type(&path);
     match fs::read(folder.join(&path)) {
         Ok(html) if reloads && kind == HTML => {
-            Answer::ok(kind, reload::inject(&String::from_utf8_lossy(&html)))
+            Response::ok(kind, reload::inject(&String::from_utf8_lossy(&html)))
         }
-        Ok(bytes) => Answer::ok(kind, bytes),
+        Ok(bytes) => Response::ok(kind, bytes),
         Err(_) if reloads && path == Path::new("index.html") => {
-            Answer::ok(HTML, reload::inject(reload::NO_PAGE_YET))
+            Response::ok(HTML, reload::inject(reload::NO_PAGE_YET))
         }
-        Err(_) => Answer::not_found(),
+        Err(_) => Response::not_found(),
     }
 }
 
-/// A page that was made for whoever asked.
-pub(super) fn page(html: String) -> Answer {
-    Answer::ok(HTML, html)
+/// A response with generated HTML.
+pub(super) fn page(html: String) -> Response {
+    Response::ok(HTML, html)
 }
 
 const HTML: &str = "text/html; charset=utf-8";

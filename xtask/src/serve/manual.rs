@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::{Mutex, PoisonError};
 use std::time::SystemTime;
 
-use super::http::Answer;
+use super::http::Response;
 use super::{files, watch};
 use crate::build::{self, manual};
 use crate::project;
@@ -16,7 +16,7 @@ pub(super) fn contains(path: &str) -> bool {
     matches!(path.split('/').nth(1), Some(manual::FOLDER | manual::SOURCE))
 }
 
-pub(super) fn answer(path: &str) -> Answer {
+pub(super) fn answer(path: &str) -> Response {
     let site = project::target().join("manual-site");
     let mut built = BUILT.lock().unwrap_or_else(PoisonError::into_inner);
     let is_page = path.ends_with('/') || Path::new(path).extension().is_some_and(|it| it == "html");
@@ -27,8 +27,8 @@ pub(super) fn answer(path: &str) -> Answer {
                 "The manual could not be built: {error:#}\n\
                  The terminal has the details. You can read the same pages in the folder docs/.\n"
             );
-            let answer = Answer::ok("text/plain; charset=utf-8", text);
-            return Answer { status: "500 Internal Server Error", ..answer };
+            let answer = Response::ok("text/plain; charset=utf-8", text);
+            return Response { status: "500 Internal Server Error", ..answer };
         }
         *built = Some(start);
     }

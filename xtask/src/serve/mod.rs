@@ -19,9 +19,9 @@ use anyhow::{Context, Result, bail};
 use lexopt::prelude::*;
 
 use crate::build::{self, Outcome, single};
-use crate::{project, say, setup};
+use crate::{progress, project, setup};
 
-use http::Answer;
+use http::Response;
 use reload::Builds;
 
 /// Runs until it is interrupted.
@@ -32,9 +32,11 @@ pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {
     let builds = Arc::new(Builds::new());
     let page = Page { folder: project::dev_page(), prefix: "", builds: Some(Arc::clone(&builds)) };
     thread::spawn(move || http::serve(&listener, move |target| page.answer(target)));
-    say::ready(format_args!("http://{address} is open; the page appears there when it is built"));
+    progress::ready(format_args!(
+        "http://{address} is open; the page appears there when it is built"
+    ));
     if let Err(error) = setup::optional_node() {
-        say::note(format_args!("{error} The page works without it, but the manual does not."));
+        progress::note(format_args!("{error} The page works without it, but the manual does not."));
     }
     setup::wasm_target()?;
     let mut watch = watch::Watch::new();
@@ -79,15 +81,20 @@ fn open(port: u16) -> Result<TcpListener> {
 }
 
 fn build_once(builds: &Builds, address: SocketAddr) -> Result<()> {
-    let outcome = say::step("Building the page", build::dev).context("the build could not run")?;
+    let outcome =
+        progress::step("Building the page", build::dev).context("the build could not run")?;
     match outcome {
         Outcome::Built => {
             builds.succeeded();
-            say::ready(format_args!("Open http://{address} (Ctrl-C stops; changes reload it)"));
+            progress::ready(format_args!(
+                "Open http://{address} (Ctrl-C stops; changes reload it)"
+            ));
         }
-        Outcome::Refused(words) => {
+        Outcome::CompileError(words) => {
             builds.failed(&words);
-            say::failed("the page does not build; the last good one stays, waiting for a change");
+            progress::failed(
+                "the page does not build; the last good one stays, waiting for a change",
+            );
         }
     }
     Ok(())
@@ -102,14 +109,15 @@ struct Page {
 }
 
 impl Page {
-    fn answer(&self, target: &str) -> Answer {
+    fn answer(&self, target: &str) -> Response {
         let (path, query) = target.split_once('?').unwrap_or((target, ""));
         match &self.builds {
             Some(builds) if path.starts_with(reload::PREFIX) => builds.answer(path, query),
             Some(_) if manual::contains(path) => manual::answer(path),
             // A published page has it as a file; here it is packed when somebody wants it.
             Some(_) if path.strip_prefix('/') == Some(single::NAME) => {
-                single::of(&self.folder).map_or_else(|_| Answer::not_found(), files::page)
+                single::build_single_file(&self.folder)
+                    .map_or_else(|_| Response::not_found(), files::page)
             }
             builds => {
                 let path = path.strip_prefix(self.prefix).unwrap_or_default();

@@ -7,7 +7,7 @@
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use super::http::Answer;
+use super::http::Response;
 
 /// Addresses that belong to the dev server and not to the page.
 pub(super) const PREFIX: &str = "/_dev/";
@@ -29,18 +29,18 @@ pub(super) fn inject(html: &str) -> String {
 
 /// How many builds there were, and how the last one ended.
 pub(super) struct Builds {
-    last: Mutex<Last>,
+    last: Mutex<LastBuild>,
     changed: Condvar,
 }
 
-struct Last {
+struct LastBuild {
     number: u64,
     error: Option<String>,
 }
 
 impl Builds {
     pub(super) fn new() -> Builds {
-        Builds { last: Mutex::new(Last { number: 0, error: None }), changed: Condvar::new() }
+        Builds { last: Mutex::new(LastBuild { number: 0, error: None }), changed: Condvar::new() }
     }
 
     pub(super) fn succeeded(&self) {
@@ -58,21 +58,22 @@ impl Builds {
         self.changed.notify_all();
     }
 
-    /// Answers the script, or gives the script.
-    pub(super) fn answer(&self, path: &str, query: &str) -> Answer {
+    /// Serves the reload script and its polling endpoint.
+    pub(super) fn answer(&self, path: &str, query: &str) -> Response {
         match path.trim_start_matches(PREFIX) {
-            "reload.js" => Answer::ok("text/javascript; charset=utf-8", SCRIPT),
+            "reload.js" => Response::ok("text/javascript; charset=utf-8", SCRIPT),
             "build" => {
                 let known = query.strip_prefix("after=").and_then(|number| number.parse().ok());
-                Answer::ok("text/plain; charset=utf-8", self.after(known))
+                Response::ok("text/plain; charset=utf-8", self.wait_for_build(known))
             }
-            _ => Answer::not_found(),
+            _ => Response::not_found(),
         }
     }
 
-    /// The last build once it is another than the known one, or the known one after a while.
-    fn after(&self, known: Option<u64>) -> String {
-        let same = |last: &mut Last| known.is_some_and(|known| last.number == known);
+    /// Waits until the last build's number differs from `known`, or until the timeout, and returns its number and
+    /// errors.
+    fn wait_for_build(&self, known: Option<u64>) -> String {
+        let same = |last: &mut LastBuild| known.is_some_and(|known| last.number == known);
         let (last, _) = self
             .changed
             .wait_timeout_while(self.lock(), WAIT_TIMEOUT, same)
@@ -80,7 +81,7 @@ impl Builds {
         format!("{}\n{}", last.number, last.error.as_deref().unwrap_or_default())
     }
 
-    fn lock(&self) -> MutexGuard<'_, Last> {
+    fn lock(&self) -> MutexGuard<'_, LastBuild> {
         self.last.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -98,13 +99,13 @@ mod tests {
 
     #[test]
     fn a_page_that_knows_nothing_is_answered_at_once() {
-        assert_eq!(Builds::new().after(None), "0\n");
+        assert_eq!(Builds::new().wait_for_build(None), "0\n");
     }
 
     #[test]
     fn a_page_learns_what_the_compiler_said() {
         let builds = Builds::new();
         builds.failed("   Compiling slotlab\nerror[E0308]: mismatched types\n");
-        assert_eq!(builds.after(Some(0)), "1\nerror[E0308]: mismatched types");
+        assert_eq!(builds.wait_for_build(Some(0)), "1\nerror[E0308]: mismatched types");
     }
 }

@@ -12,37 +12,37 @@ use crate::{build, project};
 
 const WATCHED_FOLDERS: [&str; 5] = ["crates", "embed", "examples/article", "src", "www"];
 const WATCHED_FILES: [&str; 3] = ["index.html", "Cargo.toml", "Cargo.lock"];
-const LOOK_EVERY: Duration = Duration::from_millis(250);
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 /// What the files looked like when they were last built.
 pub(super) struct Watch {
-    built: Look,
+    built: Snapshot,
 }
 
-/// How many files there are and when the last one changed.
-type Look = (usize, Option<SystemTime>);
+/// The number of files and their latest modification time.
+type Snapshot = (usize, Option<SystemTime>);
 
 impl Watch {
     pub(super) fn new() -> Watch {
-        Watch { built: look() }
+        Watch { built: snapshot() }
     }
 
     /// Returns when something is different and has been quiet for one look.
     pub(super) fn wait_for_a_change(&mut self) {
         let mut seen = self.built;
         loop {
-            let now = look();
+            let now = snapshot();
             if now != self.built && now == seen {
                 self.built = now;
                 return;
             }
             seen = now;
-            thread::sleep(LOOK_EVERY);
+            thread::sleep(POLL_INTERVAL);
         }
     }
 }
 
-fn look() -> Look {
+fn snapshot() -> Snapshot {
     let root = project::root();
     let mut times: Vec<Option<SystemTime>> = Vec::new();
     for folder in WATCHED_FOLDERS.map(|name| root.join(name)) {

@@ -18,7 +18,7 @@ use std::time::Instant;
 
 use anyhow::{Context, Result, bail};
 
-use crate::{project, say, setup};
+use crate::{progress, project, setup};
 use options::Options;
 use parts::Part;
 #[cfg(test)]
@@ -57,13 +57,13 @@ fn run_all(chosen: &[&'static Part], tier: Tier) -> Vec<Outcome> {
 
 fn run_part(part: &Part, tier: Tier) -> Outcome {
     let started = Instant::now();
-    say::ready(format_args!("{}: {}", part.name, part.says));
+    progress::ready(format_args!("{}: {}", part.name, part.description));
     // Later parts wait for this one, so even a panic has to give a result.
     let tally = std::panic::catch_unwind(|| (part.run)(tier));
     let tally = tally.unwrap_or_else(|_| bail!("it panicked"));
     let tally = tally.with_context(|| format!("{} could not run", part.name));
     let tally = tally.unwrap_or_else(|error| {
-        say::failed(format_args!("{error:#}"));
+        progress::failed(format_args!("{error:#}"));
         Tally::of_check(false)
     });
     Outcome { part: part.name, tally, elapsed: started.elapsed(), cpu: crate::run::cpu_time() }

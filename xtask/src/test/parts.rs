@@ -9,12 +9,12 @@ use super::slow;
 use super::tally::Tally;
 use super::tier::Tier;
 use crate::run::{self, Stream};
-use crate::{build, project, say, serve, setup};
+use crate::{build, progress, project, serve, setup};
 
 /// One part, as `--only` names it.
 pub(super) struct Part {
     pub(super) name: &'static str,
-    pub(super) says: &'static str,
+    pub(super) description: &'static str,
     /// The first tier that runs it.
     pub(super) tier: Tier,
     /// It starts when these parts have ended, if they run at all.
@@ -48,7 +48,7 @@ const fn part(
     after: &'static [&'static str],
     run: fn(Tier) -> Result<Tally>,
 ) -> Part {
-    Part { name, says, tier: Tier::All, after, adds: None, uses_node: false, run }
+    Part { name, description: says, tier: Tier::All, after, adds: None, uses_node: false, run }
 }
 
 /// All parts. The page and the native code build side by side, in different folders. Tests with real servers mostly
@@ -167,7 +167,7 @@ fn live(tier: Tier) -> Result<Tally> {
 
 fn live_tests(tier: Tier) -> Result<Command> {
     if let Err(error) = setup::client_libraries(tier == Tier::Exhaustive) {
-        say::note(format_args!("the test of the client snippets will be skipped: {error:#}"));
+        progress::note(format_args!("the test of the client snippets will be skipped: {error:#}"));
     }
     let mut command = tests(programs::LIVE.program(LIVE)?, tier);
     command.arg(WAITING_THREADS);
@@ -182,7 +182,7 @@ fn serve_part(tier: Tier) -> Result<Tally> {
 fn serve_tests(tier: Tier) -> Result<Command> {
     setup::npm_packages()?;
     if let Err(error) = setup::python_packages() {
-        say::note(format_args!("the tests with redis-py will be skipped: {error:#}"));
+        progress::note(format_args!("the tests with redis-py will be skipped: {error:#}"));
     }
     let mut command = tests(programs::COMMAND_LINE.program(SERVE)?, tier);
     command.args(CLI_MODULES.split(' ').flat_map(|module| ["--skip", module])).arg(WAITING_THREADS);
@@ -199,7 +199,7 @@ fn cli(tier: Tier) -> Result<Tally> {
 fn versions(_: Tier) -> Result<Tally> {
     let mut tallies = Vec::new();
     for (package, version) in NEWER_SERVERS {
-        say::ready(format_args!("versions: {package} {version}"));
+        progress::ready(format_args!("versions: {package} {version}"));
         let server = setup::conda_program(package, version)?;
         for tests in [live_tests, serve_tests] {
             let mut command = tests(Tier::All)?;
@@ -236,23 +236,23 @@ fn browser(tier: Tier) -> Result<Tally> {
     node.env("CARGO_TARGET_DIR", project::target());
     // Adds the tests that are tagged `@published`.
     node.env("SLOTLAB_PUBLISHED", "1").envs(tier.variables());
-    let (succeeded, output) = run::counting_orphans(|| run::listen(node, Stream::Stdout))?;
+    let (succeeded, output) = run::counting_orphans(|| run::run_and_capture(node, Stream::Stdout))?;
     Ok(Tally::of_program(succeeded, &output))
 }
 
 fn tests(program: &Program, tier: Tier) -> Command {
-    say::note(format_args!("Running the tests of {}", program.name));
+    progress::note(format_args!("Running the tests of {}", program.name));
     let mut command = program.timed_command();
     command.envs(tier.variables());
     command
 }
 
 fn check(command: Command) -> Result<Tally> {
-    Ok(Tally::of_check(run::listen(command, Stream::Stdout)?.0))
+    Ok(Tally::of_check(run::run_and_capture(command, Stream::Stdout)?.0))
 }
 
 fn count(command: Command) -> Result<Tally> {
-    let (succeeded, output) = run::listen(command, Stream::Stdout)?;
+    let (succeeded, output) = run::run_and_capture(command, Stream::Stdout)?;
     Ok(Tally::of_cargo(succeeded, &output))
 }
 

@@ -32,7 +32,7 @@ pub(super) fn recognize(name: &str) -> Result<Input, String> {
 fn in_folder(folder: &Path) -> Result<Input, String> {
     // With the dot, a folder that is named like a built-in lab is still read from the disk.
     let whole = Input::Project(folder.join(".").display().to_string());
-    if !project::usual(folder).is_empty() {
+    if !project::default_compose_files(folder).is_empty() {
         return Ok(whole);
     }
     let entries = folder.read_dir().map_err(|error| format!("{}: {error}", folder.display()))?;
@@ -52,5 +52,5 @@ fn in_folder(folder: &Path) -> Result<Input, String> {
 }
 
 fn has_services(path: &Path) -> bool {
-    text_file::read(path, project::LARGEST).is_ok_and(|text| is_compose(&text))
+    text_file::read(path, project::MAX_FILE_BYTES).is_ok_and(|text| is_compose(&text))
 }

@@ -4,13 +4,13 @@ use super::site::Site;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
-use slotlab::api::Door;
+use slotlab::api::ArticleConnection;
 use slotlab::internal::article::{BlockOptions, BlockReply, BlockRunner};
 use slotlab::internal::diagnostic::LoadedProject;
 use slotlab::protocol::internal::Navigation;
 use slotlab::protocol::page::NarrationPace;
 use slotlab::session::article::Article;
-use slotlab::session::effect::Kept;
+use slotlab::session::effect::BrowserState;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use std::io::ErrorKind;
@@ -24,7 +24,7 @@ const PIN_KEY: &str = "x-slotlab-create-output";
 
 pub(super) struct Cluster {
     session: Session,
-    door: Door,
+    door: ArticleConnection,
     /// The last `error` event.
     error: Option<String>,
     /// Why readers may not get the file in `src`.
@@ -47,13 +47,14 @@ impl Cluster {
         address.insert("embed".into(), String::new());
         let pairs: Vec<(String, String)> = address.into_iter().collect();
         let article = Article::read(&pairs).expect("the address has `embed`");
-        let page = article.dress(Page::default());
-        let kept = Kept { article: Some(article), link, ..Kept::default() };
+        let page = article.apply_to_page(Page::default());
+        let kept = BrowserState { article: Some(article), link, ..BrowserState::default() };
         let mut session = Session::start(&kept, page);
         let error = slotlab::view::notice(&session);
         session.update(Msg::from(Navigation::Start(pairs, NarrationPace::stored(None))));
         let error = error.or_else(|| slotlab::view::notice(&session));
-        let mut cluster = Cluster { session, door: Door::default(), error, warning: None };
+        let mut cluster =
+            Cluster { session, door: ArticleConnection::default(), error, warning: None };
         if let Some(source) = source {
             cluster.load(&source, options, site)?;
         }
@@ -111,15 +112,15 @@ impl Cluster {
     fn pin_error(&self) -> Option<String> {
         let project = LoadedProject::read(self.session.bench.files());
         let diagnostic = project.diagnostics.iter().find(|it| it.arg("key") == Some(PIN_KEY))?;
-        Some(diagnostic.told(self.session.page.lang).says)
+        Some(diagnostic.localize(self.session.page.lang).says)
     }
 
     fn request(&mut self, mut request: Value) -> Result<Value, String> {
         request["id"] = 1.into();
-        self.door.hear(&request.to_string(), &mut self.session);
+        self.door.receive(&request.to_string(), &mut self.session);
         loop {
             let mut reply = None;
-            for message in self.door.tell(&mut self.session) {
+            for message in self.door.take_outgoing(&mut self.session) {
                 let message: Value = serde_json::from_str(&message).expect("the page sends JSON");
                 match message["event"].as_str() {
                     Some("error") => self.error = message["message"].as_str().map(str::to_owned),

@@ -5,10 +5,11 @@ use crate::flags::{Flags, command, number, option, path, repeated, switch};
 use crate::language;
 use crate::notes::Notes;
 use crate::record::PAGE;
-use crate::source::{self, Simulated};
+use crate::source::{self, ClusterSource};
 use clap::builder::{PossibleValue, StringValueParser, TypedValueParser};
 use clap::{Arg, ArgAction, Command, ValueHint};
 use slotlab::client::Preset;
+use slotlab::internal::report::fault_words;
 use slotlab::say::Lang;
 use slotlab::what_if::{Search, parse_directives};
 use std::ffi::OsStr;
@@ -51,7 +52,7 @@ pub(super) enum Tool {
 #[derive(Debug)]
 pub(crate) struct WhatIfOptions {
     pub(super) tool: Tool,
-    pub(super) source: Simulated,
+    pub(super) source: ClusterSource,
     pub(super) server: Option<slotlab::shapes::Profile>,
     pub(super) seeds: String,
     pub(super) threads: Option<NonZeroU8>,
@@ -135,11 +136,7 @@ fn check() -> Command {
         path(option("during", "SCRIPT", "Rehearse a shell script, with each failure at each step"))
             .conflicts_with_all(["pairs", "also", "case"]),
         switch("undisturbed", "With --during: inject no failures").requires("during"),
-        repeated("also", "A,B", "Also try these faults").value_delimiter(',').value_parser([
-            "pause",
-            "new-address",
-            "crash",
-        ]),
+        repeated("also", "A,B", "Also try these faults").value_delimiter(',').value_parser(also_values()),
         switch("pairs", "Also lose every pair of nodes"),
         switch("no-isolate", "Do not try network isolation"),
         repeated("case", "ID", "Try only this case, such as lose:host:10.0.0.1; repeatable"),
@@ -158,6 +155,14 @@ fn check() -> Command {
         option("seeds", "N|A..B", "The seeds from 0 or A, up to but excluding N or B [default: 20, with --during 5]"),
         switch("csv", "Print CSV"),
     ])
+}
+
+/// The values of `--also`. The help lists the faults that a check does not try anyway, each under one name.
+fn also_values() -> Vec<PossibleValue> {
+    const LISTED: [&str; 3] = ["pause", "new-address", "crash"];
+    let others = fault_words().filter(|word| !LISTED.contains(word));
+    let hidden = others.map(|word| PossibleValue::new(word).hide(true));
+    LISTED.into_iter().map(PossibleValue::new).chain(hidden).collect()
 }
 
 /// `check` as `-h` shows it: with only the common options.

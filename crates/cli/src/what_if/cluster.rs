@@ -5,7 +5,7 @@ use super::args::{Tool, WhatIfOptions};
 use crate::boot::{self, Lab};
 use crate::notes::Notes;
 use crate::setup::{Setup, read_script};
-use crate::source::Simulated;
+use crate::source::ClusterSource;
 use crate::state;
 use slotlab::compose::{Caller, Files};
 use slotlab::internal::outage::{Outage, with_settings};
@@ -28,7 +28,7 @@ pub(super) fn read(
         Setup::read(setup, lang).map(|setup| Lab { spec, files, caller: Caller::default(), setup })
     };
     let (Lab { mut spec, mut files, caller, setup }, create) = match &options.source {
-        Simulated::Nodes { count, replicas, empty, port } => {
+        ClusterSource::Nodes { count, replicas, empty, port } => {
             let needed = MIN_MASTERS * (u32::from(*replicas) + 1);
             if !empty && setup.is_none() && u32::from(*count) < needed {
                 return Err(Failure::Other(format!(
@@ -42,8 +42,10 @@ pub(super) fn read(
                 (!empty).then(|| boot::create(*port, *count, *replicas)),
             )
         }
-        Simulated::Lab(lab) => (boot::read_lab(lab, server, setup, lang, &options.notes)?, None),
-        Simulated::State(paths) => {
+        ClusterSource::Lab(lab) => {
+            (boot::read_lab(lab, server, setup, lang, &options.notes)?, None)
+        }
+        ClusterSource::State(paths) => {
             (generated(state::read(paths, server, lang, &options.notes)?)?, None)
         }
     };
@@ -63,7 +65,7 @@ pub(super) fn read(
         options.during.as_ref().map(|path| read_script(path, &files, &caller, lang)).transpose()?;
     let spec = world.spec();
     let hosts = match options.source {
-        Simulated::Nodes { .. } => {
+        ClusterSource::Nodes { .. } => {
             vec![Host::new("127.0.0.1".into(), spec.servers().map(|(ix, _)| ix).collect())]
         }
         _ => Host::of_project(spec, &files),
@@ -83,8 +85,8 @@ fn diagnose(
     options: &WhatIfOptions,
 ) -> Option<Outage> {
     let outage = Outage::of(world);
-    // `--conf` completes a listing. For a project that works, it only asks what would happen.
-    let applies = outage.is_some() || matches!(options.source, Simulated::State(_));
+    // For a listing, `--conf` supplies the real settings. For a working project it is only hypothetical.
+    let applies = outage.is_some() || matches!(options.source, ClusterSource::State(_));
     let Some(spec) = with_settings(spec, &options.settings.settings).filter(|_| applies) else {
         return outage;
     };

@@ -55,7 +55,7 @@ pub(super) fn answer(options: &WhatIfOptions, kind: Answer, within: impl Fn(usiz
         Answer::Pass | Answer::Failure => terminal::print_verbatim(&answer),
     }
     let mut omitted = 0;
-    for note in unsaid(notes, &answer) {
+    for note in not_yet_printed(notes, &answer) {
         if options.verbose || kind == Answer::Pass && height(&note.line()) + reserved <= room() {
             terminal::print_to_stderr(&note.line());
         } else {
@@ -81,7 +81,7 @@ pub(super) fn headline(options: &WhatIfOptions, headline: &Headline) {
 /// Prints the remarks that are still held back, except those in the text that was `said`.
 pub(super) fn remarks(options: &WhatIfOptions, said: &str) {
     let has_hints = options.verbose || options.format != Format::Text;
-    for note in unsaid(options.notes.take(), said) {
+    for note in not_yet_printed(options.notes.take(), said) {
         let is_shown = match note.severity {
             Severity::Error => true,
             Severity::Warning => !options.quiet,
@@ -93,8 +93,8 @@ pub(super) fn remarks(options: &WhatIfOptions, said: &str) {
     }
 }
 
-/// The most severe first.
-fn unsaid(mut notes: Vec<Note>, said: &str) -> Vec<Note> {
+/// The notes whose text is not already in `said`, the most severe first.
+fn not_yet_printed(mut notes: Vec<Note>, said: &str) -> Vec<Note> {
     let unwrapped = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
     let said = unwrapped(said);
     notes.retain(|note| !said.contains(&unwrapped(&note.text)));

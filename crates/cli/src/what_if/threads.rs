@@ -9,8 +9,8 @@ use std::num::NonZeroU8;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-/// A job that is expected to take longer says so first.
-const LONG: Duration = Duration::from_secs(60);
+/// An analysis that is expected to take longer than this prints its estimate first.
+const ESTIMATE_THRESHOLD: Duration = Duration::from_secs(60);
 
 /// An error is a sentence.
 pub(super) fn pool(threads: Option<NonZeroU8>) -> Result<ThreadPool, String> {
@@ -54,7 +54,7 @@ pub(super) fn announce(analysis: &impl Analysis, pool: &ThreadPool) {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let threads = pool.current_num_threads().min(cores);
     let time = analysis.estimate() / threads as u32;
-    if LONG < time {
+    if ESTIMATE_THRESHOLD < time {
         let (runs, time) = (analysis.progress().1, estimate_text(Lang::En, time));
         terminal::warn(&format!(
             "estimate: {runs} runs take {time} on {threads} core(s); fewer --seeds take less"

@@ -1,6 +1,6 @@
 //! Connections to the control port, which takes `SLOTLAB` commands even while no server runs.
 
-use super::{Reader, Simulation, SocketId, orders};
+use super::{Reader, Simulation, SocketId, commands};
 use slotlab::sim::ClientId;
 use slotlab::words::request::{Limits, Requests};
 use slotlab::words::{Argv, Reply};
@@ -37,23 +37,26 @@ pub(super) fn client_id(socket: SocketId) -> ClientId {
 
 impl Simulation {
     pub(super) fn read_control(&mut self, socket: SocketId, bytes: &[u8]) {
-        let Some(talk) = self.talks.get_mut(&socket) else { return };
+        let Some(talk) = self.connections.get_mut(&socket) else { return };
         let (client, Reader::Control(reader)) = (talk.client, &mut talk.reader) else { return };
         let Some(requests) = reader.read(bytes) else {
-            self.ears.tell(client, &orders::error("Protocol error"));
-            return self.ears.gone.push((client, false));
+            self.collector.queue_reply(client, &commands::error("Protocol error"));
+            return self.collector.disconnected.push((client, false));
         };
         for argv in requests {
             match argv.first().map(|name| name.to_ascii_lowercase()).as_deref() {
                 None => {}
-                Some(b"slotlab") => self.order(client, &argv),
-                Some(b"ping") => self.ears.tell(client, &orders::lines("PONG")),
-                Some(b"auth") => self.ears.tell(client, &Reply::OK),
-                // A cluster client that was given every address goes on to the next, as for a stopped node.
-                Some(b"cluster" | b"quit") => return self.ears.gone.push((client, false)),
+                Some(b"slotlab") => self.run_command(client, &argv),
+                Some(b"ping") => self.collector.queue_reply(client, &commands::lines("PONG")),
+                Some(b"auth") => self.collector.queue_reply(client, &Reply::OK),
+                // Closing makes a cluster client that was given every address try the next one, as it would for a
+                // stopped node.
+                Some(b"cluster" | b"quit") => {
+                    return self.collector.disconnected.push((client, false));
+                }
                 Some(_) => {
                     let error = "unknown command: the control port takes only SLOTLAB commands; try SLOTLAB HELP";
-                    self.ears.tell(client, &orders::error(error));
+                    self.collector.queue_reply(client, &commands::error(error));
                 }
             }
         }

@@ -9,7 +9,7 @@ use std::sync::mpsc::{Receiver, channel};
 impl Simulation {
     /// A node is about to get an address on which no real port listens.
     pub(super) fn translate_new_addresses(&mut self) {
-        let Some(ip) = self.doors.first().map(|(port, _)| port.here.ip()) else { return };
+        let Some(ip) = self.ports.first().map(|(port, _)| port.listen_address.ip()) else { return };
         if std::mem::take(&mut self.translates_new_addresses) {
             match crate::addresses::open_fallback_port(ip) {
                 Ok(port) => self.translate_addresses(port),
@@ -19,25 +19,31 @@ impl Simulation {
     }
 
     /// Asks for ports to be opened and closed. The returned channel disconnects when that is done.
-    pub(super) fn turn_doors(&mut self) -> Receiver<()> {
+    pub(super) fn sync_ports(&mut self) -> Receiver<()> {
         let (pending, done) = channel();
-        let Some(ip) = self.doors.first().map(|(port, _)| port.here.ip()) else { return done };
+        let Some(ip) = self.ports.first().map(|(port, _)| port.listen_address.ip()) else {
+            return done;
+        };
         let mut targets = boot::ports(self.world.spec());
         for (&ix, &port) in &self.kept_ports {
             targets.entry(port).or_insert_with(|| self.world.door_from(Place::Host, ix));
         }
         // A server that was added to the running lab has its own port from now on.
         for (&port, &there) in &targets {
-            if self.doors.iter().all(|(known, _)| known.here.port() != port) {
-                self.doors.push((PortMap { here: SocketAddr::new(ip, port), there }, false));
+            if self.ports.iter().all(|(known, _)| known.listen_address.port() != port) {
+                self.ports.push((
+                    PortMap { listen_address: SocketAddr::new(ip, port), simulated_address: there },
+                    false,
+                ));
             }
         }
-        for (port, is_open) in &mut self.doors {
-            let there = targets.get(&port.here.port()).copied().unwrap_or(port.there);
+        for (port, is_open) in &mut self.ports {
+            let there =
+                targets.get(&port.listen_address.port()).copied().unwrap_or(port.simulated_address);
             let wanted = self.world.is_served(there) && !self.world.rejects_host(there);
-            if (wanted, there) != (*is_open, port.there) {
-                (*is_open, port.there) = (wanted, there);
-                // Without the sockets nothing is left to serve.
+            if (wanted, there) != (*is_open, port.simulated_address) {
+                (*is_open, port.simulated_address) = (wanted, there);
+                // The send fails only if the socket tasks have ended.
                 _ = self.port_changes.send((*port, wanted, pending.clone()));
             }
         }

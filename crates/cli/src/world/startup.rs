@@ -14,20 +14,21 @@ use std::time::{Duration, Instant};
 const START_TIMEOUT: Millis = Millis(10_000);
 /// A master that has just started refuses commands for two seconds.
 const WRITABLE_DELAY: Millis = Millis(2500);
-/// How long servers may take to be a cluster, in virtual time.
-const CREATED_WITHIN: Millis = Millis(600_000);
+/// The simulated time that the servers may take to form a cluster.
+const CREATE_TIMEOUT: Millis = Millis(600_000);
 const STEP: Millis = Millis(10);
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(1);
 
 impl Simulation {
     /// Runs `redis-cli --cluster create` to its end, and until all nodes see the cluster as ok.
     pub(super) fn join(&mut self, create: &Action) -> Result<(), String> {
-        // The servers have read their files by then.
-        let servers = self.doors.len() as u64;
+        // Wait until the servers have read their files.
+        let servers = self.ports.len() as u64;
         let ready = self.world.spec().start.plus_micros(servers * 10_000 + 50_000);
-        self.world.run_until(ready, &mut self.ears);
-        let limit = self.world.now() + CREATED_WITHIN;
-        let mut printed = Printed { text: String::new(), code: None, ears: &mut self.ears };
+        self.world.run_until(ready, &mut self.collector);
+        let limit = self.world.now() + CREATE_TIMEOUT;
+        let mut printed =
+            Printed { text: String::new(), code: None, collector: &mut self.collector };
         self.record.act(&mut self.world, create, &mut printed).map_err(|why| why.to_string())?;
         while printed.code.is_none() && self.world.step_event(limit, &mut printed) {}
         let (code, text) = (printed.code, printed.text);
@@ -36,7 +37,7 @@ impl Simulation {
         }
         while !self.world.is_settled() && self.world.now() < limit {
             let next = self.world.now() + Millis(50);
-            self.world.run_until(next, &mut self.ears);
+            self.world.run_until(next, &mut self.collector);
         }
         Ok(())
     }
@@ -51,18 +52,18 @@ impl Simulation {
         self.run_until_all(total, "ready", self.world.now() + WRITABLE_DELAY, |world| {
             world.nodes().filter(|(_, node)| node.cluster().state_ok()).count()
         });
-        self.turn_doors();
+        self.sync_ports();
         self.clock = PacedClock::start(self.world.now(), self.clock.speed());
     }
 
     /// Runs and records a setup script. Returns the ports, with those of the servers that it added.
     pub(crate) fn set_up(&mut self, setup: &Setup) -> Result<Vec<PortMap>, String> {
-        setup.run(&mut self.world, &mut self.ears, |world, action, log| {
+        setup.run(&mut self.world, &mut self.collector, |world, action, log| {
             self.record.act(world, action, log)
         })?;
-        self.turn_doors();
+        self.sync_ports();
         self.clock = PacedClock::start(self.world.now(), self.clock.speed());
-        Ok(self.doors.iter().map(|(port, _)| *port).collect())
+        Ok(self.ports.iter().map(|(port, _)| *port).collect())
     }
 
     /// Runs until `count` reaches `total`, and prints the progress if that takes a while.
@@ -76,13 +77,13 @@ impl Simulation {
         let mut printed_at = Instant::now();
         while count(&self.world) < total && self.world.now() < limit {
             let until = self.world.now() + STEP;
-            while self.world.step_event(until, &mut self.ears) {
+            while self.world.step_event(until, &mut self.collector) {
                 if PROGRESS_INTERVAL < printed_at.elapsed() {
                     eprintln!("slotlab: {} of {total} servers {state}", count(&self.world));
                     printed_at = Instant::now();
                 }
             }
-            self.world.run_until(until, &mut self.ears);
+            self.world.run_until(until, &mut self.collector);
         }
     }
 }
@@ -91,7 +92,7 @@ impl Simulation {
 struct Printed<'a> {
     text: String,
     code: Option<i32>,
-    ears: &'a mut Collector,
+    collector: &'a mut Collector,
 }
 
 impl Log for Printed<'_> {
@@ -101,6 +102,6 @@ impl Log for Printed<'_> {
             What::Ended(code) => self.code = Some(*code),
             _ => {}
         }
-        self.ears.entry(entry);
+        self.collector.entry(entry);
     }
 }

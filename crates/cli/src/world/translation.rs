@@ -21,8 +21,8 @@ pub(super) struct PendingReply {
 impl Simulation {
     /// Puts the pending replies, translated, in their places in each client's output.
     pub(super) fn translate_replies(&mut self) {
-        // A report can make a server write more.
-        while let Some((client, pending)) = self.ears.pending.pop_first() {
+        // Reporting written bytes can make a server send more replies, so loop until none is pending.
+        while let Some((client, pending)) = self.collector.pending.pop_first() {
             if let Some(bytes) = self.translate_for(client, pending) {
                 // The client may have been disconnected.
                 _ = self.act(&Action::Took { client, bytes });
@@ -33,10 +33,14 @@ impl Simulation {
     /// Returns the bytes to report. A server waits for the socket to take all that it wrote, and the socket never
     /// sees the bytes that translation removed.
     fn translate_for(&mut self, client: ClientId, pending: Vec<PendingReply>) -> Option<u64> {
-        let talk = self.talks.get_mut(self.sockets.get(&client)?)?;
-        let map =
-            AddressMap::new(&self.world, talk.local, self.ears.fallback_port?, &self.kept_ports);
-        let others = self.ears.answers.remove(&client).unwrap_or_default();
+        let talk = self.connections.get_mut(self.sockets.get(&client)?)?;
+        let map = AddressMap::new(
+            &self.world,
+            talk.local,
+            self.collector.fallback_port?,
+            &self.kept_ports,
+        );
+        let others = self.collector.answers.remove(&client).unwrap_or_default();
         let (mut output, mut copied) = (Vec::new(), 0);
         for PendingReply { offset, mut reply, protocol } in pending {
             output.extend_from_slice(&others[copied..offset]);
@@ -48,7 +52,7 @@ impl Simulation {
             talk.removed_bytes += original.len().saturating_sub(output.len() - start);
         }
         output.extend_from_slice(&others[copied..]);
-        self.ears.answers.insert(client, output);
+        self.collector.answers.insert(client, output);
         (REPORT_BYTES <= talk.removed_bytes).then(|| std::mem::take(&mut talk.removed_bytes) as u64)
     }
 }

@@ -2,9 +2,9 @@
 
 use super::{block, passes, test};
 use serde_json::json;
-use slotlab::api::Door;
+use slotlab::api::ArticleConnection;
 use slotlab::session::article::Article;
-use slotlab::session::effect::Kept;
+use slotlab::session::effect::BrowserState;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 
@@ -141,14 +141,15 @@ fn containers_get_the_addresses_of_the_article() {
 #[test]
 fn a_shared_run_keeps_its_pins() {
     let article = Article::read(&[("embed".into(), String::new())]);
-    let mut session = Session::start(&Kept { article, ..Kept::default() }, Page::default());
-    let mut door = Door::default();
+    let mut session =
+        Session::start(&BrowserState { article, ..BrowserState::default() }, Page::default());
+    let mut door = ArticleConnection::default();
     let blocks = [with_ids("7001> cluster myid\n\"ID1\"")];
-    door.hear(&json!({ "id": 1, "do": "article", "blocks": blocks }).to_string(), &mut session);
-    door.hear(r#"{"id":2,"do":"share"}"#, &mut session);
+    door.receive(&json!({ "id": 1, "do": "article", "blocks": blocks }).to_string(), &mut session);
+    door.receive(r#"{"id":2,"do":"share"}"#, &mut session);
     let link = (0..100).find_map(|_| {
         session.update(Msg::Frame { elapsed: 0 });
-        door.tell(&mut session).iter().find_map(|message| {
+        door.take_outgoing(&mut session).iter().find_map(|message| {
             Some(
                 serde_json::from_str::<serde_json::Value>(message).ok()?["link"]
                     .as_str()?

@@ -3,11 +3,11 @@
 use super::{passes, test};
 use crate::support::temporary_file;
 use serde_json::{Value, json};
-use slotlab::api::Door;
+use slotlab::api::ArticleConnection;
 use slotlab::protocol::internal::Navigation;
 use slotlab::protocol::page::NarrationPace;
 use slotlab::session::article::Article;
-use slotlab::session::effect::Kept;
+use slotlab::session::effect::BrowserState;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 
@@ -104,14 +104,16 @@ fn src_is_found_where_the_site_publishes_it_and_names_the_project() {
 /// Opens the page at an address, and returns a function that sends it a request.
 pub(super) fn page(address: &[(&str, &str)]) -> impl FnMut(Value) -> Value + use<> {
     let pairs: Vec<_> = address.iter().map(|it| (it.0.to_owned(), it.1.to_owned())).collect();
-    let kept = Kept { article: Article::read(&pairs), ..Kept::default() };
-    let (mut session, mut door) = (Session::start(&kept, Page::default()), Door::default());
+    let kept = BrowserState { article: Article::read(&pairs), ..BrowserState::default() };
+    let (mut session, mut door) =
+        (Session::start(&kept, Page::default()), ArticleConnection::default());
     session.update(Msg::from(Navigation::Start(pairs, NarrationPace::stored(None))));
     move |mut request: Value| {
         request["id"] = 1.into();
-        door.hear(&request.to_string(), &mut session);
+        door.receive(&request.to_string(), &mut session);
         loop {
-            if let Some(reply) = door.tell(&mut session).iter().find(|it| it.starts_with("{\"id\""))
+            if let Some(reply) =
+                door.take_outgoing(&mut session).iter().find(|it| it.starts_with("{\"id\""))
             {
                 return serde_json::from_str(reply).expect("JSON");
             }

@@ -187,7 +187,7 @@ impl Default for ClusterOptions {
 
 /// A command line that ends the program at once, with what it prints and its exit code.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Ended {
+pub struct EarlyExit {
     /// Where the text goes.
     pub stream: OutputStream,
     /// What is printed.
@@ -196,33 +196,36 @@ pub struct Ended {
     pub code: i32,
 }
 
-impl Ended {
-    fn usage(code: i32) -> Ended {
+#[doc(hidden)]
+pub use self::EarlyExit as Ended;
+
+impl EarlyExit {
+    fn usage(code: i32) -> EarlyExit {
         let stream = if code == 0 { OutputStream::Stdout } else { OutputStream::Stderr };
-        Ended { stream, text: USAGE.to_owned(), code }
+        EarlyExit { stream, text: USAGE.to_owned(), code }
     }
-    fn error(text: impl Into<String>) -> Ended {
-        Ended { stream: OutputStream::Stderr, text: text.into(), code: 1 }
+    fn error(text: impl Into<String>) -> EarlyExit {
+        EarlyExit { stream: OutputStream::Stderr, text: text.into(), code: 1 }
     }
-    fn not_simulated(what: &str) -> Ended {
-        Ended::error(format!("redis-cli: {what} is not simulated\n"))
+    fn not_simulated(what: &str) -> EarlyExit {
+        EarlyExit::error(format!("redis-cli: {what} is not simulated\n"))
     }
 }
 
 /// Whether a `redis-cli` with these arguments reads commands, rather than carrying out one.
 pub fn reads_commands(argv: &[String]) -> bool {
     parse_with_modes(argv).is_ok_and(|(options, modes)| {
-        options.command.is_empty() && options.cluster.is_none() && !modes.is_special()
+        options.command.is_empty() && options.cluster.is_none() && !modes.is_scan_or_pipe()
     })
 }
 
 /// Reads the words after the program's name.
-pub fn parse(argv: &[String]) -> Result<Options, Ended> {
+pub fn parse(argv: &[String]) -> Result<Options, EarlyExit> {
     parse_with_modes(argv).map(|(options, _)| options)
 }
 
 /// As [`parse`], with the options that only a session uses.
-pub(crate) fn parse_with_modes(argv: &[String]) -> Result<(Options, Modes), Ended> {
+pub(crate) fn parse_with_modes(argv: &[String]) -> Result<(Options, Modes), EarlyExit> {
     let (mut options, mut modes) = (Options::default(), Modes::default());
     let mut at = 0;
     while let Some(word) = argv.get(at) {
@@ -248,20 +251,20 @@ enum Taken {
     CommandStarts,
 }
 
-fn take_option(options: &mut Options, word: &str, rest: &[String]) -> Result<Taken, Ended> {
+fn take_option(options: &mut Options, word: &str, rest: &[String]) -> Result<Taken, EarlyExit> {
     match (modes::original_name(word), rest.first()) {
         ("-u", Some(uri)) => uri::apply(uri, options).map(|()| Taken::Words(2)),
         ("--cluster", name) => take_cluster(options, name, rest),
         ("--cluster-weight", Some(_)) => take_weights(options, rest),
-        ("--help", _) | ("-h", None) => Err(Ended::usage(0)),
+        ("--help", _) | ("-h", None) => Err(EarlyExit::usage(0)),
         ("-v" | "--version", _) => {
-            Err(Ended { stream: OutputStream::Stdout, text: VERSION.to_owned(), code: 0 })
+            Err(EarlyExit { stream: OutputStream::Stdout, text: VERSION.to_owned(), code: 0 })
         }
         (flag, _) if set_flag(options, flag) => Ok(Taken::Words(1)),
         (name, Some(value)) if set_value(options, name, value) => Ok(Taken::Words(2)),
-        _ if word.starts_with('-') => {
-            Err(Ended::error(format!("Unrecognized option or bad number of args for: '{word}'\n")))
-        }
+        _ if word.starts_with('-') => Err(EarlyExit::error(format!(
+            "Unrecognized option or bad number of args for: '{word}'\n"
+        ))),
         _ if options.cluster.is_some() => Ok(Taken::Words(take_late_args(options, word, rest))),
         _ => Ok(Taken::CommandStarts),
     }
@@ -272,9 +275,9 @@ fn take_cluster(
     options: &mut Options,
     name: Option<&String>,
     rest: &[String],
-) -> Result<Taken, Ended> {
+) -> Result<Taken, EarlyExit> {
     let Some(name) = name.filter(|_| options.cluster.is_none()) else {
-        return Err(Ended::usage(1));
+        return Err(EarlyExit::usage(1));
     };
     let args: Vec<String> = words_before_option(&rest[1..]);
     let taken = 2 + args.len();
@@ -283,10 +286,10 @@ fn take_cluster(
 }
 
 /// `--cluster-weight <node=weight words>`
-fn take_weights(options: &mut Options, rest: &[String]) -> Result<Taken, Ended> {
+fn take_weights(options: &mut Options, rest: &[String]) -> Result<Taken, EarlyExit> {
     let weights = &mut options.cluster_options.weights;
     if !weights.is_empty() {
-        return Err(Ended::error(WEIGHTS_TWICE));
+        return Err(EarlyExit::error(WEIGHTS_TWICE));
     }
     let words = rest.iter().take_while(|w| !w.starts_with("--") && w.contains('='));
     weights.extend(words.cloned());

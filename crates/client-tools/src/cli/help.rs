@@ -105,11 +105,14 @@ pub fn complete(line: &str) -> Vec<String> {
     names.map(|name| format!("{before}{name}")).collect()
 }
 
-/// What `help` prints, if that is the command.
-pub fn own_help(words: &[Vec<u8>]) -> Option<String> {
+/// Returns the help text if `words` is a `help` or `?` command, which `redis-cli` answers locally.
+pub fn local_help(words: &[Vec<u8>]) -> Option<String> {
     let name = words[0].to_ascii_lowercase();
     (name == b"help" || name == b"?").then(|| help(&words[1..]))
 }
+
+#[doc(hidden)]
+pub use self::local_help as own_help;
 
 #[cfg(test)]
 mod tests {

@@ -115,20 +115,23 @@ pub struct Output {
 pub struct CliStep {
     /// What it printed, in order, before `then`.
     pub printed: Vec<Output>,
-    /// Why it stopped.
-    pub then: Then,
+    /// The request that the program waits for, or its exit code.
+    pub then: StepOutcome,
 }
 
 /// Why a program stopped running.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Then {
-    /// It waits for the answer to this.
+pub enum StepOutcome {
+    /// It waits for the answer to this request.
     Ask(Request),
     /// It ended with this exit code; a negative one is the signal that killed it.
     Exit(i32),
 }
 
-/// What a program finds around it when it starts.
+#[doc(hidden)]
+pub use self::StepOutcome as Then;
+
+/// The environment variables and terminal settings that a program starts with.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct CliEnv {
     /// Whether TERM contains `xterm`: `--cluster` commands then print in colour, terminal or not.

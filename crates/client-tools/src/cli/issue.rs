@@ -5,18 +5,18 @@
 use super::args::atoi;
 use super::connection::{LINK, OnFailure};
 use super::format::{as_received, delimited, format};
-use super::help::own_help;
+use super::help::local_help;
 use super::io::{CliAnswer, Request};
-use super::state::{CliPhase, Issue, Redirected, SessionState};
+use super::state::{CliPhase, PendingCommand, Redirected, SessionState};
 use super::tape::{Flow, Stop, Tape};
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Millis, Reply, Time};
 use std::sync::Arc;
 
-impl Issue {
+impl PendingCommand {
     /// A command typed at `since`, to be sent `repeat` times.
-    pub fn new(words: Vec<Vec<u8>>, repeat: i64, since: Time) -> Issue {
-        Issue { words, repeat, left: repeat, since, redirected: None }
+    pub fn new(words: Vec<Vec<u8>>, repeat: i64, since: Time) -> PendingCommand {
+        PendingCommand { words, repeat, left: repeat, since, redirected: None }
     }
     fn done(&self, ok: bool) -> Flow<CliPhase> {
         Ok(CliPhase::Done { ok, since: self.since })
@@ -26,7 +26,7 @@ impl Issue {
         self.words.get(at).map(|word| word.to_ascii_lowercase()).unwrap_or_default()
     }
     /// Whether its reply is a text made for reading, which is never quoted.
-    fn has_bare_reply(&self) -> bool {
+    fn has_unquoted_reply(&self) -> bool {
         let (name, sub) = (self.word(0), self.word(1));
         match (&name[..], &sub[..]) {
             (b"info" | b"lolwut", _) => true,
@@ -43,16 +43,20 @@ impl Issue {
     }
 }
 
-/// Sends the command once and prints its reply, or follows where that points.
-pub fn issue(state: &mut SessionState, tape: &mut Tape, mut command: Issue) -> Flow<CliPhase> {
-    if let Some(text) = own_help(&command.words) {
+/// Sends the command once, then prints the reply or follows its redirection.
+pub fn issue(
+    state: &mut SessionState,
+    tape: &mut Tape,
+    mut command: PendingCommand,
+) -> Flow<CliPhase> {
+    if let Some(text) = local_help(&command.words) {
         tape.out(text);
         return command.done(true);
     }
     if command.left == 0 {
         return command.done(true);
     }
-    if !ready(state, tape, &command)? {
+    if !prepare_connection(state, tape, &command)? {
         return command.done(false);
     }
     if command.word(0) == b"shutdown" {
@@ -75,7 +79,7 @@ pub fn issue(state: &mut SessionState, tape: &mut Tape, mut command: Issue) -> F
     if listens && reply.as_error().is_none() {
         return Ok(CliPhase::Listen(command));
     }
-    remember(state, tape, &command, &reply)?;
+    track_connection_state(state, tape, &command, &reply)?;
     command.left -= i64::from(command.left > 0);
     let pause = state.setup.options.interval;
     if pause != Millis(0) {
@@ -84,8 +88,12 @@ pub fn issue(state: &mut SessionState, tape: &mut Tape, mut command: Issue) -> F
     Ok(CliPhase::Issue(command))
 }
 
-/// Connects if need be, and announces a command that was sent here by ASK.
-fn ready(state: &mut SessionState, tape: &mut Tape, command: &Issue) -> Flow<bool> {
+/// Connects if necessary, and sends `ASKING` after an `ASK` redirection. Returns whether the command can be sent.
+fn prepare_connection(
+    state: &mut SessionState,
+    tape: &mut Tape,
+    command: &PendingCommand,
+) -> Flow<bool> {
     let setup = Arc::clone(&state.setup);
     let connects = command.redirected.is_some() || !state.connection.open;
     if connects && !state.connection.open(tape, &setup.options, OnFailure::Tell)? {
@@ -97,8 +105,8 @@ fn ready(state: &mut SessionState, tape: &mut Tape, command: &Issue) -> Flow<boo
     }
 }
 
-/// The node closed the connection instead of a reply.
-fn closed(state: &mut SessionState, tape: &mut Tape, command: &Issue) -> Flow<CliPhase> {
+/// Handles a connection that the node closed before replying.
+fn closed(state: &mut SessionState, tape: &mut Tape, command: &PendingCommand) -> Flow<CliPhase> {
     state.connection.lost();
     if state.shutdown_sent {
         return command.done(true);
@@ -107,8 +115,8 @@ fn closed(state: &mut SessionState, tape: &mut Tape, command: &Issue) -> Flow<Cl
     if state.setup.interactive { command.done(false) } else { Err(Stop::Exit(1)) }
 }
 
-/// The reply in the protocol that it came in; HELLO switches before it is answered.
-fn receive(state: &mut SessionState, command: &Issue, reply: Reply) -> Reply {
+/// Converts the reply to the connection's protocol. `HELLO` switches the protocol before its own reply.
+fn receive(state: &mut SessionState, command: &PendingCommand, reply: Reply) -> Reply {
     if command.word(0) == b"hello" && reply.as_error().is_none() {
         match &command.word(1)[..] {
             b"3" => state.connection.protocol = Protocol::Resp3,
@@ -141,14 +149,19 @@ fn follow(state: &mut SessionState, tape: &mut Tape, error: &[u8]) {
     }
 }
 
-fn print(state: &SessionState, tape: &mut Tape, command: &Issue, reply: &Reply) -> Flow<()> {
+fn print(
+    state: &SessionState,
+    tape: &mut Tape,
+    command: &PendingCommand,
+    reply: &Reply,
+) -> Flow<()> {
     let setup = &state.setup;
     if let (Reply::Error(text), true, false) = (reply, setup.options.errors_exit, setup.interactive)
     {
         tape.err([&text[..], b"\n"].concat());
         return Err(Stop::Exit(1));
     }
-    let is_bare = command.has_bare_reply();
+    let is_bare = command.has_unquoted_reply();
     tape.out(if setup.format_is_raw() && !is_bare {
         let (between, end) = (&setup.modes.element_delimiter, &setup.modes.reply_delimiter);
         delimited(reply, between.as_deref().unwrap_or("\n"), end.as_deref().unwrap_or("\n"))
@@ -158,8 +171,13 @@ fn print(state: &SessionState, tape: &mut Tape, command: &Issue, reply: &Reply) 
     Ok(())
 }
 
-/// What a successful command changes in what is believed of the connection.
-fn remember(state: &mut SessionState, tape: &mut Tape, command: &Issue, reply: &Reply) -> Flow<()> {
+/// Tracks the connection state that a command changes: the database, the open transaction and the protocol.
+fn track_connection_state(
+    state: &mut SessionState,
+    tape: &mut Tape,
+    command: &PendingCommand,
+    reply: &Reply,
+) -> Flow<()> {
     let connection = &mut state.connection;
     let failed = reply.as_error().is_some();
     match (&command.word(0)[..], command.words.len()) {
@@ -195,8 +213,12 @@ fn remember(state: &mut SessionState, tape: &mut Tape, command: &Issue, reply: &
     Ok(())
 }
 
-/// Prints the next message; Ctrl-C leads back to the prompt, over a new connection.
-pub fn listen(state: &mut SessionState, tape: &mut Tape, command: Issue) -> Flow<CliPhase> {
+/// Prints the next pushed message. On Ctrl-C, reconnects and returns to the prompt.
+pub fn listen(
+    state: &mut SessionState,
+    tape: &mut Tape,
+    command: PendingCommand,
+) -> Flow<CliPhase> {
     match tape.ask(Request::Listen { link: LINK })? {
         CliAnswer::Reply(message) => {
             let message = as_received(message, state.connection.protocol);

@@ -16,5 +16,7 @@ pub mod session;
 pub mod state;
 pub mod tape;
 
-pub use io::{CliAnswer, CliEnv, CliStep, LinkId, Output, OutputStream, Request, Then};
+#[doc(hidden)]
+pub use io::Then;
+pub use io::{CliAnswer, CliEnv, CliStep, LinkId, Output, OutputStream, Request, StepOutcome};
 pub use session::CliSession;

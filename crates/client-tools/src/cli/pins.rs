@@ -116,3 +116,6 @@ fn set(spec: &mut Spec, change: impl FnOnce(&mut Variables<'_>)) {
     let Some((first, _)) = spec.servers().next() else { return };
     Variables::update(&mut spec.containers[usize::from(first.0)].variables, change);
 }
+
+/// In `Pins::orders`, a placeholder for all nodes that are not named.
+pub const OTHER_NODES: &str = "*";

@@ -7,12 +7,12 @@
 //! In Redis: `repl`, `noninteractive`, `issueCommandRepeat`, `cliConnect`.
 //! Absent: the `COMMAND DOCS` that a real one asks for at its start, history, preferences.
 
-use super::args::{Ended, Modes, Options, ReplyFormat, atoi};
+use super::args::{EarlyExit, Modes, Options, ReplyFormat, atoi};
 use super::bulk;
 use super::connection::{CliConnection, OnFailure};
 use super::io::{CliAnswer, CliEnv, CliStep, Request};
 use super::issue::{issue, listen};
-use super::state::{CliPhase, Issue, SessionState, Setup};
+use super::state::{CliPhase, PendingCommand, SessionState, Setup};
 use super::tape::{Flow, Stop, Tape};
 use crate::words::quote::split;
 use crate::words::{Argv, Time};
@@ -21,7 +21,7 @@ use std::sync::Arc;
 /// A running `redis-cli`. A clone of it goes on separately.
 #[derive(Clone, Debug)]
 pub struct CliSession {
-    state: Result<SessionState, Ended>,
+    state: Result<SessionState, EarlyExit>,
     tape: Tape,
 }
 
@@ -33,8 +33,8 @@ impl Setup {
 }
 
 impl CliSession {
-    /// One that ends at once, for what its command line said.
-    pub fn refused(ended: Ended) -> CliSession {
+    /// A session that only prints the message in `ended` and exits, as for an invalid command line.
+    pub fn refused(ended: EarlyExit) -> CliSession {
         CliSession { state: Err(ended), tape: Tape::default() }
     }
     /// A session with a command line that was read already.
@@ -45,7 +45,7 @@ impl CliSession {
         let by_terminal = if env.stdout_tty { ReplyFormat::Standard } else { ReplyFormat::Raw };
         let setup = Setup {
             format: options.format.unwrap_or(by_terminal),
-            interactive: options.command.is_empty() && !modes.is_special(),
+            interactive: options.command.is_empty() && !modes.is_scan_or_pipe(),
             stdin_tty: env.stdin_tty,
             options,
             modes,
@@ -101,7 +101,7 @@ impl CliSession {
             match next.run(tape) {
                 Ok(stage) => {
                     *state = SessionState { stage, ..next };
-                    tape.forget();
+                    tape.start_phase();
                 }
                 Err(stop) => break stop,
             }
@@ -130,7 +130,7 @@ impl SessionState {
         if setup.options.auth.is_some() && setup.options.warn_of_auth && self.bulk.is_none() {
             tape.err(crate::cli::args::PASSWORD_WARNING);
         }
-        if setup.modes.is_special() {
+        if setup.modes.is_scan_or_pipe() {
             return bulk::advance(self, tape);
         }
         let on_failure = if setup.interactive { OnFailure::Tell } else { OnFailure::Quiet };
@@ -152,7 +152,7 @@ impl SessionState {
             };
             *word = bulk::read_stdin(tape)?;
         }
-        Ok(CliPhase::Issue(Issue::new(words, setup.options.repeat, tape.now())))
+        Ok(CliPhase::Issue(PendingCommand::new(words, setup.options.repeat, tape.now())))
     }
 
     /// A word of the command line; with `--quoted-input` it is read as a quoted one if it is.
@@ -176,12 +176,12 @@ impl SessionState {
                 Ok(CliPhase::Prompt)
             }
             Some(words) if words.is_empty() => Ok(CliPhase::Prompt),
-            Some(words) => self.obey(tape, words),
+            Some(words) => self.run_line(tape, words),
         }
     }
 
-    /// Does what a line says: something of `redis-cli`'s own, or a command for the node.
-    fn obey(&mut self, tape: &mut Tape, mut words: Vec<Vec<u8>>) -> Flow<CliPhase> {
+    /// Runs one input line, which is either a built-in of `redis-cli` or a command for the node.
+    fn run_line(&mut self, tape: &mut Tape, mut words: Vec<Vec<u8>>) -> Flow<CliPhase> {
         let repeat = match repeat_prefix(&words) {
             Repeat::None => 1,
             Repeat::Times(times) => times,
@@ -201,12 +201,12 @@ impl SessionState {
                 let setup = Arc::clone(&self.setup);
                 self.connection.open(tape, &setup.options, OnFailure::Tell)?;
             }
-            ([b':', ..], _) => prefer(tape, &words),
+            ([b':', ..], _) => check_preference(tape, &words),
             _ => {
                 if !matches!(repeat_prefix(&words), Repeat::None) {
                     words.remove(0);
                 }
-                return Ok(CliPhase::Issue(Issue::new(words, repeat, tape.now())));
+                return Ok(CliPhase::Issue(PendingCommand::new(words, repeat, tape.now())));
             }
         }
         Ok(CliPhase::Prompt)
@@ -246,8 +246,8 @@ fn repeat_prefix(words: &[Vec<u8>]) -> Repeat {
     }
 }
 
-/// `:set hints` and its like; there is nothing to set here, but the words are checked.
-fn prefer(tape: &mut Tape, words: &[Vec<u8>]) {
+/// Validates a preference command such as `:set hints`. The preference itself has no effect here.
+fn check_preference(tape: &mut Tape, words: &[Vec<u8>]) {
     let text = |word: &[u8]| String::from_utf8_lossy(word).into_owned();
     let is_set = words[0].eq_ignore_ascii_case(b":set") && words.len() >= 2;
     match words.get(1).filter(|_| is_set).map(|word| word.to_ascii_lowercase()) {

@@ -27,10 +27,10 @@ pub enum CliPhase {
     /// Waits for a line.
     Prompt,
     /// Sends a command.
-    Issue(Issue),
-    /// Prints what comes, until it is interrupted.
-    Listen(Issue),
-    /// Is done with a command.
+    Issue(PendingCommand),
+    /// Prints pushed messages until it is interrupted.
+    Listen(PendingCommand),
+    /// Finishes a command.
     Done {
         /// Whether it was carried out.
         ok: bool,
@@ -61,7 +61,7 @@ pub(super) enum BulkProgress {
 
 /// A command and what is left of its repetitions.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Issue {
+pub struct PendingCommand {
     pub(super) words: Vec<Vec<u8>>,
     /// How often in all; a redirection starts the count again. Negative: for ever.
     pub(super) repeat: i64,
@@ -69,6 +69,9 @@ pub struct Issue {
     pub(super) since: Time,
     pub(super) redirected: Option<Redirected>,
 }
+
+#[doc(hidden)]
+pub use self::PendingCommand as Issue;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Redirected {

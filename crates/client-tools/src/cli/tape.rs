@@ -9,7 +9,7 @@
 //! To keep re-runs short a finished part of a procedure can leave its result in place of what it heard
 //! ([`Tape::finish`]), or a procedure is cut into phases, and each ends with [`Tape::forget`].
 
-use crate::cli::io::{CliAnswer, CliStep, LinkId, Output, OutputStream, Request, Then};
+use crate::cli::io::{CliAnswer, CliStep, LinkId, Output, OutputStream, Request, StepOutcome};
 use crate::cli::pins::CreatePins;
 use crate::shapes::profile::{Profile, Section};
 use crate::words::{Argv, Reply, Time};
@@ -32,15 +32,17 @@ pub type Flow<T> = Result<T, Stop>;
 /// The answers heard and the output given since the last [`Tape::forget`].
 #[derive(Clone, Debug, Default)]
 pub struct Tape {
-    heard: Vec<TapeEntry>,
+    entries: Vec<TapeEntry>,
     played: usize,
     /// How many parts have begun and not finished.
     depth: usize,
     now: Time,
     started: Time,
+    /// The number of print calls of this phase whose output has already been emitted.
     delivered: usize,
-    said: usize,
-    fresh: Vec<Output>,
+    print_count: usize,
+    /// Output that the driver has not collected yet.
+    pending_output: Vec<Output>,
     /// The version of the program.
     profile: Profile,
     /// `--cluster-use-atomic-slot-migration`, which the options of the first release have no field for.
@@ -62,7 +64,7 @@ enum TapeEntry {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct TapeMark {
     played: usize,
-    said: usize,
+    print_count: usize,
 }
 
 impl Tape {
@@ -102,30 +104,34 @@ impl Tape {
 
     /// Adds the answer to the last request.
     pub fn record(&mut self, now: Time, answer: CliAnswer) {
-        self.heard.push(TapeEntry::Answer(now, answer));
+        self.entries.push(TapeEntry::Answer(now, answer));
     }
     /// Goes back to the start, to run the procedure again.
     pub fn rewind(&mut self) {
         self.played = 0;
         self.depth = 0;
-        self.said = 0;
+        self.print_count = 0;
         self.now = self.started;
     }
-    /// Starts a new phase: what was heard will not be asked again.
-    pub fn forget(&mut self) {
-        self.heard.drain(..self.played);
+    /// Starts a new phase, discarding the answers that have been replayed.
+    pub fn start_phase(&mut self) {
+        self.entries.drain(..self.played);
         self.played = 0;
         self.started = self.now;
         self.delivered = 0;
-        self.said = 0;
+        self.print_count = 0;
     }
-    /// What the world gets when the procedure has stopped: what was printed since the last time, and how it goes on.
+    #[doc(hidden)]
+    pub fn forget(&mut self) {
+        self.start_phase()
+    }
+    /// Builds the step for the driver after the procedure has stopped: the new output, and the request or exit code.
     pub fn step(&mut self, stop: Stop) -> CliStep {
         let then = match stop {
-            Stop::Ask(request) => Then::Ask(request),
-            Stop::Exit(code) => Then::Exit(code),
+            Stop::Ask(request) => StepOutcome::Ask(request),
+            Stop::Exit(code) => StepOutcome::Exit(code),
         };
-        CliStep { printed: std::mem::take(&mut self.fresh), then }
+        CliStep { printed: std::mem::take(&mut self.pending_output), then }
     }
     /// The moment of the last answer.
     pub fn now(&self) -> Time {
@@ -134,7 +140,7 @@ impl Tape {
 
     /// Asks the world, or plays what it answered.
     pub fn ask(&mut self, request: Request) -> Flow<CliAnswer> {
-        match self.heard.get(self.played) {
+        match self.entries.get(self.played) {
             None => Err(Stop::Ask(request)),
             Some(TapeEntry::Answer(at, answer)) => {
                 self.played += 1;
@@ -146,7 +152,8 @@ impl Tape {
     }
     /// The result of the part that begins here, if it is over: it is not played again.
     pub fn skip<T: Clone + 'static>(&mut self) -> Option<T> {
-        let Some(TapeEntry::Part { depth, at, said, result }) = self.heard.get(self.played) else {
+        let Some(TapeEntry::Part { depth, at, said, result }) = self.entries.get(self.played)
+        else {
             return None;
         };
         // One that lies deeper is the first part of this one, which is not over.
@@ -154,22 +161,22 @@ impl Tape {
             return None;
         }
         self.played += 1;
-        self.said += said;
+        self.print_count += said;
         self.now = *at;
         Some(result.downcast_ref::<T>().expect("a part has one type of result").clone())
     }
     /// Begins a part.
     pub fn begin(&mut self) -> TapeMark {
         self.depth += 1;
-        TapeMark { played: self.played, said: self.said }
+        TapeMark { played: self.played, print_count: self.print_count }
     }
     /// Ends a part: its result stands for all it has heard.
     pub fn finish<T: Clone + Send + Sync + 'static>(&mut self, began: TapeMark, result: T) {
         self.depth -= 1;
-        let said = self.said - began.said;
+        let said = self.print_count - began.print_count;
         let result = Arc::new(result);
         let part = TapeEntry::Part { depth: self.depth, at: self.now, said, result };
-        self.heard.splice(began.played..self.played, [part]);
+        self.entries.splice(began.played..self.played, [part]);
         self.played = began.played + 1;
     }
     /// Sends a command; `None` if the connection closed instead of a reply.
@@ -181,10 +188,10 @@ impl Tape {
     }
     /// Prints, unless an earlier run of this phase did.
     pub fn print(&mut self, stream: OutputStream, text: impl Into<Bytes>) {
-        self.said += 1;
-        if self.said > self.delivered {
-            self.delivered = self.said;
-            self.fresh.push(Output { stream, bytes: text.into() });
+        self.print_count += 1;
+        if self.print_count > self.delivered {
+            self.delivered = self.print_count;
+            self.pending_output.push(Output { stream, bytes: text.into() });
         }
     }
     /// Prints to standard output.

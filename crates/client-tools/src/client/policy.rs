@@ -10,10 +10,11 @@ pub struct Policy {
     pub(super) routing: Routing,
     pub(super) endpoints: Endpoints,
     pub(super) discovery: Discovery,
-    pub(super) triggers: Triggers,
+    pub(super) triggers: ReloadTriggers,
     pub(super) timeouts: Timeouts,
     pub(super) connections: Connections,
-    pub(super) budget: Budget,
+    pub(super) budget: RetryLimits,
+    /// Whether `MOVED` updates that slot's entry in the map directly.
     pub(super) patches_on_moved: bool,
     pub(super) on_moved: Reaction,
     pub(super) on_ask: Reaction,
@@ -52,7 +53,7 @@ pub(super) enum Endpoints {
 /// How the slot map is loaded.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Discovery {
-    pub(super) order: Order,
+    pub(super) order: DiscoveryOrder,
     /// Whether the node that just failed is asked last.
     pub(super) avoids_failed: bool,
     /// Whether the seeds are still asked after the first load.
@@ -63,7 +64,7 @@ pub(super) struct Discovery {
 
 /// Which nodes are asked. Except with `All`, the first reply to `CLUSTER SLOTS` is used.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Order {
+pub(super) enum DiscoveryOrder {
     /// Every node ever seen, beginning after the one that failed, on the connections for commands.
     Rotating,
     SeedsFirst,
@@ -75,7 +76,7 @@ pub(super) enum Order {
 
 /// When the slot map is reloaded, apart from a [`Reaction`].
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Triggers {
+pub(super) struct ReloadTriggers {
     /// Whether anything but the period starts a reload in the background.
     pub(super) is_adaptive: bool,
     /// The least time between two background or deferred reloads.
@@ -157,7 +158,7 @@ pub(super) enum Offline {
 
 /// The limits on the tries of one call.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Budget {
+pub(super) struct RetryLimits {
     pub(super) retries: u32,
     /// Counted anew after each retry.
     pub(super) redirects: u32,
@@ -275,12 +276,12 @@ pub(super) const BASE: Policy = Policy {
     routing: Routing::SlotMap,
     endpoints: Endpoints::Any,
     discovery: Discovery {
-        order: Order::Shuffled,
+        order: DiscoveryOrder::Shuffled,
         avoids_failed: false,
         keeps_seeds: true,
         timeout: None,
     },
-    triggers: Triggers {
+    triggers: ReloadTriggers {
         is_adaptive: true,
         gap: Millis(0),
         period: None,
@@ -305,7 +306,7 @@ pub(super) const BASE: Policy = Policy {
         when_disconnected: Disconnected::Fail,
         close_removed_after: None,
     },
-    budget: Budget { retries: 0, redirects: 0, deadline: None, learns_from_last: true },
+    budget: RetryLimits { retries: 0, redirects: 0, deadline: None, learns_from_last: true },
     patches_on_moved: false,
     on_moved: Reaction::REDIRECT,
     on_ask: Reaction::REDIRECT,
@@ -324,7 +325,7 @@ impl Policy {
     }
     /// Whether refused connections lead to a reload of the slot map.
     pub fn reloads_after_disconnect(&self) -> bool {
-        let Triggers { is_adaptive, reconnect_count, reconnect_time, .. } = self.triggers;
+        let ReloadTriggers { is_adaptive, reconnect_count, reconnect_time, .. } = self.triggers;
         self.reloads(self.on_refused)
             || is_adaptive && (reconnect_count.is_some() || reconnect_time.is_some())
     }

@@ -3,7 +3,7 @@
 use super::config::ClientConfig;
 use super::option::OptionKind;
 use super::presets::Library;
-use crate::internal::key_set::MAX_KEY_BYTES;
+use crate::key_set::MAX_KEY_BYTES;
 use crate::shapes::action::{Action, Place};
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::workload::Application;

@@ -23,8 +23,8 @@ pub struct Caller {
     pub folder: Option<String>,
 }
 
-/// What separates the files in `COMPOSE_FILE` here: no path has it.
-const BETWEEN: &str = "\n";
+/// The separator for the paths in `COMPOSE_FILE`. No path contains it.
+const COMPOSE_FILE_SEPARATOR: &str = "\n";
 
 impl Caller {
     /// The variables that the compose files see.
@@ -32,9 +32,9 @@ impl Caller {
         let mut env = Env::default();
         // An env file may use what the shell has, and never changes it.
         let mut shell = Env::default();
-        self.lend(&mut shell);
+        self.copy_variables_to(&mut shell);
         if self.env_files.is_empty() {
-            let path = self.beside_the_first(".env");
+            let path = self.project_path(".env");
             if let Some(text) = files.get(&path) {
                 env.read(&path, text, &shell, diagnostics);
             }
@@ -51,10 +51,10 @@ impl Caller {
                 }
             }
         }
-        self.lend(&mut env);
+        self.copy_variables_to(&mut env);
         if !self.files.is_empty() {
-            env.set("COMPOSE_FILE", self.files.join(BETWEEN));
-            env.set("COMPOSE_PATH_SEPARATOR", BETWEEN.into());
+            env.set("COMPOSE_FILE", self.files.join(COMPOSE_FILE_SEPARATOR));
+            env.set("COMPOSE_PATH_SEPARATOR", COMPOSE_FILE_SEPARATOR.into());
         }
         if !self.profiles.is_empty() {
             env.set("COMPOSE_PROFILES", self.profiles.join(","));
@@ -62,14 +62,14 @@ impl Caller {
         env
     }
 
-    fn lend(&self, env: &mut Env) {
+    fn copy_variables_to(&self, env: &mut Env) {
         for (name, value) in &self.variables {
             env.set(name, value.clone());
         }
     }
 
-    /// A file in the project's folder, which is that of the first compose file.
-    fn beside_the_first(&self, name: &str) -> String {
+    /// The path of `name` in the project directory, which is the directory of the first Compose file.
+    fn project_path(&self, name: &str) -> String {
         let folder = self.files.first().and_then(|file| file.rsplit_once('/'));
         folder.map_or(name.into(), |(folder, _)| format!("{folder}/{name}"))
     }

@@ -26,8 +26,8 @@ fn invisible_in(line: &str, at: &FilePlace) -> Option<Diagnostic> {
 }
 
 /// Replaces errors by their causes.
-pub(super) fn name_causes(files: &Files, diagnostics: &mut Diagnostics) {
-    name_manifests(files, diagnostics);
+pub(super) fn replace_with_root_causes(files: &Files, diagnostics: &mut Diagnostics) {
+    report_kubernetes_manifests(files, diagnostics);
     diagnostics.refine(|diagnostic| {
         let DiagnosticCode::Released(code) = diagnostic.code else { return Some(diagnostic) };
         let cause = match code {
@@ -68,8 +68,8 @@ pub(super) fn consequences(diagnostics: &Diagnostics) -> impl Fn(&Diagnostic) ->
     }
 }
 
-/// Replaces all that is said about a Kubernetes manifest by one error.
-fn name_manifests(files: &Files, diagnostics: &mut Diagnostics) {
+/// Replaces all diagnostics about a Kubernetes manifest with one error.
+fn report_kubernetes_manifests(files: &Files, diagnostics: &mut Diagnostics) {
     let is_manifest = |text: &str| {
         let has = |key| {
             split_encoding(text)

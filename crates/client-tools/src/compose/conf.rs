@@ -3,7 +3,6 @@
 //! Line by line, by Redis's own quoting rules; the first line that is refused ends the server, with
 //! the text that it prints. Flags are lines behind those of the file, as in Redis.
 //! In Redis: `loadServerConfig`, `loadServerConfigFromString`, `sdssplitargs` (7.0.15).
-//! Absent: modules and renamed commands are left out, with a diagnostic.
 
 mod newer;
 mod users;
@@ -24,12 +23,12 @@ pub(super) struct IncludedFile {
     pub(super) at: Option<FilePlace>,
 }
 
-/// Finds the files that an `include` names; None if the server ends without them.
-pub(super) type Find<'a> = dyn Fn(&str) -> Option<Vec<IncludedFile>> + 'a;
+/// Resolves the files that an `include` names. `None` means that they are missing, so the server exits.
+pub(super) type IncludeResolver<'a> = dyn Fn(&str) -> Option<Vec<IncludedFile>> + 'a;
 
 /// A server's configuration with the places of its directives.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Loaded {
+pub(super) struct LoadedConfig {
     pub(super) config: Config,
     /// What the server prints instead of starting.
     pub(super) fatal: Option<String>,
@@ -54,20 +53,23 @@ pub(super) struct Loaded {
     depth: usize,
 }
 
-/// The most bytes of directives that are read, comments not counted: redis.conf as it is shipped has
-/// 2 KiB of them.
-const LARGEST: usize = 32 << 10;
-/// The most files that a server includes.
+/// The limit on the bytes of directives, excluding comments. The stock `redis.conf` has 2 KiB of them.
+const MAX_DIRECTIVE_BYTES: usize = 32 << 10;
+/// The maximum number of files that a server includes.
 const MAX_INCLUDED: usize = 100;
 /// With more open files at that limit, one of them includes itself, which ends a real server too.
 const MAX_USUAL_DEPTH: usize = 5;
 /// How many directives of newer versions one diagnostic names.
 const MAX_NAMED: usize = 20;
 
-impl Loaded {
+impl LoadedConfig {
     /// The configuration of a server that has read nothing yet.
-    pub(super) fn new((version, profile): (ServerVersion, Profile)) -> Loaded {
-        Loaded { version, config: Config::default().with_profile(profile), ..Loaded::default() }
+    pub(super) fn new((version, profile): (ServerVersion, Profile)) -> LoadedConfig {
+        LoadedConfig {
+            version,
+            config: Config::default().with_profile(profile),
+            ..LoadedConfig::default()
+        }
     }
 
     /// Where `directive` was set last.
@@ -81,17 +83,18 @@ impl Loaded {
         &mut self,
         text: &str,
         at: &FilePlace,
-        find: &Find,
+        find: &IncludeResolver,
         diagnostics: &mut Diagnostics,
     ) {
         let first = at.line.max(1);
         for (number, line) in (0..).zip(text.split('\n')) {
-            if LARGEST < self.bytes {
-                let sizes = [("bytes", text.len().to_string()), ("limit", LARGEST.to_string())];
+            if MAX_DIRECTIVE_BYTES < self.bytes {
+                let sizes =
+                    [("bytes", text.len().to_string()), ("limit", MAX_DIRECTIVE_BYTES.to_string())];
                 diagnostics.add(&at.line(first + number), Code::FileTooLarge, sizes);
-                *self = Loaded {
+                *self = LoadedConfig {
                     included: self.included,
-                    ..Loaded::new((self.version, self.config.profile()))
+                    ..LoadedConfig::new((self.version, self.config.profile()))
                 };
                 return;
             }
@@ -99,18 +102,18 @@ impl Loaded {
         }
     }
 
-    /// Reads a file that stands nowhere in the project: all of it is the doing of what stands at `at`.
-    pub(super) fn read_written(
+    /// Reads a generated file that is not in the project. All its diagnostics point to `at`.
+    pub(super) fn read_generated(
         &mut self,
         text: &str,
         at: &FilePlace,
-        find: &Find,
+        find: &IncludeResolver,
         diagnostics: &mut Diagnostics,
     ) {
-        if text.lines().nth(LARGEST).is_some() {
-            diagnostics.add_limit(at, "lines", LARGEST);
+        if text.lines().nth(MAX_DIRECTIVE_BYTES).is_some() {
+            diagnostics.add_limit(at, "lines", MAX_DIRECTIVE_BYTES);
         }
-        for line in text.lines().take(LARGEST) {
+        for line in text.lines().take(MAX_DIRECTIVE_BYTES) {
             self.read_line(line, at, find, diagnostics);
         }
     }
@@ -120,7 +123,7 @@ impl Loaded {
         &mut self,
         flags: &[String],
         at: &FilePlace,
-        find: &Find,
+        find: &IncludeResolver,
         diagnostics: &mut Diagnostics,
     ) {
         if self.lines == 0 {
@@ -135,7 +138,7 @@ impl Loaded {
         &mut self,
         line: &str,
         at: &FilePlace,
-        find: &Find,
+        find: &IncludeResolver,
         diagnostics: &mut Diagnostics,
     ) {
         self.lines += 1;
@@ -233,7 +236,7 @@ impl Loaded {
         file: &str,
         line: &str,
         at: &FilePlace,
-        find: &Find,
+        find: &IncludeResolver,
         diagnostics: &mut Diagnostics,
     ) {
         let Some(found) = find(file) else {
@@ -258,7 +261,7 @@ impl Loaded {
             (self.lines, self.depth) = (0, depth + 1);
             match place {
                 Some(place) => self.read_file(&text, &place, find, diagnostics),
-                None => self.read_written(&text, at, find, diagnostics),
+                None => self.read_generated(&text, at, find, diagnostics),
             }
         }
         (self.lines, self.depth) = (before, depth);

@@ -4,10 +4,10 @@
 //! exist only here. What it installs is taken for installed. Absent: downloads; what a program does that is not
 //! known makes the image unclear, and that is said once.
 
-use super::contents::{self, Contents};
 use super::diagnostics::{Code, Diagnostics, FilePlace};
 use super::env::{Env, shorten};
 use super::host_paths::is_absolute;
+use super::image_contents::{self, ImageContents};
 use super::model::Build;
 use crate::shapes::files::{Files, clean};
 use crate::shapes::start::Start;
@@ -15,28 +15,32 @@ use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use crate::words::from_json;
 use std::collections::BTreeSet;
 
-/// The most stages, and the most questions of one RUN.
-const MAX: usize = 100;
-/// The most bytes of text that an image holds.
-const LARGEST: usize = 4 << 20;
+/// The limit on build stages, and on the system calls of one RUN.
+const MAX_STEPS: usize = 100;
+/// The limit on the total size of an image's text files, in bytes.
+const MAX_IMAGE_BYTES: usize = 4 << 20;
 
-/// Folders of every image: a file that is copied to one of them lands inside.
-const FOLDERS: [&str; 8] =
+/// Directories assumed to exist in every image. A file copied to one of these paths goes inside it.
+const STANDARD_DIRS: [&str; 8] =
     ["/", "/data", "/etc", "/tmp", "/opt", "/usr/bin", "/usr/local/bin", "/usr/local/etc"];
 
 /// Finds an image that the project builds itself.
-pub(super) type Images<'a> = dyn Fn(&str, &mut Diagnostics) -> Option<Contents> + 'a;
+pub(super) type ImageLookup<'a> = dyn Fn(&str, &mut Diagnostics) -> Option<ImageContents> + 'a;
 
 /// The image that comes of `build`; `caller` has the values of arguments that the file leaves open.
 pub(super) fn build(
     build: &Build,
     files: &Files,
     caller: &Env,
-    images: &Images,
+    images: &ImageLookup,
     diagnostics: &mut Diagnostics,
-) -> Contents {
+) -> ImageContents {
     let Some((at, text)) = source(build, files, diagnostics) else {
-        return Contents { unclear: true, folder: "/".into(), ..Contents::default() };
+        return ImageContents {
+            has_unknown_changes: true,
+            folder: "/".into(),
+            ..ImageContents::default()
+        };
     };
     // What an application's image copies and runs does not matter to a cluster, and is often not among the files.
     let mut unsaid = Diagnostics::default();
@@ -60,8 +64,8 @@ pub(super) fn build(
     for (line, instruction, rest) in instructions(text) {
         let at = at.line(at.line.max(1) + line);
         builder.step(&instruction, &rest, &at);
-        if MAX < builder.stages.len() {
-            builder.diagnostics.add_limit(&at, "stages", MAX);
+        if MAX_STEPS < builder.stages.len() {
+            builder.diagnostics.add_limit(&at, "stages", MAX_STEPS);
             break;
         }
     }
@@ -69,7 +73,10 @@ pub(super) fn build(
     let chosen = wanted.and_then(|name| builder.stages.iter().position(|(stage, _)| stage == name));
     let last = chosen.or(builder.stages.len().checked_sub(1));
     let image = last.map(|at| builder.stages.swap_remove(at).1).unwrap_or_default();
-    Contents { unclear: image.unclear && (matters || image.has_redis), ..image }
+    ImageContents {
+        has_unknown_changes: image.has_unknown_changes && (matters || image.has_redis),
+        ..image
+    }
 }
 
 /// The Dockerfile's text and where it begins.
@@ -139,9 +146,9 @@ struct Builder<'a> {
     args: Vec<(String, String)>,
     context: String,
     files: &'a Files,
-    images: &'a Images<'a>,
+    images: &'a ImageLookup<'a>,
     diagnostics: &'a mut Diagnostics,
-    stages: Vec<(String, Contents)>,
+    stages: Vec<(String, ImageContents)>,
     /// ARGs before the first FROM.
     globals: Env,
     /// ARG and ENV of the stage.
@@ -160,7 +167,7 @@ impl Builder<'_> {
             _ => {}
         }
         let raw = rest;
-        let rest = self.env.put_in(rest, at, &mut Diagnostics::default());
+        let rest = self.env.interpolate(rest, at, &mut Diagnostics::default());
         let Some((_, stage)) = self.stages.last_mut() else { return };
         match instruction {
             "ENV" => {
@@ -183,7 +190,7 @@ impl Builder<'_> {
             }
             "WORKDIR" => {
                 let path = rest.trim_matches('"');
-                stage.folder = inside(&stage.folder, path);
+                stage.folder = absolute_path(&stage.folder, path);
             }
             "ENTRYPOINT" => {
                 stage.entrypoint = words(raw);
@@ -200,7 +207,7 @@ impl Builder<'_> {
     }
 
     fn from(&mut self, rest: &str, at: &FilePlace) {
-        let rest = self.globals.put_in(rest, at, &mut Diagnostics::default());
+        let rest = self.globals.interpolate(rest, at, &mut Diagnostics::default());
         let mut words = rest.split_whitespace().filter(|word| !word.starts_with("--"));
         let image = words.next().unwrap_or_default().to_owned();
         let name = words.nth(1).unwrap_or_default().to_owned();
@@ -208,7 +215,7 @@ impl Builder<'_> {
         let stage = earlier
             .map(|(_, stage)| stage.clone())
             .or_else(|| (self.images)(&image, self.diagnostics));
-        let stage = stage.unwrap_or_else(|| contents::of(&image));
+        let stage = stage.unwrap_or_else(|| image_contents::of(&image));
         (self.env, self.has_command) = (Env::default(), false);
         for (name, value) in &stage.variables {
             self.env.set(name, value.clone());
@@ -226,7 +233,7 @@ impl Builder<'_> {
         let default = default.map(|text| text.trim_matches(['"', '\'']).to_owned());
         let Some(value) = given.or(default).or_else(global) else { return };
         let into = if self.stages.is_empty() { &mut self.globals } else { &mut self.env };
-        let value = into.put_in(&value, at, &mut Diagnostics::default());
+        let value = into.interpolate(&value, at, &mut Diagnostics::default());
         into.set(name, value);
     }
 
@@ -242,11 +249,11 @@ impl Builder<'_> {
         let Some(to) = words.pop() else { return };
         let Some((_, stage)) = self.stages.last() else { return };
         let (ends_like_folder, many) = (to.ends_with('/') || to == ".", 1 < words.len());
-        let to = inside(&stage.folder, &to);
+        let to = absolute_path(&stage.folder, &to);
         let below = format!("{to}/");
         let folder = ends_like_folder
             || to == stage.folder
-            || FOLDERS.contains(&to.as_str())
+            || STANDARD_DIRS.contains(&to.as_str())
             || self.folders.iter().any(|made| *made == to || made.starts_with(&below))
             || stage.files.keys().any(|path| path.starts_with(&below));
         let mut copied: Vec<(String, String)> = Vec::new();
@@ -279,10 +286,10 @@ impl Builder<'_> {
         let mut size: usize = stage.files.values().map(String::len).sum();
         for (path, text) in copied {
             size += text.len();
-            if size < LARGEST {
+            if size < MAX_IMAGE_BYTES {
                 stage.files.insert(path, text);
             } else {
-                self.diagnostics.add_limit(at, "image-bytes", LARGEST);
+                self.diagnostics.add_limit(at, "image-bytes", MAX_IMAGE_BYTES);
             }
         }
     }
@@ -361,15 +368,15 @@ impl Builder<'_> {
         };
         let mut run = ScriptRun::new(start).guessing();
         let (mut unknown, mut has_ended) = (None, false);
-        for _ in 0..MAX {
-            match run.go() {
+        for _ in 0..MAX_STEPS {
+            match run.resume() {
                 Pause::Ask(Syscall::Unknown(name)) => {
                     unknown.get_or_insert(name);
-                    run.hear(SyscallResult::says(""));
+                    run.answer(SyscallResult::success(""));
                 }
-                Pause::Ask(Syscall::Resolve(_)) => run.hear(SyscallResult::Found(None)),
-                Pause::Ask(Syscall::Cli { .. }) => run.hear(SyscallResult::says("")),
-                Pause::Ask(_) => run.hear(SyscallResult::Done(true)),
+                Pause::Ask(Syscall::Resolve(_)) => run.answer(SyscallResult::Found(None)),
+                Pause::Ask(Syscall::Cli { .. }) => run.answer(SyscallResult::success("")),
+                Pause::Ask(_) => run.answer(SyscallResult::Done(true)),
                 Pause::Ended(_) => {
                     has_ended = true;
                     break;
@@ -381,11 +388,11 @@ impl Builder<'_> {
             run.files().iter().map(|(path, text)| (path.clone(), text.to_string())).collect();
         self.folders.extend(run.session().folders().iter().cloned());
         if !has_ended {
-            stage.unclear = true;
+            stage.has_unknown_changes = true;
             self.diagnostics.add(at, Code::ScriptSpent, [("service", "RUN".into())]);
         }
         if let Some(name) = unknown {
-            stage.unclear = true;
+            stage.has_unknown_changes = true;
             self.diagnostics.add_once(at, Code::BuildUnknown, [("command", shorten(&name))]);
         }
     }
@@ -397,8 +404,8 @@ fn words(text: &str) -> Vec<String> {
     listed.unwrap_or_else(|| vec!["/bin/sh".into(), "-c".into(), text.to_owned()])
 }
 
-/// `path`, told from the root.
-fn inside(folder: &str, path: &str) -> String {
+/// Resolves `path` against `folder` to an absolute path.
+fn absolute_path(folder: &str, path: &str) -> String {
     let joined = if path.starts_with('/') { path.to_owned() } else { format!("{folder}/{path}") };
     format!("/{}", clean(joined.trim_start_matches('/')).unwrap_or_default())
 }

@@ -22,17 +22,17 @@ pub(super) struct Env {
 }
 
 /// The deepest nesting of `${A:-${B:-...}}`.
-const DEPTH: u32 = 16;
+const MAX_DEPTH: u32 = 16;
 
-/// The most bytes that variables put into one project.
-const BUDGET: usize = 1 << 20;
+/// The limit on the bytes that interpolation inserts into one project.
+const MAX_INTERPOLATED_BYTES: usize = 1 << 20;
 
 impl Default for Env {
     fn default() -> Env {
         Env {
             values: BTreeMap::new(),
             places: BTreeMap::new(),
-            budget: BUDGET,
+            budget: MAX_INTERPOLATED_BYTES,
             outer: BTreeMap::new(),
         }
     }
@@ -66,8 +66,8 @@ impl Env {
         self.outer.get(name).or(self.values.get(name)).map(String::as_str)
     }
 
-    /// `text` with its variables' values.
-    pub(super) fn put_in(
+    /// Replaces the variables in `text` with their values.
+    pub(super) fn interpolate(
         &mut self,
         text: &str,
         at: &FilePlace,
@@ -76,7 +76,7 @@ impl Env {
         if !text.contains('$') {
             return text.into();
         }
-        self.expand(text, DEPTH, at, diagnostics)
+        self.expand(text, MAX_DEPTH, at, diagnostics)
     }
 
     fn expand(
@@ -96,7 +96,7 @@ impl Env {
                 1
             } else if let Some(inside) = after.strip_prefix('{') {
                 if depth == 0 {
-                    diagnostics.add_limit(at, "levels", DEPTH as usize);
+                    diagnostics.add_limit(at, "levels", MAX_DEPTH as usize);
                     return out + &rest[dollar..];
                 }
                 let Some(len) = closing_brace(inside) else {
@@ -128,7 +128,11 @@ impl Env {
                 value.clone()
             }
             Some(_) => {
-                diagnostics.add(at, Code::YamlBomb, [("limit", BUDGET.to_string())]);
+                diagnostics.add(
+                    at,
+                    Code::YamlBomb,
+                    [("limit", MAX_INTERPOLATED_BYTES.to_string())],
+                );
                 String::new()
             }
             None => {

@@ -43,8 +43,8 @@ impl HostPaths {
         &self.root
     }
 
-    /// The path among the files that an absolute path stands for.
-    pub(super) fn inside(&self, path: &str, files: &Files) -> Option<String> {
+    /// Converts an absolute host path to a path among the project's files.
+    pub(super) fn to_project_path(&self, path: &str, files: &Files) -> Option<String> {
         let path = path.replace('\\', "/");
         let path = path
             .strip_prefix('~')

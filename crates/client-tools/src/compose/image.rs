@@ -1,7 +1,7 @@
 //! Images: which version of Redis they bring.
 
-use super::contents::split;
 use super::diagnostics::{Code, Diagnostics};
+use super::image_contents::split;
 use super::model::fields::PlacedText;
 use super::server_choice::ServerChoice;
 use crate::shapes::Profile;
@@ -46,8 +46,12 @@ impl ServerVersion {
     }
 }
 
-/// Diagnostics on an image that does not name the version that runs in it.
-pub(super) fn read(text: &PlacedText, choice: Option<ServerChoice>, diagnostics: &mut Diagnostics) {
+/// Reports an image whose tag is unpinned or differs from the simulated version.
+pub(super) fn check_tag(
+    text: &PlacedText,
+    choice: Option<ServerChoice>,
+    diagnostics: &mut Diagnostics,
+) {
     let profile = ServerChoice::profile(choice, &text.value);
     let arg = || {
         [
@@ -59,7 +63,7 @@ pub(super) fn read(text: &PlacedText, choice: Option<ServerChoice>, diagnostics:
     let (path, tag) = split(&text.value);
     let name = path.rsplit('/').next().unwrap_or(path);
     let is_redis = ["redis", "valkey", "keydb"].iter().any(|base| name.starts_with(base));
-    if !is_redis || !super::contents::of(&text.value).has_redis {
+    if !is_redis || !super::image_contents::of(&text.value).has_redis {
         return;
     }
     match version(tag) {

@@ -25,10 +25,18 @@ impl ReadyLab {
     /// Its files, with comments in this language.
     pub fn files_in(&self, lang: Lang) -> Files {
         self.files.iter().fold(Files::new(), |files, (path, text)| {
-            files.with(path, text.lines().map(|line| commented(line, lang)).collect::<String>())
+            files.with(path, text.lines().map(|line| localize_line(line, lang)).collect::<String>())
         })
     }
-    /// Its files in each language, with that language's tag. The page's own comes first.
+    /// Whether `files` contain all of this project's lines except the comments. Unlike a full comparison, this
+    /// downloads no language.
+    fn has_lines_in(&self, files: &Files) -> bool {
+        self.files.iter().all(|(path, text)| {
+            let mut lines = text.lines().filter(|line| !line.contains("#= "));
+            files.get(path).is_some_and(|other| lines.all(|line| other.contains(line)))
+        })
+    }
+    /// Its files in each language, with that language's tag. The page's current language comes first.
     pub(crate) fn translations(&self) -> impl Iterator<Item = (&'static str, Files)> {
         nearest_first().map(|lang| (lang.tag(), self.files_in(lang)))
     }
@@ -77,8 +85,8 @@ pub const LABS: &[ReadyLab] = &[
     project!("three-zones", "lab-three-zones", "docker-compose.yml", "redis.conf", "lab.json"),
 ];
 
-/// A line of a file, its comment in this language.
-fn commented(line: &str, lang: Lang) -> String {
+/// Returns a line, replacing a `#= id` placeholder with the comment in this language.
+fn localize_line(line: &str, lang: Lang) -> String {
     match line.split_once("#= ") {
         Some((indent, id)) => format!("{indent}# {}\n", word(lang, &format!("note-{id}"))),
         None => format!("{line}\n"),
@@ -89,14 +97,18 @@ fn commented(line: &str, lang: Lang) -> String {
 /// changed.
 #[doc(hidden)]
 pub fn translated(files: &Files, lang: Lang) -> Option<Files> {
-    Some(ready(files)?.files_in(lang))
+    Some(find_unmodified(files)?.files_in(lang))
 }
 
 /// The ready lab whose files these are, in any language, if nobody has changed them.
 #[doc(hidden)]
-pub fn ready(files: &Files) -> Option<&'static ReadyLab> {
-    nearest_first().find_map(|lang| LABS.iter().find(|lab| lab.files_in(lang) == *files))
+pub fn find_unmodified(files: &Files) -> Option<&'static ReadyLab> {
+    let candidates = LABS.iter().filter(|lab| lab.has_lines_in(files));
+    nearest_first().find_map(|lang| candidates.clone().find(|lab| lab.files_in(lang) == *files))
 }
+
+#[doc(hidden)]
+pub use self::find_unmodified as ready;
 
 /// The built-in project with this name. [`LABS`] lists them.
 pub fn find(name: &str) -> Option<&'static ReadyLab> {

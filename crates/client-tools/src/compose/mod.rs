@@ -11,8 +11,8 @@ mod caller;
 mod causes;
 mod compat;
 mod conf;
-mod contents;
 pub(crate) mod diagnostic;
+mod diagnostic_text;
 pub mod diagnostics;
 mod dockerfile;
 mod env;
@@ -21,6 +21,7 @@ pub mod gaps;
 mod host_paths;
 pub mod hosts;
 mod image;
+mod image_contents;
 pub mod lab;
 pub mod labs;
 mod mentions;
@@ -30,7 +31,6 @@ pub mod server_choice;
 mod shell;
 mod source;
 mod split;
-mod told;
 pub(crate) mod writable;
 mod yaml;
 
@@ -49,7 +49,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::shapes::start::Start;
 use crate::words::from_json;
 use crate::words::order::Gather;
-use build::Surroundings;
+use build::BuildInputs;
 use diagnostic::{Diagnostic, LoadedProject};
 use diagnostics::Diagnostics;
 use env::Env;
@@ -74,8 +74,8 @@ pub struct Reading {
     pub lab: LabFile,
 }
 
-/// The most bytes of a file that are read: a compose file of a thousand services is smaller.
-const LARGEST: usize = 1 << 20;
+/// The size limit for a file, in bytes. A Compose file with a thousand services is smaller.
+const MAX_FILE_BYTES: usize = 1 << 20;
 
 /// Reads a Compose project.
 ///
@@ -125,7 +125,7 @@ pub fn service_start(caller: &Caller, files: &Files, service: &str) -> Option<St
     let (project, env) = project(caller, files, &lab, diagnostics)?;
     build::service_start(
         &project,
-        &Surroundings {
+        &BuildInputs {
             files,
             lab: &lab,
             env: &env,
@@ -144,7 +144,7 @@ pub fn service_images(caller: &Caller, files: &Files) -> BTreeMap<String, String
     let Some((project, env)) = project(caller, files, &lab, diagnostics) else {
         return BTreeMap::new();
     };
-    let around = Surroundings { files, lab: &lab, env: &env, running: None, server: None };
+    let around = BuildInputs { files, lab: &lab, env: &env, running: None, server: None };
     build::service_images(&project, &around).into_iter().gather()
 }
 
@@ -158,12 +158,12 @@ fn read_with(caller: &Caller, files: &Files, running: Option<&Spec>) -> LoadedPr
     let built = project(caller, &files, &lab, &mut found_diagnostics).and_then(|(project, env)| {
         build::build(
             &project,
-            &Surroundings {
+            &BuildInputs {
                 files: &files,
                 lab: &lab,
                 env: &env,
                 running,
-                server: server_choice::beside(&files, running),
+                server: server_choice::for_joining(&files, running),
             },
             &mut found_diagnostics,
         )
@@ -174,7 +174,7 @@ fn read_with(caller: &Caller, files: &Files, running: Option<&Spec>) -> LoadedPr
         server_choice::check(&files, spec, &mut found_diagnostics);
     }
     let is_consequence = causes::consequences(&found_diagnostics);
-    causes::name_causes(&files, &mut found_diagnostics);
+    causes::replace_with_root_causes(&files, &mut found_diagnostics);
     let mut diagnostics = found_diagnostics.into_diagnostics();
     let found_diagnostics = diagnostics.iter().filter_map(Diagnostic::to_released).collect();
     // The released remarks keep the consequences, which may be their only errors.
@@ -238,19 +238,19 @@ fn readable(files: &Files, named: &[String], diagnostics: &mut Diagnostics) -> F
     for (path, text) in files.iter() {
         let is_damaged =
             |line: &str| line.contains(['\0', '\u{fffd}']) && !line.trim_start().starts_with('#');
-        if LARGEST < text.len() {
+        if MAX_FILE_BYTES < text.len() {
             faults.push((path, None));
         } else if let Some(line) = text.lines().position(is_damaged) {
             faults.push((path, Some(line as u32 + 1)));
         }
-        readable.insert(path, if LARGEST < text.len() { "" } else { text });
+        readable.insert(path, if MAX_FILE_BYTES < text.len() { "" } else { text });
     }
     let used =
         if faults.is_empty() { Default::default() } else { mentioned(&readable, &named.join(" ")) };
     for (path, line) in faults.into_iter().filter(|(path, _)| used.contains(path)) {
         let sizes = [
             ("bytes", files.get(path).map_or(0, str::len).to_string()),
-            ("limit", LARGEST.to_string()),
+            ("limit", MAX_FILE_BYTES.to_string()),
         ];
         match line {
             Some(line) => diagnostics.add(&FilePlace::file(path).line(line), Code::NotText, []),

@@ -48,12 +48,15 @@ pub fn up(rows: &[UpRow], columns: usize) -> Vec<String> {
 
 /// `format!` panics at a greater width, and a name is as long as its file says.
 #[doc(hidden)]
-pub const WIDEST: usize = u16::MAX as usize;
+pub const MAX_PADDING: usize = u16::MAX as usize;
+
+#[doc(hidden)]
+pub use self::MAX_PADDING as WIDEST;
 
 /// Like [`up`], with another title, such as `Stopping` or `Restarting`.
 pub fn progress(title: &str, rows: &[UpRow], columns: usize) -> Vec<String> {
     let done = rows.iter().filter(|row| row.progress != RowProgress::Working).count();
-    let name = rows.iter().map(|row| row.what.chars().count()).max().unwrap_or(0).min(WIDEST);
+    let name = rows.iter().map(|row| row.what.chars().count()).max().unwrap_or(0).min(MAX_PADDING);
     let mut lines = vec![format!("[+] {title} {done}/{}", rows.len())];
     for row in rows {
         let tenths = (row.ms + 50) / 100;
@@ -114,17 +117,20 @@ pub fn version_obsolete(at: Time, offset_minutes: i32, file: &str) -> String {
 
 /// A line of a container's log as `docker compose logs` shows it; names are padded to `width`.
 pub fn log_line(container: &str, width: usize, line: &str) -> String {
-    let width = width.min(WIDEST);
+    let width = width.min(MAX_PADDING);
     format!("{container:width$}  | {line}")
 }
 
 /// What Docker's daemon says when it does not do what it was asked.
 #[doc(hidden)]
-pub fn daemon_refuses(why: &str) -> String {
+pub fn daemon_error(why: &str) -> String {
     format!("Error response from daemon: {why}")
 }
 
-/// What `docker compose logs -f` says when a container that it follows ends.
+#[doc(hidden)]
+pub use self::daemon_error as daemon_refuses;
+
+/// The line that `docker compose logs -f` prints when a followed container exits.
 #[doc(hidden)]
 pub fn exited(container: &str, code: i32) -> String {
     format!("{container} exited with code {code}")
@@ -132,12 +138,15 @@ pub fn exited(container: &str, code: i32) -> String {
 
 /// A line of a container's log as Docker Desktop shows it.
 #[doc(hidden)]
-pub fn stamped(at: Time, offset_minutes: i32, line: &str) -> String {
+pub fn timestamped_log_line(at: Time, offset_minutes: i32, line: &str) -> String {
     let at = local(at, offset_minutes);
     format!("{} {} {line}", date(at), clock(at))
 }
 
-/// `at` in a zone so many minutes east of UTC; UTC itself if there is no such moment or zone.
+#[doc(hidden)]
+pub use self::timestamped_log_line as stamped;
+
+/// Converts `at` to the zone `offset_minutes` east of UTC. Falls back to UTC if the time or offset is out of range.
 fn local(at: Time, offset_minutes: i32) -> OffsetDateTime {
     let seconds = i64::try_from(at.unix_s()).unwrap_or(i64::MAX);
     let utc = OffsetDateTime::from_unix_timestamp(seconds).unwrap_or(OffsetDateTime::UNIX_EPOCH);

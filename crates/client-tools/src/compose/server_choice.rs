@@ -141,8 +141,9 @@ pub(crate) fn has_later_version(spec: &Spec) -> bool {
     spec.servers().any(|(_, server)| server.config.profile() != Profile::default())
 }
 
-/// The choice for containers that start beside `running`: where a later version runs, they follow their tags.
-pub(super) fn beside(files: &Files, running: Option<&Spec>) -> Option<ServerChoice> {
+/// The choice for containers that join `running`. Without a `server` field, they follow their tags if `running` has a
+/// later version than the default.
+pub(super) fn for_joining(files: &Files, running: Option<&Spec>) -> Option<ServerChoice> {
     read(files).or_else(|| running.is_some_and(has_later_version).then_some(ServerChoice::Image))
 }
 

@@ -5,19 +5,19 @@
 //! nested. Keys of a mapping differ; merge keys (`<<`) are already merged.
 //! Absent: types. A number is a text here, as the file has it.
 
-mod margin;
+mod reindent;
 
 use super::diagnostics::{Code, Diagnostics, FilePlace};
-use margin::Moved;
+use reindent::Reindented;
 use saphyr_parser::{Event, Parser, ScalarStyle, ScanError, Span, StrInput, Tag};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The deepest nesting that is read.
-const DEPTH: usize = 64;
+const MAX_DEPTH: usize = 64;
 
-/// The most values that a tree stands for, aliases counted as often as they are used.
-const WEIGHT: usize = 200_000;
+/// The maximum number of values in a tree, counting each use of an alias.
+const MAX_VALUES: usize = 200_000;
 
 /// A value and its place.
 #[derive(Clone, Debug)]
@@ -88,9 +88,9 @@ pub(super) fn read(
     diagnostics: &mut Diagnostics,
     say: &mut dyn FnMut(&str, &FilePlace, &mut Diagnostics) -> String,
 ) -> Vec<YamlValue> {
-    let moved = margin::moved(text);
+    let moved = reindent::reindent(text);
     let (open, anchors) = (Vec::new(), BTreeMap::new());
-    let mut builder = Builder { file, diagnostics, say, open, anchors, moved: &moved };
+    let mut builder = Builder { file, diagnostics, interpolate: say, open, anchors, moved: &moved };
     let mut parser = Parser::new_from_str(&moved.text);
     builder.documents(&mut parser).unwrap_or_else(|stop| {
         if let Stop::Broken(error) = stop {
@@ -105,7 +105,7 @@ fn report(
     file: &Arc<str>,
     text: &str,
     error: &ScanError,
-    moved: &Moved,
+    moved: &Reindented,
     diagnostics: &mut Diagnostics,
 ) {
     let (line, column) = (error.marker().line(), error.marker().col());
@@ -155,12 +155,12 @@ struct Key {
 struct Builder<'a> {
     file: &'a Arc<str>,
     diagnostics: &'a mut Diagnostics,
-    say: &'a mut dyn FnMut(&str, &FilePlace, &mut Diagnostics) -> String,
+    interpolate: &'a mut dyn FnMut(&str, &FilePlace, &mut Diagnostics) -> String,
     open: Vec<Frame>,
     /// What an anchor names, and how many values that is.
     anchors: BTreeMap<usize, (YamlValue, usize)>,
-    /// The text that is read, and how it was written.
-    moved: &'a Moved,
+    /// The re-indented text that is parsed, with the mapping to its original columns.
+    moved: &'a Reindented,
 }
 
 impl Builder<'_> {
@@ -214,7 +214,7 @@ impl Builder<'_> {
         let kind = match text {
             "" | "~" | "null" | "Null" | "NULL" if plain => YamlKind::Null,
             _ if self.expects_key() => YamlKind::Scalar(text.into()),
-            _ => YamlKind::Scalar((self.say)(text, &at, self.diagnostics).into()),
+            _ => YamlKind::Scalar((self.interpolate)(text, &at, self.diagnostics).into()),
         };
         let style = if plain && !text.contains('$') { YamlStyle::Plain } else { YamlStyle::Normal };
         YamlValue { at, kind, style }
@@ -231,8 +231,8 @@ impl Builder<'_> {
         tag: Option<&Tag>,
         shape: Shape,
     ) -> Result<Option<YamlValue>, Stop> {
-        if self.open.len() == DEPTH {
-            self.diagnostics.add(&at, Code::YamlTooDeep, [("limit", DEPTH.to_string())]);
+        if self.open.len() == MAX_DEPTH {
+            self.diagnostics.add(&at, Code::YamlTooDeep, [("limit", MAX_DEPTH.to_string())]);
             return Err(Stop::Reported);
         }
         let style = YamlStyle::of(tag).unwrap_or(YamlStyle::Normal);
@@ -256,7 +256,7 @@ impl Builder<'_> {
     /// An anchor that is not complete is its own alias's inside: it never ends.
     fn alias(&mut self, anchor: usize, at: FilePlace) -> Result<Option<YamlValue>, Stop> {
         let Some((value, weight)) = self.anchors.get(&anchor).cloned() else {
-            self.diagnostics.add(&at, Code::YamlBomb, [("limit", WEIGHT.to_string())]);
+            self.diagnostics.add(&at, Code::YamlBomb, [("limit", MAX_VALUES.to_string())]);
             return Err(Stop::Reported);
         };
         self.complete(YamlValue { at, ..value }, 0, weight)
@@ -273,8 +273,8 @@ impl Builder<'_> {
         }
         let Some(frame) = self.open.last_mut() else { return Ok(Some(value)) };
         frame.weight += weight;
-        if WEIGHT < frame.weight {
-            self.diagnostics.add(&value.at, Code::YamlBomb, [("limit", WEIGHT.to_string())]);
+        if MAX_VALUES < frame.weight {
+            self.diagnostics.add(&value.at, Code::YamlBomb, [("limit", MAX_VALUES.to_string())]);
             return Err(Stop::Reported);
         }
         match &mut frame.shape {

@@ -6,7 +6,7 @@ use crate::cli::io::Request;
 use crate::cli::tape::Flow;
 use crate::manager::apply::meet;
 use crate::manager::attempt::{Attempt, Halt, outcome};
-use crate::manager::check::{Blocks, check};
+use crate::manager::check::{NodeListing, check};
 use crate::manager::cluster::ManagedCluster;
 use crate::manager::join::wait_until_joined;
 use crate::manager::load::{load_cluster, load_newcomer};
@@ -26,7 +26,7 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let (host, port) = shell.entry_address(&args[..1])?;
     shell.info(format!(">>> Adding node {host}:{port} to cluster {entry_host}:{entry_port}\n"));
     let cluster = load_cluster(shell, &entry_host, entry_port)?;
-    if !check(shell, &cluster, Blocks::Show)?.in_order {
+    if !check(shell, &cluster, NodeListing::Show)?.in_order {
         return Ok(1);
     }
     let master = find_master(shell, &cluster)?;
@@ -69,7 +69,7 @@ fn add(
 ) -> Attempt<()> {
     let address = node.address();
     if master.is_none() {
-        hand_over_functions(shell, &cluster.nodes[0], node)?;
+        copy_functions(shell, &cluster.nodes[0], node)?;
     }
     shell.info(format!(">>> Send CLUSTER MEET to node {address} to make it join the cluster.\n"));
     if let Err(failure) = meet(shell, node, &cluster.nodes[0], "CLUSTER MEET")? {
@@ -89,15 +89,11 @@ fn add(
 }
 
 fn replicate(shell: &mut ManagerIo, node: &ManagedNode, master: NodeId) -> Attempt<()> {
-    shell.order(node, format!("CLUSTER REPLICATE {master}").as_str()).map(|_| ())
+    shell.call_or_fail(node, format!("CLUSTER REPLICATE {master}").as_str()).map(|_| ())
 }
 
 /// Copies the functions of the cluster to a new master; a replica gets them from its master.
-fn hand_over_functions(
-    shell: &mut ManagerIo,
-    entry: &ManagedNode,
-    node: &ManagedNode,
-) -> Attempt<()> {
+fn copy_functions(shell: &mut ManagerIo, entry: &ManagedNode, node: &ManagedNode) -> Attempt<()> {
     let address = node.address();
     // C prints a reply that never came so.
     let text = |failure: Failure| failure.unwrap_or_else(|| "NULL reply".to_owned());

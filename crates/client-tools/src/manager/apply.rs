@@ -11,9 +11,9 @@ use crate::words::{Argv, Millis, Slot};
 use bytes::Bytes;
 use std::sync::LazyLock;
 
-/// How much higher a bus port is than the client port, by default.
-const BUS_PORT_DISTANCE: i32 = 10_000;
-/// Lets the join start, so that nodes do not agree on knowing nothing.
+/// The default offset of a bus port from its client port.
+const BUS_PORT_OFFSET: i32 = 10_000;
+/// The pause after `CLUSTER MEET`, so that the nodes do not appear to agree before the join has begun.
 const HEAD_START: Millis = Millis(1000);
 
 /// Tells each node its part, then its epoch: its place in the list, so that no two collide. The nodes
@@ -22,7 +22,7 @@ const HEAD_START: Millis = Millis(1000);
 /// Errors are not reported: a master that refuses its slots (it had some already) shows only in the
 /// final check.
 pub fn configure(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<Vec<ManagedNode>> {
-    let nodes = shell.each(nodes, |shell, node| tell(shell, node).map(Some))?;
+    let nodes = shell.each(nodes, |shell, node| flush_node_config(shell, node).map(Some))?;
     shell.info(">>> Nodes configuration updated\n");
     shell.info(">>> Assign a different config epoch to each node\n");
     for (node, epoch) in nodes.iter().zip(1..) {
@@ -36,11 +36,12 @@ pub fn configure(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<Vec<Manag
 
 /// Tells the replicas whom to follow, now that they know each other.
 pub fn replicate(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
-    shell.each(nodes, |shell, node| tell(shell, node).map(Some)).map(|_| ())
+    shell.each(nodes, |shell, node| flush_node_config(shell, node).map(Some)).map(|_| ())
 }
 
-/// A replica that could not be told stays dirty: it does not know its master yet.
-fn tell(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<ManagedNode> {
+/// Sends a dirty node its planned slots or master. A replica that does not know its master yet refuses, and stays
+/// dirty.
+fn flush_node_config(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<ManagedNode> {
     let mut node = node.clone();
     if !node.dirty {
         return Ok(node);
@@ -108,7 +109,7 @@ pub fn meet(
         return shell.exit(1);
     };
     let mut command = format!("{verb} {ip} {}", first.port);
-    if first.bus_port != 0 && first.bus_port != first.port + BUS_PORT_DISTANCE {
+    if first.bus_port != 0 && first.bus_port != first.port + BUS_PORT_OFFSET {
         command += &format!(" {}", first.bus_port);
     }
     Ok(shell.call(node, command.as_str())?.map(|_| ()))

@@ -36,8 +36,8 @@ pub fn outcome<T>(attempt: Attempt<T>) -> Flow<Option<T>> {
 }
 
 impl ManagerIo<'_> {
-    /// Sends a command; its error is told and ends the attempt.
-    pub fn order(&mut self, node: &ManagedNode, argv: impl Into<Argv>) -> Attempt<Reply> {
+    /// Sends a command. An error reply is printed and fails the attempt.
+    pub fn call_or_fail(&mut self, node: &ManagedNode, argv: impl Into<Argv>) -> Attempt<Reply> {
         match self.call(node, argv)? {
             Ok(reply) => Ok(reply),
             Err(failure) => {
@@ -46,17 +46,21 @@ impl ManagerIo<'_> {
             }
         }
     }
+    #[doc(hidden)]
+    pub fn order(&mut self, node: &ManagedNode, argv: impl Into<Argv>) -> Attempt<Reply> {
+        self.call_or_fail(node, argv)
+    }
     /// How many keys of the slot a node has.
     pub fn count_keys(&mut self, node: &ManagedNode, slot: Slot) -> Attempt<i64> {
         let command = format!("CLUSTER COUNTKEYSINSLOT {slot}");
-        match self.order(node, command.as_str())? {
+        match self.call_or_fail(node, command.as_str())? {
             Reply::Int(count) => Ok(count),
             _ => Ok(0),
         }
     }
     /// Closes an open slot of a node.
     pub fn set_stable(&mut self, node: &ManagedNode, slot: Slot) -> Attempt<()> {
-        self.order(node, format!("CLUSTER SETSLOT {slot} STABLE").as_str()).map(|_| ())
+        self.call_or_fail(node, format!("CLUSTER SETSLOT {slot} STABLE").as_str()).map(|_| ())
     }
     /// Sets the state of a slot in a node: `how` is `node`, `importing` or `migrating`.
     pub fn set_slot(
@@ -67,7 +71,7 @@ impl ManagerIo<'_> {
         other: &ManagedNode,
     ) -> Attempt<()> {
         let command = format!("CLUSTER SETSLOT {slot} {how} {}", other.id);
-        self.order(node, command.as_str()).map(|_| ())
+        self.call_or_fail(node, command.as_str()).map(|_| ())
     }
     /// Makes a node forget the owner of a slot; that it has none already is no failure.
     pub fn delete_slot(
@@ -103,15 +107,17 @@ impl ManagerIo<'_> {
         stable: bool,
     ) -> Attempt<()> {
         let owner = &cluster.nodes[owner];
-        self.order(owner, "MULTI")?;
+        self.call_or_fail(owner, "MULTI")?;
         // What fails here fails in EXEC as well.
         ignore_failure(self.delete_slot(cluster, owner, slot))?;
-        ignore_failure(self.order(owner, format!("CLUSTER ADDSLOTS {slot}").as_str()))?;
+        ignore_failure(self.call_or_fail(owner, format!("CLUSTER ADDSLOTS {slot}").as_str()))?;
         if stable {
             ignore_failure(self.set_stable(owner, slot))?;
         }
-        ignore_failure(self.order(owner, "CLUSTER BUMPEPOCH"))?;
-        let Reply::Array(replies) = self.order(owner, "EXEC")? else { return Err(Halt::Failed) };
+        ignore_failure(self.call_or_fail(owner, "CLUSTER BUMPEPOCH"))?;
+        let Reply::Array(replies) = self.call_or_fail(owner, "EXEC")? else {
+            return Err(Halt::Failed);
+        };
         match replies.get(1).and_then(Reply::as_error) {
             None => Ok(()),
             Some(error) => {

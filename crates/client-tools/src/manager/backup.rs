@@ -4,7 +4,7 @@
 
 use crate::cli::io::{CliAnswer, Request};
 use crate::cli::tape::Flow;
-use crate::manager::check::{Blocks, check};
+use crate::manager::check::{NodeListing, check};
 use crate::manager::load::load_cluster;
 use crate::manager::node::{ManagedNode, bracketed};
 use crate::manager::shell::ManagerIo;
@@ -18,7 +18,7 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let args = job.cluster_args();
     let (host, port) = shell.entry_address(&args[..1])?;
     let cluster = load_cluster(shell, &host, port)?;
-    let findings = check(shell, &cluster, Blocks::Show)?;
+    let findings = check(shell, &cluster, NodeListing::Show)?;
     let errors = if findings.in_order { 0 } else { findings.errors };
     let folder = &args[1];
     for node in cluster.nodes.iter().filter(|node| node.replicates.is_none()) {

@@ -18,8 +18,8 @@ pub struct SlotShare {
     pub balance: i32,
 }
 
-/// Sets the balances; whether any is out of its share by more than `threshold` per cent.
-pub fn weigh(shares: &mut [SlotShare], total_weight: f32, threshold: f32) -> bool {
+/// Computes the balances. Returns whether any master deviates from its share by more than `threshold` percent.
+pub fn compute_balances(shares: &mut [SlotShare], total_weight: f32, threshold: f32) -> bool {
     let mut worth_it = false;
     for share in &mut *shares {
         let expected = to_int(f32::from(Slot::COUNT) / total_weight * share.weight);
@@ -33,7 +33,10 @@ pub fn weigh(shares: &mut [SlotShare], total_weight: f32, threshold: f32) -> boo
     worth_it
 }
 
-/// A C cast: what is no number, or too large, becomes the smallest one.
+#[doc(hidden)]
+pub use self::compute_balances as weigh;
+
+/// Casts as C does: NaN and out-of-range values become `i32::MIN`.
 fn to_int(number: f32) -> i32 {
     if number.is_nan() || number.abs() >= 2_147_483_648.0 { i32::MIN } else { number as i32 }
 }
@@ -43,8 +46,8 @@ fn error(expected: i32, slots: u32) -> f32 {
     (100.0 - 100.0 * f64::from(expected) / f64::from(slots)).abs() as f32
 }
 
-/// Lets those that take one more each, in turns, until what is given is taken.
-pub fn close(shares: &mut [SlotShare]) {
+/// Gives the receivers one more slot each, in turn, until the balances sum to zero.
+pub fn distribute_remainder(shares: &mut [SlotShare]) {
     let mut left = shares.iter().fold(0_i32, |sum, share| sum.wrapping_add(share.balance));
     while left > 0 && shares.iter().any(|share| share.balance <= 0) {
         for share in shares.iter_mut().filter(|share| share.balance <= 0) {
@@ -56,8 +59,11 @@ pub fn close(shares: &mut [SlotShare]) {
     }
 }
 
-/// The moves that even out balances in ascending order: giver, taker and how many slots. The master that gives
-/// most gives to the one that takes most, until all are even.
+#[doc(hidden)]
+pub use self::distribute_remainder as close;
+
+/// The transfers that settle `shares`, which must be sorted by ascending balance: source, target and slot count. The
+/// largest giver is paired with the largest receiver until all are settled.
 pub fn transfers(mut shares: Vec<SlotShare>) -> impl Iterator<Item = (usize, usize, i32)> {
     let (mut first, mut last) = (0, shares.len().saturating_sub(1));
     let next = move || {
@@ -74,7 +80,7 @@ pub fn transfers(mut shares: Vec<SlotShare>) -> impl Iterator<Item = (usize, usi
 
 #[cfg(test)]
 mod tests {
-    use super::{SlotShare, close, weigh};
+    use super::{SlotShare, compute_balances, distribute_remainder};
 
     fn check(masters: &[(u32, f32)], expected: &[i32]) {
         let share = |(node, &(slots, weight)): (usize, &(u32, f32))| SlotShare {
@@ -85,8 +91,8 @@ mod tests {
         };
         let mut shares: Vec<SlotShare> = masters.iter().enumerate().map(share).collect();
         let total = masters.iter().map(|(_, weight)| weight).sum();
-        assert!(weigh(&mut shares, total, 2.0));
-        close(&mut shares);
+        assert!(compute_balances(&mut shares, total, 2.0));
+        distribute_remainder(&mut shares);
         let balances: Vec<i32> = shares.iter().map(|share| share.balance).collect();
         assert_eq!(balances, expected);
     }

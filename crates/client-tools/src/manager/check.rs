@@ -17,19 +17,22 @@ use crate::words::Slot;
 
 /// Whether the check begins with a list of nodes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Blocks {
-    /// It does.
+pub enum NodeListing {
+    /// Print the list of nodes.
     Show,
     /// It does not.
     Hide,
 }
+
+#[doc(hidden)]
+pub use self::NodeListing as Blocks;
 
 /// `--cluster check` and `--cluster fix`.
 pub fn command(shell: &mut ManagerIo, fix: Fix) -> Flow<i32> {
     let (host, port) = shell.entry_address(shell.job.cluster_args())?;
     let cluster = load_cluster(shell, &host, port)?;
     show_masters(shell, &cluster)?;
-    let findings = check_and_fix(shell, cluster, Blocks::Show, fix)?;
+    let findings = check_and_fix(shell, cluster, NodeListing::Show, fix)?;
     Ok(i32::from(!findings.in_order))
 }
 
@@ -37,7 +40,7 @@ pub fn command(shell: &mut ManagerIo, fix: Fix) -> Flow<i32> {
 pub fn check(
     shell: &mut ManagerIo,
     cluster: &ManagedCluster,
-    blocks: Blocks,
+    blocks: NodeListing,
 ) -> Flow<CheckFindings> {
     shell.once(|shell| check_and_fix(shell, cluster.clone(), blocks, Fix::No))
 }
@@ -45,12 +48,12 @@ pub fn check(
 fn check_and_fix(
     shell: &mut ManagerIo,
     mut cluster: ManagedCluster,
-    blocks: Blocks,
+    blocks: NodeListing,
     fix: Fix,
 ) -> Flow<CheckFindings> {
     let first = cluster.nodes[0].address();
     shell.info(format!(">>> Performing Cluster Check (using node {first})\n"));
-    if blocks == Blocks::Show {
+    if blocks == NodeListing::Show {
         shell.show_nodes(&cluster.nodes);
     }
     let mut findings = CheckFindings { in_order: true, errors: 0 };

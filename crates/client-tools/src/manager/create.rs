@@ -5,7 +5,7 @@
 use crate::cli::io::LinkId;
 use crate::cli::tape::Flow;
 use crate::manager::apply;
-use crate::manager::check::{Blocks, check};
+use crate::manager::check::{NodeListing, check};
 use crate::manager::join::wait_until_joined;
 use crate::manager::load::{load_from, load_newcomer, parse_address};
 use crate::manager::node::ManagedNode;
@@ -27,7 +27,7 @@ pub fn create(shell: &mut ManagerIo) -> Flow<i32> {
     shell.once(|shell| apply::replicate(shell, &nodes))?;
     let cluster = load_from(shell, nodes[0].clone())?;
     // The exit code is 0 whatever the check finds.
-    check(shell, &cluster, Blocks::Show)?;
+    check(shell, &cluster, NodeListing::Show)?;
     Ok(0)
 }
 

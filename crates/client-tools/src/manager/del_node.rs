@@ -76,9 +76,9 @@ fn forget(
             let master = &cluster.nodes[master];
             let (replica, address) = (node.address(), master.address());
             shell.info(format!(">>> {replica} as replica of {address}\n"));
-            shell.order(node, format!("CLUSTER REPLICATE {}", master.id).as_str())?;
+            shell.call_or_fail(node, format!("CLUSTER REPLICATE {}", master.id).as_str())?;
         }
-        shell.order(node, format!("CLUSTER FORGET {id}").as_str())?;
+        shell.call_or_fail(node, format!("CLUSTER FORGET {id}").as_str())?;
     }
     if gone.is_none() {
         shell.warn(format!(
@@ -88,5 +88,5 @@ fn forget(
         return Ok(());
     }
     shell.info(">>> Sending CLUSTER RESET SOFT to the deleted node.\n");
-    shell.order(removed, "CLUSTER RESET SOFT").map(|_| ())
+    shell.call_or_fail(removed, "CLUSTER RESET SOFT").map(|_| ())
 }

@@ -7,7 +7,7 @@
 
 use super::attempt::{Attempt, Halt, outcome};
 use super::cluster::{ManagedCluster, Move};
-use super::fix_open::{carry_out, refuse_if_unreachable};
+use super::fix_open::{refuse_if_unreachable, try_move_slot};
 use super::glibc_rand::GlibcRand;
 use super::move_slot::MoveStyle;
 use super::node::bracketed;
@@ -100,7 +100,7 @@ fn find_holders(
     let mut holders = Vec::new();
     for at in cluster.masters() {
         let command = format!("CLUSTER GETKEYSINSLOT {slot} 1");
-        if shell.order(&cluster.nodes[at], command.as_str())? != Reply::Array(Vec::new()) {
+        if shell.call_or_fail(&cluster.nodes[at], command.as_str())? != Reply::Array(Vec::new()) {
             holders.push(at);
         }
     }
@@ -167,7 +167,7 @@ fn cover_with_fullest(
         for state in ["NODE", "IMPORTING"] {
             shell.set_slot(&cluster.nodes[at], slot, state, &cluster.nodes[owner])?;
         }
-        carry_out(shell, cluster, Move { slot, source: at, target: owner }, MoveStyle::COLD)?;
+        try_move_slot(shell, cluster, Move { slot, source: at, target: owner }, MoveStyle::COLD)?;
         shell.set_stable(&cluster.nodes[at], slot)?;
     }
     Ok(())

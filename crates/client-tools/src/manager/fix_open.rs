@@ -51,7 +51,7 @@ pub fn refuse_if_unreachable(
 
 /// An open slot: who claims it and in which state; nodes by their places in the cluster.
 #[derive(Debug, Default)]
-struct Open {
+struct OpenSlot {
     /// Nodes that own it or have keys of it.
     owners: Vec<usize>,
     migrating: Vec<usize>,
@@ -72,12 +72,12 @@ fn fix_open_slot(shell: &mut ManagerIo, cluster: &mut ManagedCluster, slot: Slot
         Some(owner) => owner,
         None => choose_owner(shell, cluster, slot, &mut open)?,
     };
-    depose_others(shell, cluster, slot, owner, &mut open)?;
+    demote_other_owners(shell, cluster, slot, owner, &mut open)?;
     match (&open.migrating[..], &open.importing[..]) {
         ([source], [target]) => {
-            go_on(shell, cluster, Move { slot, source: *source, target: *target })
+            finish_migration(shell, cluster, Move { slot, source: *source, target: *target })
         }
-        ([], [_, ..]) => send_home(shell, cluster, slot, owner, &open.importing),
+        ([], [_, ..]) => move_keys_to_owner(shell, cluster, slot, owner, &open.importing),
         ([source], [_, _, ..]) => choose_target(shell, cluster, slot, owner, *source, &open),
         ([node], []) => close(shell, cluster, slot, owner, *node, &open),
         _ => give_up(shell, cluster, slot, owner, &open),
@@ -107,8 +107,8 @@ fn find_states(
     cluster: &ManagedCluster,
     slot: Slot,
     owner: Option<usize>,
-) -> Attempt<Open> {
-    let mut open = Open::default();
+) -> Attempt<OpenSlot> {
+    let mut open = OpenSlot::default();
     let has = |slots: &[(Slot, NodeId)]| slots.iter().any(|(open, _)| *open == slot);
     for at in cluster.masters() {
         let node = &cluster.nodes[at];
@@ -136,7 +136,7 @@ fn choose_owner(
     shell: &mut ManagerIo,
     cluster: &mut ManagedCluster,
     slot: Slot,
-    open: &mut Open,
+    open: &mut OpenSlot,
 ) -> Attempt<usize> {
     shell.info(">>> No single clear owner for the slot, selecting an owner by # of keys...\n");
     let all: Vec<usize> = (0..cluster.nodes.len()).collect();
@@ -154,13 +154,13 @@ fn choose_owner(
     Ok(owner)
 }
 
-/// Of several owners all but the one become importers.
-fn depose_others(
+/// If there are several owners, turns all but `owner` into importers.
+fn demote_other_owners(
     shell: &mut ManagerIo,
     cluster: &mut ManagedCluster,
     slot: Slot,
     owner: usize,
-    open: &mut Open,
+    open: &mut OpenSlot,
 ) -> Attempt<()> {
     if open.owners.len() < 2 {
         return Ok(());
@@ -178,18 +178,22 @@ fn depose_others(
     Ok(())
 }
 
-/// Case 1: it was on its way from one node to one other.
-fn go_on(shell: &mut ManagerIo, cluster: &mut ManagedCluster, what: Move) -> Attempt<()> {
+/// Case 1: one node migrates the slot and one imports it, so the migration is completed.
+fn finish_migration(
+    shell: &mut ManagerIo,
+    cluster: &mut ManagedCluster,
+    what: Move,
+) -> Attempt<()> {
     let (slot, source, target) = (what.slot, what.source, what.target);
     let (from, to) = (cluster.nodes[source].address(), cluster.nodes[target].address());
     shell.info(format!(">>> Case 1: Moving slot {slot} from {from} to {to}\n"));
-    carry_out(shell, cluster, what, MoveStyle::FIX)?;
+    try_move_slot(shell, cluster, what, MoveStyle::FIX)?;
     cluster.moved(what);
     Ok(())
 }
 
-/// Case 2: nobody migrates it; the keys of those that import it go to the owner.
-fn send_home(
+/// Case 2: no node migrates the slot, so the importers' keys move to the owner.
+fn move_keys_to_owner(
     shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     slot: Slot,
@@ -200,7 +204,7 @@ fn send_home(
     let address = to.address();
     shell.info(format!(">>> Case 2: Moving all the {slot} slot keys to its owner {address}\n"));
     for &at in importing.iter().filter(|&&at| at != owner) {
-        carry_out(shell, cluster, Move { slot, source: at, target: owner }, MoveStyle::COLD)?;
+        try_move_slot(shell, cluster, Move { slot, source: at, target: owner }, MoveStyle::COLD)?;
         let address = cluster.nodes[at].address();
         shell.info(format!(">>> Setting {slot} as STABLE in {address}\n"));
         shell.set_stable(&cluster.nodes[at], slot)?;
@@ -220,7 +224,7 @@ fn choose_target(
     slot: Slot,
     owner: usize,
     source: usize,
-    open: &Open,
+    open: &OpenSlot,
 ) -> Attempt<()> {
     let from = &cluster.nodes[source];
     let meant = from.migrating.iter().find(|(open, _)| *open == slot).map(|(_, id)| *id);
@@ -238,7 +242,7 @@ fn choose_target(
             ">>> Case 3: Moving slot {slot} from {from} to {to} and closing it on all the other \
              importing nodes.\n"
         ));
-        carry_out(shell, cluster, Move { slot, source, target }, MoveStyle::FIX)?;
+        try_move_slot(shell, cluster, Move { slot, source, target }, MoveStyle::FIX)?;
     } else {
         shell.info(format!(
             ">>> Case 3: Closing slot {slot} on both migrating and importing nodes.\n"
@@ -259,11 +263,12 @@ fn close(
     slot: Slot,
     owner: usize,
     at: usize,
-    open: &Open,
+    open: &OpenSlot,
 ) -> Attempt<()> {
     let node = &cluster.nodes[at];
     let command = format!("CLUSTER GETKEYSINSLOT {slot} 10");
-    if at != owner && shell.order(node, command.as_str())? != crate::words::Reply::Array(Vec::new())
+    if at != owner
+        && shell.call_or_fail(node, command.as_str())? != crate::words::Reply::Array(Vec::new())
     {
         return give_up(shell, cluster, slot, owner, open);
     }
@@ -276,7 +281,7 @@ fn give_up(
     cluster: &ManagedCluster,
     _slot: Slot,
     owner: usize,
-    open: &Open,
+    open: &OpenSlot,
 ) -> Attempt<()> {
     shell.error(format!(
         "[ERR] Sorry, redis-cli can't fix this slot yet (work in progress). Slot is set as migrating \
@@ -288,8 +293,8 @@ fn give_up(
     Err(Halt::Failed)
 }
 
-/// Moves a slot or its keys; that it fails has been told.
-pub fn carry_out(
+/// Moves a slot or its keys. A failure has already been printed and fails the attempt.
+pub fn try_move_slot(
     shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     what: Move,
@@ -297,3 +302,6 @@ pub fn carry_out(
 ) -> Attempt<()> {
     move_slot(shell, cluster, what, how)?.map_err(|_| Halt::Failed)
 }
+
+#[doc(hidden)]
+pub use self::try_move_slot as carry_out;

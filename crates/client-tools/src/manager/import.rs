@@ -6,7 +6,7 @@ use crate::cli::args::{ClusterOptions, atoi};
 use crate::cli::io::{CliAnswer, LinkId, Request};
 use crate::cli::tape::Flow;
 use crate::manager::attempt::{Attempt, Halt, outcome};
-use crate::manager::check::{Blocks, check};
+use crate::manager::check::{NodeListing, check};
 use crate::manager::cluster::ManagedCluster;
 use crate::manager::load::{load_cluster, parse_address};
 use crate::manager::migrate::{login, texts};
@@ -27,7 +27,7 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
         ">>> Importing data from {from_host}:{from_port} to cluster {host}:{port}\n"
     ));
     let cluster = load_cluster(shell, &host, port)?;
-    if !check(shell, &cluster, Blocks::Show)?.in_order {
+    if !check(shell, &cluster, NodeListing::Show)?.in_order {
         return Ok(1);
     }
     let source = Source { link: cluster.free_link, address: format!("{from_host}:{from_port}") };
@@ -68,8 +68,8 @@ struct Source {
 }
 
 impl Source {
-    /// Sends a command; its error is told and ends the import.
-    fn order(&self, shell: &mut ManagerIo, argv: impl Into<Argv>) -> Attempt<Reply> {
+    /// Sends a command. An error reply is printed and ends the import.
+    fn call_or_fail(&self, shell: &mut ManagerIo, argv: impl Into<Argv>) -> Attempt<Reply> {
         match shell.tape.call(self.link, argv)? {
             Some(Reply::Error(error)) => {
                 let error = String::from_utf8_lossy(&error);
@@ -84,7 +84,7 @@ impl Source {
 
 fn import(shell: &mut ManagerIo, cluster: &ManagedCluster, source: &Source) -> Attempt<()> {
     log_in(shell, source)?;
-    let info = match source.order(shell, "INFO")? {
+    let info = match source.call_or_fail(shell, "INFO")? {
         Reply::Bulk(text) | Reply::Verbatim(text) => String::from_utf8_lossy(&text).into_owned(),
         _ => String::new(),
     };
@@ -92,7 +92,7 @@ fn import(shell: &mut ManagerIo, cluster: &ManagedCluster, source: &Source) -> A
         shell.error("[ERR] The source node should not be a cluster node.\n");
         return Err(Halt::Failed);
     }
-    if let Reply::Int(size) = source.order(shell, "DBSIZE")? {
+    if let Reply::Int(size) = source.call_or_fail(shell, "DBSIZE")? {
         shell.warn(format!("*** Importing {size} keys from DB 0\n"));
     }
     let mut cursor = 0;
@@ -132,7 +132,7 @@ fn import_some(
     cursor: i32,
 ) -> Attempt<i32> {
     let scan = format!("SCAN {cursor} COUNT {SCAN_COUNT}");
-    let Reply::Array(found) = source.order(shell, scan.as_str())? else { return Ok(0) };
+    let Reply::Array(found) = source.call_or_fail(shell, scan.as_str())? else { return Ok(0) };
     let [Reply::Bulk(next), keys] = &found[..] else { return Ok(0) };
     let keys = texts(keys);
     let done = shell.each(&keys, |shell, key| outcome(import_key(shell, cluster, source, key)))?;
@@ -163,7 +163,7 @@ fn import_key(
     words.extend(login(&job.options).iter().map(|word| text(word)));
     words.extend(options.copy.then(|| text("COPY")));
     words.extend(options.replace.then(|| text("REPLACE")));
-    source.order(shell, Argv::new(words))?;
+    source.call_or_fail(shell, Argv::new(words))?;
     shell.ok("OK\n");
     Ok(())
 }

@@ -12,9 +12,9 @@ use crate::words::Millis;
 use crate::words::order::Arrange;
 use std::sync::Arc;
 
-/// Between two looks at the nodes: a dot.
-const A_DOT: Millis = Millis(1000);
-/// Dots before it is said who may be unreachable.
+/// The interval between polls. Each poll prints a dot.
+const POLL_INTERVAL: Millis = Millis(1000);
+/// The number of polls before possibly unreachable nodes are reported.
 const MAX_DOTS: usize = 20;
 /// More dots for each node.
 const MAX_DOTS_PER_NODE: f32 = 0.15;
@@ -27,11 +27,11 @@ pub fn wait_until_joined(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<(
     while !agree(shell, nodes)? {
         shell.once(|shell| {
             shell.plain(".");
-            shell.tape.ask(Request::Sleep(A_DOT))
+            shell.tape.ask(Request::Sleep(POLL_INTERVAL))
         })?;
         dots += 1;
         if dots > timeout {
-            shell.once(|shell| say_who_is_lost(shell, nodes))?;
+            shell.once(|shell| report_unreachable(shell, nodes))?;
             dots = 0;
         }
     }
@@ -82,8 +82,8 @@ fn owner_and_slots(line: &str) -> Option<String> {
     (!slots.is_empty()).then(|| format!("{id}:{}", slots.join(",")))
 }
 
-/// Asks every node which peers it cannot reach, and says so.
-fn say_who_is_lost(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
+/// Asks every node which peers it cannot reach, and prints a warning.
+fn report_unreachable(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
     let mut told: Vec<(String, Vec<String>)> = Vec::new();
     for node in nodes {
         let text = match shell.call_for_text(node, "CLUSTER NODES")? {
@@ -93,7 +93,7 @@ fn say_who_is_lost(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
                 continue;
             }
         };
-        for address in text.lines().filter_map(lost_address) {
+        for address in text.lines().filter_map(unreachable_address) {
             match told.iter_mut().find(|(known, _)| known == address) {
                 Some((_, reporters)) => reporters.push(node.address()),
                 None => told.push((address.to_owned(), vec![node.address()])),
@@ -104,8 +104,8 @@ fn say_who_is_lost(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
     Ok(())
 }
 
-/// The address of a node that the writer of this line has no link to.
-fn lost_address(line: &str) -> Option<&str> {
+/// The address in a `CLUSTER NODES` line, if the reporting node has no link to that node.
+fn unreachable_address(line: &str) -> Option<&str> {
     let words: Vec<&str> = line.split(' ').collect();
     let (address, flags, link) = (words.get(1)?, words.get(2)?, words.get(7)?);
     let lost = flags.contains("noaddr") || flags.contains("handshake") || *link == "disconnected";

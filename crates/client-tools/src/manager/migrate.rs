@@ -117,29 +117,29 @@ impl Migrate<'_> {
             }
         } else {
             match shell.is_served(self.cluster, self.source, self.slot)? {
-                Ok(false) => self.serve(shell)?,
-                Ok(true) => return Ok(Err(self.tell(shell, error))),
+                Ok(false) => self.assign_unserved_slot(shell)?,
+                Ok(true) => return Ok(Err(self.report_error(shell, error))),
                 Err(failure) => {
                     shell.report(self.source, failure);
-                    return Ok(Err(self.tell(shell, error)));
+                    return Ok(Err(self.report_error(shell, error)));
                 }
             }
         }
         match shell.call(self.source, self.command(&shell.job.options, busy))? {
             Ok(_) => Ok(Ok(())),
-            Err(Some(error)) => Ok(Err(self.tell(shell, &error))),
+            Err(Some(error)) => Ok(Err(self.report_error(shell, &error))),
             Err(None) => Ok(Err(None)),
         }
     }
 
-    fn tell(&self, shell: &mut ManagerIo, error: &str) -> Failure {
+    fn report_error(&self, shell: &mut ManagerIo, error: &str) -> Failure {
         shell.plain("\n");
         shell.node_error(self.source, error);
         Some(error.to_owned())
     }
 
-    /// A slot that nobody serves is given to the target, in the source's view, if this is a repair.
-    fn serve(&self, shell: &mut ManagerIo) -> Flow<()> {
+    /// During `fix`, assigns an unserved slot to the target in the source's view.
+    fn assign_unserved_slot(&self, shell: &mut ManagerIo) -> Flow<()> {
         if !shell.job.is_fix() {
             return Ok(());
         }
@@ -166,7 +166,7 @@ impl Migrate<'_> {
                 return Ok(false);
             };
             if !different.is_empty() {
-                self.tell_different(shell, &different);
+                self.report_different_keys(shell, &different);
                 return Ok(false);
             }
         }
@@ -205,7 +205,7 @@ impl Migrate<'_> {
         }
     }
 
-    fn tell_different(&self, shell: &mut ManagerIo, keys: &[Bytes]) {
+    fn report_different_keys(&self, shell: &mut ManagerIo, keys: &[Bytes]) {
         shell.error(format!(
             "*** Found {} key(s) in both source node and target node having different values.\n    \
              Source node: {}\n    Target node: {}\n    Keys(s):\n",

@@ -46,7 +46,7 @@ pub mod siphash_dict;
 
 pub use process::Process;
 
-use crate::cli::args::{Ended, Options, parse};
+use crate::cli::args::{EarlyExit, Options, parse};
 use crate::cli::io::{CliAnswer, CliEnv, CliStep};
 use crate::cli::tape::{Stop, Tape};
 use crate::words::Time;
@@ -56,7 +56,7 @@ use std::sync::Arc;
 /// A `redis-cli --cluster` command, running. A clone of it goes on separately.
 #[derive(Clone, Debug)]
 pub struct ManagerProcess {
-    job: Result<Job, Ended>,
+    job: Result<Job, EarlyExit>,
     tape: Tape,
 }
 

@@ -71,14 +71,14 @@ pub fn move_slot(
             shell.plain("\n");
         }
         match migrated {
-            Ok(()) if !how.cold => hand_over(shell, cluster, what, how),
+            Ok(()) if !how.cold => announce_owner(shell, cluster, what, how),
             done => Ok(done),
         }
     })
 }
 
-/// Tells the target, the source, and then all other masters who has the slot now.
-fn hand_over(
+/// Sends `SETSLOT NODE` to the target, the source, and then all other masters.
+fn announce_owner(
     shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     what: Move,

@@ -9,7 +9,7 @@ use crate::manager::assign::{Pair, assign};
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::ManagerIo;
 
-const FEWEST_MASTERS: i64 = 3;
+const MIN_MASTERS: i64 = 3;
 /// The exit of a process that divided by zero.
 const SIGFPE: i32 = -8;
 
@@ -44,19 +44,19 @@ fn count_masters(shell: &mut ManagerIo, nodes: usize, replicas: i64) -> Flow<usi
     let Some(masters) = (nodes as i64).checked_div(replicas + 1) else {
         return shell.exit(SIGFPE);
     };
-    if (1..FEWEST_MASTERS).contains(&masters) && shell.tape.profile().rules().cli_small_clusters {
+    if (1..MIN_MASTERS).contains(&masters) && shell.tape.profile().rules().cli_small_clusters {
         shell.plain(format!("Requested to create a cluster with {masters} primaries and {replicas} replicas per primary.\n"));
         let question = "Valkey cluster requires at least 3 primary nodes for automatic failover. Are you sure?";
         if !shell.job.yes && !super::prompt::confirm(shell, question)? {
             return shell.exit(1);
         }
-    } else if masters < FEWEST_MASTERS {
+    } else if masters < MIN_MASTERS {
         shell.error(format!(
             "*** ERROR: Invalid configuration for cluster creation.\n\
              *** Redis Cluster requires at least 3 master nodes.\n\
              *** This is not possible with {nodes} nodes and {replicas} replicas per node."
         ));
-        let needed = FEWEST_MASTERS * (replicas + 1);
+        let needed = MIN_MASTERS * (replicas + 1);
         shell.error(format!("\n*** At least {needed} nodes are required.\n"));
         return shell.exit(1);
     }

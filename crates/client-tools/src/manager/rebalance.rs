@@ -2,8 +2,8 @@
 //!
 //! In Redis: `clusterManagerCommandRebalance`.
 
-use super::balance::{SlotShare, close, transfers, weigh};
-use super::check::{Blocks, check};
+use super::balance::{SlotShare, compute_balances, distribute_remainder, transfers};
+use super::check::{NodeListing, check};
 use super::cluster::{ManagedCluster, Move};
 use super::load::load_cluster;
 use super::move_slot::{MoveStyle, move_slot};
@@ -21,18 +21,18 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let mut cluster = load_cluster(shell, &host, port)?;
     let mut shares = involved(shell, &cluster)?;
     let total_weight = shares.iter().map(|share| share.weight).sum();
-    if check(shell, &cluster, Blocks::Hide)?.errors > 0 {
+    if check(shell, &cluster, NodeListing::Hide)?.errors > 0 {
         shell.error("*** Please fix your cluster problems before rebalancing\n");
         return Ok(1);
     }
     let threshold = shell.job.options.cluster_options.threshold;
-    if !weigh(&mut shares, total_weight, threshold) {
+    if !compute_balances(&mut shares, total_weight, threshold) {
         shell.warn(format!(
             "*** No rebalancing needed! All nodes are within the {threshold:.2}% threshold.\n"
         ));
         return Ok(0);
     }
-    close(&mut shares);
+    distribute_remainder(&mut shares);
     shares.arrange_by(|share| share.balance);
     let count = shares.len();
     shell.info(format!(">>> Rebalancing across {count} nodes. Total weight = {total_weight:.2}\n"));
@@ -42,7 +42,7 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
             shell.plain(format!("{address} balance is {} slots\n", share.balance));
         }
     }
-    pair_up(shell, &mut cluster, shares)?;
+    apply_transfers(shell, &mut cluster, shares)?;
     Ok(0)
 }
 
@@ -73,7 +73,7 @@ fn involved(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Vec<SlotSha
 }
 
 /// Carries out the transfers.
-fn pair_up(
+fn apply_transfers(
     shell: &mut ManagerIo,
     cluster: &mut ManagedCluster,
     shares: Vec<SlotShare>,

@@ -4,7 +4,7 @@
 //! `clusterNodeForResharding`.
 
 use super::atomic;
-use super::check::{Blocks, check};
+use super::check::{NodeListing, check};
 use super::cluster::{ManagedCluster, Move};
 use super::load::load_cluster;
 use super::move_slot::{MoveStyle, move_slot};
@@ -17,15 +17,15 @@ use crate::words::Slot;
 use crate::words::SlotSet;
 use std::sync::Arc;
 
-/// How many bytes are read for a number of slots, and for an id.
-const NUMBER: usize = 6;
-const ID: usize = 255;
+/// The buffer sizes for reading a number of slots and a node ID, in bytes.
+const SLOT_COUNT_BUFFER: usize = 6;
+const NODE_ID_BUFFER: usize = 255;
 
 /// `--cluster reshard`.
 pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let (host, port) = shell.entry_address(shell.job.cluster_args())?;
     let cluster = load_cluster(shell, &host, port)?;
-    if check(shell, &cluster, Blocks::Show)?.errors > 0 {
+    if check(shell, &cluster, NodeListing::Show)?.errors > 0 {
         shell.tape.err("*** Please fix your cluster problems before resharding\n");
         return Ok(1);
     }
@@ -91,7 +91,7 @@ fn number_of_slots(shell: &mut ManagerIo, stdin: &mut Stdin) -> Flow<i32> {
     let asked = wanted == 0;
     while asked && !(1..=i32::from(Slot::COUNT)).contains(&wanted) {
         let question = "How many slots do you want to move (from 1 to 16384)? ";
-        wanted = atoi(&stdin.ask(shell, question, NUMBER)?);
+        wanted = atoi(&stdin.ask(shell, question, SLOT_COUNT_BUFFER)?);
     }
     Ok(wanted)
 }
@@ -100,7 +100,7 @@ fn find_target(shell: &mut ManagerIo, cluster: &ManagedCluster, stdin: &mut Stdi
     let id = match &shell.job.options.cluster_options.to {
         Some(id) => id.clone(),
         None => loop {
-            let answer = stdin.ask(shell, "What is the receiving node ID? ", ID)?;
+            let answer = stdin.ask(shell, "What is the receiving node ID? ", NODE_ID_BUFFER)?;
             if !answer.is_empty() {
                 break answer;
             }
@@ -149,7 +149,7 @@ fn find_sources(
     );
     loop {
         let question = format!("Source node #{}: ", sources.len() + 1);
-        let answer = stdin.ask(shell, &question, ID)?;
+        let answer = stdin.ask(shell, &question, NODE_ID_BUFFER)?;
         match answer.as_str() {
             "done" => return Ok(sources),
             "all" => return Ok(all()),

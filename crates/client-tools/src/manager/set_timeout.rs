@@ -8,7 +8,7 @@ use crate::manager::load::load_cluster;
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::{Failure, ManagerIo};
 
-const LEAST_MS: i32 = 100;
+const MIN_TIMEOUT_MS: i32 = 100;
 
 /// `--cluster set-timeout`.
 pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
@@ -16,7 +16,7 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let args = job.cluster_args();
     let (host, port) = shell.entry_address(&args[..1])?;
     let timeout = atoi(&args[1]);
-    if timeout < LEAST_MS {
+    if timeout < MIN_TIMEOUT_MS {
         shell.tape.err("Setting a node timeout of less than 100 milliseconds is a bad idea.\n");
         return Ok(1);
     }

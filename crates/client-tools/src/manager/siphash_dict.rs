@@ -65,7 +65,7 @@ impl SipState {
 pub struct Dict {
     entries: Vec<Entry>,
     table: Table,
-    growth: Option<Growth>,
+    growth: Option<Rehash>,
 }
 
 /// A key, and the entry behind it in its chain.
@@ -73,7 +73,7 @@ pub struct Dict {
 struct Entry {
     key: usize,
     hash: u64,
-    behind: Option<usize>,
+    next: Option<usize>,
 }
 
 /// The heads of the chains: places in `entries`.
@@ -85,7 +85,7 @@ struct Table {
 
 /// The table that entries are moving to, and the first bucket that has not moved yet.
 #[derive(Clone, Debug)]
-struct Growth {
+struct Rehash {
     table: Table,
     next: usize,
 }
@@ -115,7 +115,7 @@ impl Dict {
             return;
         }
         let entry = self.entries.len();
-        self.entries.push(Entry { key, hash, behind: None });
+        self.entries.push(Entry { key, hash, next: None });
         let table = match &mut self.growth {
             Some(growth) => &mut growth.table,
             None => &mut self.table,
@@ -131,7 +131,7 @@ impl Dict {
 
     fn chain(&self, head: Option<usize>) -> impl Iterator<Item = &Entry> + '_ {
         let entry = |at: usize| &self.entries[at];
-        std::iter::successors(head.map(entry), move |e| e.behind.map(entry))
+        std::iter::successors(head.map(entry), move |e| e.next.map(entry))
     }
     fn len(&self) -> usize {
         self.table.used + self.growth.as_ref().map_or(0, |growth| growth.table.used)
@@ -152,7 +152,7 @@ impl Dict {
             self.table = Table::of_size(FIRST_SIZE);
         } else if self.table.used >= size {
             let table = Table::of_size((self.table.used + 1).next_power_of_two());
-            self.growth = Some(Growth { table, next: 0 });
+            self.growth = Some(Rehash { table, next: 0 });
         }
     }
     /// Moves one bucket to the larger table, if there is one.
@@ -168,7 +168,7 @@ impl Dict {
         }
         let mut next = self.table.heads[growth.next].take();
         while let Some(entry) = next {
-            next = self.entries[entry].behind;
+            next = self.entries[entry].next;
             self.table.used -= 1;
             growth.table.push(&mut self.entries, entry);
         }
@@ -192,7 +192,7 @@ impl Table {
     /// Puts an entry at the head of its chain.
     fn push(&mut self, entries: &mut [Entry], entry: usize) {
         let Some(bucket) = self.bucket(entries[entry].hash) else { return };
-        entries[entry].behind = self.heads[bucket].replace(entry);
+        entries[entry].next = self.heads[bucket].replace(entry);
         self.used += 1;
     }
 }

@@ -1,7 +1,7 @@
 //! Completes the addresses of a listing, so that each node that may be running has one of its own.
 
 use super::Pasted;
-use super::homes::{is_local, listed_host};
+use super::address_map::{is_local, listed_host};
 use super::listing::Listing;
 use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;

@@ -1,6 +1,6 @@
 //! Which members a reply may be from.
 
-use super::homes::{is_local, listed_host};
+use super::address_map::{is_local, listed_host};
 use super::listing::Listing;
 use super::members::Member;
 use super::origin::Origin;
@@ -43,7 +43,7 @@ fn candidates(
     }
     narrow(&|_, node| reply.number("tcp_port") == Some(node.address.port.into()));
     narrow(&|at, node| origin.names().any(|name| is_called(node, name) || pods[at] == Some(name)));
-    narrow(&|_, node| listing.asked.get(&node.id) == Some(origin) && is_one_place(origin));
+    narrow(&|_, node| listing.asked.get(&node.id) == Some(origin) && is_unambiguous(origin));
     narrow(&|_, node| origin.port == Some(node.address.port));
     if let Some(master) = node_at(reply.field("master_host"), reply.field("master_port")) {
         narrow(&|_, node| node.master == Some(master.id));
@@ -55,8 +55,8 @@ fn candidates(
     found
 }
 
-/// `127.0.0.1:6379` is another server on each machine.
-fn is_one_place(origin: &Origin) -> bool {
+/// Whether the origin identifies one server. `127.0.0.1:6379` does not, because it differs on each machine.
+fn is_unambiguous(origin: &Origin) -> bool {
     origin.names().any(|name| !is_local(name))
 }
 
@@ -67,7 +67,7 @@ pub(super) fn is_at(listing: &Listing, node: &NodeLine, origin: &Origin) -> bool
     };
     origin.port.is_none_or(|port| port == node.address.port)
         && (origin.names().any(|name| is_called(node, name) || is_pod(name))
-            || !is_one_place(origin) && is_local(&node.address.ip))
+            || !is_unambiguous(origin) && is_local(&node.address.ip))
 }
 
 fn is_called(node: &NodeLine, name: &str) -> bool {

@@ -13,7 +13,7 @@
 use super::ids::Ids;
 use super::note::{self, PasteNote};
 use super::words::{self, PastedWord};
-use super::{MAX_NODES, PasteSource, PastedView, plain};
+use super::{MAX_NODES, PasteSource, PastedView, minimal_node};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::{NodeLine, OpenSlot, SlotDirection};
 use crate::words::order::Gather;
@@ -112,7 +112,7 @@ fn role(word: &str) -> Option<Flags> {
 fn entry(flags: Flags, words: &[PastedWord<'_>], ids: &Ids, nth: usize) -> Option<NodeLine> {
     let [_, id, address, ..] = words else { return None };
     let parsed = Some(address.text).filter(|text| words::is_address(text))?.parse().ok()?;
-    Some(plain(ids.of_entry(id.text, address.text, nth), parsed, flags))
+    Some(minimal_node(ids.of_entry(id.text, address.text, nth), parsed, flags))
 }
 
 /// `slots:[0-5460],[5462] (5461 slots) master`, `slots:0-5460,5462`, `replicates <id>`; `None` unless it is all read.

@@ -1,6 +1,6 @@
 //! What each node of a pasted cluster finds on its disk: a `nodes.conf` as its own view tells, or else as others do.
 
-use super::homes::Homes;
+use super::address_map::AddressMap;
 use super::{PasteSource, PastedView};
 use crate::shapes::message::{Epoch, Flags};
 use crate::shapes::topology::{Address, NodeLine, OpenSlot, SlotDirection, Topology};
@@ -14,16 +14,17 @@ const CLOSED_PORT: u16 = 1;
 /// The file that a node finds. `is_told` says that others tell of it: then it has no open slots of its own but those
 /// whose other end is told.
 ///
-/// Only one node `keeps_suspicions` (`fail?`), which are its own opinion; the others time out by themselves. If all
-/// agreed at once, the election would run before the servers are connected, and the next one comes a minute later.
-pub(super) fn own(
+/// Only one node should have `keeps_suspicions`, because `fail?` flags are a node's own opinion; the others time out by
+/// themselves. If all agreed at once, the election would run before the servers are connected, and the next one would
+/// come a minute later.
+pub(super) fn node_conf(
     view: &PastedView,
     is_told: bool,
     keeps_suspicions: bool,
     line: &NodeLine,
     unreachable: &[NodeId],
     without_address: &[NodeId],
-    homes: &Homes,
+    homes: &AddressMap,
 ) -> String {
     let me = line.id;
     let mut nodes = others(view, homes, keeps_suspicions);
@@ -54,28 +55,29 @@ pub(super) fn own(
         nodes.push(NodeLine { flags: line.flags.with(Flags::MYSELF), ..line.clone() });
     }
     let voted = view.last_vote_epoch.filter(|_| !is_told).unwrap_or_default();
-    written(view, nodes, voted)
+    format_conf(view, nodes, voted)
 }
 
 /// One file for all who know what this view tells; nobody is `myself` in it ([`as_own`]).
 ///
 /// [`as_own`]: crate::shapes::topology::as_own
-pub(super) fn everybodys(view: &PastedView, homes: &Homes) -> String {
-    written(view, others(view, homes, false), Epoch(0))
+pub(super) fn shared_conf(view: &PastedView, homes: &AddressMap) -> String {
+    format_conf(view, others(view, homes, false), Epoch(0))
 }
 
-/// Whether a node finds nothing else than [`everybodys`], if others tell of it: it knows of no open slot.
-pub(super) fn is_everybodys(view: &PastedView, me: NodeId) -> bool {
+/// Whether a node can use the shared file of [`shared_conf`]: the view lists it, and it is at neither end of an open
+/// slot.
+pub(super) fn can_use_shared_conf(view: &PastedView, me: NodeId) -> bool {
     let mut ends = view.known.nodes.iter().flat_map(|node| node.open.iter().map(|it| it.peer));
     view.known.node(me).is_some_and(|node| node.open.is_empty()) && !ends.any(|end| end == me)
 }
 
-/// The nodes as each tells of the others.
-fn others(view: &PastedView, homes: &Homes, keeps_suspicions: bool) -> Vec<NodeLine> {
+/// The view's nodes as peers would list them: without `myself` and open slots, and with their simulated addresses.
+fn others(view: &PastedView, homes: &AddressMap, keeps_suspicions: bool) -> Vec<NodeLine> {
     let mut nodes: Vec<NodeLine> =
         view.known.nodes.iter().filter(|node| !node.flags.has(Flags::HANDSHAKE)).cloned().collect();
     if view.source != PasteSource::Nodes {
-        number(&mut nodes);
+        assign_epochs(&mut nodes);
     }
     for node in &mut nodes {
         node.flags.remove(Flags::MYSELF);
@@ -88,7 +90,7 @@ fn others(view: &PastedView, homes: &Homes, keeps_suspicions: bool) -> Vec<NodeL
     nodes
 }
 
-fn written(view: &PastedView, nodes: Vec<NodeLine>, voted: Epoch) -> String {
+fn format_conf(view: &PastedView, nodes: Vec<NodeLine>, voted: Epoch) -> String {
     let highest = nodes.iter().map(|node| node.config_epoch).max().unwrap_or_default();
     let current = view.current_epoch.unwrap_or_default().max(highest);
     format!("{}vars currentEpoch {current} lastVoteEpoch {voted}\n", Topology { nodes })
@@ -106,8 +108,8 @@ fn mirror(node: &NodeLine, end: NodeId) -> impl Iterator<Item = OpenSlot> {
     })
 }
 
-/// Gives masters epochs in their order, as `--cluster create` does, and replicas their masters'.
-fn number(nodes: &mut [NodeLine]) {
+/// Gives the masters ascending config epochs, as `--cluster create` does, and each replica its master's.
+fn assign_epochs(nodes: &mut [NodeLine]) {
     let mut epochs = BTreeMap::new();
     for node in nodes.iter_mut().filter(|node| !node.flags.has(Flags::REPLICA)) {
         node.config_epoch = Epoch(epochs.len() as u64 + 1);

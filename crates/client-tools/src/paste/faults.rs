@@ -1,7 +1,7 @@
 //! The faults that a text shows of single servers, and that their restarted copies do not have.
 
+use super::address_map::is_local;
 use super::attribution::{Attributed, is_at};
-use super::homes::is_local;
 use super::listing::Listing;
 use super::members::{Member, own_views};
 use super::note::shortened;
@@ -43,8 +43,9 @@ pub(super) fn record(listing: &Listing, replies: &[Attributed<'_>], members: &mu
         listing.asked.get(&member.line.id).is_some_and(|it| is_at(listing, member.line, it))
     };
     let is_partition = members.iter().filter(|it| it.listed.is_cut_off).all(answers_as_listed);
-    let masters =
-        || views.values().filter(|view| view.teller().is_some_and(|it| !it.slots.is_empty()));
+    let masters = || {
+        views.values().filter(|view| view.reporting_node().is_some_and(|it| !it.slots.is_empty()))
+    };
     for Member { line, listed, is_down, .. } in members.iter_mut() {
         let is_forgotten = |slot| {
             let mut lines = masters().flat_map(|view| &view.known.nodes).peekable();

@@ -2,13 +2,13 @@
 //!
 //! The gaps are a variable of the lab's first server, so links and saved labs keep them.
 
+use super::address_map::listed_address;
 use super::addresses::is_unknown;
-use super::homes::listed_address;
-use super::internal::{self, gap_note};
 use super::listing::Listing;
 use super::members::{Member, left_over, own_views};
 use super::note::{self, PasteNote, list};
 use super::status::Status;
+use super::stored_gaps::{self, gap_note};
 use super::{PasteSource, Pasted, PastedView};
 use crate::compose::hosts::DeclaredHost;
 use crate::internal::variables::{Json, ListingGap as Gap, Variables};
@@ -25,13 +25,13 @@ const MAX_DETAIL_BYTES: usize = 200;
 /// The gaps of the listing that a spec was made from; empty if it was not pasted.
 #[inline(never)]
 pub fn gaps(spec: &Spec) -> Vec<PasteNote> {
-    internal::notes(spec, &internal::withholds_verdict)
+    stored_gaps::notes(spec, &stored_gaps::withholds_verdict)
 }
 
 /// The numbers of the pasted lines that were not understood, if there are any.
 #[inline(never)]
 pub fn skipped_lines(spec: &Spec) -> Option<String> {
-    internal::detail(spec, Gap::Skipped)
+    stored_gaps::detail(spec, Gap::Skipped)
 }
 
 /// The gaps of a listing, each with the nodes, lines or slots that it is about.
@@ -143,7 +143,7 @@ impl Gaps {
             lines.filter(|node| node.flags.has(Flags::FAIL)).map(|node| node.id).gather();
         let is_peer = |node: &&NodeLine| !node.flags.has(Flags::MYSELF.with(Flags::HANDSHAKE));
         for view in &pasted.views {
-            let me = view.teller().map(|node| node.id);
+            let me = view.reporting_node().map(|node| node.id);
             for node in view.known.nodes.iter().filter(is_peer) {
                 let answers = own.get(&node.id);
                 if failed.contains(&node.id) && answers.is_none()

@@ -4,14 +4,14 @@
 //! Each node knows what its own view says, or else what the best one does. Everything that is not in the text (keys,
 //! timeouts, passwords) is as a fresh server has it, and the compose file says so.
 
+use super::address_map::{AddressMap, MachineAddress, Subnet, is_local, is_name, stored_host};
 use super::gaps::Gaps;
-use super::homes::{Homes, MachineAddress, Subnet, is_local, is_name, stored_host};
 use super::listing::Listing;
-use super::members::{Member, hostname, members, own_views, playable, teller};
+use super::members::{Member, hostname, members, own_views, reporting_node_id, simulated_nodes};
 use super::note::{PasteNote, list};
 use super::{
-    MOMENTS_MS, PasteSource, Pasted, PastedView, addresses, attribution, conf, faults, placement,
-    quarrels, servers, settings, summary::Summary,
+    PLAUSIBLE_UNIX_MS, PasteSource, Pasted, PastedView, addresses, attribution, conf,
+    disagreements, faults, placement, servers, settings, summary::Summary,
 };
 use crate::compose::lab::LAB_FILE;
 use crate::compose::server_choice::{self, ServerChoice};
@@ -31,8 +31,8 @@ use std::mem::take;
 pub const MAX_NODES: usize = 1000;
 /// Up to so many nodes each has a file of its own, with a line about each; more share one.
 const MAX_FILES: usize = 100;
-/// What the shared one is called.
-const KNOWN: &str = "nodes.conf";
+/// The name of the shared `nodes.conf`.
+const SHARED_NODES_CONF: &str = "nodes.conf";
 
 /// A project, and what of the text it does not show.
 #[derive(Clone, PartialEq, Debug)]
@@ -55,16 +55,16 @@ impl Listing {
         let mut notes = Vec::new();
         let (pasted, moved) = &addresses::completed(self);
         let Some(best) = pasted.best() else { return PastedProject { files: None, notes } };
-        let nodes = playable(pasted, best, &mut notes);
+        let nodes = simulated_nodes(pasted, best, &mut notes);
         if nodes.is_empty() || MAX_NODES < nodes.len() {
             let args = [("count", nodes.len().to_string()), ("most", MAX_NODES.to_string())];
             let id = if nodes.is_empty() { "paste-no-address" } else { "paste-too-large" };
             return PastedProject { files: None, notes: vec![PasteNote::new(0, id, args)] };
         }
         let homes =
-            Homes::new(&nodes.iter().map(|(node, _)| *node).collect::<Vec<_>>(), &mut notes);
+            AddressMap::new(&nodes.iter().map(|(node, _)| *node).collect::<Vec<_>>(), &mut notes);
         let mut members = members(pasted, &nodes, &homes);
-        missing(pasted, best, &members, &mut notes);
+        note_missing_details(pasted, best, &members, &mut notes);
         let declared = placement::hosts(self, best, &members, &mut notes);
         let mut gaps = Gaps::find(self, &members, &declared);
         let replies = attribution::attribute(self, &members);
@@ -95,7 +95,7 @@ impl Listing {
             files = server_choice::write(&files, ServerChoice::Image);
         }
         if shared {
-            files.insert(KNOWN, conf::everybodys(&common, &homes));
+            files.insert(SHARED_NODES_CONF, conf::shared_conf(&common, &homes));
         }
         for member in &mut members {
             if !member.settings.is_empty() {
@@ -139,7 +139,7 @@ fn common_view(best: &PastedView, members: &[Member<'_>]) -> PastedView {
 fn write_confs(
     pasted: &Pasted,
     common: &PastedView,
-    homes: &Homes,
+    homes: &AddressMap,
     members: &mut [Member<'_>],
     notes: &mut Vec<PasteNote>,
 ) {
@@ -153,7 +153,7 @@ fn write_confs(
         if shared
             && own.is_none()
             && !member.listed.has_no_address
-            && conf::is_everybodys(common, me)
+            && conf::can_use_shared_conf(common, me)
         {
             continue;
         }
@@ -167,12 +167,12 @@ fn write_confs(
         // If a running master had the address of the node that lost its own, one ping would repair that.
         let has_lost_me =
             |node: &&NodeLine| unknown.contains(&(me, false)) && node.master != Some(me);
-        without_address.extend(common.teller().filter(has_lost_me).map(|node| node.id));
+        without_address.extend(common.reporting_node().filter(has_lost_me).map(|node| node.id));
         let unreachable = &member.unreachable;
         is_partitioned |= !unreachable.is_empty();
-        let keeps_suspicions = teller(common) == Some(me) || !unreachable.is_empty();
+        let keeps_suspicions = reporting_node_id(common) == Some(me) || !unreachable.is_empty();
         let view = view.unwrap_or(common);
-        member.conf = Some(conf::own(
+        member.conf = Some(conf::node_conf(
             view,
             own.is_none(),
             keeps_suspicions,
@@ -185,13 +185,18 @@ fn write_confs(
     notes.extend(is_partitioned.then(|| PasteNote::new(0, "paste-closed-port", [])));
 }
 
-/// What the text did not tell, and what is made up for it.
-fn missing(pasted: &Pasted, best: &PastedView, members: &[Member<'_>], notes: &mut Vec<PasteNote>) {
+/// Adds notes about what the text does not show and is therefore inferred.
+fn note_missing_details(
+    pasted: &Pasted,
+    best: &PastedView,
+    members: &[Member<'_>],
+    notes: &mut Vec<PasteNote>,
+) {
     let mut add = |id: &'static str| notes.push(PasteNote::new(0, id, []));
     if best.source != PasteSource::Nodes {
         add("paste-no-epochs");
     }
-    let tellers: BTreeSet<NodeId> = pasted.views.iter().filter_map(teller).gather();
+    let tellers: BTreeSet<NodeId> = pasted.views.iter().filter_map(reporting_node_id).gather();
     let open = pasted.views.iter().flat_map(|view| &view.known.nodes).flat_map(|node| &node.open);
     if best.source == PasteSource::Nodes
         && open.into_iter().any(|open| !tellers.contains(&open.peer))
@@ -213,7 +218,7 @@ fn lab(pasted: &Pasted, members: &[Member<'_>], shared: bool) -> String {
     let profiles = if stopped.is_empty() { Vec::new() } else { vec!["down".into()] };
     // Time goes on where the text stands, if that is a moment.
     let pongs = pasted.views.iter().flat_map(|view| &view.known.nodes).map(|it| it.pong_received);
-    let last = pongs.max().filter(|ms| MOMENTS_MS.contains(ms));
+    let last = pongs.max().filter(|ms| PLAUSIBLE_UNIX_MS.contains(ms));
     let start_ms = last.map_or(LabFile::default().start_ms, |ms| ms + 1000);
     let ids = members.iter().filter(|_| shared).map(|it| (it.service.clone(), it.line.id));
     let lab = LabFile {
@@ -222,7 +227,7 @@ fn lab(pasted: &Pasted, members: &[Member<'_>], shared: bool) -> String {
         profiles,
         stopped,
         ids: ids.gather(),
-        known: if shared { KNOWN.into() } else { String::new() },
+        known: if shared { SHARED_NODES_CONF.into() } else { String::new() },
         ..LabFile::default()
     };
     serde_json::to_string_pretty(&lab).unwrap_or_default() + "\n"
@@ -264,12 +269,12 @@ fn would_migrate(members: &[Member<'_>]) -> bool {
 
 fn header(pasted: &Pasted, shared: bool, notes: &[PasteNote], lang: Lang) -> String {
     let mut text = String::new();
-    comments(&mut text, Summary::of(pasted).map(|summary| summary.told(lang)));
+    comments(&mut text, Summary::of(pasted).map(|summary| summary.message(lang)));
     comments(&mut text, [word(lang, "paste-compose")]);
     if shared {
         comments(&mut text, [word(lang, "paste-known")]);
     }
-    comments(&mut text, notes.iter().chain(&quarrels(pasted)).map(|note| note.told(lang)));
+    comments(&mut text, notes.iter().chain(&disagreements(pasted)).map(|note| note.message(lang)));
     text
 }
 

@@ -1,6 +1,6 @@
 //! Which nodes of a listing get a container, whether each is started, and what its service is called.
 
-use super::homes::{Homes, MachineAddress, is_long_name, is_name};
+use super::address_map::{AddressMap, MachineAddress, is_long_name, is_name};
 use super::note::{PasteNote, list};
 use super::{Pasted, PastedView};
 use crate::internal::variables::ListedServer;
@@ -47,23 +47,23 @@ pub(super) fn left_over(pasted: &Pasted) -> BTreeSet<NodeId> {
     ids
 }
 
-pub(super) fn teller(view: &PastedView) -> Option<NodeId> {
-    view.teller().map(|node| node.id)
+pub(super) fn reporting_node_id(view: &PastedView) -> Option<NodeId> {
+    view.reporting_node().map(|node| node.id)
 }
 
 /// The view of each node that has answered.
 pub(super) fn own_views(pasted: &Pasted) -> BTreeMap<NodeId, &PastedView> {
-    pasted.views.iter().rev().filter_map(|view| Some((teller(view)?, view))).gather()
+    pasted.views.iter().rev().filter_map(|view| Some((reporting_node_id(view)?, view))).gather()
 }
 
-/// The nodes that can have a container, by address, and whether each is down. Of several at one address it is the one
-/// that works.
-pub(super) fn playable<'a>(
+/// The nodes that can get a container, sorted by address, each with whether it is down. Of several at one address, the
+/// running or newest one is kept.
+pub(super) fn simulated_nodes<'a>(
     pasted: &'a Pasted,
     best: &'a PastedView,
     notes: &mut Vec<PasteNote>,
 ) -> Vec<(&'a NodeLine, bool)> {
-    let tellers: BTreeSet<NodeId> = pasted.views.iter().filter_map(teller).gather();
+    let tellers: BTreeSet<NodeId> = pasted.views.iter().filter_map(reporting_node_id).gather();
     let mut known: BTreeMap<NodeId, &NodeLine> = BTreeMap::new();
     for view in std::iter::once(best).chain(&pasted.views) {
         for node in view.known.nodes.iter().filter(|node| !node.flags.has(Flags::HANDSHAKE)) {
@@ -121,7 +121,7 @@ pub(super) fn playable<'a>(
 pub(super) fn members<'a>(
     pasted: &Pasted,
     nodes: &[(&'a NodeLine, bool)],
-    homes: &Homes,
+    homes: &AddressMap,
 ) -> Vec<Member<'a>> {
     let ports: BTreeSet<u16> = nodes.iter().map(|(node, _)| node.address.port).gather();
     let by_port = ports.len() == nodes.len();

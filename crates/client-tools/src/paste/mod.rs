@@ -10,6 +10,7 @@
 //! (`values`), these a [`PastedView`] (`nodes`, `check`, `shards`, `slots`).
 //! Absent: anything that runs; what cannot be known from a text is named in a note.
 
+mod address_map;
 mod addresses;
 mod attribution;
 mod check;
@@ -18,10 +19,7 @@ mod conf;
 mod directives;
 mod faults;
 mod gaps;
-mod homes;
 mod ids;
-#[doc(hidden)]
-pub mod internal;
 pub mod lab;
 mod listing;
 mod members;
@@ -40,6 +38,8 @@ mod settings;
 mod shards;
 mod slots;
 mod status;
+#[doc(hidden)]
+mod stored_gaps;
 mod summary;
 mod values;
 mod words;
@@ -52,6 +52,8 @@ pub use listing::Listing;
 pub use note::PasteNote;
 #[doc(hidden)]
 pub use note::list;
+pub use quarrel::disagreements;
+#[doc(hidden)]
 pub use quarrel::quarrels;
 pub use summary::Summary;
 #[doc(hidden)]
@@ -65,14 +67,17 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
-/// The most bytes that are read.
-pub const LARGEST: usize = 5 << 20;
-/// The most nodes of all views together that are kept.
+/// The maximum number of bytes that are read.
+pub const MAX_TEXT_BYTES: usize = 5 << 20;
+
+#[doc(hidden)]
+pub use self::MAX_TEXT_BYTES as LARGEST;
+/// The maximum number of node entries that are kept, over all views.
 const MAX_NODES: usize = 100_000;
 /// The longest text in which wrapped lines are looked for, since that reads it several times.
 const MAX_WRAPPED_BYTES: usize = 1 << 20;
-/// The Unix times that can be real: 2009 to 2100.
-const MOMENTS_MS: std::ops::Range<u64> = 1_230_768_000_000..4_102_444_800_000;
+/// The range of plausible Unix times in milliseconds: 2009 to 2100.
+const PLAUSIBLE_UNIX_MS: std::ops::Range<u64> = 1_230_768_000_000..4_102_444_800_000;
 
 /// What a text is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -107,11 +112,15 @@ impl PastedView {
         let known = Topology::default();
         PastedView { source, line, known, current_epoch: None, last_vote_epoch: None }
     }
-    /// The node that tells, if it says so.
-    pub fn teller(&self) -> Option<&NodeLine> {
+    /// The node whose view this is: the one flagged `myself`, if any.
+    pub fn reporting_node(&self) -> Option<&NodeLine> {
         self.known.myself()
     }
-    /// The highest epoch that is told.
+    #[doc(hidden)]
+    pub fn teller(&self) -> Option<&NodeLine> {
+        self.reporting_node()
+    }
+    /// The highest epoch in the view.
     fn epoch(&self) -> Epoch {
         let highest = self.known.nodes.iter().map(|node| node.config_epoch).max();
         highest.max(self.current_epoch).unwrap_or_default()
@@ -151,11 +160,15 @@ pub fn read(text: &str) -> Pasted {
 
 fn cleaned(text: &str) -> (String, Vec<PasteNote>) {
     let mut notes = Vec::new();
-    let end = (0..=text.len().min(LARGEST)).rev().find(|&end| text.is_char_boundary(end));
+    let end = (0..=text.len().min(MAX_TEXT_BYTES)).rev().find(|&end| text.is_char_boundary(end));
     let read = &text[..end.unwrap_or(0)];
     if read.len() < text.len() {
         let line = read.lines().count() as u32;
-        notes.push(PasteNote::new(line, "paste-too-long", [("most", (LARGEST >> 20).to_string())]));
+        notes.push(PasteNote::new(
+            line,
+            "paste-too-long",
+            [("most", (MAX_TEXT_BYTES >> 20).to_string())],
+        ));
     }
     (clean::clean(read), notes)
 }
@@ -251,8 +264,8 @@ fn address(ip: &str, port: u16) -> Address {
     Address { ip: ip.to_owned(), port, bus_port: port.saturating_add(10_000), hostname: None }
 }
 
-/// A node of which no more is known.
-fn plain(id: NodeId, address: Address, flags: Flags) -> NodeLine {
+/// A connected node with only an ID, an address and flags.
+fn minimal_node(id: NodeId, address: Address, flags: Flags) -> NodeLine {
     NodeLine {
         id,
         address,
@@ -265,4 +278,10 @@ fn plain(id: NodeId, address: Address, flags: Flags) -> NodeLine {
         slots: SlotSet::EMPTY,
         open: Vec::new(),
     }
+}
+
+/// Not part of the public API.
+#[doc(hidden)]
+pub mod internal {
+    pub use super::stored_gaps::*;
 }

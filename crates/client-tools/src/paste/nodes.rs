@@ -9,7 +9,7 @@ use super::ids::Ids;
 use super::note::{self, PasteNote};
 use super::origin::Origin;
 use super::words::{self, PastedWord};
-use super::{MAX_NODES, PasteSource, PastedView, plain};
+use super::{MAX_NODES, PasteSource, PastedView, minimal_node};
 use crate::shapes::message::{Epoch, Flags};
 use crate::shapes::topology::{Address, NodeLine, OpenSlot, SlotDirection};
 use crate::words::{NodeId, Slot, SlotSet};
@@ -32,7 +32,7 @@ pub(super) fn read(
         .filter(|it| emptied.contains(&it.0) || is_heading(it.1))
         .peekable();
     let mut first_line = None;
-    for at in (0..words.len()).filter(|at| begins(&words, *at)) {
+    for at in (0..words.len()).filter(|at| is_entry_start(&words, *at)) {
         reader.ids.declare(words[at].text, words[at + 1].text);
         while headings.next_if(|it| it.0 <= words[at].line).is_some() {
             first_line = Some(words[at].line);
@@ -98,13 +98,13 @@ impl<'a> Reader<'a> {
 
     /// Reads the entry that begins here; how many words it takes. What is cut off is taken as unknown.
     fn take_node(&mut self, at: usize) -> Option<usize> {
-        let words = begins(self.words, at).then(|| &self.words[at..])?;
+        let words = is_entry_start(self.words, at).then(|| &self.words[at..])?;
         let address = self.address(words[1].text)?;
         let id = self.ids.of_entry(words[0].text, words[1].text, self.count);
-        let mut node = plain(id, address, flags(words[2].text)?);
+        let mut node = minimal_node(id, address, flags(words[2].text)?);
         let state_at = link_state_at(words);
         let is_master = |word: &&PastedWord| word.text != "-" && state_at != Some(3);
-        let master = words.get(3).filter(is_master).filter(|_| !begins(self.words, at + 3));
+        let master = words.get(3).filter(is_master).filter(|_| !is_entry_start(self.words, at + 3));
         node.master = master.and_then(|word| self.ids.referred_to(word.text));
         let number = |at: usize| words.get(at).and_then(|word| word.text.parse::<u64>().ok());
         node.ping_sent = number(4).unwrap_or_default();
@@ -140,9 +140,9 @@ impl<'a> Reader<'a> {
     /// Reads slots from the word `at` on; where they end.
     fn take_slots(&mut self, mut at: usize, node: &mut NodeLine) -> usize {
         let (words, mut ranges) = (self.words, Vec::new());
-        while let Some(word) = words.get(at).filter(|_| !begins(words, at)) {
-            // In a new line a number may belong to what comes: `cat -n` and time stamps have some.
-            // Only a line of nothing but slots goes on with the one before.
+        while let Some(word) = words.get(at).filter(|_| !is_entry_start(words, at)) {
+            // A number in a new line may come from `cat -n` or a timestamp, so only a line with nothing but slots
+            // continues the entry.
             let mut line = words[at..].iter().take_while(|it| it.line == word.line);
             let is_slots = |text| slot_range(text).is_some() || self.open_slot(text).is_some();
             if word.line != words[at - 1].line && !line.all(|it| is_slots(it.text)) {
@@ -181,7 +181,7 @@ impl<'a> Reader<'a> {
         if MAX_NODES < self.count {
             return;
         }
-        let has_teller = |view: &PastedView| view.teller().is_some();
+        let has_teller = |view: &PastedView| view.reporting_node().is_some();
         let is_start = self.starts.remove(&line) || node.flags.has(Flags::MYSELF);
         let second = is_start && self.views.last().is_some_and(has_teller);
         if self.views.is_empty() || second || self.in_view.contains(&node.id) {
@@ -232,7 +232,7 @@ impl<'a> Reader<'a> {
 }
 
 /// Whether an entry begins at this word. Without a full id, the rest must leave no doubt.
-fn begins(words: &[PastedWord<'_>], at: usize) -> bool {
+fn is_entry_start(words: &[PastedWord<'_>], at: usize) -> bool {
     let Some([id, address, flags, ..]) = words.get(at..) else { return false };
     if !words::is_address(address.text) || self::flags(flags.text).is_none() {
         return false;

@@ -23,8 +23,8 @@ impl PasteNote {
     ) -> PasteNote {
         PasteNote { line, id, args: args.into() }
     }
-    /// Its sentence.
-    pub fn told(&self, lang: Lang) -> String {
+    /// Formats its message in this language.
+    pub fn message(&self, lang: Lang) -> String {
         let mut args: Vec<(&str, Arg)> = vec![("line", u64::from(self.line).into())];
         args.extend(self.args.iter().map(|(name, value)| {
             // A number decides between one and many.
@@ -32,6 +32,10 @@ impl PasteNote {
             (*name, arg)
         }));
         text(lang, self.id, &args)
+    }
+    #[doc(hidden)]
+    pub fn told(&self, lang: Lang) -> String {
+        self.message(lang)
     }
 }
 

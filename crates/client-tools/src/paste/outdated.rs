@@ -1,10 +1,10 @@
 //! Leaves out what a text shows of an earlier moment, so that two moments are not read as one state.
 
-use super::homes::is_local;
-use super::members::teller;
+use super::address_map::is_local;
+use super::members::reporting_node_id;
 use super::origin::DEFAULT_PORT;
 use super::replies::Reply;
-use super::{MOMENTS_MS, PastedView};
+use super::{PLAUSIBLE_UNIX_MS, PastedView};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;
 use crate::words::NodeId;
@@ -17,7 +17,7 @@ const REPLY_KINDS: [&str; 2] = ["role", "cluster_state"];
 pub(super) fn remove_views(views: &mut Vec<PastedView>, is_filtered: &dyn Fn(&PastedView) -> bool) {
     let mut newest: BTreeMap<NodeId, usize> = BTreeMap::new();
     for (index, view) in views.iter().enumerate().filter(|(_, view)| !is_filtered(view)) {
-        if let Some(node) = teller(view) {
+        if let Some(node) = reporting_node_id(view) {
             let kept = newest.entry(node).or_insert(index);
             if time(view).is_none() || time(&views[*kept]) <= time(view) {
                 *kept = index;
@@ -25,7 +25,9 @@ pub(super) fn remove_views(views: &mut Vec<PastedView>, is_filtered: &dyn Fn(&Pa
         }
     }
     let counts = |(index, view): (usize, &PastedView)| {
-        let Some(node) = teller(view).filter(|_| !is_filtered(view)) else { return true };
+        let Some(node) = reporting_node_id(view).filter(|_| !is_filtered(view)) else {
+            return true;
+        };
         let mut listed = view.known.nodes.iter().filter(|peer| !is_failing(peer));
         let shows_later_failure = |peer: &NodeLine| {
             let line = newest.get(&peer.id).and_then(|other| views[*other].known.node(node));
@@ -40,7 +42,7 @@ pub(super) fn remove_views(views: &mut Vec<PastedView>, is_filtered: &dyn Fn(&Pa
 /// The latest ping or pong in a view, in Unix milliseconds.
 fn time(view: &PastedView) -> Option<u64> {
     let times = view.known.nodes.iter().flat_map(|node| [node.ping_sent, node.pong_received]);
-    times.filter(|ms| MOMENTS_MS.contains(ms)).max()
+    times.filter(|ms| PLAUSIBLE_UNIX_MS.contains(ms)).max()
 }
 
 pub(super) fn is_failing(node: &NodeLine) -> bool {

@@ -1,6 +1,6 @@
 //! The hosts of a pasted cluster: the workers in a table of pods, or else one for each address.
 
-use super::homes::{MachineAddress, is_local, is_loopback, listed_address, listed_host};
+use super::address_map::{MachineAddress, is_local, is_loopback, listed_address, listed_host};
 use super::listing::Listing;
 use super::members::Member;
 use super::note::{PasteNote, list};

@@ -2,7 +2,7 @@
 //!
 //! A sentence names what is seen differently; behind it stands who sees what, as `7001, 7002 → master`.
 
-use super::homes::names;
+use super::address_map::names;
 use super::note::{PasteNote, list};
 use super::{Pasted, PastedView};
 use crate::shapes::message::Flags;
@@ -13,11 +13,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The most views that are compared.
 const MAX_VIEWS: usize = 60;
-/// The most sentences.
-const MAX: usize = 40;
+/// The maximum number of notes.
+const MAX_NOTES: usize = 40;
 
-/// What the views do not agree on.
-pub fn quarrels(pasted: &Pasted) -> Vec<PasteNote> {
+/// Returns a note for each point on which the views disagree.
+pub fn disagreements(pasted: &Pasted) -> Vec<PasteNote> {
     let views = &pasted.views[..pasted.views.len().min(MAX_VIEWS)];
     if views.len() < 2 {
         return Vec::new();
@@ -32,7 +32,7 @@ pub fn quarrels(pasted: &Pasted) -> Vec<PasteNote> {
     };
     let tellers: Vec<String> = views
         .iter()
-        .map(|view| match view.teller() {
+        .map(|view| match view.reporting_node() {
             Some(teller) => name(&teller.id),
             None => format!("#{}", view.line),
         })
@@ -70,16 +70,19 @@ pub fn quarrels(pasted: &Pasted) -> Vec<PasteNote> {
             let args = [("node", name(&id)), ("sides", list(strangers))];
             notes.push(PasteNote::new(0, "quarrel-unknown", args));
         }
-        if MAX <= notes.len() {
+        if MAX_NOTES <= notes.len() {
             break;
         }
     }
     notes.extend(slots(views, &tellers, &name));
-    notes.truncate(MAX);
+    notes.truncate(MAX_NOTES);
     notes
 }
 
-/// Who says what, if not all say the same; who says nothing is left out.
+#[doc(hidden)]
+pub use self::disagreements as quarrels;
+
+/// Groups the reporting nodes by the value that they report, skipping those without one. `None` if all agree.
 fn sides(tellers: &[String], said: impl Iterator<Item = Option<String>>) -> Option<String> {
     let mut by: Vec<(String, Vec<String>)> = Vec::new();
     for (teller, said) in tellers.iter().zip(said) {
@@ -106,7 +109,7 @@ fn slots(
         if owners.iter().all(|own| own[slot] == owners[0][slot]) {
             continue;
         }
-        let (seen, is_full) = (at(slot), MAX <= runs.len());
+        let (seen, is_full) = (at(slot), MAX_NOTES <= runs.len());
         match runs.last_mut() {
             Some((_, last, same)) if *last + 1 == slot && *same == seen => *last = slot,
             _ if is_full => break,

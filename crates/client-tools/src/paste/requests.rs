@@ -1,6 +1,6 @@
 //! Which servers a text has asked: where each view came from, and which requests had no answer.
 
-use super::homes::is_local;
+use super::address_map::is_local;
 use super::nodes::is_link_state;
 use super::note::{PasteNote, shortened};
 use super::origin::Origin;
@@ -63,7 +63,7 @@ impl<'a> Requests<'a> {
         for (index, view) in pasted.views.iter().enumerate() {
             let is_entry =
                 |it: &&NodeLine| view.source == PasteSource::Check && is_local(&it.address.ip);
-            let node = view.teller().or_else(|| view.known.nodes.first().filter(is_entry));
+            let node = view.reporting_node().or_else(|| view.known.nodes.first().filter(is_entry));
             let origin = self.of_view(&pasted.views, index).map(|it| it.origin.clone());
             origins.extend(node.map(|node| node.id).zip(origin));
         }

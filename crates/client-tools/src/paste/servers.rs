@@ -8,7 +8,7 @@ use super::members::{Member, own_views};
 use super::note::PasteNote;
 use super::outdated::is_failing;
 use super::replies::Reply;
-use super::{MOMENTS_MS, Pasted};
+use super::{PLAUSIBLE_UNIX_MS, Pasted};
 use crate::internal::variables::{ListedLink, ListingGap as Gap};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;
@@ -100,7 +100,8 @@ pub(super) fn record_outage(
 /// For how long no view has had a pong from a node; 0 if the text has no times.
 fn silence_s(pasted: &Pasted, id: NodeId) -> u64 {
     let lines = || pasted.views.iter().flat_map(|view| &view.known.nodes);
-    let pong = |node: &NodeLine| Some(node.pong_received).filter(|ms| MOMENTS_MS.contains(ms));
+    let pong =
+        |node: &NodeLine| Some(node.pong_received).filter(|ms| PLAUSIBLE_UNIX_MS.contains(ms));
     let heard = lines().filter(|node| node.id == id).filter_map(pong).max();
     lines().filter_map(pong).max().zip(heard).map_or(0, |(now, heard)| (now - heard) / 1000)
 }

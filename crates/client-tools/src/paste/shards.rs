@@ -1,9 +1,9 @@
 //! `CLUSTER SHARDS`, since 7.0: names and values, so that new ones do no harm.
 
-use super::homes::listed_address;
+use super::address_map::listed_address;
 use super::note::PasteNote;
-use super::values::{PastedValue, Placed};
-use super::{MAX_NODES, PasteSource, PastedView, address, ids, plain};
+use super::values::{PastedValue, ValueAtLine};
+use super::{MAX_NODES, PasteSource, PastedView, address, ids, minimal_node};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;
 use crate::words::{NodeId, Slot, SlotSet};
@@ -29,7 +29,7 @@ struct Shard {
     nodes: Vec<NodeLine>,
 }
 
-pub(super) fn read(values: &[Placed<'_>], notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
+pub(super) fn read(values: &[ValueAtLine<'_>], notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
     let mut view = PastedView::new(PasteSource::Shards, 0);
     let (mut shard, mut promoted) = (Shard::default(), Vec::new());
     let (mut in_nodes, mut in_slots) = (false, false);
@@ -80,7 +80,7 @@ fn assign_missing_slots(view: &mut PastedView, promoted: &[NodeId]) -> Option<Pa
 }
 
 /// The addresses of the nodes whose health is `loading`.
-pub(super) fn loading(values: &[Placed<'_>]) -> Vec<String> {
+pub(super) fn loading(values: &[ValueAtLine<'_>]) -> Vec<String> {
     use PastedValue::{Int, Text};
     let (mut found, mut ip, mut port) = (Vec::new(), "", 0);
     for pair in values.windows(2) {
@@ -104,7 +104,7 @@ impl Shard {
                 _ => "",
             };
             let id = ids::complete(word, &at.to_string());
-            self.nodes.push(plain(id, address("", 0), Flags::MASTER));
+            self.nodes.push(minimal_node(id, address("", 0), Flags::MASTER));
             return;
         }
         let Some(node) = self.nodes.last_mut() else { return };

@@ -5,15 +5,15 @@
 //! ```
 //! Before version 4 nobody told ids: then a node gets one that is made from its address.
 
-use super::values::{PastedValue, Placed};
-use super::{MAX_NODES, PasteSource, PastedView, address, ids, plain};
+use super::values::{PastedValue, ValueAtLine};
+use super::{MAX_NODES, PasteSource, PastedView, address, ids, minimal_node};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;
 use crate::words::{NodeId, Slot, SlotSet};
 use sha1::{Digest, Sha1};
 use std::collections::BTreeMap;
 
-pub(super) fn read(values: &[Placed<'_>]) -> Vec<PastedView> {
+pub(super) fn read(values: &[ValueAtLine<'_>]) -> Vec<PastedView> {
     let mut found = Found { nodes: Vec::new(), runs: Vec::new(), places: BTreeMap::new() };
     let (mut at, mut line) = (0, 0);
     while at < values.len() {
@@ -70,8 +70,8 @@ impl Found {
     }
 }
 
-/// Two slots, and a node behind them.
-fn run(values: &[Placed<'_>]) -> Option<(Slot, Slot)> {
+/// Parses a slot range, if a node follows it.
+fn run(values: &[ValueAtLine<'_>]) -> Option<(Slot, Slot)> {
     let &[(_, PastedValue::Int(first)), (_, PastedValue::Int(last)), ..] = values else {
         return None;
     };
@@ -80,8 +80,8 @@ fn run(values: &[Placed<'_>]) -> Option<(Slot, Slot)> {
     (run.0 <= run.1 && node(&values[2..]).is_some()).then_some(run)
 }
 
-/// A node, and how many values it takes.
-fn node(values: &[Placed<'_>]) -> Option<(NodeLine, usize)> {
+/// Parses a node, and returns it with the number of values consumed.
+fn node(values: &[ValueAtLine<'_>]) -> Option<(NodeLine, usize)> {
     let &[(_, PastedValue::Text(ip)), (_, PastedValue::Int(port)), ..] = values else {
         return None;
     };
@@ -105,5 +105,5 @@ fn node(values: &[Placed<'_>]) -> Option<(NodeLine, usize)> {
         }
         length += 2;
     }
-    Some((plain(id, address, Flags::MASTER), length))
+    Some((minimal_node(id, address, Flags::MASTER), length))
 }

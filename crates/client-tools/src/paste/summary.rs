@@ -40,7 +40,7 @@ impl Summary {
         let answering = super::members::own_views(pasted);
         let listed: BTreeSet<_> = nodes.iter().map(|node| node.id).gather();
         // A server that has not joined is only in its own view.
-        let unjoined = answering.values().filter_map(|view| view.teller());
+        let unjoined = answering.values().filter_map(|view| view.reporting_node());
         let all = nodes.iter().chain(unjoined.filter(|node| !listed.contains(&node.id)));
         let tells = |view: &PastedView| {
             view.known.nodes.iter().flat_map(|node| node.open.clone()).collect()
@@ -59,7 +59,7 @@ impl Summary {
             .gather();
         let is_alone =
             |node: &NodeLine| is_well(node) && !node.slots.is_empty() && !copied.contains(&node.id);
-        let names = super::homes::names(pasted);
+        let names = super::address_map::names(pasted);
         let named = |holds: &dyn Fn(&NodeLine) -> bool| {
             let those = nodes.iter().filter(|it| holds(it));
             let mut those: Vec<String> =
@@ -87,8 +87,8 @@ impl Summary {
         })
     }
 
-    /// `CLUSTER NODES: 6 nodes, 3 masters. Slot 5460 is on the move.`
-    pub fn told(&self, lang: Lang) -> String {
+    /// Formats the summary, such as `CLUSTER NODES: 6 nodes, 3 masters. Slot 5460 is being migrated.`
+    pub fn message(&self, lang: Lang) -> String {
         let source = match self.source {
             PasteSource::Nodes => "CLUSTER NODES",
             PasteSource::Shards => "CLUSTER SHARDS",
@@ -115,6 +115,10 @@ impl Summary {
             said.push(text(lang, "paste-views", &[("count", self.views.into())]));
         }
         said.join(" ")
+    }
+    #[doc(hidden)]
+    pub fn told(&self, lang: Lang) -> String {
+        self.message(lang)
     }
 
     /// What is said where nothing was recognised.

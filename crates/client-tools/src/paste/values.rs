@@ -11,9 +11,9 @@ pub(super) enum PastedValue<'a> {
 }
 
 /// A value and its line, from 1.
-pub(super) type Placed<'a> = (u32, PastedValue<'a>);
+pub(super) type ValueAtLine<'a> = (u32, PastedValue<'a>);
 
-pub(super) fn of(text: &str) -> Vec<Placed<'_>> {
+pub(super) fn of(text: &str) -> Vec<ValueAtLine<'_>> {
     let mut values = Vec::new();
     for (nth, line) in text.lines().enumerate() {
         let line = &line[numbering(line)..];
@@ -27,7 +27,7 @@ fn numbering(line: &str) -> usize {
     let mut at = 0;
     for word in line.split_inclusive(char::is_whitespace) {
         let bare = word.trim_end();
-        if is_number_of(bare) {
+        if is_item_number(bare) {
             return at;
         }
         at += word.len();
@@ -35,8 +35,8 @@ fn numbering(line: &str) -> usize {
     0
 }
 
-/// `12)`, `3#`, `1~`.
-fn is_number_of(word: &str) -> bool {
+/// Whether a word is an item number, such as `12)`, `3#` or `1~`.
+fn is_item_number(word: &str) -> bool {
     let digits = word.strip_suffix([')', '#', '~']);
     digits.is_some_and(|text| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit()))
 }
@@ -65,7 +65,7 @@ fn take<'a>(line: &'a str, mut add: impl FnMut(PastedValue<'a>)) {
         rest = after;
         match word.parse() {
             Ok(number) => add(PastedValue::Int(number)),
-            Err(_) if word == "=>" || is_number_of(word) => {}
+            Err(_) if word == "=>" || is_item_number(word) => {}
             Err(_) => add(PastedValue::Text(word)),
         }
     }

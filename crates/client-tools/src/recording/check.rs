@@ -3,7 +3,7 @@
 //! Limits are named here; [`crate::recording::link`] has those of the text. What cannot be known
 //! beforehand (an action that the world refuses, memory) comes out when it is played.
 
-use crate::internal::action::{SimAction, check_encoding};
+use crate::action::{SimAction, check_encoding};
 use crate::recording::Recording;
 use crate::shapes::action::{Action, ClockChange, Verdict};
 use crate::shapes::recording_error::RecordingError;
@@ -17,12 +17,15 @@ pub const MAX_CONTAINERS: usize = 2000;
 pub const MAX_SERVERS: usize = 1000;
 /// The most actions: as many commands as `redis-benchmark` sends in its usual two tests.
 pub const MAX_ACTIONS: usize = 200_000;
-/// The longest run.
-pub const LONGEST_DAYS: u64 = 7;
-const LONGEST_US: u64 = LONGEST_DAYS * 24 * 60 * 60 * 1_000_000;
-/// The longest of all durations in actions.
-const LONGEST_MS: u64 = LONGEST_US / 1000;
-/// The worst of all clocks runs at half speed, or half as fast again: parts in a million.
+/// The maximum length of a run, in days.
+pub const MAX_DAYS: u64 = 7;
+
+#[doc(hidden)]
+pub use self::MAX_DAYS as LONGEST_DAYS;
+const MAX_DURATION_US: u64 = MAX_DAYS * 24 * 60 * 60 * 1_000_000;
+/// The limit on any duration in an action.
+const MAX_DURATION_MS: u64 = MAX_DURATION_US / 1000;
+/// The maximum clock drift in parts per million, which allows 0.5 to 1.5 times normal speed.
 const MAX_DRIFT: u32 = 500_000;
 
 impl Recording {
@@ -41,8 +44,8 @@ impl Recording {
         if MAX_ACTIONS < self.actions.len() {
             return Err(RecordingError::TooManyActions { most: MAX_ACTIONS });
         }
-        if LONGEST_US < self.at.max(self.zero) {
-            return Err(RecordingError::TooLong { days: LONGEST_DAYS });
+        if MAX_DURATION_US < self.at.max(self.zero) {
+            return Err(RecordingError::TooLong { days: MAX_DAYS });
         }
         // An empty lab has no containers at all: its servers are started from the shell.
         if self.spec.servers().next().is_none() && !self.spec.containers.is_empty() {
@@ -79,11 +82,11 @@ fn is_bounded(action: &Action) -> bool {
     // Without a rest or a wait its writes would take no time, and there would be no end of them.
     if let Action::StartApplication { application, .. } = action {
         let spans = [application.every.0, application.patience.0];
-        return spans.iter().all(|span| (1..=LONGEST_MS).contains(span));
+        return spans.iter().all(|span| (1..=MAX_DURATION_MS).contains(span));
     }
     match &SimAction::decode(action) {
         SimAction::Rule(rule) => match rule.verdict {
-            Verdict::Slow(more) => more <= LONGEST_US,
+            Verdict::Slow(more) => more <= MAX_DURATION_US,
             Verdict::Drop
             | Verdict::Reject
             | Verdict::Reset
@@ -91,12 +94,12 @@ fn is_bounded(action: &Action) -> bool {
             | Verdict::Pass => true,
         },
         SimAction::Latency(Latency { base_us, jitter_us }) => {
-            *base_us <= LONGEST_US && *jitter_us <= LONGEST_US
+            *base_us <= MAX_DURATION_US && *jitter_us <= MAX_DURATION_US
         }
-        SimAction::DelayPacket(_, Millis(span)) => *span <= LONGEST_MS,
-        SimAction::StartLoad { load, .. } => load.every.0 <= LONGEST_MS,
+        SimAction::DelayPacket(_, Millis(span)) => *span <= MAX_DURATION_MS,
+        SimAction::StartLoad { load, .. } => load.every.0 <= MAX_DURATION_MS,
         SimAction::Clock { change, .. } => match change {
-            ClockChange::Jump(ms) => ms.unsigned_abs() <= LONGEST_MS,
+            ClockChange::Jump(ms) => ms.unsigned_abs() <= MAX_DURATION_MS,
             ClockChange::Drift(drift) => drift.unsigned_abs() <= MAX_DRIFT,
             ClockChange::Right => true,
         },

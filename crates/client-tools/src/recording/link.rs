@@ -14,9 +14,9 @@
 //! [`Recording::check`], or a [`RecordingError`]; what it takes is bounded by [`MAX_JSON`] and [`MAX_ACTIONS`].
 //! Absent: the page's own address.
 
+use crate::action::recording_version;
 use crate::cli::pins::CreatePins;
 use crate::compose::server_choice::has_later_version;
-use crate::internal::action::recording_version;
 use crate::internal::variables::ListedServer;
 use crate::recording::check::MAX_ACTIONS;
 use crate::recording::revisions::SwitchedLab;
@@ -43,8 +43,8 @@ pub const MAX_CHAT_LINK: usize = 2_000;
 pub const LINK_VERSION: u32 = 3;
 /// The newest version of a recording's JSON that this build reads.
 const JSON_VERSION: u32 = 8;
-/// How hard zlib tries, of 10: beyond this it takes longer and saves less than one in a hundred.
-const EFFORT: u8 = 7;
+/// The zlib compression level, out of 10. Higher levels take longer and save less than 1%.
+const COMPRESSION_LEVEL: u8 = 7;
 
 impl Recording {
     /// As a file has it.
@@ -121,7 +121,7 @@ pub fn unpack(text: &str) -> Result<Vec<u8>, RecordingError> {
 
 /// JSON as compressed base64url, after the version of its format.
 pub fn pack_version(version: u32, json: &str) -> String {
-    let packed = compress_to_vec_zlib(json.as_bytes(), EFFORT);
+    let packed = compress_to_vec_zlib(json.as_bytes(), COMPRESSION_LEVEL);
     format!("{version}.{}", BASE64_URL_SAFE_NO_PAD.encode(packed))
 }
 
@@ -144,15 +144,15 @@ pub fn split_version(text: &str) -> Option<(u32, &str)> {
 /// Words may follow, or mail has broken it into lines.
 fn unpack_lines(packed: &str) -> Result<Vec<u8>, RecordingError> {
     let first = packed.split_whitespace().next().unwrap_or_default();
-    match unpacked_letters(first) {
+    match decode_payload(first) {
         Err(RecordingError::Damaged) => {
-            unpacked_letters(&packed.split_whitespace().collect::<String>())
+            decode_payload(&packed.split_whitespace().collect::<String>())
         }
         read => read,
     }
 }
 
-fn unpacked_letters(text: &str) -> Result<Vec<u8>, RecordingError> {
+fn decode_payload(text: &str) -> Result<Vec<u8>, RecordingError> {
     let letter = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
     let letters = text.split(|c| !letter(c)).next().unwrap_or_default();
     let packed = BASE64_URL_SAFE_NO_PAD.decode(letters).map_err(|_| RecordingError::Damaged)?;
@@ -164,7 +164,7 @@ fn unpacked_letters(text: &str) -> Result<Vec<u8>, RecordingError> {
 
 /// A recording whose actions are counted while they are read: a short text can hold many.
 #[derive(Deserialize)]
-struct Counted {
+struct RawRecording {
     version: Option<u32>,
     spec: Option<Spec>,
     lab: Option<(String, u32)>,
@@ -182,9 +182,19 @@ struct Counted {
 }
 
 fn from_json(json: &[u8]) -> Result<Recording, RecordingError> {
-    let read: Counted = serde_json::from_slice(json).map_err(|why| unreadable(json, &why))?;
-    let Counted { version, spec, lab, switched, seed, actions, at, fingerprint, zero, mut setting } =
-        read;
+    let read: RawRecording = serde_json::from_slice(json).map_err(|why| unreadable(json, &why))?;
+    let RawRecording {
+        version,
+        spec,
+        lab,
+        switched,
+        seed,
+        actions,
+        at,
+        fingerprint,
+        zero,
+        mut setting,
+    } = read;
     check_version(version)?;
     let spec = match (spec, lab, &switched) {
         (Some(spec), ..) => spec,

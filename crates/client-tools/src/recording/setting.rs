@@ -31,9 +31,9 @@ pub struct Setting {
 
 /// The most bytes in all files, with their paths.
 pub const MAX_BYTES: usize = 2 << 20;
-/// No name is longer, in bytes.
-const LONGEST_NAME: usize = 400;
-/// There are fewer panels than this.
+/// The maximum length of a name, in bytes.
+const MAX_NAME_BYTES: usize = 400;
+/// An upper bound on the number of panels.
 const MAX_PANELS: usize = 16;
 
 impl Setting {
@@ -46,7 +46,7 @@ impl Setting {
         let names = [&self.name, &self.ready, &self.lang].into_iter().chain(&self.panels);
         let fits = self.files.iter().count() <= MAX_FILES
             && self.panels.len() <= MAX_PANELS
-            && names.map(String::len).all(|length| length <= LONGEST_NAME);
+            && names.map(String::len).all(|length| length <= MAX_NAME_BYTES);
         if fits { Ok(()) } else { Err(RecordingError::Impossible("setting".into())) }
     }
 }

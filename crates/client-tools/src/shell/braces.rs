@@ -1,6 +1,6 @@
 //! Braces of bash: one word that stands for many.
 
-use super::budget::{afford, check_words, checked_width};
+use super::budget::{check_bytes, check_words, checked_width};
 use super::syntax::{Word, WordPart};
 use super::tape::ShellFlow;
 
@@ -23,7 +23,7 @@ pub(super) fn braces(word: &Word) -> ShellFlow<Vec<Word>> {
             let mut parts = word.0.clone();
             parts[at] = WordPart::Text { text, quoted: false };
             bytes += parts.iter().map(weight).sum::<usize>();
-            afford(bytes)?;
+            check_bytes(bytes)?;
             open.push(Word(parts));
         }
     }
@@ -70,7 +70,7 @@ fn range(from: &str, to: &str) -> Option<ShellFlow<Vec<String>>> {
     let padded = [from, to].iter().any(|number| 1 < number.len() && number.starts_with('0'));
     let width = if padded { from.len().max(to.len()) } else { 0 };
     Some(sequence(from.parse().ok()?, to.parse().ok()?, step).and_then(|all| {
-        afford(checked_width(width)?.saturating_mul(all.len()))?;
+        check_bytes(checked_width(width)?.saturating_mul(all.len()))?;
         Ok(all.map(|number| format!("{number:0width$}")).collect())
     }))
 }

@@ -15,13 +15,13 @@ pub(super) const MAX_PROCEDURE_STEPS: u64 = 5_000_000;
 /// A copy that replaces its original takes no more memory, so it is much cheaper than new text.
 pub(super) const COPIED_BYTES_PER_STEP: usize = 16 << 10;
 /// The longest text, in bytes.
-pub(super) const LONGEST: usize = 3_200_000;
+pub(super) const MAX_TEXT_BYTES: usize = 3_200_000;
 /// The most words of a brace expansion, and elements of an array that is filled by index.
 const MAX_WORDS: usize = 100_000;
-/// So many commands, programs and tests may be open, of whatever kind: the page's stack is one megabyte.
-pub(super) const MAX_OPEN: u32 = 150;
-/// A text program that pads to more letters is not simulated.
-pub(super) const WIDEST: usize = 1000;
+/// The limit on nested commands, programs and tests together. The page's stack is one megabyte.
+pub(super) const MAX_NESTING: u32 = 150;
+/// The maximum padding width in a text program. Wider padding is not simulated.
+pub(super) const MAX_PADDING: usize = 1000;
 /// The most that `format!` accepts as a width or precision.
 const MAX_COLUMNS: usize = 65_535;
 /// A pipe is filled before it is read, so `yes` has to end. No program asks more questions than this.
@@ -33,8 +33,8 @@ pub(super) fn check(is_within: bool, limit: Limit) -> ShellFlow<()> {
 }
 
 /// Ends the script if a text of this length is too long.
-pub(super) fn afford(bytes: usize) -> ShellFlow<()> {
-    check(bytes <= LONGEST, Limit::Bytes(LONGEST))
+pub(super) fn check_bytes(bytes: usize) -> ShellFlow<()> {
+    check(bytes <= MAX_TEXT_BYTES, Limit::Bytes(MAX_TEXT_BYTES))
 }
 
 pub(super) fn check_words(count: u64) -> ShellFlow<()> {

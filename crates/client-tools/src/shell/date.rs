@@ -26,8 +26,8 @@ const MONTHS: [&str; 12] = [
 ];
 const DAYS: [&str; 7] =
     ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"];
-/// What `date` prints if nobody says how.
-const PLAIN: &str = "%a %b %e %H:%M:%S UTC %Y";
+/// The default output format.
+const DEFAULT_FORMAT: &str = "%a %b %e %H:%M:%S UTC %Y";
 
 impl Shell<'_> {
     /// What the clock says.
@@ -63,13 +63,13 @@ impl Shell<'_> {
                 _ => return Ok(None),
             }
         }
-        self.out(&(written(at, format.unwrap_or(PLAIN)) + "\n"))?;
+        self.out(&(strftime(at, format.unwrap_or(DEFAULT_FORMAT)) + "\n"))?;
         Ok(Some(0))
     }
 }
 
-/// A moment as `strftime` writes it; letters that it does not know stay as they are.
-fn written(at: Time, format: &str) -> String {
+/// Formats a time as `strftime` does. Unknown conversions are left unchanged.
+fn strftime(at: Time, format: &str) -> String {
     let seconds = (at.0 / 1_000_000) as i64;
     let utc = OffsetDateTime::from_unix_timestamp(seconds).unwrap_or(OffsetDateTime::UNIX_EPOCH);
     let (year, month, day) = (utc.year(), u8::from(utc.month()), utc.day());
@@ -106,11 +106,11 @@ fn written(at: Time, format: &str) -> String {
             Some('B') => write!(text, "{month_name}"),
             Some('u') => write!(text, "{}", if weekday == 0 { 7 } else { weekday }),
             Some('w') => write!(text, "{weekday}"),
-            Some('F') => write!(text, "{}", written(at, "%Y-%m-%d")),
-            Some('T') => write!(text, "{}", written(at, "%H:%M:%S")),
-            Some('R') => write!(text, "{}", written(at, "%H:%M")),
-            Some('D') => write!(text, "{}", written(at, "%m/%d/%y")),
-            Some('c') => write!(text, "{}", written(at, "%a %b %e %H:%M:%S %Y")),
+            Some('F') => write!(text, "{}", strftime(at, "%Y-%m-%d")),
+            Some('T') => write!(text, "{}", strftime(at, "%H:%M:%S")),
+            Some('R') => write!(text, "{}", strftime(at, "%H:%M")),
+            Some('D') => write!(text, "{}", strftime(at, "%m/%d/%y")),
+            Some('c') => write!(text, "{}", strftime(at, "%a %b %e %H:%M:%S %Y")),
             Some('Z') => write!(text, "UTC"),
             Some('z') => write!(text, "+0000"),
             Some('n') => writeln!(text),
@@ -131,13 +131,13 @@ mod tests {
     fn a_moment_is_written_as_date_writes_it() {
         let at = Time(1_726_896_968_123_456);
         for (format, wanted) in [
-            (PLAIN, "Sat Sep 21 05:36:08 UTC 2024"),
+            (DEFAULT_FORMAT, "Sat Sep 21 05:36:08 UTC 2024"),
             ("%F %T.%N", "2024-09-21 05:36:08.123456000"),
             ("%s %j %u %w %I%p %y %D %R", "1726896968 265 6 6 05AM 24 09/21/24 05:36"),
             ("%A, %e %B%%%n%Z%z", "Saturday, 21 September%\nUTC+0000"),
         ] {
-            assert_eq!(written(at, format), wanted, "{format}");
+            assert_eq!(strftime(at, format), wanted, "{format}");
         }
-        assert_eq!(written(Time(0), PLAIN), "Thu Jan  1 00:00:00 UTC 1970");
+        assert_eq!(strftime(Time(0), DEFAULT_FORMAT), "Thu Jan  1 00:00:00 UTC 1970");
     }
 }

@@ -87,7 +87,7 @@ impl Shell<'_> {
 
     /// A line from the terminal, with its newline. The caller gets it as the program `read PROMPT`.
     fn typed_line(&mut self, prompt: &str) -> ShellFlow<String> {
-        self.catch(|shell| shell.external("read", &["read".to_owned(), prompt.to_owned()]))
+        self.capture_output(|shell| shell.external("read", &["read".to_owned(), prompt.to_owned()]))
     }
 
     /// `read [-p PROMPT] NAME...` from the terminal.
@@ -99,7 +99,7 @@ impl Shell<'_> {
 
     /// A shell without a script: it runs what is typed until `exit`.
     pub(super) fn read_eval_loop(&mut self) -> ShellFlow<()> {
-        self.apart(|shell| {
+        self.in_subshell(|shell| {
             shell.repeat(|shell, _| {
                 let mut text = shell.typed_line(&format!(
                     "root@{}:{}# ",
@@ -109,7 +109,7 @@ impl Shell<'_> {
                     shell.spend(1 + text.len() / 256)?;
                     text += &shell.typed_line("> ")?;
                 }
-                shell.here(&text).map(|()| !text.is_empty())
+                shell.eval(&text).map(|()| !text.is_empty())
             })
         })
     }

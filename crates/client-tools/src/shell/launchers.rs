@@ -50,7 +50,7 @@ impl Shell<'_> {
         let commands = supervised_commands(&text);
         for (command, restarts) in &commands {
             let servers = self.state.servers;
-            self.here(command)?;
+            self.eval(command)?;
             self.tape.has_supervisor |= *restarts && servers < self.state.servers;
         }
         let stays = words.iter().any(|word| word == "-n" || word == "--nodaemon")

@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 impl Shell<'_> {
     /// Every file and folder below a folder, as a relative path.
     fn paths_below(&mut self, folder: &str) -> ShellFlow<BTreeSet<String>> {
-        let inside = format!("{}/", self.state.whole(folder).trim_end_matches('/'));
+        let inside = format!("{}/", self.state.absolute_path(folder).trim_end_matches('/'));
         let all = self.state.files.keys().chain(self.state.folders.iter());
         let with_parents = |path: &str| {
             let ends = path.match_indices('/').map(|(at, _)| at).chain([path.len()]);
@@ -97,6 +97,6 @@ impl Shell<'_> {
                 (false, _) => {}
             }
         }
-        self.spend(glob.bill()?).map(|()| Some(0))
+        self.spend(glob.steps_used()?).map(|()| Some(0))
     }
 }

@@ -62,7 +62,7 @@ fn split_reference(text: &str) -> Option<(&str, &str)> {
 impl Shell<'_> {
     /// `make [-f FILE] [NAME=VALUE...] [TARGET...]`
     pub(super) fn make(&mut self, words: &[String]) -> ShellFlow<()> {
-        self.apart(|shell| {
+        self.in_subshell(|shell| {
             let (mut file, mut targets, mut words) =
                 (Makefile::default(), Vec::new(), words.iter());
             let mut named = None;
@@ -138,7 +138,7 @@ impl Shell<'_> {
             "include" | "-include" => {
                 for path in self.expand_make(file, rest, "")?.split_whitespace() {
                     if keyword == "include" || self.state.read(path).is_some() {
-                        self.deeper(|shell| shell.read_makefile(file, path))?;
+                        self.nested(|shell| shell.read_makefile(file, path))?;
                     }
                 }
                 return Ok(Vec::new());
@@ -147,7 +147,7 @@ impl Shell<'_> {
                 let name = rest.split([':', '?', '+', '=']).next().unwrap_or_default();
                 file.exported.insert(name.trim().to_owned());
                 return if rest.contains('=') {
-                    self.deeper(|shell| shell.read_statement(file, rest))
+                    self.nested(|shell| shell.read_statement(file, rest))
                 } else {
                     Ok(Vec::new())
                 };
@@ -194,7 +194,7 @@ impl Shell<'_> {
         let (mut expanded, mut rest) = (String::new(), text);
         while let Some((before, after)) = rest.split_once('$') {
             let Some((name, after)) = split_reference(after) else { break };
-            let value = self.deeper(|shell| shell.make_value(file, name, target))?;
+            let value = self.nested(|shell| shell.make_value(file, name, target))?;
             self.spend(1 + value.len() / 16)?;
             expanded.extend([before, &value]);
             rest = after;
@@ -205,8 +205,8 @@ impl Shell<'_> {
     fn make_value(&mut self, file: &Makefile, name: &str, target: &str) -> ShellFlow<String> {
         if let Some(command) = name.strip_prefix("shell ") {
             let command = self.expand_make(file, command, target)?;
-            let output =
-                self.catch(|shell| shell.run_text(&command, "sh", vec!["sh".into()], false))?;
+            let output = self
+                .capture_output(|shell| shell.run_text(&command, "sh", vec!["sh".into()], false))?;
             return Ok(output.trim_end().replace('\n', " "));
         }
         match (name, file.variables.get(name)) {
@@ -233,7 +233,7 @@ impl Shell<'_> {
             };
         };
         for prerequisite in &rule.prerequisites {
-            self.deeper(|shell| shell.make_target(file, prerequisite))?;
+            self.nested(|shell| shell.make_target(file, prerequisite))?;
         }
         let is_exported = |name: &str| {
             file.exported.contains("") || file.exported.contains(name) || file.fixed.contains(name)

@@ -8,19 +8,21 @@
 //! construct that is not known is asked about ([`Syscall::Unknown`]), so that nobody takes a guess for a fact.
 //! Absent: two things at a time. What is put into the background runs to its end first; servers are others'.
 
+mod arithmetic;
 mod awk;
 mod braces;
 mod budget;
+mod builtins;
+#[doc(hidden)]
+pub(crate) mod data_files;
 mod date;
 mod interactive;
 mod launchers;
 mod limit;
 mod listing;
 mod make;
-mod number;
 mod observation;
 mod options;
-mod own;
 mod parse;
 mod pattern;
 mod ping;
@@ -193,19 +195,23 @@ impl ScriptRun {
         self.guesses = true;
         self
     }
-    /// Takes the answer to what was asked last.
-    pub fn hear(&mut self, answer: SyscallResult) {
+    /// Supplies the result of the last system call.
+    pub fn answer(&mut self, answer: SyscallResult) {
         self.tape.record(answer);
     }
-    /// Goes on as far as it can.
-    pub fn go(&mut self) -> Pause {
+    #[doc(hidden)]
+    pub fn hear(&mut self, answer: SyscallResult) {
+        self.answer(answer)
+    }
+    /// Runs until the next system call, the end, or a limit.
+    pub fn resume(&mut self) -> Pause {
         self.tape.rewind();
         let mut shell = run::Shell {
             state: self.first.clone(),
             tape: &mut self.tape,
             start: &self.start,
             guesses: self.guesses,
-            open: 0,
+            depth: 0,
             interactive: self.interactive,
             max_steps: self.max_steps,
         };
@@ -230,9 +236,13 @@ impl ScriptRun {
             Ok(()) | Err(ShellStop::Break(_) | ShellStop::Continue(_)) => Pause::Ended(status),
         }
     }
-    /// What it printed since this was last asked, in order; whether it is an error.
+    #[doc(hidden)]
+    pub fn go(&mut self) -> Pause {
+        self.resume()
+    }
+    /// Takes the output since the last call, in order. Each piece has a flag that is true for standard error.
     pub fn take_printed(&mut self) -> Vec<(bool, String)> {
-        std::mem::take(&mut self.tape.fresh)
+        std::mem::take(&mut self.tape.pending_output)
     }
     /// All files as it has left them so far, by path.
     pub fn files(&self) -> &BTreeMap<String, Arc<str>> {

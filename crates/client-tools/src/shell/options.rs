@@ -105,7 +105,7 @@ impl Shell<'_> {
     fn run_trap(&mut self, command: Option<&str>) -> ShellFlow<()> {
         let Some(command) = command else { return Ok(()) };
         let (status, position) = (self.state.status, self.state.position);
-        let result = self.here(command);
+        let result = self.eval(command);
         (self.state.status, self.state.position) = (status, position);
         result
     }

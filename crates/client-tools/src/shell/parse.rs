@@ -16,12 +16,12 @@ use std::sync::Arc;
 
 /// A script that cannot be read.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct Broken;
+pub(super) struct SyntaxError;
 
-type Read<T> = Result<T, Broken>;
+type ParseResult<T> = Result<T, SyntaxError>;
 
 /// Reads a script.
-pub(super) fn parse(text: &str) -> Read<CommandList> {
+pub(super) fn parse(text: &str) -> ParseResult<CommandList> {
     parse_at(text, 0)
 }
 
@@ -35,8 +35,8 @@ pub(super) fn parse_procedure(text: &str) -> Result<CommandList, u32> {
 /// Fails if a script is nested too deeply to be read.
 pub(super) fn check_depth(text: &str) -> Result<(), Limit> {
     let mut lexer = Lexer::new(text);
-    let is_too_deep = parse_all(&mut lexer).is_err() && lex::DEPTH <= lexer.depth;
-    if is_too_deep { Err(Limit::Levels(lex::DEPTH)) } else { Ok(()) }
+    let is_too_deep = parse_all(&mut lexer).is_err() && lex::MAX_DEPTH <= lexer.depth;
+    if is_too_deep { Err(Limit::Levels(lex::MAX_DEPTH)) } else { Ok(()) }
 }
 
 /// Whether more lines could complete a script.
@@ -47,25 +47,25 @@ pub(super) fn ends_early(text: &str) -> bool {
     lexer.is_unfinished || is_broken && lexer.text.len() <= lexer.at
 }
 
-/// Reads a script that stands so deep in another one.
-pub(super) fn parse_at(text: &str, depth: u32) -> Read<CommandList> {
+/// Parses a script that is nested `depth` levels deep in another.
+pub(super) fn parse_at(text: &str, depth: u32) -> ParseResult<CommandList> {
     let mut lexer = Lexer::new(text);
     lexer.depth = depth;
     parse_all(&mut lexer)
 }
 
-fn parse_all(lexer: &mut Lexer) -> Read<CommandList> {
+fn parse_all(lexer: &mut Lexer) -> ParseResult<CommandList> {
     let mut parser = Parser { lexer, ahead: None };
     let list = parser.list(&[])?;
     match parser.peek()? {
         ShellToken::End => Ok(list),
-        _ => Err(Broken),
+        _ => Err(SyntaxError),
     }
 }
 
 impl Lexer {
     /// The commands up to the `)` of a `$(`.
-    pub(super) fn list_until_parenthesis(&mut self) -> Read<CommandList> {
+    pub(super) fn list_until_parenthesis(&mut self) -> ParseResult<CommandList> {
         let mut parser = Parser { lexer: self, ahead: None };
         let list = parser.list(&[])?;
         parser.sign(")")?;
@@ -79,63 +79,63 @@ struct Parser<'a> {
 }
 
 impl Parser<'_> {
-    fn next(&mut self) -> Read<ShellToken> {
+    fn next(&mut self) -> ParseResult<ShellToken> {
         match self.ahead.take() {
             Some(token) => Ok(token),
             None => self.lexer.token(),
         }
     }
-    fn peek(&mut self) -> Read<&ShellToken> {
+    fn peek(&mut self) -> ParseResult<&ShellToken> {
         let token = self.next()?;
         Ok(self.ahead.insert(token))
     }
-    fn takes(&mut self, sign: &str) -> Read<bool> {
-        let there = matches!(self.peek()?, ShellToken::Sign(next) if *next == sign);
+    fn takes(&mut self, sign: &str) -> ParseResult<bool> {
+        let there = matches!(self.peek()?, ShellToken::Operator(next) if *next == sign);
         if there {
             self.ahead = None;
         }
         Ok(there)
     }
-    fn sign(&mut self, sign: &str) -> Read<()> {
-        if self.takes(sign)? { Ok(()) } else { Err(Broken) }
+    fn sign(&mut self, sign: &str) -> ParseResult<()> {
+        if self.takes(sign)? { Ok(()) } else { Err(SyntaxError) }
     }
-    fn newlines(&mut self) -> Read<()> {
+    fn newlines(&mut self) -> ParseResult<()> {
         while self.takes("\n")? {}
         Ok(())
     }
-    /// Whether the next word is this keyword; it is taken.
-    fn keyword(&mut self, word: &str) -> Read<bool> {
-        let there = matches!(self.peek()?, ShellToken::Word(next) if next.letters() == Some(word));
+    /// Consumes the next word if it is this keyword, and returns whether it was.
+    fn keyword(&mut self, word: &str) -> ParseResult<bool> {
+        let there = matches!(self.peek()?, ShellToken::Word(next) if next.literal() == Some(word));
         if there {
             self.ahead = None;
         }
         Ok(there)
     }
-    fn expect(&mut self, word: &str) -> Read<()> {
-        if self.keyword(word)? { Ok(()) } else { Err(Broken) }
+    fn expect(&mut self, word: &str) -> ParseResult<()> {
+        if self.keyword(word)? { Ok(()) } else { Err(SyntaxError) }
     }
 
-    /// Commands up to one of these keywords, which stays; or up to a sign that no command begins with.
-    fn list(&mut self, ends: &[&str]) -> Read<CommandList> {
+    /// Parses commands up to one of the keywords in `ends`, which is not consumed, or up to a closing operator.
+    fn list(&mut self, ends: &[&str]) -> ParseResult<CommandList> {
         self.lexer.enter()?;
         let mut items = Vec::new();
         loop {
             while self.takes("\n")? || self.takes(";")? {}
             match self.peek()? {
-                ShellToken::End | ShellToken::Sign(")" | ";;" | ";;&") => break,
+                ShellToken::End | ShellToken::Operator(")" | ";;" | ";;&") => break,
                 ShellToken::Word(word)
-                    if word.letters().is_some_and(|word| ends.contains(&word)) =>
+                    if word.literal().is_some_and(|word| ends.contains(&word)) =>
                 {
                     break;
                 }
-                ShellToken::Word(_) | ShellToken::Sign(_) => items.push(self.item()?),
+                ShellToken::Word(_) | ShellToken::Operator(_) => items.push(self.item()?),
             }
         }
         self.lexer.depth -= 1;
         Ok(items.into())
     }
 
-    fn item(&mut self) -> Read<AndOrList> {
+    fn item(&mut self) -> ParseResult<AndOrList> {
         let first = self.pipeline()?;
         let mut rest = Vec::new();
         loop {
@@ -151,13 +151,13 @@ impl Parser<'_> {
         }
         let background = self.takes("&")?;
         let ended = match self.peek()? {
-            ShellToken::End | ShellToken::Sign("\n" | ";" | ")" | ";;" | ";;&") => true,
+            ShellToken::End | ShellToken::Operator("\n" | ";" | ")" | ";;" | ";;&") => true,
             _ => background,
         };
-        if ended { Ok(AndOrList { first, rest, background }) } else { Err(Broken) }
+        if ended { Ok(AndOrList { first, rest, background }) } else { Err(SyntaxError) }
     }
 
-    fn pipeline(&mut self) -> Read<Pipeline> {
+    fn pipeline(&mut self) -> ParseResult<Pipeline> {
         let negated = self.keyword("!")?;
         let mut commands = vec![self.command()?];
         while self.takes("|")? || self.takes("|&")? {
@@ -167,7 +167,7 @@ impl Parser<'_> {
         Ok(Pipeline { negated, commands })
     }
 
-    fn command(&mut self) -> Read<ShellCommand> {
+    fn command(&mut self) -> ParseResult<ShellCommand> {
         self.lexer.enter()?;
         self.peek()?;
         let line = if self.lexer.is_procedure { self.lexer.token_line } else { 0 };
@@ -180,10 +180,10 @@ impl Parser<'_> {
         while let Some(redirect) = self.redirect()? {
             redirects.push(redirect);
         }
-        Ok(ShellCommand { what, redirects, line })
+        Ok(ShellCommand { kind: what, redirects, line })
     }
 
-    fn compound(&mut self) -> Read<Option<CommandKind>> {
+    fn compound(&mut self) -> ParseResult<Option<CommandKind>> {
         if self.takes("(")? {
             if self.lexer.peek() == Some('(') {
                 self.lexer.at += 1;
@@ -194,7 +194,7 @@ impl Parser<'_> {
             return Ok(Some(CommandKind::Subshell(list)));
         }
         let ShellToken::Word(word) = self.peek()? else { return Ok(None) };
-        let word = word.letters().unwrap_or_default().to_owned();
+        let word = word.literal().unwrap_or_default().to_owned();
         let what = match word.as_str() {
             "{" => self.group()?,
             "if" => self.condition()?,
@@ -209,12 +209,12 @@ impl Parser<'_> {
             "then" | "elif" | "else" | "fi" | "do" | "done" | "esac" | "}"
                 if self.lexer.is_procedure =>
             {
-                return Err(Broken);
+                return Err(SyntaxError);
             }
             "function" => {
                 self.ahead = None;
-                let ShellToken::Word(name) = self.next()? else { return Err(Broken) };
-                let name = name.letters().ok_or(Broken)?.to_owned();
+                let ShellToken::Word(name) = self.next()? else { return Err(SyntaxError) };
+                let name = name.literal().ok_or(SyntaxError)?.to_owned();
                 if self.takes("(")? {
                     self.sign(")")?;
                 }
@@ -225,14 +225,14 @@ impl Parser<'_> {
         Ok(Some(what))
     }
 
-    fn group(&mut self) -> Read<CommandKind> {
+    fn group(&mut self) -> ParseResult<CommandKind> {
         self.ahead = None;
         let list = self.list(&["}"])?;
         self.expect("}")?;
         Ok(CommandKind::Group(list))
     }
 
-    fn condition(&mut self) -> Read<CommandKind> {
+    fn condition(&mut self) -> ParseResult<CommandKind> {
         let (mut branches, mut otherwise) = (Vec::new(), None);
         while self.keyword("if")? || self.keyword("elif")? {
             let test = self.list(&["then"])?;
@@ -247,7 +247,7 @@ impl Parser<'_> {
     }
 
     /// `do ... done`
-    fn body(&mut self) -> Read<CommandList> {
+    fn body(&mut self) -> ParseResult<CommandList> {
         while self.takes("\n")? || self.takes(";")? {}
         self.expect("do")?;
         let body = self.list(&["done"])?;
@@ -255,7 +255,7 @@ impl Parser<'_> {
         Ok(body)
     }
 
-    fn for_loop(&mut self) -> Read<CommandKind> {
+    fn for_loop(&mut self) -> ParseResult<CommandKind> {
         self.ahead = None;
         if self.takes("(")? {
             self.lexer.at += 1;
@@ -267,8 +267,8 @@ impl Parser<'_> {
             let parts = [part()?, part()?, self.lexer.arithmetic()?];
             return Ok(CommandKind::Count { parts, body: self.body()? });
         }
-        let ShellToken::Word(name) = self.next()? else { return Err(Broken) };
-        let name = name.letters().ok_or(Broken)?.to_owned();
+        let ShellToken::Word(name) = self.next()? else { return Err(SyntaxError) };
+        let name = name.literal().ok_or(SyntaxError)?.to_owned();
         self.newlines()?;
         let mut words = None;
         if self.keyword("in")? {
@@ -282,9 +282,9 @@ impl Parser<'_> {
         Ok(CommandKind::For { name, words, body: self.body()? })
     }
 
-    fn case(&mut self) -> Read<CommandKind> {
+    fn case(&mut self) -> ParseResult<CommandKind> {
         self.ahead = None;
-        let ShellToken::Word(word) = self.next()? else { return Err(Broken) };
+        let ShellToken::Word(word) = self.next()? else { return Err(SyntaxError) };
         self.newlines()?;
         self.expect("in")?;
         let mut arms = Vec::new();
@@ -296,7 +296,7 @@ impl Parser<'_> {
             self.takes("(")?;
             let mut patterns = Vec::new();
             loop {
-                let ShellToken::Word(pattern) = self.next()? else { return Err(Broken) };
+                let ShellToken::Word(pattern) = self.next()? else { return Err(SyntaxError) };
                 patterns.push(pattern);
                 if !self.takes("|")? {
                     break;
@@ -308,20 +308,20 @@ impl Parser<'_> {
         }
     }
 
-    /// `[[ ... ]]`: what follows `=~` is one word, whatever signs are in it.
-    fn test(&mut self) -> Read<CommandKind> {
+    /// Parses `[[ ... ]]`. The pattern after `=~` is one word, even if it contains operators.
+    fn test(&mut self) -> ParseResult<CommandKind> {
         self.ahead = None;
         let mut words = Vec::new();
         loop {
             match self.next()? {
-                ShellToken::End => return Err(Broken),
-                ShellToken::Sign("\n") => {}
-                ShellToken::Sign(sign) => words.push(Word::plain(sign)),
-                ShellToken::Word(word) if word.letters() == Some("]]") => {
+                ShellToken::End => return Err(SyntaxError),
+                ShellToken::Operator("\n") => {}
+                ShellToken::Operator(sign) => words.push(Word::plain(sign)),
+                ShellToken::Word(word) if word.literal() == Some("]]") => {
                     return Ok(CommandKind::Test(words));
                 }
                 ShellToken::Word(word) => {
-                    let matches = word.letters() == Some("=~");
+                    let matches = word.literal() == Some("=~");
                     words.push(word);
                     if matches {
                         while self.lexer.peek() == Some(' ') {
@@ -334,12 +334,12 @@ impl Parser<'_> {
         }
     }
 
-    fn function(&mut self, name: String) -> Read<CommandKind> {
+    fn function(&mut self, name: String) -> ParseResult<CommandKind> {
         self.newlines()?;
         Ok(CommandKind::Function { name, body: Arc::new(self.command()?) })
     }
 
-    fn simple(&mut self, line: u32) -> Read<ShellCommand> {
+    fn simple(&mut self, line: u32) -> ParseResult<ShellCommand> {
         let (mut assigns, mut words, mut redirects) = (Vec::new(), Vec::new(), Vec::new());
         loop {
             if let Some(redirect) = self.redirect()? {
@@ -355,7 +355,7 @@ impl Parser<'_> {
                 continue;
             }
             let declares = matches!(
-                words.first().and_then(Word::letters),
+                words.first().and_then(Word::literal),
                 Some("declare" | "local" | "export" | "readonly" | "typeset")
             );
             if declares
@@ -370,21 +370,21 @@ impl Parser<'_> {
             words.push(word);
             if is_first && self.takes("(")? {
                 self.sign(")")?;
-                let name = words.remove(0).letters().ok_or(Broken)?.to_owned();
+                let name = words.remove(0).literal().ok_or(SyntaxError)?.to_owned();
                 let what = self.function(name)?;
                 self.lexer.depth -= 1;
-                return Ok(ShellCommand { what, redirects, line });
+                return Ok(ShellCommand { kind: what, redirects, line });
             }
         }
         if assigns.is_empty() && words.is_empty() && redirects.is_empty() {
-            return Err(Broken);
+            return Err(SyntaxError);
         }
         self.lexer.depth -= 1;
-        Ok(ShellCommand { what: CommandKind::Simple { assigns, words }, redirects, line })
+        Ok(ShellCommand { kind: CommandKind::Simple { assigns, words }, redirects, line })
     }
 
     /// `name=value`, if the word is that.
-    fn assign(&mut self, word: &Word) -> Read<Option<Assign>> {
+    fn assign(&mut self, word: &Word) -> ParseResult<Option<Assign>> {
         let Some(WordPart::Text { text, quoted: false }) = word.0.first() else { return Ok(None) };
         let Some((name, value)) = text.split_once('=') else { return Ok(element_assignment(word)) };
         let append = name.ends_with('+');
@@ -403,9 +403,9 @@ impl Parser<'_> {
             loop {
                 match self.next()? {
                     ShellToken::Word(word) => many.push(word),
-                    ShellToken::Sign("\n") => {}
-                    ShellToken::Sign(")") => break,
-                    ShellToken::Sign(_) | ShellToken::End => return Err(Broken),
+                    ShellToken::Operator("\n") => {}
+                    ShellToken::Operator(")") => break,
+                    ShellToken::Operator(_) | ShellToken::End => return Err(SyntaxError),
                 }
             }
             return Ok(Some(Assign { name, index, append, value: AssignedValue::Many(many) }));
@@ -415,26 +415,26 @@ impl Parser<'_> {
         Ok(Some(Assign { name, index, append, value: AssignedValue::One(Word(parts)) }))
     }
 
-    fn redirect(&mut self) -> Read<Option<Redirect>> {
+    fn redirect(&mut self) -> ParseResult<Option<Redirect>> {
         let mut stream = None;
         if let ShellToken::Word(word) = self.peek()?
-            && let Some(number) = word.letters().and_then(|text| text.parse::<u8>().ok())
+            && let Some(number) = word.literal().and_then(|text| text.parse::<u8>().ok())
             && matches!(self.lexer.peek(), Some('<' | '>'))
         {
             stream = Some(number);
             self.ahead = None;
         }
-        let ShellToken::Sign(sign) = *self.peek()? else { return Ok(None) };
+        let ShellToken::Operator(sign) = *self.peek()? else { return Ok(None) };
         let default = u8::from(!sign.starts_with('<'));
         if !sign.contains(['<', '>']) {
             return Ok(None);
         }
         self.ahead = None;
         let kind = match sign {
-            "<<" | "<<-" => RedirectKind::Text(self.lexer.here(sign == "<<-")?),
+            "<<" | "<<-" => RedirectKind::Text(self.lexer.here_document(sign == "<<-")?),
             _ => {
-                let ShellToken::Word(mut word) = self.next()? else { return Err(Broken) };
-                let is_stream = word.letters().is_none_or(|text| {
+                let ShellToken::Word(mut word) = self.next()? else { return Err(SyntaxError) };
+                let is_stream = word.literal().is_none_or(|text| {
                     text == "-" || text.bytes().all(|digit| digit.is_ascii_digit())
                 });
                 match sign {
@@ -443,7 +443,7 @@ impl Parser<'_> {
                         word.0.push(WordPart::Text { text: "\n".into(), quoted: true });
                         RedirectKind::Text(word)
                     }
-                    ">&" | "<&" if is_stream => RedirectKind::Like(word),
+                    ">&" | "<&" if is_stream => RedirectKind::Duplicate(word),
                     _ => {
                         let both = sign.starts_with('&') || sign == ">&";
                         RedirectKind::To { word, append: sign.ends_with(">>"), both }

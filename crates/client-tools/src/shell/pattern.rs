@@ -1,31 +1,35 @@
 //! Patterns of the shell: `*`, `?`, `[a-z]`; a backslash makes a letter mean itself.
 
-use super::budget::{LONGEST, MAX_WORK, TOO_MUCH_WORK};
+use super::budget::{MAX_TEXT_BYTES, MAX_WORK, TOO_MUCH_WORK};
 use super::tape::ShellFlow;
 use std::cell::Cell;
 
-/// So many looks at a letter cost a script one step.
-const LOOKS_A_STEP: usize = 512;
+/// The number of character comparisons that count as one step of a script.
+const COMPARISONS_PER_STEP: usize = 512;
 
 /// A pattern, and how much it has looked at. Matching takes up to the product of both lengths, and replacing matches
 /// every part of a text: once that is more than a script could pay for, nothing matches, and its bill ends the script.
 pub(super) struct Glob {
     signs: Vec<char>,
-    looks: Cell<usize>,
+    comparisons: Cell<usize>,
 }
 
 impl Glob {
     pub(super) fn new(pattern: &str) -> Glob {
-        Glob { signs: pattern.chars().collect(), looks: Cell::new(0) }
+        Glob { signs: pattern.chars().collect(), comparisons: Cell::new(0) }
     }
-    /// The steps that its work so far costs.
-    pub(super) fn bill(&self) -> ShellFlow<usize> {
-        if self.look(0) { Ok(self.looks.get() / LOOKS_A_STEP) } else { Err(TOO_MUCH_WORK) }
+    /// The number of steps used so far, or an error if the work limit is exceeded.
+    pub(super) fn steps_used(&self) -> ShellFlow<usize> {
+        if self.charge(0) {
+            Ok(self.comparisons.get() / COMPARISONS_PER_STEP)
+        } else {
+            Err(TOO_MUCH_WORK)
+        }
     }
-    /// Counts looks; whether they can be paid for.
-    fn look(&self, looks: usize) -> bool {
-        self.looks.set(self.looks.get().saturating_add(looks));
-        self.looks.get() / LOOKS_A_STEP < MAX_WORK as usize
+    /// Adds to the comparison count, and returns whether it is still within the limit.
+    fn charge(&self, looks: usize) -> bool {
+        self.comparisons.set(self.comparisons.get().saturating_add(looks));
+        self.comparisons.get() / COMPARISONS_PER_STEP < MAX_WORK as usize
     }
 
     /// Whether a whole text matches. There is one way back, to the last star.
@@ -34,7 +38,7 @@ impl Glob {
         let mut star = None;
         while let Some(letter) = rest.clone().next() {
             // A set may be read to the pattern's end.
-            if !self.look(if signs.first() == Some(&'[') { signs.len() } else { 1 }) {
+            if !self.charge(if signs.first() == Some(&'[') { signs.len() } else { 1 }) {
                 return false;
             }
             if let ['*', after @ ..] = signs {
@@ -50,7 +54,7 @@ impl Glob {
             }
         }
         let stars = signs.iter().take_while(|sign| **sign == '*').count();
-        self.look(stars) && stars == signs.len()
+        self.charge(stars) && stars == signs.len()
     }
 
     /// What is left of `text` when the part that matches is cut off its beginning or its end.
@@ -74,13 +78,13 @@ impl Glob {
         let mut out = String::new();
         let mut at = 0;
         let ends: Vec<usize> = text.char_indices().map(|(at, _)| at).chain([text.len()]).collect();
-        while at < text.len() && self.look(ends.len() / 8) {
+        while at < text.len() && self.charge(ends.len() / 8) {
             let longest = ends.iter().rev().find(|&&end| at < end && self.matches(&text[at..end]));
             match longest {
                 Some(&end) => {
                     out += to;
                     at = end;
-                    if !all || LONGEST < out.len() {
+                    if !all || MAX_TEXT_BYTES < out.len() {
                         break;
                     }
                 }

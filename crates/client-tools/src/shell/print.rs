@@ -1,6 +1,6 @@
 //! `echo` and `printf`.
 
-use super::budget::{afford, checked_width};
+use super::budget::{check_bytes, checked_width};
 use super::syntax::unescaped;
 use super::tape::ShellFlow;
 
@@ -75,7 +75,7 @@ pub(super) fn printf(words: &[String]) -> ShellFlow<String> {
     loop {
         let left = words.len();
         out += &once(format, &mut words)?;
-        afford(out.len())?;
+        check_bytes(out.len())?;
         if words.is_empty() || words.len() == left {
             return Ok(out);
         }
@@ -99,7 +99,7 @@ fn once(format: &str, words: &mut &[String]) -> ShellFlow<String> {
         let word = words.first().cloned().unwrap_or_default();
         *words = words.get(1..).unwrap_or_default();
         out += &padded(flags, letter, &word)?;
-        afford(out.len())?;
+        check_bytes(out.len())?;
     }
     Ok(out + rest)
 }

@@ -4,7 +4,7 @@ use super::parse;
 use super::program_name::program;
 use super::run::Shell;
 use super::session::ProgramCall;
-use super::state::{ShellOptions, Target};
+use super::state::{OutputTarget, ShellOptions};
 use super::syntax::CommandList;
 use super::tape::{ShellFlow, ShellStop, Syscall, SyscallResult};
 use crate::internal::variables::Variables;
@@ -31,8 +31,8 @@ const WRAPPERS: [(&str, usize); 17] = [
     ("timeout", 1),
 ];
 
-/// What installs or sets up something that is there already.
-const SILENT: [&str; 40] = [
+/// Installation and setup programs that are assumed to succeed without any effect.
+const NO_OP_PROGRAMS: [&str; 40] = [
     "apt-get",
     "apt",
     "apk",
@@ -90,7 +90,7 @@ const DAEMON_START: crate::words::Millis = crate::words::Millis(50);
 impl Shell<'_> {
     /// Calls what `argv` names.
     pub(super) fn call(&mut self, argv: &[String]) -> ShellFlow<()> {
-        self.deeper(|shell| shell.dispatch(argv))
+        self.nested(|shell| shell.dispatch(argv))
     }
 
     fn dispatch(&mut self, argv: &[String]) -> ShellFlow<()> {
@@ -103,7 +103,7 @@ impl Shell<'_> {
 
     /// Calls `name`, the first word of `argv`, even if a function has that name.
     fn call_program(&mut self, name: &str, words: &[String], argv: &[String]) -> ShellFlow<()> {
-        if let Some(status) = self.own(name, words)? {
+        if let Some(status) = self.builtin(name, words)? {
             self.state.status = status;
             return Ok(());
         }
@@ -126,17 +126,17 @@ impl Shell<'_> {
                 return self.call(inner);
             }
             let Some((name, words)) = inner.split_first() else { return Ok(()) };
-            return self.deeper(|shell| shell.call_program(name, words, inner));
+            return self.nested(|shell| shell.call_program(name, words, inner));
         }
         let status = match name {
             "redis-cli" => return self.redis_cli(words),
             "redis-server" | "redis-sentinel" => return self.serve(name, words),
             "sh" | "bash" | "ash" | "dash" | "zsh" => return self.shell(name, words),
-            "docker-entrypoint.sh" => return self.call(&official(words)),
+            "docker-entrypoint.sh" => return self.call(&official_entrypoint(words)),
             "env" => return self.with_environment(words),
             "xargs" => return self.xargs(words),
             "busybox" | "" => return self.call(words),
-            _ if SILENT.contains(&name) => {
+            _ if NO_OP_PROGRAMS.contains(&name) => {
                 if !HARMLESS.contains(&name) {
                     self.note_unsupported(name);
                 }
@@ -164,7 +164,7 @@ impl Shell<'_> {
         if name.contains('\r') {
             return self.fail(127, &format!("sh: {name}: not found\n"));
         }
-        let is_shown = |target: &Target| matches!(target, Target::Shown { .. });
+        let is_shown = |target: &OutputTarget| matches!(target, OutputTarget::Shown { .. });
         let answer = self.ask(Syscall::Unknown(name.to_owned())).inspect_err(|_| {
             self.tape.call = ProgramCall {
                 argv: argv.to_vec(),
@@ -196,7 +196,7 @@ impl Shell<'_> {
         if !text.contains("\r\n") || !Variables::read(&self.start.variables).keeps_cr {
             return text.replace("\r\n", "\n");
         }
-        let path = self.state.whole(path);
+        let path = self.state.absolute_path(path);
         if !self.tape.crlf_scripts.contains(&path) {
             self.tape.crlf_scripts.push(path);
         }
@@ -234,7 +234,7 @@ impl Shell<'_> {
     fn find(&self, name: &str) -> Option<String> {
         let state = &self.state;
         if name.contains('/') {
-            return Some(state.whole(name)).filter(|path| state.files.contains_key(path));
+            return Some(state.absolute_path(name)).filter(|path| state.files.contains_key(path));
         }
         let folders = state.get("PATH").unwrap_or(DEFAULT_PATH);
         let paths = folders.split(':').map(|folder| format!("{folder}/{name}"));
@@ -243,7 +243,7 @@ impl Shell<'_> {
 
     /// Whether there is something of this name.
     pub(super) fn is_known(&self, name: &str) -> bool {
-        let is_tool = super::tools::NAMES.contains(&name) || SILENT.contains(&name);
+        let is_tool = super::tools::NAMES.contains(&name) || NO_OP_PROGRAMS.contains(&name);
         let is_other = ["redis-cli", "redis-server", "sh", "bash", "env", "xargs"]
             .contains(&program(name))
             || self.interactive && ["docker", "docker-compose", "timeout"].contains(&name);
@@ -330,7 +330,7 @@ impl Shell<'_> {
         };
         self.state.calls += 1;
         let is_caller_testing = self.state.is_tested();
-        self.apart(|inner| {
+        self.in_subshell(|inner| {
             inner.state.args = Arc::new(args);
             // Posts are written on machines whose `sh` is bash, too.
             inner.state.bash = shell == "bash"
@@ -359,7 +359,7 @@ impl Shell<'_> {
     }
 
     /// Runs a text in this shell: `eval`, `source`.
-    pub(super) fn here(&mut self, text: &str) -> ShellFlow<()> {
+    pub(super) fn eval(&mut self, text: &str) -> ShellFlow<()> {
         self.spend(1 + text.len() / 256)?;
         self.check_call_depth()?;
         let Some(list) = self.parse_cached(text) else { return self.unreadable("eval", text) };
@@ -370,7 +370,7 @@ impl Shell<'_> {
     }
 
     fn redis_cli(&mut self, words: &[String]) -> ShellFlow<()> {
-        let is_shown = |target: &Target| matches!(target, Target::Shown { .. });
+        let is_shown = |target: &OutputTarget| matches!(target, OutputTarget::Shown { .. });
         let shown = [is_shown(&self.state.out), is_shown(&self.state.err)];
         let password = self.state.environment().remove("REDISCLI_AUTH");
         // `yes yes | redis-cli --cluster ...` only answers questions.
@@ -418,8 +418,8 @@ impl Shell<'_> {
     }
 }
 
-/// What the entry point of the official image makes of its words.
-fn official(words: &[String]) -> Vec<String> {
+/// The command that the official image's entrypoint runs for these arguments.
+fn official_entrypoint(words: &[String]) -> Vec<String> {
     match words.first() {
         Some(first) if first.starts_with('-') || first.ends_with(".conf") => {
             [&["redis-server".to_owned()], words].concat()

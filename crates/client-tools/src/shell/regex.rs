@@ -8,7 +8,7 @@ mod compile;
 
 pub(super) use compile::{class, escape};
 
-use super::budget::{LONGEST, MAX_WORK, TOO_MUCH_WORK};
+use super::budget::{MAX_TEXT_BYTES, MAX_WORK, TOO_MUCH_WORK};
 use super::tape::ShellFlow;
 
 /// Work is counted in characters looked at; so many cost a script one step.
@@ -268,7 +268,7 @@ impl<'a> Search<'a> {
                 }
                 Instruction::Jump(offset) => step = offset,
             }
-            if LONGEST / 8 < self.stack.len() {
+            if MAX_TEXT_BYTES / 8 < self.stack.len() {
                 return Err(TOO_MUCH_WORK);
             }
             pc = pc.wrapping_add_signed(step);

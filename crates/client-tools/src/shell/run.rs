@@ -7,9 +7,9 @@ mod expand;
 mod simple;
 mod streams;
 
-use super::budget::{MAX_OPEN, check};
+use super::arithmetic;
+use super::budget::{MAX_NESTING, check};
 use super::limit::Limit;
-use super::number;
 use super::pattern::Glob;
 use super::state::ShellState;
 use super::syntax::{AndOrList, CommandKind, CommandList, Connector, Pipeline, ShellCommand};
@@ -17,10 +17,10 @@ use super::tape::{ShellFlow, ShellStop, ShellTape, Syscall, SyscallResult};
 use crate::shapes::start::Start;
 use std::sync::Arc;
 
-/// Functions and scripts may call each other so deep.
-const DEEPEST: u32 = 30;
-/// A loop that waits for something which nobody can know is over after so many rounds.
-const GUESSED: usize = 3;
+/// The maximum call depth of functions and scripts.
+const MAX_CALL_DEPTH: u32 = 30;
+/// In a dry run, a loop that waits for a guessed result ends after this many iterations.
+const MAX_GUESSED_ITERATIONS: usize = 3;
 
 /// A running script.
 pub(super) struct Shell<'a> {
@@ -29,8 +29,8 @@ pub(super) struct Shell<'a> {
     pub(super) start: &'a Start,
     /// Whether answers are guesses: then a loop that waits for one ends in time.
     pub(super) guesses: bool,
-    /// How deep it is: see [`Shell::deeper`].
-    pub(super) open: u32,
+    /// The current nesting depth: see [`Shell::nested`].
+    pub(super) depth: u32,
     /// Whether it runs a typed line.
     pub(super) interactive: bool,
     pub(super) max_steps: u64,
@@ -50,7 +50,7 @@ impl Shell<'_> {
     }
     /// Ends the script if it may not call another function or script.
     pub(super) fn check_call_depth(&self) -> ShellFlow<()> {
-        check(self.state.calls <= DEEPEST, Limit::Levels(DEEPEST))
+        check(self.state.calls <= MAX_CALL_DEPTH, Limit::Levels(MAX_CALL_DEPTH))
     }
     /// Works with a pattern, and pays for it.
     pub(super) fn matching<T>(
@@ -60,17 +60,17 @@ impl Shell<'_> {
     ) -> ShellFlow<T> {
         let glob = Glob::new(pattern);
         let done = work(self, &glob)?;
-        self.spend(glob.bill()?).map(|()| done)
+        self.spend(glob.steps_used()?).map(|()| done)
     }
-    /// Does something that may come to itself again.
-    pub(super) fn deeper<T>(
+    /// Runs an operation that may recurse, enforcing the nesting limit.
+    pub(super) fn nested<T>(
         &mut self,
         run: impl FnOnce(&mut Self) -> ShellFlow<T>,
     ) -> ShellFlow<T> {
-        check(self.open < MAX_OPEN, Limit::Levels(MAX_OPEN))?;
-        self.open += 1;
+        check(self.depth < MAX_NESTING, Limit::Levels(MAX_NESTING))?;
+        self.depth += 1;
         let result = run(self);
-        self.open -= 1;
+        self.depth -= 1;
         result
     }
 
@@ -87,7 +87,7 @@ impl Shell<'_> {
         if !item.background {
             return self.chain(item);
         }
-        self.apart(|shell| {
+        self.in_subshell(|shell| {
             shell.state.background = true;
             shell.chain(item)
         })?;
@@ -135,7 +135,7 @@ impl Shell<'_> {
         match before {
             [] => self.command(last)?,
             _ => {
-                self.apart(|shell| shell.command(last))?;
+                self.in_subshell(|shell| shell.command(last))?;
                 (self.state.input, self.state.reads_terminal) = (input, reads_terminal);
                 self.state.yes_output = yes_output;
             }
@@ -155,7 +155,8 @@ impl Shell<'_> {
     fn fill_pipe(&mut self, command: &ShellCommand) -> ShellFlow<()> {
         let (mut place, from) = self.tape.enter_part(&mut self.state);
         if from == 0 {
-            let text = self.catch(|shell| shell.apart(|shell| shell.command(command)))?;
+            let text =
+                self.capture_output(|shell| shell.in_subshell(|shell| shell.command(command)))?;
             let endless = self.state.yes_output.clone().filter(|it| **it == text);
             self.state.input = endless.unwrap_or_else(|| text.into());
             self.state.reads_terminal = false;
@@ -164,8 +165,11 @@ impl Shell<'_> {
         Ok(())
     }
 
-    /// Runs something in a shell of its own: what it sets is gone afterwards, what it writes is not.
-    pub(super) fn apart(&mut self, run: impl FnOnce(&mut Self) -> ShellFlow<()>) -> ShellFlow<()> {
+    /// Runs `run` in a subshell. Variables, options and the directory are restored afterwards, but file changes remain.
+    pub(super) fn in_subshell(
+        &mut self,
+        run: impl FnOnce(&mut Self) -> ShellFlow<()>,
+    ) -> ShellFlow<()> {
         let before = self.state.clone();
         self.suspend_error_trap();
         let result = self.with_exit_trap(run);
@@ -190,21 +194,23 @@ impl Shell<'_> {
             self.state.position.line = command.line;
         }
         self.spend(1)?;
-        if let CommandKind::Simple { words, .. } = &command.what
+        if let CommandKind::Simple { words, .. } = &command.kind
             && let [only] = words.as_slice()
-            && only.letters() == Some("exec")
+            && only.literal() == Some("exec")
         {
             // From here on, for all that follows.
             return self.redirect(&command.redirects).map(|_| ());
         }
-        self.deeper(|shell| shell.redirected(&command.redirects, |shell| shell.what(&command.what)))
+        self.nested(|shell| {
+            shell.redirected(&command.redirects, |shell| shell.run_kind(&command.kind))
+        })
     }
 
-    fn what(&mut self, what: &CommandKind) -> ShellFlow<()> {
+    fn run_kind(&mut self, what: &CommandKind) -> ShellFlow<()> {
         match what {
             CommandKind::Simple { assigns, words } => return self.simple(assigns, words),
             CommandKind::Group(list) => return self.list(list),
-            CommandKind::Subshell(list) => return self.apart(|shell| shell.list(list)),
+            CommandKind::Subshell(list) => return self.in_subshell(|shell| shell.list(list)),
             CommandKind::If { branches, otherwise } => {
                 for (test, body) in branches {
                     if self.holds(test)? {
@@ -214,7 +220,7 @@ impl Shell<'_> {
                 self.state.status = 0;
                 return otherwise.as_ref().map_or(Ok(()), |body| self.list(body));
             }
-            CommandKind::Loop { until, test, body } => return self.wait(*until, test, body),
+            CommandKind::Loop { until, test, body } => return self.while_loop(*until, test, body),
             CommandKind::For { name, words, body } => {
                 self.for_each(name, words.as_deref(), body)?
             }
@@ -224,14 +230,14 @@ impl Shell<'_> {
                     if round != 0 {
                         shell.number(step)?;
                     }
-                    if shell.one(test)?.trim().is_empty() || shell.number(test)? != 0 {
+                    if shell.expand_to_string(test)?.trim().is_empty() || shell.number(test)? != 0 {
                         return shell.list(body).map(|()| true);
                     }
                     Ok(false)
                 })?;
             }
             CommandKind::Case { word, arms } => {
-                let text = self.one(word)?;
+                let text = self.expand_to_string(word)?;
                 self.state.status = 0;
                 for (patterns, body) in arms {
                     for wanted in patterns {
@@ -279,8 +285,8 @@ impl Shell<'_> {
     }
 
     pub(super) fn number(&mut self, word: &super::syntax::Word) -> ShellFlow<i64> {
-        let text = self.one(word)?;
-        match number::value(&mut self.state, &text)? {
+        let text = self.expand_to_string(word)?;
+        match arithmetic::value(&mut self.state, &text)? {
             Some(value) => Ok(value),
             None => {
                 // These are valid in bash.
@@ -304,15 +310,16 @@ impl Shell<'_> {
     }
 
     /// `while` and `until`.
-    fn wait(&mut self, until: bool, test: &CommandList, body: &CommandList) -> ShellFlow<()> {
+    fn while_loop(&mut self, until: bool, test: &CommandList, body: &CommandList) -> ShellFlow<()> {
         let always = !until && is_true(test);
         let mut status = 0;
         self.repeat(|shell, round| {
             let heard = shell.state.answers;
             let holds = shell.holds(test)? != until;
             let asked = heard != shell.state.answers;
-            if shell.guesses && GUESSED <= round && holds && (asked || always) {
-                // Only a break ends it, and none came; or what it waits for comes some day.
+            if shell.guesses && MAX_GUESSED_ITERATIONS <= round && holds && (asked || always) {
+                // An infinite loop that has not hit a `break` runs for ever. Any other loop is assumed to get what it
+                // waits for.
                 return if always { shell.ask(Syscall::Forever).map(|_| false) } else { Ok(false) };
             }
             if holds {
@@ -351,7 +358,7 @@ fn is_compound(pipeline: &Pipeline) -> bool {
     use CommandKind::{Case, Count, For, Group, If, Loop};
     let [command] = &pipeline.commands[..] else { return false };
     matches!(
-        command.what,
+        command.kind,
         Group(_) | If { .. } | Loop { .. } | For { .. } | Count { .. } | Case { .. }
     )
 }
@@ -361,7 +368,7 @@ fn is_true(test: &CommandList) -> bool {
     let [AndOrList { first: Pipeline { negated: false, commands }, rest, .. }] = &**test else {
         return false;
     };
-    let [ShellCommand { what: CommandKind::Simple { words, .. }, .. }] = commands.as_slice() else {
+    let [ShellCommand { kind: CommandKind::Simple { words, .. }, .. }] = commands.as_slice() else {
         return false;
     };
     let words: Option<Vec<&str>> = words.iter().map(expand::letters).collect();

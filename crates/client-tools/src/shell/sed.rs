@@ -4,7 +4,7 @@
 
 mod script;
 
-use super::budget::afford;
+use super::budget::check_bytes;
 use super::regex::{Regex, Syntax, WORK_PER_STEP};
 use super::text::args::Args;
 use super::text::tool::{Tool, ToolResult, require, supported};
@@ -151,7 +151,7 @@ impl<'a> Editor<'a> {
         self.out += text;
         self.out.extend(newline.then_some('\n'));
         self.owes_newline = !newline;
-        Ok(afford(self.out.len())?)
+        Ok(check_bytes(self.out.len())?)
     }
 
     fn print_pattern(&mut self) -> ToolResult {
@@ -166,7 +166,7 @@ impl<'a> Editor<'a> {
         let mut at = 0;
         while let Some(command) = self.commands.get(at) {
             tool.charge(WORK_PER_STEP + (self.pattern.text.len() + self.hold.text.len()) / 8)?;
-            afford(self.pattern.text.len() + self.hold.text.len())?;
+            check_bytes(self.pattern.text.len() + self.hold.text.len())?;
             let applies = self.selects(tool, at, lines.len())? != command.negated;
             let is_in_range = matches!(self.ranges[at], Range::Open(_));
             at += 1;
@@ -304,7 +304,7 @@ impl<'a> Editor<'a> {
                                 out.extend(&letters[start..end]);
                             }
                         }
-                        afford(out.len())?;
+                        check_bytes(out.len())?;
                     }
                 }
                 Ok(())

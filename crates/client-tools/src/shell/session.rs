@@ -154,7 +154,7 @@ impl ShellSession {
 pub fn literal_command(line: &str) -> Option<Vec<String>> {
     let list = parse::parse(line).ok()?;
     let [item] = &*list else { return None };
-    let [ShellCommand { what: CommandKind::Simple { assigns, words }, redirects, .. }] =
+    let [ShellCommand { kind: CommandKind::Simple { assigns, words }, redirects, .. }] =
         &item.first.commands[..]
     else {
         return None;

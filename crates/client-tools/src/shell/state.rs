@@ -19,17 +19,17 @@ pub(super) struct Variable {
 
 /// Where something is written to.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Target {
+pub(super) enum OutputTarget {
     /// The container's standard output, or its standard error.
     Shown {
         error: bool,
     },
-    /// A text that something waits for, by its place in [`ShellState::caught`].
-    Caught(usize),
-    /// A file, by its whole path.
+    /// A capture buffer for a pipe or substitution, by its index in [`ShellState::captures`].
+    Captured(usize),
+    /// A file, by its absolute path.
     File(String),
-    /// `>(tee FILE)`: files by their whole paths, and another target.
-    Tee(Vec<String>, Box<Target>),
+    /// `>(tee FILE)`: files by their absolute paths, and another target.
+    Tee(Vec<String>, Box<OutputTarget>),
     Nowhere,
 }
 
@@ -68,24 +68,25 @@ pub(super) struct ShellState {
     /// The folder that one is in.
     pub(super) folder: String,
     pub(super) status: i32,
-    pub(super) out: Target,
-    pub(super) err: Target,
+    pub(super) out: OutputTarget,
+    pub(super) err: OutputTarget,
     /// What is left of the standard input.
     pub(super) input: Arc<str>,
     /// Whether the standard input is the terminal of an interactive shell.
     pub(super) reads_terminal: bool,
     /// The expanded words of a `for` loop, while they are saved in a checkpoint.
     pub(super) loop_values: Vec<Arc<[String]>>,
-    /// What `local` has hidden in the open functions.
-    pub(super) hidden: Vec<(String, Option<Variable>)>,
-    /// Where those of the innermost function begin; `None` outside of functions.
+    /// The outer variables that `local` shadows in the active functions.
+    pub(super) shadowed: Vec<(String, Option<Variable>)>,
+    /// The index in `hidden` at which the innermost function's entries begin; `None` outside of functions.
     pub(super) first_local: Option<usize>,
     /// `set -o pipefail`
     pub(super) pipefail: bool,
     /// `echo` knows backslashes although the shell is bash, as in `sh` of macOS.
     pub(super) xpg_echo: bool,
-    pub(super) caught: Vec<String>,
-    /// How many pieces were shown.
+    /// The stack of buffers that capture output for pipes and substitutions.
+    pub(super) captures: Vec<String>,
+    /// The number of pieces of output shown so far.
     pub(super) shown: usize,
     /// How many lists and loops were entered: a number for the next one.
     pub(super) entered: u64,
@@ -139,16 +140,16 @@ impl ShellState {
             folders: Arc::new(folders.gather()),
             folder: start.folder.clone(),
             status: 0,
-            out: Target::Shown { error: false },
-            err: Target::Shown { error: true },
+            out: OutputTarget::Shown { error: false },
+            err: OutputTarget::Shown { error: true },
             input: start.input.as_str().into(),
             reads_terminal: false,
             loop_values: Vec::new(),
-            hidden: Vec::new(),
+            shadowed: Vec::new(),
             first_local: None,
             pipefail: false,
             xpg_echo: false,
-            caught: Vec::new(),
+            captures: Vec::new(),
             shown: 0,
             entered: 0,
             parts: 0,
@@ -169,8 +170,8 @@ impl ShellState {
         }
     }
 
-    /// `path`, told from the root.
-    pub(super) fn whole(&self, path: &str) -> String {
+    /// Resolves `path` against the working directory to a normalized absolute path.
+    pub(super) fn absolute_path(&self, path: &str) -> String {
         let from = if path.starts_with('/') { "" } else { self.folder.as_str() };
         let mut parts: Vec<&str> = Vec::new();
         for part in from.split('/').chain(path.split('/')) {
@@ -187,11 +188,11 @@ impl ShellState {
         match path {
             "/dev/null" => Some("".into()),
             "/dev/stdin" => Some(self.input.clone()),
-            _ => self.files.get(&self.whole(path)).cloned(),
+            _ => self.files.get(&self.absolute_path(path)).cloned(),
         }
     }
     pub(super) fn is_folder(&self, path: &str) -> bool {
-        let path = self.whole(path);
+        let path = self.absolute_path(path);
         let inside = format!("{}/", path.trim_end_matches('/'));
         let holds = |other: Option<&String>| other.is_some_and(|other| other.starts_with(&inside));
         path == "/"
@@ -200,7 +201,7 @@ impl ShellState {
             || holds(self.folders.range(inside.clone()..).next())
     }
     pub(super) fn write(&mut self, path: &str, text: &str, append: bool) {
-        let path = self.whole(path);
+        let path = self.absolute_path(path);
         if path.starts_with("/dev/") || path.starts_with("/proc/") || path.starts_with("/sys/") {
             return;
         }
@@ -214,12 +215,12 @@ impl ShellState {
         self.last_write = self.position;
     }
     pub(super) fn make_folder(&mut self, path: &str) {
-        let path = self.whole(path);
+        let path = self.absolute_path(path);
         Arc::make_mut(&mut self.folders).insert(path);
     }
     /// Removes a file, or a folder with all that is in it; whether it was there.
     pub(super) fn remove(&mut self, path: &str) -> bool {
-        let path = self.whole(path);
+        let path = self.absolute_path(path);
         let inside = format!("{path}/");
         let gone = |other: &String| *other == path || other.starts_with(&inside);
         let there = self.files.keys().any(gone) || self.folders.iter().any(gone);

@@ -33,7 +33,7 @@ pub(super) struct Pipeline {
 /// A command, and where its input and output go.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct ShellCommand {
-    pub(super) what: CommandKind,
+    pub(super) kind: CommandKind,
     pub(super) redirects: Vec<Redirect>,
     /// Its line in a procedure, from 1; 0 in any other text.
     pub(super) line: u32,
@@ -112,7 +112,7 @@ pub(super) enum WordPart {
     Variable {
         name: String,
         index: Option<Word>,
-        how: How,
+        how: ParameterOp,
         quoted: bool,
     },
     /// `$(...)`
@@ -133,7 +133,7 @@ pub(super) enum WordPart {
 
 /// What `${...}` makes of a variable.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum How {
+pub(super) enum ParameterOp {
     Plain,
     /// `${#name}`
     Length,
@@ -183,7 +183,7 @@ pub(super) enum RedirectKind {
     /// `> file`, `>> file`; `both` streams: `&> file`
     To { word: Word, append: bool, both: bool },
     /// `2>&1`, `>&-`
-    Like(Word),
+    Duplicate(Word),
     /// `<<EOF`, `<<< word`
     Text(Word),
 }
@@ -198,8 +198,8 @@ impl Word {
     pub(super) fn plain(text: &str) -> Word {
         Word(vec![WordPart::Text { text: text.into(), quoted: false }])
     }
-    /// Its letters, if it is nothing but unquoted ones: only such a word can be a keyword.
-    pub(super) fn letters(&self) -> Option<&str> {
+    /// Its text, if it consists only of unquoted literal text. Only such a word can be a keyword.
+    pub(super) fn literal(&self) -> Option<&str> {
         match self.0.as_slice() {
             [WordPart::Text { text, quoted: false }] => Some(text),
             _ => None,

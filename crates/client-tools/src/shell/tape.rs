@@ -83,9 +83,13 @@ pub enum SyscallResult {
 }
 
 impl SyscallResult {
-    /// A program ended well and said this.
-    pub fn says(out: &str) -> SyscallResult {
+    /// The result of a program that succeeded with this output.
+    pub fn success(out: &str) -> SyscallResult {
         SyscallResult::Ended { code: 0, out: out.into(), err: String::new() }
+    }
+    #[doc(hidden)]
+    pub fn says(out: &str) -> SyscallResult {
+        Self::success(out)
     }
 }
 
@@ -117,10 +121,10 @@ pub struct SideEffects {
 }
 
 #[derive(Clone, Debug)]
-enum Heard {
+enum TapeEntry {
     Answer(SyscallResult, SideEffects),
-    /// So far was this list or loop.
-    Point {
+    /// A checkpoint: the list or loop numbered `of` had reached the item `at` with this state.
+    Checkpoint {
         of: u64,
         at: usize,
         state: Box<ShellState>,
@@ -130,12 +134,12 @@ enum Heard {
 /// What was heard, and what was shown.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ShellTape {
-    heard: Vec<Heard>,
+    entries: Vec<TapeEntry>,
     played: usize,
     delivered: usize,
-    /// What was printed and not taken yet; whether it is an error.
-    pub(super) fresh: Vec<(bool, String)>,
-    /// The program that was asked for last.
+    /// Output that has not been taken yet. Each piece has a flag that is true for standard error.
+    pub(super) pending_output: Vec<(bool, String)>,
+    /// The last program that was passed to the caller.
     pub(super) call: ProgramCall,
     /// The paths of the scripts with CRLF line ends that were run.
     pub(super) crlf_scripts: Vec<String>,
@@ -160,11 +164,11 @@ pub(super) struct RunningBlock {
 
 impl ShellTape {
     pub(super) fn record(&mut self, answer: SyscallResult) {
-        self.heard.push(Heard::Answer(answer, std::mem::take(&mut self.effects)));
+        self.entries.push(TapeEntry::Answer(answer, std::mem::take(&mut self.effects)));
     }
     /// Whether the script repeats what an earlier run did.
     pub(super) fn is_replaying(&self) -> bool {
-        self.played < self.heard.len()
+        self.played < self.entries.len()
     }
     pub(super) fn rewind(&mut self) {
         self.played = 0;
@@ -172,8 +176,8 @@ impl ShellTape {
     }
     /// What was answered to this before; without that the run ends here.
     pub(super) fn ask(&mut self, ask: Syscall, state: &mut ShellState) -> ShellFlow<SyscallResult> {
-        match self.heard.get(self.played) {
-            Some(Heard::Answer(answer, effects)) => {
+        match self.entries.get(self.played) {
+            Some(TapeEntry::Answer(answer, effects)) => {
                 state.elapsed_us = effects.elapsed_us;
                 effects.files.iter().for_each(|(path, text)| state.write(path, text, false));
                 if effects.consumed_input {
@@ -183,7 +187,9 @@ impl ShellTape {
                 self.played += 1;
                 Ok(answer.clone())
             }
-            Some(Heard::Point { .. }) => Err(ShellStop::Exceeded(Limit::Steps(state.steps))),
+            Some(TapeEntry::Checkpoint { .. }) => {
+                Err(ShellStop::Exceeded(Limit::Steps(state.steps)))
+            }
             None => {
                 self.observation.position = state.position;
                 self.observation.is_tested = state.is_tested();
@@ -205,7 +211,7 @@ impl ShellTape {
     fn resume(&mut self, of: u64, state: &mut ShellState) -> (RunningBlock, usize) {
         let began = self.played;
         let mut from = 0;
-        if let Some(Heard::Point { of: other, at, state: then }) = self.heard.get(began)
+        if let Some(TapeEntry::Checkpoint { of: other, at, state: then }) = self.entries.get(began)
             && *other == of
         {
             from = *at;
@@ -229,8 +235,8 @@ impl ShellTape {
     }
 
     fn checkpoint(&mut self, place: &mut RunningBlock, at: usize, state: &ShellState) {
-        let point = Heard::Point { of: place.of, at, state: Box::new(state.clone()) };
-        self.heard.splice(place.began..self.played, [point]);
+        let point = TapeEntry::Checkpoint { of: place.of, at, state: Box::new(state.clone()) };
+        self.entries.splice(place.began..self.played, [point]);
         self.played = place.began + 1;
         (place.left, place.steps) = (self.played, state.steps);
     }
@@ -238,7 +244,7 @@ impl ShellTape {
     pub(super) fn show(&mut self, nth: usize, error: bool, text: String) {
         if self.delivered < nth {
             self.delivered = nth;
-            self.fresh.push((error, text));
+            self.pending_output.push((error, text));
         }
     }
 }

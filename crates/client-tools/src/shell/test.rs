@@ -1,6 +1,6 @@
 //! `test`, `[ ... ]` and `[[ ... ]]`.
 
-use super::number;
+use super::arithmetic;
 use super::regex::Regex;
 use super::run::Shell;
 use super::state::Variable;
@@ -11,7 +11,7 @@ use std::sync::Arc;
 impl Shell<'_> {
     /// Whether an expression of `test` is true.
     pub(super) fn test(&mut self, words: &[String]) -> ShellFlow<bool> {
-        self.deeper(|shell| shell.in_brackets(words))
+        self.nested(|shell| shell.in_brackets(words))
     }
 
     fn in_brackets(&mut self, words: &[String]) -> ShellFlow<bool> {
@@ -95,7 +95,7 @@ impl Shell<'_> {
                 false
             }
             _ => {
-                let mut value = |text: &str| number::value(&mut self.state, text);
+                let mut value = |text: &str| arithmetic::value(&mut self.state, text);
                 let (Some(a), Some(b)) = (value(left)?, value(right)?) else {
                     self.err("sh: test: Illegal number\n")?;
                     return Ok(false);
@@ -134,7 +134,7 @@ impl Shell<'_> {
 
     /// `[[ ... ]]`: words are not split, and signs are words.
     pub(super) fn test_words(&mut self, words: &[Word]) -> ShellFlow<bool> {
-        self.deeper(|shell| shell.in_double_brackets(words))
+        self.nested(|shell| shell.in_double_brackets(words))
     }
 
     fn in_double_brackets(&mut self, words: &[Word]) -> ShellFlow<bool> {
@@ -145,26 +145,26 @@ impl Shell<'_> {
             }
         }
         match words {
-            [not, rest @ ..] if not.letters() == Some("!") => self.test_words(rest).map(|is| !is),
+            [not, rest @ ..] if not.literal() == Some("!") => self.test_words(rest).map(|is| !is),
             [open, inside @ .., close]
-                if open.letters() == Some("(") && close.letters() == Some(")") =>
+                if open.literal() == Some("(") && close.literal() == Some(")") =>
             {
                 self.test_words(inside)
             }
-            [only] => Ok(!self.one(only)?.is_empty()),
+            [only] => Ok(!self.expand_to_string(only)?.is_empty()),
             [sign, word] => {
-                let (sign, word) = (self.one(sign)?, self.one(word)?);
+                let (sign, word) = (self.expand_to_string(sign)?, self.expand_to_string(word)?);
                 self.one_word(&sign, &word)
             }
             [left, sign, right] => {
-                let (left, sign) = (self.one(left)?, self.one(sign)?);
+                let (left, sign) = (self.expand_to_string(left)?, self.expand_to_string(sign)?);
                 let is_pattern = matches!(sign.as_str(), "=" | "==" | "!=");
                 let right = if is_pattern {
                     self.pattern(right)?
                 } else if sign == "=~" {
                     self.regex(right)?
                 } else {
-                    self.one(right)?
+                    self.expand_to_string(right)?
                 };
                 self.two_words(&left, &sign, &right, is_pattern)
             }
@@ -177,11 +177,11 @@ impl Shell<'_> {
 fn outside(words: &[Word], sign: &str) -> Option<usize> {
     let mut open = 0;
     words.iter().position(|word| {
-        match word.letters() {
+        match word.literal() {
             Some("(") => open += 1,
             Some(")") => open -= 1,
             _ => {}
         }
-        open == 0 && word.letters() == Some(sign)
+        open == 0 && word.literal() == Some(sign)
     })
 }

@@ -18,7 +18,7 @@ use super::budget::{MAX_WORK, YES_LINES};
 use super::limit::Limit;
 use super::regex::WORK_PER_STEP;
 use super::run::Shell;
-use super::state::Target;
+use super::state::OutputTarget;
 use super::tape::{ShellFlow, Syscall};
 use super::{awk, sed};
 use tool::{Tool, ToolError};
@@ -63,7 +63,7 @@ impl Shell<'_> {
             if is_error { self.err(&text) } else { self.out(&text) }?;
         }
         let is_cut_short = match name {
-            "yes" => !matches!(self.state.out, Target::Caught(_)),
+            "yes" => !matches!(self.state.out, OutputTarget::Captured(_)),
             "head" => false,
             _ => had_endless_input && self.state.input.is_empty(),
         };

@@ -13,8 +13,8 @@ pub(super) const NAMES: [&str; 55] = [
     "wc", "sort", "uniq", "envsubst", "tac", "rev", "ps", "pidof", "paste", "nl", "column",
 ];
 
-/// A sleep of more than a year is for ever.
-const LONGEST_S: f64 = 3e7;
+/// A sleep of this many seconds (about a year) or more lasts for ever.
+const MAX_SLEEP_S: f64 = 3e7;
 
 /// Words of a command line: its options, and the others.
 pub(super) fn split<'a>(
@@ -109,7 +109,7 @@ impl Shell<'_> {
                 0
             }
             "getent" | "dig" | "nslookup" | "host" => self.look_up(name, &others)?,
-            "nc" | "ncat" => return self.knock(words),
+            "nc" | "ncat" => return self.netcat(words),
             "ping" => self.ping(words)?,
             "cp" | "mv" | "install" if !has('d') => self.copy(name, &others)?,
             // A setup script runs a second time, on the files that it has generated.
@@ -160,7 +160,7 @@ impl Shell<'_> {
                 0
             }
             "realpath" | "readlink" => {
-                self.out(&format!("{}\n", self.state.whole(first)))?;
+                self.out(&format!("{}\n", self.state.absolute_path(first)))?;
                 0
             }
             "id" | "whoami" | "uname" | "nproc" => {
@@ -192,7 +192,7 @@ impl Shell<'_> {
             };
             seconds += number;
         }
-        if seconds < LONGEST_S {
+        if seconds < MAX_SLEEP_S {
             self.ask(Syscall::Sleep(Millis((seconds.max(0.0) * 1000.0) as u64)))?;
         } else {
             self.ask(Syscall::Forever)?;
@@ -256,8 +256,8 @@ impl Shell<'_> {
         Ok(if program == "dig" { 0 } else { code })
     }
 
-    /// `nc -z host port`; what talks is not known here.
-    fn knock(&mut self, words: &[String]) -> ShellFlow<Option<i32>> {
+    /// Runs `nc -z host port`. Other uses of `nc` are not simulated.
+    fn netcat(&mut self, words: &[String]) -> ShellFlow<Option<i32>> {
         let (options, others) = split(words, "wipqs");
         let [host, port, ..] = others.as_slice() else { return Ok(None) };
         let Ok(port) = port.parse() else { return Ok(None) };
@@ -277,7 +277,7 @@ impl Shell<'_> {
     fn make_new_folders(&mut self, paths: &[&str]) -> ShellFlow<i32> {
         let mut code = 0;
         for path in paths {
-            let inside = format!("{}/", self.state.whole(path));
+            let inside = format!("{}/", self.state.absolute_path(path));
             if self.state.files.keys().any(|file| file.starts_with(&inside)) {
                 self.err(&format!("mkdir: cannot create directory '{path}': File exists\n"))?;
                 code = 1;
@@ -300,7 +300,7 @@ impl Shell<'_> {
             } else {
                 (*to).to_owned()
             };
-            let source = self.state.whole(path);
+            let source = self.state.absolute_path(path);
             let inside = format!("{source}/");
             let all: Vec<(String, std::sync::Arc<str>)> = self
                 .state

@@ -70,7 +70,7 @@ impl Shell<'_> {
                 .data_pattern
                 .get_or_insert((self.state.position.line, path.into()));
         }
-        let whole = self.state.whole(path);
+        let whole = self.state.absolute_path(path);
         let is_in_project =
             self.start.hostname == "localhost" && !path.starts_with("..") && !path.starts_with('/')
                 || self.state.get("HOME").is_some_and(|home| whole.starts_with(home));

@@ -38,7 +38,7 @@ impl Shell<'_> {
         let before = self.state.clone();
         let outer = before.options.deadline_us;
         let own = (0.0 < seconds).then(|| before.elapsed_us.saturating_add((seconds * 1e6) as u64));
-        let result = self.apart(|shell| {
+        let result = self.in_subshell(|shell| {
             shell.state.options.deadline_us = own.into_iter().chain(outer).min();
             shell.call(words)
         });
@@ -46,7 +46,7 @@ impl Shell<'_> {
         if result != Err(ShellStop::TimedOut) || outer.is_some_and(|at| at <= state.elapsed_us) {
             return result;
         }
-        state.caught.truncate(before.caught.len());
+        state.captures.truncate(before.captures.len());
         (state.out, state.err, state.calls, state.status) =
             (before.out, before.err, before.calls, code);
         (state.input, state.reads_terminal) = (before.input, before.reads_terminal);

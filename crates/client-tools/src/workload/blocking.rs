@@ -5,7 +5,7 @@
 use super::application::{ApplicationEffect, ApplicationProcess};
 use super::compat::LossDetector;
 use super::write::Write;
-use crate::cli::io::{CliAnswer, CliStep, LinkId, Request, Then};
+use crate::cli::io::{CliAnswer, CliStep, LinkId, Request, StepOutcome};
 use crate::client::ApplicationSpec;
 use crate::client::machine::{ClientEffect, ClientInput};
 use crate::client::presets::built_in::WRITER_TIMEOUT;
@@ -121,7 +121,10 @@ impl RunningApplication {
         if let Some(Request::Call { argv, .. }) = &request {
             self.sent = Some(argv.clone());
         }
-        CliStep { printed: Vec::new(), then: request.map_or(Then::Exit(0), Then::Ask) }
+        CliStep {
+            printed: Vec::new(),
+            then: request.map_or(StepOutcome::Exit(0), StepOutcome::Ask),
+        }
     }
     /// Takes the writes that were not reported yet.
     pub fn take_writes(&mut self) -> Vec<Write> {
@@ -152,7 +155,7 @@ impl RunningWriter {
     pub fn resume(&mut self, now: Time, answer: CliAnswer) -> CliStep {
         let mut step = self.0.resume(now, answer);
         // Using one number for all connections closes the previous one.
-        if let Then::Ask(Request::Connect { link, .. } | Request::Call { link, .. }) =
+        if let StepOutcome::Ask(Request::Connect { link, .. } | Request::Call { link, .. }) =
             &mut step.then
         {
             *link = LinkId(0);

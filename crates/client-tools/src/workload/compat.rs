@@ -1,7 +1,7 @@
 //! Lost writes for a client that is driven directly. A world finds them in its history of operations.
 
 use super::application::{MAX_KEY_WRITES, READ_LEN};
-use super::ledger::is;
+use super::ledger::is_value;
 use super::write::{Write, WriteOutcome};
 use crate::words::{Argv, Reply};
 use std::collections::BTreeMap;
@@ -37,7 +37,8 @@ impl LossDetector {
     pub(super) fn on_reply(&mut self, command: &Argv, reply: &Reply) -> Vec<Write> {
         let gone = match (self, &command[0][..], reply) {
             (LossDetector::ReadBack(lists), b"LRANGE", Reply::Array(values)) => {
-                let is_gone = |write: &Write| !values.iter().any(|value| is(value, write.nth));
+                let is_gone =
+                    |write: &Write| !values.iter().any(|value| is_value(value, write.nth));
                 let list = lists.entry(String::from_utf8_lossy(&command[1]).into()).or_default();
                 list.extract_if(.., |write| write.as_ref().is_some_and(is_gone)).collect()
             }

@@ -11,7 +11,7 @@ use super::application::{ApplicationEffect, FIRST_RNG_STREAM, PAUSE_TIMER};
 use crate::client::machine::pipeline::CallEnd;
 use crate::client::machine::{CallId, ClientEffect, ClientInput, ClusterClient, SendPurpose};
 use crate::client::presets::built_in;
-use crate::internal::key_set::KeySet;
+use crate::key_set::KeySet;
 use crate::shapes::ContainerIx;
 use crate::words::{Rng, Seed, Time};
 use adding::{AddProgress, KeyWriter};

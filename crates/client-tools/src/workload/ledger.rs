@@ -68,7 +68,7 @@ impl Findings {
         let mut next = 0;
         let mut here = vec![false; written.len()];
         for value in found {
-            let place = written[next..].iter().position(|w| is(value, w.value));
+            let place = written[next..].iter().position(|w| is_value(value, w.value));
             let Some(place) = place.map(|ahead| next + ahead) else {
                 self.strange += 1;
                 continue;
@@ -89,7 +89,7 @@ impl Findings {
     }
 }
 
-pub(super) fn is(reply: &Reply, value: u32) -> bool {
+pub(super) fn is_value(reply: &Reply, value: u32) -> bool {
     matches!(reply, Reply::Bulk(bytes) if bytes[..] == *value.to_string().as_bytes())
 }
 

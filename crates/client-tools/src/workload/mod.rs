@@ -22,7 +22,9 @@ pub(crate) mod keys;
 mod ledger;
 mod write;
 
+#[doc(hidden)]
 pub use crate::client::machine::Detours;
+pub use crate::client::machine::RetryStats;
 pub use crate::shapes::workload::{Application, Load};
 #[doc(hidden)]
 pub use application::{ApplicationEffect, ApplicationProcess};
@@ -31,7 +33,7 @@ pub use blocking::{RunningApplication, RunningWriter};
 pub use ledger::{Findings, Loss};
 pub use write::{Write, WriteOutcome};
 
-use crate::cli::io::{CliAnswer, CliStep, Request, Then};
+use crate::cli::io::{CliAnswer, CliStep, Request, StepOutcome};
 use crate::client::machine::{CallResult, ClusterClient};
 use crate::client::presets::built_in;
 use crate::words::{Argv, Reply, Rng, Slot, Time};
@@ -53,7 +55,7 @@ pub enum Report {
         /// The number of writes that were rejected, or abandoned after repeated retries.
         refused: u32,
         /// The redirections, retries and connection failures during the writes.
-        detours: Detours,
+        detours: RetryStats,
     },
     /// The lists were read back and compared with what was written.
     Checked(Findings),
@@ -121,7 +123,7 @@ impl Workload {
                 self.stage = self.read(now, 0, 1, Findings::default());
             }
             (None, _, CliAnswer::Line(Some(_))) => {}
-            (None, ..) => return CliStep { printed: Vec::new(), then: Then::Exit(0) },
+            (None, ..) => return CliStep { printed: Vec::new(), then: StepOutcome::Exit(0) },
         }
         while let Some(result) = self.client.result.take() {
             self.stage = self.on_result(now, result);
@@ -132,7 +134,7 @@ impl Workload {
             Stage::Rest => Request::Sleep(self.load.every),
             _ => Request::ReadLine { prompt: PROMPT.into() },
         });
-        CliStep { printed: Vec::new(), then: Then::Ask(request) }
+        CliStep { printed: Vec::new(), then: StepOutcome::Ask(request) }
     }
     /// The write that it is carrying out.
     #[doc(hidden)]

@@ -1,5 +1,16 @@
 //! Working types that Slotlab's crates share. No part of the API: they can change in any release.
 
-pub mod duration;
-pub mod event;
 pub mod variables;
+
+pub mod duration {
+    pub use crate::words::duration::*;
+}
+pub mod event {
+    pub use crate::shapes::event::*;
+}
+pub mod fault {
+    pub use crate::shapes::fault::*;
+}
+pub mod bulk_limits {
+    pub use crate::shapes::bulk_limits::*;
+}

@@ -12,15 +12,15 @@ macro_rules! files {
     ($tag:literal first) => {
         files!($tag: "facts" "remarks" "ui" "story" "labs" "director" "stage"
             "controls" "shell" "terms" "notes" "steps" "lessons" "topics" "course"
-            "bar" "card" "data" "keys" "nodes" "failures" "traffic")
+            "bar" "card" "data" "keys" "nodes" "failures" "traffic" "hashing" "operations" "diagnosis" "remedies")
     };
     ($tag:literal later) => {
         files!($tag: "later/class" "later/grade" "later/embed" "later/embed-source"
             "later/paste" "later/assignment" "later/gradebook" "later/formats" "later/uploads" "later/terminal"
-            "later/hashing" "later/views" "later/builder" "later/create" "later/explain" "later/what-if"
+            "later/views" "later/builder" "later/create" "later/explain" "later/what-if"
             "later/requests" "later/clients" "later/replay" "later/course" "later/checks" "later/pictures"
-            "later/operations" "later/answers" "later/roster" "later/feedback"
-            "later/rehearsal" "later/diagnosis" "later/remedies" "later/check"
+            "later/answers" "later/roster" "later/feedback"
+            "later/rehearsal" "later/check"
             "later/score" "later/design" "later/design-test" "later/inputs" "later/challenges" "later/lesson-controls"
             "later/submitters" "later/points" "later/class-plan" "later/presentation" "later/scorm")
     };

@@ -10,7 +10,7 @@ use crate::words::NodeId;
 use serde_json::{Map, Value};
 
 /// Fields whose value is an enum with sentences of its own.
-const NAMED: &[&str] = &["why", "role", "mode", "from", "class"];
+const ENUM_FIELDS: &[&str] = &["why", "role", "mode", "from", "class"];
 
 /// The plain sentence for what became true of `who`; `names` gives the name of a node.
 ///
@@ -61,7 +61,9 @@ fn argument(
         Value::Number(number) => Arg::Count(number.as_u64().unwrap_or_default()),
         Value::String(text) => match text.parse::<NodeId>() {
             Ok(id) if name != "replid" => Arg::Text(names(id)),
-            Err(_) if NAMED.contains(&name) => Arg::Text(sentence(lang, name, who, field, names)),
+            Err(_) if ENUM_FIELDS.contains(&name) => {
+                Arg::Text(sentence(lang, name, who, field, names))
+            }
             _ => Arg::Text(text.clone()),
         },
         Value::Array(bytes) => {

@@ -10,6 +10,7 @@
 
 mod bundle;
 mod clock;
+mod event;
 mod fact;
 mod particle;
 mod upload;
@@ -94,8 +95,8 @@ pub struct StoryPiece {
     pub at: Option<Time>,
 }
 
-/// What a command of Redis does, in a sentence; empty if there is no such command.
-pub fn does(lang: Lang, command: &str) -> &'static str {
+/// A one-sentence description of a Redis command. Empty if there is no such command.
+pub fn command_summary(lang: Lang, command: &str) -> &'static str {
     const KOREAN: &str =
         include_str!(concat!("../../", env!("SLOTLAB_ASSETS"), "/www/locales/ko/commands.txt"));
     match lang {
@@ -104,7 +105,10 @@ pub fn does(lang: Lang, command: &str) -> &'static str {
     }
 }
 
-/// The sentence `id` without arguments.
+#[doc(hidden)]
+pub use self::command_summary as does;
+
+/// The localized message `id`, which takes no arguments.
 pub fn word(lang: Lang, id: &str) -> String {
     text(lang, id, &[])
 }

@@ -355,7 +355,7 @@ impl Config {
 
     /// The name of the first directive that is unknown or has an invalid value. Use it after
     /// setting fields directly or deserializing.
-    pub fn misfit(&self) -> Option<&str> {
+    pub fn first_invalid_directive(&self) -> Option<&str> {
         let fits = |directive: &ConfigDirective, value: &str| {
             let plain = !value.contains(char::is_control);
             plain && directive.shape.check(&[value]).is_ok()
@@ -370,6 +370,10 @@ impl Config {
         let mut others = self.others.iter().skip(usize::from(profile != Profile::default()));
         let kept = || others.find(kept).map(|(name, _)| name.as_str());
         known.map(|row| row.name).or_else(kept)
+    }
+    #[doc(hidden)]
+    pub fn misfit(&self) -> Option<&str> {
+        self.first_invalid_directive()
     }
 
     fn write(&mut self, directive: &ConfigDirective, value: &str) {

@@ -17,13 +17,13 @@ impl Spec {
     /// subnets, those in its subnet count too.
     pub fn machine_of(&self, ix: ContainerIx) -> Vec<ContainerIx> {
         let rows: BTreeSet<[u8; 3]> =
-            self.servers().filter_map(|(ix, _)| Some(row(self.address_of(ix)?))).gather();
+            self.servers().filter_map(|(ix, _)| Some(subnet_24(self.address_of(ix)?))).gather();
         let by_row = 1 < rows.len();
         let home = |ix: ContainerIx| self.container(ix).map(|own| own.namespace);
-        let mine = self.address_of(ix).map(row);
+        let mine = self.address_of(ix).map(subnet_24);
         let there = |other: &ContainerIx| {
             home(*other) == home(ix)
-                || by_row && mine.is_some() && self.address_of(*other).map(row) == mine
+                || by_row && mine.is_some() && self.address_of(*other).map(subnet_24) == mine
         };
         self.servers().map(|(ix, _)| ix).filter(there).collect()
     }
@@ -35,8 +35,8 @@ impl Spec {
     }
 }
 
-/// The first three numbers of an address.
-fn row(ip: Ipv4Addr) -> [u8; 3] {
+/// The first three octets of an address, which identify its /24 subnet.
+fn subnet_24(ip: Ipv4Addr) -> [u8; 3] {
     let [a, b, c, _] = ip.octets();
     [a, b, c]
 }

@@ -14,10 +14,15 @@
 //! | [`Message`] | A cluster bus message |
 
 pub mod action;
-mod beside;
+mod add_server;
+pub(crate) mod bulk_limits;
 pub mod card;
 pub mod config;
+#[doc(hidden)]
+pub(crate) mod event;
 pub mod fact;
+#[doc(hidden)]
+pub(crate) mod fault;
 pub mod files;
 pub mod history;
 mod machine;
@@ -27,8 +32,8 @@ pub mod new_address;
 pub mod profile;
 pub mod recording_error;
 mod script_action;
-mod sound;
 pub mod spec;
+mod spec_check;
 pub mod start;
 pub mod stream;
 pub mod topology;

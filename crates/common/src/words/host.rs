@@ -7,8 +7,8 @@ use serde::{Serialize, Serializer};
 use std::fmt;
 use std::net::{IpAddr, SocketAddr};
 
-/// The longest text; the rest is cut off.
-const LONGEST: usize = 45;
+/// The maximum length of a hostname in bytes. A longer one is truncated.
+const MAX_NAME_BYTES: usize = 45;
 
 /// An IP address or a hostname.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -22,7 +22,7 @@ pub enum Host {
 /// A hostname of at most 45 bytes, created by [`Host::read`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Name {
-    letters: [u8; LONGEST],
+    letters: [u8; MAX_NAME_BYTES],
     len: u8,
 }
 
@@ -39,8 +39,9 @@ impl Host {
         if let Ok(ip) = text.parse() {
             return Some(Host::Ip(ip));
         }
-        let len = (0..=text.len().min(LONGEST)).rev().find(|&len| text.is_char_boundary(len))?;
-        let mut letters = [0; LONGEST];
+        let len =
+            (0..=text.len().min(MAX_NAME_BYTES)).rev().find(|&len| text.is_char_boundary(len))?;
+        let mut letters = [0; MAX_NAME_BYTES];
         letters[..len].copy_from_slice(&text.as_bytes()[..len]);
         (len != 0).then_some(Host::Name(Name { letters, len: len as u8 }))
     }

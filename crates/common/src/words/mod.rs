@@ -12,6 +12,8 @@
 //! | [`Host`], [`HostPort`] | The addresses that nodes announce |
 
 pub mod argv;
+#[doc(hidden)]
+pub(crate) mod duration;
 pub mod glob;
 pub mod host;
 pub mod id;

@@ -11,8 +11,8 @@ use crate::words::{Argv, quote};
 use bytes::Bytes;
 use std::fmt;
 
-/// The longest line: an inline request, or a count without its end.
-const LONGEST_LINE: usize = 64 * 1024;
+/// The maximum length of an inline request or a length line whose line ending has not arrived.
+const MAX_LINE_BYTES: usize = 64 * 1024;
 /// The most words of a request.
 const MAX_WORDS: i64 = i32::MAX as i64;
 /// What a client may send before it has logged in.
@@ -92,14 +92,14 @@ pub struct Requests {
     buffer: Vec<u8>,
     /// How much of the buffer was read.
     read: usize,
-    /// A request of which the count was read.
-    begun: Option<Begun>,
-    /// It was malformed: nothing more is read.
+    /// An array request whose length has been parsed, but not all of its elements.
+    partial: Option<PartialRequest>,
+    /// Whether a protocol error occurred. All further input is then ignored.
     broken: bool,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-struct Begun {
+struct PartialRequest {
     words: Vec<Bytes>,
     /// How many words it will have.
     count: usize,
@@ -137,7 +137,7 @@ impl Requests {
 
     fn take(&mut self, limits: Limits) -> Found<Argv> {
         loop {
-            let words = match (&self.begun, self.rest().first()) {
+            let words = match (&self.partial, self.rest().first()) {
                 (Some(_), _) => self.take_words(limits)?,
                 (None, None) => None,
                 (None, Some(b'*')) => self.take_count(limits)?,
@@ -172,15 +172,18 @@ impl Requests {
         }
         self.read += end + 2;
         if let Ok(count @ 1..) = usize::try_from(count) {
-            self.begun =
-                Some(Begun { words: Vec::with_capacity(count.min(1024)), count, bulk: None });
+            self.partial = Some(PartialRequest {
+                words: Vec::with_capacity(count.min(1024)),
+                count,
+                bulk: None,
+            });
         }
         Ok(Some(Vec::new()))
     }
 
     /// Bulk strings, as many as have come.
     fn take_words(&mut self, limits: Limits) -> Found<Vec<Bytes>> {
-        while let Some(Begun { words, count, bulk }) = &self.begun
+        while let Some(PartialRequest { words, count, bulk }) = &self.partial
             && words.len() < *count
         {
             let len = match *bulk {
@@ -191,19 +194,19 @@ impl Requests {
                 },
             };
             let Some(word) = self.rest().get(..len + 2) else {
-                if let Some(begun) = &mut self.begun {
+                if let Some(begun) = &mut self.partial {
                     begun.bulk = Some(len);
                 }
                 return Ok(None);
             };
             let word = Bytes::copy_from_slice(&word[..len]);
             self.read += len + 2;
-            if let Some(begun) = &mut self.begun {
+            if let Some(begun) = &mut self.partial {
                 begun.words.push(word);
                 begun.bulk = None;
             }
         }
-        Ok(self.begun.take().map(|begun| begun.words))
+        Ok(self.partial.take().map(|begun| begun.words))
     }
 
     /// `$5`.
@@ -227,7 +230,7 @@ impl Requests {
 
     /// Without its end a line waits, but not for ever.
     fn wait<T>(&self, too_big: Malformed) -> Found<T> {
-        if LONGEST_LINE < self.rest().len() { Err(too_big) } else { Ok(None) }
+        if MAX_LINE_BYTES < self.rest().len() { Err(too_big) } else { Ok(None) }
     }
 
     /// Where `byte` is, unless a zero byte comes first.

@@ -6,7 +6,7 @@
 use crate::Case;
 use crate::help;
 use crate::resp::{Shape, parse};
-use crate::stage::Stage;
+use crate::scene_cluster::SceneCluster;
 use crate::support::folder::Folder;
 use crate::support::side;
 use crate::support::transcript::unescape;
@@ -24,7 +24,7 @@ pub(crate) fn replay(folder: &Folder, profile: Profile) -> Vec<Case> {
 }
 
 fn play(name: &str, scene: &Value, profile: Profile) -> Vec<Case> {
-    let mut stage = Stage::build(scene, profile);
+    let mut stage = SceneCluster::build(scene, profile);
     let mut cases = Vec::new();
     for row in scene["rows"].as_array().into_iter().flatten() {
         if let Some(seconds) = row["sleep_s"].as_f64() {
@@ -40,18 +40,18 @@ fn play(name: &str, scene: &Value, profile: Profile) -> Vec<Case> {
     cases
 }
 
-fn act(stage: &mut Stage, event: &str) {
+fn act(stage: &mut SceneCluster, event: &str) {
     let victims = event.strip_prefix("SIGKILL of ").expect("the only event there is");
     for name in victims.split([' ', '(']).filter(|word| word.len() == 2 && *word != "of") {
         stage.kill(name);
     }
 }
 
-fn ask(stage: &mut Stage, row: &Value) -> Result<(), String> {
+fn ask(stage: &mut SceneCluster, row: &Value) -> Result<(), String> {
     let text = |field: &str| row[field].as_str().unwrap_or_default().to_owned();
     let (node, conn) = (text("node"), text("conn"));
     let heard = match row["cmd"].as_array() {
-        None => stage.hear(&node, &conn),
+        None => stage.receive(&node, &conn),
         Some(words) => {
             let words: Vec<Bytes> = words
                 .iter()

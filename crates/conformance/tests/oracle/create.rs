@@ -2,7 +2,7 @@
 //! errors.
 
 use crate::Case;
-use crate::before::Before;
+use crate::initial_servers::InitialServers;
 use crate::recording::{ids, same, strings};
 use crate::runs::{full_runs, special};
 use crate::support::drive::{Transcript, drive};
@@ -37,7 +37,7 @@ fn cases(name: &str, recording: &Value) -> Vec<Case> {
 /// The plans of a topology: the answer to the question was no.
 fn plans(name: &str, recording: &Value) -> Vec<Case> {
     let runs = &recording["plan_runs"];
-    let nodes = Before::fresh(&ids(&runs["ids"])).paper();
+    let nodes = InitialServers::fresh(&ids(&runs["ids"])).scripted();
     let mut argv = vec!["--cluster".to_owned(), "create".to_owned()];
     argv.extend(strings(&recording["nodes"]));
     argv.extend(["--cluster-replicas".to_owned(), recording["replicas"].to_string()]);

@@ -5,20 +5,20 @@
 //! family, as `create: 29/29`. A case that cannot match is listed with its reason in
 //! `differences.txt`; it fails the test when it starts to match, as any other does when it stops.
 
-mod before;
 mod commands;
 mod create;
 mod differences;
 mod help;
-mod house;
+mod initial_servers;
 mod keyslots;
 mod manager;
+mod recorded_cluster;
 mod recording;
 mod redis_cli;
 mod resp;
 mod runs;
+mod scene_cluster;
 mod scenes;
-mod stage;
 mod support;
 
 use differences::Differences;

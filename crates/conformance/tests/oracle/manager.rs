@@ -5,7 +5,7 @@
 //! that has the recorded random choice, and where several seconds were needed, the node is left out.
 
 use crate::Case;
-use crate::house::{House, outside, slots_in};
+use crate::recorded_cluster::{RecordedCluster, outside, slots_in};
 use crate::recording::{arguments, environment, same, strings, text};
 use crate::support::drive::{Transcript, drive_until};
 use crate::support::folder::Folder;
@@ -38,8 +38,8 @@ fn case(recording: &Value) -> Case {
 
 fn play(recording: &Value) -> Result<(), String> {
     let at = Time::from_unix_s(last_seen(recording));
-    let mut house = House::of(recording, at);
-    if let Some(second) = lucky_second(recording, at.unix_s() + 1) {
+    let mut house = RecordedCluster::of(recording, at);
+    if let Some(second) = second_with_recorded_choice(recording, at.unix_s() + 1) {
         house.wait_until(Time::from_unix_s(second) + INTO_THE_SECOND);
     }
     let most = recording["cut_at_cap"].as_bool().unwrap_or(false);
@@ -98,8 +98,8 @@ fn with_ids(recording: &Value, text: &str) -> String {
     })
 }
 
-/// The first second from `since` in which a random master is the recorded one.
-fn lucky_second(recording: &Value, since: u64) -> Option<u64> {
+/// The first second from `since` whose seed picks the recorded random master.
+fn second_with_recorded_choice(recording: &Value, since: u64) -> Option<u64> {
     let said = text(recording, "stdout");
     let at = said.find("with a random node?")?;
     let (_, covered) = said[at..].split_once(" with 127.0.0.1:")?;
@@ -155,8 +155,8 @@ fn without_sizes(said: &str) -> String {
     said.lines().map(line).collect()
 }
 
-/// Who has which slots in the view of the entry node, once the cluster has settled.
-fn same_slots(recording: &Value, house: &mut House) -> Result<(), String> {
+/// Compares the slot owners in the entry node's view, once the cluster has settled.
+fn same_slots(recording: &Value, house: &mut RecordedCluster) -> Result<(), String> {
     let theirs = recording["slots_after"].as_object().into_iter().flatten();
     if takes_seconds(recording) || recording["cut_at_cap"].as_bool().unwrap_or(false) {
         return Ok(());
@@ -178,7 +178,7 @@ fn same_slots(recording: &Value, house: &mut House) -> Result<(), String> {
     Ok(())
 }
 
-fn same_sizes(recording: &Value, house: &mut House) -> Result<(), String> {
+fn same_sizes(recording: &Value, house: &mut RecordedCluster) -> Result<(), String> {
     for (address, keys) in recording["dbsize_after"].as_object().into_iter().flatten() {
         let Some(keys) = keys.as_u64() else { continue };
         let ours = house.ask(address, "DBSIZE");
@@ -187,8 +187,8 @@ fn same_sizes(recording: &Value, house: &mut House) -> Result<(), String> {
     Ok(())
 }
 
-/// The timeouts, and what is left at the source of an import.
-fn same_settings(recording: &Value, house: &mut House) -> Result<(), String> {
+/// Compares the node timeouts, and the keys left at the source of an import.
+fn same_settings(recording: &Value, house: &mut RecordedCluster) -> Result<(), String> {
     for (name, value) in recording["post"].as_object().into_iter().flatten() {
         if let (Some(timeout), true) = (value.as_str(), name.contains(':')) {
             let ours = house.ask(name, "CONFIG GET cluster-node-timeout");

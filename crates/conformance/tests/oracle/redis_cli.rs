@@ -5,7 +5,7 @@
 //! means that a slot was being moved, a refused connection to a node that it had been killed.
 
 use crate::Case;
-use crate::before::Before;
+use crate::initial_servers::InitialServers;
 use crate::recording::{arguments, ids, strings, text};
 use crate::support::drive::drive;
 use crate::support::engine::Engine;
@@ -29,7 +29,7 @@ pub(crate) fn replay(recording: &Value) -> Vec<Case> {
     let ids = ids(&recording["ids"]);
     let rows: Vec<&Value> = recording["rows"].as_array().into_iter().flatten().collect();
     let mut engine = cluster(recording, &ids);
-    let mut stage = Stage { migrating: None, killed: None };
+    let mut stage = ClusterChanges { migrating: None, killed: None };
     let mut cases = Vec::new();
     for row in &rows {
         stage.prepare(&mut engine, row, &rows, &ids);
@@ -43,33 +43,33 @@ pub(crate) fn replay(recording: &Value) -> Vec<Case> {
 /// Masters with equal shares of the slots and epochs from 1, then replicas, all met by the first.
 fn cluster(recording: &Value, ids: &BTreeMap<String, NodeId>) -> Engine {
     let (masters, replicas) = (strings(&recording["masters"]), strings(&recording["replicas"]));
-    let mut engine = Before::fresh(ids).engine(AT);
+    let mut engine = InitialServers::fresh(ids).engine(AT);
     let shares = slotlab_engine::manager::allocate::slot_ranges(masters.len());
     for (master, (first, last)) in masters.iter().zip(shares) {
-        engine.tell(master, &format!("CLUSTER ADDSLOTSRANGE {first} {last}"));
+        engine.send(master, &format!("CLUSTER ADDSLOTSRANGE {first} {last}"));
     }
     let all = || masters.iter().chain(&replicas);
     for (node, epoch) in all().zip(1..) {
-        engine.tell(node, &format!("CLUSTER SET-CONFIG-EPOCH {epoch}"));
+        engine.send(node, &format!("CLUSTER SET-CONFIG-EPOCH {epoch}"));
     }
     for node in all().skip(1) {
-        engine.tell(node, &format!("CLUSTER MEET {}", masters[0].replace(':', " ")));
+        engine.send(node, &format!("CLUSTER MEET {}", masters[0].replace(':', " ")));
     }
     engine.wait(JOINING);
     for (replica, master) in replicas.iter().zip(masters.iter().cycle()) {
-        engine.tell(replica, &format!("CLUSTER REPLICATE {}", ids[master]));
+        engine.send(replica, &format!("CLUSTER REPLICATE {}", ids[master]));
     }
     engine.wait(JOINING);
     engine
 }
 
-/// What was done to the cluster so far.
-struct Stage {
+/// The changes made to the cluster between rows so far.
+struct ClusterChanges {
     migrating: Option<Slot>,
     killed: Option<String>,
 }
 
-impl Stage {
+impl ClusterChanges {
     fn prepare(
         &mut self,
         engine: &mut Engine,
@@ -81,10 +81,10 @@ impl Stage {
         if let (None, Some((slot, target))) = (self.migrating, asked(&said)) {
             let source = connected_to(row);
             keys_that_stayed(rows)
-                .for_each(|key| _ = engine.tell(&source, &format!("SET {key} 1")));
+                .for_each(|key| _ = engine.send(&source, &format!("SET {key} 1")));
             let (from, to) = (ids[&source], ids[&target]);
-            engine.tell(&target, &format!("CLUSTER SETSLOT {slot} IMPORTING {from}"));
-            engine.tell(&source, &format!("CLUSTER SETSLOT {slot} MIGRATING {to}"));
+            engine.send(&target, &format!("CLUSTER SETSLOT {slot} IMPORTING {from}"));
+            engine.send(&source, &format!("CLUSTER SETSLOT {slot} MIGRATING {to}"));
             self.migrating = Some(slot);
         }
         let dead = ids.keys().find(|address| {

@@ -82,7 +82,7 @@ impl Value {
                 parts => parts.iter().map(Value::shown).collect(),
             },
             Value::Text(_, text) => {
-                String::from_utf8_lossy(text).lines().map(without_moments).collect()
+                String::from_utf8_lossy(text).lines().map(without_ping_times).collect()
             }
             Value::Line(..) | Value::Nothing => vec![self.shown()],
         };
@@ -94,7 +94,7 @@ impl Value {
         match self {
             Value::Line(mark, text) => format!("{}{}", *mark as char, text.escape_ascii()),
             Value::Text(mark, text) => {
-                let text = without_moments(&String::from_utf8_lossy(text));
+                let text = without_ping_times(&String::from_utf8_lossy(text));
                 format!("{}{text}", *mark as char)
             }
             Value::Nothing => "nothing".into(),
@@ -117,7 +117,7 @@ impl Value {
 }
 
 /// A line of CLUSTER NODES without the times of its last ping and pong.
-fn without_moments(line: &str) -> String {
+fn without_ping_times(line: &str) -> String {
     let mut words: Vec<&str> = line.split(' ').collect();
     if 8 <= words.len() && words[1].contains('@') {
         words[4] = "T";

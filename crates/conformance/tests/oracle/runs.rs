@@ -5,7 +5,7 @@
 //! finds the second whose plan is the recorded one; the engine then runs in that second.
 
 use crate::Case;
-use crate::before::Before;
+use crate::initial_servers::InitialServers;
 use crate::recording::{arguments, environment, ids, same, text};
 use crate::support::drive::{Transcript, drive};
 use crate::support::transcript::{canonical, compare, unescape};
@@ -22,7 +22,7 @@ pub(crate) fn full_runs(name: &str, recording: &Value) -> Vec<Case> {
     let runs = recording["full_runs"].as_array().into_iter().flatten().enumerate();
     let play = |(i, run): (usize, &Value)| {
         let started = run["started_unix"].as_u64().unwrap_or(0);
-        let outcome = play(run, &Before::fresh(&ids(&run["ids"])), &[started, started + 1]);
+        let outcome = play(run, &InitialServers::fresh(&ids(&run["ids"])), &[started, started + 1]);
         Case::new(format!("create/{name}/run/{i}"), outcome)
     };
     runs.map(play).collect()
@@ -30,13 +30,13 @@ pub(crate) fn full_runs(name: &str, recording: &Value) -> Vec<Case> {
 
 /// An error or a special case.
 pub(crate) fn special(recording: &Value) -> Case {
-    let outcome = play(recording, &Before::of(recording), &seconds(recording));
+    let outcome = play(recording, &InitialServers::of(recording), &seconds(recording));
     Case::new(format!("create/errors/{}", text(recording, "case")), outcome)
 }
 
-fn play(recording: &Value, before: &Before, seconds: &[u64]) -> Result<(), String> {
+fn play(recording: &Value, before: &InitialServers, seconds: &[u64]) -> Result<(), String> {
     let (argv, env, stdin) = (arguments(recording), environment(recording), input(recording));
-    let paper = before.paper();
+    let paper = before.scripted();
     let fits = |second: &&u64| {
         let mut cluster = paper.at(Time::from_unix_s(**second));
         same_transcript(recording, &drive(&argv, env, &mut cluster, stdin.as_bytes())).is_ok()

@@ -2,11 +2,11 @@
 //!
 //! `cargo test -p slotlab-conformance --test transcripts -- failover` plays only the files whose path has the word.
 
-mod shown;
+mod coverage;
 #[path = "../../../../tests/support/side.rs"]
 mod side;
 
-use shown::Shown;
+use coverage::FactCoverage;
 use slotlab_engine::script::{Runner, rewritten};
 use std::path::{Path, PathBuf};
 use std::time::Instant;
@@ -17,7 +17,7 @@ fn main() {
     let wanted = slotlab_conformance::filters();
     let mut failed = Vec::new();
     let mut count = 0;
-    let mut all = Shown::default();
+    let mut all = FactCoverage::default();
     let paths = transcripts(Path::new("tests/testdata"));
     for (path, outcome) in paths.iter().zip(side::map(&paths, |path| played(path, &wanted))) {
         let Some((outcome, shown)) = outcome else { continue };
@@ -42,8 +42,9 @@ fn main() {
     assert!(missing.is_empty(), "no transcript shows {}", missing.join(", "));
 }
 
-/// How a file compares, and what it shows; None if it is no transcript, or none that is wanted.
-fn played(path: &Path, wanted: &[String]) -> Option<(Result<(), String>, Shown)> {
+/// Replays one file and returns the result and the facts that it covers. `None` if it is not a transcript or is
+/// filtered out.
+fn played(path: &Path, wanted: &[String]) -> Option<(Result<(), String>, FactCoverage)> {
     let name = path.display().to_string();
     let text = fs::read_to_string(path).expect("a transcript is text");
     let is_wanted = wanted.is_empty() || wanted.iter().any(|word| name.contains(word.as_str()));
@@ -51,7 +52,7 @@ fn played(path: &Path, wanted: &[String]) -> Option<(Result<(), String>, Shown)>
     if !is_wanted || !text.lines().any(|line| line == "----") {
         return None;
     }
-    let mut shown = Shown::default();
+    let mut shown = FactCoverage::default();
     let started = Instant::now();
     let outcome = play(path, &text, &mut shown);
     if 1 <= started.elapsed().as_secs() {
@@ -74,11 +75,11 @@ fn transcripts(folder: &Path) -> Vec<PathBuf> {
     found
 }
 
-fn play(path: &Path, recorded: &str, shown: &mut Shown) -> Result<(), String> {
+fn play(path: &Path, recorded: &str, shown: &mut FactCoverage) -> Result<(), String> {
     let mut runner = Runner::default();
     let replayed = rewritten(recorded, |input| {
         let said = runner.run(input);
-        shown.look(&runner, &said);
+        shown.record_output(&runner, &said);
         said
     });
     if env::var_os("REWRITE").is_some() {

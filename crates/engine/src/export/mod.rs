@@ -4,9 +4,9 @@
 //! other programs (`log`); a README. [`zip()`] packs them. Absent: pictures, which only a page has, and the run as one
 //! reads it ([`TRANSCRIPT`]), which needs to know who typed what.
 
+mod compose_file;
 mod log;
 mod node_ids;
-mod plain;
 mod steps;
 mod typed;
 
@@ -30,7 +30,7 @@ pub fn folder(
 ) -> Vec<(String, String)> {
     let mut files = files.clone();
     if files.is_empty() {
-        files.insert("docker-compose.yml", plain::compose(world.spec()));
+        files.insert("docker-compose.yml", compose_file::compose(world.spec()));
     }
     files.insert("lab.sh", steps::script(world, entries, lang));
     files.insert("log.json", log::json(world, entries));

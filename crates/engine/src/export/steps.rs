@@ -81,12 +81,16 @@ pub(super) fn script(world: &World, entries: &[Entry], lang: Lang) -> String {
     let (mut text, mut ids) = (String::new(), NodeIds::default());
     let typed = TypedLines::read(entries);
     let mut terminals: BTreeMap<EntryId, String> = BTreeMap::new();
+    let mut rules = Vec::new();
     for (index, entry) in entries.iter().enumerate() {
         // What a script does is done by its line.
         let Some(action) = entry.action().filter(|_| entry.cause.is_none()) else { continue };
         let told = match action {
             SimAction::Script { at, line, .. } => {
-                vec![Line::Do(said(typed.answers(entry.id), &shell_line(world, *at, line)))]
+                vec![Line::Command(with_input(
+                    typed.answers(entry.id),
+                    &shell_line(world, *at, line),
+                ))]
             }
             SimAction::OpenClient { at, argv } => {
                 let cli = cli(world, *at, argv);
@@ -94,39 +98,60 @@ pub(super) fn script(world: &World, entries: &[Entry], lang: Lang) -> String {
                     terminals.insert(entry.id, cli);
                     Vec::new()
                 } else {
-                    vec![Line::Do(said(typed.answers(entry.id), &cli))]
+                    vec![Line::Command(with_input(typed.answers(entry.id), &cli))]
                 }
             }
             SimAction::Type { client, line } => match typed.start_of(*client) {
                 Some(start) => terminals
                     .get(&start)
-                    .map(|cli| Line::Do(said(std::slice::from_ref(line), cli)))
+                    .map(|cli| Line::Command(with_input(std::slice::from_ref(line), cli)))
                     .into_iter()
                     .collect(),
-                None => vec![Line::Says(line.clone())],
+                None => vec![Line::Comment(line.clone())],
             },
             SimAction::AddKeys { at, spec } => key_set_lines(world, *at, spec, &entries[index..]),
             action => lines(world, entry, action),
         };
+        let restored = follow_rules(world, &mut rules, action);
         let seconds = entry.at.micros_since(world.spec().start) / 1_000_000;
-        for line in told {
+        for line in told.into_iter().chain(restored) {
             let _infallible = match line {
-                Line::Do(does) => writeln!(text, "at {seconds} {}", ids.translate(world, does)),
-                Line::Says(says) => writeln!(text, "# {seconds} s: {}", says.replace('\n', " ")),
+                Line::Command(does) => {
+                    writeln!(text, "at {seconds} {}", ids.translate(world, does))
+                }
+                Line::Comment(says) => writeln!(text, "# {seconds} s: {}", says.replace('\n', " ")),
             };
         }
     }
     format!("{header}{}\ndocker compose up -d\n{text}", ids.functions(world))
 }
 
-enum Line {
-    Do(String),
-    /// There is no such command.
-    Says(String),
+/// Keeps `rules` up to date. The script can only flush all rules, so after one is lifted, this returns the lines that
+/// add the remaining ones again.
+fn follow_rules<'a>(world: &World, rules: &mut Vec<&'a Rule>, action: &'a SimAction) -> Vec<Line> {
+    let mut restored = Vec::new();
+    match action {
+        SimAction::Rule(rule) => rules.push(rule),
+        SimAction::Heal => rules.clear(),
+        SimAction::Lift(rule) => {
+            if let Some(index) = rules.iter().position(|it| *it == rule) {
+                rules.remove(index);
+            }
+            restored.extend(rules.iter().flat_map(|rule| network_rule_lines(world, rule)));
+        }
+        _ => {}
+    }
+    restored
 }
 
-/// A program that hears these lines, as one command.
-fn said(lines: &[String], program: &str) -> String {
+enum Line {
+    Command(String),
+    /// A comment, for an action that has no equivalent command.
+    Comment(String),
+}
+
+/// A command that runs `program` with these lines as its input.
+fn with_input(lines: &[String], program: &str) -> String {
     match lines {
         [] => program.to_owned(),
         lines => format!("typed {} {program}", for_shell(&lines.join("\n"))),
@@ -152,7 +177,10 @@ fn start(world: &World, ix: ContainerIx) -> String {
 /// Docker cannot change the address that a container's command or configuration names.
 fn new_address(world: &World, fault: &NewAddress) -> Line {
     let directive = fault.directive(|ix| name(world, ix).to_owned());
-    Line::Do(format!(": {}", for_shell(&format!("skipped, Docker has no equivalent: {directive}"))))
+    Line::Command(format!(
+        ": {}",
+        for_shell(&format!("skipped, Docker has no equivalent: {directive}"))
+    ))
 }
 
 /// The log tells how many keys of a set were written, but not which. A set that was refused has no result.
@@ -164,10 +192,10 @@ fn key_set_lines(world: &World, at: Place, spec: &AddKeys, later: &[Entry]) -> V
         _ => None,
     });
     if written.is_none() && !is_adding_keys(world) {
-        return vec![Line::Says(format!("not added, over the limit: {}", spec.short_text()))];
+        return vec![Line::Comment(format!("not added, over the limit: {}", spec.short_text()))];
     }
     let note = written.filter(|written| *written < spec.count).map(|written| {
-        Line::Says(format!(
+        Line::Comment(format!(
             "the lab added {written} of these {} keys; the next line tries all",
             spec.count
         ))
@@ -180,65 +208,67 @@ fn add_keys(world: &World, at: Place, spec: &AddKeys) -> Option<Line> {
     let commands = for_shell(&key_workload::shell_line(&spec.key_set().ok()?));
     let options = spec.access.cli_options(world.door_from(at, *spec.access.seeds.first()?));
     let line = format!("printf %s {commands} | bash | {} >/dev/null", cli(world, at, &options));
-    Some(Line::Do(format!("eval {}", for_shell(&line))))
+    Some(Line::Command(format!("eval {}", for_shell(&line))))
 }
 
 fn lines(world: &World, entry: &Entry, action: &SimAction) -> Vec<Line> {
     let named = |ix: &ContainerIx| for_shell(name(world, *ix));
     let docker =
-        |does: &str, ix: &ContainerIx| vec![Line::Do(format!("docker {does} {}", named(ix)))];
+        |does: &str, ix: &ContainerIx| vec![Line::Command(format!("docker {does} {}", named(ix)))];
     match action {
         SimAction::KillProcess(ix) if shares_its_network(world, *ix) => {
-            [Line::Says(PAUSED_INSTEAD.into())].into_iter().chain(docker("pause", ix)).collect()
+            [Line::Comment(PAUSED_INSTEAD.into())].into_iter().chain(docker("pause", ix)).collect()
         }
         SimAction::Kill(ix) | SimAction::KillProcess(ix) => docker("kill", ix),
         SimAction::Stop(ix) => docker("stop", ix),
-        SimAction::Start(ix) => vec![Line::Do(start(world, *ix))],
+        SimAction::Start(ix) => vec![Line::Command(start(world, *ix))],
         SimAction::Restart(ix) => docker("restart", ix),
         SimAction::Pause(ix) => docker("pause", ix),
         SimAction::Resume(ix) => docker("unpause", ix),
-        SimAction::Terminate(ix) => vec![Line::Do(format!("docker exec {} kill 1", named(ix)))],
+        SimAction::Terminate(ix) => {
+            vec![Line::Command(format!("docker exec {} kill 1", named(ix)))]
+        }
         SimAction::Crash(ix) => {
-            vec![Line::Do(format!("crash {}", named(ix)))]
+            vec![Line::Command(format!("crash {}", named(ix)))]
         }
         SimAction::LosePower(all) => {
             let names: Vec<String> = all.iter().map(named).collect();
-            vec![Line::Do(format!("docker kill {}", names.join(" ")))]
+            vec![Line::Command(format!("docker kill {}", names.join(" ")))]
         }
         SimAction::Remove { node, volumes } => {
             let service = world.spec().container(*node).map_or("", |own| own.service.as_str());
             let volumes = if *volumes { " -v" } else { "" };
-            vec![Line::Do(format!("docker compose rm -s -f{volumes} {}", for_shell(service)))]
+            vec![Line::Command(format!("docker compose rm -s -f{volumes} {}", for_shell(service)))]
         }
-        SimAction::LoseDisk(ix) => vec![Line::Do(format!(
+        SimAction::LoseDisk(ix) => vec![Line::Command(format!(
             "docker run --rm --volumes-from {} {} sh -c 'rm -rf /data/*'",
             named(ix),
             image(world)
         ))],
-        SimAction::Rule(rule) => cuts(world, rule),
-        SimAction::Heal | SimAction::Lift(_) => vec![Line::Do("heal".into())],
+        SimAction::Rule(rule) => network_rule_lines(world, rule),
+        SimAction::Heal | SimAction::Lift(_) => vec![Line::Command("heal".into())],
         SimAction::Command { node, argv } => {
             let mut words = vec!["-p".to_owned(), port(world, *node)];
             words.extend(argv.clone());
-            vec![Line::Do(cli(world, Place::Container(*node), &words))]
+            vec![Line::Command(cli(world, Place::Container(*node), &words))]
         }
         SimAction::NewAddress(fault) => vec![new_address(world, fault)],
         SimAction::StartApplication { .. }
         | SimAction::StartWriter { .. }
         | SimAction::CancelAddKeys
         | SimAction::SetTraffic { .. }
-        | SimAction::InvalidScript { .. } => vec![Line::Says(sentence(world, entry))],
+        | SimAction::InvalidScript { .. } => vec![Line::Comment(sentence(world, entry))],
         SimAction::RunJob { at, argv, stdin } => {
             let job = cli(world, *at, argv);
             match stdin {
-                None => vec![Line::Do(job)],
+                None => vec![Line::Command(job)],
                 Some(text) => {
                     let line = format!("printf %s {} | {job}", for_shell(text));
-                    vec![Line::Do(format!("sh -c {}", for_shell(&line)))]
+                    vec![Line::Command(format!("sh -c {}", for_shell(&line)))]
                 }
             }
         }
-        SimAction::Shell { line, .. } => vec![Line::Says(format!("$ {line}"))],
+        SimAction::Shell { line, .. } => vec![Line::Comment(format!("$ {line}"))],
         SimAction::OpenClient { .. }
         | SimAction::Script { .. }
         | SimAction::AddKeys { .. }
@@ -256,7 +286,7 @@ fn lines(world: &World, entry: &Entry, action: &SimAction) -> Vec<Line> {
         | SimAction::DelayPacket(..)
         | SimAction::DeliverNow(_)
         | SimAction::Dial { .. }
-        | SimAction::StartLoad { .. } => vec![Line::Says(format!("{action:?}"))],
+        | SimAction::StartLoad { .. } => vec![Line::Comment(format!("{action:?}"))],
     }
 }
 
@@ -295,13 +325,13 @@ fn cli(world: &World, at: Place, argv: &[String]) -> String {
     }
 }
 
-/// A rule between servers, each pair for itself.
-fn cuts(world: &World, rule: &Rule) -> Vec<Line> {
+/// The `cut` commands for a network rule, one for each ordered pair of servers.
+fn network_rule_lines(world: &World, rule: &Rule) -> Vec<Line> {
     let target = match rule.verdict {
         Verdict::Drop => "",
         Verdict::Reject | Verdict::Reset => " REJECT",
         Verdict::Slow(_) | Verdict::Lossy(_) | Verdict::Pass => {
-            return vec![Line::Says(format!("{rule:?}"))];
+            return vec![Line::Comment(format!("{rule:?}"))];
         }
     };
     let servers: Vec<ContainerIx> = world.spec().servers().map(|(ix, _)| ix).collect();
@@ -317,8 +347,12 @@ fn cuts(world: &World, rule: &Rule) -> Vec<Line> {
             let home = |ix| world.spec().container(ix).map(|container| container.namespace);
             let names = [from, to].map(|ix| for_shell(name(world, ix)));
             let cut = format!("cut {} {}{target}", names[0], names[1]);
-            // Those who share an address cannot be told apart by it.
-            lines.push(if home(from) == home(to) { Line::Says(cut) } else { Line::Do(cut) });
+            // iptables cannot separate servers that share an address.
+            lines.push(if home(from) == home(to) {
+                Line::Comment(cut)
+            } else {
+                Line::Command(cut)
+            });
         }
     }
     lines

@@ -1,6 +1,5 @@
 //! Working types that Slotlab's crates share. No part of the API: they can change in any release.
 
-pub mod diagnosis;
 pub mod key_census;
 pub mod limits;
 pub mod procedure;
@@ -9,3 +8,7 @@ pub mod story;
 pub mod traffic;
 
 pub use slotlab_tools::internal::*;
+
+pub mod diagnosis {
+    pub use crate::diagnosis::*;
+}

@@ -21,8 +21,8 @@ pub use crate::data::{Keyspace, StreamId, Value};
 #[doc(hidden)]
 pub use compat::*;
 
-/// Most keys that one tick deletes.
-const KEYS_A_TICK: usize = 1000;
+/// Maximum number of expired keys that one cron tick deletes.
+const MAX_EXPIRED_PER_TICK: usize = 1000;
 
 impl Node {
     /// A replica is one from its first moment on, before it has a link to its master: what it loaded is
@@ -39,7 +39,7 @@ impl Node {
         if !self.is_a_master() || self.writes_are_paused(now) || !self.clients.active_expire {
             return;
         }
-        for _ in 0..KEYS_A_TICK {
+        for _ in 0..MAX_EXPIRED_PER_TICK {
             let Some((at, key)) = self.keyspace.first_deadline() else { return };
             if now.unix_ms() <= at {
                 return;

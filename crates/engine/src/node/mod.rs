@@ -50,11 +50,12 @@
 //!
 //! In Redis: `aeMain`, `serverCron`, `beforeSleep` (server.c 7.0.15). Spec: bus 10.
 
-mod between;
 mod clock;
 pub mod commands;
 pub(crate) mod journal;
 pub mod keyspace;
+#[doc(hidden)]
+pub(crate) mod limits;
 mod memory;
 pub mod route;
 mod shutdown;
@@ -64,6 +65,7 @@ mod stance;
 mod startup;
 #[cfg(test)]
 mod tests;
+mod wiring;
 
 // The subsystems, and what they share.
 #[doc(inline)]
@@ -112,7 +114,7 @@ pub struct Node {
     /// Identifies this start of the process in INFO.
     run_id: ReplId,
     /// How often `serverCron` has run.
-    crons: u64,
+    cron_count: u64,
     cluster: Cluster,
     pub(crate) keyspace: Keyspace,
     clients: Clients,
@@ -130,13 +132,13 @@ pub struct Node {
     shutdown: Option<Shutdown>,
     /// How it writes its log as a master.
     log_filter: LogFilter,
-    /// What waits in its sockets while a command of its own waits for another server.
-    unread: VecDeque<Input>,
+    /// Inputs queued while `MIGRATE` waits for its target or the node loads its files at startup.
+    queued_inputs: VecDeque<Input>,
     /// See [`Node::take_aborted`].
     aborted: Vec<io::ConnId>,
-    /// Whether no room but the cluster has anything to do at the end of a round, or keeps the process from reading.
-    /// It stays so while only packets of the bus come from which nothing follows for the others.
-    at_rest: bool,
+    /// Whether only the cluster subsystem has work in `before_sleep`, and nothing delays reading input. This enables a
+    /// fast path. It stays true while the only inputs are bus packets that do not affect other subsystems.
+    is_idle: bool,
     pub(crate) journal: Journal,
 }
 
@@ -158,30 +160,31 @@ impl Node {
     /// `SIGTERM`, and queues the rest.
     #[inline(always)]
     pub fn read(&mut self, now: Time, input: Input, out: &mut Outbox) {
-        self.speak(out);
+        self.apply_log_filter(out);
         match input {
-            Input::Bus { conn, message } if self.at_rest => {
-                self.packet_came(now, conn, message, out)
+            Input::Bus { conn, message } if self.is_idle => {
+                self.handle_bus_packet(now, conn, message, out)
             }
-            input => self.read_in_turn(now, input, out),
+            input => self.handle_or_queue(now, input, out),
         }
     }
 
-    fn read_in_turn(&mut self, now: Time, input: Input, out: &mut Outbox) {
-        self.at_rest = false;
+    /// Handles `input`, or queues it if the node is blocked. Then handles the queued inputs that are no longer blocked.
+    fn handle_or_queue(&mut self, now: Time, input: Input, out: &mut Outbox) {
+        self.is_idle = false;
         self.aborted.clear();
         if self.migrations.is_running() && !self.concerns_migration(&input) {
-            self.put_off(now, input, out);
+            self.queue_during_migrate(now, input, out);
         } else if self.persistence.is_starting(now) && !self.concerns_clients(&input) {
-            self.unread.push_back(input);
+            self.queued_inputs.push_back(input);
         } else {
-            self.take_in(now, input, out);
+            self.dispatch_input(now, input, out);
         }
         while !self.migrations.is_running()
             && !self.persistence.is_starting(now)
-            && let Some(input) = self.unread.pop_front()
+            && let Some(input) = self.queued_inputs.pop_front()
         {
-            self.take_in(now, input, out);
+            self.dispatch_input(now, input, out);
         }
     }
 
@@ -194,23 +197,27 @@ impl Node {
     /// In Redis: `beforeSleep`.
     #[inline(always)]
     pub fn before_sleep(&mut self, now: Time, out: &mut Outbox) -> bool {
-        debug_assert!(!(self.at_rest && self.has_chores()), "who is at rest has nothing to do");
-        let goes_on = !(self.at_rest && self.cluster.sleeps_at_once()) && self.do_chores(now, out);
-        self.name_nodes(out);
+        debug_assert!(
+            !(self.is_idle && self.has_pending_work()),
+            "who is at rest has nothing to do"
+        );
+        let goes_on =
+            !(self.is_idle && self.cluster.sleeps_at_once()) && self.run_before_sleep(now, out);
+        self.fill_in_node_names(out);
         goes_on
     }
 
     /// Completes the log lines that name nodes, before they are taken from the outbox.
     #[inline]
-    pub(crate) fn name_nodes(&self, out: &mut Outbox) {
+    pub(crate) fn fill_in_node_names(&self, out: &mut Outbox) {
         if !out.log.lines.is_empty() && self.profile.has_catalog() {
             out.log.lines.iter_mut().for_each(|line| self.cluster.fill_in_names(&mut line.text));
         }
     }
 
     #[inline(never)]
-    fn do_chores(&mut self, now: Time, out: &mut Outbox) -> bool {
-        self.speak(out);
+    fn run_before_sleep(&mut self, now: Time, out: &mut Outbox) -> bool {
+        self.apply_log_filter(out);
         if self.migrations.is_running() {
             return false;
         }
@@ -228,7 +235,7 @@ impl Node {
         self.clients_before_sleep(now, out);
         self.in_persistence(now, out, Persistence::before_sleep);
         self.replication_before_sleep(now, out);
-        self.at_rest = !self.has_chores();
+        self.is_idle = !self.has_pending_work();
         if self.clients.ends_round_with_work() {
             for conn in self.clients.end_round(now) {
                 self.close_at_once(now, conn, out);
@@ -239,11 +246,11 @@ impl Node {
 
     /// Whether the end of a round leaves anything for that of the next, or for its beginning.
     #[inline]
-    fn has_chores(&self) -> bool {
+    fn has_pending_work(&self) -> bool {
         self.migrations.is_running()
             || self.slot_migrations.is_active
             || self.persistence.starts_until().is_some()
-            || !self.unread.is_empty()
+            || !self.queued_inputs.is_empty()
             || self.replication.is_loading()
             || self.replication.wants_acks()
             || self.clients.may_have_blocked()
@@ -254,14 +261,14 @@ impl Node {
 
     /// What is logged next is logged by this node, as what it is now.
     #[inline]
-    fn speak(&self, out: &mut Outbox) {
+    fn apply_log_filter(&self, out: &mut Outbox) {
         out.log.filter = self.log_filter.replicating(self.replication.master().is_some());
     }
 
     /// `loglevel` may have changed.
     fn renew_log_filter(&mut self, out: &mut Outbox) {
         self.log_filter = LogFilter::new(&self.config);
-        self.speak(out);
+        self.apply_log_filter(out);
     }
 
     /// In Redis: `processEventsWhileBlocked`, in which `clusterAcceptHandler` does nothing.
@@ -279,15 +286,16 @@ impl Node {
         }
     }
 
-    fn put_off(&mut self, now: Time, input: Input, out: &mut Outbox) {
+    /// Queues an input while `MIGRATE` blocks the node. A cron tick also checks the migration's timeout.
+    fn queue_during_migrate(&mut self, now: Time, input: Input, out: &mut Outbox) {
         if input != Input::Cron {
-            self.unread.push_back(input);
+            self.queued_inputs.push_back(input);
             return;
         }
         self.in_migrations(now, out, |migrations, cx| migrations.deadline(now, cx.out));
-        // It waits in a command: when that is over, timers are due before any socket is read.
-        if !self.unread.contains(&Input::Cron) {
-            self.unread.push_front(input);
+        // The node is blocked in a command. When it finishes, timers run before any socket is read.
+        if !self.queued_inputs.contains(&Input::Cron) {
+            self.queued_inputs.push_front(input);
         }
     }
 
@@ -307,7 +315,7 @@ impl Node {
         }
     }
 
-    fn take_in(&mut self, now: Time, input: Input, out: &mut Outbox) {
+    fn dispatch_input(&mut self, now: Time, input: Input, out: &mut Outbox) {
         let Some(input) = self.migration_input(now, input, out) else { return };
         match input {
             Input::Cron => self.cron(now, out),
@@ -330,7 +338,7 @@ impl Node {
                     client.authenticated = self.users.is_open();
                 }
             }
-            Input::Bus { conn, message } => self.packet_came(now, conn, message, out),
+            Input::Bus { conn, message } => self.handle_bus_packet(now, conn, message, out),
             Input::Unsent { conn, messages, written } => {
                 self.cluster.unsent(conn, messages, written)
             }
@@ -342,7 +350,7 @@ impl Node {
             Input::Client { conn, data: ClientData::Request(_) }
                 if self.replication.is_master_link(conn) =>
             {
-                self.master_hands_over(now, out)
+                self.handle_master_failover_request(now, out)
             }
             Input::Client { conn, data: ClientData::Request(argv) } => {
                 self.client_request(now, conn, argv, out);
@@ -360,7 +368,7 @@ impl Node {
         }
     }
 
-    fn packet_came(
+    fn handle_bus_packet(
         &mut self,
         now: Time,
         conn: io::ConnId,
@@ -368,7 +376,7 @@ impl Node {
         out: &mut Outbox,
     ) {
         self.in_cluster(now, out, |cluster, cx| cluster.receive(conn, &message, cx));
-        out.scratch.take_back(message);
+        out.scratch.recycle(message);
     }
 
     /// In Redis: `serverCron`. `replicationCron` runs every tenth time, before `clusterCron`.
@@ -377,7 +385,7 @@ impl Node {
         if self.is_loading_from_master(now, out) {
             return;
         }
-        let new_second = self.crons.is_multiple_of(10);
+        let new_second = self.cron_count.is_multiple_of(10);
         if new_second {
             self.migrations.cron(now, out);
         }
@@ -397,7 +405,7 @@ impl Node {
         if self.config.cluster_enabled {
             self.in_cluster(now, out, Cluster::cron);
         }
-        self.crons += 1;
+        self.cron_count += 1;
     }
 
     fn connected(&mut self, now: Time, conn: io::ConnId, out: &mut Outbox) {

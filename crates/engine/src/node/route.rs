@@ -128,7 +128,7 @@ pub fn route(
     config: &Config,
     is_here: impl FnMut(&Bytes) -> bool,
 ) -> Route {
-    let keys = match look_at_keys(query, cluster, is_here) {
+    let keys = match inspect_keys(query, cluster, is_here) {
         Err(Route::NotServed)
             if config.profile().rules().crossslot_first
                 && query.keys.iter().any(|key| Slot::of(key) != Slot::of(query.keys[0])) =>
@@ -172,7 +172,7 @@ pub fn route(
     }
 }
 
-fn look_at_keys(
+fn inspect_keys(
     query: &Query<'_>,
     cluster: &Cluster,
     mut is_here: impl FnMut(&Bytes) -> bool,

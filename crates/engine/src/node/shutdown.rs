@@ -59,7 +59,9 @@ impl Node {
         let Some(asked) = parse(argv, self.profile.rules().shutdown_failover) else {
             return Some(Reply::error("ERR syntax error"));
         };
-        let Asked::ShutDown(flags) = asked else { return Some(self.abort_shutdown(now, out)) };
+        let ShutdownRequest::ShutDown(flags) = asked else {
+            return Some(self.abort_shutdown(now, out));
+        };
         if self.shutdown.is_none() {
             self.prepare_shutdown(now, flags, Some(conn), out);
         }
@@ -128,18 +130,18 @@ impl Node {
         let until = now + timeout;
         self.shutdown = Some(Shutdown::Waiting { until, flags, asked_by });
         self.clients.pause(PausePurpose::Shutdown, PauseKind::Writes, Time(u64::MAX));
-        self.append_quietly(now, GETACK, out);
+        self.append_control_command(now, GETACK, out);
         out.log.write(Notice, "Waiting for replicas before shutting down.");
     }
 
     fn finish_shutdown(&mut self, now: Time, flags: ShutdownFlags, out: &mut Outbox) {
-        self.in_replication(now, out, |replication, cx| replication.tell_of_laggards(cx));
+        self.in_replication(now, out, |replication, cx| replication.log_lagging_replicas(cx));
         if self.config.appendonly {
             out.log.write(Notice, "Calling fsync() on the AOF file.");
         }
         if flags.save || !(flags.nosave || self.config.save.is_empty()) {
             out.log.write(Notice, "Saving the final RDB snapshot before exiting.");
-            self.in_persistence(now, out, Persistence::save_and_tell);
+            self.in_persistence(now, out, Persistence::save_and_log);
         }
         if flags.failover && self.config.cluster_enabled && !self.cluster.is_replica() {
             self.hand_over_to_replica(out);
@@ -173,8 +175,8 @@ impl Node {
         out.send_client(conn, ClientData::Request(Argv::from("CLUSTER FAILOVER FORCE")));
     }
 
-    /// A replica gets that request.
-    pub(super) fn master_hands_over(&mut self, now: Time, out: &mut Outbox) {
+    /// Handles, on a replica, the `CLUSTER FAILOVER FORCE` that its master sends when it shuts down.
+    pub(super) fn handle_master_failover_request(&mut self, now: Time, out: &mut Outbox) {
         let Some(master) = self.replication.master().filter(|_| self.cluster.is_replica()) else {
             return;
         };
@@ -193,12 +195,12 @@ impl Node {
     }
 }
 
-enum Asked {
+enum ShutdownRequest {
     Abort,
     ShutDown(ShutdownFlags),
 }
 
-fn parse(argv: &Argv, has_failover: bool) -> Option<Asked> {
+fn parse(argv: &Argv, has_failover: bool) -> Option<ShutdownRequest> {
     let mut flags = ShutdownFlags::default();
     let mut abort = false;
     for word in &argv[1..] {
@@ -215,7 +217,7 @@ fn parse(argv: &Argv, has_failover: bool) -> Option<Asked> {
     match abort {
         _ if flags.save && flags.nosave => None,
         true if flags != ShutdownFlags::default() => None,
-        true => Some(Asked::Abort),
-        false => Some(Asked::ShutDown(flags)),
+        true => Some(ShutdownRequest::Abort),
+        false => Some(ShutdownRequest::ShutDown(flags)),
     }
 }

@@ -94,7 +94,7 @@ impl Node {
             started: now,
             // From a stream of its own, so that it changes no other random choice.
             run_id: ReplId::random(&mut Rng::new(seed, 1)),
-            crons: 0,
+            cron_count: 0,
             cluster,
             keyspace: Keyspace::default(),
             clients: Clients::default(),
@@ -109,9 +109,9 @@ impl Node {
             memory: None,
             shutdown: None,
             log_filter,
-            unread: VecDeque::new(),
+            queued_inputs: VecDeque::new(),
             aborted: Vec::new(),
-            at_rest: false,
+            is_idle: false,
             journal: Journal::default(),
         };
         match node.in_persistence(now, out, |persistence, cx| persistence.check_format(disk, cx)) {

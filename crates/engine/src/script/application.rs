@@ -2,7 +2,7 @@
 
 use crate::client::{ApplicationSpec, ClientConfig, WorkloadKind};
 use crate::script::ScriptError;
-use crate::script::load::short;
+use crate::script::load::bounded_count;
 use crate::script::words::{Words, container};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Application, Place, World};
@@ -53,11 +53,11 @@ fn parse(words: &mut Words) -> Result<Arguments, ScriptError> {
                 "set" => workloads.push(WorkloadKind::Set(words.need()?)),
                 "incr" => workloads.push(WorkloadKind::Incr(words.need()?)),
                 "push" => workloads.push(WorkloadKind::Push(words.need()?)),
-                "count" => spec.count = Some(short(words.number()?)?),
+                "count" => spec.count = Some(bounded_count(words.number()?)?),
                 "every" => spec.interval = Millis((words.span_us()? / 1000).max(1)),
-                "keys" => (keys, has_lists) = (short(words.number()?)?, true),
+                "keys" => (keys, has_lists) = (bounded_count(words.number()?)?, true),
                 "seed" => (seed, has_lists) = (Seed(words.number()?), true),
-                "wait" => spec.wait = short(words.number()?)?,
+                "wait" => spec.wait = bounded_count(words.number()?)?,
                 "user" => user = Some(words.need()?),
                 "password" => password = Some(words.need()?),
                 "at" => at = Some(words.need()?),

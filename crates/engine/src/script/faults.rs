@@ -1,5 +1,6 @@
 //! Directives that are actions: faults of processes and of the network.
 
+use crate::internal::fault::{CLOCK_JUMP_MS, REPLICATION_DELAY_US};
 use crate::node::io::Port;
 use crate::say::{Lang, text};
 use crate::script::ScriptError;
@@ -9,16 +10,22 @@ use crate::sim::{Action, ClockChange, ContainerState, Group, Place, Rule, Verdic
 
 type Actions = Result<Vec<Action>, ScriptError>;
 
-fn each(world: &World, words: &mut Words, make: impl Fn(ContainerIx) -> Action) -> Actions {
+/// The remaining words as nodes, of which there must be at least one.
+fn nodes(world: &World, words: &mut Words) -> Result<Vec<ContainerIx>, ScriptError> {
     let mut all = vec![words.container(world)?];
     for word in words.rest() {
         all.push(container(world, &word)?);
     }
-    Ok(all.into_iter().map(make).collect())
+    Ok(all)
 }
 
-/// Kills the server's process. Where there is none, or none yet, only the container can be meant. Without Docker
-/// the two are the same.
+/// One action for each named node.
+fn each(world: &World, words: &mut Words, make: impl Fn(ContainerIx) -> Action) -> Actions {
+    Ok(nodes(world, words)?.into_iter().map(make).collect())
+}
+
+/// Kills only the server process. If the container has no server process, or none yet, kills the container. Without
+/// Docker the two are the same.
 pub(super) fn kill(world: &World, words: &mut Words) -> Actions {
     each(world, words, |ix| {
         let has_process = world.server(ix).is_some() && world.state(ix) != ContainerState::Starting;
@@ -75,10 +82,7 @@ pub(super) fn new_address(world: &World, words: &mut Words) -> Actions {
 
 /// `lose-power 7001`: all that share a machine with one of them go, too.
 pub(super) fn lose_power(world: &World, words: &mut Words) -> Actions {
-    let mut all = vec![words.container(world)?];
-    for word in words.rest() {
-        all.push(container(world, &word)?);
-    }
+    let mut all = nodes(world, words)?;
     for ix in all.clone().into_iter().filter_map(|ix| world.declared_host(ix)).flatten() {
         if !all.contains(ix) {
             all.push(*ix);
@@ -120,6 +124,37 @@ pub(super) fn add(world: &World, words: &mut Words) -> Actions {
     };
     words.done()?;
     Ok(vec![Action::AddServer { like }])
+}
+
+pub(super) fn clock_ahead(world: &World, words: &mut Words) -> Actions {
+    each(world, words, |node| Action::Clock { node, change: ClockChange::Jump(CLOCK_JUMP_MS) })
+}
+pub(super) fn clock_back(world: &World, words: &mut Words) -> Actions {
+    each(world, words, |node| Action::Clock { node, change: ClockChange::Jump(-CLOCK_JUMP_MS) })
+}
+
+pub(super) fn cut_off(world: &World, words: &mut Words) -> Actions {
+    let nodes = nodes(world, words)?;
+    Ok(vec![Action::partition(Group::of(nodes.clone()), Group::all_but(nodes), true)])
+}
+pub(super) fn cut_replication(world: &World, words: &mut Words) -> Actions {
+    replication_rules(world, words, Verdict::Drop)
+}
+pub(super) fn slow_replication(world: &World, words: &mut Words) -> Actions {
+    replication_rules(world, words, Verdict::Slow(REPLICATION_DELAY_US))
+}
+
+/// A rule between each named replica and its master.
+fn replication_rules(world: &World, words: &mut Words, verdict: Verdict) -> Actions {
+    let rule = |replica| {
+        let master =
+            world.node(replica).and_then(|node| world.container_of(node.cluster().my_master()?));
+        let master =
+            master.ok_or_else(|| format!("{} is not a running replica", world.name(replica)))?;
+        let (from, to) = (Group::of([master.min(replica)]), Group::of([master.max(replica)]));
+        Ok(Action::Rule(Rule { from, to, port: None, verdict, both_ways: true }))
+    };
+    nodes(world, words)?.into_iter().map(rule).collect()
 }
 
 pub(super) fn partition(world: &World, words: &mut Words) -> Actions {

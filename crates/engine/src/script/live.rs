@@ -4,7 +4,7 @@
 //! meaning there and says so.
 
 use crate::script::catch::Catch;
-use crate::script::directives::Does;
+use crate::script::directives::DirectiveHandler;
 use crate::script::{Directive, ScriptError, named};
 use crate::sim::{Action, World};
 
@@ -23,9 +23,11 @@ impl Directive {
     /// Whether [`live()`] accepts this directive. The others need a [`Runner`](super::Runner), for
     /// example because they start a simulation or move through time.
     pub fn is_live(&self) -> bool {
-        match self.does {
-            Does::Acts(_) | Does::Catches(_) | Does::Looks(_) => true,
-            Does::Runs(_) => false,
+        match self.handler {
+            DirectiveHandler::Acts(_)
+            | DirectiveHandler::Catches(_)
+            | DirectiveHandler::Looks(_) => true,
+            DirectiveHandler::Runs(_) => false,
         }
     }
 }
@@ -36,11 +38,13 @@ impl Directive {
 /// If the directive is unknown, has invalid arguments, or is not [live](Directive::is_live).
 pub fn live(world: &World, input: &str) -> Result<ScriptRequest, ScriptError> {
     let (directive, mut words) = named(input)?;
-    let action = match directive.does {
-        Does::Acts(acts) => acts(world, &mut words).map(ScriptRequest::Act),
-        Does::Catches(catches) => catches(&mut words).map(ScriptRequest::Catch),
-        Does::Looks(looks) => looks(world, &mut words).map(ScriptRequest::Said),
-        Does::Runs(_) => return Err(format!("time follows the clock here: no {}", directive.name)),
+    let action = match directive.handler {
+        DirectiveHandler::Acts(acts) => acts(world, &mut words).map(ScriptRequest::Act),
+        DirectiveHandler::Catches(catches) => catches(&mut words).map(ScriptRequest::Catch),
+        DirectiveHandler::Looks(looks) => looks(world, &mut words).map(ScriptRequest::Said),
+        DirectiveHandler::Runs(_) => {
+            return Err(format!("time follows the clock here: no {}", directive.name));
+        }
     };
     action.map_err(|trouble| directive.or_usage(trouble))
 }

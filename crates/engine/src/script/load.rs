@@ -1,7 +1,7 @@
 //! Directives for a workload: begin it, and ask it what was lost.
 
 use crate::say::Lang;
-use crate::script::marks::load_report;
+use crate::script::log_lines::load_report;
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError};
 use crate::shapes::spec::ContainerIx;
@@ -12,8 +12,8 @@ use crate::words::{Millis, Seed};
 const WAIT_TIMEOUT: Millis = Millis(600_000);
 
 impl Runner {
-    /// The server that a client is told of: the one behind `via`, or the first that runs.
-    fn door(&mut self, words: &mut Words) -> Result<ContainerIx, ScriptError> {
+    /// The seed node for the client: the server named after `via`, or else the first running one.
+    fn seed_node(&mut self, words: &mut Words) -> Result<ContainerIx, ScriptError> {
         let via = words.eat("via");
         let world = self.history()?.world();
         let first = || world.nodes().next().map(|(ix, _)| ix).ok_or("no server runs".to_owned());
@@ -21,10 +21,10 @@ impl Runner {
     }
 
     pub(super) fn begin_load(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        let writes = short(words.number()?)?;
+        let writes = bounded_count(words.number()?)?;
         let mut load = Load { writes, keys: 100, every: Millis(1), seed: Seed(1) };
         if words.eat("keys") {
-            load.keys = short(words.number()?)?;
+            load.keys = bounded_count(words.number()?)?;
         }
         if words.eat("every") {
             load.every = Millis(words.span_us()? / 1000);
@@ -33,7 +33,7 @@ impl Runner {
             load.seed = Seed(words.number()?);
         }
         let at = self.place(words)?;
-        let door = self.door(words)?;
+        let door = self.seed_node(words)?;
         words.done()?;
         let done = self.history()?.act(Action::StartLoad { at, door, load });
         self.load = done.map_err(|refusal| refusal.to_string())?.client;
@@ -78,7 +78,8 @@ impl Runner {
     }
 }
 
-pub(super) fn short(number: u64) -> Result<u32, ScriptError> {
+/// Converts a count to `u32`, rejecting values above one million.
+pub(super) fn bounded_count(number: u64) -> Result<u32, ScriptError> {
     const MAX: u64 = 1_000_000;
     if MAX < number {
         return Err(format!("at most {MAX}"));

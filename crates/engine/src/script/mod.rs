@@ -42,8 +42,8 @@ mod faults;
 mod fingerprint;
 mod live;
 mod load;
-mod marks;
-mod moves;
+mod log_lines;
+mod navigation;
 mod recording_error;
 mod show;
 mod story;
@@ -58,7 +58,7 @@ pub use catch::{Catch, WAIT_TIMEOUT};
 pub use directives::{DIRECTIVES, Directive};
 pub use fingerprint::fingerprint;
 pub use live::{ScriptRequest, live};
-pub use marks::{line, load_report, sentence, who, write_told};
+pub use log_lines::{line, load_report, sentence, who, write_told};
 pub use recording_error::{recording_error, refusal};
 pub use story::told;
 
@@ -66,7 +66,7 @@ use crate::compose::Files;
 use crate::internal::client::directive_notes;
 use crate::sim::{Action, ClientId, EntryId, Refusal, World};
 use crate::timeline::Timeline;
-use directives::Does;
+use directives::DirectiveHandler;
 use std::collections::BTreeMap;
 use words::Words;
 
@@ -117,14 +117,16 @@ impl Runner {
         }
         let (directive, mut words) = named(input)?;
         let words = &mut words;
-        let said = match directive.does {
-            Does::Runs(runs) => runs(self, words),
-            Does::Acts(acts) => {
+        let said = match directive.handler {
+            DirectiveHandler::Runs(runs) => runs(self, words),
+            DirectiveHandler::Acts(acts) => {
                 let actions = acts(self.history()?.world(), words);
                 actions.and_then(|actions| self.act_each(actions))
             }
-            Does::Catches(catches) => catches(words).and_then(|catch| self.catch(&catch)),
-            Does::Looks(looks) => looks(self.history()?.world(), words),
+            DirectiveHandler::Catches(catches) => {
+                catches(words).and_then(|catch| self.catch(&catch))
+            }
+            DirectiveHandler::Looks(looks) => looks(self.history()?.world(), words),
         };
         said.map_err(|trouble| directive.or_usage(trouble))
     }

@@ -2,7 +2,7 @@
 
 use crate::internal::sim::{EntryExt, EntryKind};
 use crate::script::fingerprint::fingerprint;
-use crate::script::marks::line;
+use crate::script::log_lines::line;
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError};
 use crate::sim::{ContainerState, Entry, PacketNote, Place, What, Who, World, why};
@@ -16,7 +16,7 @@ impl Runner {
         let history = self.history()?;
         let mut out = String::new();
         for entry in history.log().iter().filter(|entry| shown < Some(entry.id)) {
-            if !is_told(entry) {
+            if !is_printed(entry) {
                 continue;
             }
             let said = line(history.world(), entry);
@@ -59,7 +59,7 @@ impl Runner {
         let lines = history
             .log()
             .iter()
-            .filter(|entry| is_told(entry))
+            .filter(|entry| is_printed(entry))
             .map(|entry| line(history.world(), entry));
         let lines: Vec<String> =
             lines.filter(|said| wanted.iter().all(|word| said.contains(word.as_str()))).collect();
@@ -106,8 +106,8 @@ impl Runner {
     }
 }
 
-/// Whether an entry is a line of the log: not what the script did itself, nor what a program prints.
-fn is_told(entry: &Entry) -> bool {
+/// Whether scripts print this entry. They omit their own actions, program output and the servers' own logs.
+fn is_printed(entry: &Entry) -> bool {
     !matches!(entry.kind(), EntryKind::Action(_) | EntryKind::Output(_) | EntryKind::Logged(_))
 }
 

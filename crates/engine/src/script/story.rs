@@ -1,6 +1,6 @@
 //! Directives that tell what clients get, and the stories of failures.
 
-use crate::internal::diagnosis::{Diagnosis, Waiting, Wording};
+use crate::diagnosis::{Diagnosis, Waiting, Wording};
 use crate::say::Lang;
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError};

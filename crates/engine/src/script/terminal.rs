@@ -9,9 +9,9 @@ use crate::words::Millis;
 const WAIT_TIMEOUT: Millis = Millis(600_000);
 /// How long `type` waits for the prompt.
 const PROMPT_TIMEOUT: Millis = Millis(10_000);
-/// How long `in` waits for it: what takes longer is to be heard later.
-const GLANCE: Millis = Millis(200);
-/// The longest `<x:100>`.
+/// How long `as` waits for the prompt. Later output is read with the `hear` directive.
+const SHORT_PROMPT_TIMEOUT: Millis = Millis(200);
+/// The maximum count in an `<x:100>` placeholder.
 const MAX_FILLING: usize = 1024 * 1024;
 
 impl Runner {
@@ -87,7 +87,7 @@ impl Runner {
         let client = done.client.ok_or("it is not a terminal")?;
         let said = self.wait_for_prompt(client, seen, PROMPT_TIMEOUT)?;
         if let Some(name) = name {
-            self.looked_at(name, client)?;
+            self.mark_output_shown(name, client)?;
         }
         self.terminal = Some(client);
         Ok(said)
@@ -113,8 +113,8 @@ impl Runner {
         let typed = words.line.trim_start()[name.len()..].trim_start();
         let line = with_ids(history.world(), typed)?;
         history.act(Action::Type { client, line }).map_err(|why| why.to_string())?;
-        let said = self.wait_for_prompt(client, seen, GLANCE)?;
-        self.looked_at(name, client)?;
+        let said = self.wait_for_prompt(client, seen, SHORT_PROMPT_TIMEOUT)?;
+        self.mark_output_shown(name, client)?;
         Ok(said)
     }
 
@@ -126,7 +126,7 @@ impl Runner {
         for name in names {
             let (client, seen) = self.named_terminal(&name)?;
             let printed = self.printed(client, seen)?;
-            self.looked_at(name.clone(), client)?;
+            self.mark_output_shown(name.clone(), client)?;
             let lines = if printed.is_empty() { "(nothing)\n".into() } else { printed };
             for line in lines.lines() {
                 out += &if several { format!("{name}: {line}\n") } else { format!("{line}\n") };
@@ -135,7 +135,7 @@ impl Runner {
         Ok(out)
     }
 
-    fn looked_at(&mut self, name: String, client: ClientId) -> Result<(), ScriptError> {
+    fn mark_output_shown(&mut self, name: String, client: ClientId) -> Result<(), ScriptError> {
         let seen = self.history()?.log().len();
         self.terminals.insert(name, (client, seen));
         Ok(())

@@ -4,7 +4,7 @@
 //! such as `redis-cli`. The client's end of each connection belongs to exactly one client.
 
 pub(crate) mod application;
-mod outside;
+mod external;
 mod program;
 
 use super::World;
@@ -24,7 +24,7 @@ use crate::words::{Argv, Millis, Reply};
 use application::ApplicationClient;
 use application::keys::KeyWriters;
 use application::traffic::RunningTraffic;
-use outside::Outside;
+use external::ExternalClient;
 use program::ClientProgram;
 use std::collections::{BTreeMap, VecDeque};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddrV4};
@@ -53,7 +53,7 @@ pub enum DialState {
 
 /// A connection without a program.
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Plain {
+pub(in crate::sim) struct DirectConnection {
     pub(in crate::sim) conn: ConnId,
     node: ContainerIx,
     pub(in crate::sim) line: DialState,
@@ -66,10 +66,10 @@ pub(in crate::sim) struct Plain {
 
 #[derive(Clone, Debug)]
 pub(in crate::sim) enum ClientKind {
-    Plain(Plain),
+    Plain(DirectConnection),
     Program(Box<ClientProgram>),
     Application(Box<ApplicationClient>),
-    Outside(Outside),
+    Outside(ExternalClient),
     Script(Box<ScriptJob>),
 }
 
@@ -111,8 +111,8 @@ impl PlacedClients {
         child.map_or(client, |(child, _)| self.innermost(*child))
     }
 
-    /// The number of the next client.
-    pub(in crate::sim) fn number(&self) -> u32 {
+    /// The ID that the next client will get.
+    pub(in crate::sim) fn next_id(&self) -> u32 {
         self.next
     }
     pub(in crate::sim) fn add(&mut self, place: Place, kind: ClientKind) -> ClientId {
@@ -190,7 +190,7 @@ impl World {
         }
     }
 
-    fn plain_mut(&mut self, client: ClientId) -> Option<&mut Plain> {
+    fn plain_mut(&mut self, client: ClientId) -> Option<&mut DirectConnection> {
         match &mut self.clients.all.get_mut(&client)?.kind {
             ClientKind::Plain(plain) => Some(plain),
             ClientKind::Program(_)
@@ -209,7 +209,7 @@ impl World {
     ) -> ClientId {
         let conn = self.connections.fresh();
         let place = Place::Container(node);
-        let plain = Plain {
+        let plain = DirectConnection {
             conn,
             node,
             line: DialState::Opening,
@@ -244,7 +244,7 @@ impl World {
     pub fn door_from(&self, at: Place, node: ContainerIx) -> SocketAddrV4 {
         let inside = self.front_door(node);
         let home = self.spec.container(node).map(|own| own.namespace);
-        let home = home.filter(|home| *home != self.standpoint(at).namespace);
+        let home = home.filter(|home| *home != self.namespace_ref(at).namespace);
         let Some(namespace) = home.and_then(|ix| self.spec.namespaces.get(usize::from(ix.0)))
         else {
             return inside;
@@ -327,7 +327,7 @@ impl World {
         client
     }
 
-    pub(in crate::sim) fn client_hears(
+    pub(in crate::sim) fn handle_client_event(
         &mut self,
         client: ClientId,
         conn: ConnId,
@@ -343,17 +343,22 @@ impl World {
             ClientEvent::Connected | ClientEvent::Stream => {}
         }
         match self.clients.all.get(&client).map(|client| &client.kind) {
-            Some(ClientKind::Program(_)) => self.program_hears(client, conn, heard, trace),
+            Some(ClientKind::Program(_)) => self.handle_program_event(client, conn, heard, trace),
             Some(ClientKind::Application(_)) => {
-                _ = self.application_hears(client, conn, heard, trace)
+                _ = self.handle_application_event(client, conn, heard, trace)
             }
-            Some(ClientKind::Plain(_)) => self.plain_hears(client, heard, trace),
-            Some(ClientKind::Outside(_)) => self.outside_hears(client, heard, trace),
+            Some(ClientKind::Plain(_)) => self.handle_direct_event(client, heard, trace),
+            Some(ClientKind::Outside(_)) => self.handle_external_event(client, heard, trace),
             Some(ClientKind::Script(_)) | None => self.close(conn, None, trace.log),
         }
     }
 
-    fn plain_hears(&mut self, client: ClientId, heard: ClientEvent<'_>, trace: &mut Trace<'_>) {
+    fn handle_direct_event(
+        &mut self,
+        client: ClientId,
+        heard: ClientEvent<'_>,
+        trace: &mut Trace<'_>,
+    ) {
         let Some(plain) = self.plain_mut(client) else { return };
         match heard {
             ClientEvent::Connected => {
@@ -393,7 +398,8 @@ impl World {
         self.record_application_end(client, log);
         let client_was = self.clients.all.remove(&client);
         if let Some(
-            ClientKind::Plain(Plain { conn, .. }) | ClientKind::Outside(Outside { conn, .. }),
+            ClientKind::Plain(DirectConnection { conn, .. })
+            | ClientKind::Outside(ExternalClient { conn, .. }),
         ) = client_was.as_ref().map(|client| &client.kind)
         {
             self.record_disconnect(*conn, &Response::NoReply);

@@ -5,7 +5,7 @@
 //! changes: in chapters, of which there are few to count, and those in pages, which are short to copy.
 
 use super::ids::{ClientId, Pid};
-use super::route::Standpoint;
+use super::route::NamespaceRef;
 use crate::node::io::{ConnId, Port};
 use crate::shapes::action::Place;
 use std::net::SocketAddrV4;
@@ -49,10 +49,10 @@ pub(in crate::sim) struct Connection {
     pub(in crate::sim) seen: SocketAddrV4,
     /// The acceptor's own address.
     pub(in crate::sim) at: SocketAddrV4,
-    /// Where the two ends are.
-    pub(in crate::sim) stands: [Standpoint; 2],
-    /// Whether it leaves its namespace: it runs through the cables of both.
-    pub(in crate::sim) wired: bool,
+    /// The network namespace of each endpoint.
+    pub(in crate::sim) namespaces: [NamespaceRef; 2],
+    /// Whether it crosses network namespaces, and so needs both of them to be connected.
+    pub(in crate::sim) crosses_namespaces: bool,
 }
 
 /// Bytes a connection, and a thousand nodes have a million.
@@ -70,9 +70,10 @@ const PAGE: usize = 16;
 /// packet looks for its connection.
 #[derive(Clone, Debug, Default)]
 struct Page {
-    /// A bit for each that is there.
-    there: u16,
-    /// Four bits for each: how many before it are there. Counting bits is slow where no instruction does it.
+    /// A bitmap of the occupied slots.
+    occupied: u16,
+    /// Four bits per slot: the number of occupied slots before it. Cached because counting bits is slow without a
+    /// hardware instruction.
     places: u64,
     /// Those, ascending.
     held: Option<Arc<[Connection]>>,
@@ -82,12 +83,12 @@ impl Page {
     /// Its place among those that are there, and whether it is there itself.
     #[inline]
     fn place(&self, slot: usize) -> (usize, bool) {
-        ((self.places >> (4 * slot) & 15) as usize, self.there >> slot & 1 == 1)
+        ((self.places >> (4 * slot) & 15) as usize, self.occupied >> slot & 1 == 1)
     }
-    fn set_there(&mut self, there: u16) {
+    fn set_occupied(&mut self, there: u16) {
         let before = |slot: usize| u64::from((there & ((1 << slot) - 1)).count_ones());
         self.places = (0..PAGE).map(|slot| before(slot) << (4 * slot)).sum();
-        self.there = there;
+        self.occupied = there;
     }
     fn held(&self) -> &[Connection] {
         self.held.as_deref().unwrap_or_default()
@@ -109,7 +110,7 @@ impl Page {
     fn insert(&mut self, slot: usize, connection: Connection) {
         let (place, there) = self.place(slot);
         assert!(!there, "connection numbers are used once");
-        self.set_there(self.there | 1 << slot);
+        self.set_occupied(self.occupied | 1 << slot);
         let (before, after) = self.held().split_at(place);
         let held: Vec<Connection> =
             before.iter().cloned().chain([connection]).chain(after.iter().cloned()).collect();
@@ -120,14 +121,14 @@ impl Page {
         if !there {
             return;
         }
-        self.set_there(self.there & !(1 << slot));
+        self.set_occupied(self.occupied & !(1 << slot));
         let (before, rest) = self.held().split_at(place);
         let held: Vec<Connection> = before.iter().chain(&rest[1..]).cloned().collect();
         self.held = if held.is_empty() { None } else { Some(held.into()) };
     }
     /// All with their slots, ascending.
     fn iter(&self) -> impl Iterator<Item = (usize, &Connection)> {
-        (0..PAGE).filter(|slot| self.there >> slot & 1 == 1).zip(self.held())
+        (0..PAGE).filter(|slot| self.occupied >> slot & 1 == 1).zip(self.held())
     }
 }
 
@@ -142,7 +143,7 @@ const PAGES: usize = 32;
 
 /// 512 neighbouring connections: what a snapshot counts a reference to.
 #[derive(Clone, Debug, Default)]
-struct Chapter {
+struct PageBlock {
     pages: Arc<[Page; PAGES]>,
     /// How often something came back to each opener, as far as it matters (`nagle`). A page is too much to copy for that.
     answers: Option<Arc<[u8; PAGE * PAGES]>>,
@@ -151,8 +152,8 @@ struct Chapter {
 /// All connections, by number.
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct Connections {
-    chapters: Vec<Option<Chapter>>,
-    /// The number of the next one.
+    blocks: Vec<Option<PageBlock>>,
+    /// The number of the next connection.
     pub(in crate::sim) next: u32,
 }
 
@@ -166,24 +167,24 @@ impl Connections {
     #[inline]
     pub(in crate::sim) fn get(&self, conn: ConnId) -> Option<&Connection> {
         let (chapter, page, slot) = locate(conn);
-        self.chapters.get(chapter)?.as_ref()?.pages[page].get(slot)
+        self.blocks.get(chapter)?.as_ref()?.pages[page].get(slot)
     }
     #[inline]
     pub(in crate::sim) fn get_mut(&mut self, conn: ConnId) -> Option<&mut Connection> {
         let (chapter, page, slot) = locate(conn);
-        let chapter = self.chapters.get_mut(chapter)?.as_mut()?;
+        let chapter = self.blocks.get_mut(chapter)?.as_mut()?;
         Arc::make_mut(&mut chapter.pages)[page].get_mut(slot)
     }
     /// How many answers were counted for the opener of a connection.
     #[inline]
     pub(in crate::sim) fn answers(&self, conn: ConnId) -> u8 {
         let (chapter, page, slot) = locate(conn);
-        let answers = self.chapters.get(chapter).and_then(|own| own.as_ref()?.answers.as_ref());
+        let answers = self.blocks.get(chapter).and_then(|own| own.as_ref()?.answers.as_ref());
         answers.map_or(0, |answers| answers[page * PAGE + slot])
     }
     pub(in crate::sim) fn count_answer(&mut self, conn: ConnId) {
         let (chapter, page, slot) = locate(conn);
-        if let Some(Some(chapter)) = self.chapters.get_mut(chapter) {
+        if let Some(Some(chapter)) = self.blocks.get_mut(chapter) {
             let answers = chapter.answers.get_or_insert_with(|| Arc::new([0; PAGE * PAGES]));
             Arc::make_mut(answers)[page * PAGE + slot] += 1;
         }
@@ -198,8 +199,8 @@ impl Connections {
         for run in all.chunk_by(|a, b| page_of(a.0) == page_of(b.0)) {
             let (chapter, page, _) = locate(run[0].0);
             let page = self.page_mut(chapter, page);
-            if page.there == 0 {
-                page.set_there(run.iter().fold(0, |all, (conn, _)| all | 1 << locate(*conn).2));
+            if page.occupied == 0 {
+                page.set_occupied(run.iter().fold(0, |all, (conn, _)| all | 1 << locate(*conn).2));
                 page.held = Some(run.iter().map(|(_, connection)| connection.clone()).collect());
             } else {
                 run.iter().for_each(|(conn, own)| page.insert(locate(*conn).2, own.clone()));
@@ -207,18 +208,18 @@ impl Connections {
         }
     }
     fn page_mut(&mut self, chapter: usize, page: usize) -> &mut Page {
-        if self.chapters.len() <= chapter {
-            self.chapters.resize(chapter + 1, None);
+        if self.blocks.len() <= chapter {
+            self.blocks.resize(chapter + 1, None);
         }
-        &mut Arc::make_mut(&mut self.chapters[chapter].get_or_insert_default().pages)[page]
+        &mut Arc::make_mut(&mut self.blocks[chapter].get_or_insert_default().pages)[page]
     }
     pub(in crate::sim) fn remove(&mut self, conn: ConnId) {
         let (at, page, slot) = locate(conn);
-        let Some(Some(chapter)) = self.chapters.get_mut(at) else { return };
+        let Some(Some(chapter)) = self.blocks.get_mut(at) else { return };
         let left = Arc::make_mut(&mut chapter.pages);
         left[page].remove(slot);
-        if left.iter().all(|page| page.there == 0) {
-            self.chapters[at] = None;
+        if left.iter().all(|page| page.occupied == 0) {
+            self.blocks[at] = None;
         }
     }
     /// A number for a connection that the world opens for a client.
@@ -240,7 +241,7 @@ impl Connections {
     }
     /// All of them by the end that opened them, in order of number.
     pub(in crate::sim) fn iter(&self) -> impl Iterator<Item = (ConnId, &Connection)> {
-        let chapters = self.chapters.iter().enumerate();
+        let chapters = self.blocks.iter().enumerate();
         let chapters = chapters.filter_map(|(n, chapter)| Some((n, chapter.as_ref()?)));
         let pages = chapters.flat_map(|(n, chapter)| {
             chapter.pages.iter().enumerate().map(move |(at, page)| (n * PAGES + at, page))

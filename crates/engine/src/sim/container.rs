@@ -6,11 +6,11 @@
 //! Absent: images, volumes, health checks; how containers are made (`up`) and removed (`removal`).
 
 use super::World;
-use super::agenda::Event;
 use super::connection::End;
 use super::entry::{Cause, Life, Log, Trace, What, Who};
+use super::event_queue::Event;
 use super::ids::{EntryId, Pid};
-use super::reunion::{READING_US, STARTING_US};
+use super::link_restore::{READING_US, STARTING_US};
 use super::runtime::{Runtime, RuntimeState};
 use crate::node::io::Input;
 use crate::shapes::action::Place;
@@ -19,9 +19,9 @@ use crate::words::Millis;
 
 const FIRST_BACKOFF_MS: u64 = 100;
 const LONGEST_BACKOFF_MS: u64 = 60_000;
-/// Running so long makes Docker forget earlier failures.
-const RAN_WELL: Millis = Millis(10_000);
-/// How long `docker stop` waits for SIGTERM to be obeyed.
+/// After running this long, a container's restart back-off is reset.
+const BACKOFF_RESET_AFTER: Millis = Millis(10_000);
+/// How long `docker stop` waits after `SIGTERM` before it sends `SIGKILL`.
 const STOP_TIMEOUT: Millis = Millis(10_000);
 /// The exit code of a process that SIGKILL ended.
 pub(in crate::sim) const KILLED: i32 = 137;
@@ -159,7 +159,7 @@ impl World {
         self.end_inside(ix, exited, log);
         self.end_clients_in(Place::Container(ix), log);
         self.tear_down_namespace(ix, exited, log);
-        self.docker_decides(ix, code, exited, log);
+        self.apply_restart_policy(ix, code, exited, log);
         self.plan_dependents(ix);
     }
 
@@ -190,7 +190,7 @@ impl World {
         if let (RuntimeState::Serving(process), Some(server)) = (&before, self.server(ix)) {
             let disk = server.disk.clone();
             self.disks.insert(disk, process.node.disk());
-            self.leave_claim(ix, process);
+            self.preserve_claim(ix, process);
             process.inbox.unread().for_each(|conn| self.end_with_reset(conn));
         }
         let cause = because.map(Cause::Entry);
@@ -228,7 +228,13 @@ impl World {
         }
     }
 
-    fn docker_decides(&mut self, ix: ContainerIx, code: i32, exited: EntryId, log: &mut dyn Log) {
+    fn apply_restart_policy(
+        &mut self,
+        ix: ContainerIx,
+        code: i32,
+        exited: EntryId,
+        log: &mut dyn Log,
+    ) {
         let policy = self.spec.containers[usize::from(ix.0)].restart;
         let now = self.now;
         let runtime = self.runtime_mut(ix);
@@ -238,7 +244,7 @@ impl World {
         if std::mem::take(&mut runtime.restarting) {
             return self.start(ix, &mut Trace::after(exited, log));
         }
-        if runtime.started_at + RAN_WELL <= now {
+        if runtime.started_at + BACKOFF_RESET_AFTER <= now {
             runtime.failures = 0;
         }
         let again = !runtime.stopped
@@ -293,7 +299,7 @@ impl World {
         }
         match &self.runtime(ix).state {
             RuntimeState::Serving(_) => {
-                self.tell(pid, Input::Terminate, &mut Trace::after(because, log));
+                self.send_input(pid, Input::Terminate, &mut Trace::after(because, log));
             }
             RuntimeState::Absent | RuntimeState::Created | RuntimeState::Starting => {
                 self.kill(ix, then_kill, because, log);

@@ -20,13 +20,13 @@ impl World {
     /// A packet's time has come (or was put off).
     #[inline(never)]
     pub(in crate::sim) fn deliver(&mut self, slot: u32, turn: u64, log: &mut dyn Log) {
-        let Some(packet) = self.network.packets.meant(slot, turn) else { return };
+        let Some(packet) = self.network.packets.get_for_event(slot, turn) else { return };
         if self.now < packet.arrives_at {
             return self.agenda.add_arrival(packet.arrives_at, slot);
         }
         let is_of_the_bus = matches!(packet.payload, Payload::Bus(_));
         if log.wants_packets() || self.network.arrived.is_some() {
-            self.tell_of_arrival(slot, log);
+            self.report_arrival(slot, log);
         }
         if !is_of_the_bus {
             return self.deliver_other(slot, log);
@@ -41,7 +41,7 @@ impl World {
         let mut trace = Trace::of(Some(cause), log);
         match self.reader(holder) {
             Some(pid) => self.step_packet(pid, to, message, &mut trace),
-            None => self.hear(to, Payload::Bus(message), &mut trace),
+            None => self.deliver_to_endpoint(to, Payload::Bus(message), &mut trace),
         }
         self.may_have_room(to);
     }
@@ -77,7 +77,7 @@ impl World {
     }
 
     #[inline(never)]
-    fn tell_of_arrival(&mut self, slot: u32, log: &mut dyn Log) {
+    fn report_arrival(&mut self, slot: u32, log: &mut dyn Log) {
         let Some(packet) = self.network.packets.get(slot) else { return };
         let note = self.describe(packet);
         if log.wants_packets() {
@@ -109,20 +109,20 @@ impl World {
                 let Some(connection) = self.connections.get_mut(to) else { return };
                 connection.phase = Phase::Open;
                 self.transmit(to.other(), Payload::Ack, because, trace.log);
-                self.hear(to, Payload::SynAck, trace);
+                self.deliver_to_endpoint(to, Payload::SynAck, trace);
             }
             Payload::Reset
                 if self.connections.get(to).is_some_and(|c| c.phase == Phase::Opening) =>
             {
                 self.connect_failed(to, "Connection refused", trace);
             }
-            payload => self.hear(to, payload, trace),
+            payload => self.deliver_to_endpoint(to, payload, trace),
         }
     }
 
     fn syn_arrived(&mut self, to: ConnId, because: Option<EntryId>, log: &mut dyn Log) {
         let Some(connection) = self.connections.get(to) else { return };
-        let Some((ix, _)) = self.listener(connection.stands[1], connection.at) else {
+        let Some((ix, _)) = self.listener(connection.namespaces[1], connection.at) else {
             return self.transmit(to.other(), Payload::Reset, because, log);
         };
         let pid = self.pid(ix);
@@ -145,18 +145,25 @@ impl World {
         self.forget_connection(conn);
         match opener {
             End::Nobody => {}
-            End::Client(client) => self.client_hears(client, conn, ClientEvent::Failed(why), trace),
+            End::Client(client) => {
+                self.handle_client_event(client, conn, ClientEvent::Failed(why), trace)
+            }
             End::Process(pid) => {
-                self.tell(pid, Input::ConnectFailed { conn, why }, trace);
+                self.send_input(pid, Input::ConnectFailed { conn, why }, trace);
             }
         }
     }
 
-    /// Whoever holds the end `to` hears of it; if nobody does, the sender learns that.
-    pub(in crate::sim) fn hear(&mut self, to: ConnId, payload: Payload, trace: &mut Trace<'_>) {
+    /// Passes a payload to the owner of the endpoint `to`. If it has none, the sender gets a reset.
+    pub(in crate::sim) fn deliver_to_endpoint(
+        &mut self,
+        to: ConnId,
+        payload: Payload,
+        trace: &mut Trace<'_>,
+    ) {
         let Some(connection) = self.connections.get(to) else { return };
         match connection.ends[side(to)] {
-            End::Nobody => self.nobody_hears(to, &payload, trace.log),
+            End::Nobody => self.deliver_to_closed_endpoint(to, &payload, trace.log),
             End::Client(client) => {
                 if matches!(payload, Payload::Reset) {
                     self.end_with_reset(to);
@@ -176,13 +183,13 @@ impl World {
                     }
                     Payload::Bus(_) | Payload::Syn | Payload::Ack => return,
                 };
-                self.client_hears(client, to, heard, trace);
+                self.handle_client_event(client, to, heard, trace);
             }
             End::Process(pid) => self.receive(pid, to, payload, trace),
         }
     }
 
-    fn nobody_hears(&mut self, to: ConnId, payload: &Payload, log: &mut dyn Log) {
+    fn deliver_to_closed_endpoint(&mut self, to: ConnId, payload: &Payload, log: &mut dyn Log) {
         let ended = matches!(payload, Payload::Fin | Payload::Reset);
         let other = self.connections.get(to).map(|c| c.ends[1 - side(to)]);
         if ended || other == Some(End::Nobody) {

@@ -16,9 +16,9 @@ use crate::words::Time;
 /// A container's place in the list of compose.
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Task {
-    /// Compose has not come to it.
-    Ahead,
-    /// Something is being done.
+    /// Compose has not reached this container yet.
+    Pending,
+    /// A step is in progress.
     Working { since: Time, status: &'static str },
     /// Something was done.
     Done { since: Time, until: Time, status: &'static str },
@@ -44,7 +44,7 @@ impl ComposeUp {
     /// Nothing is done yet.
     pub fn new(spec: &Spec) -> ComposeUp {
         let mut up = ComposeUp {
-            tasks: vec![Task::Ahead; spec.containers.len()],
+            tasks: vec![Task::Pending; spec.containers.len()],
             started: spec.containers.iter().map(|own| own.inside.is_some()).collect(),
             start: spec.start,
             over: None,
@@ -62,14 +62,16 @@ impl ComposeUp {
         self.error.as_deref()
     }
 
-    /// Takes an entry of the log; false if it is none of compose's business.
-    pub fn hear(&mut self, spec: &Spec, entry: &Entry) -> bool {
+    /// Updates the progress from a log entry. Returns false if the entry is irrelevant to Compose.
+    pub fn handle_entry(&mut self, spec: &Spec, entry: &Entry) -> bool {
         if self.over.is_some() {
             return false;
         }
         let heard = match (&entry.what, entry.who) {
-            (What::Life(life), Who::Container(ix)) => self.hear_life(spec, ix, *life, entry.at),
-            (What::Action(action), _) => self.hear_action(action, entry.at),
+            (What::Life(life), Who::Container(ix)) => {
+                self.handle_life_event(spec, ix, *life, entry.at)
+            }
+            (What::Action(action), _) => self.handle_action(action, entry.at),
             _ => false,
         };
         if self.started.iter().all(|&started| started) {
@@ -77,8 +79,12 @@ impl ComposeUp {
         }
         heard
     }
+    #[doc(hidden)]
+    pub fn hear(&mut self, spec: &Spec, entry: &Entry) -> bool {
+        self.handle_entry(spec, entry)
+    }
 
-    fn hear_life(&mut self, spec: &Spec, ix: ContainerIx, life: Life, at: Time) -> bool {
+    fn handle_life_event(&mut self, spec: &Spec, ix: ContainerIx, life: Life, at: Time) -> bool {
         let n = usize::from(ix.0);
         if self.tasks.len() <= n {
             return false;
@@ -115,8 +121,8 @@ impl ComposeUp {
         true
     }
 
-    /// Whoever ends a container while Docker starts it finds that compose takes it for started.
-    fn hear_action(&mut self, action: &Action, at: Time) -> bool {
+    /// Handles an action that ends a container while Docker is starting it. Compose then reports it as started.
+    fn handle_action(&mut self, action: &Action, at: Time) -> bool {
         let (Action::Kill(ix) | Action::Crash(ix) | Action::Terminate(ix) | Action::Stop(ix)) =
             action
         else {
@@ -148,7 +154,7 @@ impl ComposeUp {
 
     /// Compose creates one container after the other.
     fn begin(&mut self, n: usize, at: Time) {
-        if let Some(task @ Task::Ahead) = self.tasks.get_mut(n) {
+        if let Some(task @ Task::Pending) = self.tasks.get_mut(n) {
             *task = Task::Working { since: at, status: "Creating" };
         }
     }
@@ -168,7 +174,7 @@ impl ComposeUp {
     }
     fn since(&self, n: usize) -> Option<Time> {
         match self.tasks[n] {
-            Task::Ahead => None,
+            Task::Pending => None,
             Task::Working { since, .. } | Task::Done { since, .. } | Task::Failed { since, .. } => {
                 Some(since)
             }
@@ -223,7 +229,7 @@ pub fn refusal(life: Life) -> Option<String> {
         | Life::Removed
         | Life::DiskLost => return None,
     };
-    Some(print::daemon_refuses(&why))
+    Some(print::daemon_error(&why))
 }
 
 /// Whether some container waits for `ix` to be so far.
@@ -234,7 +240,7 @@ fn is_awaited(spec: &Spec, ix: ContainerIx, so_far: impl Fn(Until) -> bool) -> b
 
 fn row(container: &Container, task: &Task, now: Time) -> Option<UpRow> {
     let (since, until, status, progress) = match task {
-        Task::Ahead => return None,
+        Task::Pending => return None,
         Task::Working { since, status } => {
             (*since, now, (*status).to_owned(), RowProgress::Working)
         }

@@ -16,7 +16,7 @@ use triomphe::Arc;
 
 /// What a connection means to a packet for one of its ends.
 #[derive(Clone, Copy)]
-pub(in crate::sim) struct Passage {
+pub(in crate::sim) struct SendPath {
     pub(in crate::sim) to: ConnId,
     /// No earlier packet is held, there is no rule, and no cable is gone.
     pub(in crate::sim) is_clear: bool,
@@ -26,9 +26,9 @@ pub(in crate::sim) struct Passage {
 
 impl World {
     #[inline(always)]
-    pub(in crate::sim) fn passage(&self, connection: &Connection, to: ConnId) -> Passage {
+    pub(in crate::sim) fn send_path(&self, connection: &Connection, to: ConnId) -> SendPath {
         let is_free = !connection.held[side(to)] && self.network.rules.is_empty();
-        Passage {
+        SendPath {
             to,
             is_clear: is_free && !self.is_unplugged(connection),
             is_nagled: connection.is_nagled(to),
@@ -40,7 +40,7 @@ impl World {
     #[inline(always)]
     pub(in crate::sim) fn transmit_packet(
         &mut self,
-        passage: Passage,
+        passage: SendPath,
         message: Arc<Message>,
         because: Option<EntryId>,
         log: &mut dyn Log,
@@ -48,7 +48,7 @@ impl World {
         match if passage.is_clear { self.arrival(passage, 0, true) } else { None } {
             Some(at) => {
                 let id = self.network.packets.next_id();
-                self.fly(passage.to, (id, Payload::Bus(message), because), at, log);
+                self.schedule_packet(passage.to, (id, Payload::Bus(message), because), at, log);
             }
             None => self.transmit(passage.to, Payload::Bus(message), because, log),
         }
@@ -64,15 +64,15 @@ impl World {
         after_us: u64,
         log: &mut dyn Log,
     ) {
-        let passage = self.connections.get(to).map(|connection| self.passage(connection, to));
+        let passage = self.connections.get(to).map(|connection| self.send_path(connection, to));
         if let Some(at) = passage.and_then(|passage| self.arrival(passage, after_us, false)) {
-            self.fly(to, (id, payload, because), at, log);
+            self.schedule_packet(to, (id, payload, because), at, log);
         }
     }
 
     /// When a packet that leaves now arrives. None if `may_wait` and Nagle's algorithm has to be asked first.
     #[inline(always)]
-    fn arrival(&mut self, passage: Passage, after_us: u64, may_wait: bool) -> Option<Time> {
+    fn arrival(&mut self, passage: SendPath, after_us: u64, may_wait: bool) -> Option<Time> {
         let NetworkState { recent, latency, rng, .. } = &mut self.network;
         let lately = recent.of(passage.to, self.now);
         if may_wait && passage.is_nagled && lately.may_cork() {
@@ -87,18 +87,18 @@ impl World {
     }
 
     #[inline(always)]
-    fn fly(&mut self, to: ConnId, own: Unsent, arrives_at: Time, log: &mut dyn Log) {
+    fn schedule_packet(&mut self, to: ConnId, own: Unsent, arrives_at: Time, log: &mut dyn Log) {
         let ((id, payload, because), sent_at) = (own, self.now);
         let packet = Packet { id, to, sent_at, arrives_at, payload, because };
         let slot = self.network.packets.insert(packet, self.agenda.next_turn());
         self.agenda.add_arrival(arrives_at, slot);
         if log.wants_packets() {
-            self.tell_of_departure(slot, log);
+            self.report_departure(slot, log);
         }
     }
 
     #[inline(never)]
-    fn tell_of_departure(&self, slot: u32, log: &mut dyn Log) {
+    fn report_departure(&self, slot: u32, log: &mut dyn Log) {
         if let Some(packet) = self.network.packets.get(slot) {
             log.packet(
                 self.now,

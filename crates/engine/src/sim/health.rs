@@ -29,7 +29,7 @@ impl World {
     /// Whether [`World::has_formed`] holds, and each replica among `servers` has synchronized with
     /// its master (`master_link_status:up`). It may still lack the latest writes.
     pub fn is_whole(&self, servers: &[ContainerIx]) -> bool {
-        self.has_formed(servers) && self.each(servers, has_its_keys)
+        self.has_formed(servers) && self.each(servers, is_master_or_synced)
     }
 
     /// Whether all running servers have `cluster_state:ok` and agree on the nodes, their masters
@@ -43,7 +43,7 @@ impl World {
             let mut parts: Vec<_> =
                 known.map(|it| (it.id, it.master, it.slots.to_string())).collect();
             parts.arrange(Ord::cmp);
-            (node.cluster().state_ok() && has_its_keys(node)).then_some(parts)
+            (node.cluster().state_ok() && is_master_or_synced(node)).then_some(parts)
         });
         let Some(Some(first)) = views.next() else { return false };
         views.all(|view| view.as_ref() == Some(&first))
@@ -54,7 +54,7 @@ impl World {
     pub fn is_copying(&self) -> bool {
         self.nodes().any(|(_, node)| {
             let master = node.cluster().my_master().and_then(|id| self.had_id(id));
-            master.is_some_and(|ix| self.node(ix).is_some()) && !has_its_keys(node)
+            master.is_some_and(|ix| self.node(ix).is_some()) && !is_master_or_synced(node)
         })
     }
 
@@ -63,6 +63,6 @@ impl World {
     }
 }
 
-fn has_its_keys(node: &Node) -> bool {
+fn is_master_or_synced(node: &Node) -> bool {
     !node.cluster().is_replica() || node.replication().link_is_up()
 }

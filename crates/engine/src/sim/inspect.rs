@@ -90,13 +90,13 @@ impl World {
     /// Whether a container runs without a network, because the container whose network it shares was stopped.
     pub fn has_lost_network(&self, ix: ContainerIx) -> bool {
         let runs = self.containers.get(usize::from(ix.0)).is_some_and(|own| own.is_up());
-        runs && !self.is_connected(self.standpoint(Place::Container(ix)))
+        runs && !self.is_connected(self.namespace_ref(Place::Container(ix)))
     }
     /// The `myself` line of the `nodes.conf` that a stopped server left on disk, if there is one.
     /// For a running server, use [`World::node`].
     pub fn last_belief(&self, ix: ContainerIx) -> Option<NodeLine> {
         let server = self.server(ix)?;
-        let conf = self.as_found(server, self.disks.get(&server.disk)?.nodes_conf.clone())?;
+        let conf = self.own_nodes_conf(server, self.disks.get(&server.disk)?.nodes_conf.clone())?;
         let mine = conf.lines().find(|line| line.contains("myself"))?;
         mine.parse().ok()
     }

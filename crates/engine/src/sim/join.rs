@@ -22,7 +22,7 @@ impl World {
             if self.procedure().is_some() {
                 self.check_address_order(ix);
             }
-            self.draw_addresses(ix, namespace);
+            self.assign_dynamic_addresses(ix, namespace);
             self.check_free(namespace)?;
             self.network.namespaces[namespace].up = true;
         }
@@ -31,8 +31,8 @@ impl World {
         if state.up { Ok(()) } else { Err(Life::NoNetworkToJoin) }
     }
 
-    /// In Docker: `getAddress` (libnetwork's ipam).
-    fn draw_addresses(&mut self, ix: ContainerIx, namespace: usize) {
+    /// Assigns the namespace's dynamic IP addresses. In Docker: `getAddress` (libnetwork's IPAM).
+    fn assign_dynamic_addresses(&mut self, ix: ContainerIx, namespace: usize) {
         let own = &self.spec.namespaces[namespace];
         if own.drawn.is_empty() {
             return;

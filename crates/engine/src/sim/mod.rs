@@ -20,8 +20,10 @@
 //! - An *external client* is a real program whose bytes are relayed into the simulation with
 //!   [`Action::Dial`] and [`Action::Bytes`], as `slotlab serve` does.
 
-mod addition;
-mod agenda;
+#[doc(hidden)]
+pub(crate) mod access;
+mod add_server;
+mod apply;
 pub mod client;
 mod clock;
 mod connection;
@@ -32,38 +34,38 @@ mod deployment;
 #[doc(hidden)]
 pub mod docker;
 pub mod entry;
-mod fault;
+mod event_queue;
 mod flight;
 mod health;
 pub mod history;
 mod ids;
 mod inbox;
-mod inside;
+mod inner_programs;
 mod inspect;
 mod join;
-mod kernel;
 pub(crate) mod key_census;
+mod link_restore;
 mod nagle;
 mod network;
 mod new_address;
 mod packet;
 mod pins;
 mod power;
+mod prefetch;
 mod process;
 mod ready;
-mod recent;
 mod removal;
-mod reunion;
 mod round;
 mod route;
 mod runtime;
 mod serve;
 pub mod service;
+mod socket_buffers;
 #[doc(hidden)]
 pub mod terminal;
+mod timing;
 mod transport;
 mod up;
-mod warm;
 mod wheel;
 mod why;
 
@@ -90,17 +92,17 @@ use crate::node::persistence::Disk;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::{Fact, Spec};
 use crate::words::{NodeId, Rng, Seed, Time};
-use agenda::{Agenda, Appointment, Event, Upcoming};
 use client::PlacedClients;
 use connection::Connections;
 use entry::Trace;
+use event_queue::{Event, EventQueue, QueueItem, QueuePosition};
 use history::expected_keys::ExpectedKeys;
 use history::{ClientConnections, History, SurvivalTracker};
-use kernel::Kernels;
+use link_restore::LinkRestore;
 use network::NetworkState;
-use reunion::Reunion;
-use runtime::{Face, Runtime};
+use runtime::{Runtime, ServingState};
 use slotlab_context::internal::OutboxExt;
+use socket_buffers::Kernels;
 use std::any::Any;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -139,14 +141,14 @@ pub struct World {
     spec: Arc<Spec>,
     seed: Seed,
     now: Time,
-    agenda: Agenda,
+    agenda: EventQueue,
     containers: Vec<Runtime>,
     /// The files of servers that do not run.
     disks: BTreeMap<String, Disk>,
-    /// What [`Spec::known`] says, once somebody has read it; None in it if nobody can.
-    common: Option<Option<Arc<LoadedConf>>>,
-    /// Where servers that were up before have their links from.
-    reunion: Option<Reunion>,
+    /// The parsed [`Spec::known`], cached on first use. The inner `None` means that it cannot be parsed.
+    shared_conf: Option<Option<Arc<LoadedConf>>>,
+    /// Progress of restoring the bus links of servers that were already running before the simulation began.
+    link_restore: Option<LinkRestore>,
     network: NetworkState,
     /// The addresses that each server has left by [`Action::new_address`].
     address_changes: Arc<BTreeMap<ContainerIx, Vec<new_address::AddressChange>>>,
@@ -165,9 +167,9 @@ pub struct World {
     ids: Arc<BTreeMap<NodeId, ContainerIx>>,
     /// The random outcomes that a transcript fixes.
     pins: Option<Arc<Pins>>,
-    /// What servers without a process claimed at last: theirs until somebody claims it anew.
-    departed: Arc<BTreeMap<NodeId, (ContainerIx, Face)>>,
-    /// How often what clients get may have changed.
+    /// The last slot claims of servers whose process is gone. They stay valid until another node claims the slots.
+    stopped_claims: Arc<BTreeMap<NodeId, (ContainerIx, ServingState)>>,
+    /// A counter that increases whenever slot availability may have changed.
     stirs: u64,
     /// How many rounds processes have ended: what one sends at the end of one is one `write` a socket.
     rounds: u64,
@@ -211,11 +213,11 @@ impl World {
         let stream = |ix: usize| Rng::new(seed, CONTAINERS_STREAM + ix as u64);
         let mut world = World {
             now: spec.start,
-            agenda: Agenda::default(),
+            agenda: EventQueue::default(),
             containers: (0..spec.containers.len()).map(|ix| Runtime::new(stream(ix))).collect(),
             disks: BTreeMap::new(),
-            common: None,
-            reunion: None,
+            shared_conf: None,
+            link_restore: None,
             network: NetworkState::new(&spec, Rng::new(seed, NETWORK_STREAM)),
             address_changes: Arc::default(),
             kernels: Kernels::default(),
@@ -227,7 +229,7 @@ impl World {
             handled: 0,
             ids: Arc::default(),
             pins: None,
-            departed: Arc::default(),
+            stopped_claims: Arc::default(),
             stirs: 0,
             rounds: 0,
             outbox: Outbox::for_world(),
@@ -251,7 +253,7 @@ impl World {
                 world.disks.insert(server.disk.clone(), Disk { nodes_conf, ..Disk::default() });
             }
         }
-        world.know_who_is_down();
+        world.register_down_servers();
         world.compose_up(Rng::new(seed, DOCKER_STREAM));
         world
     }
@@ -315,13 +317,15 @@ impl World {
     ///
     /// Returns `false`, and leaves the clock unchanged, if there is no such event.
     pub fn step_event(&mut self, until: Time, log: &mut dyn Log) -> bool {
-        let Some((Appointment { at, turn }, next)) = self.agenda.take(until) else { return false };
+        let Some((QueuePosition { at, turn }, next)) = self.agenda.take(until) else {
+            return false;
+        };
         assert!(self.now <= at, "the agenda never runs backwards");
         self.now = at;
         self.handled += 1;
         match next {
-            Upcoming::Arrival(slot) => self.deliver(slot, turn, log),
-            Upcoming::Event(event) => self.handle(event, log),
+            QueueItem::Arrival(slot) => self.deliver(slot, turn, log),
+            QueueItem::Event(event) => self.handle(event, log),
         }
         self.check_survival(log);
         true
@@ -333,7 +337,7 @@ impl World {
         match event {
             Event::Cron(pid) => self.cron_due(pid, log),
             Event::Wake(pid) => self.sleep_over(pid, log),
-            Event::Reunion { ix } => self.reunite(ix),
+            Event::RestoreLinks { ix } => self.restore_links(ix),
             Event::Ready(pid) => self.server_ready(pid, log),
             Event::KillStopped(pid) => self.kill_stopped(pid, log),
             Event::StartWaiting => self.start_waiting(log),
@@ -344,7 +348,7 @@ impl World {
             Event::Started(pid) => self.container_started(pid, log),
             Event::Retransmit { to, round } => self.retransmit(to, round, log),
             Event::Acknowledged { to } => self.uncork(to, log),
-            Event::Room { to } => self.look_for_room(to, log),
+            Event::SendBufferSpace { to } => self.check_send_space(to, log),
             Event::Unreachable { conn } => self.unreachable(conn, log),
             Event::ProgramWakes { client, turn } => self.program_wakes(client, turn, log),
         }
@@ -370,7 +374,7 @@ impl World {
         match (&entry.what, entry.who) {
             (What::Life(_), _) => self.note_claim_change(),
             (What::Action(_), _) => self.stirs += 1,
-            (What::Fact(Fact::Forgotten { peer }), _) => self.take_claim_back(*peer),
+            (What::Fact(Fact::Forgotten { peer }), _) => self.drop_preserved_claim(*peer),
             (What::Fact(Fact::DirtyKeysDeleted { .. }), Who::Container(ix)) => {
                 self.track_dropped_keys(ix)
             }

@@ -15,12 +15,12 @@
 //! Absent: the quick acknowledgements of a young connection are a count of answers here.
 
 use super::World;
-use super::agenda::Event;
 use super::connection::{Connection, End, side};
 use super::entry::Log;
+use super::event_queue::Event;
 use super::ids::{EntryId, PacketId};
 use super::packet::Payload;
-use super::recent::{DELAYED_ACK, Lately};
+use super::timing::{ConnectionTiming, DELAYED_ACK};
 use crate::node::io::{ConnId, Port};
 use crate::words::Time;
 
@@ -42,7 +42,7 @@ impl World {
         }
         let lately = *self.network.recent.of(to, now);
         let Some(arrives_at) = lately.unanswered() else { return false };
-        let Lately { round, corked, .. } = lately;
+        let ConnectionTiming { round, corked, .. } = lately;
         let is_same_write = || round == self.rounds && !self.writes_singly(to);
         if !corked && (arrives_at + DELAYED_ACK <= now || is_same_write()) {
             return false;
@@ -107,8 +107,8 @@ impl Connection {
     }
 }
 
-impl Lately {
-    /// Whether anything that the opener sent waits, or could make its next packet wait.
+impl ConnectionTiming {
+    /// Whether the opener has held-back or unacknowledged data, which could delay its next packet.
     #[inline]
     pub(in crate::sim) fn may_cork(&self) -> bool {
         self.corked || self.is_unanswered

@@ -4,7 +4,7 @@
 
 use super::entry::PacketNote;
 use super::packet::{PacketsInFlight, Unsent};
-use super::recent::Recent;
+use super::timing::ConnectionTimings;
 use crate::node::io::{ConnId, Port};
 use crate::shapes::Spec;
 use crate::shapes::action::{Place, Rule, Verdict};
@@ -27,8 +27,8 @@ pub(in crate::sim) type Socket = (u16, u32, Ipv4Addr, u16);
 
 /// What waits in a sender's kernel because the network swallows it.
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Held {
-    /// Since when nothing was acknowledged.
+pub(in crate::sim) struct RetransmitQueue {
+    /// When acknowledgements stopped arriving.
     pub(in crate::sim) since: Time,
     /// How often it was sent again.
     pub(in crate::sim) round: u32,
@@ -52,9 +52,9 @@ pub(in crate::sim) struct NetworkState {
     pub(in crate::sim) rules: VecDeque<Rule>,
     pub(in crate::sim) latency: Latency,
     pub(in crate::sim) packets: PacketsInFlight,
-    pub(in crate::sim) recent: Recent,
-    pub(in crate::sim) held: BTreeMap<ConnId, Held>,
-    /// What Nagle's algorithm keeps in senders' kernels.
+    pub(in crate::sim) recent: ConnectionTimings,
+    pub(in crate::sim) held: BTreeMap<ConnId, RetransmitQueue>,
+    /// The packets that Nagle's algorithm holds back, by receiving endpoint.
     pub(in crate::sim) corked: BTreeMap<ConnId, VecDeque<Unsent>>,
     pub(in crate::sim) rng: Rng,
     /// The packets that arrived last, if somebody watches.
@@ -75,7 +75,7 @@ impl NetworkState {
             rules: VecDeque::new(),
             latency: spec.latency,
             packets: PacketsInFlight::default(),
-            recent: Recent::default(),
+            recent: ConnectionTimings::default(),
             held: BTreeMap::new(),
             corked: BTreeMap::new(),
             rng,
@@ -150,7 +150,7 @@ pub(in crate::sim) fn configured(spec: &Spec) -> BTreeMap<u16, Vec<ContainerIx>>
 
 /// The kernel's first retransmission of data.
 pub(in crate::sim) const FIRST_RETRANSMISSION_US: u64 = 200_000;
-/// The kernel's first retransmission of a SYN.
-pub(in crate::sim) const FIRST_SYN_AGAIN_US: u64 = 1_000_000;
-/// The longest wait between two.
+/// The delay before the first retransmission of a SYN.
+pub(in crate::sim) const FIRST_SYN_RETRY_US: u64 = 1_000_000;
+/// The maximum delay between two retransmissions.
 pub(in crate::sim) const LONGEST_RETRANSMISSION_US: u64 = 120_000_000;

@@ -8,9 +8,9 @@
 //! Absent: another pod that takes the old address, and DNS caches.
 
 use super::World;
-use super::agenda::Event;
 use super::connection::End;
 use super::entry::{Log, Trace, Who};
+use super::event_queue::Event;
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
 use crate::internal::event::LogEvent;

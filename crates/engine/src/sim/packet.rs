@@ -52,8 +52,8 @@ impl Payload {
             Payload::Fin | Payload::Reset => PacketKind::Fin,
         }
     }
-    /// Whether it is a step of the handshake, which kernels repeat more slowly.
-    pub(in crate::sim) fn opens(&self) -> bool {
+    /// Whether it is part of the TCP handshake, which has a longer retransmission timeout.
+    pub(in crate::sim) fn is_handshake(&self) -> bool {
         matches!(self, Payload::Syn | Payload::SynAck | Payload::Ack)
     }
     /// The message, if it is one of the bus.
@@ -119,7 +119,7 @@ impl PacketsInFlight {
     }
     /// The same, if it is the one that the event of this turn means.
     #[inline]
-    pub(in crate::sim) fn meant(&self, slot: u32, turn: u64) -> Option<&Packet> {
+    pub(in crate::sim) fn get_for_event(&self, slot: u32, turn: u64) -> Option<&Packet> {
         let (since, packet) = self.slots.get(slot as usize)?;
         packet.as_ref().filter(|_| *since <= turn)
     }

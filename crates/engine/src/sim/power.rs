@@ -18,8 +18,8 @@ use crate::node::io::ConnId;
 use crate::shapes::action::Place;
 use crate::shapes::spec::ContainerIx;
 
-/// No namespace has such a generation: who stands there is not connected.
-const NOWHERE: u32 = u32::MAX;
+/// A generation that no namespace has, which marks an endpoint as disconnected.
+const DISCONNECTED_GENERATION: u32 = u32::MAX;
 
 impl World {
     /// The same world, with these servers on each host.
@@ -57,7 +57,7 @@ impl World {
     ) {
         let machine = self.all_on(all);
         for &ix in &machine {
-            self.go_dark(ix, because, log);
+            self.power_off(ix, because, log);
         }
         for &ix in &machine {
             if self.namespace_owner(ix) == Some(ix) {
@@ -73,20 +73,20 @@ impl World {
         }
     }
 
-    fn go_dark(&mut self, ix: ContainerIx, because: EntryId, log: &mut dyn Log) {
+    fn power_off(&mut self, ix: ContainerIx, because: EntryId, log: &mut dyn Log) {
         let runtime = self.runtime_mut(ix);
         if let RuntimeState::Starting = runtime.state {
             runtime.incarnation += 1;
         } else if !runtime.is_up() {
             return;
         }
-        runtime.went_dark = true;
+        runtime.lost_power = true;
         let before =
             std::mem::replace(&mut runtime.state, RuntimeState::Exited(POWER_LOSS_EXIT_CODE));
         if let (RuntimeState::Serving(process), Some(server)) = (&before, self.server(ix)) {
             let disk = server.disk.clone();
             self.disks.insert(disk, process.node.disk());
-            self.leave_claim(ix, process);
+            self.preserve_claim(ix, process);
         }
         self.network.listeners.retain(|_, (listener, _)| *listener != ix);
         self.emit(Who::Container(ix), LogEvent::PowerLost, &mut Trace::after(because, log));
@@ -107,8 +107,8 @@ impl World {
             if dies_too {
                 self.forget_connection(conn);
             } else {
-                connection.wired = true;
-                connection.stands[ours].generation = NOWHERE;
+                connection.crosses_namespaces = true;
+                connection.namespaces[ours].generation = DISCONNECTED_GENERATION;
             }
         }
     }
@@ -120,14 +120,14 @@ impl World {
 
     /// The machine is back: its kernel does not know what was before.
     pub(in crate::sim) fn forget_old_connections(&mut self, ix: ContainerIx) {
-        if !std::mem::take(&mut self.runtime_mut(ix).went_dark) {
+        if !std::mem::take(&mut self.runtime_mut(ix).lost_power) {
             return;
         }
         let generation = self.runtime(ix).generation;
         for conn in self.held_by(ix) {
             if let Some(connection) = self.connections.get_mut(conn) {
                 connection.ends[side(conn)] = End::Nobody;
-                connection.stands[side(conn)].generation = generation;
+                connection.namespaces[side(conn)].generation = generation;
             }
         }
     }

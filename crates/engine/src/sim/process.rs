@@ -8,9 +8,9 @@ use super::connection::{Connection, End, side};
 use super::entry::{Log, PacketKind, Trace};
 use super::ids::{EntryId, Pid};
 use super::inbox::Pending;
-use super::kernel::weight;
 use super::packet::Payload;
-use super::runtime::{Mode, RuntimeState, ServerProcess, Within};
+use super::runtime::{BlockedIn, Mode, RuntimeState, ServerProcess};
+use super::socket_buffers::buffered_len;
 use super::transport::Dial;
 use crate::node::io::{ConnId, Effect, Input, Outbox, Port};
 use crate::shapes::Message;
@@ -60,7 +60,7 @@ impl World {
     ) {
         if self.reads_later(pid) {
             let Some(process) = self.process_mut(pid) else { return };
-            let bytes = weight(&payload);
+            let bytes = buffered_len(&payload);
             process.inbox.push(Pending::Packet(to, payload, trace.cause));
             return self.kernels.keep(to, bytes);
         }
@@ -69,8 +69,8 @@ impl World {
         }
     }
 
-    /// Gives an input to a process, now or when it runs again.
-    pub(in crate::sim) fn tell(&mut self, pid: Pid, input: Input, trace: &mut Trace<'_>) {
+    /// Passes an input to a process, or buffers it until the process reads again.
+    pub(in crate::sim) fn send_input(&mut self, pid: Pid, input: Input, trace: &mut Trace<'_>) {
         if self.reads_later(pid) {
             let Some(process) = self.process_mut(pid) else { return };
             return process.inbox.push(Pending::Input(input, trace.cause));
@@ -111,8 +111,8 @@ impl World {
                     {
                         self.end_with_reset(conn);
                     }
-                    // Before it closes, a process writes all that it said in this step.
-                    let begun = self.end_of_answers(conn.other());
+                    // Before closing, send all the data that the process wrote in this step.
+                    let begun = self.take_forwarded_count(conn.other());
                     for payload in self.take_refused(conn.other()).into_iter().skip(begun) {
                         self.transmit(conn.other(), payload, because, log);
                     }
@@ -124,7 +124,7 @@ impl World {
                     self.dial(&dial, because, log);
                 }
             }
-            Effect::Sleep(span) => self.sleep_until(pid, self.now + span, Within::Command),
+            Effect::Sleep(span) => self.sleep_until(pid, self.now + span, BlockedIn::Command),
             Effect::Exit { code } => self.process_ended(pid, code, because, log),
         }
     }
@@ -140,8 +140,8 @@ impl World {
         log: &mut dyn Log,
     ) {
         let Some(connection) = self.connection_of(pid, conn) else { return };
-        let passage = self.passage(connection, conn.other());
-        if self.takes_packet(passage.to, &message) {
+        let passage = self.send_path(connection, conn.other());
+        if self.accepts_bus_write(passage.to, &message) {
             self.transmit_packet(passage, message, because, log);
         }
     }
@@ -174,7 +174,11 @@ impl World {
         match payload.kind() {
             PacketKind::Reply | PacketKind::Stream => {
                 let outside = self.connections.get(to).is_some_and(|c| c.from_outside);
-                if outside { self.outside_takes(to, payload) } else { self.takes(to, payload) }
+                if outside {
+                    self.accepts_external_reply(to, payload)
+                } else {
+                    self.accepts_write(to, payload)
+                }
             }
             _ => true,
         }

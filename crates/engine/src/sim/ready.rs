@@ -12,9 +12,10 @@ use std::net::Ipv4Addr;
 
 /// Ids of a ready cluster are drawn in this stream.
 const IDS_STREAM: u64 = 3;
-/// So many servers have a file each, and look for each other. More would take a minute for that, and their files 130 MB
-/// of a recording: they find one file, and have their links (`reunion`).
-const MAX_APART: u16 = 400;
+/// Up to this many servers each get their own `nodes.conf` and connect to each other normally. For more, connecting
+/// would take a minute and the files 130 MB of a recording, so they share one file and start with their links
+/// established (see `reunion`).
+const MAX_SEPARATE_CONFS: u16 = 400;
 
 impl World {
     /// Creates a cluster that is already formed, on `127.0.0.1` with ports from 7001.
@@ -79,7 +80,7 @@ impl World {
         let lines: Vec<NodeLine> = (0..count).map(line).collect();
         let conf =
             |nodes| format!("{}vars currentEpoch {masters} lastVoteEpoch 0\n", Topology { nodes });
-        if MAX_APART < count {
+        if MAX_SEPARATE_CONFS < count {
             spec.known = Some(conf(lines).into());
             return World::new(&spec, seed);
         }

@@ -5,8 +5,8 @@
 //! Absent: networks. A spec names all addresses, so that a new network is as the old one was.
 
 use super::World;
-use super::agenda::Event;
 use super::entry::{Life, Log, Trace};
+use super::event_queue::Event;
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
 use crate::cli::pins::CreatePins;
@@ -75,7 +75,7 @@ impl World {
         let gone = |ix: ContainerIx| {
             self.server(ix).is_none_or(|server| !self.disks.contains_key(&server.disk))
         };
-        let left = self.departed.iter().filter(|(_, (ix, _))| !gone(*ix));
+        let left = self.stopped_claims.iter().filter(|(_, (ix, _))| !gone(*ix));
         let left = left.map(|(id, claim)| (*id, claim.clone())).gather();
         // An article's ids hold again when its project starts from nothing.
         let restores_ids =
@@ -84,17 +84,17 @@ impl World {
             let servers: Vec<_> = self.spec.servers().map(|(ix, _)| ix).collect();
             servers.into_iter().for_each(|ix| self.runtime_mut(ix).lost_its_id = false);
         }
-        self.departed = Arc::new(left);
+        self.stopped_claims = Arc::new(left);
         self.stirs += 1;
     }
 
-    /// Whether `docker compose up` has to make it first.
-    pub(in crate::sim) fn is_to_be_made(&self, ix: ContainerIx) -> bool {
+    /// Whether `docker compose up` must create the container before starting it.
+    pub(in crate::sim) fn needs_creation(&self, ix: ContainerIx) -> bool {
         matches!(self.runtime(ix).state, RuntimeState::Absent) && !self.spec.is_plain()
     }
 
-    /// It is made soon, and starts as its dependencies allow.
-    pub(in crate::sim) fn make(&mut self, ix: ContainerIx) {
+    /// Schedules a container's creation. It then starts once its dependencies are met.
+    pub(in crate::sim) fn schedule_creation(&mut self, ix: ContainerIx) {
         let takes = 20_000 + self.runtime_mut(ix).rng.below(60_000);
         self.agenda.add(self.now.plus_micros(takes), Event::Create { ix });
     }

@@ -11,13 +11,13 @@
 //! interrupts brings none; DEBUG SLEEP is in the middle of a round whose sockets were chosen before it.
 
 use super::World;
-use super::agenda::Event;
 use super::connection::End;
 use super::entry::{Cause, Log, Trace, What, Who};
+use super::event_queue::Event;
 use super::ids::{EntryId, Pid};
 use super::inbox::Pending;
-use super::kernel::weight;
-use super::runtime::{Mode, Within};
+use super::runtime::{BlockedIn, Mode};
+use super::socket_buffers::buffered_len;
 use crate::node::io::{ConnId, Effect, Input};
 use crate::shapes::Message;
 use crate::shapes::spec::ContainerIx;
@@ -43,7 +43,7 @@ impl World {
             return;
         }
         self.step(pid, Input::Cron, &mut Trace::of(Some(Cause::Tick), log));
-        self.look_again(pid);
+        self.refresh_timed_state(pid);
         self.plan_cron(pid);
     }
 
@@ -56,7 +56,7 @@ impl World {
     /// A round of a live process in which one thing is ready.
     pub(in crate::sim) fn step(&mut self, pid: Pid, input: Input, trace: &mut Trace<'_>) {
         self.read_one(pid, input);
-        self.carry_out(pid, trace);
+        self.finish_round(pid, trace);
     }
 
     /// Gives whether another round follows at once.
@@ -66,8 +66,8 @@ impl World {
         let Some((process, out)) = self.with_outbox(pid) else { return false };
         let node = process.node_mut();
         node.read(now, input, out);
-        process.goes_on = node.before_sleep(now, out);
-        process.goes_on
+        process.needs_another_round = node.before_sleep(now, out);
+        process.needs_another_round
     }
 
     /// As [`World::step`] for a packet of the bus, which mostly leads to one answer or to nothing.
@@ -81,13 +81,13 @@ impl World {
     ) {
         let goes_on = self.read_one(pid, Input::Bus { conn, message });
         if goes_on || !self.outbox.is_routine() {
-            return self.carry_out(pid, trace);
+            return self.finish_round(pid, trace);
         }
         self.rounds += 1;
         if let Some((conn, message)) = self.outbox.take_packet() {
             self.send_bus(pid, conn, message, trace.because(), trace.log);
         }
-        self.tell_of_refusals(pid, trace.log);
+        self.return_unsent_data(pid, trace.log);
     }
 
     /// A round in which several things are ready.
@@ -102,7 +102,7 @@ impl World {
             }
             if let Some((process, out)) = self.with_outbox(pid) {
                 process.node_mut().read(now, input, out);
-                process.node_mut().name_nodes(out);
+                process.node_mut().fill_in_node_names(out);
                 aborted.extend(process.node_mut().take_aborted());
             }
             trace.cause = cause;
@@ -110,7 +110,7 @@ impl World {
             effects.extend(self.outbox.effects.drain(..).map(|effect| (effect, because)));
         }
         if let Some((process, out)) = self.with_outbox(pid) {
-            process.goes_on = process.node_mut().before_sleep(now, out);
+            process.needs_another_round = process.node_mut().before_sleep(now, out);
             aborted.extend(process.node_mut().take_aborted());
         }
         effects.retain(
@@ -142,13 +142,13 @@ impl World {
     fn note_facts(&mut self, ix: ContainerIx, trace: &mut Trace<'_>) -> Option<EntryId> {
         let out = &mut self.outbox;
         let is_news = take(&mut out.stirred) || !(out.facts.is_empty() && out.log.lines.is_empty());
-        if is_news { self.note_news(ix, trace) } else { trace.because() }
+        if is_news { self.log_round_output(ix, trace) } else { trace.because() }
     }
 
     #[inline(never)]
-    fn note_news(&mut self, ix: ContainerIx, trace: &mut Trace<'_>) -> Option<EntryId> {
+    fn log_round_output(&mut self, ix: ContainerIx, trace: &mut Trace<'_>) -> Option<EntryId> {
         let mut because = trace.because();
-        self.look_at(self.pid(ix));
+        self.refresh_serving_state(self.pid(ix));
         let who = Who::Container(ix);
         let mut facts = take(&mut self.outbox.facts).into_iter().enumerate().peekable();
         for (position, event) in self.outbox.take_events() {
@@ -169,7 +169,7 @@ impl World {
 
     /// Notes the facts of a round and does what it asks for.
     #[inline(never)]
-    pub(in crate::sim) fn carry_out(&mut self, pid: Pid, trace: &mut Trace<'_>) {
+    pub(in crate::sim) fn finish_round(&mut self, pid: Pid, trace: &mut Trace<'_>) {
         let because = self.note_facts(pid.ix, trace);
         self.read_journal(pid);
         let syncs = self.end_round();
@@ -192,16 +192,16 @@ impl World {
         self.rounds += 1;
         while let Some((effect, because)) = if waits { None } else { effects.next() } {
             if let Effect::Sleep(span) = effect {
-                self.sleep_until(pid, self.now + span, Within::Command);
+                self.sleep_until(pid, self.now + span, BlockedIn::Command);
                 break;
             }
             self.perform(pid, effect, because, log);
         }
-        self.tell_of_refusals(pid, log);
+        self.return_unsent_data(pid, log);
         let Some(process) = self.process_mut(pid) else { return };
         if process.mode != Mode::Live {
             process.after_sleep.extend(effects);
-        } else if take(&mut process.goes_on) {
+        } else if take(&mut process.needs_another_round) {
             self.read_all(pid, Vec::new(), log);
         }
     }
@@ -214,7 +214,7 @@ impl World {
         let spans: Vec<u64> = (0..syncs).filter_map(|_| disk.draw(rng)).collect();
         if !spans.is_empty() {
             let until = self.now.plus_micros(spans.iter().sum());
-            self.sleep_until(pid, until, Within::End);
+            self.sleep_until(pid, until, BlockedIn::End);
         }
         !spans.is_empty()
     }
@@ -224,15 +224,15 @@ impl World {
     pub(in crate::sim) fn wakes_up_later(&mut self, pid: Pid) -> bool {
         let rng = &mut self.containers[usize::from(pid.ix.0)].rng;
         let Some(span) = self.spec.wake_up.draw(rng) else { return false };
-        self.sleep_until(pid, self.now.plus_micros(span), Within::End);
+        self.sleep_until(pid, self.now.plus_micros(span), BlockedIn::End);
         true
     }
 
-    pub(in crate::sim) fn sleep_until(&mut self, pid: Pid, until: Time, within: Within) {
+    pub(in crate::sim) fn sleep_until(&mut self, pid: Pid, until: Time, within: BlockedIn) {
         if let Some(process) = self.process_mut(pid) {
             process.mode = Mode::Asleep { until, within };
             self.agenda.add(until, Event::Wake(pid));
-            self.stirs += u64::from(within == Within::Command);
+            self.stirs += u64::from(within == BlockedIn::Command);
         }
     }
 
@@ -242,8 +242,8 @@ impl World {
         let Some(process) = self.process_mut(pid) else { return };
         match process.mode {
             Mode::Asleep { until, within } if until <= now => {
-                self.stirs += u64::from(within == Within::Command);
-                self.run_again(pid, within == Within::Command, log);
+                self.stirs += u64::from(within == BlockedIn::Command);
+                self.run_again(pid, within == BlockedIn::Command, log);
             }
             Mode::Frozen { asleep: Some((until, _)) } if until <= now => {
                 process.mode = Mode::Frozen { asleep: None };
@@ -256,7 +256,7 @@ impl World {
     pub(in crate::sim) fn run_again(&mut self, pid: Pid, timers_first: bool, log: &mut dyn Log) {
         let Some(process) = self.process_mut(pid) else { return };
         process.mode = Mode::Live;
-        let goes_on = take(&mut process.goes_on);
+        let goes_on = take(&mut process.needs_another_round);
         let effects = take(&mut process.after_sleep);
         self.write(pid, effects.into_iter(), 0, log);
         if timers_first
@@ -265,12 +265,12 @@ impl World {
         {
             self.cron_due(pid, log);
         }
-        self.read_what_waits(pid, goes_on, log);
+        self.read_backlog(pid, goes_on, log);
         self.reads_again(pid);
     }
 
-    /// A round with all that is ready. `comes_anyway`: even if nothing is.
-    fn read_what_waits(&mut self, pid: Pid, comes_anyway: bool, log: &mut dyn Log) {
+    /// Runs a round with all buffered input. If `comes_anyway` is set, runs it even without input.
+    fn read_backlog(&mut self, pid: Pid, comes_anyway: bool, log: &mut dyn Log) {
         let Some(process) = self.process_mut(pid) else { return };
         let idle = process.inbox.is_empty() && !process.cron_overdue && !comes_anyway;
         if process.mode != Mode::Live || idle {
@@ -286,7 +286,7 @@ impl World {
         if cron {
             self.plan_cron(pid);
         }
-        self.catch_breath(pid, count, log);
+        self.charge_backlog_time(pid, count, log);
     }
 
     /// What is ready in a process's sockets.
@@ -300,7 +300,7 @@ impl World {
         let mine = End::Process(pid);
         let mut input = |pending| match pending {
             Pending::Packet(to, payload, cause) => {
-                self.was_read(to, weight(&payload));
+                self.was_read(to, buffered_len(&payload));
                 Some((self.as_input(to, payload, mine)?, cause))
             }
             Pending::Input(input, cause) => Some((input, cause)),
@@ -308,12 +308,13 @@ impl World {
         ready.into_iter().filter_map(&mut input).collect()
     }
 
-    /// What waited took time to read; what comes meanwhile waits for the next round.
-    fn catch_breath(&mut self, pid: Pid, count: u64, log: &mut dyn Log) {
+    /// Keeps the process busy for the time that reading `count` inputs takes. Input that arrives meanwhile waits for
+    /// the next round.
+    fn charge_backlog_time(&mut self, pid: Pid, count: u64, log: &mut dyn Log) {
         let until = self.now.plus_micros(count * READING_US);
         match self.process_mut(pid).map(|process| process.mode) {
-            Some(Mode::Live) if 1 < count => self.sleep_until(pid, until, Within::End),
-            Some(Mode::Live) => self.read_what_waits(pid, false, log),
+            Some(Mode::Live) if 1 < count => self.sleep_until(pid, until, BlockedIn::End),
+            Some(Mode::Live) => self.read_backlog(pid, false, log),
             Some(Mode::Asleep { .. } | Mode::Frozen { .. }) | None => {}
         }
     }

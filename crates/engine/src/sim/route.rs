@@ -13,7 +13,7 @@ use std::net::SocketAddrV4;
 
 /// Where one stands: a namespace, and which generation of it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(in crate::sim) struct Standpoint {
+pub(in crate::sim) struct NamespaceRef {
     pub(in crate::sim) namespace: NamespaceIx,
     pub(in crate::sim) generation: u32,
 }
@@ -21,10 +21,10 @@ pub(in crate::sim) struct Standpoint {
 /// Where a connection attempt goes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::sim) enum NetworkRoute {
-    /// To this namespace and address; the acceptor sees the opener as `seen`, which knows itself as
-    /// `local`. `wired`: it leaves the namespace.
-    To { there: Standpoint, at: SocketAddrV4, local: Ipv4Addr, seen: Ipv4Addr, wired: bool },
-    /// The kernel knows no way: fails at once.
+    /// It reaches the address `at` in the namespace `there`. The opener's address is `local`, and the acceptor sees it
+    /// as `seen`. `wired` is true if the connection crosses namespaces.
+    To { there: NamespaceRef, at: SocketAddrV4, local: Ipv4Addr, seen: Ipv4Addr, wired: bool },
+    /// There is no route, so it fails immediately.
     Nowhere,
     /// Nobody answers for the address: fails after a while.
     Unreachable,
@@ -33,13 +33,13 @@ pub(in crate::sim) enum NetworkRoute {
 }
 
 impl World {
-    pub(in crate::sim) fn standpoint(&self, place: Place) -> Standpoint {
+    pub(in crate::sim) fn namespace_ref(&self, place: Place) -> NamespaceRef {
         match place {
-            Place::Host => Standpoint { namespace: self.network.host, generation: 0 },
+            Place::Host => NamespaceRef { namespace: self.network.host, generation: 0 },
             Place::Container(ix) => {
                 let namespace = self.spec.containers[usize::from(ix.0)].namespace;
                 let generation = self.containers[usize::from(ix.0)].generation;
-                Standpoint { namespace, generation }
+                NamespaceRef { namespace, generation }
             }
         }
     }
@@ -47,7 +47,7 @@ impl World {
     /// The way to `to` from `here`; `source` is the address that the opener insists on.
     pub(in crate::sim) fn route(
         &self,
-        here: Standpoint,
+        here: NamespaceRef,
         source: Option<Ipv4Addr>,
         to: SocketAddrV4,
     ) -> NetworkRoute {
@@ -75,9 +75,9 @@ impl World {
             return inside(*to.ip());
         }
         if here.namespace == self.network.host {
-            self.out_of_the_host(to)
+            self.route_from_host(to)
         } else {
-            self.out_of_a_bridge(here, to)
+            self.route_from_bridge(here, to)
         }
     }
 
@@ -85,14 +85,14 @@ impl World {
         self.spec.namespaces.get(usize::from(ix.0))
     }
 
-    /// Whether its cables are still there.
-    pub(in crate::sim) fn is_connected(&self, here: Standpoint) -> bool {
+    /// Whether this generation of the namespace is still up.
+    pub(in crate::sim) fn is_connected(&self, here: NamespaceRef) -> bool {
         let state = self.network.namespace(here.namespace);
         state.up && state.generation == here.generation
     }
 
-    fn out_of_the_host(&self, to: SocketAddrV4) -> NetworkRoute {
-        let host = Standpoint { namespace: self.network.host, generation: 0 };
+    fn route_from_host(&self, to: SocketAddrV4) -> NetworkRoute {
+        let host = NamespaceRef { namespace: self.network.host, generation: 0 };
         if self.is_host(*to.ip()) {
             if let Some(forwarded) = self.published_on_host(host, to) {
                 return forwarded;
@@ -107,7 +107,7 @@ impl World {
         }
     }
 
-    fn out_of_a_bridge(&self, here: Standpoint, to: SocketAddrV4) -> NetworkRoute {
+    fn route_from_bridge(&self, here: NamespaceRef, to: SocketAddrV4) -> NetworkRoute {
         let mine = self.namespace(here.namespace).map(|ns| ns.addresses.as_slice()).unwrap_or(&[]);
         for &(net, own) in mine {
             let network = &self.spec.networks[usize::from(net.0)];
@@ -131,7 +131,7 @@ impl World {
 
     /// From a container to the host's address: to a published port, or to what runs on the host.
     fn to_host(&self, to: SocketAddrV4, own: Ipv4Addr) -> NetworkRoute {
-        let host = Standpoint { namespace: self.network.host, generation: 0 };
+        let host = NamespaceRef { namespace: self.network.host, generation: 0 };
         match self.published_on_host(host, to) {
             Some(NetworkRoute::To { there, at, seen, .. }) => {
                 NetworkRoute::To { there, at, local: own, seen, wired: true }
@@ -157,7 +157,7 @@ impl World {
         seen: Ipv4Addr,
     ) -> NetworkRoute {
         let state = self.network.namespace(ix);
-        let there = Standpoint { namespace: ix, generation: state.generation };
+        let there = NamespaceRef { namespace: ix, generation: state.generation };
         if state.up {
             NetworkRoute::To { there, at, local, seen, wired: true }
         } else {
@@ -165,8 +165,8 @@ impl World {
         }
     }
 
-    /// Forwarding of a published port: from the host itself, to an address of the host.
-    fn published_on_host(&self, here: Standpoint, to: SocketAddrV4) -> Option<NetworkRoute> {
+    /// Routes a connection from the host to one of its own addresses through a published port, if one matches.
+    fn published_on_host(&self, here: NamespaceRef, to: SocketAddrV4) -> Option<NetworkRoute> {
         if here.namespace != self.network.host || self.listener(here, to).is_some() {
             return None;
         }
@@ -208,7 +208,7 @@ impl World {
     /// Who listens at an address of a namespace.
     pub(in crate::sim) fn listener(
         &self,
-        there: Standpoint,
+        there: NamespaceRef,
         at: SocketAddrV4,
     ) -> Option<(ContainerIx, Port)> {
         let socket = |ip| (there.namespace.0, there.generation, ip, at.port());
@@ -229,7 +229,7 @@ impl World {
         if name == "localhost" {
             return vec![Ipv4Addr::LOCALHOST];
         }
-        let here = self.standpoint(place);
+        let here = self.namespace_ref(place);
         if here.namespace == self.network.host
             && let Some(ip) = self.resolve_listed(name)
         {

@@ -60,9 +60,9 @@ pub(in crate::sim) struct Runtime {
     pub(in crate::sim) removing: Option<bool>,
     /// Its machine's clock.
     pub(in crate::sim) clock: Clock,
-    /// Its machine lost its power: others may still believe in their connections to it.
-    pub(in crate::sim) went_dark: bool,
-    /// Its disk was lost, and with it the id that the spec gives to its first start.
+    /// Its machine lost power, so peers may still consider their connections to it open.
+    pub(in crate::sim) lost_power: bool,
+    /// Its files were deleted, so the node ID that the spec gives for its first start no longer applies.
     pub(in crate::sim) lost_its_id: bool,
     /// How often `CLUSTER RESET HARD` has changed its id.
     pub(in crate::sim) hard_resets: usize,
@@ -90,7 +90,7 @@ impl Runtime {
             restarting: false,
             removing: None,
             clock: Clock::default(),
-            went_dark: false,
+            lost_power: false,
             lost_its_id: false,
             hard_resets: 0,
             record: Arc::default(),
@@ -125,16 +125,16 @@ impl Runtime {
 pub(in crate::sim) enum Mode {
     /// It waits for whatever comes.
     Live,
-    /// It does one thing and does not read.
-    Asleep { until: Time, within: Within },
-    /// It is frozen (SIGSTOP); perhaps while asleep.
-    Frozen { asleep: Option<(Time, Within)> },
+    /// It is blocked until `until`, and its input is buffered.
+    Asleep { until: Time, within: BlockedIn },
+    /// It is paused by `SIGSTOP`. `asleep` is set if it was blocked at the time.
+    Frozen { asleep: Option<(Time, BlockedIn)> },
 }
 
 /// In which part of a round it does not read: that decides what it does first afterwards.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(in crate::sim) enum Within {
-    /// In a command (DEBUG SLEEP): the sockets of this round are read, so its timers come next.
+pub(in crate::sim) enum BlockedIn {
+    /// In a command (`DEBUG SLEEP`). This iteration's sockets have been read, so timers run next.
     Command,
     /// At its end (the disk, or work that had piled up): a new round begins.
     End,
@@ -146,14 +146,14 @@ pub(in crate::sim) struct ServerProcess {
     pub(in crate::sim) node: triomphe::Arc<Node>,
     pub(in crate::sim) mode: Mode,
     pub(in crate::sim) inbox: Inbox,
-    /// What clients get from it, when that was last looked at.
-    pub(in crate::sim) face: Face,
-    /// What it does when it is done with what it sleeps for, and because of what.
+    /// Its slot claim and write handling when they were last checked.
+    pub(in crate::sim) serving_state: ServingState,
+    /// The effects to perform when it wakes up, each with the log entry that caused it.
     pub(in crate::sim) after_sleep: Vec<(Effect, Option<EntryId>)>,
     /// Whether `serverCron` is overdue.
     pub(in crate::sim) cron_overdue: bool,
-    /// Whether the round that it is in left something to do, and the next comes at once.
-    pub(in crate::sim) goes_on: bool,
+    /// Whether the current iteration left work, so that the next one follows immediately.
+    pub(in crate::sim) needs_another_round: bool,
 }
 
 impl ServerProcess {
@@ -176,24 +176,24 @@ impl ServerProcess {
             node: triomphe::Arc::new(node),
             mode: Mode::Live,
             inbox: Inbox::default(),
-            face: Face::default(),
+            serving_state: ServingState::default(),
             after_sleep: Vec::new(),
             cron_overdue: false,
-            goes_on: false,
+            needs_another_round: false,
         }
     }
 }
 
 /// What a server claims and does: what clients get depends on nothing else of it.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub(in crate::sim) struct Face {
+pub(in crate::sim) struct ServingState {
     pub(in crate::sim) epoch: Epoch,
     pub(in crate::sim) slots: Arc<SlotSet>,
     pub(in crate::sim) stance: Stance,
 }
 
-impl Face {
-    pub(in crate::sim) fn is_plain(&self) -> bool {
+impl ServingState {
+    pub(in crate::sim) fn serves_writes(&self) -> bool {
         self.stance == Stance::Serves
     }
 }

@@ -3,8 +3,8 @@
 //! In Redis: `clusterLockConfig`, `listenToPort`, `clusterInit`.
 
 use super::World;
-use super::agenda::Event;
 use super::entry::{Life, Log, Trace, What, Who};
+use super::event_queue::Event;
 use super::ids::Pid;
 use super::network::Socket;
 use super::runtime::{RuntimeState, ServerProcess};
@@ -72,10 +72,10 @@ impl World {
         let starts_until = self.now.plus_micros(starts_for);
         self.runtime_mut(ix).node_id = Some(node.cluster().myself());
         Arc::make_mut(&mut self.ids).insert(node.cluster().myself(), ix);
-        self.take_claim_back(node.cluster().myself());
+        self.drop_preserved_claim(node.cluster().myself());
         self.runtime_mut(ix).state = RuntimeState::Serving(ServerProcess::new(node));
-        self.carry_out(pid, &mut Trace::of(None, log));
-        self.plan_reunion(ix);
+        self.finish_round(pid, &mut Trace::of(None, log));
+        self.schedule_link_restore(ix);
         self.agenda.add(starts_until.max(self.now + Millis(1)), Event::Cron(pid));
     }
 
@@ -92,27 +92,27 @@ impl World {
             _ => self.disks.get(&server.disk).cloned(),
         };
         let disk = disk.unwrap_or_default();
-        let read = self.in_common(server, disk.nodes_conf.as_ref());
+        let read = self.parse_shared_conf(server, disk.nodes_conf.as_ref());
         let nodes_conf = match read {
             Some(_) => disk.nodes_conf,
-            None => self.as_found(server, disk.nodes_conf),
+            None => self.own_nodes_conf(server, disk.nodes_conf),
         };
         (Disk { nodes_conf, ..disk }, read)
     }
 
-    /// What a server reads in the text that many find: it is read once for all of them. None if it finds another one,
-    /// or is not in it.
-    fn in_common(&mut self, server: &Server, conf: Option<&Arc<str>>) -> Option<FoundConf> {
+    /// The shared `nodes.conf`, which is parsed once for all servers. `None` if this server has a different file or is
+    /// not listed in it.
+    fn parse_shared_conf(&mut self, server: &Server, conf: Option<&Arc<str>>) -> Option<FoundConf> {
         let (known, me) = (self.spec.known.as_ref()?, server.node_id?);
         if !conf.is_some_and(|conf| Arc::ptr_eq(known, conf)) {
             return None;
         }
-        let read = self.common.get_or_insert_with(|| read_common(known).map(Arc::new)).clone();
+        let read = self.shared_conf.get_or_insert_with(|| read_common(known).map(Arc::new)).clone();
         Some(FoundConf { conf: read.filter(|conf| conf.has(&me))?, me })
     }
 
-    /// What a server reads there: of the text that many find, each has its own.
-    pub(in crate::sim) fn as_found(
+    /// A server's `nodes.conf` text. The shared file is adapted to mark this server as `myself`.
+    pub(in crate::sim) fn own_nodes_conf(
         &self,
         server: &Server,
         conf: Option<Arc<str>>,
@@ -168,7 +168,7 @@ impl World {
             }
         }
         for ((_, _, ip, port), kind) in self.sockets(ix, server) {
-            let here = self.standpoint(Place::Container(ix));
+            let here = self.namespace_ref(Place::Container(ix));
             if self.listener(here, SocketAddrV4::new(ip, port)).is_none() {
                 continue;
             }
@@ -185,7 +185,7 @@ impl World {
 
     /// What a server listens on.
     fn sockets(&self, ix: ContainerIx, server: &Server) -> Vec<(Socket, Port)> {
-        let here = self.standpoint(Place::Container(ix));
+        let here = self.namespace_ref(Place::Container(ix));
         let config = &server.config;
         let mut ips: Vec<Ipv4Addr> = config.bind.iter().filter_map(v4).collect();
         if config.bind.is_empty() {

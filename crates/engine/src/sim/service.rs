@@ -14,7 +14,7 @@
 use super::World;
 use super::ids::Pid;
 use super::route::NetworkRoute;
-use super::runtime::{Face, Mode, RuntimeState, ServerProcess, Within};
+use super::runtime::{BlockedIn, Mode, RuntimeState, ServerProcess, ServingState};
 use crate::node::io::Port;
 use crate::node::{Node, Stance};
 use crate::shapes::Epoch;
@@ -239,23 +239,23 @@ impl World {
         self.tracker.invalidate_owners();
     }
 
-    /// A round of a server is over in which something changed: perhaps what clients get from it.
-    pub(in crate::sim) fn look_at(&mut self, pid: Pid) {
+    /// Updates a server's cached slot claim and write handling, after an iteration in which something changed.
+    pub(in crate::sim) fn refresh_serving_state(&mut self, pid: Pid) {
         let now = self.now;
         let Some(process) = self.process_mut(pid) else { return };
         let me = process.node.cluster().me();
         let face = if me.is_master() && me.owns_slots() {
-            Face {
+            ServingState {
                 epoch: me.config_epoch(),
                 slots: me.slots().clone(),
                 stance: process.node.stance(now),
             }
         } else {
-            Face::default()
+            ServingState::default()
         };
         let id = process.node.cluster().myself();
-        if face != process.face {
-            process.face = face;
+        if face != process.serving_state {
+            process.serving_state = face;
             self.note_claim_change();
         }
         // The id that it started with is known, and is quicker to compare than to look up.
@@ -268,26 +268,27 @@ impl World {
 
     /// What a clock ends (a pause, a lack of replicas) is looked for at every tick while it lasts.
     #[inline]
-    pub(in crate::sim) fn look_again(&mut self, pid: Pid) {
+    pub(in crate::sim) fn refresh_timed_state(&mut self, pid: Pid) {
         let Some(process) = self.process_mut(pid) else { return };
-        if !process.face.is_plain() || 0 < process.node.config().min_replicas_to_write {
-            self.look_at(pid);
+        if !process.serving_state.serves_writes() || 0 < process.node.config().min_replicas_to_write
+        {
+            self.refresh_serving_state(pid);
         }
     }
 
-    /// A server's process is gone: what it claimed is still its own.
-    pub(in crate::sim) fn leave_claim(&mut self, ix: ContainerIx, process: &ServerProcess) {
+    /// Preserves the slot claim of a server whose process has exited.
+    pub(in crate::sim) fn preserve_claim(&mut self, ix: ContainerIx, process: &ServerProcess) {
         self.track_exit(ix, &process.node);
-        if !process.face.slots.is_empty() {
-            let claim = (ix, process.face.clone());
-            Arc::make_mut(&mut self.departed).insert(process.node.cluster().myself(), claim);
+        if !process.serving_state.slots.is_empty() {
+            let claim = (ix, process.serving_state.clone());
+            Arc::make_mut(&mut self.stopped_claims).insert(process.node.cluster().myself(), claim);
         }
     }
 
-    /// It is back, and claims by itself what it still thinks to have; or it was forgotten.
-    pub(in crate::sim) fn take_claim_back(&mut self, id: NodeId) {
-        if self.departed.contains_key(&id) {
-            Arc::make_mut(&mut self.departed).remove(&id);
+    /// Drops a stopped node's preserved claim, because it has restarted and makes its own, or was forgotten.
+    pub(in crate::sim) fn drop_preserved_claim(&mut self, id: NodeId) {
+        if self.stopped_claims.contains_key(&id) {
+            Arc::make_mut(&mut self.stopped_claims).remove(&id);
             self.note_claim_change();
         }
     }
@@ -295,7 +296,7 @@ impl World {
     /// The servers that have lost a node ID which still owns slots, with that ID.
     pub(crate) fn former_owners(&self, service: &Service) -> Vec<(ContainerIx, NodeId)> {
         let unserved = || service.spans.iter().filter(|span| span.owner.is_none());
-        let former = self.departed.iter().filter(|(id, (ix, face))| {
+        let former = self.stopped_claims.iter().filter(|(id, (ix, face))| {
             self.node_id(*ix) != Some(**id) && unserved().any(|it| face.slots.contains(it.first))
         });
         former.map(|(id, (ix, _))| (*ix, *id)).collect()
@@ -311,8 +312,8 @@ impl World {
                 claims.push(Claim { epoch, by: Some(ix), slots });
             }
         }
-        for (id, (ix, face)) in &*self.departed {
-            // Without its files a server is another node, and nobody answers for the old one.
+        for (id, (ix, face)) in &*self.stopped_claims {
+            // A server that lost its files has a new node ID, so no container serves the old claim.
             let by = Some(*ix).filter(|ix| self.node_id(*ix) == Some(*id));
             claims.push(Claim { epoch: face.epoch, by, slots: face.slots.clone() });
         }
@@ -358,11 +359,11 @@ impl World {
         };
         match process.mode {
             Mode::Frozen { .. } => return SlotAnswer::Silent(Silence::Paused),
-            Mode::Asleep { within: Within::Command, .. } => {
+            Mode::Asleep { within: BlockedIn::Command, .. } => {
                 return SlotAnswer::Silent(Silence::Busy);
             }
-            // A moment later it reads on.
-            Mode::Asleep { within: Within::End, .. } | Mode::Live => {}
+            // This is only a brief delay, after which it continues reading.
+            Mode::Asleep { within: BlockedIn::End, .. } | Mode::Live => {}
         }
         match process.node.stance(self.now) {
             Stance::Serves => SlotAnswer::Served,
@@ -386,8 +387,8 @@ impl World {
 
     /// Whether the way from the host ends at this server.
     fn is_reached(&self, ix: ContainerIx, node: &Node) -> bool {
-        let host = self.standpoint(Place::Host);
-        match self.route(host, None, self.told_address(ix, node)) {
+        let host = self.namespace_ref(Place::Host);
+        match self.route(host, None, self.announced_address(ix, node)) {
             NetworkRoute::To { there, at, .. } => {
                 self.listener(there, at) == Some((ix, Port::Client))
             }
@@ -395,9 +396,9 @@ impl World {
         }
     }
 
-    /// Where the cluster sends clients of a server; before it knows its own address, where the host
-    /// finds it.
-    fn told_address(&self, ix: ContainerIx, node: &Node) -> SocketAddrV4 {
+    /// The address that the cluster gives clients for a server. Until the server knows its own IP, the address at which
+    /// the host reaches it.
+    fn announced_address(&self, ix: ContainerIx, node: &Node) -> SocketAddrV4 {
         let port = node.config().port;
         let me = node.cluster().me();
         if let Some(IpAddr::V4(ip)) = me.ip().and_then(Host::ip) {

@@ -5,12 +5,12 @@
 //! Absent: bytes and windows (`kernel` counts what stands still). A packet is what one `write` wrote.
 
 use super::World;
-use super::agenda::Event;
 use super::connection::{Connection, End, Phase, side};
 use super::entry::{Log, PacketEvent, PacketNote, Trace};
+use super::event_queue::Event;
 use super::ids::EntryId;
 use super::network::{
-    FIRST_RETRANSMISSION_US, FIRST_SYN_AGAIN_US, Held, LONGEST_RETRANSMISSION_US,
+    FIRST_RETRANSMISSION_US, FIRST_SYN_RETRY_US, LONGEST_RETRANSMISSION_US, RetransmitQueue,
 };
 use super::packet::{Packet, Payload, Unsent};
 use super::route::NetworkRoute;
@@ -19,12 +19,12 @@ use crate::shapes::Message;
 use crate::shapes::action::{Place, Verdict};
 use std::net::{Ipv4Addr, SocketAddrV4};
 
-/// How long until the kernel gives up asking who has an address (three ARP requests).
-const ARP_GIVES_UP_US: u64 = 3_050_000;
-/// How long until connecting to silence ends with "Connection timed out" (six SYNs).
-const SYN_GIVES_UP_ROUND: u32 = 6;
-/// How often data is sent again before the connection is given up.
-const DATA_GIVES_UP_ROUND: u32 = 15;
+/// How long the kernel tries to resolve an address before it gives up (three ARP requests).
+const ARP_TIMEOUT_US: u64 = 3_050_000;
+/// The number of SYN retransmissions after which connecting fails with "Connection timed out".
+const MAX_SYN_RETRIES: u32 = 6;
+/// The number of data retransmissions after which the connection is aborted.
+const MAX_DATA_RETRIES: u32 = 15;
 
 /// A connection somebody wants.
 pub(in crate::sim) struct Dial {
@@ -44,7 +44,7 @@ impl World {
         because: Option<EntryId>,
         log: &mut dyn Log,
     ) {
-        let (connection, nobody) = self.prospect(dial);
+        let (connection, nobody) = self.plan_connection(dial);
         self.connections.insert(dial.conn, connection);
         if let End::Client(client) = dial.end {
             self.record_connection(dial.conn, client);
@@ -58,10 +58,10 @@ impl World {
         }
     }
 
-    /// A connection as it is when its first packet leaves; and if none can leave, how long the kernel takes to say
-    /// so, in microseconds.
-    pub(in crate::sim) fn prospect(&self, dial: &Dial) -> (Connection, Option<u64>) {
-        let here = self.standpoint(dial.place);
+    /// Builds the connection that `dial` would open. If its SYN cannot be sent, also returns the delay until it fails,
+    /// in microseconds.
+    pub(in crate::sim) fn plan_connection(&self, dial: &Dial) -> (Connection, Option<u64>) {
+        let here = self.namespace_ref(dial.place);
         let ephemeral = 32_768 + (dial.conn.connection() % 28_231) as u16;
         let mut connection = Connection {
             ends: [dial.end, End::Nobody],
@@ -73,33 +73,33 @@ impl World {
             local: SocketAddrV4::new(Ipv4Addr::UNSPECIFIED, ephemeral),
             seen: SocketAddrV4::new(Ipv4Addr::UNSPECIFIED, ephemeral),
             at: dial.to,
-            stands: [here; 2],
-            wired: false,
+            namespaces: [here; 2],
+            crosses_namespaces: false,
         };
         let wait = match self.route(here, dial.source, dial.to) {
             NetworkRoute::To { there, at, .. }
                 if self.is_vacated(dial.end, there.namespace, at) =>
             {
-                ARP_GIVES_UP_US
+                ARP_TIMEOUT_US
             }
             NetworkRoute::To { there, at, local, seen, wired } => {
                 connection.local.set_ip(local);
                 connection.seen.set_ip(seen);
                 connection.at = at;
-                connection.stands = [here, there];
-                connection.wired = wired;
+                connection.namespaces = [here, there];
+                connection.crosses_namespaces = wired;
                 connection.places[1] = self.place_at(there, at);
                 return (connection, None);
             }
             NetworkRoute::Nowhere => 1,
-            NetworkRoute::Unreachable => ARP_GIVES_UP_US,
-            NetworkRoute::Silence => FIRST_SYN_AGAIN_US * 127,
+            NetworkRoute::Unreachable => ARP_TIMEOUT_US,
+            NetworkRoute::Silence => FIRST_SYN_RETRY_US * 127,
         };
         (connection, Some(wait))
     }
 
-    /// Whoever the rules take the far end for: the listener, or else the namespace's owner.
-    fn place_at(&self, there: crate::sim::route::Standpoint, at: SocketAddrV4) -> Place {
+    /// The place that network rules use for the far endpoint: the listener, or else the namespace's owner.
+    fn place_at(&self, there: crate::sim::route::NamespaceRef, at: SocketAddrV4) -> Place {
         let owner = || {
             let namespace = self.spec.namespaces.get(usize::from(there.namespace.0))?;
             namespace.owner
@@ -127,10 +127,10 @@ impl World {
     ) {
         let Some(connection) = self.connections.get(to) else { return };
         let (held, id) = (connection.held[side(to)], self.network.packets.next_id());
-        if !connection.is_nagled(to) && self.passage(connection, to).is_clear {
+        if !connection.is_nagled(to) && self.send_path(connection, to).is_clear {
             return self.launch(to, id, payload, because, 0, log);
         }
-        if held && self.wait_in_line(to, id, &payload, because) {
+        if held && self.queue_behind_held(to, id, &payload, because) {
             return;
         }
         if self.corks(to, (id, &payload, because)) {
@@ -152,14 +152,16 @@ impl World {
         because: Option<EntryId>,
         log: &mut dyn Log,
     ) {
-        match self.fate(to) {
-            Fate::Arrives { after_us } => self.launch(to, id, payload, because, after_us, log),
-            Fate::Vanishes => self.hold(to, (id, payload, because), false, log),
-            Fate::Unacknowledged => {
-                self.hold_nothing(to, true);
+        match self.packet_outcome(to) {
+            PacketOutcome::Arrives { after_us } => {
+                self.launch(to, id, payload, because, after_us, log)
+            }
+            PacketOutcome::Vanishes => self.hold(to, (id, payload, because), false, log),
+            PacketOutcome::Unacknowledged => {
+                self.start_retransmit_timer(to, true);
                 self.launch(to, id, payload, because, 0, log);
             }
-            Fate::Refused => self.refused(to, payload, because, log),
+            PacketOutcome::Refused => self.refused(to, payload, because, log),
         }
     }
 
@@ -215,42 +217,43 @@ impl World {
     /// Whether a cable that it runs through is gone.
     #[inline]
     pub(in crate::sim) fn is_unplugged(&self, connection: &Connection) -> bool {
-        connection.wired && !connection.stands.iter().all(|&end| self.is_connected(end))
+        connection.crosses_namespaces
+            && !connection.namespaces.iter().all(|&end| self.is_connected(end))
     }
 
-    /// What the network does with a packet that is sent now.
-    fn fate(&mut self, to: ConnId) -> Fate {
-        let Some(connection) = self.connections.get(to) else { return Fate::Vanishes };
+    /// Decides what happens to a packet sent to the endpoint `to` now.
+    fn packet_outcome(&mut self, to: ConnId) -> PacketOutcome {
+        let Some(connection) = self.connections.get(to) else { return PacketOutcome::Vanishes };
         if self.is_unplugged(connection) {
-            return Fate::Vanishes;
+            return PacketOutcome::Vanishes;
         }
         if self.network.rules.is_empty() {
-            return Fate::Arrives { after_us: 0 };
+            return PacketOutcome::Arrives { after_us: 0 };
         }
         let (port, phase) = (connection.port, connection.phase);
         let to_place = connection.places[side(to)];
         let from_place = connection.places[1 - side(to)];
         match self.network.verdict(from_place, to_place, port) {
-            Verdict::Drop => return Fate::Vanishes,
-            Verdict::Reject if phase == Phase::Open => return Fate::Vanishes,
-            Verdict::Reject | Verdict::Reset => return Fate::Refused,
-            Verdict::Slow(after_us) => return Fate::Arrives { after_us },
+            Verdict::Drop => return PacketOutcome::Vanishes,
+            Verdict::Reject if phase == Phase::Open => return PacketOutcome::Vanishes,
+            Verdict::Reject | Verdict::Reset => return PacketOutcome::Refused,
+            Verdict::Slow(after_us) => return PacketOutcome::Arrives { after_us },
             Verdict::Lossy(chance) => {
-                return Fate::Arrives { after_us: self.network.draw_losses(chance) };
+                return PacketOutcome::Arrives { after_us: self.network.draw_losses(chance) };
             }
             Verdict::Pass => {}
         }
         let back = self.network.verdict(to_place, from_place, port);
         let unheard = matches!(back, Verdict::Drop | Verdict::Reject);
         if phase == Phase::Open && unheard {
-            Fate::Unacknowledged
+            PacketOutcome::Unacknowledged
         } else {
-            Fate::Arrives { after_us: 0 }
+            PacketOutcome::Arrives { after_us: 0 }
         }
     }
 
-    /// Whether a packet has to wait behind what the kernel has not got through yet.
-    fn wait_in_line(
+    /// Queues a packet behind earlier ones that await retransmission. Returns whether it did.
+    fn queue_behind_held(
         &mut self,
         to: ConnId,
         id: crate::sim::PacketId,
@@ -268,7 +271,7 @@ impl World {
 
     /// The network swallowed a packet: the kernel keeps it and will try again.
     fn hold(&mut self, to: ConnId, waiting: Unsent, one_way: bool, log: &mut dyn Log) {
-        let opens = waiting.1.opens();
+        let opens = waiting.1.is_handshake();
         if log.wants_packets() {
             let (id, payload, because) = waiting.clone();
             let now = self.now;
@@ -276,11 +279,11 @@ impl World {
             log.packet(now, PacketEvent::Held(&self.describe(&packet), packet.payload.message()));
         }
         self.show_swallowed(to, &waiting);
-        let first = if opens { FIRST_SYN_AGAIN_US } else { FIRST_RETRANSMISSION_US };
+        let first = if opens { FIRST_SYN_RETRY_US } else { FIRST_RETRANSMISSION_US };
         if let Some(connection) = self.connections.get_mut(to) {
             connection.held[side(to)] = true;
         }
-        let held = Held { since: self.now, round: 0, one_way, queue: [waiting].into() };
+        let held = RetransmitQueue { since: self.now, round: 0, one_way, queue: [waiting].into() };
         self.network.held.insert(to, held);
         self.agenda.add(self.now.plus_micros(first), Event::Retransmit { to, round: 0 });
     }
@@ -289,19 +292,20 @@ impl World {
     pub(in crate::sim) fn hold_part(&mut self, to: ConnId) {
         let connection = self.connections.get(to);
         if connection.is_some_and(|connection| self.is_cut(to, connection)) {
-            self.hold_nothing(to, false);
+            self.start_retransmit_timer(to, false);
         }
     }
 
-    /// Nothing is acknowledged. `one_way`: what follows soon still arrives.
-    fn hold_nothing(&mut self, to: ConnId, one_way: bool) {
+    /// Starts retransmission with an empty queue, because nothing is acknowledged. With `one_way`, packets sent soon
+    /// after still arrive.
+    fn start_retransmit_timer(&mut self, to: ConnId, one_way: bool) {
         if self.network.held.contains_key(&to) {
             return;
         }
         if let Some(connection) = self.connections.get_mut(to) {
             connection.held[side(to)] = true;
         }
-        let held = Held { since: self.now, round: 0, one_way, queue: [].into() };
+        let held = RetransmitQueue { since: self.now, round: 0, one_way, queue: [].into() };
         self.network.held.insert(to, held);
         let at = self.now.plus_micros(FIRST_RETRANSMISSION_US);
         self.agenda.add(at, Event::Retransmit { to, round: 0 });
@@ -313,29 +317,29 @@ impl World {
             return;
         };
         let first = held.queue.front().cloned();
-        let opens = first.as_ref().is_some_and(|(_, payload, _)| payload.opens());
+        let opens = first.as_ref().is_some_and(|(_, payload, _)| payload.is_handshake());
         if self.connections.get(to).is_none() {
             self.network.held.remove(&to);
             return;
         }
-        match self.fate(to) {
-            Fate::Arrives { after_us } => {
+        match self.packet_outcome(to) {
+            PacketOutcome::Arrives { after_us } => {
                 let released = self.release(to);
                 for (id, payload, because) in released {
                     self.launch(to, id, payload, because, after_us, log);
                 }
                 self.may_have_room(to);
             }
-            Fate::Refused => {
+            PacketOutcome::Refused => {
                 for (_, payload, because) in self.release(to).into_iter().take(1) {
                     self.refused(to, payload, because, log);
                 }
             }
-            Fate::Vanishes | Fate::Unacknowledged => {
+            PacketOutcome::Vanishes | PacketOutcome::Unacknowledged => {
                 if let Some(waiting) = first {
                     self.show_swallowed(to, &waiting);
                 }
-                self.try_later(to, round, opens, log);
+                self.schedule_retransmit(to, round, opens, log);
             }
         }
     }
@@ -347,11 +351,11 @@ impl World {
         self.network.held.remove(&to).map(|held| held.queue.into()).unwrap_or_default()
     }
 
-    fn try_later(&mut self, to: ConnId, round: u32, opens: bool, log: &mut dyn Log) {
+    fn schedule_retransmit(&mut self, to: ConnId, round: u32, opens: bool, log: &mut dyn Log) {
         let (first, last_round) = if opens {
-            (FIRST_SYN_AGAIN_US, SYN_GIVES_UP_ROUND)
+            (FIRST_SYN_RETRY_US, MAX_SYN_RETRIES)
         } else {
-            (FIRST_RETRANSMISSION_US, DATA_GIVES_UP_ROUND)
+            (FIRST_RETRANSMISSION_US, MAX_DATA_RETRIES)
         };
         if round == last_round {
             self.release(to);
@@ -373,7 +377,7 @@ impl World {
                 &mut Trace::of(None, log),
             )
         } else {
-            self.hear(to.other(), Payload::Reset, &mut Trace::of(None, log))
+            self.deliver_to_endpoint(to.other(), Payload::Reset, &mut Trace::of(None, log))
         }
     }
 
@@ -418,9 +422,9 @@ impl World {
     }
 }
 
-/// What the network does with a packet.
-enum Fate {
-    /// It takes so much longer than usual.
+/// The outcome of sending a packet.
+enum PacketOutcome {
+    /// It arrives, with `after_us` of extra delay.
     Arrives { after_us: u64 },
     /// It vanishes.
     Vanishes,

@@ -4,11 +4,11 @@
 //! Absent: a health check's own command; it passes once the server serves.
 
 use super::World;
-use super::agenda::Event;
 use super::entry::{Life, Log, Trace};
+use super::event_queue::Event;
 use super::ids::Pid;
-use super::runtime::Face;
 use super::runtime::RuntimeState;
+use super::runtime::ServingState;
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Dependency, Until};
 use crate::words::{Millis, Rng};
@@ -53,7 +53,7 @@ impl World {
         }
         self.runtime_mut(ix).state = RuntimeState::Created;
         if self.spec.is_plain() {
-            if !self.waits_for_somebody(ix) {
+            if !self.is_initially_down(ix) {
                 self.start_due(Pid { ix, incarnation: 0 }, log);
             }
             return;
@@ -75,33 +75,33 @@ impl World {
         }
     }
 
-    /// Servers that are not started have their ids and slots from before: others speak of them.
-    pub(in crate::sim) fn know_who_is_down(&mut self) {
+    /// Registers the node IDs and slot claims of servers that are down from the start, since other nodes refer to them.
+    pub(in crate::sim) fn register_down_servers(&mut self) {
         let spec = self.spec.clone();
         for ix in self.container_ixs().filter(|ix| spec.container(*ix).is_some_and(|it| it.down)) {
             if let Some(line) = self.last_belief(ix) {
                 self.runtime_mut(ix).node_id = Some(line.id);
                 Arc::make_mut(&mut self.ids).insert(line.id, ix);
                 if !line.slots.is_empty() {
-                    let face = Face {
+                    let face = ServingState {
                         epoch: line.config_epoch,
                         slots: line.slots.into(),
-                        ..Face::default()
+                        ..ServingState::default()
                     };
-                    Arc::make_mut(&mut self.departed).insert(line.id, (ix, face));
+                    Arc::make_mut(&mut self.stopped_claims).insert(line.id, (ix, face));
                 }
             }
         }
     }
 
-    /// Whether it was down before the world began, and nobody has touched it since.
-    fn waits_for_somebody(&self, ix: ContainerIx) -> bool {
+    /// Whether a container was down before the simulation began and has not been started since.
+    fn is_initially_down(&self, ix: ContainerIx) -> bool {
         self.spec.container(ix).is_some_and(|container| container.down)
             && self.runtime(ix).incarnation == 0
     }
 
     fn may_start(&self, ix: ContainerIx) -> bool {
-        if self.waits_for_somebody(ix) || self.runtime(ix).stopped {
+        if self.is_initially_down(ix) || self.runtime(ix).stopped {
             return false;
         }
         let owner = self.namespace_owner(ix).filter(|&owner| owner != ix);

@@ -69,7 +69,7 @@ impl Teller<'_> {
         if chapter.kind == ChapterKind::Agreed && story.has_empty_reporter {
             says = format!("{says} {}", self.text("chapter-empty-reporter", &[]));
         }
-        for more in what_follows(story, chapter) {
+        for more in consequence_ids(story, chapter) {
             says = format!("{says} {}", self.text(more, &parts));
         }
         let line = match (audience, id) {
@@ -107,8 +107,9 @@ impl Teller<'_> {
     }
 }
 
-/// What the chapter means for its replicas and for clients: no hope where it is known that there is none.
-fn what_follows(story: &Story, chapter: &Chapter) -> Vec<&'static str> {
+/// The message IDs of extra sentences on what the chapter means for replicas and clients. They promise no failover that
+/// is known to be impossible.
+fn consequence_ids(story: &Story, chapter: &Chapter) -> Vec<&'static str> {
     let lasts = story.down.is_some_and(|down| down.to.is_none());
     let took_over = matches!(story.outcome, StoryOutcome::TookOver { at, .. } if at <= chapter.at);
     let waits = story.outage.is_some_and(|gap| gap.to.is_none_or(|to| chapter.at < to));
@@ -155,7 +156,7 @@ fn after_fail(story: &Story) -> Vec<&'static str> {
 
 /// Whether the last known obstacle to a failover was that no replica could stand for election.
 fn lacks_candidate(story: &Story) -> bool {
-    let last = story.course.iter().rev().map(|(_, outcome)| outcome).nth(1);
+    let last = story.outcome_history.iter().rev().map(|(_, outcome)| outcome).nth(1);
     matches!(last, Some(StoryOutcome::Stuck { why, .. })
         if !matches!(why, Hindrance::FewMasters { .. } | Hindrance::NotMissed))
 }

@@ -10,25 +10,25 @@
 
 mod attribution;
 mod chapters;
-mod cost;
-mod cut;
-mod house;
+mod election_order;
 mod numbers;
+mod outages;
 mod outcome;
 pub(crate) mod present;
 mod reader;
 mod reason;
+mod server_states;
 mod summary;
 pub mod tell;
-mod turn;
-mod turns;
+mod transitions;
+mod truncate;
 mod vote;
 mod writes;
 
 pub use chapters::ToldChapter;
+pub use election_order::{ElectionDelay, Reason, Rival};
 pub use numbers::{Measure, Number};
 pub use reader::Stories;
-pub use turn::{ElectionDelay, Reason, Rival};
 pub use writes::Writes;
 
 use crate::shapes::fact::Denial;
@@ -246,13 +246,14 @@ pub struct Story {
     pub writes: Writes,
     /// Whether nothing more belongs to it.
     pub over: bool,
-    /// Since when it is known to be one: some begin with a suspicion that proves right later.
-    known: Time,
-    /// What was known of how it ends, and since when.
-    course: Vec<(Time, StoryOutcome)>,
-    /// What was known of both outages, and since when.
-    gaps: Vec<(Time, [Option<Outage>; 2])>,
-    /// When writes were lost that came back, and when they did.
+    /// When the failure became known. This can be later than `began`, if it began with a suspicion that was confirmed
+    /// later.
+    known_since: Time,
+    /// Each change of `outcome`, with its time.
+    outcome_history: Vec<(Time, StoryOutcome)>,
+    /// Each change of `outage` and `down`, with its time.
+    outage_history: Vec<(Time, [Option<Outage>; 2])>,
+    /// For each lost write that was recovered, the times of its loss and its recovery.
     recovered: Vec<(Time, Time)>,
     /// When the first write was lost that its server had acknowledged after the fault.
     first_late_loss: Option<Time>,

@@ -36,8 +36,8 @@ pub struct Number {
     pub at: Option<Time>,
 }
 
-/// A vote is on its way for less than this, in microseconds, unless somebody holds it.
-const ON_ITS_WAY_US: u64 = 100_000;
+/// The maximum time that a vote is in flight unless it is delayed, in microseconds.
+const MAX_VOTE_FLIGHT_US: u64 = 100_000;
 
 impl Story {
     /// When the master cast its vote that decided who takes over: what is worth seeing is the vote on its way,
@@ -46,8 +46,10 @@ impl Story {
         let StoryOutcome::TookOver { at, .. } = self.outcome else { return None };
         let ballots = &self.won()?.ballots;
         let cast = ballots.iter().filter(|ballot| ballot.denial.is_none() && ballot.at <= at);
-        // One that was held on its way decided nothing until it was there.
-        cast.map(|ballot| ballot.at).max().filter(|cast| at.micros_since(*cast) < ON_ITS_WAY_US)
+        // A delayed vote decided nothing until it arrived.
+        cast.map(|ballot| ballot.at)
+            .max()
+            .filter(|cast| at.micros_since(*cast) < MAX_VOTE_FLIGHT_US)
     }
 
     /// All that is known by now.

@@ -4,19 +4,19 @@
 //! `clusterHandleSlaveFailover` (a replica without a copy finds its data too old), `markNodeAsFailingIfNeeded`
 //! and `clusterSendFailoverAuthIfNeeded` (a majority of the masters with slots).
 
-use super::house::House;
 use super::reader::config;
+use super::server_states::ServerStates;
 use super::{Fault, Hindrance, Story, StoryOutcome};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Service, World};
 use crate::words::Time;
 
 impl Story {
-    /// The outcome as it looks now, if that is another one. What is settled stays so.
-    pub(super) fn weigh(
+    /// Reassesses an open or stuck story. Returns the new outcome if it differs. A final outcome never changes.
+    pub(super) fn reassess(
         &self,
         at: Time,
-        house: &House,
+        house: &ServerStates,
         service: &Service,
         world: &World,
     ) -> Option<StoryOutcome> {
@@ -25,15 +25,15 @@ impl Story {
         }
         let why = match self.fault {
             Fault::Handover => return None,
-            Fault::Unreached if house.takes_part(self.of) => Some(Hindrance::NotMissed),
-            _ if house.takes_part(self.of) && house.get(self.of).has_stale_addresses => {
+            Fault::Unreached if house.is_active(self.of) => Some(Hindrance::NotMissed),
+            _ if house.is_active(self.of) && house.get(self.of).has_stale_addresses => {
                 Some(Hindrance::FewMasters {
                     needed: self.masters / 2 + 1,
                     of: self.masters,
                     left: 1,
                 })
             }
-            _ if house.takes_part(self.of) || house.get(self.of).restarts => None,
+            _ if house.is_active(self.of) || house.get(self.of).restarts => None,
             _ => hindrance(at, self.of, house, service, world),
         };
         match (why, &self.outcome) {
@@ -48,7 +48,7 @@ impl Story {
     pub(super) fn is_election_due(
         &self,
         at: Time,
-        house: &House,
+        house: &ServerStates,
         service: &Service,
         world: &World,
     ) -> bool {
@@ -61,7 +61,7 @@ impl Story {
 fn hindrance(
     at: Time,
     of: ContainerIx,
-    house: &House,
+    house: &ServerStates,
     service: &Service,
     world: &World,
 ) -> Option<Hindrance> {
@@ -71,11 +71,11 @@ fn hindrance(
     }
     let masters = service.owners();
     let needed = masters.len() as u32 / 2 + 1;
-    let left = masters.iter().filter(|&&master| house.takes_part(master)).count() as u32;
+    let left = masters.iter().filter(|&&master| house.is_active(master)).count() as u32;
     if left < needed {
         return Some(Hindrance::FewMasters { needed, of: masters.len() as u32, left });
     }
-    let (able, gone): (Vec<_>, Vec<_>) = replicas.into_iter().partition(|&ix| house.takes_part(ix));
+    let (able, gone): (Vec<_>, Vec<_>) = replicas.into_iter().partition(|&ix| house.is_active(ix));
     if able.is_empty() {
         return Some(Hindrance::ReplicasGone(gone));
     }
@@ -84,19 +84,19 @@ fn hindrance(
     reasons.clone().all(|why| why.is_some()).then(|| reasons.next().flatten())?
 }
 
-/// Why a replica that runs cannot take its master's place.
-fn unfit(at: Time, ix: ContainerIx, house: &House, world: &World) -> Option<Hindrance> {
+/// Why a running replica is not eligible for promotion. `None` if it is.
+fn unfit(at: Time, ix: ContainerIx, house: &ServerStates, world: &World) -> Option<Hindrance> {
     let server = house.get(ix);
     let config = config(world, ix)?;
     let (timeout, factor) =
         (config.cluster_node_timeout.0, u64::from(config.replica_validity_factor));
     let limit = config.oldest_data().0;
-    let age = server.alone_since.map_or(0, |since| at.micros_since(since) / 1000);
+    let age = server.link_down_since.map_or(0, |since| at.micros_since(since) / 1000);
     if config.replica_no_failover {
         Some(Hindrance::Forbidden(ix))
     } else if factor == 0 {
         None
-    } else if !server.copied {
+    } else if !server.is_synced {
         Some(Hindrance::NoCopyYet(ix))
     } else if server.too_old || limit.saturating_add(timeout) < age {
         Some(Hindrance::DataTooOld(ix))

@@ -2,7 +2,7 @@
 
 use super::tell::{Audience, Teller};
 use super::{Stories, Story};
-use crate::internal::diagnosis::{Cause, Diagnosis};
+use crate::diagnosis::{Cause, Diagnosis};
 use crate::sim::World;
 use crate::words::{Slot, Time};
 

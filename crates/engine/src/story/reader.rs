@@ -3,7 +3,7 @@
 //! Entries come in their order; a sample of what clients get comes after all entries of its moment. Where
 //! somebody acts again at the last moment that was read, its sample is another one and is read again.
 
-use super::house::{House, Suspicion};
+use super::server_states::{ServerStates, Suspicion};
 use super::{ChapterKind, Fault, Story, StoryOutcome};
 use crate::internal::action::{ActionCategory, SimAction};
 use crate::internal::event::LogEvent;
@@ -23,18 +23,18 @@ use std::sync::Arc;
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Stories {
     pub(super) list: Vec<Arc<Story>>,
-    pub(super) house: House,
+    pub(super) servers: ServerStates,
     /// The last entry that was read.
-    heard: Option<EntryId>,
+    last_entry: Option<EntryId>,
     /// The last entry that changed a rule of the network.
-    pub(super) ruled: Option<(Time, EntryId)>,
+    pub(super) last_rule_change: Option<(Time, EntryId)>,
     /// The last sample that was read.
-    pub(super) seen: Option<Arc<(Time, Service)>>,
-    /// The first one there was. Who falls in its very moment is heard of before it is read: only there it says
-    /// which slots are gone.
+    pub(super) last_sample: Option<Arc<(Time, Service)>>,
+    /// The first sample. It gives the slots of a server that fails at that very time, since entries are read before the
+    /// sample.
     pub(super) first: Option<Arc<Service>>,
     /// When an application last wrote something.
-    pub(super) wrote: Option<Time>,
+    pub(super) last_write: Option<Time>,
     /// The index of the first change in the history of operations that was not read.
     pub(super) next_change: u64,
     /// When some slots stopped taking writes and when all took them again, alternately.
@@ -43,7 +43,7 @@ pub struct Stories {
 
 /// An entry, as chapters need it.
 #[derive(Clone, Copy)]
-pub(super) struct Sign {
+pub(super) struct EntryRef {
     pub(super) at: Time,
     pub(super) entry: EntryId,
 }
@@ -90,15 +90,15 @@ impl Stories {
         // What was done and taken back in one moment never was: then all is told anew.
         let is_there =
             |seen: &Arc<(Time, Service)>| services.binary_search_by_key(&seen.0, |s| s.0).is_ok();
-        if !self.seen.as_ref().is_none_or(is_there) {
+        if !self.last_sample.as_ref().is_none_or(is_there) {
             *self = Stories::default();
         }
         if let (None, Some((_, first))) = (&self.first, services.first()) {
             self.first = Some(Arc::new(first.clone()));
         }
-        let fresh = log.partition_point(|entry| Some(entry.id) <= self.heard);
+        let fresh = log.partition_point(|entry| Some(entry.id) <= self.last_entry);
         let mut entries = log[fresh..].iter().peekable();
-        let known = self.seen.clone();
+        let known = self.last_sample.clone();
         let first = known.as_ref().map_or(0, |seen| services.partition_point(|s| s.0 < seen.0));
         for sample in services[first..].iter().filter(|sample| known.as_deref() != Some(*sample)) {
             while let Some(entry) = entries.next_if(|entry| entry.at <= sample.0) {
@@ -120,17 +120,17 @@ impl Stories {
 
     fn read_entry(&mut self, world: &World, history: &History, entry: &Entry) {
         self.count_writes(history, entry.at);
-        self.heard = Some(entry.id);
-        let sign = Sign { at: entry.at, entry: entry.id };
+        self.last_entry = Some(entry.id);
+        let sign = EntryRef { at: entry.at, entry: entry.id };
         match (entry.kind(), entry.who) {
             (EntryKind::Action(action), _) => return self.read_action(world, action, sign),
             (EntryKind::Event(event), Who::Container(ix)) => {
                 self.read_event(world, ix, event, sign)
             }
-            (EntryKind::Life(life), Who::Container(ix)) => self.live(ix, *life, sign),
-            (EntryKind::Fact(fact), Who::Container(ix)) => self.learn(world, ix, fact, sign),
+            (EntryKind::Life(life), Who::Container(ix)) => self.read_life_event(ix, *life, sign),
+            (EntryKind::Fact(fact), Who::Container(ix)) => self.read_fact(world, ix, fact, sign),
             (EntryKind::Write(write), _) if write.came != WriteOutcome::Lost => {
-                self.wrote = Some(entry.at);
+                self.last_write = Some(entry.at);
                 return;
             }
             (EntryKind::Event(_) | EntryKind::Life(_) | EntryKind::Fact(_), _)
@@ -138,25 +138,27 @@ impl Stories {
             | (EntryKind::Reply(_) | EntryKind::NoReply(_), _)
             | (EntryKind::Load(_) | EntryKind::Write(_), _) => return,
         }
-        self.weigh(world, entry.at);
+        self.reassess_outcomes(world, entry.at);
     }
 
-    fn read_event(&mut self, world: &World, ix: ContainerIx, event: &LogEvent, sign: Sign) {
+    fn read_event(&mut self, world: &World, ix: ContainerIx, event: &LogEvent, sign: EntryRef) {
         match *event {
             LogEvent::KeysAdded { .. } => {}
-            LogEvent::PowerLost => self.live(ix, Life::Exited(POWER_LOSS_EXIT_CODE), sign),
+            LogEvent::PowerLost => {
+                self.read_life_event(ix, Life::Exited(POWER_LOSS_EXIT_CODE), sign)
+            }
             LogEvent::NewAddressAssigned { in_ms, .. } => {
-                self.live(ix, Life::RestartPlanned { in_ms }, sign);
+                self.read_life_event(ix, Life::RestartPlanned { in_ms }, sign);
             }
             LogEvent::DataFileUnreadable { ref text } => {
-                self.learn(world, ix, &Fact::Refused { text: text.clone() }, sign);
+                self.read_fact(world, ix, &Fact::Refused { text: text.clone() }, sign);
             }
         }
     }
 
-    fn read_action(&mut self, world: &World, action: &SimAction, sign: Sign) {
+    fn read_action(&mut self, world: &World, action: &SimAction, sign: EntryRef) {
         match action.category() {
-            ActionCategory::NetworkRule => self.ruled = Some((sign.at, sign.entry)),
+            ActionCategory::NetworkRule => self.last_rule_change = Some((sign.at, sign.entry)),
             ActionCategory::Container => {
                 if let SimAction::NewAddress(fault) = action
                     && fault.keeps_disk
@@ -176,23 +178,23 @@ impl Stories {
     /// Takes in what clients get from a moment on, after all entries of that moment.
     pub fn see(&mut self, world: &World, sample: &(Time, Service)) {
         let (at, service) = sample;
-        let before = self.seen.replace(Arc::new(sample.clone()));
-        let sign = Sign { at: *at, entry: self.heard.unwrap_or(EntryId(0)) };
+        let before = self.last_sample.replace(Arc::new(sample.clone()));
+        let sign = EntryRef { at: *at, entry: self.last_entry.unwrap_or(EntryId(0)) };
         self.outage_edges.pop_if(|last| last == at);
         if (service.up() < u32::from(Slot::COUNT)) != (self.outage_edges.len() % 2 == 1) {
             self.outage_edges.push(*at);
         }
         self.note_cut_off(service, before.as_deref(), sign);
         self.note_silence(service, before.as_deref(), sign);
-        self.serve(world, service, sign);
-        self.weigh(world, *at);
+        self.update_outages(world, service, sign);
+        self.reassess_outcomes(world, *at);
     }
 
-    fn serve(&mut self, world: &World, service: &Service, sign: Sign) {
+    fn update_outages(&mut self, world: &World, service: &Service, sign: EntryRef) {
         for story in self.list.iter_mut().filter(|story| !story.over && !story.slots.is_empty()) {
             // A master that finds no peer serves only until the node timeout.
-            let is_temporary = self.house.get(story.of).has_stale_addresses
-                || story.is_election_due(sign.at, &self.house, service, world);
+            let is_temporary = self.servers.get(story.of).has_stale_addresses
+                || story.is_election_due(sign.at, &self.servers, service, world);
             Arc::make_mut(story).serve(service, is_temporary, sign);
         }
     }
@@ -200,56 +202,57 @@ impl Stories {
     /// Nodes that move find each other through any member whose announced address stays.
     #[inline(never)]
     fn note_new_addresses(&mut self, world: &World, nodes: &[ContainerIx]) {
-        let seen = self.seen.as_ref().map(|seen| &seen.1).or(self.first.as_deref());
+        let seen = self.last_sample.as_ref().map(|seen| &seen.1).or(self.first.as_deref());
         let masters = seen.map(Service::owners).unwrap_or_default();
         let is_member = |ix: &ContainerIx| {
-            let server = self.house.get(*ix);
-            server.up && (masters.contains(ix) || server.follows.is_some())
+            let server = self.servers.get(*ix);
+            server.up && (masters.contains(ix) || server.master.is_some())
         };
         let moves = |ix| nodes.contains(&ix) && !world.announces_fixed_address(ix);
         if 1 < masters.len() && world.container_ixs().filter(is_member).all(moves) {
-            nodes.iter().for_each(|ix| self.house.get_mut(*ix).has_stale_addresses = true);
+            nodes.iter().for_each(|ix| self.servers.get_mut(*ix).has_stale_addresses = true);
         }
     }
 
-    fn note_peer_found(&mut self, world: &World, ix: ContainerIx, sign: Sign) {
-        if std::mem::take(&mut self.house.get_mut(ix).has_stale_addresses)
-            && let Some(seen) = self.seen.clone()
+    fn note_peer_found(&mut self, world: &World, ix: ContainerIx, sign: EntryRef) {
+        if std::mem::take(&mut self.servers.get_mut(ix).has_stale_addresses)
+            && let Some(seen) = self.last_sample.clone()
         {
-            self.serve(world, &seen.1, sign);
+            self.update_outages(world, &seen.1, sign);
         }
     }
 
-    /// Without full coverage the end of FAIL changes nothing for clients, so no sample follows it.
-    fn clear_fail(&mut self, world: &World, peer: ContainerIx, by: ContainerIx, sign: Sign) {
-        if self.house.get_mut(peer).failed_by.take_if(|own| *own == by).is_some()
-            && let Some(seen) = self.seen.clone()
+    /// Clears a `FAIL` flag and rechecks the outages. Without full coverage this does not change availability, so no
+    /// new sample follows.
+    fn clear_fail(&mut self, world: &World, peer: ContainerIx, by: ContainerIx, sign: EntryRef) {
+        if self.servers.get_mut(peer).failed_by.take_if(|own| *own == by).is_some()
+            && let Some(seen) = self.last_sample.clone()
         {
-            self.serve(world, &seen.1, sign);
+            self.update_outages(world, &seen.1, sign);
         }
     }
 
-    /// Whether somebody can take over may be known now, or look otherwise.
-    fn weigh(&mut self, world: &World, at: Time) {
-        let Some(seen) = self.seen.clone() else { return };
+    /// Reassesses, for each open story, whether a replica can take over.
+    fn reassess_outcomes(&mut self, world: &World, at: Time) {
+        let Some(seen) = self.last_sample.clone() else { return };
         for story in self.list.iter_mut().filter(|story| !story.over) {
-            if let Some(outcome) = story.weigh(at, &self.house, &seen.1, world) {
-                Arc::make_mut(story).ends(outcome, at);
+            if let Some(outcome) = story.reassess(at, &self.servers, &seen.1, world) {
+                Arc::make_mut(story).set_outcome(outcome, at);
             }
         }
     }
 
-    fn live(&mut self, ix: ContainerIx, life: Life, sign: Sign) {
-        let server = self.house.get_mut(ix);
+    fn read_life_event(&mut self, ix: ContainerIx, life: Life, sign: EntryRef) {
+        let server = self.servers.get_mut(ix);
         match life {
             Life::Ready => {
                 (server.up, server.paused, server.restarts) = (true, false, false);
-                (server.copied, server.too_old, server.alone_since) = (false, false, None);
+                (server.is_synced, server.too_old, server.link_down_since) = (false, false, None);
                 self.comes_back(ix, sign);
             }
             Life::Exited(code) => {
                 (server.up, server.paused, server.restarts) = (false, false, false);
-                self.house.forgets(ix);
+                self.servers.note_exit(ix);
                 let fault = if [0, 143].contains(&code) { Fault::Stopped } else { Fault::Died };
                 self.begin(ix, fault, sign);
             }
@@ -264,7 +267,7 @@ impl Stories {
             }
             // Without its files a replica starts as another node, so it will not be back.
             Life::DiskLost => {
-                if let Some(story) = self.about(ix) {
+                if let Some(story) = self.open_story(ix) {
                     story.over = story.slots.is_empty();
                 }
             }
@@ -277,45 +280,45 @@ impl Stories {
         }
     }
 
-    fn learn(&mut self, world: &World, ix: ContainerIx, fact: &Fact, sign: Sign) {
+    fn read_fact(&mut self, world: &World, ix: ContainerIx, fact: &Fact, sign: EntryRef) {
         let who = |id: &NodeId| world.had_id(*id);
-        self.house.find_master(world, ix);
+        self.servers.find_master(world, ix);
         match fact {
-            Fact::SyncStarted { master } => self.house.follow(world, ix, Some(*master)),
-            Fact::Forgotten { peer } => self.house.leave(world, ix, *peer),
+            Fact::SyncStarted { master } => self.servers.follow(world, ix, Some(*master)),
+            Fact::Forgotten { peer } => self.servers.leave(world, ix, *peer),
             Fact::SyncDone { .. } => {
-                let server = self.house.get_mut(ix);
-                (server.copied, server.too_old, server.alone_since) = (true, false, None);
+                let server = self.servers.get_mut(ix);
+                (server.is_synced, server.too_old, server.link_down_since) = (true, false, None);
             }
             Fact::MasterLinkDown { .. } => {
-                self.house.get_mut(ix).alone_since.get_or_insert(sign.at);
+                self.servers.get_mut(ix).link_down_since.get_or_insert(sign.at);
             }
             Fact::BecameReplica { master, why } => {
-                let server = self.house.get_mut(ix);
-                (server.copied, server.too_old) = (false, false);
-                self.house.follow(world, ix, Some(*master));
-                self.steps_back(ix, sign);
+                let server = self.servers.get_mut(ix);
+                (server.is_synced, server.too_old) = (false, false);
+                self.servers.follow(world, ix, Some(*master));
+                self.note_demotion(ix, sign);
                 if let (ReplicaWhy::Migrated, Some(master)) = (why, who(master)) {
                     self.migrated(ix, master, sign);
                 }
             }
             Fact::Pfail { peer } => {
-                if let Some(peer) = who(peer).filter(|_| self.house.takes_part(ix)) {
+                if let Some(peer) = who(peer).filter(|_| self.servers.is_active(ix)) {
                     let timeout =
                         config(world, ix).map_or(Millis(0), |own| own.cluster_node_timeout);
-                    let Sign { at, entry } = sign;
+                    let EntryRef { at, entry } = sign;
                     self.suspected(peer, Suspicion { by: ix, at, entry, timeout });
                 }
             }
             Fact::PfailCleared { peer } | Fact::FailCleared { peer, .. } => {
                 if let Some(peer) = who(peer) {
-                    self.house.hears_again(peer, ix);
+                    self.servers.clear_suspicion(peer, ix);
                     self.clear_fail(world, peer, ix, sign);
                 }
             }
             Fact::FailureReported { peer, by } => {
                 if let (Some(peer), Some(by)) = (who(peer), who(by)) {
-                    self.house.reported(peer, ix, by);
+                    self.servers.reported(peer, ix, by);
                 }
             }
             Fact::Fail { peer, reports, .. } => {
@@ -324,24 +327,24 @@ impl Stories {
                 }
             }
             Fact::CannotFailOver { why: CannotWhy::DataTooOld } => {
-                self.house.get_mut(ix).too_old = true;
+                self.servers.get_mut(ix).too_old = true;
             }
             Fact::ManualRequested { mode } => self.asked_to_take_over(ix, *mode, sign),
             Fact::AddressChanged { .. } | Fact::NodeJoined { .. } => {
                 self.note_peer_found(world, ix, sign)
             }
-            Fact::ManualTimedOut => self.gave_up(ix, sign),
+            Fact::ManualTimedOut => self.note_manual_timeout(ix, sign),
             Fact::Promoted { .. } => self.note_promotion(world, ix, sign),
             _ => self.vote(world, ix, fact, sign),
         }
     }
 
-    fn note_promotion(&mut self, world: &World, ix: ContainerIx, sign: Sign) {
-        if let Some(story) = self.about_master_of(ix) {
-            story.ends(StoryOutcome::TookOver { by: ix, at: sign.at }, sign.at);
+    fn note_promotion(&mut self, world: &World, ix: ContainerIx, sign: EntryRef) {
+        if let Some(story) = self.open_story_of_master(ix) {
+            story.set_outcome(StoryOutcome::TookOver { by: ix, at: sign.at }, sign.at);
             story.add(ChapterKind::Promoted, ix, sign);
         }
-        self.house.follow(world, ix, None);
+        self.servers.follow(world, ix, None);
     }
 }
 

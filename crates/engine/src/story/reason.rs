@@ -1,7 +1,7 @@
 //! Why this replica, in words; and who of the masters did not vote for it.
 
+use super::election_order::{ElectionDelay, Reason};
 use super::tell::Teller;
-use super::turn::{ElectionDelay, Reason};
 use super::{Ballot, Story, ToldElection};
 use crate::say::Arg;
 use crate::shapes::fact::Denial;
@@ -22,7 +22,7 @@ impl Teller<'_> {
     pub fn reason(&self, story: &Story) -> String {
         let Some(won) = story.won() else { return String::new() };
         let mut says = self.turn(story, won, Tense::Then);
-        for refusal in self.without(story, won.candidate) {
+        for refusal in self.vote_refusals(story, won.candidate) {
             says = format!("{says} {refusal}");
         }
         says.trim().to_owned()
@@ -72,9 +72,9 @@ impl Teller<'_> {
         format!("{says} {}", self.text(delay, &[]))
     }
 
-    /// Which masters did not vote for a candidate, and why not: one sentence for each reason. Who had voted in
-    /// that epoch is named even if it voted for the candidate in a later one: that is why it took two attempts.
-    fn without(&self, story: &Story, candidate: ContainerIx) -> Vec<String> {
+    /// One sentence per reason for which masters refused a candidate. A master that had already voted in that epoch is
+    /// named even if it voted for the candidate later, since that explains the second attempt.
+    fn vote_refusals(&self, story: &Story, candidate: ContainerIx) -> Vec<String> {
         type Why = (Denial, Option<ContainerIx>);
         let mut reasons: Vec<(Why, Vec<ContainerIx>)> = Vec::new();
         let voters = story.voters();

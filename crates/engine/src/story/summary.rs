@@ -20,7 +20,7 @@ impl Teller<'_> {
     /// The summary without the reason why an outage lasts.
     pub(crate) fn summary_for(&self, audience: Audience, story: &Story) -> Vec<StoryPiece> {
         let mut pieces = self.began_for(audience, story);
-        self.course(story, &mut pieces);
+        self.failover_steps(story, &mut pieces);
         let reason = self.reason(story);
         if !reason.is_empty() {
             pieces.push(StoryPiece { text: format!(" {reason}"), at: None });
@@ -75,8 +75,8 @@ impl Teller<'_> {
         self.summary(story).into_iter().map(|piece| piece.text).collect()
     }
 
-    /// Who noticed, agreed and was elected, and how long each of it took.
-    fn course(&self, story: &Story, pieces: &mut Vec<StoryPiece>) {
+    /// Appends which nodes detected the failure, agreed on it and won the election, and how long each step took.
+    fn failover_steps(&self, story: &Story, pieces: &mut Vec<StoryPiece>) {
         let numbers = story.numbers(self.now);
         let found = |measure| numbers.iter().find(|number| number.measure == measure);
         let names = [

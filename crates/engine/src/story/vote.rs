@@ -1,8 +1,8 @@
 //! Elections: who asks, who votes, who does not and why. Replicas have no vote, and their saying so is left
 //! out.
 
-use super::reader::{Sign, Stories};
-use super::turn::ElectionDelay;
+use super::election_order::ElectionDelay;
+use super::reader::{EntryRef, Stories};
 use super::{Ballot, ChapterKind, ToldElection};
 use crate::shapes::Fact;
 use crate::shapes::fact::Denial;
@@ -11,7 +11,7 @@ use crate::sim::World;
 use crate::words::NodeId;
 
 impl Stories {
-    pub(super) fn vote(&mut self, world: &World, ix: ContainerIx, fact: &Fact, sign: Sign) {
+    pub(super) fn vote(&mut self, world: &World, ix: ContainerIx, fact: &Fact, sign: EntryRef) {
         let who = |id: &NodeId| world.had_id(*id);
         match fact {
             Fact::ElectionScheduled { delay, rank, offset } => {
@@ -19,18 +19,20 @@ impl Stories {
                 let is_ranked = world
                     .node(ix)
                     .is_some_and(|node| node.config().profile().rules().ranked_elections);
-                self.house.get_mut(ix).turn =
+                self.servers.get_mut(ix).election_delay =
                     Some(ElectionDelay { since: sign.at, is_ranked, rank, delay, offset });
             }
             Fact::RankUpdated { rank, added } => {
-                if let Some(turn) = &mut self.house.get_mut(ix).turn {
+                if let Some(turn) = &mut self.servers.get_mut(ix).election_delay {
                     (turn.rank, turn.delay) = (*rank, turn.delay + added);
                 }
             }
-            Fact::ElectionStarted { epoch, needed } => self.asks(ix, epoch.0, *needed, sign),
+            Fact::ElectionStarted { epoch, needed } => {
+                self.start_election(ix, epoch.0, *needed, sign)
+            }
             Fact::Voted { candidate, epoch } => {
                 let Some(of) = who(candidate) else { return };
-                self.house.get_mut(ix).voted = Some((epoch.0, of));
+                self.servers.get_mut(ix).voted = Some((epoch.0, of));
                 self.ballot(of, ix, None, sign);
             }
             Fact::VoteDenied { candidate, why } if *why != Denial::IAmReplica => {
@@ -49,13 +51,15 @@ impl Stories {
         }
     }
 
-    fn asks(&mut self, candidate: ContainerIx, epoch: u64, needed: u32, sign: Sign) {
-        let masters = self.seen.as_ref().map(|seen| seen.1.owners()).unwrap_or_default();
-        let away = masters.iter().copied().filter(|ix| !self.house.takes_part(*ix)).collect();
-        let turn = self.house.get(candidate).turn;
-        let Some(began) = self.about_master_of(candidate).map(|story| story.began) else { return };
-        let rivals = self.house.rivals(candidate, began);
-        let Some(story) = self.about_master_of(candidate) else { return };
+    fn start_election(&mut self, candidate: ContainerIx, epoch: u64, needed: u32, sign: EntryRef) {
+        let masters = self.last_sample.as_ref().map(|seen| seen.1.owners()).unwrap_or_default();
+        let away = masters.iter().copied().filter(|ix| !self.servers.is_active(*ix)).collect();
+        let turn = self.servers.get(candidate).election_delay;
+        let Some(began) = self.open_story_of_master(candidate).map(|story| story.began) else {
+            return;
+        };
+        let rivals = self.servers.rivals(candidate, began);
+        let Some(story) = self.open_story_of_master(candidate) else { return };
         let at = sign.at;
         story.elections.push(ToldElection {
             candidate,
@@ -76,9 +80,9 @@ impl Stories {
         candidate: ContainerIx,
         by: ContainerIx,
         denial: Option<Denial>,
-        sign: Sign,
+        sign: EntryRef,
     ) {
-        let voted = self.house.get(by).voted;
+        let voted = self.servers.get(by).voted;
         let instead = match denial {
             Some(Denial::AlreadyVoted { epoch }) => voted.filter(|(own, _)| *own == epoch.0),
             _ => None,
@@ -86,14 +90,14 @@ impl Stories {
         let instead = instead.map(|(_, other)| other);
         let Some(election) = self.election_of(candidate) else { return };
         election.ballots.push(Ballot { by, at: sign.at, denial, instead, counted: None });
-        if let Some(story) = self.about_master_of(candidate) {
+        if let Some(story) = self.open_story_of_master(candidate) {
             story.add(denial.map_or(ChapterKind::Vote, ChapterKind::Refusal), by, sign);
         }
     }
 
     /// The last election of a candidate.
     fn election_of(&mut self, candidate: ContainerIx) -> Option<&mut ToldElection> {
-        let elections = &mut self.about_master_of(candidate)?.elections;
+        let elections = &mut self.open_story_of_master(candidate)?.elections;
         elections.iter_mut().rev().find(|election| election.candidate == candidate)
     }
 }

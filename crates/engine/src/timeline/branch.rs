@@ -9,7 +9,7 @@ use crate::sim::history::History;
 use crate::sim::service::Samples;
 use crate::sim::{Action, Entry, World};
 use crate::timeline::BranchId;
-use crate::timeline::heard::{Answered, NewEntries};
+use crate::timeline::new_entries::{Answered, NewEntries};
 use crate::words::Time;
 use std::sync::Arc;
 
@@ -44,11 +44,11 @@ const FIRST_SPACING: u64 = 2500;
 /// What all snapshots of a branch may take together, in units of [`World::weight`]: 25 snapshots of 100 nodes, at about
 /// 2 MB each.
 const BUDGET: u64 = 300_000;
-/// Never fewer than this.
-const FEWEST: u64 = 3;
-/// Never more than this.
-const MAX: u64 = 128;
-/// So many answers to programs outside are kept, the last ones.
+/// The lower bound on the snapshot limit of a branch.
+const MIN_SNAPSHOTS: u64 = 3;
+/// The upper bound on the snapshot limit of a branch.
+const MAX_SNAPSHOTS: u64 = 128;
+/// The number of recent replies to external clients that are kept.
 const MAX_ANSWERS: usize = 2_000;
 
 impl BranchState {
@@ -69,7 +69,7 @@ impl BranchState {
     }
 
     /// A branch that shares this one's past up to `now`.
-    pub(super) fn part(&self, from: BranchId, now: Time, played: usize) -> BranchState {
+    pub(super) fn fork(&self, from: BranchId, now: Time, played: usize) -> BranchState {
         let past =
             |moment: &&Arc<BranchPoint>| moment.played <= played && moment.world.now() <= now;
         BranchState {
@@ -85,12 +85,12 @@ impl BranchState {
         }
     }
 
-    /// A branch that shares this one's past, but not what was done at `at` after so many actions. Whatever
-    /// else became true at that moment is heard again when it is played.
-    pub(super) fn part_before(&self, from: BranchId, at: Time, played: usize) -> BranchState {
+    /// A branch that shares this one's past, but only its first `played` actions. Other events at the time `at` are
+    /// logged again when it is replayed.
+    pub(super) fn fork_before(&self, from: BranchId, at: Time, played: usize) -> BranchState {
         let origin = self.origin();
         let mut branch = if origin.world.now() < at {
-            self.part(from, Time(at.0 - 1), played)
+            self.fork(from, Time(at.0 - 1), played)
         } else {
             BranchState { actions: self.actions[..played].to_vec(), ..BranchState::new(origin) }
         };
@@ -124,8 +124,8 @@ impl BranchState {
         }
     }
 
-    /// Brings `moment`, which is on this branch, to `to`.
-    pub(super) fn bring(&mut self, moment: &mut BranchPoint, to: Time) {
+    /// Moves `moment`, which is on this branch, to the time `to`, replaying from the nearest snapshot if necessary.
+    pub(super) fn replay_to(&mut self, moment: &mut BranchPoint, to: Time) {
         let now = moment.world.now();
         let nearest = self.snapshots.partition_point(|s| s.world.now() <= to).saturating_sub(1);
         let nearest = &self.snapshots[nearest];
@@ -212,7 +212,7 @@ impl BranchState {
     }
 
     fn thin_out(&mut self, world: &World) {
-        let most = (BUDGET / world.weight().max(1)).clamp(FEWEST, MAX);
+        let most = (BUDGET / world.weight().max(1)).clamp(MIN_SNAPSHOTS, MAX_SNAPSHOTS);
         if (self.snapshots.len() as u64) < most {
             return;
         }

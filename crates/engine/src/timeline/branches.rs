@@ -43,11 +43,14 @@ pub struct Branch {
 
 /// A branch that is played apart from the cursor.
 #[derive(Clone, Debug)]
-pub struct Apart {
+pub struct BranchReplay {
     id: BranchId,
     lane: BranchState,
     cursor: (BranchId, BranchPoint),
 }
+
+#[doc(hidden)]
+pub use self::BranchReplay as Apart;
 
 impl Branches {
     /// The newest version of its text that this build reads.
@@ -90,8 +93,8 @@ impl Branches {
     }
 }
 
-impl Apart {
-    /// Which branch it is.
+impl BranchReplay {
+    /// The ID of the branch being replayed.
     pub fn branch_id(&self) -> BranchId {
         self.id
     }
@@ -186,27 +189,28 @@ impl Timeline {
         branch.actions.iter().map(move |(at, action)| (start.plus_micros(*at), action.clone()))
     }
 
-    /// Begins to play a branch that is like one that was played; with the first entry that may differ.
-    pub fn part_again(&self, branch: &Branch) -> (Apart, EntryId) {
+    /// Starts replaying a branch whose base has been replayed. Also returns the ID of the first log entry that may
+    /// differ from the base.
+    pub fn part_again(&self, branch: &Branch) -> (BranchReplay, EntryId) {
         let (id, until) = (branch.branch_id(), self.origin().plus_micros(branch.until));
         let like = &self.branches[branch.like];
-        let mut state = like.part_before(branch.like(), until, branch.shared);
+        let mut state = like.fork_before(branch.like(), until, branch.shared);
         state.parted = self.branches[id.0].parted;
         let same = like.log.partition_point(|entry: &Entry| entry.at < until);
         let first = like.log[..same].last().map_or(0, |entry| entry.id.0) + 1;
         let mut moment = state.origin().clone();
-        state.bring(&mut moment, until);
-        (Apart { id, lane: state, cursor: (id, moment) }, EntryId(first))
+        state.replay_to(&mut moment, until);
+        (BranchReplay { id, lane: state, cursor: (id, moment) }, EntryId(first))
     }
-    /// Puts the cursor on the branch that is played apart, or, the second time, back where it was.
-    pub fn exchange(&mut self, apart: &mut Apart) {
+    /// Swaps the cursor onto the branch being replayed. A second call swaps it back.
+    pub fn exchange(&mut self, apart: &mut BranchReplay) {
         self.save_history();
         std::mem::swap(&mut self.branches[apart.id.0], &mut apart.lane);
         std::mem::swap(&mut self.current, &mut apart.cursor.0);
         std::mem::swap(&mut self.present, &mut apart.cursor.1);
     }
-    /// What was played apart is a branch as the others.
-    pub fn take_in(&mut self, apart: Apart) {
+    /// Stores a fully replayed branch in the timeline.
+    pub fn take_in(&mut self, apart: BranchReplay) {
         self.branches[apart.id.0] = apart.lane;
     }
 }

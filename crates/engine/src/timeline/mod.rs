@@ -9,21 +9,21 @@
 
 mod branch;
 pub mod branches;
-mod heard;
+mod export;
+mod new_entries;
 mod past;
-mod told;
 
 pub use crate::recording::{Recording, Setting, check, link, setting};
 pub use crate::shapes::history::BranchId;
 pub use crate::shapes::recording_error::RecordingError;
 pub use branches::Branches;
-pub use heard::Answered;
+pub use new_entries::Answered;
 
 use crate::sim::history::History;
 use crate::sim::{Action, Done, Entry, Refusal, Service, World};
 use crate::words::{Millis, Time};
 use branch::{BranchPoint, BranchState};
-use heard::NewEntries;
+use new_entries::NewEntries;
 use serde::{Deserialize, Serialize};
 
 /// One line of history, as one sees it.
@@ -171,7 +171,7 @@ impl Timeline {
         let done = world.apply(&action, &mut fresh)?;
         world.run_until(now, &mut fresh);
         if !self.is_at_horizon() {
-            let branch = self.state().part(self.current, now, self.present.played);
+            let branch = self.state().fork(self.current, now, self.present.played);
             self.branches.push(branch);
             self.current = BranchId(self.branches.len() - 1);
         }
@@ -192,7 +192,7 @@ impl Timeline {
     pub fn go_without(&mut self, mark: HistoryMark) {
         self.save_history();
         let Some(branch) = self.branches.get(mark.lane.0) else { return };
-        let branch = branch.part_before(mark.lane, mark.at, mark.played);
+        let branch = branch.fork_before(mark.lane, mark.at, mark.played);
         self.present = branch.origin().clone();
         self.branches.push(branch);
         self.current = BranchId(self.branches.len() - 1);
@@ -206,7 +206,7 @@ impl Timeline {
             self.save_history();
         }
         let branch = &mut self.branches[self.current.0];
-        branch.bring(&mut self.present, to);
+        branch.replay_to(&mut self.present, to);
     }
 
     /// Seeks a moment to which one will come back often, also to go on without what was done there: nothing before

@@ -6,7 +6,7 @@
 use crate::arguments::{int, lower};
 use crate::row::{CommandFlags, CommandRow, Executor, GROW, READ_FAST, data, key};
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, Refused, StringForm, Text, number};
+use crate::{CommandError, CommandResult, Db, StringForm, Text, number};
 use bytes::Bytes;
 
 /// The commands of this family.
@@ -50,12 +50,12 @@ struct Operation {
     overflow: Overflow,
 }
 
-fn bitfield(db: &mut Db<'_>, argv: &Argv, read_only: bool) -> Answer {
+fn bitfield(db: &mut Db<'_>, argv: &Argv, read_only: bool) -> CommandResult {
     let operations = parse(&argv[2..], db.longest)?;
     let writes = |operation: &&Operation| !matches!(operation.action, Action::Get);
     let room = operations.iter().filter(writes).map(|operation| operation.field.end()).max();
     if read_only && room.is_some() {
-        return Err(Refused::text("ERR BITFIELD_RO only supports the GET subcommand"));
+        return Err(CommandError::text("ERR BITFIELD_RO only supports the GET subcommand"));
     }
     db.counts_lookups = room.is_none();
     let mut bytes = db.get::<Text>(&argv[1])?.map(|text| text.bytes.to_vec()).unwrap_or_default();
@@ -76,15 +76,15 @@ fn bitfield(db: &mut Db<'_>, argv: &Argv, read_only: bool) -> Answer {
         replies.push(reply);
     }
     let value = Text { bytes: bytes.into(), form: StringForm::Edited };
-    db.stays(&argv[1], value);
+    db.put_keeping_deadline(&argv[1], value);
     if 0 < changes {
         db.changed_by(&argv[1], changes);
-        db.tell("setbit", &argv[1]);
+        db.notify("setbit", &argv[1]);
     }
     Ok(Reply::Array(replies))
 }
 
-fn parse(mut words: &[Bytes], longest: u64) -> Result<Vec<Operation>, Refused> {
+fn parse(mut words: &[Bytes], longest: u64) -> Result<Vec<Operation>, CommandError> {
     let mut operations = Vec::new();
     let mut overflow = Overflow::Wrap;
     while let Some((name, rest)) = words.split_first() {
@@ -106,25 +106,25 @@ fn parse(mut words: &[Bytes], longest: u64) -> Result<Vec<Operation>, Refused> {
                 overflow = Overflow::parse(kind)?;
                 rest
             }
-            _ => return Err(Refused::Syntax),
+            _ => return Err(CommandError::Syntax),
         };
     }
     Ok(operations)
 }
 
 impl Overflow {
-    fn parse(word: &[u8]) -> Result<Overflow, Refused> {
+    fn parse(word: &[u8]) -> Result<Overflow, CommandError> {
         match lower(word).as_str() {
             "wrap" => Ok(Overflow::Wrap),
             "sat" => Ok(Overflow::Saturate),
             "fail" => Ok(Overflow::Fail),
-            _ => Err(Refused::text("ERR Invalid OVERFLOW type specified")),
+            _ => Err(CommandError::text("ERR Invalid OVERFLOW type specified")),
         }
     }
 }
 
 impl Field {
-    fn parse(kind: &[u8], offset: &[u8], longest: u64) -> Result<Field, Refused> {
+    fn parse(kind: &[u8], offset: &[u8], longest: u64) -> Result<Field, CommandError> {
         let (signed, digits) = match kind {
             [b'i', digits @ ..] => (true, digits),
             [b'u', digits @ ..] => (false, digits),
@@ -140,9 +140,9 @@ impl Field {
         let offset = number::integer(digits).and_then(|offset| offset.checked_mul(unit));
         // A string has at most 512 MiB.
         let offset = offset.and_then(|offset| u32::try_from(offset).ok());
-        let offset = offset
-            .filter(|offset| u64::from(offset / 8) < longest)
-            .ok_or_else(|| Refused::text("ERR bit offset is not an integer or out of range"))?;
+        let offset = offset.filter(|offset| u64::from(offset / 8) < longest).ok_or_else(|| {
+            CommandError::text("ERR bit offset is not an integer or out of range")
+        })?;
         Ok(Field { signed, bits, offset: offset as usize })
     }
 
@@ -194,8 +194,8 @@ impl Field {
     }
 }
 
-fn invalid_type() -> Refused {
-    Refused::text(
+fn invalid_type() -> CommandError {
+    CommandError::text(
         "ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not supported but \
          i64 is.",
     )

@@ -6,7 +6,7 @@ use super::strings::bytes_of;
 use crate::arguments::{clip_bytes, int, is, lower};
 use crate::row::{CommandRow, DERIVE, Executor, GROW, READ, READ_FAST, data, key, keys_from};
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, Refused, StringForm, Text};
+use crate::{CommandError, CommandResult, Db, StringForm, Text};
 use bytes::Bytes;
 
 /// The commands of this family.
@@ -22,8 +22,8 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     }
 }
 
-fn bit_offset(db: &Db<'_>, word: &[u8]) -> Result<usize, Refused> {
-    let invalid = || Refused::text("ERR bit offset is not an integer or out of range");
+fn bit_offset(db: &Db<'_>, word: &[u8]) -> Result<usize, CommandError> {
+    let invalid = || CommandError::text("ERR bit offset is not an integer or out of range");
     let offset = int(word).map_err(|_| invalid())?;
     let bounded = u32::try_from(offset).map_err(|_| invalid())?;
     if db.longest <= u64::from(bounded) / 8 {
@@ -32,12 +32,12 @@ fn bit_offset(db: &Db<'_>, word: &[u8]) -> Result<usize, Refused> {
     usize::try_from(bounded).map_err(|_| invalid())
 }
 
-fn setbit(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn setbit(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let offset = bit_offset(db, &argv[2])?;
     let on = match argv[3].as_ref() {
         b"0" => false,
         b"1" => true,
-        _ => return Err(Refused::text("ERR bit is not an integer or out of range")),
+        _ => return Err(CommandError::text("ERR bit is not an integer or out of range")),
     };
     let there = db.get::<Text>(&argv[1])?.is_some();
     let mut bytes = bytes_of(db, &argv[1])?;
@@ -46,39 +46,39 @@ fn setbit(db: &mut Db<'_>, argv: &Argv) -> Answer {
     let mask = 0x80 >> (offset % 8);
     let before = bytes[offset / 8] & mask != 0;
     if before == on && !grows {
-        db.stays(&argv[1], Text { bytes: bytes.into(), form: StringForm::Edited });
+        db.put_keeping_deadline(&argv[1], Text { bytes: bytes.into(), form: StringForm::Edited });
         return Ok(Reply::Int(i64::from(before)));
     }
     bytes[offset / 8] = bytes[offset / 8] & !mask | if on { mask } else { 0 };
     db.set_keeping_deadline(&argv[1], Text { bytes: bytes.into(), form: StringForm::Edited });
-    db.tell("setbit", &argv[1]);
+    db.notify("setbit", &argv[1]);
     Ok(Reply::Int(i64::from(before)))
 }
 
-fn getbit(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn getbit(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let offset = bit_offset(db, &argv[2])?;
     let bytes = bytes_of(db, &argv[1])?;
     Ok(Reply::Int(i64::from(bit(&bytes, offset))))
 }
 
-/// `[start [end [BYTE | BIT]]]`, in the versions that check it before they look at the key.
-fn check_range(db: &Db<'_>, words: &[Bytes]) -> Result<(), Refused> {
+/// Validates `[start [end [BYTE | BIT]]]`, in the versions that do so before looking up the key.
+fn check_range(db: &Db<'_>, words: &[Bytes]) -> Result<(), CommandError> {
     if !db.rules.checks_bit_range_first {
         return Ok(());
     }
     match words {
-        [_, _, _, _, ..] => Err(Refused::Syntax),
+        [_, _, _, _, ..] => Err(CommandError::Syntax),
         [start, end, unit] => int(start).and(int(end)).and(bits_of(unit)).map(drop),
         bounds => bounds.iter().try_for_each(|bound| int(bound).map(drop)),
     }
 }
 
-fn bitcount(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn bitcount(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     check_range(db, &argv[2..])?;
     if db.get::<Text>(&argv[1])?.is_none() {
         return Ok(Reply::Int(0));
     }
-    db.has_looked_up();
+    db.stop_counting_lookups();
     let bytes = bytes_of(db, &argv[1])?;
     let range = match &argv[2..] {
         [] => Some(0..bytes.len() * 8),
@@ -95,20 +95,20 @@ fn bitcount(db: &mut Db<'_>, argv: &Argv) -> Answer {
             let range = clip_bytes(start, end, bytes.len() * 8 / unit);
             range.map(|range| range.start * unit..range.end * unit)
         }
-        _ => return Err(Refused::Syntax),
+        _ => return Err(CommandError::Syntax),
     };
     let ones = range.map_or(0, |range| range.filter(|&at| bit(&bytes, at)).count());
     Ok(Reply::Int(ones as i64))
 }
 
-/// How many bits a unit has that ranges are given in.
-fn bits_of(unit: &[u8]) -> Result<usize, Refused> {
+/// The number of bits in the range unit `BIT` or `BYTE`.
+fn bits_of(unit: &[u8]) -> Result<usize, CommandError> {
     if is(unit, "bit") {
         Ok(1)
     } else if is(unit, "byte") {
         Ok(8)
     } else {
-        Err(Refused::Syntax)
+        Err(CommandError::Syntax)
     }
 }
 
@@ -116,18 +116,18 @@ fn bit(bytes: &[u8], at: usize) -> bool {
     bytes.get(at / 8).is_some_and(|byte| byte & 0x80 >> (at % 8) != 0)
 }
 
-/// Where the first such bit is. Behind a range without an end all bits are 0.
-fn bitpos(db: &mut Db<'_>, argv: &Argv) -> Answer {
+/// Finds the first bit with the given value. Without an explicit end, the string counts as padded with zeros.
+fn bitpos(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let wanted = match int(&argv[2])? {
         0 => false,
         1 => true,
-        _ => return Err(Refused::text("ERR The bit argument must be 1 or 0.")),
+        _ => return Err(CommandError::text("ERR The bit argument must be 1 or 0.")),
     };
     check_range(db, &argv[3..])?;
     if db.get::<Text>(&argv[1])?.is_none() {
         return Ok(Reply::Int(if wanted { -1 } else { 0 }));
     }
-    db.has_looked_up();
+    db.stop_counting_lookups();
     let bytes = bytes_of(db, &argv[1])?;
     let (start, end, unit) = match &argv[3..] {
         [] => (0, -1, 8),
@@ -138,7 +138,7 @@ fn bitpos(db: &mut Db<'_>, argv: &Argv) -> Answer {
             let unit = bits_of(unit)?;
             (start, int(end)?, unit)
         }
-        _ => return Err(Refused::Syntax),
+        _ => return Err(CommandError::Syntax),
     };
     let len = (bytes.len() * 8 / unit) as i64;
     let from_end = |place: i64| if place < 0 { (len + place).max(0) } else { place };
@@ -152,15 +152,17 @@ fn bitpos(db: &mut Db<'_>, argv: &Argv) -> Answer {
     Ok(Reply::Int(found.map_or(behind, |at| at as i64)))
 }
 
-fn bitop(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn bitop(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let operation = lower(&argv[1]);
     match operation.as_str() {
         "and" | "or" | "xor" => {}
         "not" if argv.len() == 4 => {}
         "not" => {
-            return Err(Refused::text("ERR BITOP NOT must be called with a single source key."));
+            return Err(CommandError::text(
+                "ERR BITOP NOT must be called with a single source key.",
+            ));
         }
-        _ => return Err(Refused::Syntax),
+        _ => return Err(CommandError::Syntax),
     }
     let sources: Vec<Vec<u8>> =
         argv[3..].iter().map(|key| bytes_of(db, key)).collect::<Result<_, _>>()?;
@@ -180,7 +182,7 @@ fn bitop(db: &mut Db<'_>, argv: &Argv) -> Answer {
         db.clear(&argv[2]);
     } else {
         db.set(&argv[2], Text { bytes: result.into(), form: StringForm::Edited });
-        db.tell("set", &argv[2]);
+        db.notify("set", &argv[2]);
     }
     Ok(Reply::Int(len as i64))
 }

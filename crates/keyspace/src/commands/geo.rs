@@ -7,7 +7,7 @@ use crate::arguments::{float, is, lower, number_word};
 use crate::geohash::{GeoPoint, LATITUDE, LONGITUDE};
 use crate::row::{CommandRow, Executor, GROW, READ, data, key};
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, Refused, Zset};
+use crate::{CommandError, CommandResult, Db, Zset};
 use bytes::Bytes;
 
 /// The commands of this family.
@@ -17,7 +17,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             data("geoadd", -5, GROW, key(1), geoadd),
             data("geodist", -4, READ, key(1), geodist),
             data("geohash", -2, READ, key(1), |db, argv| {
-                each(db, argv, Reply::Nil, |place| Reply::bulk(place.letters()))
+                each(db, argv, Reply::Nil, |place| Reply::bulk(place.geohash_string()))
             }),
             data("geopos", -2, READ, key(1), |db, argv| {
                 each(db, argv, Reply::NilArray, coordinates)
@@ -26,13 +26,13 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     }
 }
 
-fn geoadd(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn geoadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let is_option = |word: &&Bytes| is(word, "nx") || is(word, "xx") || is(word, "ch");
     let options = argv[2..].iter().take_while(is_option).count();
     let (options, places) = argv[2..].split_at(options);
     let has = |name: &str| options.iter().any(|word| is(word, name));
     if !places.len().is_multiple_of(3) || has("nx") && has("xx") {
-        return Err(Refused::Syntax);
+        return Err(CommandError::Syntax);
     }
     let mut words = vec![Bytes::from_static(b"zadd"), argv[1].clone()];
     words.extend(options.iter().cloned());
@@ -45,8 +45,8 @@ fn geoadd(db: &mut Db<'_>, argv: &Argv) -> Answer {
     Ok(answer)
 }
 
-/// A longitude and a latitude.
-pub(super) fn parse(longitude: &[u8], latitude: &[u8]) -> Result<GeoPoint, Refused> {
+/// Parses a longitude and a latitude, and checks their ranges.
+pub(super) fn parse(longitude: &[u8], latitude: &[u8]) -> Result<GeoPoint, CommandError> {
     let place = GeoPoint { longitude: float(longitude)?, latitude: float(latitude)? };
     let on_the_map =
         place.longitude.abs() <= LONGITUDE && (-LATITUDE..=LATITUDE).contains(&place.latitude);
@@ -54,17 +54,19 @@ pub(super) fn parse(longitude: &[u8], latitude: &[u8]) -> Result<GeoPoint, Refus
         return Ok(place);
     }
     let GeoPoint { longitude, latitude } = place;
-    Err(Refused::text(format!("ERR invalid longitude,latitude pair {longitude:.6},{latitude:.6}")))
+    Err(CommandError::text(format!(
+        "ERR invalid longitude,latitude pair {longitude:.6},{latitude:.6}"
+    )))
 }
 
 /// How many metres a unit has.
-pub(super) fn metres(unit: &[u8]) -> Result<f64, Refused> {
+pub(super) fn metres(unit: &[u8]) -> Result<f64, CommandError> {
     match lower(unit).as_str() {
         "m" => Ok(1.0),
         "km" => Ok(1000.0),
         "ft" => Ok(0.3048),
         "mi" => Ok(1609.34),
-        _ => Err(Refused::text("ERR unsupported unit provided. please use M, KM, FT, MI")),
+        _ => Err(CommandError::text("ERR unsupported unit provided. please use M, KM, FT, MI")),
     }
 }
 
@@ -92,18 +94,18 @@ pub(super) fn place_at(
     db: &mut Db<'_>,
     key: &Bytes,
     member: &[u8],
-) -> Result<Option<GeoPoint>, Refused> {
+) -> Result<Option<GeoPoint>, CommandError> {
     Ok(db.get::<Zset>(key)?.and_then(|zset| place_of(zset, member)))
 }
 
-fn geodist(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn geodist(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let unit = match &argv[4..] {
         [] => 1.0,
         [unit] => metres(unit)?,
-        _ => return Err(Refused::Syntax),
+        _ => return Err(CommandError::Syntax),
     };
     let one = place_at(db, &argv[1], &argv[2])?;
-    db.has_looked_up();
+    db.stop_counting_lookups();
     let other = place_at(db, &argv[1], &argv[3])?;
     Ok(match (one, other) {
         (Some(one), Some(other)) => distance(one.distance(other) / unit),
@@ -111,7 +113,12 @@ fn geodist(db: &mut Db<'_>, argv: &Argv) -> Answer {
     })
 }
 
-fn each(db: &mut Db<'_>, argv: &Argv, missing: Reply, shown: fn(GeoPoint) -> Reply) -> Answer {
+fn each(
+    db: &mut Db<'_>,
+    argv: &Argv,
+    missing: Reply,
+    shown: fn(GeoPoint) -> Reply,
+) -> CommandResult {
     let zset = db.get::<Zset>(&argv[1])?;
     let place = |member: &Bytes| zset.and_then(|zset| place_of(zset, member));
     let reply = |member: &Bytes| place(member).map_or(missing.clone(), shown);

@@ -9,7 +9,7 @@ use crate::geohash::GeoPoint;
 use crate::row::{CommandFlags, CommandRow, DERIVE, Executor, GROW, READ, TWO, data, key};
 use crate::words::order::Arrange;
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, KeyPlaces, Refused, Score, Zset, number};
+use crate::{CommandError, CommandResult, Db, KeyPlaces, Score, Zset, number};
 use bytes::Bytes;
 
 const STORES: CommandFlags = GROW.or(CommandFlags::MOVABLE);
@@ -42,6 +42,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     }
 }
 
+/// Which of the search commands is running.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Form {
     Search,
@@ -67,7 +68,7 @@ enum Shape {
 
 /// Where the middle is.
 #[derive(Clone, Copy)]
-enum Middle {
+enum Centre {
     At(GeoPoint),
     /// Of a member of a key that is not there.
     Nowhere,
@@ -75,8 +76,8 @@ enum Middle {
 
 /// What is asked for.
 #[derive(Default)]
-struct Asked {
-    middle: Option<Middle>,
+struct SearchArgs {
+    middle: Option<Centre>,
     shape: Option<Shape>,
     unit: f64,
     with_distance: bool,
@@ -96,11 +97,11 @@ struct Found {
     metres: f64,
 }
 
-fn run(db: &mut Db<'_>, argv: &Argv, form: Form) -> Answer {
+fn run(db: &mut Db<'_>, argv: &Argv, form: Form) -> CommandResult {
     let source = &argv[if form == Form::SearchStore { 2 } else { 1 }];
     let exists = db.get::<Zset>(source)?.is_some();
-    db.has_looked_up();
-    let mut asked = Asked { unit: 1.0, ..Asked::default() };
+    db.stop_counting_lookups();
+    let mut asked = SearchArgs { unit: 1.0, ..SearchArgs::default() };
     let options = asked.fixed_words(db, argv, form, exists)?;
     let mut words = &argv[options..];
     while !words.is_empty() {
@@ -108,7 +109,7 @@ fn run(db: &mut Db<'_>, argv: &Argv, form: Form) -> Answer {
     }
     asked.check(argv, form)?;
     let found = match (asked.middle, asked.shape) {
-        (Some(Middle::At(middle)), Some(shape)) if exists => {
+        (Some(Centre::At(middle)), Some(shape)) if exists => {
             asked.find(db, source, middle, shape)?
         }
         _ => Vec::new(),
@@ -123,27 +124,27 @@ fn run(db: &mut Db<'_>, argv: &Argv, form: Form) -> Answer {
     }
 }
 
-fn need(word: &[u8], what: &str) -> Result<f64, Refused> {
-    number::float(word).ok_or_else(|| Refused::text(format!("ERR need numeric {what}")))
+fn parse_numeric(word: &[u8], what: &str) -> Result<f64, CommandError> {
+    number::float(word).ok_or_else(|| CommandError::text(format!("ERR need numeric {what}")))
 }
 
-fn radius(word: &[u8], unit: &[u8]) -> Result<(Shape, f64), Refused> {
-    let radius = need(word, "radius")?;
+fn radius(word: &[u8], unit: &[u8]) -> Result<(Shape, f64), CommandError> {
+    let radius = parse_numeric(word, "radius")?;
     if radius < 0.0 {
-        return Err(Refused::text("ERR radius cannot be negative"));
+        return Err(CommandError::text("ERR radius cannot be negative"));
     }
     Ok((Shape::Circle { radius }, metres(unit)?))
 }
 
-impl Asked {
-    /// What stands at fixed places; where the options begin.
+impl SearchArgs {
+    /// Parses the positional arguments and returns the index of the first option.
     fn fixed_words(
         &mut self,
         db: &mut Db<'_>,
         argv: &Argv,
         form: Form,
         exists: bool,
-    ) -> Result<usize, Refused> {
+    ) -> Result<usize, CommandError> {
         let options = match form {
             Form::Search => return Ok(2),
             Form::SearchStore => {
@@ -151,7 +152,7 @@ impl Asked {
                 return Ok(3);
             }
             Form::Radius | Form::RadiusRo => {
-                self.middle = Some(Middle::At(parse(&argv[2], &argv[3])?));
+                self.middle = Some(Centre::At(parse(&argv[2], &argv[3])?));
                 6
             }
             Form::Member | Form::MemberRo if !exists => return Ok(5),
@@ -173,7 +174,7 @@ impl Asked {
         exists: bool,
         words: &'a [Bytes],
         form: Form,
-    ) -> Result<&'a [Bytes], Refused> {
+    ) -> Result<&'a [Bytes], CommandError> {
         let (name, rest) = (lower(&words[0]), &words[1..]);
         let stores = matches!(form, Form::Radius | Form::Member);
         match (name.as_str(), rest) {
@@ -186,7 +187,8 @@ impl Asked {
             ("storedist", _) if form == Form::SearchStore => self.store_distance = true,
             ("count", [count, rest @ ..]) => {
                 let count = usize::try_from(int(count)?).ok().filter(|&count| 0 < count);
-                self.count = Some(count.ok_or_else(|| Refused::text("ERR COUNT must be > 0"))?);
+                self.count =
+                    Some(count.ok_or_else(|| CommandError::text("ERR COUNT must be > 0"))?);
                 return Ok(rest);
             }
             ("store" | "storedist", [target, rest @ ..]) if stores => {
@@ -195,7 +197,7 @@ impl Asked {
                 return Ok(rest);
             }
             _ if form.searches() => return self.where_to_search(db, source, exists, words),
-            _ => return Err(Refused::Syntax),
+            _ => return Err(CommandError::Syntax),
         }
         Ok(rest)
     }
@@ -206,17 +208,17 @@ impl Asked {
         source: &Bytes,
         exists: bool,
         words: &'a [Bytes],
-    ) -> Result<&'a [Bytes], Refused> {
+    ) -> Result<&'a [Bytes], CommandError> {
         let is_box = matches!(self.shape, Some(Shape::Box { .. }));
         let is_circle = matches!(self.shape, Some(Shape::Circle { .. }));
         match (lower(&words[0]).as_str(), &words[1..]) {
             ("frommember", [name, rest @ ..]) => {
                 self.middle =
-                    Some(if exists { member(db, source, name)? } else { Middle::Nowhere });
+                    Some(if exists { member(db, source, name)? } else { Centre::Nowhere });
                 Ok(rest)
             }
             ("fromlonlat", [longitude, latitude, rest @ ..]) => {
-                self.middle = Some(Middle::At(parse(longitude, latitude)?));
+                self.middle = Some(Centre::At(parse(longitude, latitude)?));
                 Ok(rest)
             }
             ("byradius", [word, unit, rest @ ..]) if !is_box => {
@@ -225,30 +227,31 @@ impl Asked {
                 Ok(rest)
             }
             ("bybox", [width, height, unit, rest @ ..]) if !is_circle => {
-                let (width, height) = (need(width, "width")?, need(height, "height")?);
+                let (width, height) =
+                    (parse_numeric(width, "width")?, parse_numeric(height, "height")?);
                 if width < 0.0 || height < 0.0 {
-                    return Err(Refused::text("ERR height or width cannot be negative"));
+                    return Err(CommandError::text("ERR height or width cannot be negative"));
                 }
                 (self.shape, self.unit) = (Some(Shape::Box { width, height }), metres(unit)?);
                 Ok(rest)
             }
-            _ => Err(Refused::Syntax),
+            _ => Err(CommandError::Syntax),
         }
     }
 
-    fn check(&mut self, argv: &Argv, form: Form) -> Result<(), Refused> {
+    fn check(&mut self, argv: &Argv, form: Form) -> Result<(), CommandError> {
         if self.target.is_some() && (self.with_distance || self.with_hash || self.with_place) {
             let what = match form {
                 Form::SearchStore => "GEOSEARCHSTORE",
                 _ => "STORE option in GEORADIUS",
             };
-            return Err(Refused::text(format!(
+            return Err(CommandError::text(format!(
                 "ERR {what} is not compatible with WITHDIST, WITHHASH and WITHCOORD options"
             )));
         }
         let one_of = |what: &str| {
             let name = text(&argv[0]);
-            Refused::text(format!("ERR exactly one of {what} can be specified for {name}"))
+            CommandError::text(format!("ERR exactly one of {what} can be specified for {name}"))
         };
         if form.searches() && self.middle.is_none() {
             return Err(one_of("FROMMEMBER or FROMLONLAT"));
@@ -257,7 +260,7 @@ impl Asked {
             return Err(one_of("BYRADIUS and BYBOX"));
         }
         if self.any && self.count.is_none() {
-            return Err(Refused::text("ERR the ANY argument requires COUNT argument"));
+            return Err(CommandError::text("ERR the ANY argument requires COUNT argument"));
         }
         if self.count.is_some() && !self.any {
             self.descending.get_or_insert(false);
@@ -271,7 +274,7 @@ impl Asked {
         source: &Bytes,
         middle: GeoPoint,
         shape: Shape,
-    ) -> Result<Vec<Found>, Refused> {
+    ) -> Result<Vec<Found>, CommandError> {
         let (width, height, radius) = match shape {
             Shape::Circle { radius } => (radius, radius, radius),
             Shape::Box { width, height } => {
@@ -288,7 +291,7 @@ impl Asked {
             let inside = |score: f64| first as f64 <= score && score < end as f64;
             for (score, member) in zset.iter().filter(|(score, _)| inside(score.get())) {
                 let place = GeoPoint::of_score(score.get());
-                let reached = reaches(middle, place, shape, unit);
+                let reached = distance_if_inside(middle, place, shape, unit);
                 if let Some(metres) = reached.filter(|_| found.len() < enough) {
                     found.push(Found { member: member.clone(), score: score.get(), metres });
                 }
@@ -332,7 +335,7 @@ impl Asked {
         target: &Bytes,
         found: &[Found],
         event: &'static str,
-    ) -> Answer {
+    ) -> CommandResult {
         let mut zset = Zset::default();
         for one in found {
             let score = if self.store_distance { one.metres / self.unit } else { one.score };
@@ -345,20 +348,22 @@ impl Asked {
             0 => db.clear(target),
             _ => {
                 db.set_all(target, zset, len);
-                db.tell(event, target);
+                db.notify(event, target);
             }
         }
         Ok(Reply::Int(len as i64))
     }
 }
 
-fn member(db: &mut Db<'_>, source: &Bytes, name: &[u8]) -> Result<Middle, Refused> {
+fn member(db: &mut Db<'_>, source: &Bytes, name: &[u8]) -> Result<Centre, CommandError> {
     let place = place_at(db, source, name)?;
-    place.map(Middle::At).ok_or_else(|| Refused::text("ERR could not decode requested zset member"))
+    place
+        .map(Centre::At)
+        .ok_or_else(|| CommandError::text("ERR could not decode requested zset member"))
 }
 
-/// How far a place is, in metres, if the shape around the middle reaches it.
-fn reaches(middle: GeoPoint, place: GeoPoint, shape: Shape, unit: f64) -> Option<f64> {
+/// The distance of `place` from the centre in metres, if it lies inside the shape.
+fn distance_if_inside(middle: GeoPoint, place: GeoPoint, shape: Shape, unit: f64) -> Option<f64> {
     let metres = middle.distance(place);
     let inside = match shape {
         Shape::Circle { radius } => metres <= radius * unit,

@@ -2,13 +2,13 @@
 //!
 //! In Redis: t_hash.c.
 
-use super::picks::{Wanted, one};
+use super::picks::{SampleArgs, one};
 use super::sets::scan_reply;
 use super::strings::add_decimals;
 use crate::arguments::{command, int, number_word};
 use crate::row::{CommandRow, Executor, GROW_FAST, READ, READ_FAST, WRITE_FAST, data, key};
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, Hash, Refused, number};
+use crate::{CommandError, CommandResult, Db, Hash, number};
 use bytes::Bytes;
 
 /// The commands of this family.
@@ -49,44 +49,44 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     }
 }
 
-fn field(db: &mut Db<'_>, key: &Bytes, name: &Bytes) -> Result<Option<Bytes>, Refused> {
+fn field(db: &mut Db<'_>, key: &Bytes, name: &Bytes) -> Result<Option<Bytes>, CommandError> {
     Ok(db.get::<Hash>(key)?.and_then(|hash| hash.fields.get(name).cloned()))
 }
 
-fn pairs(db: &mut Db<'_>, key: &Bytes) -> Result<Vec<(Bytes, Bytes)>, Refused> {
+fn pairs(db: &mut Db<'_>, key: &Bytes) -> Result<Vec<(Bytes, Bytes)>, CommandError> {
     let all = |hash: &Hash| hash.fields.iter().map(|(f, v)| (f.clone(), v.clone())).collect();
     Ok(db.get::<Hash>(key)?.map(all).unwrap_or_default())
 }
 
-fn hset(db: &mut Db<'_>, argv: &Argv, name: &str) -> Answer {
+fn hset(db: &mut Db<'_>, argv: &Argv, name: &str) -> CommandResult {
     if !argv.len().is_multiple_of(2) {
-        return Err(Refused::WrongArity(name.into()));
+        return Err(CommandError::WrongArity(name.into()));
     }
     let hash = db.get_or_make::<Hash>(&argv[1])?;
     let pairs = argv[2..].chunks_exact(2);
     let added = pairs.filter(|pair| hash.set(pair[0].clone(), pair[1].clone())).count();
     db.changed_by(&argv[1], argv.len() / 2 - 1);
-    db.tell("hset", &argv[1]);
+    db.notify("hset", &argv[1]);
     Ok(if name == "hmset" { Reply::OK } else { Reply::Int(added as i64) })
 }
 
-fn hsetnx(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn hsetnx(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     if field(db, &argv[1], &argv[2])?.is_some() {
         return Ok(Reply::Int(0));
     }
     db.get_or_make::<Hash>(&argv[1])?.set(argv[2].clone(), argv[3].clone());
     db.changed(&argv[1]);
-    db.tell("hset", &argv[1]);
+    db.notify("hset", &argv[1]);
     Ok(Reply::Int(1))
 }
 
-fn hmget(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn hmget(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let hash = db.get::<Hash>(&argv[1])?.cloned().unwrap_or_default();
     let value = |name: &Bytes| hash.fields.get(name).cloned().map_or(Reply::Nil, Reply::Bulk);
     Ok(Reply::Array(argv[2..].iter().map(value).collect()))
 }
 
-fn hdel(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn hdel(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let key = &argv[1];
     let Some(hash) = db.get_mut::<Hash>(key)? else { return Ok(Reply::Int(0)) };
     let gone = |name: &&Bytes| hash.fields.shift_remove(*name).is_some();
@@ -97,45 +97,45 @@ fn hdel(db: &mut Db<'_>, argv: &Argv) -> Answer {
     Ok(Reply::Int(removed as i64))
 }
 
-fn hgetall(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn hgetall(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let pair = |(field, value)| (Reply::Bulk(field), Reply::Bulk(value));
     Ok(Reply::Map(pairs(db, &argv[1])?.into_iter().map(pair).collect()))
 }
 
-fn list(db: &mut Db<'_>, argv: &Argv, pick: fn((Bytes, Bytes)) -> Bytes) -> Answer {
+fn list(db: &mut Db<'_>, argv: &Argv, pick: fn((Bytes, Bytes)) -> Bytes) -> CommandResult {
     Ok(Reply::Array(pairs(db, &argv[1])?.into_iter().map(pick).map(Reply::Bulk).collect()))
 }
 
-fn hincrby(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn hincrby(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let by = int(&argv[3])?;
     let before = match field(db, &argv[1], &argv[2])? {
         Some(value) => number::integer(&value)
-            .ok_or_else(|| Refused::text("ERR hash value is not an integer"))?,
+            .ok_or_else(|| CommandError::text("ERR hash value is not an integer"))?,
         None => 0,
     };
-    let after = before.checked_add(by).ok_or(Refused::Overflow)?;
+    let after = before.checked_add(by).ok_or(CommandError::Overflow)?;
     db.get_or_make::<Hash>(&argv[1])?.set(argv[2].clone(), number_word(after));
     db.changed(&argv[1]);
-    db.tell("hincrby", &argv[1]);
+    db.notify("hincrby", &argv[1]);
     Ok(Reply::Int(after))
 }
 
-fn hincrbyfloat(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    number::Extended::parse(&argv[3]).ok_or(Refused::NotFloat)?;
+fn hincrbyfloat(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
+    number::LongDouble::parse(&argv[3]).ok_or(CommandError::NotFloat)?;
     let before = field(db, &argv[1], &argv[2])?;
-    if before.as_ref().is_some_and(|value| number::Extended::parse(value).is_none()) {
-        return Err(Refused::text("ERR hash value is not a float"));
+    if before.as_ref().is_some_and(|value| number::LongDouble::parse(value).is_none()) {
+        return Err(CommandError::text("ERR hash value is not a float"));
     }
     let sum = add_decimals(before.as_deref(), &argv[3])?;
     db.get_or_make::<Hash>(&argv[1])?.set(argv[2].clone(), sum.clone());
     db.changed(&argv[1]);
-    db.tell("hincrbyfloat", &argv[1]);
+    db.notify("hincrbyfloat", &argv[1]);
     db.rewrite(command([b"HSET", &argv[1], &argv[2], &sum]));
     Ok(Reply::Bulk(sum))
 }
 
-fn hrandfield(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    let wanted = Wanted::read(&argv[2..], Some("withvalues"))?;
+fn hrandfield(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
+    let wanted = SampleArgs::read(&argv[2..], Some("withvalues"))?;
     let all = pairs(db, &argv[1])?;
     let Some(wanted) = wanted else {
         return Ok(one(&all, db.rng).map_or(Reply::Nil, |(field, _)| Reply::Bulk(field)));

@@ -7,7 +7,10 @@ use crate::row::{
     CommandFlags, CommandRow, DERIVE, Executor, GROW, GROW_FAST, READ, data, key, keys_from,
 };
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, Hll, KeyPlaces, NoHll, REGISTERS, Refused, StringForm, Text, estimate};
+use crate::{
+    CommandError, CommandResult, Db, Hll, HllParseError, KeyPlaces, REGISTERS, StringForm, Text,
+    estimate,
+};
 use bytes::Bytes;
 
 /// The commands of this family.
@@ -24,22 +27,22 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     }
 }
 
-fn read(db: &mut Db<'_>, key: &Bytes) -> Result<Option<Hll>, Refused> {
+fn read(db: &mut Db<'_>, key: &Bytes) -> Result<Option<Hll>, CommandError> {
     let Some(text) = db.get::<Text>(key)? else { return Ok(None) };
     Hll::parse(&text.bytes).map(Some).map_err(|why| {
-        Refused::text(match why {
-            NoHll::Other => "WRONGTYPE Key is not a valid HyperLogLog string value.",
-            NoHll::Corrupt => "INVALIDOBJ Corrupted HLL object detected",
+        CommandError::text(match why {
+            HllParseError::Other => "WRONGTYPE Key is not a valid HyperLogLog string value.",
+            HllParseError::Corrupt => "INVALIDOBJ Corrupted HLL object detected",
         })
     })
 }
 
 fn write(db: &mut Db<'_>, key: &Bytes, hll: &Hll, changes: usize) {
-    db.stays(key, Text { bytes: hll.to_bytes(), form: StringForm::Edited });
+    db.put_keeping_deadline(key, Text { bytes: hll.to_bytes(), form: StringForm::Edited });
     db.changed_by(key, changes);
 }
 
-fn pfadd(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn pfadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let before = read(db, &argv[1])?;
     let made = before.is_none();
     let mut hll = before.unwrap_or_default();
@@ -48,13 +51,13 @@ fn pfadd(db: &mut Db<'_>, argv: &Argv) -> Answer {
     if 0 < changes {
         hll.forget_estimate();
         write(db, &argv[1], &hll, changes);
-        db.tell("pfadd", &argv[1]);
+        db.notify("pfadd", &argv[1]);
     }
     Ok(Reply::Int(i64::from(0 < changes)))
 }
 
-/// The registers of all together, and whether one of them is dense.
-fn union(db: &mut Db<'_>, keys: &[Bytes]) -> Result<(Vec<u8>, bool), Refused> {
+/// The register-wise maximum of the HyperLogLogs at `keys`, and whether any of them is dense.
+fn union(db: &mut Db<'_>, keys: &[Bytes]) -> Result<(Vec<u8>, bool), CommandError> {
     let mut all = vec![0; REGISTERS];
     let mut dense = false;
     for key in keys {
@@ -65,7 +68,7 @@ fn union(db: &mut Db<'_>, keys: &[Bytes]) -> Result<(Vec<u8>, bool), Refused> {
     Ok((all, dense))
 }
 
-fn pfcount(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn pfcount(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let [key] = &argv[1..] else {
         return Ok(Reply::Int(estimate(&union(db, &argv[1..])?.0) as i64));
     };
@@ -78,9 +81,9 @@ fn pfcount(db: &mut Db<'_>, argv: &Argv) -> Answer {
     Ok(Reply::Int(count as i64))
 }
 
-fn pfmerge(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn pfmerge(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let (all, dense) = union(db, &argv[1..])?;
-    let mut target = db.again(|db| read(db, &argv[1]))?.unwrap_or_default();
+    let mut target = db.without_counting_lookups(|db| read(db, &argv[1]))?.unwrap_or_default();
     if dense {
         target.make_dense();
     }
@@ -89,13 +92,13 @@ fn pfmerge(db: &mut Db<'_>, argv: &Argv) -> Answer {
     }
     target.forget_estimate();
     write(db, &argv[1], &target, 1);
-    db.tell("pfadd", &argv[1]);
+    db.notify("pfadd", &argv[1]);
     Ok(Reply::OK)
 }
 
-fn pfdebug(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn pfdebug(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let key = &argv[2];
-    let missing = || Refused::text("ERR The specified key does not exist");
+    let missing = || CommandError::text("ERR The specified key does not exist");
     let mut hll = read(db, key)?.ok_or_else(missing)?;
     match lower(&argv[1]).as_str() {
         "getreg" => {
@@ -114,13 +117,16 @@ fn pfdebug(db: &mut Db<'_>, argv: &Argv) -> Answer {
             }
             Ok(Reply::Int(i64::from(changed)))
         }
-        _ => Err(Refused::text(format!("ERR Unknown PFDEBUG subcommand '{}'", text(&argv[1])))),
+        _ => {
+            Err(CommandError::text(format!("ERR Unknown PFDEBUG subcommand '{}'", text(&argv[1]))))
+        }
     }
 }
 
-/// `Z:` many zeros, `z:` some, `v:` a value and how often.
-fn decode(hll: &Hll) -> Answer {
-    let runs = hll.runs().ok_or_else(|| Refused::text("ERR HLL encoding is not sparse"))?;
+/// Lists the sparse opcodes: `Z:` for a long run of zeros, `z:` for a short one, and `v:` for a value and its run
+/// length.
+fn decode(hll: &Hll) -> CommandResult {
+    let runs = hll.runs().ok_or_else(|| CommandError::text("ERR HLL encoding is not sparse"))?;
     let shown = runs.iter().map(|run| match run.value {
         0 if run.is_long() => format!("Z:{}", run.len),
         0 => format!("z:{}", run.len),

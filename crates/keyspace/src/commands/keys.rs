@@ -9,12 +9,12 @@ use crate::row::{
     help, key, keys_from,
 };
 use crate::words::{Argv, Reply, Slot};
-use crate::{Answer, Db, KeyPlaces, Refused, matches};
+use crate::{CommandError, CommandResult, Db, KeyPlaces, matches};
 use bytes::Bytes;
 
-/// After so many expired keys, RANDOMKEY of a replica whose keys all expire answers with the next one,
-/// expired or not.
-const TRIES: u32 = 100;
+/// How many keys `RANDOMKEY` draws on a replica where all keys have an expiry, before it returns one even if it has
+/// expired.
+const RANDOMKEY_TRIES: u32 = 100;
 
 const OTHER_DATABASES: &str = "ERR other databases are not simulated";
 
@@ -38,24 +38,24 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             }),
             data("randomkey", 1, READ, KeyPlaces::None, randomkey),
             data("expire", -3, WRITE_FAST, key(1), |db, argv| {
-                expire(db, argv, Span::Seconds, true)
+                expire(db, argv, TimeUnit::Seconds, true)
             }),
             data("pexpire", -3, WRITE_FAST, key(1), |db, argv| {
-                expire(db, argv, Span::Millis, true)
+                expire(db, argv, TimeUnit::Millis, true)
             }),
             data("expireat", -3, WRITE_FAST, key(1), |db, argv| {
-                expire(db, argv, Span::Seconds, false)
+                expire(db, argv, TimeUnit::Seconds, false)
             }),
             data("pexpireat", -3, WRITE_FAST, key(1), |db, argv| {
-                expire(db, argv, Span::Millis, false)
+                expire(db, argv, TimeUnit::Millis, false)
             }),
-            data("ttl", 2, READ_FAST, key(1), |db, argv| ttl(db, argv, Span::Seconds, true)),
-            data("pttl", 2, READ_FAST, key(1), |db, argv| ttl(db, argv, Span::Millis, true)),
+            data("ttl", 2, READ_FAST, key(1), |db, argv| ttl(db, argv, TimeUnit::Seconds, true)),
+            data("pttl", 2, READ_FAST, key(1), |db, argv| ttl(db, argv, TimeUnit::Millis, true)),
             data("expiretime", 2, READ_FAST, key(1), |db, argv| {
-                ttl(db, argv, Span::Seconds, false)
+                ttl(db, argv, TimeUnit::Seconds, false)
             }),
             data("pexpiretime", 2, READ_FAST, key(1), |db, argv| {
-                ttl(db, argv, Span::Millis, false)
+                ttl(db, argv, TimeUnit::Millis, false)
             }),
             data("persist", 2, WRITE_FAST, key(1), persist),
             data("flushall", -1, WRITE, KeyPlaces::None, flush),
@@ -78,25 +78,25 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Span {
+enum TimeUnit {
     Seconds,
     Millis,
 }
 
-pub(super) fn del(db: &mut Db<'_>, argv: &Argv) -> Answer {
+pub(super) fn del(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     Ok(Reply::Int(argv[1..].iter().filter(|key| db.delete(key)).count() as i64))
 }
 
-fn exists(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn exists(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     Ok(Reply::Int(argv[1..].iter().filter(|key| db.look_up(key)).count() as i64))
 }
 
-fn type_of(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn type_of(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let name = db.value(&argv[1]).map_or("none", |value| value.type_name());
     Ok(Reply::Simple(name.into()))
 }
 
-fn rename(db: &mut Db<'_>, argv: &Argv, only_if_free: bool) -> Answer {
+fn rename(db: &mut Db<'_>, argv: &Argv, only_if_free: bool) -> CommandResult {
     let (from, to) = (&argv[1], &argv[2]);
     db.refuse_if_missing(from)?;
     let done = if only_if_free { Reply::Int(1) } else { Reply::OK };
@@ -109,38 +109,38 @@ fn rename(db: &mut Db<'_>, argv: &Argv, only_if_free: bool) -> Answer {
         }
         db.keys.remove(to);
     }
-    let Some(entry) = db.keys.remove(from) else { return Err(Refused::NoSuchKey) };
+    let Some(entry) = db.keys.remove(from) else { return Err(CommandError::NoSuchKey) };
     db.put(to, entry.value, entry.expires);
     db.changed(from);
     db.changed_by(to, 0);
-    db.tell("rename_from", from);
-    db.tell("rename_to", to);
+    db.notify("rename_from", from);
+    db.notify("rename_to", to);
     Ok(done)
 }
 
-fn copy(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn copy(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let mut replace = false;
     let mut words = argv[3..].iter();
     while let Some(word) = words.next() {
         if is(word, "replace") {
             replace = true;
         } else if is(word, "db") {
-            let number = int(words.next().ok_or(Refused::Syntax)?)?;
+            let number = int(words.next().ok_or(CommandError::Syntax)?)?;
             if db.in_cluster && number != 0 {
-                return Err(Refused::text(
+                return Err(CommandError::text(
                     "ERR Copying to another database is not allowed in cluster mode",
                 ));
             }
             if number != 0 {
-                return Err(Refused::text(OTHER_DATABASES));
+                return Err(CommandError::text(OTHER_DATABASES));
             }
         } else {
-            return Err(Refused::Syntax);
+            return Err(CommandError::Syntax);
         }
     }
     let (from, to) = (&argv[1], &argv[2]);
     if from == to {
-        return Err(Refused::text("ERR source and destination objects are the same"));
+        return Err(CommandError::text("ERR source and destination objects are the same"));
     }
     if !db.look_up(from) || db.has(to) && !replace {
         return Ok(Reply::Int(0));
@@ -149,15 +149,15 @@ fn copy(db: &mut Db<'_>, argv: &Argv) -> Answer {
     db.keys.remove(to);
     db.put(to, entry.value, entry.expires);
     db.changed(to);
-    db.tell("copy_to", to);
+    db.notify("copy_to", to);
     Ok(Reply::Int(1))
 }
 
-fn move_(db: &mut Db<'_>, _: &Argv) -> Answer {
+fn move_(db: &mut Db<'_>, _: &Argv) -> CommandResult {
     if db.in_cluster {
-        Err(Refused::text("ERR MOVE is not allowed in cluster mode"))
+        Err(CommandError::text("ERR MOVE is not allowed in cluster mode"))
     } else {
-        Err(Refused::text(OTHER_DATABASES))
+        Err(CommandError::text(OTHER_DATABASES))
     }
 }
 
@@ -166,29 +166,29 @@ fn all(db: &Db<'_>) -> Vec<Bytes> {
     db.keys.by_age().into_iter().map(|(key, _)| key.clone()).collect()
 }
 
-fn keys(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    // It leaves those alone that have expired. In Redis: `keysCommand` asks `keyIsExpired`.
+fn keys(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
+    // Expired keys are skipped but not deleted. In Redis: `keysCommand` calls `keyIsExpired`.
     let all = db.keys.by_age().into_iter().map(|(key, _)| key);
     let hits = all.filter(|key| matches(&argv[1], key) && db.is_alive(key));
     Ok(Reply::Array(hits.cloned().map(Reply::Bulk).collect()))
 }
 
-fn scan(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    let invalid = || Refused::text("ERR invalid cursor");
+fn scan(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
+    let invalid = || CommandError::text("ERR invalid cursor");
     let cursor: u64 = text(&argv[1]).parse().map_err(|_| invalid())?;
     let (mut count, mut pattern, mut kind) = (10, None, None);
     let mut words = argv[2..].iter();
     while let Some(word) = words.next() {
-        let value = words.next().ok_or(Refused::Syntax)?;
+        let value = words.next().ok_or(CommandError::Syntax)?;
         match lower(word).as_str() {
             "count" => count = int(value)?,
             "match" => pattern = Some(value),
             "type" => kind = Some(lower(value)),
-            _ => return Err(Refused::Syntax),
+            _ => return Err(CommandError::Syntax),
         }
     }
     if count < 1 {
-        return Err(Refused::Syntax);
+        return Err(CommandError::Syntax);
     }
     let (next, found) = scan_slots(db, cursor, count as usize);
     let wanted = |key: &Bytes, db: &mut Db<'_>| {
@@ -217,27 +217,28 @@ fn scan_slots(db: &Db<'_>, cursor: u64, count: usize) -> (u64, Vec<Bytes>) {
     (0, found)
 }
 
-fn randomkey(db: &mut Db<'_>, _: &Argv) -> Answer {
+fn randomkey(db: &mut Db<'_>, _: &Argv) -> CommandResult {
     let mut all = all(db);
     let only_mortals = all.len() == db.keys.expiring();
-    let mut tries = if only_mortals && db.hides() { TRIES } else { u32::MAX };
+    let mut tries =
+        if only_mortals && db.hides_expired_keys() { RANDOMKEY_TRIES } else { u32::MAX };
     while !all.is_empty() {
         let at = db.rng.below(all.len() as u64) as usize;
         tries -= 1;
         if db.has(&all[at]) || tries == 0 {
             return Ok(Reply::Bulk(all[at].clone()));
         }
-        if !db.hides() {
+        if !db.hides_expired_keys() {
             all.swap_remove(at);
         }
     }
     Ok(Reply::Nil)
 }
 
-fn expire(db: &mut Db<'_>, argv: &Argv, unit: Span, relative: bool) -> Answer {
-    let invalid = || Refused::InvalidExpire(lower(&argv[0]));
+fn expire(db: &mut Db<'_>, argv: &Argv, unit: TimeUnit, relative: bool) -> CommandResult {
+    let invalid = || CommandError::InvalidExpire(lower(&argv[0]));
     let time = int(&argv[2])?;
-    let scale = if unit == Span::Seconds { 1000 } else { 1 };
+    let scale = if unit == TimeUnit::Seconds { 1000 } else { 1 };
     let base = if relative { db.now_ms() as i64 } else { 0 };
     let at = time.checked_mul(scale).and_then(|ms| ms.checked_add(base)).ok_or_else(invalid)?;
     let condition = Condition::parse(&argv[3..])?;
@@ -248,14 +249,14 @@ fn expire(db: &mut Db<'_>, argv: &Argv, unit: Span, relative: bool) -> Answer {
     if !condition.allows(db.deadline(key), at) {
         return Ok(Reply::Int(0));
     }
-    if db.is_over(at.max(0) as u64) {
+    if db.is_already_expired(at.max(0) as u64) {
         db.delete(key);
         db.rewrite(command([b"DEL", key]));
         return Ok(Reply::Int(1));
     }
     db.keys.set_deadline(key, Some(at.max(0) as u64));
     db.changed_quietly(key, 1);
-    db.tell("expire", key);
+    db.notify("expire", key);
     db.rewrite(command([b"PEXPIREAT", key, &number_word(at)]));
     Ok(Reply::Int(1))
 }
@@ -270,7 +271,7 @@ struct Condition {
 }
 
 impl Condition {
-    fn parse(words: &[Bytes]) -> Result<Condition, Refused> {
+    fn parse(words: &[Bytes]) -> Result<Condition, CommandError> {
         let mut condition = Condition::default();
         for word in words {
             match lower(word).as_str() {
@@ -279,19 +280,24 @@ impl Condition {
                 "gt" => condition.only_later = true,
                 "lt" => condition.only_sooner = true,
                 _ => {
-                    return Err(Refused::text(format!("ERR Unsupported option {}", text(word))));
+                    return Err(CommandError::text(format!(
+                        "ERR Unsupported option {}",
+                        text(word)
+                    )));
                 }
             }
         }
         let Condition { only_without: nx, only_with: xx, only_later: gt, only_sooner: lt } =
             condition;
         if nx && (xx || gt || lt) {
-            return Err(Refused::text(
+            return Err(CommandError::text(
                 "ERR NX and XX, GT or LT options at the same time are not compatible",
             ));
         }
         if gt && lt {
-            return Err(Refused::text("ERR GT and LT options at the same time are not compatible"));
+            return Err(CommandError::text(
+                "ERR GT and LT options at the same time are not compatible",
+            ));
         }
         Ok(condition)
     }
@@ -305,7 +311,7 @@ impl Condition {
     }
 }
 
-fn ttl(db: &mut Db<'_>, argv: &Argv, unit: Span, relative: bool) -> Answer {
+fn ttl(db: &mut Db<'_>, argv: &Argv, unit: TimeUnit, relative: bool) -> CommandResult {
     let key = &argv[1];
     if !db.look_up(key) {
         return Ok(Reply::Int(-2));
@@ -313,27 +319,27 @@ fn ttl(db: &mut Db<'_>, argv: &Argv, unit: Span, relative: bool) -> Answer {
     let Some(at) = db.deadline(key) else { return Ok(Reply::Int(-1)) };
     let ms = if relative { at.saturating_sub(db.now_ms()) } else { at };
     let shown = match unit {
-        Span::Millis => ms,
-        Span::Seconds => (ms + 500) / 1000,
+        TimeUnit::Millis => ms,
+        TimeUnit::Seconds => (ms + 500) / 1000,
     };
     Ok(Reply::Int(shown as i64))
 }
 
-fn persist(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn persist(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     if db.deadline(&argv[1]).is_none() {
         return Ok(Reply::Int(0));
     }
     db.keys.set_deadline(&argv[1], None);
     db.changed_quietly(&argv[1], 1);
-    db.tell("persist", &argv[1]);
+    db.notify("persist", &argv[1]);
     Ok(Reply::Int(1))
 }
 
-fn flush(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn flush(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     match &argv[1..] {
         [] => {}
         [how] if is(how, "async") || is(how, "sync") => {}
-        _ => return Err(Refused::Syntax),
+        _ => return Err(CommandError::Syntax),
     }
     // Those that have expired go like all others.
     for key in all(db) {
@@ -345,22 +351,22 @@ fn flush(db: &mut Db<'_>, argv: &Argv) -> Answer {
     Ok(Reply::OK)
 }
 
-fn object_encoding(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn object_encoding(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let rules = db.rules;
-    let there = db.look_at(&argv[2]);
+    let there = db.look_up_quietly(&argv[2]);
     let entry = db.keys.get(&argv[2]).filter(|_| there);
     Ok(entry.map_or(Reply::Nil, |entry| Reply::bulk(entry.value.encoding_in(rules))))
 }
 
-fn object(db: &mut Db<'_>, argv: &Argv, number: i64) -> Answer {
-    Ok(if db.look_at(&argv[2]) { Reply::Int(number) } else { Reply::Nil })
+fn object(db: &mut Db<'_>, argv: &Argv, number: i64) -> CommandResult {
+    Ok(if db.look_up_quietly(&argv[2]) { Reply::Int(number) } else { Reply::Nil })
 }
 
-fn object_freq(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    if !db.look_at(&argv[2]) {
+fn object_freq(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
+    if !db.look_up_quietly(&argv[2]) {
         return Ok(Reply::Nil);
     }
-    Err(Refused::text(
+    Err(CommandError::text(
         "ERR An LFU maxmemory policy is not selected, access frequency not tracked. Please note \
          that when switching between policies at runtime LRU and LFU data will take some time to \
          adjust.",

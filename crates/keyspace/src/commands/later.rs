@@ -1,13 +1,13 @@
 //! Commands on keys that came after Redis 7.0, for the tables of the versions that have them.
 
-use super::shown;
+use super::score_reply;
 use super::strings::options;
 use crate::arguments::{int, is, lower};
 use crate::row::{CommandRow, Executor, GROW, READ_FAST, WRITE_FAST, data, key};
 use crate::value::Text;
 use crate::words::{Argv, Reply};
 use crate::zset::Zset;
-use crate::{Answer, Db, KeyPlaces, Refused};
+use crate::{CommandError, CommandResult, Db, KeyPlaces};
 use bytes::Bytes;
 
 const COUNTED_PAIRS: KeyPlaces = KeyPlaces::Range { first: 2, last: 0, step: 2 };
@@ -48,12 +48,12 @@ pub const fn valkey_9_1<E: Executor>() -> &'static [CommandRow<E>] {
     }
 }
 
-fn rank(db: &mut Db<'_>, argv: &Argv, reversed: bool) -> Answer {
+fn rank(db: &mut Db<'_>, argv: &Argv, reversed: bool) -> CommandResult {
     let with_score = match &argv[3..] {
         [] => false,
         [word] if is(word, "withscore") => true,
-        [_] => return Err(Refused::Syntax),
-        _ => return Err(Refused::WrongArity(lower(&argv[0]))),
+        [_] => return Err(CommandError::Syntax),
+        _ => return Err(CommandError::WrongArity(lower(&argv[0]))),
     };
     let found = db.get::<Zset>(&argv[1])?.and_then(|zset| {
         let rank = zset.rank(&argv[2])?;
@@ -63,11 +63,11 @@ fn rank(db: &mut Db<'_>, argv: &Argv, reversed: bool) -> Answer {
         (None, false) => Reply::Nil,
         (None, true) => Reply::NilArray,
         (Some((rank, _)), false) => Reply::Int(rank),
-        (Some((rank, score)), true) => Reply::Array(vec![Reply::Int(rank), shown(score)]),
+        (Some((rank, score)), true) => Reply::Array(vec![Reply::Int(rank), score_reply(score)]),
     })
 }
 
-fn delete(db: &mut Db<'_>, key: &Bytes) -> Answer {
+fn delete(db: &mut Db<'_>, key: &Bytes) -> CommandResult {
     let deleted = db.delete(key);
     if deleted {
         db.rewrite(Argv::new([Bytes::from("DEL"), key.clone()]));
@@ -75,36 +75,36 @@ fn delete(db: &mut Db<'_>, key: &Bytes) -> Answer {
     Ok(Reply::Int(deleted.into()))
 }
 
-/// Deletes a string if it is `equal` to a value, or else if it is not.
-fn delete_if(db: &mut Db<'_>, key: &Bytes, value: &Bytes, equal: bool) -> Answer {
+/// Deletes the string at `key` if it equals `value` or, when `equal` is false, if it differs.
+fn delete_if(db: &mut Db<'_>, key: &Bytes, value: &Bytes, equal: bool) -> CommandResult {
     let holds = db.get::<Text>(key)?.is_some_and(|text| (text.bytes == *value) == equal);
     if holds { delete(db, key) } else { Ok(Reply::Int(0)) }
 }
 
-fn delex(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn delex(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let key = &argv[1];
     let (test, value) = match &argv[2..] {
         [] => return delete(db, key),
         [test, value] => (lower(test), value),
-        _ => return Err(Refused::WrongArity("delex".into())),
+        _ => return Err(CommandError::WrongArity("delex".into())),
     };
     let not_string =
-        |_| Refused::text("ERR Key should be of string type if conditions are specified");
+        |_| CommandError::text("ERR Key should be of string type if conditions are specified");
     match test.as_str() {
         _ if db.get::<Text>(key).map_err(not_string)?.is_none() => Ok(Reply::Int(0)),
         "ifeq" | "ifne" => delete_if(db, key, value, test == "ifeq"),
-        "ifdeq" | "ifdne" => Err(Refused::text("ERR DELEX with a digest is not simulated")),
-        _ => Err(Refused::text("ERR Invalid condition. Use IFEQ, IFNE, IFDEQ, or IFDNE")),
+        "ifdeq" | "ifdne" => Err(CommandError::text("ERR DELEX with a digest is not simulated")),
+        _ => Err(CommandError::text("ERR Invalid condition. Use IFEQ, IFNE, IFDEQ, or IFDNE")),
     }
 }
 
-fn msetex(db: &mut Db<'_>, argv: &Argv, bad_count: &str, too_few: &str) -> Answer {
+fn msetex(db: &mut Db<'_>, argv: &Argv, bad_count: &str, too_few: &str) -> CommandResult {
     let count =
         int(&argv[1]).ok().and_then(|count| i32::try_from(count).ok()).filter(|count| 0 < *count);
-    let end = (count.ok_or_else(|| Refused::text(bad_count))? as usize)
+    let end = (count.ok_or_else(|| CommandError::text(bad_count))? as usize)
         .saturating_mul(2)
         .saturating_add(2);
-    let pairs = argv.get(2..end).ok_or_else(|| Refused::text(too_few))?;
+    let pairs = argv.get(2..end).ok_or_else(|| CommandError::text(too_few))?;
     let options = options(db, argv, end, "msetex")?;
     let present = pairs.iter().step_by(2).filter(|key| db.has(key)).count();
     if options.only_if_missing && present != 0
@@ -119,10 +119,10 @@ fn msetex(db: &mut Db<'_>, argv: &Argv, bad_count: &str, too_few: &str) -> Answe
         } else {
             db.set(key, value)
         }
-        db.tell("set", key);
+        db.notify("set", key);
         if options.expires.is_some() {
             db.keys.set_deadline(key, options.expires);
-            db.tell("expire", key);
+            db.notify("expire", key);
         }
     }
     if let Some(at) = options.expires {

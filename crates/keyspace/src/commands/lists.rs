@@ -10,7 +10,7 @@ use crate::row::{
 };
 use crate::wait::KeyWait;
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, List, Refused};
+use crate::{CommandError, CommandResult, Db, List};
 use bytes::Bytes;
 
 const BLOCKS: CommandFlags =
@@ -63,13 +63,13 @@ pub(super) enum ListEnd {
 }
 
 impl ListEnd {
-    pub(super) fn parse(word: &[u8]) -> Result<ListEnd, Refused> {
+    pub(super) fn parse(word: &[u8]) -> Result<ListEnd, CommandError> {
         if is(word, "left") {
             Ok(ListEnd::Left)
         } else if is(word, "right") {
             Ok(ListEnd::Right)
         } else {
-            Err(Refused::Syntax)
+            Err(CommandError::Syntax)
         }
     }
     fn push(self, list: &mut List, element: Bytes) {
@@ -95,7 +95,7 @@ impl ListEnd {
     }
 }
 
-fn push(db: &mut Db<'_>, argv: &Argv, end: ListEnd, make: bool) -> Answer {
+fn push(db: &mut Db<'_>, argv: &Argv, end: ListEnd, make: bool) -> CommandResult {
     let key = &argv[1];
     if !make && db.get::<List>(key)?.is_none() {
         return Ok(Reply::Int(0));
@@ -106,16 +106,16 @@ fn push(db: &mut Db<'_>, argv: &Argv, end: ListEnd, make: bool) -> Answer {
     }
     let len = list.len() as i64;
     db.changed_by(key, argv.len() - 2);
-    db.tell(end.push_event(), key);
+    db.notify(end.push_event(), key);
     Ok(Reply::Int(len))
 }
 
-fn pop(db: &mut Db<'_>, argv: &Argv, end: ListEnd) -> Answer {
+fn pop(db: &mut Db<'_>, argv: &Argv, end: ListEnd) -> CommandResult {
     let key = &argv[1];
     let count = match &argv[2..] {
         [] => None,
         [count] => Some(positive(count)?),
-        _ => return Err(Refused::WrongArity(lower(&argv[0]))),
+        _ => return Err(CommandError::WrongArity(lower(&argv[0]))),
     };
     let Some(list) = db.get_mut::<List>(key)? else {
         return Ok(if count.is_some() { Reply::NilArray } else { Reply::Nil });
@@ -131,11 +131,11 @@ fn pop(db: &mut Db<'_>, argv: &Argv, end: ListEnd) -> Answer {
     })
 }
 
-fn llen(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn llen(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     Ok(Reply::Int(db.get::<List>(&argv[1])?.map_or(0, |list| list.len() as i64)))
 }
 
-fn lrange(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn lrange(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let (start, end) = (int(&argv[2])?, int(&argv[3])?);
     let Some(list) = db.get::<List>(&argv[1])? else { return Ok(Reply::Array(Vec::new())) };
     let range = clip(start, end, list.len()).unwrap_or(0..0);
@@ -148,29 +148,29 @@ fn place(index: i64, len: usize) -> Option<usize> {
     usize::try_from(index).ok().filter(|&at| at < len)
 }
 
-fn lindex(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn lindex(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let Some(list) = db.get::<List>(&argv[1])? else { return Ok(Reply::Nil) };
     let at = place(int(&argv[2])?, list.len());
     Ok(at.and_then(|at| list.get(at)).cloned().map_or(Reply::Nil, Reply::Bulk))
 }
 
-fn lset(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn lset(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let key = &argv[1];
-    let Some(list) = db.get_mut::<List>(key)? else { return Err(Refused::NoSuchKey) };
-    let at = place(int(&argv[2])?, list.len()).ok_or(Refused::IndexOutOfRange)?;
+    let Some(list) = db.get_mut::<List>(key)? else { return Err(CommandError::NoSuchKey) };
+    let at = place(int(&argv[2])?, list.len()).ok_or(CommandError::IndexOutOfRange)?;
     list[at] = argv[3].clone();
     db.changed(key);
-    db.tell("lset", key);
+    db.notify("lset", key);
     Ok(Reply::OK)
 }
 
-fn linsert(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn linsert(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let after = if is(&argv[2], "before") {
         0
     } else if is(&argv[2], "after") {
         1
     } else {
-        return Err(Refused::Syntax);
+        return Err(CommandError::Syntax);
     };
     let key = &argv[1];
     let Some(list) = db.get_mut::<List>(key)? else { return Ok(Reply::Int(0)) };
@@ -180,11 +180,11 @@ fn linsert(db: &mut Db<'_>, argv: &Argv) -> Answer {
     list.insert(pivot + after, argv[4].clone());
     let len = list.len() as i64;
     db.changed(key);
-    db.tell("linsert", key);
+    db.notify("linsert", key);
     Ok(Reply::Int(len))
 }
 
-fn lrem(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn lrem(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let count = int(&argv[2])?;
     let key = &argv[1];
     let Some(list) = db.get_mut::<List>(key)? else { return Ok(Reply::Int(0)) };
@@ -208,7 +208,7 @@ fn lrem(db: &mut Db<'_>, argv: &Argv) -> Answer {
     Ok(Reply::Int(removed as i64))
 }
 
-fn ltrim(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn ltrim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let (start, end) = (int(&argv[2])?, int(&argv[3])?);
     let key = &argv[1];
     let Some(list) = db.get_mut::<List>(key)? else { return Ok(Reply::OK) };
@@ -221,28 +221,28 @@ fn ltrim(db: &mut Db<'_>, argv: &Argv) -> Answer {
     Ok(Reply::OK)
 }
 
-fn lpos(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn lpos(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let (mut rank, mut count, mut depth) = (1, None, 0);
     for pair in argv[3..].chunks(2) {
-        let [option, value] = pair else { return Err(Refused::Syntax) };
+        let [option, value] = pair else { return Err(CommandError::Syntax) };
         match lower(option).as_str() {
             "rank" => rank = int(value)?,
             "count" => count = Some(int(value).unwrap_or(-1)),
             "maxlen" => depth = int(value).unwrap_or(-1),
-            _ => return Err(Refused::Syntax),
+            _ => return Err(CommandError::Syntax),
         }
     }
     if rank == 0 {
-        return Err(Refused::text(
+        return Err(CommandError::text(
             "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ... or \
              use negative to start from the end of the list",
         ));
     }
     if count.is_some_and(|count| count < 0) {
-        return Err(Refused::text("ERR COUNT can't be negative"));
+        return Err(CommandError::text("ERR COUNT can't be negative"));
     }
     if depth < 0 {
-        return Err(Refused::text("ERR MAXLEN can't be negative"));
+        return Err(CommandError::text("ERR MAXLEN can't be negative"));
     }
     let list = db.get::<List>(&argv[1])?.cloned().unwrap_or_default();
     let depth = if depth == 0 { list.len() } else { depth as usize };
@@ -260,7 +260,7 @@ fn lpos(db: &mut Db<'_>, argv: &Argv) -> Answer {
     })
 }
 
-fn transfer(db: &mut Db<'_>, argv: &Argv, from: ListEnd, to: ListEnd) -> Answer {
+fn transfer(db: &mut Db<'_>, argv: &Argv, from: ListEnd, to: ListEnd) -> CommandResult {
     let (source, target) = (&argv[1], &argv[2]);
     if db.get::<List>(source)?.is_none() {
         return Ok(Reply::Nil);
@@ -270,15 +270,15 @@ fn transfer(db: &mut Db<'_>, argv: &Argv, from: ListEnd, to: ListEnd) -> Answer 
         return Ok(Reply::Nil);
     };
     to.push(db.get_or_make::<List>(target)?, element.clone());
-    db.tell(to.push_event(), target);
-    db.tell(from.pop_event(), source);
+    db.notify(to.push_event(), target);
+    db.notify(from.pop_event(), source);
     db.drop_if_empty(source);
     db.changed(source);
     db.changed_by(target, 0);
     Ok(Reply::Bulk(element))
 }
 
-fn blocking_pop(db: &mut Db<'_>, argv: &Argv, end: ListEnd) -> Answer {
+fn blocking_pop(db: &mut Db<'_>, argv: &Argv, end: ListEnd) -> CommandResult {
     let (keys, timeout) = argv[1..].split_at(argv.len() - 2);
     let until = deadline(db.now, &timeout[0])?;
     for key in keys {
@@ -292,7 +292,7 @@ fn blocking_pop(db: &mut Db<'_>, argv: &Argv, end: ListEnd) -> Answer {
     Ok(Reply::NilArray)
 }
 
-fn blocking_move(db: &mut Db<'_>, argv: &Argv, from: ListEnd, to: ListEnd) -> Answer {
+fn blocking_move(db: &mut Db<'_>, argv: &Argv, from: ListEnd, to: ListEnd) -> CommandResult {
     let until = deadline(db.now, &argv[argv.len() - 1])?;
     let answer = transfer(db, argv, from, to);
     db.rewrite(match argv.len() {

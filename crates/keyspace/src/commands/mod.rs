@@ -25,7 +25,7 @@ use super::{Score, number};
 use crate::words::Reply;
 use bytes::Bytes;
 
-/// A score, as answers have it.
-fn shown(score: Score) -> Reply {
+/// Formats a score as a reply.
+fn score_reply(score: Score) -> Reply {
     Reply::Double(Bytes::from(number::show_float(score.get())))
 }

@@ -4,12 +4,12 @@
 //! `blockingGenericZpopCommand` (t_list.c, t_zset.c).
 
 use super::lists::ListEnd;
-use super::zsets::{lowest_or_highest, pair, pop_event, take};
+use super::zsets::{lowest_or_highest, pair, pop_event, remove_members};
 use crate::arguments::{deadline, int, is, number_word};
 use crate::row::{BUT_LAST, CommandFlags, CommandRow, Executor, WRITE, data};
 use crate::wait::KeyWait;
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, KeyPlaces, List, Refused, Zset};
+use crate::{CommandError, CommandResult, Db, KeyPlaces, List, Zset};
 use bytes::Bytes;
 
 const POPS: CommandFlags = WRITE.or(CommandFlags::MOVABLE);
@@ -24,14 +24,14 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("lmpop", -4, POPS, KEYS, |db, argv| {
-                Asked::parse(argv, 1, ListEnd::of_list)?.pop(db)
+                PopArgs::parse(argv, 1, ListEnd::of_list)?.pop(db)
             }),
-            data("zmpop", -4, POPS, KEYS, |db, argv| Asked::parse(argv, 1, end_of_zset)?.pop(db)),
+            data("zmpop", -4, POPS, KEYS, |db, argv| PopArgs::parse(argv, 1, end_of_zset)?.pop(db)),
             data("blmpop", -5, WAITS, KEYS_AFTER_TIMEOUT, |db, argv| {
-                wait(db, argv, &Asked::parse(argv, 2, ListEnd::of_list)?, 1)
+                wait(db, argv, &PopArgs::parse(argv, 2, ListEnd::of_list)?, 1)
             }),
             data("bzmpop", -5, WAITS, KEYS_AFTER_TIMEOUT, |db, argv| {
-                wait(db, argv, &Asked::parse(argv, 2, end_of_zset)?, 1)
+                wait(db, argv, &PopArgs::parse(argv, 2, end_of_zset)?, 1)
             }),
             data("bzpopmin", -3, WAITS_FAST, BUT_LAST, |db, argv| wait_for_one(db, argv, false)),
             data("bzpopmax", -3, WAITS_FAST, BUT_LAST, |db, argv| wait_for_one(db, argv, true)),
@@ -47,55 +47,55 @@ enum From {
 }
 
 impl ListEnd {
-    fn of_list(word: &[u8]) -> Result<From, Refused> {
+    fn of_list(word: &[u8]) -> Result<From, CommandError> {
         ListEnd::parse(word).map(From::List)
     }
 }
 
-fn end_of_zset(word: &[u8]) -> Result<From, Refused> {
+fn end_of_zset(word: &[u8]) -> Result<From, CommandError> {
     if is(word, "min") {
         Ok(From::Zset { highest: false })
     } else if is(word, "max") {
         Ok(From::Zset { highest: true })
     } else {
-        Err(Refused::Syntax)
+        Err(CommandError::Syntax)
     }
 }
 
 /// The name of the pop that it amounts to, and what was taken.
 type Popped = (&'static [u8], Vec<Reply>);
 
-/// What is asked for.
-struct Asked {
+/// The parsed arguments of a pop.
+struct PopArgs {
     keys: Vec<Bytes>,
     from: From,
     /// How many; None: one, without a list around it.
     count: Option<usize>,
 }
 
-impl Asked {
-    /// `numkeys key... <end> [COUNT n]`, from the word at `at` on.
+impl PopArgs {
+    /// Parses `numkeys key... <end> [COUNT n]`, starting at argument `at`.
     fn parse(
         argv: &Argv,
         at: usize,
-        end: fn(&[u8]) -> Result<From, Refused>,
-    ) -> Result<Asked, Refused> {
+        end: fn(&[u8]) -> Result<From, CommandError>,
+    ) -> Result<PopArgs, CommandError> {
         let count = above_zero(&argv[at], "numkeys")?;
         let rest = &argv[at + 1..];
         if rest.len() <= count {
-            return Err(Refused::Syntax);
+            return Err(CommandError::Syntax);
         }
         let (keys, rest) = rest.split_at(count);
         let from = end(&rest[0])?;
         let count = match &rest[1..] {
             [] => 1,
             [word, count] if is(word, "count") => above_zero(count, "count")?,
-            _ => return Err(Refused::Syntax),
+            _ => return Err(CommandError::Syntax),
         };
-        Ok(Asked { keys: keys.to_vec(), from, count: Some(count) })
+        Ok(PopArgs { keys: keys.to_vec(), from, count: Some(count) })
     }
 
-    fn pop(&self, db: &mut Db<'_>) -> Answer {
+    fn pop(&self, db: &mut Db<'_>) -> CommandResult {
         for key in &self.keys {
             let count = self.count.unwrap_or(1);
             let popped = match self.from {
@@ -121,11 +121,11 @@ impl Asked {
         key: &Bytes,
         highest: bool,
         count: usize,
-    ) -> Result<Option<Popped>, Refused> {
+    ) -> Result<Option<Popped>, CommandError> {
         let Some(zset) = db.get::<Zset>(key)? else { return Ok(None) };
         let rows = lowest_or_highest(zset, highest, count);
         let members: Vec<Bytes> = rows.iter().map(|(_, member)| member.clone()).collect();
-        take(db, key, &members, pop_event(highest))?;
+        remove_members(db, key, &members, pop_event(highest))?;
         let pairs = rows.into_iter().map(pair);
         let popped = match self.count {
             Some(_) => pairs.map(|(member, score)| Reply::Array(vec![member, score])).collect(),
@@ -140,7 +140,7 @@ fn pop_list(
     key: &Bytes,
     end: ListEnd,
     count: usize,
-) -> Result<Option<Popped>, Refused> {
+) -> Result<Option<Popped>, CommandError> {
     let Some(list) = db.get_mut::<List>(key)? else { return Ok(None) };
     let count = count.min(list.len());
     let popped = (0..count).map_while(|_| end.pop(list)).map(Reply::Bulk).collect();
@@ -148,14 +148,14 @@ fn pop_list(
     Ok(Some((end.pop_name(), popped)))
 }
 
-fn above_zero(word: &[u8], what: &str) -> Result<usize, Refused> {
+fn above_zero(word: &[u8], what: &str) -> Result<usize, CommandError> {
     let number = int(word).ok().and_then(|number| usize::try_from(number).ok());
-    let refused = || Refused::text(format!("ERR {what} should be greater than 0"));
+    let refused = || CommandError::text(format!("ERR {what} should be greater than 0"));
     number.filter(|&number| 0 < number).ok_or_else(refused)
 }
 
-/// Pops, or waits until there is something; `timeout` is the place of the word that says how long.
-fn wait(db: &mut Db<'_>, argv: &Argv, asked: &Asked, timeout: usize) -> Answer {
+/// Pops, or blocks if all keys are empty. `timeout` is the index of the timeout argument.
+fn wait(db: &mut Db<'_>, argv: &Argv, asked: &PopArgs, timeout: usize) -> CommandResult {
     let until = deadline(db.now, &argv[timeout])?;
     let reply = asked.pop(db)?;
     if reply == Reply::NilArray {
@@ -165,9 +165,9 @@ fn wait(db: &mut Db<'_>, argv: &Argv, asked: &Asked, timeout: usize) -> Answer {
 }
 
 /// `BZPOPMIN key... timeout`.
-fn wait_for_one(db: &mut Db<'_>, argv: &Argv, highest: bool) -> Answer {
+fn wait_for_one(db: &mut Db<'_>, argv: &Argv, highest: bool) -> CommandResult {
     let timeout = argv.len() - 1;
     let keys = argv[1..timeout].to_vec();
-    let asked = Asked { keys, from: From::Zset { highest }, count: None };
+    let asked = PopArgs { keys, from: From::Zset { highest }, count: None };
     wait(db, argv, &asked, timeout)
 }

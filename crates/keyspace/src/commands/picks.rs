@@ -4,11 +4,11 @@
 //! often, and the same one may come again. In Redis: `srandmemberWithCountCommand` (t_set.c),
 //! `hrandfieldWithCountCommand` (t_hash.c), `zrandmemberWithCountCommand` (t_zset.c).
 
-use super::shown;
+use super::score_reply;
 use crate::arguments::{int, is};
 use crate::row::{CommandRow, Executor, READ, data, key};
 use crate::words::{Argv, Reply, Rng};
-use crate::{Answer, Db, Refused, Zset};
+use crate::{CommandError, CommandResult, Db, Zset};
 use bytes::Bytes;
 
 /// The commands of this family.
@@ -19,19 +19,22 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
 /// More than this a browser could not hold; a real server would be killed for want of memory.
 const MAX_REPEATED: u64 = 1 << 20;
 
-/// How many to pick, and whether with what belongs to them.
-pub(super) struct Wanted {
+/// The count argument, and whether `WITHVALUES` or `WITHSCORES` was given (`paired`).
+pub(super) struct SampleArgs {
     count: i64,
     pub(super) paired: bool,
 }
 
-impl Wanted {
-    /// Reads a count and perhaps an option; None if there is no count.
-    pub(super) fn read(words: &[Bytes], option: Option<&str>) -> Result<Option<Wanted>, Refused> {
+impl SampleArgs {
+    /// Parses a count, optionally followed by `option`. `None` if there is no count.
+    pub(super) fn read(
+        words: &[Bytes],
+        option: Option<&str>,
+    ) -> Result<Option<SampleArgs>, CommandError> {
         let Some((count, rest)) = words.split_first() else { return Ok(None) };
         let count = int(count)?;
         if count == i64::MIN {
-            return Err(Refused::text(
+            return Err(CommandError::text(
                 "ERR value is out of range, value must between -9223372036854775807 and \
                  9223372036854775807",
             ));
@@ -39,32 +42,34 @@ impl Wanted {
         let paired = match rest {
             [] => false,
             [word] if option.is_some_and(|option| is(word, option)) => true,
-            _ => return Err(Refused::Syntax),
+            _ => return Err(CommandError::Syntax),
         };
         if paired && i64::MAX.unsigned_abs() / 2 < count.unsigned_abs() {
-            return Err(Refused::text("ERR value is out of range"));
+            return Err(CommandError::text("ERR value is out of range"));
         }
-        Ok(Some(Wanted { count, paired }))
+        Ok(Some(SampleArgs { count, paired }))
     }
 
-    /// The places of those picked among `len`.
-    pub(super) fn pick(&self, len: usize, rng: &mut Rng) -> Result<Vec<usize>, Refused> {
+    /// Picks indices into a collection of `len` elements.
+    pub(super) fn pick(&self, len: usize, rng: &mut Rng) -> Result<Vec<usize>, CommandError> {
         let often = self.count.unsigned_abs();
         if len == 0 {
             return Ok(Vec::new());
         }
         if 0 <= self.count {
-            return Ok(different(often.min(len as u64) as usize, len, rng));
+            return Ok(distinct_indices(often.min(len as u64) as usize, len, rng));
         }
         if MAX_REPEATED < often {
-            return Err(Refused::text(format!("ERR more than {MAX_REPEATED} are not simulated")));
+            return Err(CommandError::text(format!(
+                "ERR more than {MAX_REPEATED} are not simulated"
+            )));
         }
         Ok((0..often).map(|_| rng.below(len as u64) as usize).collect())
     }
 }
 
-/// So many different places of `len`: each is taken or left with the chance that is due to it.
-fn different(count: usize, len: usize, rng: &mut Rng) -> Vec<usize> {
+/// Picks `count` distinct indices below `len` in ascending order, by selection sampling.
+fn distinct_indices(count: usize, len: usize, rng: &mut Rng) -> Vec<usize> {
     let mut places = Vec::with_capacity(count);
     for place in 0..len {
         let missing = count - places.len();
@@ -81,8 +86,8 @@ pub(super) fn one<T: Clone>(all: &[T], rng: &mut Rng) -> Option<T> {
     (!all.is_empty()).then(|| all[rng.below(all.len() as u64) as usize].clone())
 }
 
-fn zrandmember(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    let wanted = Wanted::read(&argv[2..], Some("withscores"))?;
+fn zrandmember(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
+    let wanted = SampleArgs::read(&argv[2..], Some("withscores"))?;
     let zset = db.get::<Zset>(&argv[1])?;
     let all: Vec<_> = zset
         .into_iter()
@@ -98,7 +103,7 @@ fn zrandmember(db: &mut Db<'_>, argv: &Argv) -> Answer {
         places.reverse();
     }
     let picked = places.into_iter().map(|place| all[place].clone());
-    let rows = picked.map(|(member, score)| (Reply::Bulk(member), shown(score)));
+    let rows = picked.map(|(member, score)| (Reply::Bulk(member), score_reply(score)));
     Ok(if wanted.paired {
         Reply::pairs(rows)
     } else {

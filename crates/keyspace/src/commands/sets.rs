@@ -2,14 +2,14 @@
 //!
 //! In Redis: t_set.c. SPOP is propagated as the SREM it amounted to.
 
-use super::picks::{Wanted, one};
+use super::picks::{SampleArgs, one};
 use crate::arguments::{command, int, is, lower, number_word, text};
 use crate::row::{
     CommandFlags, CommandRow, DERIVE, Executor, GROW_FAST, READ, READ_FAST, TWO, WRITE_FAST, data,
     key, keys_from,
 };
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, KeyPlaces, Refused, Set, matches};
+use crate::{CommandError, CommandResult, Db, KeyPlaces, Set, matches};
 use bytes::Bytes;
 
 const COUNTED: KeyPlaces = KeyPlaces::Counted { count: 1, store: 0 };
@@ -27,13 +27,23 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             data("smove", 4, WRITE_FAST, TWO, smove),
             data("spop", -2, WRITE_FAST, key(1), spop),
             data("srandmember", -2, READ, key(1), srandmember),
-            data("sinter", -2, READ, keys_from(1), |db, argv| combined(db, argv, Combine::All)),
-            data("sunion", -2, READ, keys_from(1), |db, argv| combined(db, argv, Combine::Any)),
-            data("sdiff", -2, READ, keys_from(1), |db, argv| combined(db, argv, Combine::First)),
-            data("sinterstore", -3, DERIVE, keys_from(1), |db, argv| store(db, argv, Combine::All)),
-            data("sunionstore", -3, DERIVE, keys_from(1), |db, argv| store(db, argv, Combine::Any)),
+            data("sinter", -2, READ, keys_from(1), |db, argv| {
+                combined(db, argv, SetOperation::Intersection)
+            }),
+            data("sunion", -2, READ, keys_from(1), |db, argv| {
+                combined(db, argv, SetOperation::Union)
+            }),
+            data("sdiff", -2, READ, keys_from(1), |db, argv| {
+                combined(db, argv, SetOperation::Difference)
+            }),
+            data("sinterstore", -3, DERIVE, keys_from(1), |db, argv| {
+                store(db, argv, SetOperation::Intersection)
+            }),
+            data("sunionstore", -3, DERIVE, keys_from(1), |db, argv| {
+                store(db, argv, SetOperation::Union)
+            }),
             data("sdiffstore", -3, DERIVE, keys_from(1), |db, argv| {
-                store(db, argv, Combine::First)
+                store(db, argv, SetOperation::Difference)
             }),
             data("sintercard", -3, READ.or(CommandFlags::MOVABLE), COUNTED, sintercard),
             data("sscan", -3, READ, key(1), sscan),
@@ -41,17 +51,17 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     }
 }
 
-fn sadd(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn sadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let set = db.get_or_make::<Set>(&argv[1])?;
     let added = argv[2..].iter().filter(|member| set.insert((*member).clone())).count();
     if 0 < added {
         db.changed_by(&argv[1], added);
-        db.tell("sadd", &argv[1]);
+        db.notify("sadd", &argv[1]);
     }
     Ok(Reply::Int(added as i64))
 }
 
-fn srem(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn srem(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let key = &argv[1];
     let Some(set) = db.get_mut::<Set>(key)? else { return Ok(Reply::Int(0)) };
     let removed = argv[2..].iter().filter(|member| set.remove(member)).count();
@@ -61,31 +71,31 @@ fn srem(db: &mut Db<'_>, argv: &Argv) -> Answer {
     Ok(Reply::Int(removed as i64))
 }
 
-/// The members of a set, none if it is not there.
-pub(super) fn members(db: &mut Db<'_>, key: &Bytes) -> Result<Vec<Bytes>, Refused> {
+/// The members of the set at `key`; empty if the key is missing.
+pub(super) fn members(db: &mut Db<'_>, key: &Bytes) -> Result<Vec<Bytes>, CommandError> {
     Ok(db.get::<Set>(key)?.map(|set| set.iter().cloned().collect()).unwrap_or_default())
 }
 
-fn smembers(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn smembers(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     Ok(Reply::Set(members(db, &argv[1])?.into_iter().map(Reply::Bulk).collect()))
 }
 
-fn scard(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn scard(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     Ok(Reply::Int(db.get::<Set>(&argv[1])?.map_or(0, |set| set.len() as i64)))
 }
 
-fn sismember(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn sismember(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let there = db.get::<Set>(&argv[1])?.is_some_and(|set| set.contains(&argv[2]));
     Ok(Reply::Int(i64::from(there)))
 }
 
-fn smismember(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn smismember(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let set = db.get::<Set>(&argv[1])?.cloned().unwrap_or_default();
     let there = |member: &Bytes| Reply::Int(i64::from(set.contains(member)));
     Ok(Reply::Array(argv[2..].iter().map(there).collect()))
 }
 
-fn smove(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn smove(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let (from, to, member) = (&argv[1], &argv[2], &argv[3]);
     let there = match db.get::<Set>(from)? {
         None => return Ok(Reply::Int(0)),
@@ -98,24 +108,24 @@ fn smove(db: &mut Db<'_>, argv: &Argv) -> Answer {
     if let Some(set) = db.get_mut::<Set>(from)? {
         set.remove(member);
     }
-    db.tell("srem", from);
+    db.notify("srem", from);
     db.drop_if_empty(from);
     let is_new = db.get_or_make::<Set>(to)?.insert(member.clone());
     db.changed(from);
     if is_new {
         db.changed(to);
-        db.tell("sadd", to);
+        db.notify("sadd", to);
     }
     Ok(Reply::Int(1))
 }
 
-/// A count. In Redis: `getPositiveLongFromObjectOrReply`.
-pub(super) fn positive(word: &[u8]) -> Result<usize, Refused> {
+/// Parses a non-negative count. In Redis: `getPositiveLongFromObjectOrReply`.
+pub(super) fn positive(word: &[u8]) -> Result<usize, CommandError> {
     let count = int(word).ok().and_then(|count| usize::try_from(count).ok());
-    count.ok_or_else(|| Refused::text("ERR value is out of range, must be positive"))
+    count.ok_or_else(|| CommandError::text("ERR value is out of range, must be positive"))
 }
 
-fn spop(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn spop(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let key = &argv[1];
     let count = argv.get(2).map(|word| positive(word)).transpose()?;
     let mut all = members(db, key)?;
@@ -135,11 +145,11 @@ fn spop(db: &mut Db<'_>, argv: &Argv) -> Answer {
     }
     if !taken.is_empty() {
         db.changed_by(key, taken.len());
-        db.tell("spop", key);
+        db.notify("spop", key);
         if all.is_empty() && count.is_some() {
             db.rewrite(command([b"DEL", key]));
         } else {
-            taken.iter().for_each(|member| db.also(command([b"SREM", key, member])));
+            taken.iter().for_each(|member| db.also_propagate(command([b"SREM", key, member])));
         }
         db.drop_if_empty(key);
     }
@@ -150,8 +160,8 @@ fn spop(db: &mut Db<'_>, argv: &Argv) -> Answer {
     })
 }
 
-fn srandmember(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    let wanted = Wanted::read(&argv[2..], None)?;
+fn srandmember(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
+    let wanted = SampleArgs::read(&argv[2..], None)?;
     let all = members(db, &argv[1])?;
     let Some(wanted) = wanted else {
         return Ok(one(&all, db.rng).map_or(Reply::Nil, Reply::Bulk));
@@ -162,26 +172,26 @@ fn srandmember(db: &mut Db<'_>, argv: &Argv) -> Answer {
 
 /// How sets are combined.
 #[derive(Clone, Copy)]
-enum Combine {
-    /// In all of them.
-    All,
-    /// In any of them.
-    Any,
-    /// In the first, but in no other.
-    First,
+enum SetOperation {
+    /// Intersection.
+    Intersection,
+    /// Union.
+    Union,
+    /// Difference: the members of the first set that are in no other.
+    Difference,
 }
 
-impl Combine {
+impl SetOperation {
     const fn stored_event(self) -> &'static str {
         match self {
-            Combine::All => "sinterstore",
-            Combine::Any => "sunionstore",
-            Combine::First => "sdiffstore",
+            SetOperation::Intersection => "sinterstore",
+            SetOperation::Union => "sunionstore",
+            SetOperation::Difference => "sdiffstore",
         }
     }
 }
 
-fn combine(db: &mut Db<'_>, keys: &[Bytes], how: Combine) -> Result<Set, Refused> {
+fn combine(db: &mut Db<'_>, keys: &[Bytes], how: SetOperation) -> Result<Set, CommandError> {
     let mut sets = Vec::with_capacity(keys.len());
     for key in keys {
         sets.push(db.get::<Set>(key)?.cloned().unwrap_or_default());
@@ -189,14 +199,14 @@ fn combine(db: &mut Db<'_>, keys: &[Bytes], how: Combine) -> Result<Set, Refused
     let Some((first, others)) = sets.split_first() else { return Ok(Set::default()) };
     let mut result = Set::default();
     let belongs = |member: &&Bytes| match how {
-        Combine::All => others.iter().all(|set| set.contains(member)),
-        Combine::Any => true,
-        Combine::First => !others.iter().any(|set| set.contains(member)),
+        SetOperation::Intersection => others.iter().all(|set| set.contains(member)),
+        SetOperation::Union => true,
+        SetOperation::Difference => !others.iter().any(|set| set.contains(member)),
     };
     first.iter().filter(belongs).for_each(|member| {
         result.insert(member.clone());
     });
-    if let Combine::Any = how {
+    if let SetOperation::Union = how {
         for member in others.iter().flat_map(Set::iter) {
             result.insert(member.clone());
         }
@@ -204,61 +214,61 @@ fn combine(db: &mut Db<'_>, keys: &[Bytes], how: Combine) -> Result<Set, Refused
     Ok(result)
 }
 
-fn combined(db: &mut Db<'_>, argv: &Argv, how: Combine) -> Answer {
+fn combined(db: &mut Db<'_>, argv: &Argv, how: SetOperation) -> CommandResult {
     let set = combine(db, &argv[1..], how)?;
     Ok(Reply::Set(set.iter().cloned().map(Reply::Bulk).collect()))
 }
 
-fn store(db: &mut Db<'_>, argv: &Argv, how: Combine) -> Answer {
+fn store(db: &mut Db<'_>, argv: &Argv, how: SetOperation) -> CommandResult {
     let set = combine(db, &argv[2..], how)?;
     let len = set.len() as i64;
     match len {
         0 => db.clear(&argv[1]),
         _ => {
             db.set(&argv[1], set);
-            db.tell(how.stored_event(), &argv[1]);
+            db.notify(how.stored_event(), &argv[1]);
         }
     }
     Ok(Reply::Int(len))
 }
 
-fn sintercard(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn sintercard(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let count = int(&argv[1]).ok().filter(|count| 0 < *count);
     let Some(count) = count else {
-        return Err(Refused::text("ERR numkeys should be greater than 0"));
+        return Err(CommandError::text("ERR numkeys should be greater than 0"));
     };
     let count = count as usize;
     if argv.len() - 2 < count {
-        return Err(Refused::text("ERR Number of keys can't be greater than number of args"));
+        return Err(CommandError::text("ERR Number of keys can't be greater than number of args"));
     }
     let limit = match &argv[2 + count..] {
         [] => 0,
         [word, limit] if is(word, "limit") => {
-            positive(limit).map_err(|_| Refused::text("ERR LIMIT can't be negative"))?
+            positive(limit).map_err(|_| CommandError::text("ERR LIMIT can't be negative"))?
         }
-        _ => return Err(Refused::Syntax),
+        _ => return Err(CommandError::Syntax),
     };
-    let len = combine(db, &argv[2..2 + count], Combine::All)?.len();
+    let len = combine(db, &argv[2..2 + count], SetOperation::Intersection)?.len();
     Ok(Reply::Int(if limit == 0 { len } else { len.min(limit) } as i64))
 }
 
-fn sscan(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn sscan(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let found = members(db, &argv[1])?;
     scan_reply(argv, found.into_iter().map(|member| vec![member]).collect())
 }
 
-/// SSCAN, HSCAN and ZSCAN give all at once, as Redis does for compact encodings.
-pub(super) fn scan_reply(argv: &Argv, rows: Vec<Vec<Bytes>>) -> Answer {
+/// Builds the reply to `SSCAN`, `HSCAN` or `ZSCAN`. All matches come in one call, as Redis does for compact encodings.
+pub(super) fn scan_reply(argv: &Argv, rows: Vec<Vec<Bytes>>) -> CommandResult {
     let cursor: Result<u64, _> = text(&argv[2]).parse();
-    cursor.map_err(|_| Refused::text("ERR invalid cursor"))?;
+    cursor.map_err(|_| CommandError::text("ERR invalid cursor"))?;
     let mut pattern = None;
     for pair in argv[3..].chunks(2) {
-        let [option, value] = pair else { return Err(Refused::Syntax) };
+        let [option, value] = pair else { return Err(CommandError::Syntax) };
         match lower(option).as_str() {
             "match" => pattern = Some(value.clone()),
-            "count" if int(value)? < 1 => return Err(Refused::Syntax),
+            "count" if int(value)? < 1 => return Err(CommandError::Syntax),
             "count" => {}
-            _ => return Err(Refused::Syntax),
+            _ => return Err(CommandError::Syntax),
         }
     }
     let wanted = |row: &Vec<Bytes>| pattern.as_ref().is_none_or(|p| matches(p, &row[0]));

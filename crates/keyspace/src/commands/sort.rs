@@ -8,7 +8,7 @@ use crate::arguments::{float, int, lower};
 use crate::row::{CommandFlags, CommandRow, Executor, GROW, READ, data, key};
 use crate::words::order::Arrange;
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, KeyPlaces, List, Refused, Value, Zset};
+use crate::{CommandError, CommandResult, Db, KeyPlaces, List, Value, Zset};
 use bytes::Bytes;
 
 /// The commands of this family.
@@ -47,12 +47,12 @@ struct Options {
     get: Vec<Bytes>,
 }
 
-fn options(db: &Db<'_>, argv: &Argv) -> Result<Options, Refused> {
+fn options(db: &Db<'_>, argv: &Argv) -> Result<Options, CommandError> {
     let mut options = Options::default();
     let may_store = lower(&argv[0]) == "sort";
     let mut words = argv[2..].iter();
     while let Some(word) = words.next() {
-        let mut value = || words.next().ok_or(Refused::Syntax);
+        let mut value = || words.next().ok_or(CommandError::Syntax);
         match lower(word).as_str() {
             "asc" => options.descending = false,
             "desc" => options.descending = true,
@@ -78,7 +78,7 @@ fn options(db: &Db<'_>, argv: &Argv) -> Result<Options, Refused> {
                 check_pattern(db, "GET", true, stays_in_slot(db, pattern, &argv[1]))?;
                 options.get.push(pattern.clone());
             }
-            _ => return Err(Refused::Syntax),
+            _ => return Err(CommandError::Syntax),
         }
     }
     Ok(options)
@@ -101,12 +101,12 @@ fn check_pattern(
     option: &str,
     names_keys: bool,
     in_slot: bool,
-) -> Result<(), Refused> {
+) -> Result<(), CommandError> {
     if db.in_cluster && names_keys && !in_slot {
-        Err(Refused::text(format!("ERR {option} option of SORT denied in Cluster mode.")))
+        Err(CommandError::text(format!("ERR {option} option of SORT denied in Cluster mode.")))
     } else if names_keys && !db.may_read_all_keys {
         let why = "denied due to insufficient ACL permissions.";
-        Err(Refused::text(format!("ERR {option} option of SORT {why}")))
+        Err(CommandError::text(format!("ERR {option} option of SORT {why}")))
     } else {
         Ok(())
     }
@@ -132,25 +132,26 @@ fn look_up(db: &mut Db<'_>, pattern: &[u8], element: &Bytes) -> Option<Bytes> {
     }
 }
 
-fn elements(db: &mut Db<'_>, key: &Bytes) -> Result<Vec<Bytes>, Refused> {
+fn elements(db: &mut Db<'_>, key: &Bytes) -> Result<Vec<Bytes>, CommandError> {
     match db.value(key) {
         None => Ok(Vec::new()),
         Some(Value::List(list)) => Ok(list.iter().cloned().collect()),
-        Some(Value::Set(_)) => db.again(|db| members(db, key)),
-        Some(Value::Zset(_)) => db.again(|db| {
+        Some(Value::Set(_)) => db.without_counting_lookups(|db| members(db, key)),
+        Some(Value::Zset(_)) => db.without_counting_lookups(|db| {
             let Some(zset) = db.get_mut::<Zset>(key)? else { return Ok(Vec::new()) };
             zset.grow();
             Ok(zset.iter().map(|(_, member)| member.clone()).collect())
         }),
-        Some(_) => Err(Refused::WrongType),
+        Some(_) => Err(CommandError::WrongType),
     }
 }
 
-fn sort(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn sort(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let options = options(db, argv)?;
     let mut all = elements(db, &argv[1])?;
-    let is_set = db.again(|db| matches!(db.value(&argv[1]), Some(Value::Set(_))));
-    // Where two are equal, their order stays, also in a descending one.
+    let is_set =
+        db.without_counting_lookups(|db| matches!(db.value(&argv[1]), Some(Value::Set(_))));
+    // Reversing before and after the sort keeps equal elements in their original order.
     if options.descending && !options.unsorted {
         all.reverse();
     }
@@ -202,15 +203,19 @@ fn by_weight<W: Ord>(all: Vec<Bytes>, mut weight: impl FnMut(&Bytes) -> W) -> Ve
     weighed.into_iter().map(|(_, element)| element).collect()
 }
 
-/// By numbers, and by bytes where they are equal. What has no number counts as 0.
-fn by_number(db: &mut Db<'_>, options: &Options, all: Vec<Bytes>) -> Result<Vec<Bytes>, Refused> {
+/// Sorts numerically, breaking ties by the elements' bytes. A missing weight counts as 0.
+fn by_number(
+    db: &mut Db<'_>,
+    options: &Options,
+    all: Vec<Bytes>,
+) -> Result<Vec<Bytes>, CommandError> {
     let mut numbered = Vec::with_capacity(all.len());
     for element in all {
         let digits = weight_in_bytes(db, options, &element).filter(|digits| !digits.is_empty());
         let number = float(digits.as_deref().unwrap_or(b"0"));
         let not_a_number = "ERR One or more scores can't be converted into double";
-        // No zero is less than another one.
-        numbered.push((number.map_err(|_| Refused::text(not_a_number))? + 0.0, element));
+        // Adding 0.0 turns -0 into 0, so that they compare as equal.
+        numbered.push((number.map_err(|_| CommandError::text(not_a_number))? + 0.0, element));
     }
     numbered.arrange(|(a, x), (b, y)| a.total_cmp(b).then_with(|| x.cmp(y)));
     Ok(numbered.into_iter().map(|(_, element)| element).collect())
@@ -225,7 +230,7 @@ fn store(db: &mut Db<'_>, target: &Bytes, told: Vec<Option<Bytes>>) -> Reply {
         _ => {
             let list = told.into_iter().map(Option::unwrap_or_default).collect::<List>();
             db.set_all(target, list, len as usize);
-            db.tell("sortstore", target);
+            db.notify("sortstore", target);
         }
     }
     Reply::Int(len)

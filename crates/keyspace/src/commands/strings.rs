@@ -3,13 +3,13 @@
 //! In Redis: t_string.c. SET's options that depend on the clock are propagated as moments (`PXAT`).
 
 use crate::arguments::{clip_bytes, command, int, is, lower, number_word};
-use crate::number::Extended;
+use crate::number::LongDouble;
 use crate::row::{
     CommandFlags, CommandRow, DERIVE, Executor, GROW, GROW_FAST, READ, READ_FAST, WRITE_FAST, data,
     key, keys_from,
 };
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, KeyPlaces, Refused, StringForm, Text, number};
+use crate::{CommandError, CommandResult, Db, KeyPlaces, StringForm, Text, number};
 use bytes::Bytes;
 
 const PAIRS: KeyPlaces = KeyPlaces::Range { first: 1, last: -1, step: 2 };
@@ -47,7 +47,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     }
 }
 
-fn get(db: &mut Db<'_>, key: &Bytes) -> Answer {
+fn get(db: &mut Db<'_>, key: &Bytes) -> CommandResult {
     Ok(db.get::<Text>(key)?.map_or(Reply::Nil, |text| Reply::Bulk(text.bytes.clone())))
 }
 
@@ -72,7 +72,7 @@ impl Options {
     }
 }
 
-fn set(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn set(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let options = options(db, argv, 3, "set")?;
     let key = &argv[1];
     let before = if options.get { Some(get(db, key)?) } else { None };
@@ -90,10 +90,10 @@ fn set(db: &mut Db<'_>, argv: &Argv) -> Answer {
     } else {
         db.set(key, value)
     }
-    db.tell("set", key);
+    db.notify("set", key);
     if let Some(at) = options.expires {
         db.keys.set_deadline(key, Some(at));
-        db.tell("expire", key);
+        db.notify("expire", key);
         let at = number_word(at);
         db.rewrite(command([b"SET", key, &argv[2], b"PXAT", &at]));
     } else if options.compare.is_some() {
@@ -111,7 +111,7 @@ pub(super) fn options(
     argv: &[Bytes],
     from: usize,
     name: &str,
-) -> Result<Options, Refused> {
+) -> Result<Options, CommandError> {
     let mut options = Options::default();
     let mut words = argv[from..].iter();
     let (is_set, sets) = (name == "set", name != "getex");
@@ -126,27 +126,27 @@ pub(super) fn options(
             }
             test @ ("ifeq" | "ifne") if is_set && options.may_compare(db, test == "ifeq") => {
                 options.compare =
-                    Some((test == "ifeq", words.next().ok_or(Refused::Syntax)?.clone()));
+                    Some((test == "ifeq", words.next().ok_or(CommandError::Syntax)?.clone()));
             }
             "ifdeq" | "ifdne" if is_set && db.rules.set_if_not_equal => {
-                return Err(Refused::text("ERR SET with a digest is not simulated"));
+                return Err(CommandError::text("ERR SET with a digest is not simulated"));
             }
             "get" if is_set => options.get = true,
             "keepttl" if sets && !timed => options.keep_ttl = true,
             "persist" if !sets && !timed => options.persist = true,
             unit @ ("ex" | "px" | "exat" | "pxat") if !timed => {
-                let time = words.next().ok_or(Refused::Syntax)?;
-                options.expires = Some(moment(db.now_ms(), unit, int(time)?, name)?);
+                let time = words.next().ok_or(CommandError::Syntax)?;
+                options.expires = Some(expiry_time_ms(db.now_ms(), unit, int(time)?, name)?);
             }
-            _ => return Err(Refused::Syntax),
+            _ => return Err(CommandError::Syntax),
         }
     }
     Ok(options)
 }
 
-/// A deadline in Unix ms from a time in one of four units.
-fn moment(now_ms: u64, unit: &str, time: i64, name: &str) -> Result<u64, Refused> {
-    let invalid = || Refused::InvalidExpire(name.into());
+/// Converts the value of `EX`, `PX`, `EXAT` or `PXAT` to an expiry time in Unix milliseconds.
+fn expiry_time_ms(now_ms: u64, unit: &str, time: i64, name: &str) -> Result<u64, CommandError> {
+    let invalid = || CommandError::InvalidExpire(name.into());
     let scale = if unit.starts_with("ex") { 1000 } else { 1 };
     let base = if unit.ends_with("at") { 0 } else { now_ms as i64 };
     if time <= 0 {
@@ -156,37 +156,37 @@ fn moment(now_ms: u64, unit: &str, time: i64, name: &str) -> Result<u64, Refused
     Ok(at as u64)
 }
 
-fn setnx(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn setnx(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     if db.has(&argv[1]) {
         return Ok(Reply::Int(0));
     }
     db.set(&argv[1], Text::from(argv[2].clone()));
-    db.tell("set", &argv[1]);
+    db.notify("set", &argv[1]);
     Ok(Reply::Int(1))
 }
 
-fn setex(db: &mut Db<'_>, argv: &Argv, scale: i64) -> Answer {
+fn setex(db: &mut Db<'_>, argv: &Argv, scale: i64) -> CommandResult {
     let name = if scale == 1 { "psetex" } else { "setex" };
     let unit = if scale == 1 { "px" } else { "ex" };
-    let at = moment(db.now_ms(), unit, int(&argv[2])?, name)?;
+    let at = expiry_time_ms(db.now_ms(), unit, int(&argv[2])?, name)?;
     db.set(&argv[1], Text::from(argv[3].clone()));
     db.keys.set_deadline(&argv[1], Some(at));
-    db.tell("set", &argv[1]);
-    db.tell("expire", &argv[1]);
+    db.notify("set", &argv[1]);
+    db.notify("expire", &argv[1]);
     let at = number_word(at);
     db.rewrite(command([b"SET", &argv[1], &argv[3], b"PXAT", &at]));
     Ok(Reply::OK)
 }
 
-fn getset(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn getset(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let before = get(db, &argv[1])?;
     db.set(&argv[1], Text::from(argv[2].clone()));
-    db.tell("set", &argv[1]);
+    db.notify("set", &argv[1]);
     db.rewrite(command([b"SET", &argv[1], &argv[2]]));
     Ok(before)
 }
 
-fn getdel(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn getdel(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let before = get(db, &argv[1])?;
     if db.delete(&argv[1]) {
         db.rewrite(command([b"DEL", &argv[1]]));
@@ -194,11 +194,11 @@ fn getdel(db: &mut Db<'_>, argv: &Argv) -> Answer {
     Ok(before)
 }
 
-fn getex(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn getex(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let key = &argv[1];
     // A wrong type comes after a wrong word, and in Redis before a wrong time.
     let options = match options(db, argv, 2, "getex") {
-        Err(error) if error == Refused::Syntax || db.rules.checks_expiry_first => {
+        Err(error) if error == CommandError::Syntax || db.rules.checks_expiry_first => {
             return Err(error);
         }
         options => options,
@@ -215,36 +215,36 @@ fn getex(db: &mut Db<'_>, argv: &Argv) -> Answer {
         } else {
             db.keys.set_deadline(key, Some(at));
             db.changed(key);
-            db.tell("expire", key);
+            db.notify("expire", key);
             db.rewrite(command([b"PEXPIREAT", key, &number_word(at)]));
         }
     } else if options.persist && db.deadline(key).is_some() {
         db.keys.set_deadline(key, None);
         db.changed(key);
-        db.tell("persist", key);
+        db.notify("persist", key);
         db.rewrite(command([b"PERSIST", key]));
     }
     Ok(value)
 }
 
-/// Replaces a string by an edited one and answers its length.
-fn edit(db: &mut Db<'_>, key: &Bytes, bytes: Vec<u8>, event: &'static str) -> Answer {
+/// Stores a string that was modified in place, and replies with its length.
+fn edit(db: &mut Db<'_>, key: &Bytes, bytes: Vec<u8>, event: &'static str) -> CommandResult {
     let len = bytes.len() as i64;
     db.set_keeping_deadline(key, Text { bytes: bytes.into(), form: StringForm::Edited });
-    db.tell(event, key);
+    db.notify(event, key);
     Ok(Reply::Int(len))
 }
 
-/// The bytes of a string, none if it is not there.
-pub(super) fn bytes_of(db: &mut Db<'_>, key: &Bytes) -> Result<Vec<u8>, Refused> {
+/// The bytes of the string at `key`; empty if the key is missing.
+pub(super) fn bytes_of(db: &mut Db<'_>, key: &Bytes) -> Result<Vec<u8>, CommandError> {
     Ok(db.get::<Text>(key)?.map(|text| text.bytes.to_vec()).unwrap_or_default())
 }
 
-fn append(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn append(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let key = &argv[1];
     if db.get::<Text>(key)?.is_none() {
         db.set(key, Text::from(argv[2].clone()));
-        db.tell("append", key);
+        db.notify("append", key);
         return Ok(Reply::Int(argv[2].len() as i64));
     }
     let mut bytes = bytes_of(db, key)?;
@@ -254,24 +254,27 @@ fn append(db: &mut Db<'_>, argv: &Argv) -> Answer {
 }
 
 /// In Redis: `checkStringLength`.
-fn check_length(db: &Db<'_>, len: u64) -> Result<(), Refused> {
-    let too_long = || Refused::text("ERR string exceeds maximum allowed size (proto-max-bulk-len)");
+fn check_length(db: &Db<'_>, len: u64) -> Result<(), CommandError> {
+    let too_long =
+        || CommandError::text("ERR string exceeds maximum allowed size (proto-max-bulk-len)");
     if db.longest < len { Err(too_long()) } else { Ok(()) }
 }
 
-fn strlen(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn strlen(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     Ok(Reply::Int(db.get::<Text>(&argv[1])?.map_or(0, |text| text.bytes.len() as i64)))
 }
 
-fn getrange(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn getrange(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let (start, end) = (int(&argv[2])?, int(&argv[3])?);
     let bytes = db.get::<Text>(&argv[1])?.map(|text| text.bytes.clone()).unwrap_or_default();
     let range = clip_bytes(start, end, bytes.len());
     Ok(Reply::Bulk(range.map_or(Bytes::new(), |range| bytes.slice(range))))
 }
 
-fn setrange(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    let Ok(offset) = usize::try_from(int(&argv[2])?) else { return Err(Refused::OffsetOutOfRange) };
+fn setrange(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
+    let Ok(offset) = usize::try_from(int(&argv[2])?) else {
+        return Err(CommandError::OffsetOutOfRange);
+    };
     let (key, value) = (&argv[1], &argv[3]);
     let mut bytes = bytes_of(db, key)?;
     if value.is_empty() {
@@ -283,76 +286,76 @@ fn setrange(db: &mut Db<'_>, argv: &Argv) -> Answer {
     edit(db, key, bytes, "setrange")
 }
 
-fn mget(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn mget(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let value = |key: &Bytes| get(db, key).unwrap_or(Reply::Nil);
     Ok(Reply::Array(argv[1..].iter().map(value).collect()))
 }
 
-fn mset(db: &mut Db<'_>, argv: &Argv, only_if_none: bool) -> Answer {
+fn mset(db: &mut Db<'_>, argv: &Argv, only_if_none: bool) -> CommandResult {
     if argv.len().is_multiple_of(2) {
         let name = if only_if_none { "msetnx" } else { "mset" };
-        return Err(Refused::WrongArity(name.into()));
+        return Err(CommandError::WrongArity(name.into()));
     }
     if only_if_none && argv[1..].iter().step_by(2).any(|key| db.has(key)) {
         return Ok(Reply::Int(0));
     }
     for pair in argv[1..].chunks_exact(2) {
         db.set(&pair[0], Text::from(pair[1].clone()));
-        db.tell("set", &pair[0]);
+        db.notify("set", &pair[0]);
     }
     Ok(if only_if_none { Reply::Int(1) } else { Reply::OK })
 }
 
-fn add(db: &mut Db<'_>, argv: &Argv, by: i64) -> Answer {
+fn add(db: &mut Db<'_>, argv: &Argv, by: i64) -> CommandResult {
     let key = &argv[1];
     let before = match db.get::<Text>(key)? {
-        Some(text) => number::integer(&text.bytes).ok_or(Refused::NotInteger)?,
+        Some(text) => number::integer(&text.bytes).ok_or(CommandError::NotInteger)?,
         None => 0,
     };
-    let after = before.checked_add(by).ok_or(Refused::Overflow)?;
+    let after = before.checked_add(by).ok_or(CommandError::Overflow)?;
     db.set_keeping_deadline(key, Text::from(number_word(after)));
-    db.tell("incrby", key);
+    db.notify("incrby", key);
     Ok(Reply::Int(after))
 }
 
-fn decrby(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn decrby(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let by = int(&argv[2])?;
-    let by = by.checked_neg().ok_or_else(|| Refused::text("ERR decrement would overflow"))?;
+    let by = by.checked_neg().ok_or_else(|| CommandError::text("ERR decrement would overflow"))?;
     add(db, argv, by)
 }
 
 /// The sum of two decimal numbers as INCRBYFLOAT and HINCRBYFLOAT compute it.
-pub(super) fn add_decimals(before: Option<&[u8]>, by: &[u8]) -> Result<Bytes, Refused> {
-    let before = Extended::parse(before.unwrap_or(b"0")).ok_or(Refused::NotFloat)?;
-    let by = Extended::parse(by).ok_or(Refused::NotFloat)?;
+pub(super) fn add_decimals(before: Option<&[u8]>, by: &[u8]) -> Result<Bytes, CommandError> {
+    let before = LongDouble::parse(before.unwrap_or(b"0")).ok_or(CommandError::NotFloat)?;
+    let by = LongDouble::parse(by).ok_or(CommandError::NotFloat)?;
     Ok(number_word(before.plus(by)))
 }
 
-fn incrbyfloat(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn incrbyfloat(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let key = &argv[1];
     let before = db.get::<Text>(key)?.map(|text| text.bytes.clone());
     let sum = add_decimals(before.as_deref(), &argv[2])?;
     db.set_keeping_deadline(key, Text { bytes: sum.clone(), form: StringForm::Plain });
-    db.tell("incrbyfloat", key);
+    db.notify("incrbyfloat", key);
     db.rewrite(command([b"SET", key, &sum, b"KEEPTTL"]));
     Ok(Reply::Bulk(sum))
 }
 
-fn lcs(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    let strings = |_| Refused::text("ERR The specified keys must contain string values");
+fn lcs(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
+    let strings = |_| CommandError::text("ERR The specified keys must contain string values");
     argv[1..3].iter().for_each(|key| _ = db.value(key));
-    db.has_looked_up();
+    db.stop_counting_lookups();
     let a = bytes_of(db, &argv[1]).map_err(strings)?;
     let b = bytes_of(db, &argv[2]).map_err(strings)?;
     let only_length = match argv.len() {
         3 => false,
         4 if is(&argv[3], "len") => true,
-        _ => return Err(Refused::Syntax),
+        _ => return Err(CommandError::Syntax),
     };
     let width = b.len() + 1;
     if db.longest < (a.len() as u64 + 1) * width as u64 * 4 {
         let text = "ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len";
-        return Err(Refused::text(text));
+        return Err(CommandError::text(text));
     }
     let mut best = vec![0u32; (a.len() + 1) * width];
     for (i, x) in a.iter().enumerate().rev() {

@@ -9,7 +9,7 @@ use crate::arguments::{float, int, is, lower};
 use crate::row::{CommandFlags, CommandRow, Executor, GROW, READ, data};
 use crate::words::order::{Arrange, Gather};
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, KeyPlaces, Refused, Score, Value, Zset};
+use crate::{CommandError, CommandResult, Db, KeyPlaces, Score, Value, Zset};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 
@@ -22,9 +22,13 @@ const KEYS_AND_TARGET: KeyPlaces = KeyPlaces::Counted { count: 2, store: 1 };
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
-            data("zunion", -3, READS, KEYS, |db, argv| shown(db, argv, Operation::Union)),
-            data("zinter", -3, READS, KEYS, |db, argv| shown(db, argv, Operation::Inter)),
-            data("zdiff", -3, READS, KEYS, |db, argv| shown(db, argv, Operation::Diff)),
+            data("zunion", -3, READS, KEYS, |db, argv| {
+                reply_with_result(db, argv, Operation::Union)
+            }),
+            data("zinter", -3, READS, KEYS, |db, argv| {
+                reply_with_result(db, argv, Operation::Inter)
+            }),
+            data("zdiff", -3, READS, KEYS, |db, argv| reply_with_result(db, argv, Operation::Diff)),
             data("zintercard", -3, READS, KEYS, zintercard),
             data(
                 "zunionstore",
@@ -100,8 +104,8 @@ struct Source {
     weight: f64,
 }
 
-/// What is asked for.
-struct Asked {
+/// The parsed arguments, with the contents of the input keys.
+struct CombineArgs {
     sources: Vec<Source>,
     aggregate: Aggregate,
     with_scores: bool,
@@ -122,45 +126,49 @@ fn asked(
     at: usize,
     operation: Operation,
     form: Form,
-) -> Result<Asked, Refused> {
+) -> Result<CombineArgs, CommandError> {
     let count = int(&argv[at])?;
     let name = lower(&argv[0]);
-    let none = || Refused::text(format!("ERR at least 1 input key is needed for '{name}' command"));
+    let none =
+        || CommandError::text(format!("ERR at least 1 input key is needed for '{name}' command"));
     let count = usize::try_from(count).ok().filter(|&count| 0 < count).ok_or_else(none)?;
     let rest = &argv[at + 1..];
     if rest.len() < count {
-        return Err(Refused::Syntax);
+        return Err(CommandError::Syntax);
     }
     let (keys, words) = rest.split_at(count);
-    let sources: Result<Vec<Source>, Refused> = keys.iter().map(|key| source(db, key)).collect();
+    let sources: Result<Vec<Source>, CommandError> =
+        keys.iter().map(|key| source(db, key)).collect();
     let mut asked =
-        Asked { sources: sources?, aggregate: Aggregate::Sum, with_scores: false, limit: 0 };
+        CombineArgs { sources: sources?, aggregate: Aggregate::Sum, with_scores: false, limit: 0 };
     asked.options(words, operation, form)?;
     Ok(asked)
 }
 
-fn source(db: &mut Db<'_>, key: &Bytes) -> Result<Source, Refused> {
+fn source(db: &mut Db<'_>, key: &Bytes) -> Result<Source, CommandError> {
     let rows = match db.value(key) {
         None => Vec::new(),
         Some(Value::Zset(zset)) => {
             zset.iter().map(|(score, member)| (member.clone(), score.get())).collect()
         }
-        // Looked up once, whatever its type.
-        Some(Value::Set(_)) => {
-            db.again(|db| members(db, key))?.into_iter().map(|member| (member, 1.0)).collect()
-        }
-        Some(_) => return Err(Refused::WrongType),
+        // The key was already looked up above, so this does not count again.
+        Some(Value::Set(_)) => db
+            .without_counting_lookups(|db| members(db, key))?
+            .into_iter()
+            .map(|member| (member, 1.0))
+            .collect(),
+        Some(_) => return Err(CommandError::WrongType),
     };
     Ok(Source { rows, weight: 1.0 })
 }
 
-impl Asked {
+impl CombineArgs {
     fn options(
         &mut self,
         mut words: &[Bytes],
         operation: Operation,
         form: Form,
-    ) -> Result<(), Refused> {
+    ) -> Result<(), CommandError> {
         let combines = operation != Operation::Diff && form != Form::Counted;
         while let Some((word, rest)) = words.split_first() {
             words = match lower(word).as_str() {
@@ -168,7 +176,7 @@ impl Asked {
                     let (weights, rest) = rest.split_at(self.sources.len());
                     for (source, word) in self.sources.iter_mut().zip(weights) {
                         source.weight = float(word)
-                            .map_err(|_| Refused::text("ERR weight value is not a float"))?;
+                            .map_err(|_| CommandError::text("ERR weight value is not a float"))?;
                     }
                     rest
                 }
@@ -182,11 +190,11 @@ impl Asked {
                 }
                 "limit" if form == Form::Counted && !rest.is_empty() => {
                     let limit = int(&rest[0]).ok().and_then(|limit| usize::try_from(limit).ok());
-                    let negative = || Refused::text("ERR LIMIT can't be negative");
+                    let negative = || CommandError::text("ERR LIMIT can't be negative");
                     self.limit = limit.ok_or_else(negative)?;
                     &rest[1..]
                 }
-                _ => return Err(Refused::Syntax),
+                _ => return Err(CommandError::Syntax),
             };
         }
         Ok(())
@@ -243,7 +251,7 @@ impl Source {
     }
 }
 
-fn aggregate(word: &[u8]) -> Result<Aggregate, Refused> {
+fn aggregate(word: &[u8]) -> Result<Aggregate, CommandError> {
     if is(word, "sum") {
         Ok(Aggregate::Sum)
     } else if is(word, "min") {
@@ -251,7 +259,7 @@ fn aggregate(word: &[u8]) -> Result<Aggregate, Refused> {
     } else if is(word, "max") {
         Ok(Aggregate::Max)
     } else {
-        Err(Refused::Syntax)
+        Err(CommandError::Syntax)
     }
 }
 
@@ -265,7 +273,7 @@ fn zset<'a>(rows: impl Iterator<Item = (&'a Bytes, f64)>) -> Zset {
     zset
 }
 
-fn shown(db: &mut Db<'_>, argv: &Argv, operation: Operation) -> Answer {
+fn reply_with_result(db: &mut Db<'_>, argv: &Argv, operation: Operation) -> CommandResult {
     let asked = asked(db, argv, 1, operation, Form::Shown)?;
     let with_scores = asked.with_scores;
     let zset = asked.result(operation);
@@ -277,7 +285,7 @@ fn shown(db: &mut Db<'_>, argv: &Argv, operation: Operation) -> Answer {
     })
 }
 
-fn stored(db: &mut Db<'_>, argv: &Argv, operation: Operation) -> Answer {
+fn stored(db: &mut Db<'_>, argv: &Argv, operation: Operation) -> CommandResult {
     let zset = asked(db, argv, 2, operation, Form::Stored)?.result(operation);
     let event = match operation {
         Operation::Union => "zunionstore",
@@ -287,7 +295,7 @@ fn stored(db: &mut Db<'_>, argv: &Argv, operation: Operation) -> Answer {
     store(db, &argv[1], zset, event)
 }
 
-fn zintercard(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn zintercard(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let asked = asked(db, argv, 1, Operation::Inter, Form::Counted)?;
     let limit = if asked.limit == 0 { usize::MAX } else { asked.limit };
     let len = asked.result(Operation::Inter).len().min(limit);

@@ -3,27 +3,33 @@
 //! A range by member is meant for members of equal scores; for others Redis promises nothing.
 //! In Redis: `zrangeGenericCommand` and its siblings (t_zset.c).
 
-use super::zsets::{pair, take};
+use super::zsets::{pair, remove_members};
 use crate::arguments::{clip, int, lower};
 use crate::row::{CommandRow, DERIVE, Executor, READ, READ_FAST, WRITE, data, key};
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, KeyPlaces, Refused, Score, Zset, number};
+use crate::{CommandError, CommandResult, Db, KeyPlaces, Score, Zset, number};
 use bytes::Bytes;
 
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
-            data("zcount", 4, READ_FAST, key(1), |db, argv| count(db, argv, By::Score)),
-            data("zlexcount", 4, READ_FAST, key(1), |db, argv| count(db, argv, By::Member)),
-            data("zrange", -4, READ, key(1), |db, argv| zrange(db, argv, By::Rank, false)),
-            data("zrevrange", -4, READ, key(1), |db, argv| zrange(db, argv, By::Rank, true)),
-            data("zrangebyscore", -4, READ, key(1), |db, argv| zrange(db, argv, By::Score, false)),
-            data("zrevrangebyscore", -4, READ, key(1), |db, argv| {
-                zrange(db, argv, By::Score, true)
+            data("zcount", 4, READ_FAST, key(1), |db, argv| count(db, argv, RangeKind::Score)),
+            data("zlexcount", 4, READ_FAST, key(1), |db, argv| count(db, argv, RangeKind::Member)),
+            data("zrange", -4, READ, key(1), |db, argv| zrange(db, argv, RangeKind::Rank, false)),
+            data("zrevrange", -4, READ, key(1), |db, argv| zrange(db, argv, RangeKind::Rank, true)),
+            data("zrangebyscore", -4, READ, key(1), |db, argv| {
+                zrange(db, argv, RangeKind::Score, false)
             }),
-            data("zrangebylex", -4, READ, key(1), |db, argv| zrange(db, argv, By::Member, false)),
-            data("zrevrangebylex", -4, READ, key(1), |db, argv| zrange(db, argv, By::Member, true)),
+            data("zrevrangebyscore", -4, READ, key(1), |db, argv| {
+                zrange(db, argv, RangeKind::Score, true)
+            }),
+            data("zrangebylex", -4, READ, key(1), |db, argv| {
+                zrange(db, argv, RangeKind::Member, false)
+            }),
+            data("zrevrangebylex", -4, READ, key(1), |db, argv| {
+                zrange(db, argv, RangeKind::Member, true)
+            }),
             data(
                 "zrangestore",
                 -5,
@@ -31,16 +37,20 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
                 KeyPlaces::Range { first: 1, last: 2, step: 1 },
                 zrangestore,
             ),
-            data("zremrangebyrank", 4, WRITE, key(1), |db, argv| remove(db, argv, By::Rank)),
-            data("zremrangebyscore", 4, WRITE, key(1), |db, argv| remove(db, argv, By::Score)),
-            data("zremrangebylex", 4, WRITE, key(1), |db, argv| remove(db, argv, By::Member)),
+            data("zremrangebyrank", 4, WRITE, key(1), |db, argv| remove(db, argv, RangeKind::Rank)),
+            data("zremrangebyscore", 4, WRITE, key(1), |db, argv| {
+                remove(db, argv, RangeKind::Score)
+            }),
+            data("zremrangebylex", 4, WRITE, key(1), |db, argv| {
+                remove(db, argv, RangeKind::Member)
+            }),
         ]
     }
 }
 
 /// What the two ends of a range are.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum By {
+enum RangeKind {
     Rank,
     Score,
     Member,
@@ -48,7 +58,7 @@ enum By {
 
 /// One end of a range by member.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-enum Edge {
+enum LexBound {
     Lowest,
     At(Bytes),
     Highest,
@@ -58,16 +68,16 @@ enum Edge {
 enum Range {
     Rank(i64, i64),
     Score((f64, bool), (f64, bool)),
-    Member((Edge, bool), (Edge, bool)),
+    Member((LexBound, bool), (LexBound, bool)),
 }
 
 impl Range {
-    /// Reads its two ends, the lower one first.
-    fn parse(by: By, low: &Bytes, high: &Bytes) -> Result<Range, Refused> {
+    /// Parses the lower and upper bounds.
+    fn parse(by: RangeKind, low: &Bytes, high: &Bytes) -> Result<Range, CommandError> {
         Ok(match by {
-            By::Rank => Range::Rank(int(low)?, int(high)?),
-            By::Score => Range::Score(bound(low)?, bound(high)?),
-            By::Member => Range::Member(edge(low)?, edge(high)?),
+            RangeKind::Rank => Range::Rank(int(low)?, int(high)?),
+            RangeKind::Score => Range::Score(bound(low)?, bound(high)?),
+            RangeKind::Member => Range::Member(edge(low)?, edge(high)?),
         })
     }
 
@@ -98,7 +108,7 @@ impl Range {
                     && (score < *high || score == *high && !high_open)
             }
             Range::Member((low, low_open), (high, high_open)) => {
-                let member = Edge::At(member.clone());
+                let member = LexBound::At(member.clone());
                 (*low < member || *low == member && !low_open)
                     && (member < *high || member == *high && !high_open)
             }
@@ -106,62 +116,67 @@ impl Range {
     }
 }
 
-/// A bound of a range of scores: `(` leaves the number itself out.
-fn bound(word: &[u8]) -> Result<(f64, bool), Refused> {
+/// Parses a score bound, and whether a leading `(` makes it exclusive.
+fn bound(word: &[u8]) -> Result<(f64, bool), CommandError> {
     let (word, open) = match word {
         [b'(', rest @ ..] => (rest, true),
         _ => (word, false),
     };
-    Ok((number::float(word).ok_or(Refused::BadRangeFloat)?, open))
+    Ok((number::float(word).ok_or(CommandError::BadRangeFloat)?, open))
 }
 
-/// `[member`, `(member`, `-` or `+`.
-fn edge(word: &Bytes) -> Result<(Edge, bool), Refused> {
+/// Parses a lexicographic bound (`[member`, `(member`, `-` or `+`), and whether it is exclusive.
+fn edge(word: &Bytes) -> Result<(LexBound, bool), CommandError> {
     match word.as_ref() {
-        b"-" => Ok((Edge::Lowest, false)),
-        b"+" => Ok((Edge::Highest, false)),
-        [b'[', ..] => Ok((Edge::At(word.slice(1..)), false)),
-        [b'(', ..] => Ok((Edge::At(word.slice(1..)), true)),
-        _ => Err(Refused::text("ERR min or max not valid string range item")),
+        b"-" => Ok((LexBound::Lowest, false)),
+        b"+" => Ok((LexBound::Highest, false)),
+        [b'[', ..] => Ok((LexBound::At(word.slice(1..)), false)),
+        [b'(', ..] => Ok((LexBound::At(word.slice(1..)), true)),
+        _ => Err(CommandError::text("ERR min or max not valid string range item")),
     }
 }
 
-fn zset_at(db: &mut Db<'_>, key: &Bytes) -> Result<Zset, Refused> {
+fn zset_at(db: &mut Db<'_>, key: &Bytes) -> Result<Zset, CommandError> {
     Ok(db.get::<Zset>(key)?.cloned().unwrap_or_default())
 }
 
-fn count(db: &mut Db<'_>, argv: &Argv, by: By) -> Answer {
+fn count(db: &mut Db<'_>, argv: &Argv, by: RangeKind) -> CommandResult {
     let range = Range::parse(by, &argv[2], &argv[3])?;
     let rows = range.rows(&zset_at(db, &argv[1])?, false);
     Ok(Reply::Int(rows.len() as i64))
 }
 
-fn remove(db: &mut Db<'_>, argv: &Argv, by: By) -> Answer {
+fn remove(db: &mut Db<'_>, argv: &Argv, by: RangeKind) -> CommandResult {
     let range = Range::parse(by, &argv[2], &argv[3])?;
     let rows = range.rows(&zset_at(db, &argv[1])?, false);
     let members: Vec<Bytes> = rows.into_iter().map(|(_, member)| member).collect();
     let event = match by {
-        By::Rank => "zremrangebyrank",
-        By::Score => "zremrangebyscore",
-        By::Member => "zremrangebylex",
+        RangeKind::Rank => "zremrangebyrank",
+        RangeKind::Score => "zremrangebyscore",
+        RangeKind::Member => "zremrangebylex",
     };
-    take(db, &argv[1], &members, event)
+    remove_members(db, &argv[1], &members, event)
 }
 
-/// How a range is asked for.
-struct Asked {
-    by: By,
+/// The options of a range command.
+struct RangeOptions {
+    by: RangeKind,
     reversed: bool,
     with_scores: bool,
     offset: i64,
     count: i64,
 }
 
-impl Asked {
-    /// Reads the words behind the range. Only ZRANGE and ZRANGESTORE say there what they are.
-    fn parse(name: &str, words: &[Bytes], by: By, reversed: bool) -> Result<Asked, Refused> {
+impl RangeOptions {
+    /// Parses the options after the bounds. Only `ZRANGE` and `ZRANGESTORE` accept `REV`, `BYSCORE` and `BYLEX`.
+    fn parse(
+        name: &str,
+        words: &[Bytes],
+        by: RangeKind,
+        reversed: bool,
+    ) -> Result<RangeOptions, CommandError> {
         let (any, store) = (name == "zrange" || name == "zrangestore", name == "zrangestore");
-        let mut asked = Asked { by, reversed, with_scores: false, offset: 0, count: -1 };
+        let mut asked = RangeOptions { by, reversed, with_scores: false, offset: 0, count: -1 };
         let mut words = words.iter();
         while let Some(word) = words.next() {
             match lower(word).as_str() {
@@ -170,26 +185,26 @@ impl Asked {
                     (Some(offset), Some(count)) => {
                         (asked.offset, asked.count) = (int(offset)?, int(count)?);
                     }
-                    _ => return Err(Refused::Syntax),
+                    _ => return Err(CommandError::Syntax),
                 },
                 "rev" if any => asked.reversed = true,
-                "byscore" if any => asked.by = By::Score,
-                "bylex" if any => asked.by = By::Member,
-                _ => return Err(Refused::Syntax),
+                "byscore" if any => asked.by = RangeKind::Score,
+                "bylex" if any => asked.by = RangeKind::Member,
+                _ => return Err(CommandError::Syntax),
             }
         }
         asked.check()
     }
 
-    fn check(self) -> Result<Asked, Refused> {
-        if self.count != -1 && self.by == By::Rank {
-            return Err(Refused::text(
+    fn check(self) -> Result<RangeOptions, CommandError> {
+        if self.count != -1 && self.by == RangeKind::Rank {
+            return Err(CommandError::text(
                 "ERR syntax error, LIMIT is only supported in combination with either BYSCORE or \
                  BYLEX",
             ));
         }
-        if self.with_scores && self.by == By::Member {
-            return Err(Refused::text(
+        if self.with_scores && self.by == RangeKind::Member {
+            return Err(CommandError::text(
                 "ERR syntax error, WITHSCORES not supported in combination with BYLEX",
             ));
         }
@@ -202,12 +217,12 @@ impl Asked {
         db: &mut Db<'_>,
         key: &Bytes,
         ends: (&Bytes, &Bytes),
-    ) -> Result<Vec<(Score, Bytes)>, Refused> {
-        let swapped = self.reversed && self.by != By::Rank;
+    ) -> Result<Vec<(Score, Bytes)>, CommandError> {
+        let swapped = self.reversed && self.by != RangeKind::Rank;
         let (low, high) = if swapped { (ends.1, ends.0) } else { ends };
         let range = Range::parse(self.by, low, high)?;
         let rows = range.rows(&zset_at(db, key)?, self.reversed);
-        if self.by == By::Rank {
+        if self.by == RangeKind::Rank {
             return Ok(rows);
         }
         let Ok(offset) = usize::try_from(self.offset) else { return Ok(Vec::new()) };
@@ -216,8 +231,8 @@ impl Asked {
     }
 }
 
-fn zrange(db: &mut Db<'_>, argv: &Argv, by: By, reversed: bool) -> Answer {
-    let asked = Asked::parse(&lower(&argv[0]), &argv[4..], by, reversed)?;
+fn zrange(db: &mut Db<'_>, argv: &Argv, by: RangeKind, reversed: bool) -> CommandResult {
+    let asked = RangeOptions::parse(&lower(&argv[0]), &argv[4..], by, reversed)?;
     let rows = asked.rows(db, &argv[1], (&argv[2], &argv[3]))?.into_iter();
     Ok(if asked.with_scores {
         Reply::pairs(rows.map(pair))
@@ -226,8 +241,8 @@ fn zrange(db: &mut Db<'_>, argv: &Argv, by: By, reversed: bool) -> Answer {
     })
 }
 
-fn zrangestore(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    let asked = Asked::parse("zrangestore", &argv[5..], By::Rank, false)?;
+fn zrangestore(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
+    let asked = RangeOptions::parse("zrangestore", &argv[5..], RangeKind::Rank, false)?;
     let rows = asked.rows(db, &argv[2], (&argv[3], &argv[4]))?;
     let mut zset = Zset::default();
     for (score, member) in &rows {

@@ -2,12 +2,12 @@
 //!
 //! Ranges are in `zset_range`, unions and the like in `zset_algebra`. In Redis: t_zset.c.
 
+use super::score_reply;
 use super::sets::{positive, scan_reply};
-use super::shown;
 use crate::arguments::{float, lower};
 use crate::row::{CommandRow, Executor, GROW_FAST, READ, READ_FAST, WRITE_FAST, data, key};
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, Refused, Score, Zset, number};
+use crate::{CommandError, CommandResult, Db, Score, Zset, number};
 use bytes::Bytes;
 
 /// The commands of this family.
@@ -18,7 +18,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             data("zincrby", 4, GROW_FAST, key(1), zincrby),
             data("zrem", -3, WRITE_FAST, key(1), zrem),
             data("zscore", 3, READ_FAST, key(1), |db, argv| {
-                Ok(score_of(db, &argv[1], &argv[2])?.map_or(Reply::Nil, shown))
+                Ok(score_of(db, &argv[1], &argv[2])?.map_or(Reply::Nil, score_reply))
             }),
             data("zmscore", -3, READ_FAST, key(1), zmscore),
             data("zcard", 2, READ_FAST, key(1), |db, argv| {
@@ -33,13 +33,13 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     }
 }
 
-fn score_of(db: &mut Db<'_>, key: &Bytes, member: &Bytes) -> Result<Option<Score>, Refused> {
+fn score_of(db: &mut Db<'_>, key: &Bytes, member: &Bytes) -> Result<Option<Score>, CommandError> {
     Ok(db.get::<Zset>(key)?.and_then(|zset| zset.score(member)))
 }
 
 /// What ZADD was told.
 #[derive(Clone, Copy, Default)]
-struct Adding {
+struct ZaddOptions {
     only_new: bool,
     only_known: bool,
     only_greater: bool,
@@ -48,10 +48,10 @@ struct Adding {
     add: bool,
 }
 
-impl Adding {
-    /// The options at the front, and how many there are.
-    fn parse(words: &[Bytes]) -> Result<(Adding, usize), Refused> {
-        let mut adding = Adding::default();
+impl ZaddOptions {
+    /// Parses the leading options, and returns how many arguments they take.
+    fn parse(words: &[Bytes]) -> Result<(ZaddOptions, usize), CommandError> {
+        let mut adding = ZaddOptions::default();
         let mut taken = 0;
         for word in words {
             match lower(word).as_str() {
@@ -67,25 +67,31 @@ impl Adding {
         }
         let pairs = words.len() - taken;
         if pairs == 0 || !pairs.is_multiple_of(2) {
-            return Err(Refused::Syntax);
+            return Err(CommandError::Syntax);
         }
-        let Adding { only_new: nx, only_known: xx, only_greater: gt, only_less: lt, .. } = adding;
+        let ZaddOptions { only_new: nx, only_known: xx, only_greater: gt, only_less: lt, .. } =
+            adding;
         if nx && xx {
-            return Err(Refused::text("ERR XX and NX options at the same time are not compatible"));
+            return Err(CommandError::text(
+                "ERR XX and NX options at the same time are not compatible",
+            ));
         }
         if nx && (gt || lt) || gt && lt {
-            return Err(Refused::text(
+            return Err(CommandError::text(
                 "ERR GT, LT, and/or NX options at the same time are not compatible",
             ));
         }
         if adding.add && pairs != 2 {
-            return Err(Refused::text("ERR INCR option supports a single increment-element pair"));
+            return Err(CommandError::text(
+                "ERR INCR option supports a single increment-element pair",
+            ));
         }
         Ok((adding, taken))
     }
-    /// The score a member gets, if any: it had `before`, `asked` is given.
-    fn score(self, before: Option<Score>, asked: f64) -> Result<Option<Score>, Refused> {
-        let nan = || Refused::text("ERR resulting score is not a number (NaN)");
+    /// A member's new score, given its old score `before` and the argument `asked`. `None` if the options rule out the
+    /// update.
+    fn score(self, before: Option<Score>, asked: f64) -> Result<Option<Score>, CommandError> {
+        let nan = || CommandError::text("ERR resulting score is not a number (NaN)");
         let base = before.filter(|_| self.add).map(Score::get);
         let score = Score::new(base.map_or(asked, |base| base + asked)).ok_or_else(nan)?;
         let allowed = match before {
@@ -100,8 +106,8 @@ impl Adding {
     }
 }
 
-pub(super) fn zadd(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    let (adding, taken) = Adding::parse(&argv[2..])?;
+pub(super) fn zadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
+    let (adding, taken) = ZaddOptions::parse(&argv[2..])?;
     let mut pairs = Vec::new();
     for pair in argv[2 + taken..].chunks_exact(2) {
         pairs.push((float(&pair[0])?, &pair[1]));
@@ -125,40 +131,45 @@ pub(super) fn zadd(db: &mut Db<'_>, argv: &Argv) -> Answer {
                 zset.set(member, score);
                 added += i64::from(before.is_none());
                 changed += i64::from(before != Some(score));
-                last = shown(score);
+                last = score_reply(score);
             }
         }
     }
     if 0 < changed {
         db.changed_by(key, changed as usize);
-        db.tell(if adding.add { "zincr" } else { "zadd" }, key);
+        db.notify(if adding.add { "zincr" } else { "zadd" }, key);
     }
     db.drop_if_empty(key);
     if let Some(refused) = failure {
         return Err(refused);
     }
     Ok(match adding {
-        Adding { add: true, .. } => last,
-        Adding { count_changed: true, .. } => Reply::Int(changed),
+        ZaddOptions { add: true, .. } => last,
+        ZaddOptions { count_changed: true, .. } => Reply::Int(changed),
         _ => Reply::Int(added),
     })
 }
 
-fn zincrby(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn zincrby(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let by = float(&argv[2])?;
     let before = score_of(db, &argv[1], &argv[3])?;
-    let adding = Adding { add: true, ..Adding::default() };
+    let adding = ZaddOptions { add: true, ..ZaddOptions::default() };
     let Some(score) = adding.score(before, by)? else { return Ok(Reply::Nil) };
     db.get_or_make::<Zset>(&argv[1])?.set(&argv[3], score);
     if before != Some(score) {
         db.changed(&argv[1]);
-        db.tell("zincr", &argv[1]);
+        db.notify("zincr", &argv[1]);
     }
-    Ok(shown(score))
+    Ok(score_reply(score))
 }
 
-/// Takes members out, which is told as `event`; how many were there.
-pub(super) fn take(db: &mut Db<'_>, key: &Bytes, members: &[Bytes], event: &'static str) -> Answer {
+/// Removes members and publishes `event`. Replies with the number removed.
+pub(super) fn remove_members(
+    db: &mut Db<'_>,
+    key: &Bytes,
+    members: &[Bytes],
+    event: &'static str,
+) -> CommandResult {
     let Some(zset) = db.get_mut::<Zset>(key)? else { return Ok(Reply::Int(0)) };
     let removed = members.iter().filter(|member| zset.remove(member)).count();
     if 0 < removed {
@@ -167,24 +178,24 @@ pub(super) fn take(db: &mut Db<'_>, key: &Bytes, members: &[Bytes], event: &'sta
     Ok(Reply::Int(removed as i64))
 }
 
-fn zrem(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    take(db, &argv[1], &argv[2..], "zrem")
+fn zrem(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
+    remove_members(db, &argv[1], &argv[2..], "zrem")
 }
 
-fn zmscore(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn zmscore(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let zset = db.get::<Zset>(&argv[1])?.cloned().unwrap_or_default();
-    let score = |member: &Bytes| zset.score(member).map_or(Reply::Nil, shown);
+    let score = |member: &Bytes| zset.score(member).map_or(Reply::Nil, score_reply);
     Ok(Reply::Array(argv[2..].iter().map(score).collect()))
 }
 
-fn zrank(db: &mut Db<'_>, argv: &Argv, reversed: bool) -> Answer {
+fn zrank(db: &mut Db<'_>, argv: &Argv, reversed: bool) -> CommandResult {
     let Some(zset) = db.get::<Zset>(&argv[1])? else { return Ok(Reply::Nil) };
     let Some(rank) = zset.rank(&argv[2]) else { return Ok(Reply::Nil) };
     Ok(Reply::Int(if reversed { zset.len() - 1 - rank } else { rank } as i64))
 }
 
 pub(super) fn pair((score, member): (Score, Bytes)) -> (Reply, Reply) {
-    (Reply::Bulk(member), shown(score))
+    (Reply::Bulk(member), score_reply(score))
 }
 
 /// So many rows from one end.
@@ -200,15 +211,15 @@ pub(super) const fn pop_event(highest: bool) -> &'static str {
     if highest { "zpopmax" } else { "zpopmin" }
 }
 
-fn zpop(db: &mut Db<'_>, argv: &Argv, highest: bool) -> Answer {
+fn zpop(db: &mut Db<'_>, argv: &Argv, highest: bool) -> CommandResult {
     if 3 < argv.len() {
-        return Err(Refused::Syntax);
+        return Err(CommandError::Syntax);
     }
     let count = argv.get(2).map_or(Ok(1), |word| positive(word))?;
     let Some(zset) = db.get::<Zset>(&argv[1])? else { return Ok(Reply::Array(Vec::new())) };
     let rows = lowest_or_highest(zset, highest, count);
     let members: Vec<Bytes> = rows.iter().map(|(_, member)| member.clone()).collect();
-    take(db, &argv[1], &members, pop_event(highest))?;
+    remove_members(db, &argv[1], &members, pop_event(highest))?;
     let pairs = rows.into_iter().map(pair);
     Ok(match argv.get(2) {
         Some(_) => Reply::pairs(pairs),
@@ -216,20 +227,25 @@ fn zpop(db: &mut Db<'_>, argv: &Argv, highest: bool) -> Answer {
     })
 }
 
-/// Stores what a command made, which is told as `event`; how many members that is.
-pub(super) fn store(db: &mut Db<'_>, key: &Bytes, zset: Zset, event: &'static str) -> Answer {
+/// Stores a result at `key` and publishes `event`, or deletes the key if the result is empty. Replies with its size.
+pub(super) fn store(
+    db: &mut Db<'_>,
+    key: &Bytes,
+    zset: Zset,
+    event: &'static str,
+) -> CommandResult {
     let len = zset.len() as i64;
     match len {
         0 => db.clear(key),
         _ => {
             db.set(key, zset);
-            db.tell(event, key);
+            db.notify(event, key);
         }
     }
     Ok(Reply::Int(len))
 }
 
-fn zscan(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn zscan(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let zset = db.get::<Zset>(&argv[1])?.cloned().unwrap_or_default();
     let row = |(score, member): &(Score, Bytes)| {
         vec![member.clone(), Bytes::from(number::show_float(score.get()))]

@@ -6,7 +6,7 @@ use super::listpack;
 use super::rdb::{Reader, put, put_len};
 use crate::number::integer;
 use crate::stream::{
-    ConsumerGroup, Marks, PendingEntry, Stream, StreamEntry, StreamId, StreamNode,
+    ConsumerGroup, PendingEntry, Stream, StreamEntry, StreamId, StreamMetadata, StreamNode,
 };
 use bytes::Bytes;
 use std::collections::BTreeMap;
@@ -99,7 +99,7 @@ pub(super) fn read(from: &mut Reader<'_>, is_old: bool) -> Option<Stream> {
         }
     }
     let (len, last) = (from.number()?, read_id(from)?);
-    let mut marks = Marks { len, last, added: len as i64, ..Marks::default() };
+    let mut marks = StreamMetadata { len, last, added: len as i64, ..StreamMetadata::default() };
     if !is_old {
         (marks.first, marks.max_deleted) = (read_id(from)?, read_id(from)?);
         marks.added = from.number()? as i64;
@@ -130,7 +130,7 @@ fn read_raw_id(from: &mut Reader<'_>) -> Option<StreamId> {
     from.array().map(StreamId::from_bytes)
 }
 
-fn read_group(from: &mut Reader<'_>, old: Option<&Marks>) -> Option<ConsumerGroup> {
+fn read_group(from: &mut Reader<'_>, old: Option<&StreamMetadata>) -> Option<ConsumerGroup> {
     let last = read_id(from)?;
     let read = match old {
         Some(marks) => marks.added_until(last),
@@ -153,7 +153,10 @@ fn read_group(from: &mut Reader<'_>, old: Option<&Marks>) -> Option<ConsumerGrou
         for _ in 0..from.len()? {
             let id = read_raw_id(from)?;
             let (delivered_ms, deliveries) = given.remove(&id)?;
-            group.give(id, PendingEntry { consumer: consumer.clone(), delivered_ms, deliveries });
+            group.add_pending(
+                id,
+                PendingEntry { consumer: consumer.clone(), delivered_ms, deliveries },
+            );
         }
     }
     Some(group)

@@ -11,8 +11,8 @@ const LARGEST_VALUE: u8 = 32;
 const MAX_VALUES: usize = 4;
 /// The most zeros in one byte.
 const MAX_ZEROS: usize = 64;
-/// How many runs are looked at for two that can be joined.
-const LOOKED_AT: usize = 5;
+/// How many runs are scanned for merging after an update.
+const MERGE_SCAN_RUNS: usize = 5;
 
 /// Some registers in a row with the same value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -116,7 +116,7 @@ impl Runs {
 
     /// Joins equal values that are neighbours, a few runs from there on.
     fn join_from(&mut self, mut at: usize) {
-        for _ in 0..LOOKED_AT {
+        for _ in 0..MERGE_SCAN_RUNS {
             let Some([one, other]) = self.0.get(at..at + 2) else { return };
             let len = one.len + other.len;
             let equal = one.value != 0 && one.value == other.value;

@@ -53,7 +53,7 @@ impl ConsumerGroup {
     }
     /// Notes that a consumer asked for something; whether it is a new one.
     #[doc(hidden)]
-    pub fn see(&mut self, name: &Bytes, now_ms: i64) -> bool {
+    pub fn touch_consumer(&mut self, name: &Bytes, now_ms: i64) -> bool {
         match self.consumers.get_mut(name) {
             Some(consumer) => {
                 consumer.seen_ms = now_ms;
@@ -61,6 +61,10 @@ impl ConsumerGroup {
             }
             None => self.add_consumer(name, now_ms),
         }
+    }
+    #[doc(hidden)]
+    pub fn see(&mut self, name: &Bytes, now_ms: i64) -> bool {
+        self.touch_consumer(name, now_ms)
     }
     /// Adds a consumer; whether it is new.
     #[doc(hidden)]
@@ -83,28 +87,40 @@ impl ConsumerGroup {
     }
     /// Gives an entry to a consumer that is there, whoever had it before.
     #[doc(hidden)]
-    pub fn give(&mut self, id: StreamId, pending: PendingEntry) {
-        self.take_back(id);
+    pub fn add_pending(&mut self, id: StreamId, pending: PendingEntry) {
+        self.remove_pending(id);
         if let Some(consumer) = self.consumers.get_mut(&pending.consumer) {
             consumer.pending.insert(id);
             self.pending.insert(id, pending);
         }
     }
-    /// What was given is pending no more; it, if it was.
     #[doc(hidden)]
-    pub fn take_back(&mut self, id: StreamId) -> Option<PendingEntry> {
+    pub fn give(&mut self, id: StreamId, pending: PendingEntry) {
+        self.add_pending(id, pending)
+    }
+    /// Removes and returns a pending entry.
+    #[doc(hidden)]
+    pub fn remove_pending(&mut self, id: StreamId) -> Option<PendingEntry> {
         let pending = self.pending.remove(&id)?;
         if let Some(consumer) = self.consumers.get_mut(&pending.consumer) {
             consumer.pending.remove(&id);
         }
         Some(pending)
     }
-    /// A consumer is shown what it was given before.
     #[doc(hidden)]
-    pub fn show_again(&mut self, id: StreamId, now_ms: i64) {
+    pub fn take_back(&mut self, id: StreamId) -> Option<PendingEntry> {
+        self.remove_pending(id)
+    }
+    /// Records another delivery of a pending entry.
+    #[doc(hidden)]
+    pub fn record_redelivery(&mut self, id: StreamId, now_ms: i64) {
         if let Some(pending) = self.pending.get_mut(&id) {
             pending.delivered_ms = now_ms;
             pending.deliveries = pending.deliveries.wrapping_add(1);
         }
+    }
+    #[doc(hidden)]
+    pub fn show_again(&mut self, id: StreamId, now_ms: i64) {
+        self.record_redelivery(id, now_ms)
     }
 }

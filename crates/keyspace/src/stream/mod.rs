@@ -5,14 +5,16 @@
 
 mod group;
 mod id;
-mod marks;
+mod metadata;
 mod node;
 mod tree;
 mod trim;
 
 pub use group::{Consumer, ConsumerGroup, PendingEntry};
 pub use id::StreamId;
-pub use marks::Marks;
+#[doc(hidden)]
+pub use metadata::Marks;
+pub use metadata::StreamMetadata;
 pub use node::{NODE_ENTRIES, StreamEntry, StreamNode};
 pub(crate) use tree::nodes as tree_nodes;
 pub use trim::{Keep, Trim};
@@ -25,7 +27,7 @@ use std::sync::Arc;
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Stream {
     /// The length and the other metadata of `XINFO STREAM`.
-    pub marks: Marks,
+    pub marks: StreamMetadata,
     nodes: BTreeMap<StreamId, Arc<StreamNode>>,
     groups: BTreeMap<Bytes, Arc<ConsumerGroup>>,
 }
@@ -35,7 +37,7 @@ impl Stream {
     #[doc(hidden)]
     pub fn of(
         nodes: BTreeMap<StreamId, Arc<StreamNode>>,
-        marks: Marks,
+        marks: StreamMetadata,
         groups: BTreeMap<Bytes, Arc<ConsumerGroup>>,
     ) -> Stream {
         Stream { marks, nodes, groups }

@@ -4,7 +4,7 @@
 
 use super::Clients;
 use crate::context::io::ConnId;
-use crate::data::wait::{KeyWait, Wants};
+use crate::data::wait::{BlockedOperation, KeyWait};
 use crate::words::order::Arrange;
 use crate::words::{Argv, Time};
 use bytes::Bytes;
@@ -14,7 +14,7 @@ use bytes::Bytes;
 #[expect(missing_docs, reason = "fields are named for what they are")]
 pub enum Blocked {
     /// Data in one of `keys`, as for `BLPOP`. The client with the lowest `place` is served first.
-    Keys { wants: Wants, keys: Vec<Bytes>, until: Option<Time>, place: u64 },
+    Keys { wants: BlockedOperation, keys: Vec<Bytes>, until: Option<Time>, place: u64 },
     /// Acknowledgements of `offset` from `wanted` replicas (`WAIT`).
     Replicas { wanted: i64, offset: u64, until: Option<Time> },
     /// The end of a pause, after which the request `argv` is processed again.

@@ -5,7 +5,7 @@
 use super::Tracking;
 use super::blocked::Blocked;
 use super::output::ClientOutput;
-use super::transaction::{OwedArray, Transaction};
+use super::transaction::{IncompleteArray, Transaction};
 use crate::shapes::config::AclUser;
 use crate::words::request::Requests;
 use crate::words::resp::Protocol;
@@ -49,10 +49,10 @@ pub struct Client {
     pub silence: ReplyMode,
     /// The transaction opened by `MULTI`, if any.
     pub transaction: Option<Transaction>,
-    /// How many commands EXEC runs at this moment.
-    pub(super) executes: Option<usize>,
-    /// An array whose last elements were not said yet: CLIENT REPLY kept some back.
-    pub(super) owed: Option<OwedArray>,
+    /// The number of commands in the transaction, while `EXEC` is running it.
+    pub(super) executing_count: Option<usize>,
+    /// An `EXEC` reply that still lacks elements, because `CLIENT REPLY` suppressed some. Later replies fill it.
+    pub(super) incomplete_array: Option<IncompleteArray>,
     /// The keys under `WATCH`.
     pub watched: Vec<Watched>,
     /// Whether a watched key was modified, so that `EXEC` will run nothing.
@@ -149,8 +149,8 @@ impl Client {
             readonly: false,
             silence: ReplyMode::default(),
             transaction: None,
-            executes: None,
-            owed: None,
+            executing_count: None,
+            incomplete_array: None,
             watched: Vec::new(),
             watch_broken: false,
             close_after_reply: false,
@@ -185,7 +185,7 @@ impl Client {
     }
     /// Whether the connection is marked for closing, so that further requests are ignored.
     pub fn is_closing(&self) -> bool {
-        self.close_after_reply || self.output.doomed
+        self.close_after_reply || self.output.close_asap
     }
     /// Whether the final reply is written and the connection can be closed. Never true while
     /// replies are suppressed. In Redis: `writeToClient`.

@@ -7,10 +7,10 @@
 
 mod blocked;
 mod client;
-mod line;
+mod info_line;
 mod output;
 mod rates;
-mod replying;
+mod replies;
 mod stats;
 mod subscriptions;
 mod tracking;
@@ -21,8 +21,12 @@ pub use client::Client;
 #[doc(hidden)]
 pub use client::ClientDetails;
 pub use client::Watched;
-pub use line::{ClientType, Occasion};
-pub use replying::Dismissal;
+#[doc(hidden)]
+pub use info_line::Occasion;
+pub use info_line::{ClientLineContext, ClientType};
+pub use replies::CloseMode;
+#[doc(hidden)]
+pub use replies::Dismissal;
 pub use stats::Ending;
 pub use subscriptions::ChannelKind;
 pub use tracking::{Tracking, TrackingMode};
@@ -92,11 +96,11 @@ pub struct Clients {
     /// `keyspace_hits`, `keyspace_misses`, `expired_keys` and `evicted_keys`.
     pub stats: Stats,
 
-    /// Who was told something in this round.
-    told: Vec<ConnId>,
-    /// Who is to be closed at its end.
-    doomed: Vec<ConnId>,
-    /// All of them; the cron goes from the end to the beginning.
+    /// The clients that were sent a reply in this event loop iteration.
+    replied_this_round: Vec<ConnId>,
+    /// The clients to close at the end of this iteration.
+    pending_close: Vec<ConnId>,
+    /// All clients in the order in which the cron visits them, from back to front.
     cron_order: VecDeque<ConnId>,
 }
 
@@ -149,8 +153,8 @@ impl Default for Clients {
 
             stats: Stats::default(),
 
-            told: Vec::new(),
-            doomed: Vec::new(),
+            replied_this_round: Vec::new(),
+            pending_close: Vec::new(),
             cron_order: VecDeque::new(),
         }
     }

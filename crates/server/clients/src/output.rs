@@ -156,14 +156,14 @@ pub(super) struct ClientOutput {
     pub(super) buffer: ReplyBuffer,
     /// What the kernel did not take, in order.
     pub(super) waiting: VecDeque<ClientData>,
-    /// What was given to the kernel in the last round, as it lay: some of it may come back.
-    given: Option<Box<ReplyBuffer>>,
-    /// Whether something was given to it in this round.
-    pub(super) gives: bool,
-    /// Since when more than the soft limit waits.
+    /// The buffer as it was when last written to the kernel, kept in case the kernel does not accept all of it.
+    last_written: Option<Box<ReplyBuffer>>,
+    /// Whether a reply was sent in this event loop iteration.
+    pub(super) wrote_this_round: bool,
+    /// When the output first reached the soft limit, if it still does.
     soft_since: Option<Time>,
-    /// Over its limit: it will be closed. In Redis: `CLIENT_CLOSE_ASAP`.
-    pub(super) doomed: bool,
+    /// Whether the client is over its limit and will be closed. In Redis: `CLIENT_CLOSE_ASAP`.
+    pub(super) close_asap: bool,
 }
 
 impl ClientOutput {
@@ -171,10 +171,10 @@ impl ClientOutput {
         ClientOutput {
             buffer: ReplyBuffer::new(now),
             waiting: VecDeque::new(),
-            given: None,
-            gives: false,
+            last_written: None,
+            wrote_this_round: false,
             soft_since: None,
-            doomed: false,
+            close_asap: false,
         }
     }
     /// Whether the kernel has not taken all.
@@ -200,9 +200,9 @@ impl ClientOutput {
         lasts || hard != 0 && hard.max(least_hard) <= bytes
     }
 
-    /// All is given to the kernel.
-    pub(super) fn give(&mut self) {
-        self.gives = false;
+    /// Empties the buffer, since its contents are being written to the kernel.
+    pub(super) fn flush(&mut self) {
+        self.wrote_this_round = false;
         if self.waits() || self.buffer.is_empty() {
             return;
         }
@@ -210,16 +210,16 @@ impl ClientOutput {
         let blocks = VecDeque::new();
         let empty = ReplyBuffer { usable, peak, peak_reset_ms, filled: 0, written: 0, blocks };
         let given = std::mem::replace(&mut self.buffer, empty);
-        match &mut self.given {
+        match &mut self.last_written {
             Some(before) => **before = given,
-            None => self.given = Some(Box::new(given)),
+            None => self.last_written = Some(Box::new(given)),
         }
     }
     /// So many bytes came back.
     pub(super) fn keep(&mut self, unsent: Vec<ClientData>, bytes: u64) {
         // What a replica is sent is in no buffer of its own.
         let answers = unsent.iter().any(|data| matches!(data, ClientData::Reply { .. }));
-        if answers && let Some(given) = self.given.take() {
+        if answers && let Some(given) = self.last_written.take() {
             self.buffer = *given;
             let taken = self.buffer.len().saturating_sub(bytes);
             self.buffer.take(taken);

@@ -126,7 +126,7 @@ impl Clients {
     ) {
         for name in names {
             self.subscriptions.add(kind, name, conn);
-            self.tell_subscription(conn, kind, true, Reply::Bulk(name.clone()), cx);
+            self.confirm_subscription(conn, kind, true, Reply::Bulk(name.clone()), cx);
         }
     }
 
@@ -141,16 +141,16 @@ impl Clients {
         let names =
             if names.is_empty() { self.subscriptions.names_of(kind, conn) } else { names.to_vec() };
         if names.is_empty() {
-            self.tell_subscription(conn, kind, false, Reply::Nil, cx);
+            self.confirm_subscription(conn, kind, false, Reply::Nil, cx);
         }
         for name in names {
             self.subscriptions.remove(kind, &name, conn);
-            self.tell_subscription(conn, kind, false, Reply::Bulk(name), cx);
+            self.confirm_subscription(conn, kind, false, Reply::Bulk(name), cx);
         }
     }
 
-    /// Tells a client of its new count.
-    fn tell_subscription(
+    /// Sends a subscribe or unsubscribe confirmation with the client's new subscription count.
+    fn confirm_subscription(
         &mut self,
         conn: ConnId,
         kind: ChannelKind,
@@ -226,7 +226,7 @@ impl Clients {
         for name in names.into_iter().filter(|name| Slot::of(name) == slot) {
             let listeners = self.subscriptions.shard_channels.remove(&name);
             for conn in listeners.unwrap_or_default() {
-                self.tell_subscription(
+                self.confirm_subscription(
                     conn,
                     ChannelKind::Shard,
                     false,

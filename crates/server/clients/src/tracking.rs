@@ -95,12 +95,12 @@ pub struct TrackedKeys {
     pub current: Option<ConnId>,
     /// The keys that the script which runs was given.
     pub declared: Vec<Bytes>,
-    /// What others are told before the command is answered.
-    told: Vec<(ConnId, Changed)>,
-    /// What its own client is told after it is answered.
+    /// Invalidations for other clients, sent before the command's reply.
+    for_others: Vec<(ConnId, Changed)>,
+    /// Invalidations for the command's own client, sent after its reply.
     pending: Vec<Changed>,
-    /// How often in a row there were too many keys.
-    crowded: u64,
+    /// The number of consecutive eviction attempts that left the table over its limit.
+    over_limit_streak: u64,
 }
 
 impl TrackedKeys {
@@ -130,7 +130,7 @@ impl TrackedKeys {
     /// Whether anybody may have to be told something at the end of a round.
     #[inline]
     pub fn may_have_news(&self) -> bool {
-        !self.told.is_empty() || !self.prefixes.is_empty()
+        !self.for_others.is_empty() || !self.prefixes.is_empty()
     }
 
     fn is_idle(&self) -> bool {
@@ -176,7 +176,7 @@ impl Clients {
             match current == Some(conn) {
                 true if tracking.no_loop => {}
                 true => self.kept.pending.push(changed),
-                false => self.kept.told.push((conn, changed)),
+                false => self.kept.for_others.push((conn, changed)),
             }
         }
     }
@@ -191,7 +191,7 @@ impl Clients {
             if self.kept.current == Some(conn) {
                 self.kept.pending.push(Changed::Everything)
             } else {
-                self.kept.told.push((conn, Changed::Everything))
+                self.kept.for_others.push((conn, Changed::Everything))
             }
         }
         self.kept.readers.clear();
@@ -213,44 +213,56 @@ impl Clients {
     /// `trackingLimitUsedSlots`.
     #[doc(hidden)]
     #[inline]
-    pub fn limit_kept(&mut self, most: u64, rng: &mut Rng) {
+    pub fn limit_tracked_keys(&mut self, most: u64, rng: &mut Rng) {
         const EFFORT: u64 = 100;
         if most == 0 || self.kept.readers.len() as u64 <= most {
-            self.kept.crowded = 0;
+            self.kept.over_limit_streak = 0;
             return;
         }
-        for _ in 0..EFFORT * (self.kept.crowded + 1) {
+        for _ in 0..EFFORT * (self.kept.over_limit_streak + 1) {
             let at = rng.below(self.kept.readers.len() as u64) as usize;
             let Some(key) = self.kept.readers.keys().nth(at).cloned() else { return };
             self.forget_readers(&key);
             if self.kept.readers.len() as u64 <= most {
-                self.kept.crowded = 0;
+                self.kept.over_limit_streak = 0;
                 return;
             }
         }
-        self.kept.crowded += 1;
+        self.kept.over_limit_streak += 1;
+    }
+    #[doc(hidden)]
+    pub fn limit_kept(&mut self, most: u64, rng: &mut Rng) {
+        self.limit_tracked_keys(most, rng)
     }
 
-    /// Others hear of what changed.
+    /// Sends the queued invalidations to clients other than the one whose command is running.
+    #[doc(hidden)]
+    pub fn send_invalidations(&mut self, cx: &mut ClientContext<'_>) {
+        for (conn, changed) in std::mem::take(&mut self.kept.for_others) {
+            self.send_invalidation(conn, &changed, cx);
+        }
+    }
     #[doc(hidden)]
     pub fn tell_of_changes(&mut self, cx: &mut ClientContext<'_>) {
-        for (conn, changed) in std::mem::take(&mut self.kept.told) {
-            self.tell_of_change(conn, &changed, cx);
-        }
+        self.send_invalidations(cx)
     }
 
     /// The command's own client hears of what it changed itself.
     #[doc(hidden)]
-    pub fn tell_of_own_changes(&mut self, conn: ConnId, cx: &mut ClientContext<'_>) {
+    pub fn send_deferred_messages(&mut self, conn: ConnId, cx: &mut ClientContext<'_>) {
         for (publisher, message) in std::mem::take(&mut self.own_messages) {
             self.reply(publisher, message, cx);
         }
         for changed in std::mem::take(&mut self.kept.pending) {
-            self.tell_of_change(conn, &changed, cx);
+            self.send_invalidation(conn, &changed, cx);
         }
     }
+    #[doc(hidden)]
+    pub fn tell_of_own_changes(&mut self, conn: ConnId, cx: &mut ClientContext<'_>) {
+        self.send_deferred_messages(conn, cx)
+    }
 
-    fn tell_of_change(&mut self, conn: ConnId, changed: &Changed, cx: &mut ClientContext<'_>) {
+    fn send_invalidation(&mut self, conn: ConnId, changed: &Changed, cx: &mut ClientContext<'_>) {
         let what = match changed {
             Changed::Key(key) => Reply::Array(vec![Reply::Bulk(key.clone())]),
             Changed::Everything => Reply::Nil,

@@ -37,32 +37,32 @@ pub(super) struct Execution {
     commands: VecDeque<Queued>,
     /// How long the array says it is; None if its client is told nothing.
     length: Option<usize>,
-    /// What was said, and in which protocol.
-    said: Vec<(Protocol, Reply)>,
+    /// The replies so far, each with the protocol that the client used at the time.
+    replies: Vec<(Protocol, Reply)>,
     is_over: bool,
     /// One of its commands closed its client's connection: nothing more is said.
     ended: bool,
 }
 
 impl Execution {
-    /// Says something to its client, in its turn.
-    pub(super) fn says(&mut self, protocol: Protocol, reply: Reply) {
+    /// Collects a reply for the `EXEC` array.
+    pub(super) fn push_reply(&mut self, protocol: Protocol, reply: Reply) {
         if !self.ended {
-            self.said.push((protocol, reply));
+            self.replies.push((protocol, reply));
         }
     }
 }
 
 /// An array that is not whole yet.
 #[derive(Clone, PartialEq, Debug)]
-pub(super) struct OwedArray {
+pub(super) struct IncompleteArray {
     length: usize,
     parts: Vec<Reply>,
 }
 
-impl OwedArray {
-    /// With one more element: the array, if that makes it whole.
-    pub(super) fn with(mut self, reply: Reply) -> Result<Reply, OwedArray> {
+impl IncompleteArray {
+    /// Appends an element. Returns the array if that completes it, otherwise `self` as the error.
+    pub(super) fn with(mut self, reply: Reply) -> Result<Reply, IncompleteArray> {
         self.parts.push(reply);
         if self.parts.len() < self.length { Err(self) } else { Ok(Reply::Array(self.parts)) }
     }
@@ -73,7 +73,7 @@ impl Clients {
     /// EXEC begins.
     pub fn begin_execution(&mut self, conn: ConnId, transaction: Transaction) {
         let Some(client) = self.get_mut(conn) else { return };
-        client.executes = Some(transaction.commands.len());
+        client.executing_count = Some(transaction.commands.len());
         let length = (!client.is_told_nothing()).then_some(transaction.commands.len());
         let commands = transaction.commands.into();
         self.execution = Some(Execution { commands, length, ..Execution::default() });
@@ -89,7 +89,7 @@ impl Clients {
         if next.is_none()
             && let Some(client) = self.get_mut(conn)
         {
-            client.executes = None;
+            client.executing_count = None;
         }
         next.map(|queued| queued.argv)
     }
@@ -110,7 +110,7 @@ impl Clients {
     /// What was said in a transaction that is over.
     pub fn answer_exec(&mut self, conn: ConnId, cx: &mut ClientContext<'_>) {
         let Some(execution) = self.execution.take() else { return };
-        let Execution { length, said, .. } = execution;
+        let Execution { length, replies: said, .. } = execution;
         let now = self.get(conn).map(|client| client.protocol);
         let as_said = |(then, reply)| match now {
             Some(now) if now != then => Reply::Said(then, Box::new(reply)),
@@ -119,7 +119,9 @@ impl Clients {
         let mut said: Vec<Reply> = said.into_iter().map(as_said).collect();
         let after = match length {
             None => said,
-            Some(length) if said.len() < length => return self.owe(conn, length, said),
+            Some(length) if said.len() < length => {
+                return self.store_incomplete_array(conn, length, said);
+            }
             Some(length) => {
                 let after = said.split_off(length);
                 self.send_reply(conn, Reply::Array(said), cx);
@@ -129,14 +131,14 @@ impl Clients {
         after.into_iter().for_each(|reply| self.send_reply(conn, reply, cx));
     }
 
-    /// A client has been told the beginning of an array.
-    fn owe(&mut self, conn: ConnId, length: usize, parts: Vec<Reply>) {
+    /// Stores an incomplete `EXEC` array for later replies to fill, and counts its bytes so far.
+    fn store_incomplete_array(&mut self, conn: ConnId, length: usize, parts: Vec<Reply>) {
         let Some(client) = self.get_mut(conn) else { return };
         // The line that says how long it is has the form of a number.
         let begins = Reply::Int(length as i64);
         let told = [&begins].into_iter().chain(&parts);
         let bytes = told.map(|reply| reply.encoded_len(client.protocol)).sum();
-        client.owed = Some(OwedArray { length, parts });
+        client.incomplete_array = Some(IncompleteArray { length, parts });
         self.stats.says(bytes);
     }
 }

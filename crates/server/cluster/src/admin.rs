@@ -110,8 +110,8 @@ impl Cluster {
         if self.me().is_replica() {
             self.start_shard(cx);
             self.promote_peer(PeerIx::MYSELF, cx.out);
-            Consequence::Lead.hand_over(cx);
-            Consequence::Flush.hand_over(cx);
+            Consequence::Lead.apply(cx);
+            Consequence::Flush.apply(cx);
         }
         self.slots.close_all();
         self.manual.reset();
@@ -134,7 +134,7 @@ impl Cluster {
             self.roster.rename(PeerIx::MYSELF, id);
             self.start_shard(cx);
             cx.out.log.write(Level::Notice, format_args!("Node hard reset, now I'm {id}"));
-            self.rounds.wake();
+            self.rounds.invalidate();
         }
         self.save_and_update_state();
     }
@@ -162,7 +162,7 @@ impl Cluster {
 
     /// DEBUG DROP-CLUSTER-PACKET-FILTER: packets of this number are not looked at.
     pub fn drop_packets(&mut self, number: i64) {
-        self.drops = Some(number);
+        self.dropped_packet_type = Some(number);
     }
 
     /// DEBUG CLUSTERLINK KILL: closes the link to a node, the one from it, or both.

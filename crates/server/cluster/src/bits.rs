@@ -34,8 +34,8 @@ const MILLISECOND: u32 = 12;
 const SECOND: u32 = 22;
 /// The pulse has a ping that is not answered.
 const AWAITED: u32 = 1 << 31;
-/// All below the moment.
-const BELOW: u32 = (1 << MILLISECOND) - 1;
+/// The mask of all bits below the timestamp.
+const BELOW_STAMP_MASK: u32 = (1 << MILLISECOND) - 1;
 
 impl ShortStamp {
     pub(super) const LAST_SECOND: u32 = (AWAITED >> SECOND) - 1;
@@ -80,7 +80,7 @@ impl PeerBits {
     }
     #[inline]
     pub(super) fn set_pong(&mut self, at: ShortStamp) {
-        self.0 = at.bits() | self.0 & (AWAITED | BELOW);
+        self.0 = at.bits() | self.0 & (AWAITED | BELOW_STAMP_MASK);
     }
     /// Whether its last pong came at this moment or later, and no other is awaited.
     #[inline]
@@ -90,8 +90,8 @@ impl PeerBits {
     /// Others saw it answer in this second: that counts as a pong, if none is awaited here. (Without a branch on what
     /// is newer, which nobody can foretell: the next rows are fetched meanwhile.)
     #[inline]
-    pub(super) fn hear_pong(&mut self, second: u32) {
-        self.0 = self.0.max(second << SECOND | self.0 & BELOW);
+    pub(super) fn merge_gossip_pong(&mut self, second: u32) {
+        self.0 = self.0.max(second << SECOND | self.0 & BELOW_STAMP_MASK);
     }
     /// Whether it has a link, and none of these flags.
     #[inline]

@@ -27,7 +27,7 @@ pub(super) struct BitsTable {
 
 /// The Unix seconds that may be heard of without more ado.
 #[derive(Clone, Copy)]
-pub(super) struct UsualSeconds {
+pub(super) struct CompactRange {
     first_s: u32,
     count: u32,
 }
@@ -87,7 +87,7 @@ impl BitsTable {
     #[cold]
     fn set_unusual_pong(&mut self, ix: PeerIx, at: Stamp) {
         if self.origin_s < at.ms() / 1000 {
-            self.count_from(at.ms() / 1000 - u64::from(KEPT_S));
+            self.move_origin(at.ms() / 1000 - u64::from(KEPT_S));
         }
         self.put_pong(ix, at);
     }
@@ -101,15 +101,15 @@ impl BitsTable {
             self.long_ago.remove(&ix);
         }
     }
-    fn count_from(&mut self, origin_s: u64) {
+    fn move_origin(&mut self, origin_s: u64) {
         let before = self.clone();
         self.origin_s = origin_s;
         for ix in (0..self.rows.len()).map(PeerIx::from_index) {
             self.put_pong(ix, before.pong_received(ix));
         }
     }
-    /// Others saw a peer answer in this Unix second: that counts as a pong, if none is awaited here.
-    pub(super) fn hear_pong(&mut self, ix: PeerIx, seen_s: u32) {
+    /// Takes a pong time in Unix seconds from gossip, if it is newer and no ping is pending.
+    pub(super) fn merge_gossip_pong(&mut self, ix: PeerIx, seen_s: u32) {
         let seen = Stamp::new(u64::from(seen_s) * 1000);
         if !self.rows[ix.index()].is_awaited() && self.pong_received(ix) < seen {
             self.set_pong_received(ix, seen);
@@ -133,15 +133,15 @@ impl BitsTable {
     }
     /// The seconds that bits can say, up to this one.
     #[inline]
-    pub(super) fn usual_seconds(&self, latest_s: u32) -> UsualSeconds {
+    pub(super) fn compact_range(&self, latest_s: u32) -> CompactRange {
         let count = u64::from(latest_s).saturating_sub(self.origin_s) as u32;
         let first_s = self.origin_s().wrapping_add(1);
-        UsualSeconds { first_s, count: count.min(ShortStamp::LAST_SECOND) }
+        CompactRange { first_s, count: count.min(ShortStamp::LAST_SECOND) }
     }
 }
 
-impl UsualSeconds {
-    /// A Unix second as bits count it, if it is one of them.
+impl CompactRange {
+    /// Converts a Unix second to a compact second, if it is in this range.
     #[inline]
     pub(super) fn short(self, unix_s: u32) -> Option<u32> {
         let nth = unix_s.wrapping_sub(self.first_s);
@@ -181,9 +181,9 @@ mod check {
                         table.set_pong_received(ix, *pong);
                     }
                     _ => {
-                        match table.usual_seconds(latest_s).short(seen_s) {
-                            Some(second) => table.rows[ix.index()].hear_pong(second),
-                            None => table.hear_pong(ix, seen_s),
+                        match table.compact_range(latest_s).short(seen_s) {
+                            Some(second) => table.rows[ix.index()].merge_gossip_pong(second),
+                            None => table.merge_gossip_pong(ix, seen_s),
                         }
                         *pong = Stamp::new(u64::from(seen_s) * 1000).max(*pong);
                     }

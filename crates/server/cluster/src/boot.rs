@@ -2,20 +2,20 @@
 //!
 //! In Redis: `clusterInit`, `clusterLoadConfig`, `verifyClusterConfigWithData`. Spec: bus 9.
 
+use super::check_schedule::PeerCheckSchedule;
+use super::connections::BusConnections;
 use super::counters::Counters;
 use super::election::Election;
-use super::manual::Manual;
+use super::manual::ManualFailover;
+use super::parse_conf::FoundConf;
 use super::peer_ix::PeerIx;
 use super::pins::Identity;
-use super::recall::FoundConf;
 use super::record::PeerRecord;
 use super::roster::Roster;
-use super::rounds::Rounds;
 use super::slots::SlotTable;
 use super::stamp::Stamp;
 use super::state::ClusterState;
-use super::wires::Wires;
-use super::{BusContext, Cluster, Todo, conf, recall};
+use super::{BusContext, Cluster, Todo, conf, parse_conf};
 use crate::context::io::{Effect, Outbox};
 use crate::context::log::Level;
 use crate::shapes::message::Flags;
@@ -56,7 +56,7 @@ impl Cluster {
         let id = pins.as_ref().and_then(|it| it.id).unwrap_or(id);
         let text = nodes_conf.filter(|text| !text.is_empty());
         let (fresh, common) = (text.is_none(), read.as_ref().map(|found| found.conf.clone()));
-        let mut cluster = match read.map(Ok).or_else(|| text.map(recall::read)) {
+        let mut cluster = match read.map(Ok).or_else(|| text.map(parse_conf::read)) {
             Some(Ok(found)) => {
                 for name in &found.conf.skipped {
                     out.log.write(
@@ -67,7 +67,7 @@ impl Cluster {
                 Cluster::restore(now, &found, key, rules)
             }
             Some(Err(why)) if config.cluster_enabled => {
-                why.end(out);
+                why.terminate_server(out);
                 Cluster::alone(now, id, key, rules)
             }
             Some(Err(_)) | None => Cluster::alone(now, id, key, rules),
@@ -95,10 +95,11 @@ impl Cluster {
         cluster
     }
 
-    /// Cards get their numbers in the order of a file that all have, so that nobody needs a table of them (`directory`).
-    /// Others get theirs when a packet first names them, and must: a moment's fingerprint has those numbers.
-    fn number_as_filed(&mut self, conf: &recall::LoadedConf, cards: &mut Cards) {
-        for card in conf.each_once() {
+    /// Numbers the node cards in the order of a `nodes.conf` that all nodes share, so that no node needs its own lookup
+    /// table (`directory`). Without a shared file, a card must be numbered when a packet first names it, because
+    /// fingerprints include these numbers.
+    fn number_as_filed(&mut self, conf: &parse_conf::LoadedConf, cards: &mut Cards) {
+        for card in conf.unique_cards() {
             if let Some(ix) = self.find(&card.node) {
                 self.roster.number(ix, cards);
             }
@@ -116,15 +117,15 @@ impl Cluster {
             meeting: Vec::new(),
             roster: Roster::new(flags, me, nothing.clone(), key),
             slots: SlotTable::new(nothing),
-            wires: Wires::default(),
-            rounds: Rounds::default(),
+            wires: BusConnections::default(),
+            rounds: PeerCheckSchedule::default(),
             current_epoch: Epoch(0),
             last_vote_epoch: Epoch(0),
             state: ClusterState::AT_START,
             election: Election::default(),
-            manual: Manual::default(),
+            manual: ManualFailover::default(),
             counters: Counters::default(),
-            drops: None,
+            dropped_packet_type: None,
             pins: None,
             blacklist: BTreeMap::new(),
             ticks: 0,
@@ -136,7 +137,7 @@ impl Cluster {
             orphaned: BTreeMap::new(),
             file: conf::File::default(),
             todo: Todo::default(),
-            settled: 0,
+            sent_at_last_sleep: 0,
             shared_header: None,
         }
     }
@@ -170,7 +171,7 @@ impl Cluster {
         let FoundConf { conf, me } = found;
         let lines = &conf.topology.nodes;
         let mut cluster = Cluster::alone(now, *me, key, rules);
-        let others = conf.each_once().filter(|card| card.node != *me);
+        let others = conf.unique_cards().filter(|card| card.node != *me);
         let record = |card: &Arc<Card>| PeerRecord::new(card.clone(), Stamp::from(now));
         cluster.roster.add_all(others.map(record));
         for (line, card) in lines.iter().zip(&conf.cards) {

@@ -16,28 +16,28 @@ use triomphe::Arc;
 const LARGEST_DOUBLING: u64 = 1024 * 1024;
 /// What an empty string has room for, since the allocator gives no fewer than eight bytes.
 pub(super) const EMPTY: u64 = 4;
-/// A tick frees what is unused if it is so many times what is used.
-const WASTEFUL: u64 = 4;
+/// A cron tick trims the buffer if its free space exceeds this multiple of the used space.
+const TRIM_FACTOR: u64 = 4;
 
 /// What a link still has to send.
 #[derive(Clone, Debug)]
 pub(super) struct SendBuffer {
     waiting: VecDeque<Arc<Message>>,
-    room: Room,
+    room: BufferSize,
 }
 
 /// How much a buffer holds and how much memory it has.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct Room {
+pub(super) struct BufferSize {
     /// `send-buffer-used`, in bytes.
     pub(super) used: u64,
     /// `send-buffer-allocated`, in bytes.
     pub(super) allocated: u64,
 }
 
-impl Room {
-    pub(super) const fn new(allocated: u64) -> Room {
-        Room { used: 0, allocated }
+impl BufferSize {
+    pub(super) const fn new(allocated: u64) -> BufferSize {
+        BufferSize { used: 0, allocated }
     }
     /// More is to be sent.
     pub(super) fn add(&mut self, bytes: u64) {
@@ -49,17 +49,17 @@ impl Room {
     }
     /// Frees what is wasted.
     pub(super) fn trim(&mut self) {
-        if self.used < (self.allocated - self.used) / WASTEFUL {
+        if self.used < (self.allocated - self.used) / TRIM_FACTOR {
             self.allocated = self.used;
         }
     }
 }
 
 impl SendBuffer {
-    pub(super) fn new(room: Room) -> SendBuffer {
+    pub(super) fn new(room: BufferSize) -> SendBuffer {
         SendBuffer { waiting: VecDeque::new(), room }
     }
-    pub(super) const fn room(&self) -> Room {
+    pub(super) const fn room(&self) -> BufferSize {
         self.room
     }
     /// Whether the kernel has all that was sent.
@@ -74,7 +74,7 @@ impl SendBuffer {
     /// Some of what was written is still here: the kernel has `written` bytes of the first.
     pub(super) fn kept(unsent: Vec<Arc<Message>>, written: u64, allocated: u64) -> SendBuffer {
         let bytes: u64 = unsent.iter().map(|message| message.wire_len() as u64).sum();
-        SendBuffer { waiting: unsent.into(), room: Room { used: bytes - written, allocated } }
+        SendBuffer { waiting: unsent.into(), room: BufferSize { used: bytes - written, allocated } }
     }
     /// All that waits is written now; what the kernel does not take comes back.
     pub(super) fn take(&mut self) -> VecDeque<Arc<Message>> {
@@ -106,7 +106,7 @@ mod tests {
     /// Both numbers as CLUSTER LINKS of a 7.0.15 with jemalloc showed them.
     #[track_caller]
     fn check(needed: u64, allocated: u64) {
-        let mut room = Room::new(0);
+        let mut room = BufferSize::new(0);
         room.add(needed);
         assert_eq!(room.allocated, allocated);
     }
@@ -125,13 +125,13 @@ mod tests {
 
     #[test]
     fn a_tick_frees_what_is_four_times_as_much_as_is_used() {
-        let mut room = Room { used: 0, allocated: 3 };
+        let mut room = BufferSize { used: 0, allocated: 3 };
         room.trim();
         assert_eq!(room.allocated, 3);
         room.allocated = EMPTY;
         room.trim();
         assert_eq!(room.allocated, 0);
-        room = Room { used: 1_078_632, allocated: 3_670_006 };
+        room = BufferSize { used: 1_078_632, allocated: 3_670_006 };
         room.trim();
         assert_eq!(room.allocated, 3_670_006);
     }

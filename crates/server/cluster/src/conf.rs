@@ -55,7 +55,7 @@ impl Cluster {
         }
         if std::mem::replace(&mut file.pings_sent, roster.pings_sent()) != roster.pings_sent() {
             file.pings.clear();
-            file.pings.extend(roster.awaited().map(|ix| (ix, roster.pulse(ix).ping_sent)));
+            file.pings.extend(roster.awaited().map(|ix| (ix, roster.activity(ix).ping_sent)));
         }
     }
 
@@ -85,7 +85,7 @@ impl Cluster {
             line.flags.remove(Flags::PFAIL);
         }
         if self.rules.shard_ids {
-            line.address.hostname = Some(self.filed_extensions(ix));
+            line.address.hostname = Some(self.nodes_conf_extensions(ix));
         }
         if ix == PeerIx::MYSELF && self.rules.own_pong_is_zero {
             line.pong_received = 0;

@@ -3,10 +3,10 @@
 //!
 //! In Redis: `clusterCron`. Spec: bus 5. The numbers in comments are the steps there.
 
+use super::check_schedule::{PASSIVE, PeerCheck};
 use super::peer_ix::PeerIx;
-use super::picks::Picks;
 use super::record::BusLink;
-use super::rounds::{PASSIVE, Watch};
+use super::row_mask::RowMask;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster, Consequence, Peer};
 use crate::context::io::Outbox;
@@ -23,7 +23,7 @@ const MIN_HANDSHAKE_TIME: Millis = Millis(1000);
 
 /// What a look at one peer calls for.
 #[derive(PartialEq, Eq)]
-enum Need {
+enum PeerAction {
     Nothing,
     Ping,
     Suspect,
@@ -38,12 +38,12 @@ impl Cluster {
             self.expire_bans(cx.now);
         }
         self.roster.complete_directory();
-        self.tend_buffers(Stamp::from(cx.now), cx.config.link_sendbuf_limit, cx.out);
+        self.trim_send_buffers(Stamp::from(cx.now), cx.config.link_sendbuf_limit, cx.out);
         self.reconnect(cx);
         if self.ticks.is_multiple_of(RANDOM_PING_TICKS) {
             self.ping_at_random(cx);
         }
-        let suspected = self.look_at_peers(cx);
+        let suspected = self.check_peers(cx);
         self.ensure_replication(cx);
         self.manual_failover_timeout(cx);
         if self.me().is_replica() {
@@ -99,7 +99,7 @@ impl Cluster {
     fn ping_at_random(&mut self, cx: &mut BusContext<'_>) {
         let mut chosen: Option<PeerIx> = None;
         for _ in 0..SAMPLE {
-            let ix = self.roster.directory().urn().draw(cx.rng).ix();
+            let ix = self.roster.directory().sampler().draw(cx.rng).ix();
             let peer = self.peer(ix);
             if !peer.is_linked()
                 || peer.is_awaited()
@@ -117,49 +117,51 @@ impl Cluster {
         }
     }
 
-    /// 4: pings who was silent for half the timeout, gives up links that stall, suspects who did not
-    /// answer for the whole timeout. True if somebody is newly suspected.
-    fn look_at_peers(&mut self, cx: &mut BusContext<'_>) -> bool {
+    /// Step 4: pings peers that were silent for half the node timeout, closes stalled links, and flags `PFAIL` the
+    /// peers that did not answer for the whole timeout. Returns whether any peer was newly flagged.
+    fn check_peers(&mut self, cx: &mut BusContext<'_>) -> bool {
         let stamp = Stamp::from(cx.now);
         let timeout = cx.config.cluster_node_timeout.0;
         let waiting = self.manual.waiting_replica().filter(|_| self.me().is_master());
         let mut suspected = false;
         let soon = self.rounds.begin(stamp, Millis(timeout), &self.roster, waiting);
         debug_assert!(
-            self.misses_nobody(soon.as_deref().unwrap_or_default(), stamp, timeout),
+            self.lists_all_due_peers(soon.as_deref().unwrap_or_default(), stamp, timeout),
             "whoever is due is listed"
         );
         let Some(mut soon) = soon else { return false };
-        for watches in soon.chunks_mut(Picks::MAX) {
-            let due = Picks::of(watches, |watch| watch.is_due(stamp));
+        for watches in soon.chunks_mut(RowMask::MAX) {
+            let due = RowMask::of(watches, |watch| watch.is_due(stamp));
             for at in due.clone() {
-                self.warm_rows_of(watches[at].ix);
+                self.prefetch_rows_of(watches[at].ix);
             }
             for at in due {
                 let ix = watches[at].ix;
                 if self.peer(ix).link_stalls(stamp, timeout) {
                     self.free_link(ix, cx.out);
                 }
-                match self.peer(ix).need(stamp, timeout, waiting == Some(ix)) {
-                    Need::Nothing => {}
-                    Need::Ping => self.send_ping(ix, cx),
-                    Need::Suspect => {
+                match self.peer(ix).required_action(stamp, timeout, waiting == Some(ix)) {
+                    PeerAction::Nothing => {}
+                    PeerAction::Ping => self.send_ping(ix, cx),
+                    PeerAction::Suspect => {
                         suspected = true;
                         self.suspect(ix, cx);
                     }
                 }
-                watches[at] = Watch::at(ix, self.peer(ix), Millis(timeout));
+                watches[at] = PeerCheck::at(ix, self.peer(ix), Millis(timeout));
             }
         }
         self.rounds.end(soon);
         suspected
     }
 
-    /// Whether a look at everybody would find no more to do. Of many nodes that takes too long even for tests.
-    fn misses_nobody(&self, soon: &[Watch], now: Stamp, timeout: u64) -> bool {
+    /// Debug check that every peer that needs an action is due in `soon`. It is skipped above 64 nodes, where it is too
+    /// slow even for tests.
+    fn lists_all_due_peers(&self, soon: &[PeerCheck], now: Stamp, timeout: u64) -> bool {
         let is_due = |ix| soon.iter().any(|watch| watch.ix == ix && watch.is_due(now));
         let is_fine = |peer: Peer<'_>| {
-            !peer.link_stalls(now, timeout) && peer.need(now, timeout, false) == Need::Nothing
+            !peer.link_stalls(now, timeout)
+                && peer.required_action(now, timeout, false) == PeerAction::Nothing
         };
         64 < self.roster.len() || self.roster.iter().all(|(ix, peer)| is_fine(peer) || is_due(ix))
     }
@@ -172,7 +174,7 @@ impl Cluster {
         }
         let Some(master) = me.master().map(|ix| self.peer(ix)) else { return };
         if let Some(addr) = master.client_addr().filter(|_| !master.flags().has(Flags::NOADDR)) {
-            Consequence::Follow { master: master.id(), at: addr }.hand_over(cx);
+            Consequence::Follow { master: master.id(), at: addr }.apply(cx);
         }
     }
 
@@ -218,18 +220,18 @@ impl Peer<'_> {
 
     /// What has to be done about it now. `paused_for` it: this master waits for it to catch up.
     #[inline]
-    fn need(self, now: Stamp, timeout: u64, paused_for: bool) -> Need {
+    fn required_action(self, now: Stamp, timeout: u64, paused_for: bool) -> PeerAction {
         if self.flags().has(PASSIVE) {
-            return Need::Nothing;
+            return PeerAction::Nothing;
         }
         let silent = !self.is_awaited() && now.since(self.pong_received()) > timeout / 2;
         if self.is_linked() && (silent || paused_for) {
-            return Need::Ping;
+            return PeerAction::Ping;
         }
         if !self.is_awaited() || self.flags().has(Flags::PFAIL.with(Flags::FAIL)) {
-            return Need::Nothing;
+            return PeerAction::Nothing;
         }
         let silence = now.since(self.ping_sent()).min(now.since(self.data_received()));
-        if silence > timeout { Need::Suspect } else { Need::Nothing }
+        if silence > timeout { PeerAction::Suspect } else { PeerAction::Nothing }
     }
 }

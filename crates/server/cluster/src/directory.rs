@@ -6,10 +6,10 @@
 //!
 //! Invariant: it is never wrong. It may lack the numbers that were noted since the last tick.
 
-use super::numbering::{Numbering, ShortNo};
+use super::numbering::{Numbering, ShortCardNo};
 use super::order::HashOrder;
 use super::peer_ix::PeerIx;
-use super::warm::warm;
+use super::prefetch::prefetch;
 use crate::shapes::CardNo;
 use crate::words::Rng;
 use std::hint::select_unpredictable;
@@ -21,151 +21,161 @@ use std::sync::Arc;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Directory {
     words: Arc<[u16]>,
-    as_filed: Option<AsFiled>,
+    file_order_index: Option<FileOrderIndex>,
     numbers_at: usize,
     chains_at: usize,
-    seats_at: usize,
+    hash_order_at: usize,
 }
 
 /// From the number of a card to a place, and back.
 pub(super) trait CardIndex: Copy {
     /// The index of the place of whom a card names; one beyond every table if that is nobody.
     fn index(self, number: CardNo) -> usize;
-    /// The number of the card of who has a seat. Not for the node itself.
-    fn number(self, seat: PeerSeat) -> Option<CardNo>;
+    /// The card number of a peer. Must not be called for the node itself.
+    fn number(self, seat: RawPeerIx) -> Option<CardNo>;
 }
 
 /// Places are in the order of the numbers, and none is vacant; only the node itself has left its line for the first.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct AsFiled {
-    /// The index of its own number.
+pub(super) struct FileOrderIndex {
+    /// The zero-based index of this node's own card number.
     own: u32,
 }
 
 /// Any other order.
 #[derive(Clone, Copy)]
-pub(super) struct AsListed<'a> {
+pub(super) struct TableIndex<'a> {
     places: &'a [u16],
     numbers: &'a [u16],
 }
 
 /// The place of who stands somewhere in hash order, as a word.
 #[derive(Clone, Copy)]
-pub(super) struct PeerSeat(pub(super) u16);
+pub(super) struct RawPeerIx(pub(super) u16);
 
 /// All that a draw reads.
 #[derive(Clone, Copy)]
-pub(super) struct Urn<'a> {
-    seats: &'a [u16],
+pub(super) struct PeerSampler<'a> {
+    peers: &'a [u16],
     /// Where each chain begins, and where the last one ends.
     bounds: &'a [u16],
 }
 
 impl Directory {
     pub(super) fn of(order: &HashOrder, numbering: &Numbering) -> Directory {
-        let (as_filed, mut words, mut numbers_at) = (AsFiled::of(numbering), Vec::new(), 0);
+        let (as_filed, mut words, mut numbers_at) = (FileOrderIndex::of(numbering), Vec::new(), 0);
         if as_filed.is_none() {
             words.extend(numbering.places().iter().map(|place| place.map_or(0, PeerIx::word)));
             numbers_at = words.len();
-            words.extend(numbering.numbers().iter().map(|number| number.map_or(0, ShortNo::word)));
+            words.extend(
+                numbering.numbers().iter().map(|number| number.map_or(0, ShortCardNo::word)),
+            );
         }
         let chains_at = words.len();
         words.extend(order.chains());
         let seats_at = words.len();
-        words.extend(order.places().iter().map(|ix| ix.word()));
-        Directory { words: words.into(), as_filed, numbers_at, chains_at, seats_at }
+        words.extend(order.indices().iter().map(|ix| ix.word()));
+        Directory {
+            words: words.into(),
+            file_order_index: as_filed,
+            numbers_at,
+            chains_at,
+            hash_order_at: seats_at,
+        }
     }
     /// How many nodes are in it.
     #[inline]
     pub(super) fn len(&self) -> usize {
-        self.words.len() - self.seats_at
+        self.words.len() - self.hash_order_at
     }
     /// All of them, in hash order.
     #[inline]
-    pub(super) fn seats(&self) -> &[u16] {
-        &self.words[self.seats_at..]
+    pub(super) fn hash_order(&self) -> &[u16] {
+        &self.words[self.hash_order_at..]
     }
     #[inline]
-    pub(super) fn as_filed(&self) -> Option<AsFiled> {
-        self.as_filed
+    pub(super) fn file_order_index(&self) -> Option<FileOrderIndex> {
+        self.file_order_index
     }
     /// Empty if they are as filed.
     #[inline]
-    pub(super) fn as_listed(&self) -> AsListed<'_> {
+    pub(super) fn table_index(&self) -> TableIndex<'_> {
         let (places, numbers) = self.words[..self.chains_at].split_at(self.numbers_at);
-        AsListed { places, numbers }
+        TableIndex { places, numbers }
     }
     /// Whom a card names.
     #[inline]
-    pub(super) fn place(&self, number: CardNo) -> Option<PeerIx> {
+    pub(super) fn peer_by_card(&self, number: CardNo) -> Option<PeerIx> {
         if let Some(&word) = self.words[..self.numbers_at].get(number.index()) {
             return PeerIx::from_word(word);
         }
-        let filed = self.as_filed.filter(|_| number.index() < self.len())?;
+        let filed = self.file_order_index.filter(|_| number.index() < self.len())?;
         Some(PeerIx::from_index(filed.index(number)))
     }
     /// The number of the card of somebody else.
     pub(super) fn number(&self, ix: PeerIx) -> Option<CardNo> {
-        let seat = Some(PeerSeat(ix.word())).filter(|_| ix != PeerIx::MYSELF)?;
-        self.as_filed.map_or_else(|| self.as_listed().number(seat), |filed| filed.number(seat))
+        let seat = Some(RawPeerIx(ix.word())).filter(|_| ix != PeerIx::MYSELF)?;
+        self.file_order_index
+            .map_or_else(|| self.table_index().number(seat), |filed| filed.number(seat))
     }
     #[inline]
-    pub(super) fn urn(&self) -> Urn<'_> {
-        let (before, seats) = self.words.split_at(self.seats_at);
-        Urn { seats, bounds: &before[self.chains_at..] }
+    pub(super) fn sampler(&self) -> PeerSampler<'_> {
+        let (before, seats) = self.words.split_at(self.hash_order_at);
+        PeerSampler { peers: seats, bounds: &before[self.chains_at..] }
     }
     /// Before many are drawn and named.
     #[inline]
-    pub(super) fn warm_for_telling(&self) {
-        warm(&self.words[self.numbers_at..]);
+    pub(super) fn prefetch_for_sending(&self) {
+        prefetch(&self.words[self.numbers_at..]);
     }
 }
 
-impl AsFiled {
-    fn of(numbering: &Numbering) -> Option<AsFiled> {
+impl FileOrderIndex {
+    fn of(numbering: &Numbering) -> Option<FileOrderIndex> {
         let (own, others) = numbering.numbers().split_first()?;
-        let filed = AsFiled { own: u32::from(own.as_ref()?.word() - 1) };
-        let is_in_line = |(number, word): (&Option<ShortNo>, u16)| {
-            number.is_some_and(|number| Some(number.long()) == filed.number(PeerSeat(word)))
+        let filed = FileOrderIndex { own: u32::from(own.as_ref()?.word() - 1) };
+        let is_in_line = |(number, word): (&Option<ShortCardNo>, u16)| {
+            number.is_some_and(|number| Some(number.long()) == filed.number(RawPeerIx(word)))
         };
         (filed.own as usize <= others.len() && others.iter().zip(2..).all(is_in_line))
             .then_some(filed)
     }
 }
 
-impl CardIndex for AsFiled {
+impl CardIndex for FileOrderIndex {
     #[inline(always)]
     fn index(self, number: CardNo) -> usize {
         let (line, own) = (number.index(), self.own as usize);
         select_unpredictable(line == own, 0, line + usize::from(line < own))
     }
     #[inline(always)]
-    fn number(self, seat: PeerSeat) -> Option<CardNo> {
+    fn number(self, seat: RawPeerIx) -> Option<CardNo> {
         let word = u32::from(seat.0);
         NonZeroU32::new(word - u32::from(seat.index() as u32 <= self.own)).map(CardNo::from)
     }
 }
 
-impl AsListed<'_> {
+impl TableIndex<'_> {
+    /// Loads the table that processing received gossip reads into the CPU cache.
     #[inline]
-    pub(super) fn warm_for_hearing(self) {
-        warm(self.places);
+    pub(super) fn prefetch_for_receiving(self) {
+        prefetch(self.places);
     }
 }
 
-impl CardIndex for AsListed<'_> {
+impl CardIndex for TableIndex<'_> {
     #[inline(always)]
     fn index(self, number: CardNo) -> usize {
-        PeerSeat(self.places.get(number.index()).copied().unwrap_or(0)).index()
+        RawPeerIx(self.places.get(number.index()).copied().unwrap_or(0)).index()
     }
     #[inline(always)]
-    fn number(self, seat: PeerSeat) -> Option<CardNo> {
-        ShortNo::from_word(*self.numbers.get(seat.index())?).map(ShortNo::long)
+    fn number(self, seat: RawPeerIx) -> Option<CardNo> {
+        ShortCardNo::from_word(*self.numbers.get(seat.index())?).map(ShortCardNo::long)
     }
 }
 
-impl PeerSeat {
-    /// The index of its place.
+impl RawPeerIx {
+    /// The zero-based peer index.
     #[inline]
     pub(super) fn index(self) -> usize {
         usize::from(self.0).wrapping_sub(1)
@@ -176,8 +186,8 @@ impl PeerSeat {
     }
 }
 
-impl Urn<'_> {
-    /// So many draws. In a loop of their own, all that they need stays in registers.
+impl PeerSampler<'_> {
+    /// Fills `drawn` with random peers. A separate loop keeps everything that the draws need in registers.
     #[inline]
     pub(super) fn draw_all(self, rng: &mut Rng, drawn: &mut [u16]) {
         let mut random = rng.clone();
@@ -187,13 +197,13 @@ impl Urn<'_> {
     /// A node at random: a random bucket that is not empty, then any of its chain. So those who
     /// share a bucket are drawn less often, as in Redis (`dictGetRandomKey`).
     #[inline(always)]
-    pub(super) fn draw(self, rng: &mut Rng) -> PeerSeat {
+    pub(super) fn draw(self, rng: &mut Rng) -> RawPeerIx {
         let random = rng.next_u64();
         let ends = &self.bounds[1..];
         let chain = scale(random as u32, ends.len());
         let (end, first) =
             (usize::from(ends[chain]), usize::from(self.bounds[..ends.len()][chain]));
-        PeerSeat(self.seats[first + scale((random >> 32) as u32, end - first)])
+        RawPeerIx(self.peers[first + scale((random >> 32) as u32, end - first)])
     }
 }
 
@@ -211,10 +221,10 @@ mod check {
     fn directory(numbers: &[u16]) -> Directory {
         let (mut order, mut numbering) = (HashOrder::new(1), Numbering::default());
         let places: Vec<PeerIx> = (0..numbers.len()).map(PeerIx::from_index).collect();
-        order.enter_all(&places, |ix| crate::words::NodeId([ix.word() as u8; 20]));
+        order.insert_all(&places, |ix| crate::words::NodeId([ix.word() as u8; 20]));
         for (&ix, &number) in places.iter().zip(numbers) {
             numbering.add_place();
-            ShortNo::from_word(number).into_iter().for_each(|short| numbering.note(ix, short));
+            ShortCardNo::from_word(number).into_iter().for_each(|short| numbering.note(ix, short));
         }
         Directory::of(&order, &numbering)
     }
@@ -225,11 +235,15 @@ mod check {
         let listed = [[5, 1, 2, 3], [0, 1, 2, 3], [1, 2, 0, 4], [1, 3, 2, 4], [2, 3, 4, 5]];
         for numbers in filed.iter().chain(&listed) {
             let directory = directory(numbers);
-            assert_eq!(directory.as_filed().is_some(), filed.contains(numbers), "{numbers:?}");
+            assert_eq!(
+                directory.file_order_index().is_some(),
+                filed.contains(numbers),
+                "{numbers:?}"
+            );
             for word in 1..=6 {
-                let number = ShortNo::from_word(word).expect("it is not 0").long();
+                let number = ShortCardNo::from_word(word).expect("it is not 0").long();
                 let place = numbers.iter().position(|own| *own == word).map(PeerIx::from_index);
-                assert_eq!(directory.place(number), place, "{word} of {numbers:?}");
+                assert_eq!(directory.peer_by_card(number), place, "{word} of {numbers:?}");
                 if let Some(other) = place.filter(|ix| *ix != PeerIx::MYSELF) {
                     assert_eq!(directory.number(other), Some(number));
                 }

@@ -148,7 +148,7 @@ impl Cluster {
         self.election = Election { start, rank, has_asked: false, votes: 0, ..self.election };
         self.note_scheduled(delay_ms, cx.beside.offset(), cx.out);
         // The other replicas need this one's offset to work out their ranks.
-        self.broadcast_pong_to_ring(cx);
+        self.broadcast_pong_to_local_replicas(cx);
     }
 
     /// Whether an automatic election is scheduled and has not begun.
@@ -179,7 +179,7 @@ impl Cluster {
         // Voters must not insist on FAIL if there is none, or if an undelayed request may overtake it.
         let force_ack = self.manual.is_pending() || self.is_best_ranked(cx.beside.offset());
         self.broadcast_auth_request(force_ack, cx);
-        self.save_for_sure();
+        self.save_and_fsync();
         self.save_and_update_state();
     }
 

@@ -19,7 +19,7 @@ impl Cluster {
     fn take_next_epoch(&mut self) -> Epoch {
         self.current_epoch = self.current_epoch.next();
         self.roster.set_config_epoch(PeerIx::MYSELF, self.current_epoch);
-        self.save_for_sure();
+        self.save_and_fsync();
         self.current_epoch
     }
 

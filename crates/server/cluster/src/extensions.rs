@@ -59,7 +59,7 @@ impl Cluster {
         if !self.rules.shard_ids {
             return self.me().hostname().cloned();
         }
-        let mut text = self.filed_extensions(PeerIx::MYSELF);
+        let mut text = self.nodes_conf_extensions(PeerIx::MYSELF);
         if self.rules.ranked_elections
             && self.me().master().is_some_and(|ix| self.peer(ix).has_failed())
         {
@@ -71,8 +71,8 @@ impl Cluster {
         Some(text.into())
     }
 
-    /// What follows a node's address in nodes.conf.
-    pub(super) fn filed_extensions(&self, ix: PeerIx) -> String {
+    /// The hostname and auxiliary fields that follow a node's address in `nodes.conf`.
+    pub(super) fn nodes_conf_extensions(&self, ix: PeerIx) -> String {
         let hostname = self.peer(ix).hostname().map_or("", |name| name);
         let name = self.human_name(ix).map(|name| format!(",nodename={name}")).unwrap_or_default();
         format!("{hostname},tls-port=0{name},shard-id={}", self.shard(ix))
@@ -114,7 +114,7 @@ impl Cluster {
         self.announced.edit(sender).text = header.hostname.clone().filter(|_| forgotten.is_empty());
         for (id, until) in forgotten.iter().filter_map(|value| value.split_once('@')) {
             if let (Ok(id), Ok(until)) = (id.parse(), until.parse()) {
-                self.forget_as_told(id, until, sender, cx);
+                self.apply_forgotten_extension(id, until, sender, cx);
             }
         }
     }
@@ -143,8 +143,15 @@ impl Cluster {
         changed
     }
 
-    /// Another node has forgotten `id`. Nobody forgets itself or its master.
-    fn forget_as_told(&mut self, id: NodeId, until: u64, sender: PeerIx, cx: &mut BusContext<'_>) {
+    /// Removes and blacklists `id` because `sender` has forgotten it. This node, its master and the sender are never
+    /// removed.
+    fn apply_forgotten_extension(
+        &mut self,
+        id: NodeId,
+        until: u64,
+        sender: PeerIx,
+        cx: &mut BusContext<'_>,
+    ) {
         let kept = [Some(PeerIx::MYSELF), Some(sender), self.me().master()];
         let Some(gone) = self.find(&id).filter(|ix| !kept.contains(&Some(*ix))) else { return };
         self.blacklist.insert(id, until);

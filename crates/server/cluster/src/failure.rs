@@ -62,8 +62,9 @@ impl Cluster {
         self.state.size / 2 + 1
     }
 
-    /// A node's FAIL flag has changed. With ranked elections its replicas announce that, and act on it at once.
-    fn note_health_of(&mut self, node: PeerIx) {
+    /// Reacts to a change of a node's `FAIL` flag. With ranked elections, its replicas announce the change in their
+    /// next header and run the failover logic at once.
+    fn on_fail_flag_changed(&mut self, node: PeerIx) {
         if self.rules.ranked_elections && self.me().master() == Some(node) {
             self.shared_header = None;
             self.todo.failover = true;
@@ -85,12 +86,12 @@ impl Cluster {
         if self.rules.drops_reports_at_fail {
             self.keep_reports(node, |_| false);
         }
-        self.note_health_of(node);
+        self.on_fail_flag_changed(node);
         self.save_and_update_state();
     }
 
-    /// A master says that a node does not answer it.
-    pub(super) fn hear_report(&mut self, node: PeerIx, by: PeerIx, cx: &mut BusContext<'_>) {
+    /// Records or refreshes the failure report of master `by` about `node`, then checks for a quorum.
+    pub(super) fn add_failure_report(&mut self, node: PeerIx, by: PeerIx, cx: &mut BusContext<'_>) {
         if self.rules.drops_reports_at_fail && self.peer(node).has_failed() {
             return;
         }
@@ -132,8 +133,8 @@ impl Cluster {
         self.broadcast(Body::Fail(peer), cx);
     }
 
-    /// Somebody says that a majority agreed.
-    pub(super) fn hear_fail(&mut self, from: PeerIx, id: NodeId, cx: &mut BusContext<'_>) {
+    /// Handles a FAIL message: flags the node `FAIL` without counting reports.
+    pub(super) fn on_fail_message(&mut self, from: PeerIx, id: NodeId, cx: &mut BusContext<'_>) {
         let Some(node) = self.find(&id) else { return };
         if self.peer(node).flags().has(Flags::FAIL.with(Flags::MYSELF)) {
             return;
@@ -142,8 +143,8 @@ impl Cluster {
         cx.out.note(Fact::FailHeard { peer: id, from: self.peer(from).id() });
     }
 
-    /// A node flagged as failing answered on this node's own link.
-    pub(super) fn heard_alive(&mut self, node: PeerIx, cx: &mut BusContext<'_>) {
+    /// Handles a pong from a failing node on the outbound link: clears `PFAIL`, or `FAIL` if that is allowed.
+    pub(super) fn clear_failure_if_allowed(&mut self, node: PeerIx, cx: &mut BusContext<'_>) {
         let peer = self.peer(node);
         let id = peer.id();
         if peer.flags().has(Flags::PFAIL) {
@@ -153,7 +154,7 @@ impl Cluster {
             may_be_cleared(peer, Stamp::from(cx.now), cx.config.cluster_node_timeout)
         {
             self.roster.bits_mut(node).remove(Flags::FAIL);
-            self.note_health_of(node);
+            self.on_fail_flag_changed(node);
             cx.out.note(Fact::FailCleared { peer: id, why });
         } else {
             return;

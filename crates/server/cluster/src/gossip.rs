@@ -6,8 +6,8 @@
 //! Invariant: times travel in whole seconds. In Redis: `clusterProcessGossipSection`. Spec: bus 7.
 
 use super::bits::PeerBits;
-use super::bits_table::UsualSeconds;
-use super::directory::{AsFiled, CardIndex};
+use super::bits_table::CompactRange;
+use super::directory::{CardIndex, FileOrderIndex};
 use super::peer_ix::PeerIx;
 use super::record::PeerRecord;
 use super::stamp::Stamp;
@@ -32,14 +32,15 @@ impl Cluster {
         section: &[Gossip],
         cx: &mut BusContext<'_>,
     ) {
-        let rest = self.hear_of_the_well(section, cx.now);
+        let rest = self.apply_healthy_gossip(section, cx.now);
         if !rest.is_empty() {
-            self.hear_of_each(sender, rest, cx);
+            self.apply_gossip_entries(sender, rest, cx);
         }
     }
 
+    /// The slow path: applies entries one by one, and returns to the fast path after each.
     #[inline(never)]
-    fn hear_of_each(
+    fn apply_gossip_entries(
         &mut self,
         sender: Option<PeerIx>,
         mut rest: &[Gossip],
@@ -49,39 +50,41 @@ impl Cluster {
         while let [said, behind @ ..] = rest {
             rest = behind;
             let roster = &mut self.roster;
-            let known = roster.named(said.card);
+            let known = roster.peer_by_card(said.card);
             let known = known.or_else(|| roster.look_up(said.card, cx.out.cards.get(said.card)));
             match (known, sender) {
-                (Some(node), _) => self.hear_of(judge, node, said, cx),
-                (None, Some(_)) => self.learn_of(cx.now, said, cx.out),
+                (Some(node), _) => self.apply_gossip_entry(judge, node, said, cx),
+                (None, Some(_)) => self.add_gossiped_node(cx.now, said, cx.out),
                 (None, None) => {}
             }
-            rest = self.hear_of_the_well(rest, cx.now);
+            rest = self.apply_healthy_gossip(rest, cx.now);
         }
     }
 
     /// Of a node that is well in everybody's eyes there are only news of its life to hear, and nearly all are such.
     /// Gives what is left from the first other one on.
     #[inline(always)]
-    fn hear_of_the_well<'a>(&mut self, section: &'a [Gossip], now: Time) -> &'a [Gossip] {
+    fn apply_healthy_gossip<'a>(&mut self, section: &'a [Gossip], now: Time) -> &'a [Gossip] {
         if !self.reports.is_empty() {
             return section;
         }
-        let latest_s = latest_believed_s(now);
-        let (directory, table) = self.roster.for_hearing();
-        let (usual, rows) = (table.usual_seconds(latest_s), table.rows_mut());
-        let left = match directory.as_filed() {
-            Some(filed) => hear_many_pongs(section, filed, rows, usual),
+        let latest_s = max_accepted_pong_s(now);
+        let (directory, table) = self.roster.gossip_tables_mut();
+        let (usual, rows) = (table.compact_range(latest_s), table.rows_mut());
+        let left = match directory.file_order_index() {
+            Some(filed) => update_pong_times_outlined(section, filed, rows, usual),
             None => {
-                // The bits were read for the packet that this one answers, or for the answer to it.
-                directory.as_listed().warm_for_hearing();
-                hear_pongs(section, directory.as_listed(), rows, usual)
+                // The peer rows need no prefetch: they were read to build the packet that this one answers, or the
+                // reply to this one.
+                directory.table_index().prefetch_for_receiving();
+                update_pong_times(section, directory.table_index(), rows, usual)
             }
         };
         &section[section.len() - left..]
     }
 
-    fn hear_of(
+    /// Applies one entry about a known node. `judge` is the sender, if its failure reports count.
+    fn apply_gossip_entry(
         &mut self,
         judge: Option<PeerIx>,
         node: PeerIx,
@@ -91,7 +94,7 @@ impl Cluster {
         let failing = said.flags.has(FAILING);
         if let Some(judge) = judge.filter(|_| node != PeerIx::MYSELF) {
             if failing {
-                self.hear_report(node, judge, cx);
+                self.add_failure_report(node, judge, cx);
             } else if self.is_reported(node) {
                 self.drop_report(node, judge, cx);
             }
@@ -99,16 +102,16 @@ impl Cluster {
         if !failing {
             let timeout = cx.config.cluster_node_timeout;
             let is_well = !self.is_reported(node) || self.valid_reports(cx.now, node, timeout) == 0;
-            if is_well && said.pong_received_s <= latest_believed_s(cx.now) {
-                self.roster.hear_pong(node, said.pong_received_s);
+            if is_well && said.pong_received_s <= max_accepted_pong_s(cx.now) {
+                self.roster.apply_gossiped_pong(node, said.pong_received_s);
             }
-            self.hear_address(node, said, cx);
+            self.apply_gossiped_address(node, said, cx);
         }
     }
 
     /// A node that does not answer here, but answers somebody else at another address, has moved.
     #[inline]
-    fn hear_address(&mut self, node: PeerIx, said: &Gossip, cx: &mut BusContext<'_>) {
+    fn apply_gossiped_address(&mut self, node: PeerIx, said: &Gossip, cx: &mut BusContext<'_>) {
         let out = &mut *cx.out;
         let peer = self.roster.get(node);
         if !peer.flags().has(FAILING) || said.flags.has(Flags::NOADDR) {
@@ -125,8 +128,8 @@ impl Cluster {
         }
     }
 
-    /// A node that a trusted node knows is trusted: no handshake, its flags as they are told.
-    fn learn_of(&mut self, now: Time, said: &Gossip, out: &mut Outbox) {
+    /// Adds an unknown node that a known sender gossips about, with the gossiped flags and without a handshake.
+    fn add_gossiped_node(&mut self, now: Time, said: &Gossip, out: &mut Outbox) {
         if said.flags.has(Flags::NOADDR) || self.is_banned(now, &out.cards.get(said.card).node) {
             return;
         }
@@ -142,28 +145,28 @@ impl Cluster {
 
 /// Called, a browser's compiler has all that it needs in registers and computes none of it again for each entry.
 #[inline(never)]
-fn hear_many_pongs(
+fn update_pong_times_outlined(
     section: &[Gossip],
-    cards: AsFiled,
+    cards: FileOrderIndex,
     rows: &mut [PeerBits],
-    usual: UsualSeconds,
+    usual: CompactRange,
 ) -> usize {
-    hear_pongs(section, cards, rows, usual)
+    update_pong_times(section, cards, rows, usual)
 }
 
 /// Gives how many entries are left from the first on that is more than news of life.
 #[inline(always)]
-fn hear_pongs(
+fn update_pong_times(
     section: &[Gossip],
     cards: impl CardIndex,
     rows: &mut [PeerBits],
-    usual: UsualSeconds,
+    usual: CompactRange,
 ) -> usize {
     let mut rest = section.iter();
     while let Some(said) = rest.next() {
         match (rows.get_mut(cards.index(said.card)), usual.short(said.pong_received_s)) {
             (Some(bits), Some(second)) if !bits.flags().with(said.flags).has(FAILING) => {
-                bits.hear_pong(second);
+                bits.merge_gossip_pong(second);
             }
             _ => return rest.len() + 1,
         }
@@ -173,6 +176,6 @@ fn hear_pongs(
 
 /// The latest second in which a pong may be said to have come.
 #[inline]
-fn latest_believed_s(now: Time) -> u32 {
+fn max_accepted_pong_s(now: Time) -> u32 {
     u32::try_from((now + FUTURE_TOLERANCE).unix_s()).unwrap_or(u32::MAX)
 }

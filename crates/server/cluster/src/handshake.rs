@@ -6,11 +6,11 @@
 //! In Redis: `clusterStartHandshake`, `nodeUpdateAddressIfNeeded`, parts of `clusterProcessPacket`.
 //! Spec: bus 4.
 
+use super::connections::BusConnection;
 use super::peer_ix::PeerIx;
 use super::record::PeerRecord;
 use super::roster::Peer;
 use super::stamp::Stamp;
-use super::wires::Wire;
 use super::{BusContext, Cluster, Consequence};
 use crate::context::io::{ConnId, Outbox};
 use crate::shapes::message::{Flags, Header, MessageKind};
@@ -109,7 +109,7 @@ impl Cluster {
                 format!("Successfully completed handshake with {}", it.label(node))
             });
         }
-        self.rounds.wake();
+        self.rounds.invalidate();
         self.save();
         self.orphans = None;
         true
@@ -130,7 +130,7 @@ impl Cluster {
     pub(super) fn update_address(
         &mut self,
         conn: ConnId,
-        wire: &Wire,
+        wire: &BusConnection,
         node: PeerIx,
         header: &Header,
         cx: &mut BusContext<'_>,
@@ -173,7 +173,7 @@ impl Cluster {
     ) {
         if self.me().is_replica() && self.me().master() == Some(node) {
             let (master, at) = (self.peer(node).id(), HostPort::new(ip, port));
-            Consequence::Follow { master, at }.hand_over(cx);
+            Consequence::Follow { master, at }.apply(cx);
         }
     }
 }

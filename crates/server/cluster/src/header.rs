@@ -36,7 +36,7 @@ impl Cluster {
                 debug_assert_eq!(**header, self.header(cx), "a header is never out of date");
                 (header.clone(), *cards)
             }
-            None => self.share_anew(cx),
+            None => self.rebuild_shared_header(cx),
         }
     }
 
@@ -53,32 +53,32 @@ impl Cluster {
 
     #[inline]
     fn shared(&self) -> Option<&SharedHeader> {
-        self.shared_header.as_ref().filter(|shared| shared.edition == self.roster.edition())
+        self.shared_header.as_ref().filter(|shared| shared.edition == self.roster.revision())
     }
 
     #[inline(never)]
-    fn share_anew(&mut self, cx: &BusContext<'_>) -> (Arc<Header>, HeaderCards) {
+    fn rebuild_shared_header(&mut self, cx: &BusContext<'_>) -> (Arc<Header>, HeaderCards) {
         let header = Arc::new(self.header(cx));
         let (me, roster) = (self.me(), &self.roster);
         let is_as_announced = header.announced_ip.is_none_or(|ip| me.ip() == Some(ip));
         let cards = HeaderCards {
             sender: roster.known_number(PeerIx::MYSELF).filter(|_| is_as_announced),
-            owner: roster.known_number(self.spoken_for().unwrap_or(PeerIx::MYSELF)),
+            owner: roster.known_number(self.advertised_master().unwrap_or(PeerIx::MYSELF)),
         };
-        let (edition, knows_own_ip) = (roster.edition(), me.ip().is_some());
+        let (edition, knows_own_ip) = (roster.revision(), me.ip().is_some());
         self.shared_header =
             Some(SharedHeader { header: header.clone(), cards, edition, knows_own_ip });
         (header, cards)
     }
 
-    /// The master whose claim this node presents in place of its own.
-    fn spoken_for(&self) -> Option<PeerIx> {
+    /// This replica's master, whose slots and config epoch go into the header.
+    fn advertised_master(&self) -> Option<PeerIx> {
         self.me().master().filter(|_| self.me().is_replica())
     }
 
     pub(super) fn header(&self, cx: &BusContext<'_>) -> Header {
         let me = self.me();
-        let master = self.spoken_for().map(|ix| self.peer(ix));
+        let master = self.advertised_master().map(|ix| self.peer(ix));
         let claim = master.unwrap_or(me);
         Header {
             sender: me.id(),

@@ -11,25 +11,27 @@
 //!
 //! In Redis: `clusterState` (cluster.h), cluster.c 7.0.15. Spec: bus, failure, failover, epochs.
 
+mod activity;
 mod admin;
-mod beside;
 mod bits;
 mod bits_table;
 mod boot;
 mod buffer;
+mod check_schedule;
 mod conf;
+mod connections;
 mod counters;
 mod cron;
+mod data_side;
 mod directory;
 mod election;
 mod epoch;
 mod extensions;
 mod failure;
 mod gossip;
+mod gossip_section;
 mod handshake;
 mod header;
-#[doc(hidden)]
-pub mod internal;
 mod manual;
 mod membership;
 mod migration;
@@ -40,36 +42,34 @@ mod outgoing;
 mod owners;
 mod ownership;
 mod pages;
+mod parse_conf;
 mod peer_ix;
-mod picks;
+#[doc(hidden)]
+mod pinned_boot;
 mod pins;
+mod prefetch;
 mod promotion;
-mod pulse;
 mod ranking;
-mod recall;
 mod receive;
 mod record;
+mod relations;
 mod report;
-mod reunion;
+mod restored_links;
 mod roster;
-mod rounds;
 mod routine;
-mod section;
+mod row_mask;
 mod send;
 mod shards;
 mod slots;
 mod stamp;
 mod state;
-mod tie;
 mod topology_log;
 mod vote;
-mod warm;
-mod wires;
 
-pub use beside::{BusContext, Consequence, DataSide};
 pub use counters::Counters;
+pub use data_side::{BusContext, Consequence, DataSide};
+pub use parse_conf::{FoundConf, LoadedConf, read_common};
 pub use peer_ix::PeerIx;
-pub use recall::{FoundConf, LoadedConf, read_common};
 pub use record::BusLink;
 pub use report::LinkRow;
 pub use roster::{FailureReport, Peer};
@@ -82,14 +82,14 @@ use slotlab_data as data;
 use crate::shapes::Epoch;
 use crate::shapes::profile::Rules;
 use crate::words::{NodeId, Time};
+use check_schedule::PeerCheckSchedule;
+use connections::BusConnections;
 use election::Election;
-use manual::Manual;
+use manual::ManualFailover;
 use roster::Roster;
-use rounds::Rounds;
 use slots::SlotTable;
 use state::ClusterState;
 use std::collections::BTreeMap;
-use wires::Wires;
 
 /// One node's view of the cluster. To change it, send the node `CLUSTER` commands.
 #[derive(Clone, Debug)]
@@ -101,25 +101,25 @@ pub struct Cluster {
     meeting: Vec<PeerIx>,
     roster: Roster,
     slots: SlotTable,
-    wires: Wires,
-    rounds: Rounds,
+    wires: BusConnections,
+    rounds: PeerCheckSchedule,
     current_epoch: Epoch,
     last_vote_epoch: Epoch,
     state: ClusterState,
     election: Election,
-    manual: Manual,
+    manual: ManualFailover,
     counters: Counters,
-    /// The number of the packets that are not believed: DEBUG DROP-CLUSTER-PACKET-FILTER.
-    drops: Option<i64>,
-    /// Until when (Unix seconds) an id that was forgotten is not learnt again from gossip.
+    /// The type number of the packets to ignore, set by `DEBUG DROP-CLUSTER-PACKET-FILTER`.
+    dropped_packet_type: Option<i64>,
+    /// For each forgotten node ID, the Unix second until which gossip cannot reintroduce it.
     blacklist: BTreeMap<NodeId, u64>,
     /// How often `clusterCron` has run.
     ticks: u64,
     /// How many nodes were PFAIL at the last tick: so many are told of in every packet.
     pfail_count: usize,
-    /// What migration needs to know, until something changes it.
-    orphans: Option<migration::Orphans>,
-    /// Who says that a node failed, for those of whom anybody says so.
+    /// The cached state that replica migration needs. Cleared when it may have changed.
+    orphans: Option<migration::ReplicaCounts>,
+    /// The failure reports about each node that has any.
     reports: BTreeMap<PeerIx, Vec<FailureReport>>,
     /// How often `nodes.conf` had been written when a node became PFAIL.
     suspected: BTreeMap<PeerIx, u32>,
@@ -129,9 +129,9 @@ pub struct Cluster {
     orphaned: BTreeMap<PeerIx, Stamp>,
     file: conf::File,
     todo: Todo,
-    /// How many packets had been sent when the process last went to sleep.
-    settled: u64,
-    /// What its last packet said of it.
+    /// The total number of packets sent as of the last `before_sleep`.
+    sent_at_last_sleep: u64,
+    /// The header of the last packet that this node sent, cached for reuse.
     shared_header: Option<header::SharedHeader>,
     pins: Option<Box<pins::NodePins>>,
 }
@@ -192,8 +192,8 @@ impl Cluster {
     fn save(&mut self) {
         self.todo.save = true;
     }
-    /// As [`Cluster::save`], and the process waits for the disk: what is promised must survive.
-    fn save_for_sure(&mut self) {
+    /// Like [`Cluster::save`], with an fsync, so that a vote or claim survives a crash.
+    fn save_and_fsync(&mut self) {
         self.todo.save = true;
         self.todo.sync = true;
     }
@@ -210,7 +210,7 @@ impl Cluster {
     pub fn sleeps_at_once(&mut self) -> bool {
         let is_idle = self.todo.is_nothing() && self.slots.lost.is_empty();
         if is_idle {
-            self.settled = self.counters.total_sent();
+            self.sent_at_last_sleep = self.counters.total_sent();
         }
         is_idle
     }
@@ -224,7 +224,7 @@ impl Cluster {
     pub fn before_sleep(&mut self, cx: &mut BusContext<'_>) -> bool {
         if !self.slots.lost.is_empty() {
             for slot in std::mem::take(&mut self.slots.lost) {
-                Consequence::EndChannels(slot).hand_over(cx);
+                Consequence::EndChannels(slot).apply(cx);
             }
         }
         let todo = std::mem::take(&mut self.todo);
@@ -232,7 +232,7 @@ impl Cluster {
             self.do_before_sleep(todo, cx);
         }
         let sent = self.counters.total_sent();
-        let wrote = std::mem::replace(&mut self.settled, sent) != sent;
+        let wrote = std::mem::replace(&mut self.sent_at_last_sleep, sent) != sent;
         wrote && !self.todo.is_nothing()
     }
 
@@ -267,3 +267,9 @@ impl Cluster {
 // Names from the first release.
 #[doc(hidden)]
 pub use self::{BusContext as BusTurn, BusLink as Link, FailureReport as Report};
+
+/// Not part of the public API.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::pinned_boot::*;
+}

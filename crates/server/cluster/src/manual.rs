@@ -29,8 +29,8 @@ fn timeout(cx: &BusContext<'_>) -> Millis {
 
 /// A manual failover under way; all of it is unset if there is none.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Manual {
-    /// When it is given up.
+pub(super) struct ManualFailover {
+    /// The time at which the failover is aborted.
     end: Stamp,
     /// On the master: the replica that asked.
     replica: Option<PeerIx>,
@@ -42,9 +42,9 @@ pub(super) struct Manual {
     can_start: bool,
 }
 
-impl Manual {
+impl ManualFailover {
     pub(super) fn reset(&mut self) {
-        *self = Manual::default();
+        *self = ManualFailover::default();
     }
     /// A replica that is forgotten does not take over.
     pub(super) fn forget(&mut self, gone: PeerIx) {

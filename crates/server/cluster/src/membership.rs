@@ -26,7 +26,7 @@ impl Cluster {
         let record = PeerRecord { added: self.file.saves(), ..record };
         self.orphans = None;
         self.rounds.settled = false;
-        self.rounds.wake();
+        self.rounds.invalidate();
         self.roster.add(flags, record)
     }
 
@@ -53,7 +53,7 @@ impl Cluster {
         self.free_link(gone, out);
         self.free_inbound(gone, out);
         self.roster.remove(gone);
-        self.rounds.wake();
+        self.rounds.invalidate();
         self.orphans = None;
     }
 
@@ -180,7 +180,7 @@ impl Cluster {
         self.todo.broadcast |= self.rules.announces_new_master;
         self.reset_election();
         if let Some(addr) = self.peer(master).client_addr() {
-            Consequence::Follow { master: self.peer(master).id(), at: addr }.hand_over(cx);
+            Consequence::Follow { master: self.peer(master).id(), at: addr }.apply(cx);
         }
         self.manual.reset();
     }

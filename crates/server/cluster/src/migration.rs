@@ -16,12 +16,13 @@ const MIGRATION_DELAY: u64 = 5000;
 
 /// Which masters are short of replicas, as counted at each tick.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Orphans {
+pub(super) struct ReplicaCounts {
+    /// The number of orphaned masters.
     orphaned: u32,
     /// The most working replicas that any master has.
-    most: u32,
-    /// Those of this node's master.
-    ours: u32,
+    max_replicas: u32,
+    /// The number of working replicas of this node's master.
+    own_master_replicas: u32,
 }
 
 impl Cluster {
@@ -30,8 +31,8 @@ impl Cluster {
         of.replicas().filter(|&ix| !self.peer(ix).has_failed()).count() as u32
     }
 
-    pub(super) fn count_orphans(&self) -> Orphans {
-        let mut counted = Orphans { orphaned: 0, most: 0, ours: 0 };
+    pub(super) fn count_orphans(&self) -> ReplicaCounts {
+        let mut counted = ReplicaCounts { orphaned: 0, max_replicas: 0, own_master_replicas: 0 };
         for (ix, peer) in self.peers() {
             let unknown =
                 peer.flags().has(Flags::MYSELF.with(Flags::NOADDR).with(Flags::HANDSHAKE));
@@ -41,9 +42,9 @@ impl Cluster {
             let working = self.working_replicas(peer);
             let orphan = working == 0 && peer.owns_slots() && peer.flags().has(Flags::MIGRATE_TO);
             counted.orphaned += u32::from(orphan);
-            counted.most = counted.most.max(working);
+            counted.max_replicas = counted.max_replicas.max(working);
             if self.me().master() == Some(ix) {
-                counted.ours = working;
+                counted.own_master_replicas = working;
             }
         }
         counted
@@ -77,9 +78,10 @@ impl Cluster {
         (target, candidate)
     }
 
-    /// Once a tick, on a replica whose master has as many replicas as any.
-    pub(super) fn migration_step(&mut self, counted: Orphans, cx: &mut BusContext<'_>) {
-        let rich = counted.most >= 2 && counted.ours == counted.most;
+    /// Migrates this replica to an orphaned master if its own master has the most replicas and can spare one. Runs at
+    /// every tick.
+    pub(super) fn migration_step(&mut self, counted: ReplicaCounts, cx: &mut BusContext<'_>) {
+        let rich = counted.max_replicas >= 2 && counted.own_master_replicas == counted.max_replicas;
         if counted.orphaned == 0 || !rich || !cx.config.allow_replica_migration {
             return;
         }
@@ -87,7 +89,7 @@ impl Cluster {
             return;
         }
         let stamp = Stamp::from(cx.now);
-        let (target, candidate) = self.find_target(stamp, counted.most);
+        let (target, candidate) = self.find_target(stamp, counted.max_replicas);
         let Some(target) = target.filter(|_| candidate == PeerIx::MYSELF) else { return };
         let since = self.orphaned.get(&target).copied().unwrap_or(stamp);
         let orphaned_for = stamp.since(since);

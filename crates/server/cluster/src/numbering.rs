@@ -9,19 +9,19 @@ use std::num::{NonZeroU16, NonZeroU32};
 /// The number of a card in two bytes. Only a run that has seen 65,536 addresses has longer ones: those are not noted,
 /// and looked up each time.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct ShortNo(NonZeroU16);
+pub(super) struct ShortCardNo(NonZeroU16);
 
-impl ShortNo {
-    pub(super) fn of(number: CardNo) -> Option<ShortNo> {
-        NonZeroU16::try_from(NonZeroU32::from(number)).ok().map(ShortNo)
+impl ShortCardNo {
+    pub(super) fn of(number: CardNo) -> Option<ShortCardNo> {
+        NonZeroU16::try_from(NonZeroU32::from(number)).ok().map(ShortCardNo)
     }
     /// As a table of plain numbers keeps it: never 0.
     pub(super) fn word(self) -> u16 {
         self.0.get()
     }
     #[inline]
-    pub(super) fn from_word(word: u16) -> Option<ShortNo> {
-        NonZeroU16::new(word).map(ShortNo)
+    pub(super) fn from_word(word: u16) -> Option<ShortCardNo> {
+        NonZeroU16::new(word).map(ShortCardNo)
     }
     #[inline]
     pub(super) fn long(self) -> CardNo {
@@ -33,7 +33,7 @@ impl ShortNo {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Numbering {
     places: Vec<Option<PeerIx>>,
-    numbers: Vec<Option<ShortNo>>,
+    numbers: Vec<Option<ShortCardNo>>,
 }
 
 impl Numbering {
@@ -46,15 +46,15 @@ impl Numbering {
     pub(super) fn places(&self) -> &[Option<PeerIx>] {
         &self.places
     }
-    /// The number of the card of who is at a place.
-    pub(super) fn short(&self, ix: PeerIx) -> Option<ShortNo> {
+    /// The card number of a peer.
+    pub(super) fn short(&self, ix: PeerIx) -> Option<ShortCardNo> {
         self.numbers.get(ix.index()).copied().flatten()
     }
-    /// The same for all places.
-    pub(super) fn numbers(&self) -> &[Option<ShortNo>] {
+    /// The card numbers, indexed by peer.
+    pub(super) fn numbers(&self) -> &[Option<ShortCardNo>] {
         &self.numbers
     }
-    pub(super) fn note(&mut self, ix: PeerIx, short: ShortNo) {
+    pub(super) fn note(&mut self, ix: PeerIx, short: ShortCardNo) {
         let number = short.long();
         if self.places.len() <= number.index() {
             self.places.resize(number.index() + 1, None);

@@ -120,7 +120,7 @@ impl Cluster {
                 (self.myself(), u32::from(slots.len()), self.me().config_epoch());
             cx.out.note(Fact::SlotsMoved { to, first, count, epoch });
         }
-        self.save_for_sure();
+        self.save_and_fsync();
         self.save_and_update_state();
         self.broadcast_pong(cx);
     }

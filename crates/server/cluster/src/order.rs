@@ -36,7 +36,7 @@ impl HashOrder {
 
     /// The places in use, in hash order.
     #[inline]
-    pub(super) fn places(&self) -> &[PeerIx] {
+    pub(super) fn indices(&self) -> &[PeerIx] {
         &self.order
     }
     /// The place of the node with this id; `has` says whether that is who is there.
@@ -62,8 +62,8 @@ impl HashOrder {
         let all: Vec<_> = self.order.iter().map(|&ix| (ix, self.hash(&id(ix)))).collect();
         self.fill(self.buckets() * 2, &all);
     }
-    /// As if each of these was entered in turn, and the table had grown whenever it was full.
-    pub(super) fn enter_all(&mut self, mut new: &[PeerIx], id: impl Fn(PeerIx) -> NodeId) {
+    /// Inserts many peers, with the same result as inserting them one by one and growing the table whenever it is full.
+    pub(super) fn insert_all(&mut self, mut new: &[PeerIx], id: impl Fn(PeerIx) -> NodeId) {
         while !new.is_empty() {
             if self.is_full() {
                 self.grow(&id);
@@ -97,8 +97,8 @@ impl HashOrder {
             (self.order[at], self.tags[at]) = (ix, tag(hash));
         }
     }
-    /// Puts a place at the head of its chain.
-    pub(super) fn enter(&mut self, ix: PeerIx, id: &NodeId) {
+    /// Inserts a peer at the head of its chain.
+    pub(super) fn insert(&mut self, ix: PeerIx, id: &NodeId) {
         let hash = self.hash(id);
         let bucket = self.bucket(hash);
         let (first, _) = self.bounds(bucket);
@@ -106,8 +106,8 @@ impl HashOrder {
         self.tags.insert(first, tag(hash));
         self.starts[bucket + 1..].iter_mut().for_each(|start| *start += 1);
     }
-    /// Takes the place of the node with this id out.
-    pub(super) fn leave(&mut self, ix: PeerIx, id: &NodeId) {
+    /// Removes a peer. `id` must be the ID that it was inserted with.
+    pub(super) fn remove(&mut self, ix: PeerIx, id: &NodeId) {
         let bucket = self.bucket(self.hash(id));
         let (first, end) = self.bounds(bucket);
         let at = (first..end).find(|&at| self.order[at] == ix).expect("it is in its bucket");
@@ -158,11 +158,11 @@ mod check {
             if slow.is_full() {
                 let old = std::mem::replace(&mut slow, HashOrder::new(7));
                 slow.starts = vec![0; old.buckets() * 2 + 1];
-                old.order.iter().for_each(|&ix| slow.enter(ix, &ids[ix.index()]));
+                old.order.iter().for_each(|&ix| slow.insert(ix, &ids[ix.index()]));
             }
-            slow.enter(ix, &ids[ix.index()]);
+            slow.insert(ix, &ids[ix.index()]);
             let mut fast = HashOrder::new(7);
-            fast.enter_all(&places[..count], |ix| ids[ix.index()]);
+            fast.insert_all(&places[..count], |ix| ids[ix.index()]);
             assert_eq!(format!("{fast:?}"), format!("{slow:?}"));
         }
     }

@@ -10,7 +10,7 @@
 //! Absent: the buffer in which half a packet is received; packets come whole.
 
 use super::Cluster;
-use super::buffer::{EMPTY, Room, SendBuffer};
+use super::buffer::{BufferSize, EMPTY, SendBuffer};
 use super::record::BusLink;
 use super::stamp::Stamp;
 use crate::context::io::{ConnId, Outbox};
@@ -47,8 +47,13 @@ pub(super) struct Outgoing {
 impl Outgoing {
     /// Keeps a packet if it has to wait; if not, it is to be given to the kernel.
     #[inline]
-    pub(super) fn keeps(&mut self, conn: ConnId, message: &Arc<Message>, turn: u64) -> bool {
-        if !self.buffers.is_empty() && self.keeps_behind(conn, message) {
+    pub(super) fn queue_if_blocked(
+        &mut self,
+        conn: ConnId,
+        message: &Arc<Message>,
+        turn: u64,
+    ) -> bool {
+        if !self.buffers.is_empty() && self.queue_behind_unsent(conn, message) {
             return true;
         }
         let bytes = message.wire_len() as u32;
@@ -57,7 +62,7 @@ impl Outgoing {
     }
 
     #[cold]
-    fn keeps_behind(&mut self, conn: ConnId, message: &Arc<Message>) -> bool {
+    fn queue_behind_unsent(&mut self, conn: ConnId, message: &Arc<Message>) -> bool {
         let buffer = self.buffers.get_mut(&conn).filter(|buffer| !buffer.is_empty());
         buffer.map(|buffer| buffer.push(message.clone())).is_some()
     }
@@ -65,7 +70,7 @@ impl Outgoing {
     /// A packet for a connection that is still being made.
     pub(super) fn wait_for_connection(&mut self, conn: ConnId, message: Arc<Message>) {
         let buffer = self.buffers.entry(conn);
-        buffer.or_insert_with(|| SendBuffer::new(Room::new(EMPTY))).push(message);
+        buffer.or_insert_with(|| SendBuffer::new(BufferSize::new(EMPTY))).push(message);
     }
 
     /// The kernel has room: what waits is written, and what it does not take comes back.
@@ -76,15 +81,15 @@ impl Outgoing {
         }
     }
 
-    /// The kernel did not take all that was written.
-    fn keep(&mut self, link: BusLink, unsent: Vec<Arc<Message>>, written: u64) {
-        let Room { allocated, .. } = self.room(link, None);
+    /// Buffers the packets that the kernel did not accept. `written` bytes of the first one were sent.
+    fn buffer_unsent(&mut self, link: BusLink, unsent: Vec<Arc<Message>>, written: u64) {
+        let BufferSize { allocated, .. } = self.buffer_size(link, None);
         self.written.retain(|written| written.conn != link.conn);
         self.buffers.insert(link.conn, SendBuffer::kept(unsent, written, allocated));
     }
 
-    /// Whether anything waits on a link.
-    pub(super) fn waits(&self, conn: ConnId) -> bool {
+    /// Whether a link has unsent data.
+    pub(super) fn has_unsent(&self, conn: ConnId) -> bool {
         self.buffers.get(&conn).is_some_and(|buffer| !buffer.is_empty())
     }
 
@@ -92,11 +97,12 @@ impl Outgoing {
         self.buffers.remove(&conn);
     }
 
-    /// What a link's buffer holds and has room for. `turn`: the turn whose packets are not written yet.
-    pub(super) fn room(&self, link: BusLink, turn: Option<u64>) -> Room {
+    /// The used and allocated size of a link's send buffer. Packets of the event loop iteration `turn` count as not yet
+    /// written.
+    pub(super) fn buffer_size(&self, link: BusLink, turn: Option<u64>) -> BufferSize {
         let unused = if link.created < self.ticked { 0 } else { EMPTY };
         let buffer = self.buffers.get(&link.conn);
-        let mut room = buffer.map_or(Room::new(unused), SendBuffer::room);
+        let mut room = buffer.map_or(BufferSize::new(unused), SendBuffer::room);
         let (waiting, mut last) = (room.used, None);
         for written in self.written.iter().filter(|written| written.conn == link.conn) {
             if last.is_some_and(|last| last != written.turn) {
@@ -126,16 +132,17 @@ impl Outgoing {
             return Vec::new();
         }
         self.buffers.values_mut().for_each(SendBuffer::trim);
-        self.buffers.retain(|_, buffer| buffer.room() != Room::new(0));
-        let over = |room: Room| limit != 0 && limit < room.allocated;
+        self.buffers.retain(|_, buffer| buffer.room() != BufferSize::new(0));
+        let over = |room: BufferSize| limit != 0 && limit < room.allocated;
         let sizes = self.buffers.iter().map(|(&conn, buffer)| (conn, buffer.room()));
         sizes.filter(|(_, room)| over(*room)).map(|(conn, room)| (conn, room.allocated)).collect()
     }
 }
 
 impl Cluster {
-    /// Looks after the buffers of the links, before those that are missing are opened.
-    pub(super) fn tend_buffers(&mut self, now: Stamp, limit: u64, out: &mut Outbox) {
+    /// Trims the send buffers, closes links over the limit and updates `mem_cluster_links`. Runs before the cron opens
+    /// missing links.
+    pub(super) fn trim_send_buffers(&mut self, now: Stamp, limit: u64, out: &mut Outbox) {
         for (conn, bytes) in self.wires.outgoing.trim(now, limit) {
             let Some(wire) = self.wires.get(conn) else { continue };
             let Some(peer) = wire.peer else { continue };
@@ -156,7 +163,8 @@ impl Cluster {
 
     /// `send-buffer-used` and `send-buffer-allocated` of a link, in bytes.
     pub fn send_buffer(&self, link: BusLink) -> (u64, u64) {
-        let Room { used, allocated } = self.wires.outgoing.room(link, Some(self.settled));
+        let BufferSize { used, allocated } =
+            self.wires.outgoing.buffer_size(link, Some(self.sent_at_last_sleep));
         (used, allocated)
     }
     /// The memory used by all bus links at the last cron tick, in bytes.
@@ -172,7 +180,7 @@ impl Cluster {
     #[doc(hidden)]
     pub fn unsent(&mut self, conn: ConnId, unsent: Vec<Arc<Message>>, written: u64) {
         if let Some(link) = self.link_of(conn) {
-            self.wires.outgoing.keep(link, unsent, written);
+            self.wires.outgoing.buffer_unsent(link, unsent, written);
         }
     }
 

@@ -20,8 +20,8 @@ struct Run {
 pub(super) struct Owners(Vec<Run>);
 
 impl Owners {
-    /// Nobody owns anything.
-    pub(super) fn nobody() -> Owners {
+    /// A map in which all slots are unassigned.
+    pub(super) fn unassigned() -> Owners {
         Owners(vec![Run { first: 0, owner: None }])
     }
     /// Who owns a slot.
@@ -109,7 +109,7 @@ mod check {
     fn owners_kept_as_runs_are_those_of_a_table() {
         let mut rng = Rng::new(Seed(6), 0);
         let mut table = vec![None; usize::from(Slot::COUNT)];
-        let mut owners = Owners::nobody();
+        let mut owners = Owners::unassigned();
         for _ in 0..20_000 {
             let near = [rng.below(40) as u16, Slot::COUNT - 1 - rng.below(40) as u16];
             let slot = Slot::new(near[rng.below(2) as usize]).expect("it is one");

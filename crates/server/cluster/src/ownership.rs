@@ -14,8 +14,8 @@ use crate::shapes::{Epoch, Fact};
 use crate::words::{NodeId, Slot, SlotSet};
 use std::sync::Arc;
 
-/// What believing a claim changed.
-struct Rebound {
+/// The slots that changed owner when a claim was applied.
+struct ReassignedSlots {
     /// Slots that went to the claimant.
     taken: SlotSet,
     /// Those of them that were this node's (if a master) or its master's.
@@ -31,7 +31,7 @@ impl Cluster {
         let Some(owner) = (if peer.is_master() { Some(sender) } else { peer.master() }) else {
             return;
         };
-        if !self.differs(owner, &header.slots) {
+        if !self.claim_differs(owner, &header.slots) {
             return;
         }
         if owner == sender {
@@ -41,9 +41,9 @@ impl Cluster {
                     it.label_in_shard(sender)
                 )
             });
-            self.believe_claim(sender, header.config_epoch, &header.slots, cx);
+            self.apply_claim(sender, header.config_epoch, &header.slots, cx);
         }
-        if let Some(newer) = self.stale_in(sender, header) {
+        if let Some(newer) = self.newer_owner(sender, header) {
             let (peer, owner) = (header.sender, self.peer(newer).id());
             cx.out.note(Fact::StaleClaim { peer, owner });
             self.send_update(sender, newer, cx);
@@ -66,12 +66,13 @@ impl Cluster {
             cx.out.note(Fact::RoleSeen { peer: self.peer(node).id(), role: Role::Master });
         }
         self.roster.set_config_epoch(node, epoch);
-        self.save_for_sure();
-        self.believe_claim(node, epoch, slots, cx);
+        self.save_and_fsync();
+        self.apply_claim(node, epoch, slots, cx);
     }
 
-    /// In Redis: `clusterUpdateSlotsConfigWith`.
-    fn believe_claim(
+    /// Applies a master's slot claim. If this node or its master loses its last slot, this node may become a replica of
+    /// the claimant; otherwise it deletes its keys in the lost slots. In Redis: `clusterUpdateSlotsConfigWith`.
+    fn apply_claim(
         &mut self,
         claimant: PeerIx,
         epoch: Epoch,
@@ -86,7 +87,7 @@ impl Cluster {
         if self.rules.replicated_setslot {
             let new = slots.without(self.peer(claimant).slots());
             let taken =
-                new.iter().filter(|&slot| self.yields(slot, self.owner(slot), epoch)).collect();
+                new.iter().filter(|&slot| self.claim_wins(slot, self.owner(slot), epoch)).collect();
             self.close_moved_slots(claimant, &taken, cx.out);
         }
         let rebound = self.rebind(claimant, epoch, slots, my_master);
@@ -99,7 +100,7 @@ impl Cluster {
             self.take_abandoned_slots(claimant, cx);
         }
         if rebound.from_my_master > 0
-            && self.follows_its_slots(my_master, claimant, slots, &rebound, cx)
+            && self.should_follow_claimant(my_master, claimant, slots, &rebound, cx)
         {
             let why = if my_master == Some(PeerIx::MYSELF) {
                 ReplicaWhy::LostItsSlots
@@ -107,9 +108,9 @@ impl Cluster {
                 ReplicaWhy::MasterLostItsSlots
             };
             self.become_replica_of(claimant, why, cx);
-            self.save_for_sure();
+            self.save_and_fsync();
             self.save_and_update_state();
-        } else if let Some(head) = self.grandmaster() {
+        } else if let Some(head) = self.master_of_master() {
             self.become_replica_of(head, ReplicaWhy::MasterIsReplica, cx);
         } else {
             for slot in rebound
@@ -124,18 +125,18 @@ impl Cluster {
                     )
                 });
             }
-            Consequence::DropKeys(&rebound.mine).hand_over(cx);
+            Consequence::DropKeys(&rebound.mine).apply(cx);
         }
     }
 
-    /// Whether this node joins the new owner: its master has no slot left, and that is not just a
-    /// migration that replicas are told to stay out of.
-    fn follows_its_slots(
+    /// Whether this node becomes a replica of the claimant. Its shard must have no slots left, and
+    /// `cluster-allow-replica-migration` must be on unless the change is a failover.
+    fn should_follow_claimant(
         &self,
         my_master: Option<PeerIx>,
         claimant: PeerIx,
         claimed: &SlotSet,
-        rebound: &Rebound,
+        rebound: &ReassignedSlots,
         cx: &BusContext<'_>,
     ) -> bool {
         my_master.is_some_and(|master| self.peer(master).slots().is_empty())
@@ -144,17 +145,23 @@ impl Cluster {
                 || claimed.len() == rebound.from_my_master && !self.rules.replicated_setslot)
     }
 
-    fn note_moved(&mut self, to: PeerIx, epoch: Epoch, rebound: &Rebound, out: &mut Outbox) {
+    fn note_moved(
+        &mut self,
+        to: PeerIx,
+        epoch: Epoch,
+        rebound: &ReassignedSlots,
+        out: &mut Outbox,
+    ) {
         let Some(first) = rebound.taken.iter().next() else { return };
         let (to, count) = (self.peer(to).id(), u32::from(rebound.taken.len()));
         out.note(Fact::SlotsMoved { to, first, count, epoch });
-        self.save_for_sure();
+        self.save_and_fsync();
         self.save_and_update_state();
     }
 
-    /// Whether a claim is not what this node knows. Sets that are equal are made the same, so that
-    /// the next look is at a pointer.
-    fn differs(&mut self, owner: PeerIx, claimed: &Arc<SlotSet>) -> bool {
+    /// Whether the claimed slots differ from those known for `owner`. If they are equal, the claimed `Arc` is stored,
+    /// so that the next comparison is a pointer check.
+    fn claim_differs(&mut self, owner: PeerIx, claimed: &Arc<SlotSet>) -> bool {
         let known = self.peer(owner).slots();
         if Arc::ptr_eq(known, claimed) {
             return false;
@@ -179,12 +186,12 @@ impl Cluster {
         epoch: Epoch,
         claimed: &SlotSet,
         my_master: Option<PeerIx>,
-    ) -> Rebound {
+    ) -> ReassignedSlots {
         if let Some(rebound) = self.rebind_whole(claimant, epoch, claimed, my_master) {
             return rebound;
         }
         let mut rebound =
-            Rebound { taken: SlotSet::EMPTY, from_my_master: 0, mine: SlotSet::EMPTY };
+            ReassignedSlots { taken: SlotSet::EMPTY, from_my_master: 0, mine: SlotSet::EMPTY };
         let held = self.peer(claimant).slots().clone();
         // Of thousands of slots a claim changes one or two, so only those are gone through.
         let again: Vec<Slot> = self.slots.unclaimed.iter().filter(|&s| held.contains(s)).collect();
@@ -196,7 +203,7 @@ impl Cluster {
         }
         for slot in claimed.without(&held).iter() {
             let owner = self.owner(slot);
-            if !self.yields(slot, owner, epoch) {
+            if !self.claim_wins(slot, owner, epoch) {
                 continue;
             }
             rebound.taken.insert(slot);
@@ -218,27 +225,27 @@ impl Cluster {
         epoch: Epoch,
         claimed: &SlotSet,
         my_master: Option<PeerIx>,
-    ) -> Option<Rebound> {
+    ) -> Option<ReassignedSlots> {
         let first = claimed.iter().next().filter(|_| !self.peer(claimant).owns_slots())?;
         let owner = self.owner(first);
         let all_of = |owner| self.slots.is_settled() && **self.peer(owner).slots() == *claimed;
         match owner {
             None if self.slots.are_plainly_free(claimed) => {}
-            Some(old) if all_of(old) && self.yields(first, owner, epoch) => {
+            Some(old) if all_of(old) && self.claim_wins(first, owner, epoch) => {
                 self.slots.unbind_all(&mut self.roster, old)
             }
             None | Some(_) => return None,
         }
         self.slots.restore(&mut self.roster, &claimed.clone().into(), claimant);
-        Some(Rebound {
+        Some(ReassignedSlots {
             taken: claimed.clone(),
             from_my_master: if owner.is_some() && owner == my_master { claimed.len() } else { 0 },
             mine: if owner == Some(PeerIx::MYSELF) { claimed.clone() } else { SlotSet::EMPTY },
         })
     }
 
-    /// Whether a slot goes to who claims it with this epoch.
-    fn yields(&self, slot: Slot, owner: Option<PeerIx>, epoch: Epoch) -> bool {
+    /// Whether a claim with config epoch `epoch` takes a slot from its current `owner`.
+    fn claim_wins(&self, slot: Slot, owner: Option<PeerIx>, epoch: Epoch) -> bool {
         if self.importing(slot).is_some() && !self.rules.replicated_setslot {
             return false;
         }
@@ -250,8 +257,8 @@ impl Cluster {
         }
     }
 
-    /// The owner of the first slot in a packet that belongs to somebody else by a newer claim.
-    fn stale_in(&self, sender: PeerIx, header: &Header) -> Option<PeerIx> {
+    /// The owner of the first slot in the header that belongs to another node with a greater config epoch.
+    fn newer_owner(&self, sender: PeerIx, header: &Header) -> Option<PeerIx> {
         header.slots.without(self.peer(sender).slots()).iter().find_map(|slot| {
             let owner = self.owner(slot)?;
             let newer = self.peer(owner).config_epoch() > header.config_epoch;
@@ -260,7 +267,7 @@ impl Cluster {
     }
 
     /// The master of this node's master, if that is a replica of somebody else.
-    fn grandmaster(&self) -> Option<PeerIx> {
+    fn master_of_master(&self) -> Option<PeerIx> {
         let me = self.me();
         let master = self.peer(me.master().filter(|_| me.is_replica())?);
         master.master().filter(|&head| master.is_replica() && head != PeerIx::MYSELF)

@@ -21,7 +21,7 @@ impl Cluster {
         });
         self.promote_peer(PeerIx::MYSELF, cx.out);
         self.reset_election();
-        Consequence::Lead.hand_over(cx);
+        Consequence::Lead.apply(cx);
         let slots = self.peer(old).slots().clone();
         for slot in slots.iter() {
             self.slots.give(&mut self.roster, slot, PeerIx::MYSELF);

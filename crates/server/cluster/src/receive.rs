@@ -4,9 +4,9 @@
 //! In Redis: `clusterProcessPacket`, one function of 568 lines. Spec: bus 6.
 //! Absent: broken packets; the world does not bend bytes.
 
+use super::connections::BusConnection;
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
-use super::wires::Wire;
 use super::{BusContext, Cluster, Consequence};
 use crate::context::io::{ConnId, Outbox};
 use crate::shapes::fact::Role;
@@ -20,17 +20,17 @@ impl Cluster {
     pub fn receive(&mut self, conn: ConnId, message: &Message, cx: &mut BusContext<'_>) {
         match self.routine_sender(conn, message) {
             Some(sender) => self.receive_routine(conn, sender, message, cx),
-            None => self.receive_news(conn, message, cx),
+            None => self.receive_general(conn, message, cx),
         }
     }
 
     /// Whatever a packet may say.
     #[inline(never)]
-    fn receive_news(&mut self, conn: ConnId, message: &Message, cx: &mut BusContext<'_>) {
+    fn receive_general(&mut self, conn: ConnId, message: &Message, cx: &mut BusContext<'_>) {
         let Some(wire) = self.wires.get(conn) else { return };
         self.counters.count_received(message.kind());
         self.count_bytes_received(message);
-        if self.drops == Some(message.kind().number()) {
+        if self.dropped_packet_type == Some(message.kind().number()) {
             return;
         }
         let header = &*message.header;
@@ -44,7 +44,7 @@ impl Cluster {
             }
             Body::Publish { channel, message, shard } => {
                 if sender.is_some() {
-                    Consequence::Deliver { channel, message, shard: *shard }.hand_over(cx);
+                    Consequence::Deliver { channel, message, shard: *shard }.apply(cx);
                 }
             }
             Body::Fail(_)
@@ -53,16 +53,22 @@ impl Cluster {
             | Body::Update { .. }
             | Body::MfStart => {
                 if let Some(sender) = sender {
-                    self.event(conn, sender, message, cx);
+                    self.dispatch_message(conn, sender, message, cx);
                 }
             }
         }
     }
 
-    /// A packet that is sent once and means one thing, from a known node.
-    fn event(&mut self, conn: ConnId, sender: PeerIx, message: &Message, cx: &mut BusContext<'_>) {
+    /// Dispatches a FAIL, vote request, vote, UPDATE or MFSTART message from a known node.
+    fn dispatch_message(
+        &mut self,
+        conn: ConnId,
+        sender: PeerIx,
+        message: &Message,
+        cx: &mut BusContext<'_>,
+    ) {
         match &message.body {
-            Body::Fail(id) => self.hear_fail(sender, *id, cx),
+            Body::Fail(id) => self.on_fail_message(sender, *id, cx),
             Body::AuthRequest => self.on_auth_request(sender, &message.header, cx),
             Body::AuthAck => self.on_auth_ack(sender, &message.header, cx.out),
             Body::Update { node, config_epoch, slots } => {
@@ -83,7 +89,7 @@ impl Cluster {
         self.roster.set_offset(sender, header.offset);
         if header.config_epoch > self.peer(sender).config_epoch() {
             self.roster.set_config_epoch(sender, header.config_epoch);
-            self.save_for_sure();
+            self.save_and_fsync();
             self.reset_outdated_election(sender, cx.out);
         }
         self.current_epoch = self.current_epoch.max(header.current_epoch);
@@ -96,7 +102,7 @@ impl Cluster {
     fn heartbeat(
         &mut self,
         conn: ConnId,
-        wire: &Wire,
+        wire: &BusConnection,
         sender: Option<PeerIx>,
         message: &Message,
         gossip: &[Gossip],
@@ -125,7 +131,7 @@ impl Cluster {
             self.pong_arrived(peer, cx);
         }
         if let Some(sender) = sender {
-            self.believe(sender, header, gossip, cx);
+            self.apply_heartbeat(sender, header, gossip, cx);
         }
     }
 
@@ -159,12 +165,12 @@ impl Cluster {
         roster.set_pong_received(peer, Stamp::from(cx.now));
         roster.set_ping_sent(peer, Stamp::NEVER);
         if roster.bits(peer).flags().has(Flags::PFAIL.with(Flags::FAIL)) {
-            self.heard_alive(peer, cx);
+            self.clear_failure_if_allowed(peer, cx);
         }
     }
 
-    /// Its role, its slots, its epoch, and what it says of others.
-    fn believe(
+    /// Applies a known sender's role, slots, config epoch, gossip and extensions.
+    fn apply_heartbeat(
         &mut self,
         sender: PeerIx,
         header: &Header,
@@ -216,7 +222,7 @@ impl Cluster {
     /// Who sent a packet, if it is somebody known.
     fn identify(
         &mut self,
-        wire: &Wire,
+        wire: &BusConnection,
         conn: ConnId,
         header: &Header,
         out: &mut Outbox,

@@ -172,7 +172,7 @@ impl Cluster {
     /// Whether `DEBUG DROP-CLUSTER-PACKET-FILTER` is in effect.
     #[doc(hidden)]
     pub fn drops_packets(&self) -> bool {
-        self.drops.is_some_and(|kind| 0 <= kind)
+        self.dropped_packet_type.is_some_and(|kind| 0 <= kind)
     }
     /// Whether a manual failover is under way here (`mf_end`).
     pub fn manual_failover_is_on(&self) -> bool {

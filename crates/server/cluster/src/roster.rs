@@ -14,17 +14,17 @@ mod peer;
 
 pub use peer::{FailureReport, Peer};
 
+use super::activity::PeerActivity;
 use super::bits::PeerBits;
 use super::bits_table::BitsTable;
 use super::directory::Directory;
-use super::numbering::{Numbering, ShortNo};
+use super::numbering::{Numbering, ShortCardNo};
 use super::order::HashOrder;
 use super::pages::Pages;
 use super::peer_ix::PeerIx;
-use super::pulse::Pulse;
 use super::record::{BusLink, PeerRecord};
+use super::relations::{Inbound, Outbound, PeerRelations};
 use super::stamp::Stamp;
-use super::tie::{Inbound, Outbound, Tie};
 use crate::shapes::message::Flags;
 use crate::shapes::{Card, CardNo, Cards, Epoch};
 use crate::words::{NodeId, SlotSet};
@@ -35,24 +35,24 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub(super) struct Roster {
     bits: BitsTable,
-    pulses: Vec<Pulse>,
+    activities: Vec<PeerActivity>,
     order: Arc<HashOrder>,
     numbering: Arc<Numbering>,
     directory: Directory,
-    /// Whether a number was noted since that was made.
-    directory_lags: bool,
-    ties: Pages<Tie>,
+    /// Whether a card number was recorded since `directory` was built.
+    directory_is_stale: bool,
+    ties: Pages<PeerRelations>,
     records: Pages<PeerRecord>,
-    /// The slots of who has none.
-    nothing: Arc<SlotSet>,
+    /// The empty slot set, shared by all peers without slots.
+    empty_slots: Arc<SlotSet>,
     hostnames: BTreeMap<PeerIx, Arc<str>>,
     fail_times: BTreeMap<PeerIx, Stamp>,
     vacant: Vec<PeerIx>,
     /// How many pings are not answered.
     awaited: usize,
     pings_sent: u64,
-    /// Counts the changes of all that a header is made of, but flags.
-    edition: u64,
+    /// Incremented by every change that can affect a packet header, except changes of flags.
+    revision: u64,
 }
 
 impl Roster {
@@ -60,20 +60,20 @@ impl Roster {
     pub(super) fn new(flags: Flags, myself: PeerRecord, nothing: Arc<SlotSet>, key: u64) -> Roster {
         let mut roster = Roster {
             bits: BitsTable::default(),
-            pulses: Vec::new(),
+            activities: Vec::new(),
             order: Arc::new(HashOrder::new(key)),
             numbering: Arc::default(),
             directory: Directory::default(),
-            directory_lags: false,
+            directory_is_stale: false,
             ties: Pages::new(),
             records: Pages::new(),
-            nothing,
+            empty_slots: nothing,
             hostnames: BTreeMap::new(),
             fail_times: BTreeMap::new(),
             vacant: Vec::new(),
             awaited: 0,
             pings_sent: 0,
-            edition: 0,
+            revision: 0,
         };
         roster.add(flags, myself);
         roster
@@ -82,11 +82,11 @@ impl Roster {
     /// Panics unless what is kept twice of a peer agrees.
     pub(super) fn check(&self, ix: PeerIx) {
         let (bits, tie) = (self.bits(ix), self.tie(ix));
-        assert_eq!(bits.is_awaited(), self.pulse(ix).ping_sent.is_set(), "the mark of a ping");
+        assert_eq!(bits.is_awaited(), self.activity(ix).ping_sent.is_set(), "the mark of a ping");
         assert_eq!(bits.is_linked(), tie.outbound.is_some(), "the mark of a link");
         assert_eq!(bits.owns_slots(), !tie.slots.is_empty(), "the mark of slots");
-        let listed = self.known_number(ix).and_then(|number| self.directory.place(number));
-        let may_be_missing = self.directory_lags || self.known_number(ix).is_none();
+        let listed = self.known_number(ix).and_then(|number| self.directory.peer_by_card(number));
+        let may_be_missing = self.directory_is_stale || self.known_number(ix).is_none();
         assert!(listed.map_or(may_be_missing, |at| at == ix), "the directory has its card");
         let number = self.directory.number(ix);
         assert!(number.is_none_or(|it| self.known_number(ix) == Some(it)), "and no other");
@@ -108,7 +108,7 @@ impl Roster {
     /// The places in use, in hash order.
     #[inline]
     pub(super) fn order(&self) -> &[PeerIx] {
-        self.order.places()
+        self.order.indices()
     }
     /// All that is known of one.
     #[inline]
@@ -121,7 +121,7 @@ impl Roster {
     }
     /// How many places there are, vacant ones included.
     #[inline]
-    pub(super) fn places(&self) -> usize {
+    pub(super) fn row_count(&self) -> usize {
         self.all_bits().len()
     }
     /// The bits of all, by place, vacant ones included.
@@ -137,13 +137,13 @@ impl Roster {
     pub(super) fn set_pong_received(&mut self, ix: PeerIx, at: Stamp) {
         self.bits.set_pong_received(ix, at);
     }
-    pub(super) fn hear_pong(&mut self, ix: PeerIx, seen_s: u32) {
-        self.bits.hear_pong(ix, seen_s);
+    pub(super) fn apply_gossiped_pong(&mut self, ix: PeerIx, seen_s: u32) {
+        self.bits.merge_gossip_pong(ix, seen_s);
     }
     /// The pulses of all, likewise.
     #[inline]
-    pub(super) fn all_pulses(&self) -> &[Pulse] {
-        &self.pulses
+    pub(super) fn all_activities(&self) -> &[PeerActivity] {
+        &self.activities
     }
     /// Whether any ping is not answered.
     #[inline]
@@ -178,12 +178,12 @@ impl Roster {
         &mut self.bits.rows_mut()[ix.index()]
     }
     #[inline]
-    pub(super) fn tie(&self, ix: PeerIx) -> &Tie {
+    pub(super) fn tie(&self, ix: PeerIx) -> &PeerRelations {
         self.ties.get(ix.index())
     }
-    /// For what no mark and no other table repeats.
-    pub(super) fn tie_mut(&mut self, ix: PeerIx) -> &mut Tie {
-        self.edition += 1;
+    /// Mutable access to a peer's `PeerRelations`. Use it only for fields that no other table duplicates.
+    pub(super) fn tie_mut(&mut self, ix: PeerIx) -> &mut PeerRelations {
+        self.revision += 1;
         self.ties.get_mut(ix.index())
     }
     #[inline]
@@ -192,34 +192,34 @@ impl Roster {
     }
     /// Likewise.
     pub(super) fn record_mut(&mut self, ix: PeerIx) -> &mut PeerRecord {
-        self.edition += 1;
+        self.revision += 1;
         self.records.get_mut(ix.index())
     }
     /// While it is the same, so are ties, records, the hostnames, and the config epoch that this node presents.
     #[inline]
-    pub(super) fn edition(&self) -> u64 {
-        self.edition
+    pub(super) fn revision(&self) -> u64 {
+        self.revision
     }
     #[inline]
-    pub(super) fn pulse(&self, ix: PeerIx) -> &Pulse {
-        &self.pulses[ix.index()]
+    pub(super) fn activity(&self, ix: PeerIx) -> &PeerActivity {
+        &self.activities[ix.index()]
     }
     #[inline]
     pub(super) fn set_data_received(&mut self, ix: PeerIx, at: Stamp) {
-        self.pulses[ix.index()].data_received = at;
+        self.activities[ix.index()].data_received = at;
     }
     #[inline]
     pub(super) fn set_offset(&mut self, ix: PeerIx, offset: u64) {
-        self.pulses[ix.index()].offset = offset;
+        self.activities[ix.index()].offset = offset;
     }
     pub(super) fn set_config_epoch(&mut self, ix: PeerIx, epoch: Epoch) {
-        self.pulses[ix.index()].config_epoch = epoch;
+        self.activities[ix.index()].config_epoch = epoch;
         let is_presented = ix == PeerIx::MYSELF || self.tie(PeerIx::MYSELF).master == Some(ix);
-        self.edition += u64::from(is_presented);
+        self.revision += u64::from(is_presented);
     }
     #[inline]
     pub(super) fn set_ping_sent(&mut self, ix: PeerIx, at: Stamp) {
-        let pulse = &mut self.pulses[ix.index()];
+        let pulse = &mut self.activities[ix.index()];
         (pulse.ping_sent, pulse.ping_sent_s) = (at, (at.ms() / 1000) as u32);
         self.awaited =
             self.awaited + usize::from(at.is_set()) - usize::from(self.bits(ix).is_awaited());
@@ -248,7 +248,7 @@ impl Roster {
         self.tie_mut(ix).slots = slots;
     }
     pub(super) fn clear_slots(&mut self, ix: PeerIx) {
-        self.set_slots(ix, self.nothing.clone());
+        self.set_slots(ix, self.empty_slots.clone());
     }
 
     #[inline]
@@ -256,7 +256,7 @@ impl Roster {
         if self.hostnames.is_empty() { None } else { self.hostnames.get(&ix) }
     }
     pub(super) fn set_hostname(&mut self, ix: PeerIx, hostname: Option<Arc<str>>) {
-        self.edition += 1;
+        self.revision += 1;
         match hostname {
             Some(hostname) => self.hostnames.insert(ix, hostname),
             None => self.hostnames.remove(&ix),
@@ -271,7 +271,7 @@ impl Roster {
 
     /// Whom the card with this number names, as far as that is known without reading the card.
     #[inline]
-    pub(super) fn named(&self, number: CardNo) -> Option<PeerIx> {
+    pub(super) fn peer_by_card(&self, number: CardNo) -> Option<PeerIx> {
         self.numbering.place(number)
     }
     /// What gossip looks up.
@@ -281,18 +281,18 @@ impl Roster {
     }
     /// The same, and what it writes.
     #[inline]
-    pub(super) fn for_hearing(&mut self) -> (&Directory, &mut BitsTable) {
+    pub(super) fn gossip_tables_mut(&mut self) -> (&Directory, &mut BitsTable) {
         (&self.directory, &mut self.bits)
     }
     /// A tick: the directory gets the numbers that were noted since the last.
     #[inline]
     pub(super) fn complete_directory(&mut self) {
-        if self.directory_lags {
+        if self.directory_is_stale {
             self.renew_directory();
         }
     }
     fn renew_directory(&mut self) {
-        (self.directory, self.directory_lags) =
+        (self.directory, self.directory_is_stale) =
             (Directory::of(&self.order, &self.numbering), false);
     }
     /// The place of the node that a card names, wherever it is said to be.
@@ -306,7 +306,7 @@ impl Roster {
     /// The number of a node's card, if a packet ever named it.
     #[inline]
     pub(super) fn known_number(&self, ix: PeerIx) -> Option<CardNo> {
-        self.numbering.short(ix).map(ShortNo::long)
+        self.numbering.short(ix).map(ShortCardNo::long)
     }
     /// The number of a node's card.
     pub(super) fn number(&mut self, ix: PeerIx, cards: &mut Cards) -> CardNo {
@@ -318,9 +318,9 @@ impl Roster {
     }
     /// A node's card has this number; `card` is the one that everybody shares.
     fn note_number(&mut self, ix: PeerIx, number: CardNo, card: &Arc<Card>) {
-        let Some(short) = ShortNo::of(number) else { return };
+        let Some(short) = ShortCardNo::of(number) else { return };
         Arc::make_mut(&mut self.numbering).note(ix, short);
-        self.directory_lags = true;
+        self.directory_is_stale = true;
         self.record_mut(ix).card = card.clone();
     }
     /// A node's card, to be changed: it is another one then.
@@ -339,8 +339,8 @@ impl Roster {
         let ix = match self.vacant.pop() {
             Some(ix) => {
                 self.bits.enter(ix, flags);
-                self.pulses[ix.index()] = Pulse::default();
-                *self.tie_mut(ix) = Tie::loose(self.nothing.clone());
+                self.activities[ix.index()] = PeerActivity::default();
+                *self.tie_mut(ix) = PeerRelations::empty(self.empty_slots.clone());
                 *self.record_mut(ix) = record;
                 ix
             }
@@ -350,7 +350,7 @@ impl Roster {
         if order.is_full() {
             order.grow(|ix| self.records.get(ix.index()).card.node);
         }
-        order.enter(ix, &id);
+        order.insert(ix, &id);
         self.renew_directory();
         ix
     }
@@ -358,16 +358,17 @@ impl Roster {
     pub(super) fn add_all(&mut self, records: impl Iterator<Item = PeerRecord>) {
         debug_assert!(self.vacant.is_empty());
         let new: Vec<PeerIx> = records.map(|record| self.push(Flags::default(), record)).collect();
-        self.pulses.shrink_to_fit();
-        Arc::make_mut(&mut self.order).enter_all(&new, |ix| self.records.get(ix.index()).card.node);
+        self.activities.shrink_to_fit();
+        Arc::make_mut(&mut self.order)
+            .insert_all(&new, |ix| self.records.get(ix.index()).card.node);
         self.renew_directory();
     }
     /// A new place in all tables.
     fn push(&mut self, flags: Flags, record: PeerRecord) -> PeerIx {
-        let ix = PeerIx::from_index(self.places());
+        let ix = PeerIx::from_index(self.row_count());
         self.bits.enter(ix, flags);
-        self.pulses.push(Pulse::default());
-        self.ties.push(Tie::loose(self.nothing.clone()));
+        self.activities.push(PeerActivity::default());
+        self.ties.push(PeerRelations::empty(self.empty_slots.clone()));
         self.records.push(record);
         Arc::make_mut(&mut self.numbering).add_place();
         ix
@@ -375,7 +376,7 @@ impl Roster {
     /// Removes a node; its place is free for another.
     pub(super) fn remove(&mut self, ix: PeerIx) {
         let id = self.get(ix).id();
-        Arc::make_mut(&mut self.order).leave(ix, &id);
+        Arc::make_mut(&mut self.order).remove(ix, &id);
         Arc::make_mut(&mut self.numbering).forget(ix);
         self.set_ping_sent(ix, Stamp::NEVER);
         self.hostnames.remove(&ix);
@@ -388,8 +389,8 @@ impl Roster {
         let old = self.get(ix).id();
         self.card_mut(ix).node = id;
         let order = Arc::make_mut(&mut self.order);
-        order.leave(ix, &old);
-        order.enter(ix, &id);
+        order.remove(ix, &old);
+        order.insert(ix, &id);
         self.renew_directory();
     }
 
@@ -460,7 +461,7 @@ mod check {
         }
         let ix = roster.order()[1];
         let number = roster.number(ix, &mut cards);
-        assert_eq!((number.index(), roster.named(number)), (65_535, None));
+        assert_eq!((number.index(), roster.peer_by_card(number)), (65_535, None));
         assert_eq!(roster.number(ix, &mut cards), number);
         assert_eq!(roster.look_up(number, cards.get(number)), Some(ix));
     }
@@ -471,7 +472,7 @@ mod check {
         let roster = roster(20, &mut rng);
         let mut seen = [false; 20];
         for _ in 0..2000 {
-            seen[roster.directory().urn().draw(&mut rng).index()] = true;
+            seen[roster.directory().sampler().draw(&mut rng).index()] = true;
         }
         assert_eq!(seen, [true; 20]);
     }

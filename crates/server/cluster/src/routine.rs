@@ -7,7 +7,7 @@
 //! In Redis: nothing; `clusterProcessPacket` has one way.
 
 use super::peer_ix::PeerIx;
-use super::tie::{Inbound, Outbound};
+use super::relations::{Inbound, Outbound};
 use super::{BusContext, Cluster};
 use crate::context::io::ConnId;
 use crate::shapes::Message;
@@ -15,14 +15,15 @@ use crate::shapes::message::{Body, Flags, MessageKind};
 use std::hint::{black_box, select_unpredictable};
 use std::sync::Arc;
 
-/// The packet of such a node is news by itself.
-const IN_DOUBT: Flags = Flags::MYSELF.with(Flags::HANDSHAKE).with(Flags::PFAIL).with(Flags::FAIL);
+/// A packet from a node with any of these flags is never routine.
+const NON_ROUTINE_FLAGS: Flags =
+    Flags::MYSELF.with(Flags::HANDSHAKE).with(Flags::PFAIL).with(Flags::FAIL);
 
 impl Cluster {
     /// Who sent a packet, if it is routine: the same card is known here, and this is the connection with it.
     #[inline(always)]
     pub(super) fn routine_sender(&self, conn: ConnId, message: &Message) -> Option<PeerIx> {
-        let sender = self.roster.directory().place(message.cards.sender?)?;
+        let sender = self.roster.directory().peer_by_card(message.cards.sender?)?;
         let tie = self.roster.tie(sender);
         let is_its_connection = match message.body {
             Body::Pong(_) => tie.outbound.is_some_and(|Outbound { conn: own, .. }| own == conn),
@@ -33,14 +34,21 @@ impl Cluster {
             }
             _ => false,
         };
-        (is_its_connection && self.drops.is_none() && self.is_what_it_was(sender, message))
-            .then_some(sender)
+        (is_its_connection
+            && self.dropped_packet_type.is_none()
+            && self.header_matches_known(sender, message))
+        .then_some(sender)
     }
 
     /// Whether its flags, its role, its claim and its hostname are the known ones, and its epoch collides with none.
     #[inline(always)]
-    fn is_what_it_was(&self, sender: PeerIx, Message { header, cards, .. }: &Message) -> bool {
-        let Some(owner) = cards.owner.and_then(|card| self.roster.directory().place(card)) else {
+    fn header_matches_known(
+        &self,
+        sender: PeerIx,
+        Message { header, cards, .. }: &Message,
+    ) -> bool {
+        let Some(owner) = cards.owner.and_then(|card| self.roster.directory().peer_by_card(card))
+        else {
             return false;
         };
         let (peer, follows) = (self.peer(sender), header.master.is_some());
@@ -50,7 +58,7 @@ impl Cluster {
                 == PeerIx::index_or_none(select_unpredictable(follows, Some(owner), None)))
             & (follows | (header.config_epoch != self.me().config_epoch()));
         black_box(has_its_role)
-            && peer.flags().only(IN_DOUBT.with(Flags::NOFAILOVER))
+            && peer.flags().only(NON_ROUTINE_FLAGS.with(Flags::NOFAILOVER))
                 == header.flags.only(Flags::NOFAILOVER)
             && Arc::ptr_eq(self.peer(owner).slots(), &header.slots)
             && self.repeats_extensions(sender, header)

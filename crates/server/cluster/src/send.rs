@@ -33,7 +33,7 @@ impl Cluster {
     fn put(&mut self, conn: ConnId, message: Arc<Message>, out: &mut Outbox) {
         self.counters.count_sent(message.kind());
         self.count_bytes_sent(&message);
-        if !self.wires.outgoing.keeps(conn, &message, self.settled) {
+        if !self.wires.outgoing.queue_if_blocked(conn, &message, self.sent_at_last_sleep) {
             out.send_bus(conn, message);
         }
     }
@@ -55,7 +55,7 @@ impl Cluster {
 
     /// A MEET, a PONG, or else a PING.
     #[inline(never)]
-    fn heartbeat_of(&mut self, kind: MessageKind, cx: &mut BusContext<'_>) -> Arc<Message> {
+    fn build_heartbeat(&mut self, kind: MessageKind, cx: &mut BusContext<'_>) -> Arc<Message> {
         let mut packet = cx.out.scratch.packet(kind, self.next_header(cx));
         if let Body::Ping(section) | Body::Pong(section) | Body::Meet(section) = &mut packet.body {
             self.build_gossip(section, cx);
@@ -65,16 +65,17 @@ impl Cluster {
 
     /// Sends a PING on this node's link; from now on an answer is awaited.
     pub(super) fn send_ping(&mut self, to: PeerIx, cx: &mut BusContext<'_>) {
-        let message = self.heartbeat_of(MessageKind::Ping, cx);
+        let message = self.build_heartbeat(MessageKind::Ping, cx);
         self.roster.set_ping_sent(to, Stamp::from(cx.now));
         self.send_to(to, message, cx.out);
     }
 
-    /// The first packet on a new link: MEET for a node that was introduced by an operator.
-    pub(super) fn greet(&mut self, to: PeerIx, cx: &mut BusContext<'_>) {
+    /// Sends the first packet on a new link: MEET if the node is flagged `MEET`, otherwise PING. A ping that is already
+    /// pending keeps its time.
+    pub(super) fn send_first_packet(&mut self, to: PeerIx, cx: &mut BusContext<'_>) {
         let outstanding = self.peer(to).ping_sent();
         if self.peer(to).flags().has(Flags::MEET) {
-            let message = self.heartbeat_of(MessageKind::Meet, cx);
+            let message = self.build_heartbeat(MessageKind::Meet, cx);
             self.send_to(to, message, cx.out);
         } else {
             self.send_ping(to, cx);
@@ -87,13 +88,13 @@ impl Cluster {
 
     /// Sends a PONG on this node's own link: news, not an answer.
     fn send_pong(&mut self, to: PeerIx, cx: &mut BusContext<'_>) {
-        let message = self.heartbeat_of(MessageKind::Pong, cx);
+        let message = self.build_heartbeat(MessageKind::Pong, cx);
         self.send_to(to, message, cx.out);
     }
 
     /// Answers where the question came from, with a PONG or a PING.
     pub(super) fn answer(&mut self, conn: ConnId, kind: MessageKind, cx: &mut BusContext<'_>) {
-        let message = self.heartbeat_of(kind, cx);
+        let message = self.build_heartbeat(kind, cx);
         self.put(conn, message, cx.out);
     }
 
@@ -134,8 +135,8 @@ impl Cluster {
         self.pong_all(|_, _| true, cx);
     }
 
-    /// Tells the replicas of this node's master (and its own) about its offset.
-    pub(super) fn broadcast_pong_to_ring(&mut self, cx: &mut BusContext<'_>) {
+    /// Sends a PONG, which carries the replication offset, to this node's replicas and its master's other replicas.
+    pub(super) fn broadcast_pong_to_local_replicas(&mut self, cx: &mut BusContext<'_>) {
         self.pong_all(
             |me, peer| {
                 let follows = |master| peer.is_replica() && peer.master() == Some(master);

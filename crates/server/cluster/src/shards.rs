@@ -121,8 +121,8 @@ impl Cluster {
     #[doc(hidden)]
     pub fn leave_shard(&mut self, cx: &mut BusContext<'_>) {
         self.promote_peer(PeerIx::MYSELF, cx.out);
-        super::Consequence::Lead.hand_over(cx);
-        super::Consequence::Flush.hand_over(cx);
+        super::Consequence::Lead.apply(cx);
+        super::Consequence::Flush.apply(cx);
         self.slots.close_all();
         self.manual.reset();
         self.start_shard(cx);

@@ -29,7 +29,7 @@ pub(super) struct SlotTable {
 impl SlotTable {
     pub(super) fn new(nothing: Arc<SlotSet>) -> SlotTable {
         SlotTable {
-            owners: Arc::new(Owners::nobody()),
+            owners: Arc::new(Owners::unassigned()),
             assigned: 0,
             unclaimed: nothing,
             migrating: BTreeMap::new(),
@@ -82,10 +82,10 @@ impl SlotTable {
     /// in search of a master, if there are replicas at all.
     pub(super) fn bind(&mut self, roster: &mut Roster, slot: Slot, to: PeerIx) {
         debug_assert!(self.owner(slot).is_none(), "unbind first");
-        self.enter(roster, slot, to);
+        self.assign(roster, slot, to);
     }
 
-    fn enter(&mut self, roster: &mut Roster, slot: Slot, to: PeerIx) {
+    fn assign(&mut self, roster: &mut Roster, slot: Slot, to: PeerIx) {
         Arc::make_mut(&mut self.owners).set(slot, Some(to));
         self.assigned += 1;
         let first = !roster.get(to).owns_slots();
@@ -100,9 +100,9 @@ impl SlotTable {
     pub(super) fn give(&mut self, roster: &mut Roster, slot: Slot, to: PeerIx) -> Option<PeerIx> {
         let owner = self.owner(slot);
         if let Some(owner) = owner {
-            self.leave(roster, slot, owner);
+            self.remove_from_owner(roster, slot, owner);
         }
-        self.enter(roster, slot, to);
+        self.assign(roster, slot, to);
         owner
     }
 
@@ -111,8 +111,8 @@ impl SlotTable {
         let Some(first) = claim.iter().next() else { return };
         let ranges = claim.ranges();
         if !roster.get(to).owns_slots() && self.owners.are_free(&ranges) {
-            // Nearly always: then all who find the file share one set.
-            self.enter(roster, first, to);
+            // The usual case, in which all nodes that load the file share one slot set.
+            self.assign(roster, first, to);
             let owners = Arc::make_mut(&mut self.owners);
             ranges.iter().for_each(|&range| owners.set_range(range, to));
             self.assigned += claim.len() - 1;
@@ -120,21 +120,21 @@ impl SlotTable {
             return;
         }
         for slot in claim.iter().filter(|slot| self.owner(*slot).is_none()).collect::<Vec<_>>() {
-            self.enter(roster, slot, to);
+            self.assign(roster, slot, to);
         }
     }
 
     /// Takes a slot from its owner, who is returned.
     pub(super) fn unbind(&mut self, roster: &mut Roster, slot: Slot) -> Option<PeerIx> {
         let owner = self.owner(slot)?;
-        self.leave(roster, slot, owner);
+        self.remove_from_owner(roster, slot, owner);
         Arc::make_mut(&mut self.owners).set(slot, None);
         Some(owner)
     }
 
-    /// What its old owner loses with it; the table itself is not touched.
-    fn leave(&mut self, roster: &mut Roster, slot: Slot, owner: PeerIx) {
-        if serves(roster, owner) {
+    /// Removes a slot from its owner's slot set and from the count, but not from `owners`.
+    fn remove_from_owner(&mut self, roster: &mut Roster, slot: Slot, owner: PeerIx) {
+        if is_own_shard(roster, owner) {
             self.lost.push(slot);
         }
         self.assigned -= 1;
@@ -150,7 +150,7 @@ impl SlotTable {
         if !roster.get(from).owns_slots() {
             return;
         }
-        let mine = serves(roster, from);
+        let mine = is_own_shard(roster, from);
         let slots = roster.get(from).slots().clone();
         roster.clear_slots(from);
         if mine {
@@ -161,7 +161,7 @@ impl SlotTable {
     }
 }
 
-/// Whether this node is in the shard of a master. In Redis: `clusterGetNodesServingMySlots`.
-fn serves(roster: &Roster, master: PeerIx) -> bool {
+/// Whether this node is `master` or one of its replicas. In Redis: `clusterGetNodesServingMySlots`.
+fn is_own_shard(roster: &Roster, master: PeerIx) -> bool {
     master == PeerIx::MYSELF || roster.get(PeerIx::MYSELF).master() == Some(master)
 }

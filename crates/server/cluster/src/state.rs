@@ -43,8 +43,8 @@ impl ClusterState {
     };
 }
 
-/// Masters with slots: all, and those that are not suspected.
-struct Census {
+/// The number of masters with slots, and how many of them are neither `PFAIL` nor `FAIL`.
+struct MasterCounts {
     size: u32,
     reachable: u32,
 }
@@ -83,8 +83,8 @@ impl Cluster {
 
     /// Why the cluster does not work, as far as this node sees.
     fn why_down(&mut self, now: Stamp, require_full_coverage: bool) -> Option<DownWhy> {
-        let hole = if require_full_coverage { self.first_hole() } else { None };
-        let Census { size, reachable } = self.census();
+        let hole = if require_full_coverage { self.first_uncovered_slot() } else { None };
+        let MasterCounts { size, reachable } = self.count_masters();
         self.state.size = size;
         let needed = self.quorum();
         if reachable < needed {
@@ -94,8 +94,8 @@ impl Cluster {
         hole
     }
 
-    fn census(&self) -> Census {
-        let mut census = Census { size: 0, reachable: 0 };
+    fn count_masters(&self) -> MasterCounts {
+        let mut census = MasterCounts { size: 0, reachable: 0 };
         for (_, peer) in self.peers() {
             if peer.is_master() && peer.owns_slots() {
                 census.size += 1;
@@ -105,8 +105,8 @@ impl Cluster {
         census
     }
 
-    /// The first slot that nobody serves.
-    fn first_hole(&self) -> Option<DownWhy> {
+    /// The first slot that is unassigned or whose owner is flagged `FAIL`.
+    fn first_uncovered_slot(&self) -> Option<DownWhy> {
         let served =
             |(_, peer): (PeerIx, super::Peer<'_>)| !peer.has_failed() || !peer.owns_slots();
         if self.assigned() == Slot::COUNT && self.peers().all(served) {

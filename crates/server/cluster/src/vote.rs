@@ -25,13 +25,13 @@ impl Cluster {
     ) {
         let stamp = Stamp::from(cx.now);
         let timeout = cx.config.cluster_node_timeout;
-        match self.judge(stamp, candidate, request, timeout) {
+        match self.check_vote_request(stamp, candidate, request, timeout) {
             Ok(about) => {
                 let epoch = self.current_epoch;
                 debug_assert!(self.last_vote_epoch != epoch, "one vote an epoch");
                 self.last_vote_epoch = epoch;
                 self.voted.insert(about, stamp);
-                self.save_for_sure();
+                self.save_and_fsync();
                 self.send_plain(candidate, Body::AuthAck, cx);
                 cx.out.note(Fact::Voted { candidate: request.sender, epoch });
             }
@@ -39,8 +39,9 @@ impl Cluster {
         }
     }
 
-    /// The master about whom the vote would be, or why there is none. Decides; changes nothing.
-    fn judge(
+    /// Checks a vote request without changing anything. Returns the master that the candidate would replace, or the
+    /// reason for denial.
+    fn check_vote_request(
         &self,
         now: Stamp,
         candidate: PeerIx,

@@ -28,7 +28,7 @@ impl<T: Copy + Default> ConnTable<T> {
     /// What is kept of a connection.
     #[inline]
     pub fn get(&self, conn: ConnId) -> Option<T> {
-        self.place(conn).ok().map(|at| self.slots[at].1)
+        self.find_slot(conn).ok().map(|at| self.slots[at].1)
     }
     /// Of how many connections something is kept.
     pub fn len(&self) -> usize {
@@ -44,7 +44,7 @@ impl<T: Copy + Default> ConnTable<T> {
     }
     /// What is kept of a connection, to be changed.
     pub fn get_mut(&mut self, conn: ConnId) -> Option<&mut T> {
-        self.place(conn).ok().map(|at| &mut self.slots[at].1)
+        self.find_slot(conn).ok().map(|at| &mut self.slots[at].1)
     }
     /// What is kept of a connection, which is the default from now on if there was nothing.
     #[inline(always)]
@@ -52,7 +52,7 @@ impl<T: Copy + Default> ConnTable<T> {
         if (self.len + 1) * 4 > self.slots.len() * 3 {
             self.grow();
         }
-        let at = self.place(conn).unwrap_or_else(|vacant| {
+        let at = self.find_slot(conn).unwrap_or_else(|vacant| {
             self.len += 1;
             self.slots[vacant] = (conn, T::default());
             vacant
@@ -67,11 +67,11 @@ impl<T: Copy + Default> ConnTable<T> {
     /// Changes what is kept of a connection, if anything is; it stays if `change` says so.
     #[inline(always)]
     pub fn keep_if(&mut self, conn: ConnId, change: impl FnOnce(&mut T) -> bool) {
-        if let Ok(at) = self.place(conn)
+        if let Ok(at) = self.find_slot(conn)
             && !change(&mut self.slots[at].1)
         {
             self.len -= 1;
-            self.fill(at);
+            self.close_gap(at);
         }
     }
     /// Keeps nothing of a connection any more.
@@ -82,7 +82,7 @@ impl<T: Copy + Default> ConnTable<T> {
 
     /// Where a number is, or else where it would be.
     #[inline]
-    fn place(&self, conn: ConnId) -> Result<usize, usize> {
+    fn find_slot(&self, conn: ConnId) -> Result<usize, usize> {
         if self.slots.is_empty() {
             return Err(0);
         }
@@ -107,7 +107,7 @@ impl<T: Copy + Default> ConnTable<T> {
     }
     /// Fills a gap with whoever behind it would be nearer home there.
     #[inline]
-    fn fill(&mut self, mut gap: usize) {
+    fn close_gap(&mut self, mut gap: usize) {
         let all = self.slots.len();
         let mut at = self.next(gap);
         while self.slots[at].0 != VACANT {
@@ -125,7 +125,7 @@ impl<T: Copy + Default> ConnTable<T> {
         let size = (self.slots.len() * 5 / 4).max(SMALLEST);
         let old = std::mem::replace(&mut self.slots, vec![(VACANT, T::default()); size]);
         for (conn, value) in old.into_iter().filter(|(conn, _)| *conn != VACANT) {
-            let at = self.place(conn).expect_err("each number is there once");
+            let at = self.find_slot(conn).expect_err("each number is there once");
             self.slots[at] = (conn, value);
         }
     }

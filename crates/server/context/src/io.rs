@@ -4,7 +4,7 @@
 //! Latency, packet loss and process lifetime are up to the caller. A node never learns whether a
 //! packet that it sent arrived.
 
-use crate::log::{ServerLog, tell};
+use crate::log::{ServerLog, log_fact};
 pub use crate::scratch::Scratch;
 pub use crate::shapes::spec::Port;
 use crate::shapes::stream::ClientData;
@@ -157,7 +157,7 @@ impl Outbox {
     /// Notes what became true.
     #[doc(hidden)]
     pub fn note(&mut self, fact: Fact) {
-        tell(&mut self.log, &fact);
+        log_fact(&mut self.log, &fact);
         self.facts.push(fact);
     }
 }

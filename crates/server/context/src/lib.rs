@@ -7,7 +7,7 @@
 pub mod conn_table;
 pub mod dataset;
 #[doc(hidden)]
-pub mod internal;
+mod events;
 pub mod io;
 pub mod log;
 pub mod replica_links;
@@ -22,3 +22,9 @@ pub const VERSION: &str = "7.0.15";
 
 #[doc(hidden)]
 pub use self::step as turn;
+
+/// Not part of the public API.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::events::*;
+}

@@ -18,34 +18,42 @@ const MAX_SPARE: usize = 256;
 pub struct Scratch {
     /// The number of the packet that is built.
     packet: u32,
-    named: Vec<u32>,
-    /// Room for as many draws.
+    /// For each peer index, the sequence number of the last packet whose gossip included that peer.
+    included_in: Vec<u32>,
+    /// A buffer for randomly drawn peers, as long as `named`.
     drawn: Vec<u16>,
-    /// Where the table lies that the last packet was built from. It decides what is read ahead, and nothing else.
-    teller: usize,
-    /// PINGs and PONGs that were read, and that nobody else has, by kind.
+    /// The address of the peer table from which the last packet was built. It only decides whether to prefetch.
+    last_table_addr: usize,
+    /// Pools of PING and PONG packets that were delivered and can be reused.
     spare: [Vec<UniqueArc<Message>>; 2],
     /// The events of this round, each with the number of facts before it. `None` outside a world.
     pub(crate) events: Option<Vec<(usize, LogEvent)>>,
 }
 
-/// Whom one packet has named.
-pub struct Sample<'a> {
+/// The set of peers already included in the gossip section being built.
+pub struct IncludedPeers<'a> {
     packet: u32,
     /// By place: the packet that named it last.
     named: &'a mut [u32],
 }
 
-impl Sample<'_> {
-    /// The same, for who knows how many places there are.
+#[doc(hidden)]
+pub use self::IncludedPeers as Sample;
+
+impl IncludedPeers<'_> {
+    /// Reborrows the set, limited to the first `places` peer indices.
     #[inline]
-    pub fn of(&mut self, places: usize) -> Sample<'_> {
-        Sample { packet: self.packet, named: &mut self.named[..places] }
+    pub fn of(&mut self, places: usize) -> IncludedPeers<'_> {
+        IncludedPeers { packet: self.packet, named: &mut self.named[..places] }
     }
     /// Who is at this place is named; false if that is not the first time.
     #[inline]
-    pub fn names_first(&mut self, place: usize) -> bool {
+    pub fn insert(&mut self, place: usize) -> bool {
         std::mem::replace(&mut self.named[place], self.packet) != self.packet
+    }
+    #[doc(hidden)]
+    pub fn names_first(&mut self, place: usize) -> bool {
+        self.insert(place)
     }
 }
 
@@ -64,17 +72,21 @@ impl fmt::Debug for Scratch {
 impl Scratch {
     /// For a new packet of a node whose roster has so many places: whom it has named, and room for its draws.
     #[inline]
-    pub fn sample(&mut self, places: usize) -> (Sample<'_>, &mut [u16]) {
+    pub fn sample(&mut self, places: usize) -> (IncludedPeers<'_>, &mut [u16]) {
         self.packet = self.packet.wrapping_add(1);
-        if self.named.len() < places || self.packet == 0 {
-            (self.named, self.drawn, self.packet) = (vec![0; places], vec![0; places], 1);
+        if self.included_in.len() < places || self.packet == 0 {
+            (self.included_in, self.drawn, self.packet) = (vec![0; places], vec![0; places], 1);
         }
-        (Sample { packet: self.packet, named: &mut self.named }, &mut self.drawn)
+        (IncludedPeers { packet: self.packet, named: &mut self.included_in }, &mut self.drawn)
     }
     /// Whether the last packet was built from another table than this: a tick builds many from one.
     #[inline]
+    pub fn switch_source_table<T>(&mut self, table: &[T]) -> bool {
+        std::mem::replace(&mut self.last_table_addr, table.as_ptr().addr()) != table.as_ptr().addr()
+    }
+    #[doc(hidden)]
     pub fn is_new_teller<T>(&mut self, table: &[T]) -> bool {
-        std::mem::replace(&mut self.teller, table.as_ptr().addr()) != table.as_ptr().addr()
+        self.switch_source_table(table)
     }
     /// A MEET, a PONG or else a PING with this header, in the memory of one that was read: its gossip is still that one's.
     #[inline(always)]
@@ -91,13 +103,17 @@ impl Scratch {
     }
     /// A packet was read.
     #[inline]
-    pub fn take_back(&mut self, packet: Arc<Message>) {
+    pub fn recycle(&mut self, packet: Arc<Message>) {
         if let Ok(packet) = Arc::try_unique(packet)
             && let Some(spare) = self.spare.get_mut(packet.kind() as usize)
             && spare.len() < MAX_SPARE
         {
             spare.push(packet);
         }
+    }
+    #[doc(hidden)]
+    pub fn take_back(&mut self, packet: Arc<Message>) {
+        self.recycle(packet)
     }
 }
 

@@ -49,8 +49,8 @@ struct Migration {
     expected: std::collections::VecDeque<Expected>,
     acknowledged: Vec<Bytes>,
     first_error: Option<String>,
-    /// AUTH or SELECT failed: whatever the target does then, the keys stay here too.
-    barred: bool,
+    /// Whether `AUTH` or `SELECT` failed. No key is then deleted here, even if the target restores it.
+    setup_failed: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -139,7 +139,7 @@ impl Migrations {
             expected: std::collections::VecDeque::new(),
             acknowledged: Vec::new(),
             first_error: None,
-            barred: false,
+            setup_failed: false,
         });
         self.send_keys(cached?.db, cx)
     }
@@ -192,10 +192,10 @@ impl Migrations {
         let migration = self.running.as_mut()?;
         let error = reply.as_error().map(str::to_string);
         match migration.expected.pop_front() {
-            Some(Expected::Key(key)) if error.is_none() && !migration.barred => {
+            Some(Expected::Key(key)) if error.is_none() && !migration.setup_failed => {
                 migration.acknowledged.push(key);
             }
-            Some(Expected::Auth | Expected::Select) => migration.barred |= error.is_some(),
+            Some(Expected::Auth | Expected::Select) => migration.setup_failed |= error.is_some(),
             Some(Expected::Key(_)) | None => {}
         }
         migration.first_error = migration.first_error.take().or(error);

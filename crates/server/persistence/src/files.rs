@@ -7,9 +7,9 @@
 //! `loadAppendOnlyFiles`, `aofOpenIfNeededOnServerStart` (rdb.c, aof.c 7.0.15).
 
 use super::{DiskContext, Persistence};
-use crate::context::dataset::{Saved, Snapshot, tell_of_saving};
+use crate::context::dataset::{Saved, Snapshot, log_keys_saved};
 use crate::context::dataset::{
-    log_rdb_header, log_rdb_refusal, tell_of_cow, tell_of_keys, used_memory,
+    log_fork_cow, log_keys_loaded, log_rdb_header, log_rdb_refusal, used_memory,
 };
 use crate::context::log::Level::{Notice, Warning};
 use crate::context::log::LogWriter;
@@ -25,8 +25,9 @@ const TEMPORARY: &str = "temp-appendonly.aof.incr";
 /// The children of a process.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Children {
-    born: u32,
-    /// The one whose end was not noticed yet.
+    /// The number of children forked so far.
+    forked: u32,
+    /// The child whose exit has not been handled yet.
     pub(super) working: Option<Child>,
 }
 
@@ -44,8 +45,8 @@ pub(super) enum Child {
 impl Children {
     /// The number of the next one.
     pub(super) fn fork(&mut self) -> u32 {
-        self.born += 1;
-        FIRST_CHILD + self.born - 1
+        self.forked += 1;
+        FIRST_CHILD + self.forked - 1
     }
 }
 
@@ -112,14 +113,14 @@ impl Persistence {
         self.aof_format = RdbFormat::of(cx.config.profile());
     }
 
-    /// It reads both parts.
-    pub(super) fn tell_of_aof(&self, cx: &mut DiskContext<'_>) {
+    /// Logs the loading of the AOF's base and incremental files.
+    pub(super) fn log_aof_loaded(&self, cx: &mut DiskContext<'_>) {
         let (name, files) = (self.aof_name(cx), self.aof);
         let log = &mut cx.out.log;
         log.write(Notice, "Reading RDB base file on AOF loading...");
         log_rdb_header(log, self.aof_format, cx.now, files.made, used_memory(0));
         log.write(Notice, "RDB is base AOF");
-        tell_of_keys(log, files.base_keys, 0);
+        log_keys_loaded(log, files.base_keys, 0);
         log.write(Notice, format!("DB loaded from base file {}: 0.000 seconds", files.base(&name)));
         if files.grown {
             let incr = files.incr(&name);
@@ -166,16 +167,20 @@ impl Persistence {
         cx.out.log.write(Notice, format!("Background saving started by pid {pid}"));
         log_saving(LogWriter::Child(pid), cx);
         cx.out.log.write_as(LogWriter::Child(pid), Notice, "DB saved on disk");
-        tell_of_cow(&mut cx.out.log, pid, "RDB");
+        log_fork_cow(&mut cx.out.log, pid, "RDB");
         self.children.working = Some(Child::Saves);
 
         self.save(cx);
     }
 
-    /// The process itself writes `dump.rdb`.
-    pub fn save_and_tell(&mut self, cx: &mut DiskContext<'_>) {
+    /// Writes `dump.rdb` in the main process and logs it, as `SAVE` does.
+    pub fn save_and_log(&mut self, cx: &mut DiskContext<'_>) {
         self.save(cx);
         cx.out.log.write(Notice, "DB saved on disk");
+    }
+    #[doc(hidden)]
+    pub fn save_and_tell(&mut self, cx: &mut DiskContext<'_>) {
+        self.save_and_log(cx)
     }
 
     /// A child writes the append-only file anew; `restarts` if none was written until now.
@@ -205,7 +210,7 @@ impl Persistence {
         log_saving(LogWriter::Child(pid), cx);
         let file = format!("Successfully created the temporary AOF base file {}", temporary(pid));
         cx.out.log.write_as(LogWriter::Child(pid), Notice, file);
-        tell_of_cow(&mut cx.out.log, pid, "AOF rewrite");
+        log_fork_cow(&mut cx.out.log, pid, "AOF rewrite");
         self.children.working = Some(Child::Rewrites { pid, before, restarts });
     }
 
@@ -233,20 +238,20 @@ impl Persistence {
         cx.out.log.write(Notice, text);
     }
 
-    /// Each `serverCron`. In Redis: `checkChildrenDone`.
-    pub(super) fn notice_children(&mut self, cx: &mut DiskContext<'_>) {
+    /// Logs the exit of a finished child. Runs at each `serverCron`. In Redis: `checkChildrenDone`.
+    pub(super) fn check_children_done(&mut self, cx: &mut DiskContext<'_>) {
         match self.children.working.take() {
             None => {}
             Some(Child::Saves) => {
                 cx.out.log.write(Notice, "Background saving terminated with success");
             }
             Some(Child::Rewrites { pid, before, restarts }) => {
-                self.tell_of_rewriting(pid, before, restarts, cx);
+                self.log_rewrite_done(pid, before, restarts, cx);
             }
         }
     }
 
-    fn tell_of_rewriting(&self, pid: u32, before: bool, restarts: bool, cx: &mut DiskContext<'_>) {
+    fn log_rewrite_done(&self, pid: u32, before: bool, restarts: bool, cx: &mut DiskContext<'_>) {
         let (name, files) = (self.aof_name(cx), self.aof);
         let log = &mut cx.out.log;
         log.write(Notice, "Background AOF rewrite terminated with success");
@@ -272,5 +277,5 @@ fn temporary(pid: u32) -> String {
 
 fn log_saving(writer: LogWriter, cx: &mut DiskContext<'_>) {
     let (now, memory) = (cx.now, &cx.beside);
-    tell_of_saving(&mut cx.out.log, writer, || Snapshot::new(now, memory.keys, *memory.history));
+    log_keys_saved(&mut cx.out.log, writer, || Snapshot::new(now, memory.keys, *memory.history));
 }

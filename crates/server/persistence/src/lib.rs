@@ -11,9 +11,9 @@
 //!
 //! In Redis: aof.c, rdb.c, `serverCron`, `loadDataFromDisk`. Spec: replication 9, bus 9.
 
-mod files;
 #[doc(hidden)]
-pub mod internal;
+mod data_files;
+mod files;
 mod load;
 mod stats;
 
@@ -222,7 +222,7 @@ impl Persistence {
     /// Each `serverCron`. Says whether a snapshot was due, and made.
     #[doc(hidden)]
     pub fn cron(&mut self, cx: &mut DiskContext<'_>) -> bool {
-        self.notice_children(cx);
+        self.check_children_done(cx);
         let Some((seconds, changes)) = self.snapshot_is_due(cx) else { return false };
         cx.out.log.write(Notice, format!("{changes} changes in {seconds} seconds. Saving..."));
         self.save_in_background(cx);
@@ -234,7 +234,7 @@ impl Persistence {
     #[inline]
     pub fn before_sleep(&mut self, cx: &mut DiskContext<'_>) {
         if std::mem::take(&mut self.flushed) && !cx.config.save.is_empty() {
-            self.save_and_tell(cx);
+            self.save_and_log(cx);
         }
     }
 }
@@ -245,3 +245,9 @@ pub use crate::context::dataset::{Saved, Snapshot};
 
 #[doc(hidden)]
 pub use self::DiskContext as DiskTurn;
+
+/// Not part of the public API.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::data_files::*;
+}

@@ -4,7 +4,7 @@
 
 use super::{Disk, DiskContext, Persistence};
 use crate::context::dataset::{
-    CACHED_MYSELF, History, Saved, log_rdb_header, log_rdb_refusal, tell_of_keys, travel_time,
+    CACHED_MYSELF, History, Saved, log_keys_loaded, log_rdb_header, log_rdb_refusal, travel_time,
     used_memory,
 };
 use crate::context::io::Outbox;
@@ -69,7 +69,7 @@ impl Persistence {
         let snapshot = file.snapshot();
         let restored = match from {
             DiskKind::Aof => {
-                self.tell_of_aof(cx);
+                self.log_aof_loaded(cx);
                 Restored { keyspace: snapshot.keyspace.clone(), history: None }
             }
             DiskKind::Rdb => read_dump(cx.now, file, is_replica, cx.out),
@@ -107,7 +107,7 @@ fn read_dump(now: Time, file: &Saved, is_replica: bool, out: &mut Outbox) -> Res
         snapshot.made,
         used_memory(snapshot.keyspace.approximate_bytes()),
     );
-    tell_of_keys(&mut out.log, kept, all - kept);
+    log_keys_loaded(&mut out.log, kept, all - kept);
     out.log.write(Notice, "DB loaded from disk: 0.000 seconds");
     if is_replica {
         out.log.write(Notice, CACHED_MYSELF);

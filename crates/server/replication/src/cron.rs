@@ -3,7 +3,7 @@
 //! In Redis: `replicationCron`. Spec: replication 3.
 
 use super::downstream::{Replica, ReplicaState};
-use super::link::{ConnectWhy, MasterLink};
+use super::link::{ConnectReason, MasterLink};
 use super::{Replication, SyncContext};
 use crate::context::io::{ConnId, Outbox};
 use crate::context::log::Level::{Notice, Warning};
@@ -16,15 +16,15 @@ impl Replication {
     /// Connects to the master if there is no link, or says how far it is.
     pub fn tend_master(&mut self, cx: &mut SyncContext<'_>) {
         if matches!(self.upstream.as_ref().map(|up| &up.link), Some(MasterLink::Waiting)) {
-            // No fact: it may go on for hours.
-            self.open_link(ConnectWhy::First, cx);
+            // No fact is recorded, because the retries may go on for hours.
+            self.open_link(ConnectReason::First, cx);
         }
         self.acknowledge(cx.out);
     }
 
     /// The end of a second. Says whether a fork is to begin.
     pub fn tend_replicas(&mut self, cx: &mut SyncContext<'_>) -> bool {
-        self.keep_waiting_replicas(cx.out);
+        self.send_keepalives(cx.out);
         self.drop_silent_replicas(cx);
         self.free_unused_backlog(cx);
         self.count_good_replicas(cx.now, cx.config.min_replicas_max_lag);
@@ -35,14 +35,14 @@ impl Replication {
         self.fork_is_due(cx)
     }
 
-    fn is_too_long(&self, since: Time, cx: &SyncContext<'_>) -> bool {
+    fn has_timed_out(&self, since: Time, cx: &SyncContext<'_>) -> bool {
         cx.config.repl_timeout < cx.now.unix_s().saturating_sub(since.unix_s())
     }
 
     /// Whether the master was silent for too long, which is logged.
     pub fn gives_up_on_master(&mut self, cx: &mut SyncContext<'_>) -> bool {
         let Some(up) = &self.upstream else { return false };
-        let silent = up.link.heard().is_some_and(|heard| self.is_too_long(heard, cx));
+        let silent = up.link.last_activity().is_some_and(|heard| self.has_timed_out(heard, cx));
         if silent {
             cx.out.log.write(Warning, timeout(&up.link));
         }
@@ -64,7 +64,7 @@ impl Replication {
         (is_time || is_first) && !self.replicas.is_empty()
     }
 
-    fn keep_waiting_replicas(&mut self, out: &mut Outbox) {
+    fn send_keepalives(&mut self, out: &mut Outbox) {
         for replica in &self.replicas {
             if let ReplicaState::AwaitingFork { .. } = replica.progress {
                 out.send_client(replica.conn, ClientData::Stream(ReplData::Newline));
@@ -73,7 +73,7 @@ impl Replication {
     }
 
     fn drop_silent_replicas(&mut self, cx: &mut SyncContext<'_>) {
-        let silent = |r: &&Replica| r.is_online() && self.is_too_long(r.acked_at, cx);
+        let silent = |r: &&Replica| r.is_online() && self.has_timed_out(r.acked_at, cx);
         let silent: Vec<(ConnId, String)> =
             self.replicas.iter().filter(silent).map(|r| (r.conn, r.name())).collect();
         for (conn, name) in silent {
@@ -88,7 +88,7 @@ impl Replication {
     /// After an hour without replicas the backlog goes; who comes later needs everything.
     fn free_unused_backlog(&mut self, cx: &mut SyncContext<'_>) {
         let limit = cx.config.repl_backlog_ttl;
-        let alone = cx.now.unix_s().saturating_sub(self.alone_since.unix_s());
+        let alone = cx.now.unix_s().saturating_sub(self.no_replicas_since.unix_s());
         let unused = self.upstream.is_none() && self.replicas.is_empty();
         if limit != 0 && unused && self.backlog.is_some() && limit < alone {
             self.history.renew(cx.rng);

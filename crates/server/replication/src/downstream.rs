@@ -5,8 +5,8 @@
 //! `replicaStartCommandStream`. Spec: replication 3 to 5.
 
 use super::{Replication, SyncContext};
-use crate::context::dataset::tell_of_saving;
-use crate::context::dataset::{Saved, Snapshot, tell_of_cow, travel_time};
+use crate::context::dataset::log_keys_saved;
+use crate::context::dataset::{Saved, Snapshot, log_fork_cow, travel_time};
 use crate::context::io::{ConnId, Outbox};
 use crate::context::log::Level::{Notice, Warning};
 use crate::context::log::LogWriter;
@@ -126,7 +126,7 @@ impl Replication {
     /// In Redis: `checkChildrenDone`, for a child that wrote to sockets.
     pub fn end_fork(&mut self, cx: &mut SyncContext<'_>) {
         let Some(fork) = self.fork.filter(|fork| fork.ends <= cx.now) else { return };
-        tell_of_forks_end(fork, &self.replicas, cx.out);
+        log_fork_done(fork, &self.replicas, cx.out);
         self.fork = None;
         for replica in &mut self.replicas {
             if replica.progress == ReplicaState::Receiving {
@@ -146,8 +146,8 @@ impl Replication {
             .filter(|it| matches!(it.progress, ReplicaState::AwaitingFork { .. }));
         let on_channel: Vec<String> =
             waiting.filter(|_| cx.config.uses_rdb_channel()).map(Replica::name).collect();
-        tell_of_fork(pid, diskless, &on_channel, cx.out);
-        tell_of_saving(&mut cx.out.log, LogWriter::Child(pid), || {
+        log_fork_started(pid, diskless, &on_channel, cx.out);
+        log_keys_saved(&mut cx.out.log, LogWriter::Child(pid), || {
             Snapshot::new(cx.now, keyspace, self.history)
         });
         let snapshot = Snapshot::new(cx.now, keyspace, self.history);
@@ -193,7 +193,7 @@ impl Replication {
         let Some(at) = self.replicas.iter().position(|r| r.conn == conn) else { return };
         let replica = self.replicas.remove(at);
         if self.replicas.is_empty() {
-            self.alone_since = cx.now;
+            self.no_replicas_since = cx.now;
         }
         if !self.replicas.iter().any(|r| r.progress == ReplicaState::Receiving) {
             self.fork = None;
@@ -217,8 +217,8 @@ impl Replication {
     }
 }
 
-/// A fork begins to write a dataset for those who wait.
-fn tell_of_fork(pid: u32, diskless: bool, on_channel: &[String], out: &mut Outbox) {
+/// Logs the start of the child that writes a snapshot for the waiting replicas.
+fn log_fork_started(pid: u32, diskless: bool, on_channel: &[String], out: &mut Outbox) {
     let target = if diskless { "replicas sockets" } else { "disk" };
     out.log.write(Notice, format_args!("Starting BGSAVE for SYNC with target: {target}"));
     for name in on_channel {
@@ -231,18 +231,18 @@ fn tell_of_fork(pid: u32, diskless: bool, on_channel: &[String], out: &mut Outbo
     out.log.write(Notice, format_args!("Background {what} started by pid {pid}"));
 }
 
-/// It is done, for these replicas.
-fn tell_of_forks_end(fork: Fork, fed: &[Replica], out: &mut Outbox) {
+/// Logs the exit of that child, and the replicas that it served.
+fn log_fork_done(fork: Fork, fed: &[Replica], out: &mut Outbox) {
     let Fork { pid, diskless, .. } = fork;
     let fed = fed.iter().filter(|replica| replica.progress == ReplicaState::Receiving);
     let names: Vec<String> = fed.map(Replica::name).collect();
     if !diskless {
         let child = LogWriter::Child(pid);
         out.log.write_as(child, Notice, "DB saved on disk");
-        tell_of_cow(&mut out.log, pid, "RDB");
+        log_fork_cow(&mut out.log, pid, "RDB");
         return out.log.write(Notice, "Background saving terminated with success");
     }
-    tell_of_cow(&mut out.log, pid, "RDB");
+    log_fork_cow(&mut out.log, pid, "RDB");
     let up = names.len();
     out.log.write(
         Warning,

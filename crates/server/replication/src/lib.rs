@@ -16,6 +16,7 @@ mod compat;
 mod cron;
 mod downstream;
 mod link;
+mod listed;
 mod log;
 mod psync;
 mod report;
@@ -28,7 +29,9 @@ mod versions;
 #[doc(hidden)]
 pub use sync::LoadMode;
 
+#[doc(hidden)]
 pub use psync::Enlisted;
+pub use psync::PsyncOutcome;
 pub use stream::GETACK;
 pub use upstream::FromMaster;
 
@@ -44,8 +47,8 @@ use crate::context::step::StepContext;
 use crate::words::{HostPort, NodeId, ReplId, Rng, Time};
 use backlog::Backlog;
 use downstream::{Fork, Replica};
-use link::{ConnectWhy, MasterLink, Transfer, Upstream};
-use log::tell_of_lost_master;
+use link::{ConnectReason, MasterLink, Transfer, Upstream};
+use log::log_master_lost;
 use std::collections::BTreeMap;
 
 /// Replication's turn.
@@ -86,8 +89,8 @@ pub struct Replication {
     /// When a pasted replica lost its master, until it first tries to connect.
     listed_down_since: Option<Time>,
     /// When the last replica left (or the process began).
-    alone_since: Time,
-    /// Whether the stream has said `SELECT 0` since it began anew. In Redis: `slaveseldb`.
+    no_replicas_since: Time,
+    /// Whether `SELECT 0` was written to the stream since it last restarted. In Redis: `slaveseldb`.
     selected: bool,
     /// How often its cron has run.
     seconds: u64,
@@ -104,13 +107,7 @@ pub struct Replication {
 /// No part of the API.
 #[doc(hidden)]
 pub mod internal {
-    use super::{Replication, Time};
-
-    /// Makes a replica that has just started continue where a pasted one stood.
-    pub fn continue_listed(replication: &mut Replication, down_since: Time, offset: u64) {
-        replication.listed_down_since = Some(down_since);
-        replication.history.offset = offset;
-    }
+    pub use super::listed::*;
 }
 
 /// Where a replica says that it is.
@@ -150,7 +147,7 @@ impl Replication {
             fork: None,
             announced: BTreeMap::new(),
             listed_down_since: None,
-            alone_since: now,
+            no_replicas_since: now,
             selected: false,
             seconds: 0,
             idle_since: (0, 0),
@@ -288,7 +285,7 @@ impl Replication {
         if matches!(up.link, MasterLink::Connected { .. }) {
             up.down_since = Some(cx.now);
             self.stats.link_down(cx.now);
-            tell_of_lost_master(cx.out);
+            log_master_lost(cx.out);
         }
         if let Some(conn) = std::mem::replace(&mut up.link, MasterLink::Waiting).conn() {
             cx.out.close(conn);
@@ -318,7 +315,7 @@ impl Replication {
                 Some(Upstream { master, link: MasterLink::Waiting, resumable, down_since });
         }
         self.stats.master_changed();
-        self.connect_to_master(ConnectWhy::First, cx);
+        self.connect_to_master(ConnectReason::First, cx);
     }
 
     /// In Redis: `replicationUnsetMaster`. A replica becomes a master: new replid, old one kept as second.
@@ -328,7 +325,7 @@ impl Replication {
         cx.out.log.filter = cx.out.log.filter.replicating(false);
         if matches!(up.link, MasterLink::Connected { .. }) {
             self.stats.link_down(cx.now);
-            tell_of_lost_master(cx.out);
+            log_master_lost(cx.out);
         }
         if up.resumable {
             cx.out.log.write(Notice, log::DISCARDED);
@@ -337,10 +334,10 @@ impl Replication {
             cx.out.close(conn);
         }
         self.history.shift(cx.rng);
-        self.tell_of_shift(cx.out);
+        self.log_replid_shift(cx.out);
         self.drop_all_replicas(cx);
         self.selected = false;
-        self.alone_since = cx.now;
+        self.no_replicas_since = cx.now;
     }
 
     /// DEBUG CHANGE-REPL-ID.

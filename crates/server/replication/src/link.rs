@@ -34,8 +34,8 @@ pub(super) enum MasterLink {
 
 /// Why a connection to the master is opened.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum ConnectWhy {
-    /// There was none.
+pub(super) enum ConnectReason {
+    /// A first attempt, or a retry by the cron.
     First,
     /// The stream broke off.
     Again,
@@ -76,8 +76,8 @@ impl MasterLink {
             | MasterLink::Connected { conn, .. } => Some(conn),
         }
     }
-    /// When something last happened on it.
-    pub(super) fn heard(&self) -> Option<Time> {
+    /// The time of the last activity on the link.
+    pub(super) fn last_activity(&self) -> Option<Time> {
         match *self {
             MasterLink::Waiting => None,
             MasterLink::Connecting { since, .. } => Some(since),

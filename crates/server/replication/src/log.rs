@@ -3,7 +3,7 @@
 //! In Redis: the calls of `serverLog` in replication.c, rdb.c and networking.c (7.0.15), in their order.
 
 use super::downstream::{Replica, ReplicaState};
-use super::link::ConnectWhy;
+use super::link::ConnectReason;
 use super::{Replication, SyncContext};
 use crate::context::io::Outbox;
 use crate::context::log::Level::{Notice, Warning};
@@ -15,8 +15,8 @@ pub(super) const CACHED: &str = "Caching the disconnected master state.";
 pub(super) const LOST: &str = "Connection with master lost.";
 
 impl Replication {
-    /// A replica became a master, and its history goes on under a new id.
-    pub(super) fn tell_of_shift(&self, out: &mut Outbox) {
+    /// Logs the switch to a new replication ID when a replica is promoted.
+    pub(super) fn log_replid_shift(&self, out: &mut Outbox) {
         let Some(former) = self.history.former else { return };
         let text = format!(
             "Setting secondary replication ID to {}, valid up to offset: {}. New replication ID is {}",
@@ -25,21 +25,21 @@ impl Replication {
         out.log.write(Warning, text);
     }
 
-    /// A connection to the master is being opened.
-    pub(super) fn tell_of_connecting(&self, how: ConnectWhy, out: &mut Outbox) {
+    /// Logs that a connection to the master is being opened.
+    pub(super) fn log_connecting(&self, how: ConnectReason, out: &mut Outbox) {
         let Some(master) = self.master() else { return };
         let (ip, port) = (master.host(), master.port());
         let (verb, why) = match how {
-            ConnectWhy::First => ("Connecting", ""),
-            ConnectWhy::Again => ("Reconnecting", ""),
-            ConnectWhy::AfterFailure => ("Reconnecting", " after failure"),
+            ConnectReason::First => ("Connecting", ""),
+            ConnectReason::Again => ("Reconnecting", ""),
+            ConnectReason::AfterFailure => ("Reconnecting", " after failure"),
         };
         out.log.write(Notice, format_args!("{verb} to MASTER {ip}:{port}{why}"));
         out.log.write(Notice, "MASTER <-> REPLICA sync started");
     }
 
-    /// It asks for the stream, from where it was if that is known.
-    pub(super) fn tell_of_psync(&self, out: &mut Outbox) {
+    /// Logs whether the replica attempts a partial resynchronization.
+    pub(super) fn log_psync_attempt(&self, out: &mut Outbox) {
         let history = &self.history;
         let resumable = self.upstream.as_ref().is_some_and(|up| up.resumable);
         if resumable {
@@ -56,8 +56,8 @@ impl Replication {
         }
     }
 
-    /// Why a replica that asked for a part does not get one, or that it did not ask.
-    pub(super) fn tell_of_refusal(
+    /// Logs why a replica gets a full resynchronization: it asked for one, or a partial one was refused.
+    pub(super) fn log_full_sync_reason(
         &self,
         name: &str,
         asked: (&str, u64),
@@ -98,7 +98,7 @@ impl Replication {
 
     /// Before an orderly end: who is not as far as it.
     #[doc(hidden)]
-    pub fn tell_of_laggards(&self, cx: &mut SyncContext<'_>) {
+    pub fn log_lagging_replicas(&self, cx: &mut SyncContext<'_>) {
         let replicas = &self.replicas;
         let offset = self.history.offset;
         let late = |replica: &&Replica| replica.acked != offset;
@@ -123,10 +123,14 @@ impl Replication {
             cx.out.log.write(Notice, text);
         }
     }
+    #[doc(hidden)]
+    pub fn tell_of_laggards(&self, cx: &mut SyncContext<'_>) {
+        self.log_lagging_replicas(cx)
+    }
 }
 
-/// The followed connection is gone, and what it carried can be resumed.
-pub(super) fn tell_of_lost_master(out: &mut Outbox) {
+/// Logs that the master link was lost and that its state is cached for a partial resynchronization.
+pub(super) fn log_master_lost(out: &mut Outbox) {
     out.log.write(Warning, LOST);
     out.log.write(Notice, CACHED);
 }

@@ -14,14 +14,14 @@ use crate::words::{Argv, ReplId, Reply, Time};
 use bytes::Bytes;
 use std::net::SocketAddr;
 
-/// The longest name of a host (`NET_HOST_STR_LEN`).
-const LONGEST_HOST: usize = 255;
+/// The maximum length of an announced address (`NET_HOST_STR_LEN`).
+const MAX_HOST_LEN: usize = 255;
 
 /// What became of a replica that asked.
 #[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Enlisted {
-    /// It needs no dataset.
+pub enum PsyncOutcome {
+    /// The replica resumes from the backlog, or was already attached. It needs no snapshot.
     Follows,
     /// It waits for others to share a fork with.
     Waits,
@@ -29,10 +29,13 @@ pub enum Enlisted {
     NeedsFork,
 }
 
+#[doc(hidden)]
+pub use self::PsyncOutcome as Enlisted;
+
 impl Replication {
-    /// Whether a replica that followed `id` and wants the stream from the byte `wanted` on can have
-    /// just that. Decides; changes nothing.
-    fn judge(&self, id: &[u8], wanted: u64) -> Result<(), FullWhy> {
+    /// Checks whether a partial resynchronization from offset `wanted` of replication ID `id` is possible. Changes
+    /// nothing.
+    fn check_partial_resync(&self, id: &[u8], wanted: u64) -> Result<(), FullWhy> {
         if id == b"?" {
             return Err(FullWhy::FirstSync);
         }
@@ -80,7 +83,7 @@ impl Replication {
                     return None;
                 }
                 b"ip-address" => {
-                    if LONGEST_HOST < pair[1].len() {
+                    if MAX_HOST_LEN < pair[1].len() {
                         return Some(Reply::error(format!(
                             "ERR REPLCONF ip-address provided by replica instance is too long: {} bytes",
                             pair[1].len()
@@ -110,9 +113,9 @@ impl Replication {
         peer: Option<SocketAddr>,
         argv: &Argv,
         cx: &mut SyncContext<'_>,
-    ) -> Result<Enlisted, Reply> {
+    ) -> Result<PsyncOutcome, Reply> {
         if self.is_replica_link(conn) {
-            return Ok(Enlisted::Follows);
+            return Ok(PsyncOutcome::Follows);
         }
         if !self.may_be_copied() {
             let text = "NOMASTERLINK Can't SYNC while not connected with my master";
@@ -123,20 +126,20 @@ impl Replication {
         let Some(wanted) = number(wanted).or((wanted.as_ref() == b"-1").then_some(0)) else {
             return Err(not_an_integer());
         };
-        let replica = self.introduce(cx.now, conn, peer, wanted);
+        let replica = self.new_replica(cx.now, conn, peer, wanted);
         let asks_for_a_part = id.as_ref() != b"?";
         let name = replica.name();
         cx.out.log.write(Notice, format_args!("Replica {name} asks for synchronization"));
-        match self.judge(id, wanted) {
+        match self.check_partial_resync(id, wanted) {
             Ok(()) => {
                 self.resume_replica(replica, cx);
-                Ok(Enlisted::Follows)
+                Ok(PsyncOutcome::Follows)
             }
             Err(why) => {
                 let id = String::from_utf8_lossy(id).into_owned();
-                self.tell_of_refusal(&name, (&id, wanted), why, cx.out);
+                self.log_full_sync_reason(&name, (&id, wanted), why, cx.out);
                 self.syncs.refused += u64::from(asks_for_a_part);
-                Ok(self.enlist_replica(replica, why, cx))
+                Ok(self.queue_full_resync(replica, why, cx))
             }
         }
     }
@@ -146,7 +149,7 @@ impl Replication {
         self.upstream.is_none() || self.link_is_up()
     }
 
-    fn introduce(
+    fn new_replica(
         &mut self,
         now: Time,
         conn: ConnId,
@@ -188,13 +191,13 @@ impl Replication {
         self.count_good_replicas(cx.now, cx.config.min_replicas_max_lag);
     }
 
-    /// It waits for a fork. With a disk between (no diskless sync) that can be at once.
-    fn enlist_replica(
+    /// Queues a replica for a full resynchronization. Without diskless sync, the fork can start at once.
+    fn queue_full_resync(
         &mut self,
         replica: Replica,
         why: FullWhy,
         cx: &mut SyncContext<'_>,
-    ) -> Enlisted {
+    ) -> PsyncOutcome {
         let (conn, name) = (replica.conn, replica.name());
         cx.out.note(Fact::FullResync { replica: name.clone(), why });
         self.syncs.full += 1;
@@ -216,12 +219,12 @@ impl Replication {
             super::versions::offer_rdb_channel(conn, &name, cx);
         }
         if !cx.config.repl_diskless_sync && self.fork.is_none() {
-            return Enlisted::NeedsFork;
+            return PsyncOutcome::NeedsFork;
         }
         if cx.config.repl_diskless_sync_delay != 0 {
             cx.out.note(Fact::SyncDelayed { seconds: cx.config.repl_diskless_sync_delay });
         }
-        Enlisted::Waits
+        PsyncOutcome::Waits
     }
 }
 

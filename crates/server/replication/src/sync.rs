@@ -7,11 +7,11 @@
 //! but a process killed while loading has no partial file; a dataset beside the old one (`swapdb`).
 
 use super::backlog::Backlog;
-use super::link::{ConnectWhy, HandshakeStep, MasterLink, Transfer, Upstream};
+use super::link::{ConnectReason, HandshakeStep, MasterLink, Transfer, Upstream};
 use super::log::DISCARDED;
 use super::{Replication, SyncContext};
 use crate::context::dataset::{
-    History, Saved, Snapshot, log_rdb_header, log_rdb_refusal, tell_of_keys, travel_time,
+    History, Saved, Snapshot, log_keys_loaded, log_rdb_header, log_rdb_refusal, travel_time,
     used_memory,
 };
 use crate::context::io::{ConnId, Outbox};
@@ -91,7 +91,7 @@ impl Replication {
             let least = if format.is_readable_by(cx.config) { Millis(0) } else { REFUSED_TRANSFER };
             let until = cx.now + travel_time(&snapshot.keyspace).max(least);
             self.stats.input_bytes += snapshot.keyspace.approximate_bytes();
-            tell_of_receiving(&snapshot, to_memory, cached, cx.out);
+            log_receiving(&snapshot, to_memory, cached, cx.out);
             *transfer = Transfer::Receiving { id, offset, file, until };
         }
     }
@@ -130,7 +130,7 @@ impl Replication {
         if let Some(conn) = self.master_conn() {
             cx.out.close(conn);
         }
-        self.connect_to_master(ConnectWhy::AfterFailure, cx);
+        self.connect_to_master(ConnectReason::AfterFailure, cx);
         flushes
     }
 
@@ -148,7 +148,7 @@ impl Replication {
                 *transfer = Transfer::Loading { id, offset, file: file.clone(), until };
                 // The old dataset goes, and with it the own replicas, who followed it.
                 self.drop_all_replicas(cx);
-                tell_of_loading(cx.now, &file, cx.out);
+                log_loading(cx.now, &file, cx.out);
                 until <= cx.now
             }
             Transfer::Loading { until, .. } => *until <= cx.now,
@@ -183,7 +183,7 @@ impl Replication {
         up.down_since = None;
         self.up_since = Some(cx.now);
         self.stats.link_up(cx.now);
-        tell_of_loaded(snapshot, cx.out);
+        log_loaded(snapshot, cx.out);
     }
 
     /// Tells the master so, who begins to send its stream.
@@ -195,8 +195,8 @@ impl Replication {
     }
 }
 
-/// The dataset comes in.
-fn tell_of_receiving(snapshot: &Snapshot, to_memory: bool, cached: bool, out: &mut Outbox) {
+/// Logs that the snapshot is being received.
+fn log_receiving(snapshot: &Snapshot, to_memory: bool, cached: bool, out: &mut Outbox) {
     let form = if snapshot.from_file {
         format!("{} bytes from master", snapshot.rdb().len())
     } else {
@@ -209,8 +209,8 @@ fn tell_of_receiving(snapshot: &Snapshot, to_memory: bool, cached: bool, out: &m
     }
 }
 
-/// All is there and is read.
-fn tell_of_loading(now: Time, file: &Saved, out: &mut Outbox) {
+/// Logs that the old data is flushed and the snapshot is being loaded.
+fn log_loading(now: Time, file: &Saved, out: &mut Outbox) {
     let snapshot = file.snapshot();
     out.log.write(Notice, "MASTER <-> REPLICA sync: Flushing old data");
     out.log.write(Notice, "MASTER <-> REPLICA sync: Loading DB in memory");
@@ -238,8 +238,8 @@ fn log_refusal(format: RdbFormat, mode: LoadMode, out: &mut Outbox) {
     }
 }
 
-/// It was read, and the stream is followed.
-fn tell_of_loaded(snapshot: &Snapshot, out: &mut Outbox) {
-    tell_of_keys(&mut out.log, snapshot.keyspace.len() as u64, 0);
+/// Logs that the snapshot was loaded.
+fn log_loaded(snapshot: &Snapshot, out: &mut Outbox) {
+    log_keys_loaded(&mut out.log, snapshot.keyspace.len() as u64, 0);
     out.log.write(Notice, "MASTER <-> REPLICA sync: Finished with success");
 }

@@ -4,8 +4,8 @@
 //! a full transfer begins. In Redis: `connectWithMaster`, `syncWithMaster`, `slaveTryPartialResynchronization`,
 //! `replicationHandleMasterDisconnection`. Spec: replication 4.
 
-use super::link::{ConnectWhy, HandshakeStep, MasterLink};
-use super::log::tell_of_lost_master;
+use super::link::{ConnectReason, HandshakeStep, MasterLink};
+use super::log::log_master_lost;
 use super::{Replication, SyncContext};
 use crate::context::io::{ConnId, Outbox, Port};
 use crate::context::log::Level::{Notice, Warning};
@@ -25,15 +25,15 @@ pub enum FromMaster {
 
 #[doc(hidden)]
 impl Replication {
-    /// Opens the connection, at once, and says so.
-    pub(super) fn connect_to_master(&mut self, how: ConnectWhy, cx: &mut SyncContext<'_>) {
+    /// Opens the connection to the master and records `Fact::SyncStarted`.
+    pub(super) fn connect_to_master(&mut self, how: ConnectReason, cx: &mut SyncContext<'_>) {
         self.open_link(how, cx);
         cx.out.note(Fact::SyncStarted { master: cx.beside.master });
     }
 
     /// Opens the connection. In Redis: `connectWithMaster`.
-    pub(super) fn open_link(&mut self, how: ConnectWhy, cx: &mut SyncContext<'_>) {
-        self.tell_of_connecting(how, cx.out);
+    pub(super) fn open_link(&mut self, how: ConnectReason, cx: &mut SyncContext<'_>) {
+        self.log_connecting(how, cx.out);
         let Some(up) = &mut self.upstream else { return };
         self.stats.count_attempt();
         let conn = cx.out.connect(up.master, Port::Client);
@@ -43,7 +43,7 @@ impl Replication {
     /// The connection to the master is up: the handshake begins, with a PING.
     pub fn link_connected(&mut self, conn: ConnId, cx: &mut SyncContext<'_>) {
         cx.out.log.write(Notice, "Non blocking connect for SYNC fired the event.");
-        self.ask(conn, HandshakeStep::Ping, cx);
+        self.send_handshake_step(conn, HandshakeStep::Ping, cx);
     }
 
     /// The connection did not come to be: the next second's cron tries again.
@@ -66,14 +66,14 @@ impl Replication {
             }
             MasterLink::Transfer { .. } => {
                 cx.out.log.write(Warning, "I/O error trying to sync with MASTER: connection lost");
-                self.connect_to_master(ConnectWhy::AfterFailure, cx);
+                self.connect_to_master(ConnectReason::AfterFailure, cx);
             }
             MasterLink::Connected { .. } => {
                 up.down_since = Some(cx.now);
                 cx.out.note(Fact::MasterLinkDown { offset: self.history.offset });
                 self.stats.link_down(cx.now);
-                tell_of_lost_master(cx.out);
-                self.connect_to_master(ConnectWhy::Again, cx);
+                log_master_lost(cx.out);
+                self.connect_to_master(ConnectReason::Again, cx);
             }
         }
     }
@@ -126,17 +126,19 @@ impl Replication {
         let Some(up) = &self.upstream else { return };
         let MasterLink::Handshake { asked, .. } = up.link else { return };
         let refused = reply.as_error();
-        self.tell_of_answer(asked, refused, cx.out);
+        self.log_handshake_reply(asked, refused, cx.out);
         match asked {
-            HandshakeStep::Ping if refused.is_some_and(|text| !is_only_auth(text)) => {
-                self.give_up(cx.out)
+            HandshakeStep::Ping if refused.is_some_and(|text| !is_auth_error(text)) => {
+                self.abort_handshake(cx.out)
             }
             HandshakeStep::Ping if cx.config.masterauth.is_some() => {
-                self.ask(conn, HandshakeStep::Auth, cx)
+                self.send_handshake_step(conn, HandshakeStep::Auth, cx)
             }
-            HandshakeStep::Auth | HandshakeStep::Psync if refused.is_some() => self.give_up(cx.out),
+            HandshakeStep::Auth | HandshakeStep::Psync if refused.is_some() => {
+                self.abort_handshake(cx.out)
+            }
             HandshakeStep::Ping | HandshakeStep::Auth => {
-                self.ask(conn, HandshakeStep::ListeningPort, cx)
+                self.send_handshake_step(conn, HandshakeStep::ListeningPort, cx)
             }
             // Old masters do not know these; their errors are no obstacle.
             HandshakeStep::ListeningPort if cx.config.replica_announce_ip.is_some() => {
@@ -145,7 +147,7 @@ impl Replication {
             HandshakeStep::ListeningPort | HandshakeStep::IpAddress => {
                 self.await_answer(cx.now, conn, HandshakeStep::Capabilities);
             }
-            HandshakeStep::Capabilities => self.ask(conn, HandshakeStep::Psync, cx),
+            HandshakeStep::Capabilities => self.send_handshake_step(conn, HandshakeStep::Psync, cx),
             HandshakeStep::Psync
                 if *reply == Reply::Simple(super::versions::RDB_CHANNEL.into()) =>
             {
@@ -155,8 +157,8 @@ impl Replication {
         }
     }
 
-    /// Closes; the next second's cron tries again.
-    fn give_up(&mut self, out: &mut Outbox) {
+    /// Aborts the handshake and closes the connection. The next cron run retries.
+    fn abort_handshake(&mut self, out: &mut Outbox) {
         let Some(up) = &mut self.upstream else { return };
         if let Some(conn) = up.link.conn() {
             out.close(conn);
@@ -164,11 +166,11 @@ impl Replication {
         up.link = MasterLink::Waiting;
     }
 
-    /// In Redis: the errors of `syncWithMaster`, `slaveTryPartialResynchronization`.
-    fn tell_of_answer(&self, asked: HandshakeStep, refused: Option<&str>, out: &mut Outbox) {
+    /// Logs a handshake reply. In Redis: the errors of `syncWithMaster`, `slaveTryPartialResynchronization`.
+    fn log_handshake_reply(&self, asked: HandshakeStep, refused: Option<&str>, out: &mut Outbox) {
         let log = &mut out.log;
         match (asked, refused) {
-            (HandshakeStep::Ping, Some(text)) if !is_only_auth(text) => {
+            (HandshakeStep::Ping, Some(text)) if !is_auth_error(text) => {
                 log.write(Warning, format_args!("Error reply to PING from master: '-{text}'"));
             }
             (HandshakeStep::Ping, _) => {
@@ -189,11 +191,16 @@ impl Replication {
         }
     }
 
-    fn ask(&mut self, conn: ConnId, asked: HandshakeStep, cx: &mut SyncContext<'_>) {
+    fn send_handshake_step(
+        &mut self,
+        conn: ConnId,
+        asked: HandshakeStep,
+        cx: &mut SyncContext<'_>,
+    ) {
         if asked == HandshakeStep::Psync {
-            self.tell_of_psync(cx.out);
+            self.log_psync_attempt(cx.out);
         }
-        for question in self.questions(asked, cx) {
+        for question in self.handshake_commands(asked, cx) {
             cx.out.send_client(conn, ClientData::Request(question));
         }
         self.await_answer(cx.now, conn, asked);
@@ -205,7 +212,7 @@ impl Replication {
         }
     }
 
-    fn questions(&self, asked: HandshakeStep, cx: &SyncContext<'_>) -> Vec<Argv> {
+    fn handshake_commands(&self, asked: HandshakeStep, cx: &SyncContext<'_>) -> Vec<Argv> {
         match asked {
             HandshakeStep::Ping => vec![Argv::from("PING")],
             HandshakeStep::Auth => {
@@ -282,6 +289,6 @@ impl Replication {
     }
 }
 
-fn is_only_auth(text: &str) -> bool {
+fn is_auth_error(text: &str) -> bool {
     ["NOAUTH", "NOPERM", "ERR operation not permitted"].iter().any(|way| text.starts_with(way))
 }

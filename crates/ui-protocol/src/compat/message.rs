@@ -2,15 +2,15 @@
 //!
 //! Released view types and component properties hold a [`Msg`], so the messages that were released convert both ways.
 
-use crate::crossing::{Crossing, crossing};
-use crate::internal::message::{Message, Navigation, Request};
 use crate::msg::Msg;
 use crate::msg::application::{ApplicationMsg, ReplayMsg};
 use crate::msg::course::CourseMsg;
 use crate::msg::feedback::FeedbackMsg;
 use crate::msg::lesson::LessonMsg;
+use crate::msg::message::{Message, Navigation, Request};
 use crate::msg::navigation::NavigationMsg;
 use crate::msg::requests::RequestsMsg;
+use crate::wire_format::{WireFormat, crossing};
 use serde::{Deserialize, Serialize};
 
 /// What the page says from then on.

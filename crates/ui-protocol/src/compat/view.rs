@@ -1,9 +1,9 @@
 //! The released forms of an [`Update`]. Both lists of parts are frozen: add a part to `with_view_parts`.
 
-use crate::crossing::{Crossing, crossing};
 use crate::effect::Effect;
 use crate::internal::{Update, ViewChanges};
-use crate::{Cadence, Packed, Parting, view};
+use crate::wire_format::{WireFormat, crossing};
+use crate::{FrameCadence, Packed, UnloadUpdate, view};
 use serde::{Deserialize, Serialize};
 use std::mem::take;
 
@@ -14,12 +14,12 @@ pub struct Up {
     pub changes: Changes,
     /// What the browser has to do now.
     pub wishes: Vec<Effect>,
-    /// What it has to do if the page is left, as far as that has changed.
-    pub parting: Option<Parting>,
-    /// What the article is told.
+    /// The effects to carry out when the page is closed, if they have changed.
+    pub parting: Option<UnloadUpdate>,
+    /// Messages for the embedding article.
     pub told: Vec<String>,
     /// When the engine wants the next frame.
-    pub cadence: Cadence,
+    pub cadence: FrameCadence,
 }
 
 /// An [`Up`] with the parts that [`Changes`] has no field for. Its bytes begin with those of the `Up`.
@@ -61,7 +61,7 @@ macro_rules! with_parts {
             caption: view::caption::Caption,
             steps: Option<view::steps::StepsView>,
             advice: Option<view::actions::Advice>,
-            telling: Option<view::telling::Telling>,
+            telling: Option<view::telling::Narration>,
             card: Option<view::story_card::StoryCard>,
             chapters: view::chapters::Chapters,
             timeline: view::timeline::TimelineView,
@@ -74,7 +74,7 @@ macro_rules! with_parts {
             class: Option<view::class::ClassView>,
             map: Option<view::map::Map>,
             drill: Option<view::drill::DrillView>,
-            offer: Option<view::exercise::Offer>,
+            offer: Option<view::exercise::ExerciseOffer>,
             hand_in: Option<view::exercise::HandInView>,
             desk: Option<view::classroom::ClassroomView>,
             author: Option<view::author::AuthorView>,
@@ -96,8 +96,8 @@ macro_rules! with_parts {
             pasted: Option<view::paste::Paste>,
             opening: Option<view::share::OpeningView>,
             guest: Option<view::share::GuestCard>;
-            rail: view::rail::Rail,
-            reel: Option<view::reel::Reel>,
+            rail: view::rail::FilesPanelView,
+            reel: Option<view::reel::PictureFrames>,
             moment: view::moment::Moment,
             packets: view::packets::Packets,
             traffic: view::packets::Traffic

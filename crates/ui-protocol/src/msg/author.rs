@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 
 /// What the author does.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Draw {
-    /// Begins with the moment that is shown; goes on with the one that was begun, unless it is of another run.
+pub enum AuthorMsg {
+    /// Starts a draft from the current moment, or continues the existing draft if it belongs to this run.
     Open,
     /// Begins anew with the moment that is shown; words that were not handed out stay.
     Anew,
@@ -27,7 +27,10 @@ pub enum Draw {
     HandOut,
 }
 
-/// A check on its way into an exercise.
+#[doc(hidden)]
+pub use self::AuthorMsg as Draw;
+
+/// A check of an exercise draft.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct DraftCheck {
     /// What the student reads.

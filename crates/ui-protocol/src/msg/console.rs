@@ -7,8 +7,8 @@ pub const HEIGHT: &str = "console";
 
 /// A key that does more than write a letter.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Press {
-    /// Takes what the prompt suggests: a line is typed, another node is asked from now on.
+pub enum PromptKey {
+    /// Accepts the prompt's suggestion, which types a line or switches to another node.
     Offer,
     /// The line before, from the history.
     Older,
@@ -30,7 +30,11 @@ pub enum Press {
     Forget,
 }
 
-/// What a terminal's key makes of a line with the cursor behind so many letters; None if it has none.
+#[doc(hidden)]
+pub use self::PromptKey as Press;
+
+/// Applies Ctrl plus `key` to a line whose cursor is at the character index `cursor`. Returns the new line and cursor,
+/// or `None` if the key is not an editing key.
 pub fn edit(line: &str, cursor: usize, key: char) -> Option<(String, usize)> {
     let letters: Vec<char> = line.chars().collect();
     let cursor = cursor.min(letters.len());

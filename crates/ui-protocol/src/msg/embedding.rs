@@ -18,8 +18,8 @@ pub enum LoadWhen {
 
 /// One choice.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Pick {
-    /// This moment.
+pub enum EmbedMsg {
+    /// Start at the current moment.
     Moment,
     /// This run, played from before its first failure.
     Beginning,
@@ -42,3 +42,6 @@ pub enum Pick {
     /// None: the reader's.
     Theme(Option<Theme>),
 }
+
+#[doc(hidden)]
+pub use self::EmbedMsg as Pick;

@@ -5,8 +5,8 @@ use serde::{Deserialize, Serialize};
 
 /// What can be done to a project's files beside writing in them.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Change {
-    /// An empty file at this path.
+pub enum FileChange {
+    /// Creates an empty file at this path.
     New(String),
     /// A file gets another path.
     Rename {
@@ -25,6 +25,9 @@ pub enum Change {
     /// The compose file publishes the ports of the cluster bus as well.
     OpenBus,
 }
+
+#[doc(hidden)]
+pub use self::FileChange as Change;
 
 /// The name with which `Msg::OpenLab` opens a lab without files or servers.
 pub const EMPTY_LAB: &str = "empty";

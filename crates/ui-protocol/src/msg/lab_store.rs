@@ -9,8 +9,8 @@ pub enum LabStoreMsg {
     List(bool),
     /// To go on with this lab, as it was left.
     Go(LabId),
-    /// To go on with an earlier run of a lab.
-    Run(Spot),
+    /// Opens an earlier run of a lab.
+    Run(RunRef),
     /// The browser's Back or Forward came to this lab.
     Return(LabId),
     /// To give it this name.
@@ -33,12 +33,15 @@ pub struct LabId(pub u64);
 #[derive(
     Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
 )]
-pub struct Spot {
+pub struct RunRef {
     /// The lab.
     pub lab: LabId,
     /// Which of its runs; they are counted as they are booted.
     pub run: u32,
 }
+
+#[doc(hidden)]
+pub use self::RunRef as Spot;
 
 #[doc(hidden)]
 pub use self::LabStoreMsg as ShelfMsg;

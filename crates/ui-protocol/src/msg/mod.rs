@@ -3,36 +3,58 @@
 pub mod application;
 pub mod author;
 pub mod builder;
+#[doc(hidden)]
+pub(crate) mod card;
+#[doc(hidden)]
+pub(crate) mod challenges;
 pub mod class;
+#[doc(hidden)]
+pub(crate) mod classes;
 pub mod classroom;
 pub mod console;
 pub mod course;
 pub mod drill;
 pub mod embedding;
+#[doc(hidden)]
+pub(crate) mod failures_panel;
 pub mod feedback;
-pub mod handful;
 pub mod hashing;
 pub mod keys;
+#[doc(hidden)]
+pub(crate) mod keys_panel;
 pub mod lab;
 pub mod lab_store;
-pub mod lens;
 pub mod lesson;
 #[doc(hidden)]
+pub(crate) mod message;
+#[doc(hidden)]
 pub mod navigation;
+#[doc(hidden)]
+pub(crate) mod nodes_panel;
+#[doc(hidden)]
+pub(crate) mod outside_work;
 mod page;
 pub mod partition;
 pub mod paste;
 #[doc(hidden)]
+pub(crate) mod pins;
+#[doc(hidden)]
 pub mod requests;
 pub mod roster;
+pub mod slot_selection;
 pub mod speed;
 pub mod storage;
+#[doc(hidden)]
+pub(crate) mod submitters;
+#[doc(hidden)]
+pub(crate) mod teacher_tab;
 pub mod what_if;
 pub mod why;
+pub mod zoom;
 
 use crate::effect::Effect;
 use crate::page::{
-    Asked, Claims, ConsoleTab, Dialog, InspectorTab, NarrationPace, Panel, Theme, Topic,
+    ClaimStatus, ConsoleTab, Dialog, InspectorTab, NarrationPace, OpenTerm, Panel, Theme, Topic,
 };
 use crate::say::Lang;
 use crate::shapes::action::Action;
@@ -44,19 +66,19 @@ use crate::words::Time;
 use crate::{pack, unpack};
 use class::ClassMsg;
 use classroom::ClassroomMsg;
-use console::Press;
+use console::PromptKey;
 use drill::DrillMsg;
-use embedding::Pick;
-use handful::SlotsMsg;
+use embedding::EmbedMsg;
 use hashing::HashMsg;
 use keys::KeysMsg;
-use lab::Change;
+use lab::FileChange;
 use lab_store::LabStoreMsg;
-use lens::Zoom;
 use partition::PartitionMsg;
 use paste::PasteMsg;
 use serde::{Deserialize, Serialize};
-use speed::Tempo;
+use slot_selection::SlotsMsg;
+use speed::PlaybackSpeed;
+use zoom::Zoom;
 
 /// What the learner did, or the browser reported.
 #[derive(Debug, Serialize, Deserialize)]
@@ -98,9 +120,9 @@ pub enum Msg {
     Lane(BranchId),
     /// So many virtual microseconds on or back.
     Nudge(i64),
-    /// Another speed, or Auto.
-    Tempo(Tempo),
-    /// One rung up or down.
+    /// Set the playback speed, or Auto.
+    Tempo(PlaybackSpeed),
+    /// Go one speed step faster (true) or slower (false).
     Faster(bool),
 
     /// Build what the files say and start it.
@@ -120,8 +142,8 @@ pub enum Msg {
     /// Take the files of the ready lab with this name, and boot it.
     OpenLab(String),
     /// Do something to the project's files.
-    Files(Change),
-    /// Something about my labs.
+    Files(FileChange),
+    /// An operation on the user's saved labs.
     Shelf(LabStoreMsg),
 
     /// Take back what was done last.
@@ -160,9 +182,9 @@ pub enum Msg {
     Fail(RecordingError),
     /// Open it no further; or: what is wrong with it was read.
     CloseOpening,
-    /// A choice for the lab in one's article.
-    Embed(Pick),
-    /// Draw this moment for a picture; or, if it `moves`, the last failure.
+    /// Change an option in the embed dialog.
+    Embed(EmbedMsg),
+    /// Render this moment for a picture, or the last failure as an animation if `moves` is set.
     Shoot {
         moves: bool,
     },
@@ -249,8 +271,8 @@ pub enum Msg {
     Submit,
     /// Types a line into the console and submits it, as a button does for whoever does not.
     Say(String),
-    /// A key of the prompt.
-    Press(Press),
+    /// A special key was pressed in the prompt.
+    Press(PromptKey),
     /// Whether the console follows redirections.
     Follow(bool),
 
@@ -269,10 +291,10 @@ pub enum Msg {
     Dialog(Option<Dialog>),
     /// What the reader of the ledger looks for.
     LedgerWords(String),
-    LedgerState(Option<Claims>),
-    /// Say what a word means.
-    Explain(Asked),
-    /// That was read: the card of the word at this place closes.
+    LedgerState(Option<ClaimStatus>),
+    /// Open the explanation of a glossary term.
+    Explain(OpenTerm),
+    /// Close the explanation of the glossary term at this position.
     CloseTerm(u32),
     Dismiss,
     /// It was read that this is somebody else's lab.
@@ -283,8 +305,8 @@ pub enum Msg {
     Desk(ClassroomMsg),
     /// What somebody does with drills.
     Drill(DrillMsg),
-    /// Makes a moment an exercise.
-    Author(author::Draw),
+    /// An action in the editor that turns a moment into an exercise.
+    Author(author::AuthorMsg),
     /// Show the first steps, or close them.
     Steps(bool),
     Lang(Lang),
@@ -317,3 +339,9 @@ impl PartialEq for Msg {
 
 #[doc(hidden)]
 pub use self::{classroom as desk, lab_store as shelf};
+
+#[doc(hidden)]
+pub use self::slot_selection as handful;
+
+#[doc(hidden)]
+pub use self::zoom as lens;

@@ -23,9 +23,9 @@ pub enum PartitionMsg {
     Scope(Scope),
     /// Which ways it stops, likewise.
     Way(CutDirection),
-    /// What it does, likewise.
-    Harm(Harm),
-    /// It is finished.
+    /// Sets the effect on packets of the line being drawn, or else of the existing one.
+    Harm(PartitionEffect),
+    /// Finishes the line and applies the partition.
     Cut,
     /// Take it away.
     Heal,
@@ -68,7 +68,7 @@ impl CutDirection {
 
 /// What a line does to packets.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub enum Harm {
+pub enum PartitionEffect {
     /// Nothing gets through.
     #[default]
     Stop,
@@ -78,16 +78,20 @@ pub enum Harm {
     Lose,
 }
 
-impl Harm {
+#[doc(hidden)]
+pub use self::PartitionEffect as Harm;
+
+impl PartitionEffect {
     /// All of them.
-    pub const ALL: [Harm; 3] = [Harm::Stop, Harm::Slow, Harm::Lose];
+    pub const ALL: [PartitionEffect; 3] =
+        [PartitionEffect::Stop, PartitionEffect::Slow, PartitionEffect::Lose];
 
     /// As a rule of the network has it.
     pub const fn verdict(self) -> Verdict {
         match self {
-            Harm::Stop => Verdict::Drop,
-            Harm::Slow => Verdict::Slow(300_000),
-            Harm::Lose => Verdict::Lossy(300),
+            PartitionEffect::Stop => Verdict::Drop,
+            PartitionEffect::Slow => Verdict::Slow(300_000),
+            PartitionEffect::Lose => Verdict::Lossy(300),
         }
     }
 }

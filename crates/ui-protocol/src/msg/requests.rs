@@ -16,7 +16,7 @@ pub enum RequestsMsg {
     /// Shows the cluster as it was at this hop, counted from 0.
     Hop(usize),
     /// Selects the next hop, or the previous one.
-    Step(/** Whether it is the next. */ bool),
+    Step(/** True for the next hop, false for the previous one. */ bool),
     /// Plays the hops in order, or stops playing them.
     TogglePlay,
     /// Lists requests.

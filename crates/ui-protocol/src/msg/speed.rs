@@ -12,8 +12,8 @@ pub struct Speed {
 }
 
 /// The fixed speeds that can be chosen, the slowest first.
-pub const LADDER: [Speed; 10] = [
-    // A vote is on its way for two seconds.
+pub const FIXED_SPEEDS: [Speed; 10] = [
+    // At this speed a vote is in flight for two seconds.
     Speed::of(1, 10_000),
     Speed::of(1, 1_000),
     Speed::of(1, 100),
@@ -26,48 +26,70 @@ pub const LADDER: [Speed; 10] = [
     Speed::of(100, 1),
 ];
 
-/// The rung of real time.
+#[doc(hidden)]
+pub use self::FIXED_SPEEDS as LADDER;
+
+/// The index of real-time speed in `FIXED_SPEEDS`.
 pub const REAL_TIME: usize = 5;
 
 /// How fast time runs, as the learner chose it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub enum Tempo {
-    /// The director decides (`slotlab::session::director`).
+pub enum PlaybackSpeed {
+    /// The speed follows the narration: the session's playback director chooses it.
     #[default]
     Auto,
     /// Always at this rung of the ladder.
     Fixed(usize),
 }
 
-impl Tempo {
+#[doc(hidden)]
+pub use self::PlaybackSpeed as Tempo;
+
+impl PlaybackSpeed {
     /// All that can be chosen, in the order of the menu.
-    pub fn all() -> impl Iterator<Item = Tempo> {
-        [Tempo::Auto].into_iter().chain((0..LADDER.len()).map(Tempo::Fixed))
+    pub fn all() -> impl Iterator<Item = PlaybackSpeed> {
+        [PlaybackSpeed::Auto].into_iter().chain((0..FIXED_SPEEDS.len()).map(PlaybackSpeed::Fixed))
     }
-    /// One rung up or down; from Auto it starts at real time.
-    pub fn step(self, faster: bool) -> Tempo {
-        let rung = self.rung();
-        Tempo::Fixed(if faster { (rung + 1).min(LADDER.len() - 1) } else { rung.saturating_sub(1) })
+    /// The next faster or slower speed. From Auto, it steps from real time.
+    pub fn step(self, faster: bool) -> PlaybackSpeed {
+        let rung = self.speed_index();
+        PlaybackSpeed::Fixed(if faster {
+            (rung + 1).min(FIXED_SPEEDS.len() - 1)
+        } else {
+            rung.saturating_sub(1)
+        })
     }
-    /// Its rung; real time's for Auto.
-    pub fn rung(self) -> usize {
+    /// Its index in `FIXED_SPEEDS`; that of real time for Auto.
+    pub fn speed_index(self) -> usize {
         match self {
-            Tempo::Auto => REAL_TIME,
-            Tempo::Fixed(rung) => rung,
+            PlaybackSpeed::Auto => REAL_TIME,
+            PlaybackSpeed::Fixed(rung) => rung,
         }
     }
-    /// As it is kept for the next visit: `auto`, or the virtual and the wall part.
-    pub fn kept(self) -> String {
+    #[doc(hidden)]
+    pub fn rung(self) -> usize {
+        self.speed_index()
+    }
+    /// The stored form: `auto`, or a fraction such as `1/10`.
+    pub fn to_stored(self) -> String {
         match self {
-            Tempo::Auto => "auto".into(),
-            Tempo::Fixed(rung) => {
-                format!("{}/{}", LADDER[rung].virtual_part, LADDER[rung].wall_part)
+            PlaybackSpeed::Auto => "auto".into(),
+            PlaybackSpeed::Fixed(rung) => {
+                format!("{}/{}", FIXED_SPEEDS[rung].virtual_part, FIXED_SPEEDS[rung].wall_part)
             }
         }
     }
-    /// What was kept; Auto if there is no such speed (any more).
-    pub fn of_kept(kept: &str) -> Tempo {
-        Tempo::all().find(|tempo| tempo.kept() == kept).unwrap_or_default()
+    #[doc(hidden)]
+    pub fn kept(self) -> String {
+        self.to_stored()
+    }
+    /// Parses the stored form. An unknown speed gives Auto.
+    pub fn from_stored(kept: &str) -> PlaybackSpeed {
+        PlaybackSpeed::all().find(|tempo| tempo.to_stored() == kept).unwrap_or_default()
+    }
+    #[doc(hidden)]
+    pub fn of_kept(kept: &str) -> PlaybackSpeed {
+        Self::from_stored(kept)
     }
 }
 
@@ -93,7 +115,7 @@ mod tests {
 
     #[test]
     fn slow_motion_loses_nothing_between_frames() {
-        let slowest = LADDER[0];
+        let slowest = FIXED_SPEEDS[0];
         let (mut passed, mut carry) = (0, 0);
         for _ in 0..600 {
             let (step, left) = slowest.advance(16_667, carry);
@@ -105,10 +127,10 @@ mod tests {
 
     #[test]
     fn what_was_kept_is_chosen_again() {
-        for tempo in Tempo::all() {
-            assert_eq!(Tempo::of_kept(&tempo.kept()), tempo);
+        for tempo in PlaybackSpeed::all() {
+            assert_eq!(PlaybackSpeed::from_stored(&tempo.to_stored()), tempo);
         }
-        assert_eq!(Tempo::of_kept("3/7"), Tempo::Auto);
-        assert_eq!(LADDER[0].text(), "0.0001×");
+        assert_eq!(PlaybackSpeed::from_stored("3/7"), PlaybackSpeed::Auto);
+        assert_eq!(FIXED_SPEEDS[0].text(), "0.0001×");
     }
 }

@@ -14,6 +14,8 @@ pub struct ApplicationView {
     pub explanation: Rich,
     /// The libraries that this run can use.
     pub libraries: Vec<Choice>,
+    /// Stops the application, or starts it again.
+    pub keep_writing: Option<Choice>,
     /// Whether the options' lists change the replay instead of this run.
     pub has_replay_column: bool,
     /// The library's options.

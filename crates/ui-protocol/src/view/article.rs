@@ -13,13 +13,13 @@ pub struct Snippet {
     pub how: String,
     /// What to paste.
     pub code: String,
-    /// What is to be made before there is something to paste.
-    pub first: First,
+    /// The preparation that is needed before pasting.
+    pub first: SnippetPreparation,
 }
 
 /// What is done before something can be pasted.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum First {
+pub enum SnippetPreparation {
     /// Nothing.
     Nothing,
     /// A pen of CodePen is opened with this in it, in the words of its "define".
@@ -28,5 +28,8 @@ pub enum First {
     Picture(bool),
 }
 
-/// What a saved picture is called, before its extension.
+#[doc(hidden)]
+pub use self::SnippetPreparation as First;
+
+/// The file name of a saved picture, without its extension.
 pub const PICTURE: &str = "redis-cluster";

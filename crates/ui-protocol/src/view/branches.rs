@@ -1,7 +1,7 @@
 //! Other branches of history, on the track and beside it.
 
 use crate::shapes::history::BranchId;
-use crate::view::marks::{TrackMark, Window};
+use crate::view::marks::{DisruptionSpan, TrackMark};
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
@@ -40,9 +40,9 @@ pub struct OtherBranch {
     pub ends: (f64, f64),
     /// Whether the moment at which it parts is in sight.
     pub parts: bool,
-    /// When its clients lacked something.
-    pub windows: Vec<Window>,
-    /// What happened in it.
+    /// The periods of outage or partition in it.
+    pub windows: Vec<DisruptionSpan>,
+    /// The marks of its events.
     pub marks: Vec<TrackMark>,
     /// From where to where it can be pressed, in pixels.
     pub reach: (f64, f64),

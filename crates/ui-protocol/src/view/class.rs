@@ -82,51 +82,51 @@ pub enum TaskView {
     Ask {
         /** The question. */
         question: Rich,
-        /** What can be guessed, and whether it is. */
+        /** Each possible prediction, and whether it is selected. */
         choices: Vec<(Rich, bool)>,
     },
     /// To watch.
     Watch {
-        /** What was asked. */
+        /** The question. */
         question: Rich,
-        /** What was guessed. */
+        /** The learner's prediction. */
         guess: Rich,
     },
     /// To compare.
     Seen {
-        /** What was guessed. */
+        /** The learner's prediction. */
         guess: Rich,
-        /** What happened. */
+        /** The actual outcome. */
         happened: Rich,
-        /** How it came about. */
+        /** Links to the events that led to the outcome. */
         moments: Vec<MomentLink>,
-        /** Why nobody took over, if nobody did. */
+        /** Why no replica was promoted, if none was. */
         cause: String,
     },
     /// To put up a hand for, in a class, and to compare.
     Counted {
         /** The question. */
         question: Rich,
-        /** What can be guessed. */
-        choices: Vec<Counted>,
+        /** The possible predictions, with their votes. */
+        choices: Vec<CountedChoice>,
         /** Whether hands can be counted now. */
         counts: bool,
-        /** Whether what happened is none of the choices. */
+        /** Whether the outcome is none of the choices. */
         other: bool,
-        /** How it came about, as far as it is shown. */
+        /** Links to the events that have been shown so far. */
         moments: Vec<MomentLink>,
-        /** Why nobody took over, if nobody did. */
+        /** Why no replica was promoted, if none was. */
         cause: String,
     },
     /// To bring something about.
     Work {
-        /** What must become true. */
+        /** The conditions that must become true. */
         goals: Vec<CheckView>,
-        /** What must stay true. */
+        /** The conditions that must stay true. */
         rules: Vec<CheckView>,
-        /** The hints, the open ones with what they say. */
+        /** The hints. Only opened ones have their text. */
         hints: Vec<Hint>,
-        /** Whether it was done. */
+        /** Whether the exercise is solved. */
         solved: bool,
     },
 }
@@ -174,8 +174,8 @@ pub struct MomentLink {
 
 /// A choice on the wall.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Counted {
-    /// What it says.
+pub struct CountedChoice {
+    /// The choice's text.
     pub text: Rich,
     /// How many hands were up for it.
     pub hands: u32,
@@ -183,7 +183,10 @@ pub struct Counted {
     pub happened: Option<bool>,
 }
 
-/// A piece of what is read.
+#[doc(hidden)]
+pub use self::CountedChoice as Counted;
+
+/// A block of lesson content.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum PieceView {
     /// A paragraph.
@@ -198,7 +201,7 @@ pub enum PieceView {
         question: Rich,
         /** The answers, and whether one is chosen. */
         choices: Vec<(Rich, bool)>,
-        /** Whether the chosen one is right, and what to know. */
+        /** Whether the chosen answer is right, and its explanation. */
         says: Option<(bool, Rich)>,
     },
 }

@@ -3,8 +3,8 @@
 use crate::msg::Msg;
 use crate::say::{Arg, Lang, text};
 use crate::view::gradebook::GradebookView;
-use crate::view::grades::{Bars, GradeRow};
-use crate::view::qr::Code;
+use crate::view::grades::{GradeRow, PredictionBars};
+use crate::view::qr::QrCodeView;
 use serde::{Deserialize, Serialize};
 
 /// The desk.
@@ -26,8 +26,8 @@ pub struct ClassroomView {
     pub is_own: bool,
     /// What was taken away and can be brought back, in a sentence.
     pub taken: Option<String>,
-    /// The same to scan.
-    pub code: Option<Code>,
+    /// The link as a QR code.
+    pub code: Option<QrCodeView>,
     /// `25 of 29 solved`, or what to do first.
     pub says: String,
     /// So many are played, of so many, while they are.
@@ -36,8 +36,8 @@ pub struct ClassroomView {
     pub columns: Vec<(String, Option<bool>)>,
     /// The class.
     pub rows: Vec<GradeRow>,
-    /// What was predicted.
-    pub bars: Vec<Bars>,
+    /// The class's predictions, as bar charts.
+    pub bars: Vec<PredictionBars>,
     /// The table for a spreadsheet.
     pub csv: String,
     /// Why the link has no QR code or may not fit into a chat, if that is so.

@@ -19,8 +19,8 @@ pub struct Console {
     pub tab: ConsoleTab,
     /// Its lines, the newest last.
     pub lines: Vec<ConsoleLine>,
-    /// The line to type into, and the last answer.
-    pub entry: Entering,
+    /// The prompt and the last reply.
+    pub entry: PromptView,
     /// The servers to choose from: index, name, chosen.
     pub choices: Vec<(ContainerIx, String, bool)>,
     /// Commands that lead into servers which nobody outside reaches.
@@ -39,8 +39,8 @@ pub struct ConsoleLine {
     /// The prompt or the container before it.
     pub prompt: String,
     /// The text, in parts of one colour.
-    pub spans: Vec<InkSpan>,
-    /// `cmd`, `out`, `bad`, `say`.
+    pub spans: Vec<StyledSpan>,
+    /// Its CSS class: `cmd`, `out`, `bad` or `say`.
     #[serde(with = "token")]
     pub class: Token,
     /// The moment it leads to.
@@ -54,15 +54,15 @@ impl ConsoleLine {
     }
     /// Another text of the same moment.
     pub fn with(&self, text: String) -> ConsoleLine {
-        let spans = vec![InkSpan { text, ink: Ink::Plain }];
+        let spans = vec![StyledSpan { text, ink: TextStyle::Plain }];
         ConsoleLine { spans, prompt: String::new(), ..self.clone() }
     }
 }
 
 /// How a part of a line is written.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub enum Ink {
-    /// As all text.
+pub enum TextStyle {
+    /// The default style.
     #[default]
     Plain,
     /// Bold.
@@ -75,31 +75,37 @@ pub enum Ink {
     Yellow,
 }
 
-impl Ink {
+#[doc(hidden)]
+pub use self::TextStyle as Ink;
+
+impl TextStyle {
     /// Its class; none for plain text.
     pub fn class(self) -> Option<&'static str> {
         match self {
-            Ink::Plain => None,
-            Ink::Bold => Some("i-bold"),
-            Ink::Red => Some("i-red"),
-            Ink::Green => Some("i-green"),
-            Ink::Yellow => Some("i-yellow"),
+            TextStyle::Plain => None,
+            TextStyle::Bold => Some("i-bold"),
+            TextStyle::Red => Some("i-red"),
+            TextStyle::Green => Some("i-green"),
+            TextStyle::Yellow => Some("i-yellow"),
         }
     }
 }
 
 /// A part of a line.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct InkSpan {
-    /// What it says.
+pub struct StyledSpan {
+    /// The text.
     pub text: String,
-    /// How it is written.
-    pub ink: Ink,
+    /// Its style.
+    pub ink: TextStyle,
 }
 
-/// The line to type into.
+#[doc(hidden)]
+pub use self::StyledSpan as InkSpan;
+
+/// The state of the console's prompt.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Entering {
+pub struct PromptView {
     /// `127.0.0.1:7001>`, or the question that a program asks.
     pub prompt: String,
     /// Whose prompt it is, where all prompts look alike.
@@ -124,9 +130,9 @@ pub struct Entering {
     pub answer: Vec<ConsoleLine>,
     /// Whether there is more of it.
     pub more: bool,
-    /// A way on that one click takes.
-    pub choice: Option<WayOn>,
-    /// Keys that help while one types, and what they do,
+    /// A one-click suggestion for how to continue.
+    pub choice: Option<PromptSuggestion>,
+    /// Shortcut hints, each a key and its description, for when the prompt has the focus.
     #[serde(with = "token")]
     pub inside: Vec<(Token, String)>,
     /// and those that help while one does not.
@@ -136,9 +142,12 @@ pub struct Entering {
     pub playing: bool,
 }
 
-/// A way on.
+#[doc(hidden)]
+pub use self::PromptView as Entering;
+
+/// A suggestion for how to continue when the prompt's node does not answer.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct WayOn {
+pub struct PromptSuggestion {
     /// `7001 has been down since 7.2 s.`
     pub why: String,
     /// `Go on with 7002`
@@ -148,3 +157,6 @@ pub struct WayOn {
     /// Where only that leads to the node: `From inside`, and the command that does it.
     pub inside: Option<(String, String)>,
 }
+
+#[doc(hidden)]
+pub use self::PromptSuggestion as WayOn;

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 /// What is said before it begins.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Offer {
+pub struct ExerciseOffer {
     /// The exercise's title; what is wrong, if it cannot begin.
     pub title: String,
     /// How long it takes, and what its parts are.
@@ -24,6 +24,9 @@ pub struct Offer {
     /// The exercises of an assignment, shown instead of the name form once the name is known.
     pub list: Option<ExerciseList>,
 }
+
+#[doc(hidden)]
+pub use self::ExerciseOffer as Offer;
 
 /// The exercises of an assignment, for one student.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -5,11 +5,11 @@ use serde::{Deserialize, Serialize};
 /// How a hand-in came out.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub enum GradeOutcome {
-    /** All is as it must be. */
+    /** The hand-in solves the exercise. */
     Solved,
-    /** Not yet. */
+    /** The hand-in was replayed, and does not solve the exercise. */
     NotYet,
-    /** It could not be played. */
+    /** The hand-in could not be replayed. */
     Refused,
 }
 
@@ -57,9 +57,12 @@ impl GradeRow {
 
 /// What the class guessed at one question.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Bars {
+pub struct PredictionBars {
     /// The question.
     pub question: String,
     /// Each choice: how many guessed it, and in how many runs it is what happened.
     pub choices: Vec<(String, usize, usize)>,
 }
+
+#[doc(hidden)]
+pub use self::PredictionBars as Bars;

@@ -1,6 +1,6 @@
 //! The list of labs.
 
-use crate::msg::lab_store::{LabId, Spot};
+use crate::msg::lab_store::{LabId, RunRef};
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
@@ -18,12 +18,12 @@ pub struct LabMenu {
 /// All labs.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct LabListing {
-    /// Ready labs.
-    pub ready: Vec<Ready>,
-    /// The learner's own, the last one first.
-    pub mine: Vec<Mine>,
-    /// Those that were deleted, in the same order.
-    pub gone: Vec<Mine>,
+    /// The built-in labs.
+    pub ready: Vec<BuiltInLabRow>,
+    /// The user's own labs, newest first.
+    pub mine: Vec<OwnLabRow>,
+    /// The deleted labs, newest first.
+    pub gone: Vec<OwnLabRow>,
     /// The state of the browser's storage, or the result of an import; may be empty.
     pub storage: String,
     /// Saved data that cannot be opened: its key, and the reason.
@@ -32,7 +32,7 @@ pub struct LabListing {
 
 /// A ready lab.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Ready {
+pub struct BuiltInLabRow {
     /// Its name in the code.
     #[serde(with = "token")]
     pub name: Token,
@@ -42,9 +42,12 @@ pub struct Ready {
     pub learn: String,
 }
 
-/// A lab of the learner's.
+#[doc(hidden)]
+pub use self::BuiltInLabRow as Ready;
+
+/// One of the user's own labs.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Mine {
+pub struct OwnLabRow {
     /// Its number.
     pub id: LabId,
     /// Its name.
@@ -53,9 +56,12 @@ pub struct Mine {
     pub says: String,
     /// Whether it is open.
     pub open: bool,
-    /// Runs of it that were booted over, the last one first, in the same words.
-    pub earlier: Vec<(Spot, String)>,
+    /// Its earlier runs from before a restart, newest first, each with a summary like `says`.
+    pub earlier: Vec<(RunRef, String)>,
 }
+
+#[doc(hidden)]
+pub use self::OwnLabRow as Mine;
 
 #[doc(hidden)]
 pub use self::LabMenu as ShelfMenu;

@@ -3,7 +3,7 @@
 //! The data are those of `www/ledger.json`, which the tests write. Claims and sources are shown as they
 //! stand there, in the language of the tests.
 
-use crate::page::{Claims, LedgerFilter};
+use crate::page::{ClaimStatus, LedgerFilter};
 use crate::say::{Arg, Lang, text, word};
 use serde::Deserialize;
 
@@ -21,8 +21,8 @@ pub struct Ledger {
 /// A state to choose.
 #[derive(Clone, PartialEq, Debug)]
 pub struct StateFilter {
-    /// What it chooses.
-    pub which: Option<Claims>,
+    /// The status that it selects; `None` for all.
+    pub which: Option<ClaimStatus>,
     /// Its name, with how many claims there are.
     pub text: String,
     /// Whether it is chosen.
@@ -52,18 +52,18 @@ pub struct ClaimRow {
 }
 
 #[derive(Deserialize)]
-struct Claim(String, String, String, String, Claims);
+struct Claim(String, String, String, String, ClaimStatus);
 
 /// The dialog in a language, with what the reader looks for. `data` is the text of the file, which few ever want.
 pub fn draw(data: &str, lang: Lang, filter: &LedgerFilter) -> Ledger {
     let claims: Vec<Claim> = serde_json::from_str(data).expect("a test reads the same file");
-    let choice = |which: Option<Claims>| {
+    let choice = |which: Option<ClaimStatus>| {
         let count =
             claims.iter().filter(|claim| which.is_none_or(|which| which == claim.4)).count();
-        let name = word(lang, which.map_or("ledger-all", Claims::id));
+        let name = word(lang, which.map_or("ledger-all", ClaimStatus::id));
         StateFilter { which, text: format!("{name} {count}"), chosen: filter.state == which }
     };
-    let states = [None].into_iter().chain(Claims::ALL.map(Some)).map(choice).collect();
+    let states = [None].into_iter().chain(ClaimStatus::ALL.map(Some)).map(choice).collect();
     let mut areas: Vec<ClaimArea> = Vec::new();
     let mut shown = 0;
     for claim in claims.iter().filter(|claim| is_wanted(claim, filter)) {
@@ -103,7 +103,7 @@ mod tests {
         let all = draw(DATA, Lang::En, &LedgerFilter::default());
         assert!(all.areas.len() > 5);
         let words = "vote clusterSendFailoverAuthIfNeeded".to_owned();
-        let some = draw(DATA, Lang::Ko, &LedgerFilter { words, state: Some(Claims::Matches) });
+        let some = draw(DATA, Lang::Ko, &LedgerFilter { words, state: Some(ClaimStatus::Matches) });
         let rows: Vec<&ClaimRow> = some.areas.iter().flat_map(|area| &area.rows).collect();
         assert!(!rows.is_empty());
         assert!(rows.iter().all(|row| row.source.contains("clusterSendFailoverAuthIfNeeded")));

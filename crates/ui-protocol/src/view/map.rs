@@ -58,8 +58,8 @@ pub enum LessonStatus {
     New,
     /** Begun. */
     Open,
-    /** Gone through. */
+    /** Finished. */
     Done,
-    /** Gone through, but for an exercise. */
+    /** Finished, except for a skipped exercise. */
     Skipped,
 }

@@ -21,8 +21,8 @@ pub struct TrackMark {
 
 /// What clients lacked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Lack {
-    /// Some slots: loose hatch.
+pub enum DisruptionKind {
+    /// Some slots were not served: loose hatching.
     Some,
     /// All slots: dense hatch.
     All,
@@ -30,13 +30,19 @@ pub enum Lack {
     Wall,
 }
 
-/// A time in which something was lacking.
+#[doc(hidden)]
+pub use self::DisruptionKind as Lack;
+
+/// A period of outage or partition on the timeline.
 #[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Window {
-    /// Pixels.
+pub struct DisruptionSpan {
+    /// Its start, in pixels.
     pub from: f64,
     /// Pixels.
     pub to: f64,
-    /// What.
-    pub lack: Lack,
+    /// The kind of disruption.
+    pub lack: DisruptionKind,
 }
+
+#[doc(hidden)]
+pub use self::DisruptionSpan as Window;

@@ -40,8 +40,8 @@ pub enum Glyph {
 }
 
 impl Glyph {
-    /// Whether it is drawn quietly: gossip and housekeeping.
-    pub const fn quiet(self) -> bool {
+    /// Whether it is routine traffic, such as gossip, which is drawn unobtrusively.
+    pub const fn is_routine(self) -> bool {
         match self {
             Glyph::Ping | Glyph::Pong | Glyph::Meet | Glyph::Stream | Glyph::Handshake => true,
             Glyph::Fail
@@ -54,11 +54,19 @@ impl Glyph {
             | Glyph::Reply => false,
         }
     }
-    /// Whether it stays to be seen for longer: what elections and failures are made of.
-    pub const fn loud(self) -> bool {
+    #[doc(hidden)]
+    pub const fn quiet(self) -> bool {
+        self.is_routine()
+    }
+    /// Whether it is important to an election or a failure, and therefore stays visible longer.
+    pub const fn is_important(self) -> bool {
         self.rank() < 2
     }
-    /// Whether its shape points the way it goes.
+    #[doc(hidden)]
+    pub const fn loud(self) -> bool {
+        self.is_important()
+    }
+    /// Whether its symbol is rotated to its direction of travel.
     pub const fn points(self) -> bool {
         matches!(self, Glyph::Request | Glyph::Reply | Glyph::Stream | Glyph::Handshake)
     }
@@ -137,9 +145,9 @@ pub struct Packets {
     pub flights: Vec<Flight>,
     /// Arrived a moment ago.
     pub ghosts: Vec<Ghost>,
-    /// What they say, in words.
-    pub said: Vec<Utterance>,
-    /// Time stands still: what is in flight can be reached by keyboard.
+    /// The captions of the packets.
+    pub said: Vec<PacketCaption>,
+    /// Whether time is paused, so that packets in flight can be reached by keyboard.
     pub resting: bool,
 }
 
@@ -210,16 +218,22 @@ pub struct Ghost {
 
 /// For so long, in wall microseconds, an arrived packet is shown.
 pub const GHOST_US: u64 = 900_000;
-/// For so long one that matters is shown.
-pub const LOUD_GHOST_US: u64 = 2_400_000;
+/// How long an important arrived packet is shown, in wall-clock microseconds.
+pub const IMPORTANT_GHOST_US: u64 = 2_400_000;
 
-/// What somebody says.
+#[doc(hidden)]
+pub use self::IMPORTANT_GHOST_US as LOUD_GHOST_US;
+
+/// The caption of a message, shown beside its sender.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Utterance {
-    /// Who says what: the same for as long as it is said.
+pub struct PacketCaption {
+    /// The sender and the kind of message. It identifies the caption for as long as that is shown.
     pub key: (Place, Glyph),
     /// The words.
     pub label: Label,
     /// Everybody has heard it: the words fade.
     pub past: bool,
 }
+
+#[doc(hidden)]
+pub use self::PacketCaption as Utterance;

@@ -28,8 +28,8 @@ pub struct PartitionNote {
     pub way_says: String,
     /// What can be done, the first one first of all.
     pub acts: Vec<Choice>,
-    /// What a client beside those behind the line gets, and what the learner's own one gets.
-    pub clients: Vec<ClientGets>,
+    /// The replies that a client behind the line and the learner's own client get.
+    pub clients: Vec<ClientReply>,
 }
 
 /// One of several.
@@ -45,8 +45,8 @@ pub struct Choice {
 
 /// What a client is answered.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct ClientGets {
-    /// Which client.
+pub struct ClientReply {
+    /// A heading that names the client.
     pub title: String,
     /// As `redis-cli` prints it.
     pub answer: String,
@@ -55,3 +55,6 @@ pub struct ClientGets {
     /// Why.
     pub text: String,
 }
+
+#[doc(hidden)]
+pub use self::ClientReply as ClientGets;

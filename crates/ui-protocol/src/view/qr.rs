@@ -4,9 +4,12 @@ use serde::{Deserialize, Serialize};
 
 /// A code: its side, with the white around it, and its squares as a path.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Code {
-    /// How many squares it is wide.
+pub struct QrCodeView {
+    /// Its width, in modules.
     pub side: i32,
     /// `M4 4h1v1h-1z`
     pub path: String,
 }
+
+#[doc(hidden)]
+pub use self::QrCodeView as Code;

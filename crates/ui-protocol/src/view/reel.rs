@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 
 /// How a run is drawn.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct Look {
-    /// The language of its words.
+pub struct PictureOptions {
+    /// The language of its text.
     pub lang: Lang,
     /// Light or dark.
     pub theme: Theme,
@@ -17,18 +17,24 @@ pub struct Look {
     pub moves: bool,
 }
 
-/// All that a picture shows.
+#[doc(hidden)]
+pub use self::PictureOptions as Look;
+
+/// The options and frames of an exported picture.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Reel {
-    /// How it is drawn.
-    pub look: Look,
-    /// One at least.
-    pub shots: Vec<Shot>,
+pub struct PictureFrames {
+    /// The options.
+    pub look: PictureOptions,
+    /// The frames; at least one.
+    pub shots: Vec<PictureFrame>,
 }
 
-/// What is seen for a while.
+#[doc(hidden)]
+pub use self::PictureFrames as Reel;
+
+/// One frame of an exported picture.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Shot {
+pub struct PictureFrame {
     /// The ring.
     pub stage: Stage,
     /// The packets on it.
@@ -41,5 +47,8 @@ pub struct Shot {
     pub lasts: u64,
 }
 
-/// The stage of a picture, in pixels.
+#[doc(hidden)]
+pub use self::PictureFrame as Shot;
+
+/// The size of the stage in an exported picture, in pixels.
 pub const STAGE: (f64, f64) = (720.0, 420.0);

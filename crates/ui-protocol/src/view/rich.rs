@@ -101,9 +101,13 @@ impl Rich {
         rich
     }
 
-    /// A sentence of a story: also what a newcomer meets first is explained, where it stands first.
-    pub fn told(lang: Lang, text: &str) -> Rich {
+    /// Like `of`, for a sentence of the narration. The first occurrences of "slot" and "epoch" also become terms.
+    pub fn of_narration(lang: Lang, text: &str) -> Rich {
         ["slot", "epoch"].into_iter().fold(Rich::of(text), |rich, id| rich.explained(lang, id))
+    }
+    #[doc(hidden)]
+    pub fn told(lang: Lang, text: &str) -> Rich {
+        Self::of_narration(lang, text)
     }
 
     /// With the first place of a term's name marked, in the plural, too.

@@ -46,8 +46,8 @@ pub enum ArcService {
 
 /// Text along a curve.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Curved {
-    /// For the reference.
+pub struct CurvedText {
+    /// The element ID by which the text refers to its path.
     pub id: String,
     /// The curve.
     pub path: String,
@@ -59,6 +59,9 @@ pub struct Curved {
     /// What it takes, piece by piece.
     pub areas: Vec<Area>,
 }
+
+#[doc(hidden)]
+pub use self::CurvedText as Curved;
 
 /// A key on the ring.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -77,8 +80,8 @@ pub struct KeyTick {
 
 /// Slots on their way to another master.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct OnTheWay {
-    /// The hue of whoever gets them.
+pub struct MigrationArc {
+    /// The CSS class of the target's colour.
     #[serde(with = "token")]
     pub hue: Token,
     /// Their path, at the outer edge of the band.
@@ -88,3 +91,6 @@ pub struct OnTheWay {
     /// Where that stands: the upper middle of its tip.
     pub tip_at: (f64, f64),
 }
+
+#[doc(hidden)]
+pub use self::MigrationArc as OnTheWay;

@@ -5,11 +5,11 @@ use crate::view::client::ClientSign;
 use crate::view::curve::Point;
 use crate::view::curve::angle_of;
 use crate::view::disc::Disc;
-use crate::view::hand::Grip;
-use crate::view::hand::Hand;
 use crate::view::labels::Label;
 use crate::view::rails::{ReplicationRail, Stem};
-use crate::view::ring::{Arc, Curved, KeyTick, OnTheWay};
+use crate::view::ring::{Arc, CurvedText, KeyTick, MigrationArc};
+use crate::view::slot_selection::Grip;
+use crate::view::slot_selection::SlotSelectionView;
 use crate::view::tool::Tool;
 use crate::view::wall::Wall;
 use serde::{Deserialize, Serialize};
@@ -29,13 +29,13 @@ pub struct Stage {
     pub arcs: Vec<Arc>,
     /// Where arcs meet.
     pub bounds: Vec<String>,
-    /// The slots of the arcs, along the ring.
-    pub ranges: Vec<Curved>,
+    /// Curved labels for slot ranges along the ring.
+    pub ranges: Vec<CurvedText>,
     /// Slots on their way to another master.
-    pub on_the_way: Vec<OnTheWay>,
-    /// Slots in hand.
-    pub hand: Option<Hand>,
-    /// Keys.
+    pub on_the_way: Vec<MigrationArc>,
+    /// The slots that the user has selected to move.
+    pub hand: Option<SlotSelectionView>,
+    /// The marks for named keys.
     pub keys: Vec<KeyTick>,
     /// Replication links.
     pub rails: Vec<ReplicationRail>,
@@ -111,11 +111,15 @@ impl Stage {
             None => Grip { slot, key: None },
         })
     }
-    /// The server on which slots would be dropped there: a node, or whoever has the arc.
-    pub fn under(&self, at: Point) -> Option<ContainerIx> {
+    /// The server that would receive slots dropped at this point: the node there, or the owner of the arc.
+    pub fn drop_target_at(&self, at: Point) -> Option<ContainerIx> {
         self.disc_at(at).map(|disc| disc.ix).or_else(|| {
             let slot = self.grip_at(at)?.slot;
             self.arcs.iter().find(|arc| (arc.first..=arc.last).contains(&slot))?.owner
         })
+    }
+    #[doc(hidden)]
+    pub fn under(&self, at: Point) -> Option<ContainerIx> {
+        self.drop_target_at(at)
     }
 }

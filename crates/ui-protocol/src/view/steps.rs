@@ -37,11 +37,11 @@ pub struct Step {
 /// Where a step stands.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum StepStatus {
-    /** It has happened. */
+    /** The step is done. */
     Done,
-    /** It is next. */
+    /** The step is the current one. */
     Current,
-    /** It comes later. */
+    /** The step has not been reached. */
     Later,
 }
 

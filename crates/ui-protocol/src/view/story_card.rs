@@ -1,7 +1,7 @@
 //! The report of a failure that is over.
 
 use crate::say::StoryPiece;
-use crate::view::telling::Help;
+use crate::view::narration::RecoveryButton;
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
 
@@ -22,10 +22,10 @@ pub struct StoryCard {
     pub returned: Vec<StoryPiece>,
     /// Why nobody took over, if nobody did.
     pub stuck: String,
-    /// What brings back who failed.
-    pub help: Option<Help>,
-    /// What else went wrong meanwhile: each of these stories has a card of its own.
-    pub besides: Vec<Besides>,
+    /// A button that brings back the failed node.
+    pub help: Option<RecoveryButton>,
+    /// Other failures during the same time, each of which has its own card.
+    pub besides: Vec<RelatedFailure>,
     /// All of it as text, to be copied.
     pub plain: String,
     /// A key that was in the slots it is about, to see whether it is still there.
@@ -34,14 +34,17 @@ pub struct StoryCard {
 
 /// Another failure.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Besides {
-    /// Which story of the run.
+pub struct RelatedFailure {
+    /// The index of its story in the run.
     pub story: usize,
     /// `Nobody can replace 7002`
     pub title: String,
 }
 
-/// A number of the card.
+#[doc(hidden)]
+pub use self::RelatedFailure as Besides;
+
+/// One figure on the card.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct FigureRow {
     /// `Noticed by 7002`

@@ -3,15 +3,15 @@
 //! A term's name and its two sentences are in `terms.ftl` as `term-<id>` and `.says`.
 
 use crate::msg::Msg;
-use crate::page::Asked;
+use crate::page::OpenTerm;
 use crate::say::{Lang, text, word};
 use serde::{Deserialize, Serialize};
 
 /// The card of a term.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct TermCard {
-    /// Which word on the page was asked for it.
-    pub of: Asked,
+    /// The occurrence on the page that the user opened.
+    pub of: OpenTerm,
     /// Its name.
     pub name: String,
     /// What it is.
@@ -41,11 +41,11 @@ impl Term {
 }
 
 const fn term(id: &'static str) -> Term {
-    spoken(id, "")
+    protocol_term(id, "")
 }
 
-/// One that Redis prints as this word.
-const fn spoken(id: &'static str, protocol: &'static str) -> Term {
+/// A term that Redis prints as the word `protocol`.
+const fn protocol_term(id: &'static str, protocol: &'static str) -> Term {
     Term { id, protocol }
 }
 
@@ -61,15 +61,15 @@ pub const TERMS: &[Term] = &[
     term("acknowledged-write"),
     // -- how a failure is noticed
     term("cluster-bus"),
-    spoken("ping", "PING"),
-    spoken("meet", "MEET"),
+    protocol_term("ping", "PING"),
+    protocol_term("meet", "MEET"),
     term("gossip"),
     term("node-timeout"),
-    spoken("pfail", "PFAIL"),
+    protocol_term("pfail", "PFAIL"),
     term("failure-report"),
     term("majority"),
     term("quorum"),
-    spoken("fail", "FAIL"),
+    protocol_term("fail", "FAIL"),
     // -- how a new master is found
     term("failover"),
     term("election"),
@@ -80,12 +80,12 @@ pub const TERMS: &[Term] = &[
     term("config-epoch"),
     term("manual-failover"),
     // -- what a client is told
-    spoken("moved", "MOVED"),
-    spoken("ask", "ASK"),
-    spoken("asking", "ASKING"),
-    spoken("tryagain", "TRYAGAIN"),
-    spoken("crossslot", "CROSSSLOT"),
-    spoken("clusterdown", "CLUSTERDOWN"),
+    protocol_term("moved", "MOVED"),
+    protocol_term("ask", "ASK"),
+    protocol_term("asking", "ASKING"),
+    protocol_term("tryagain", "TRYAGAIN"),
+    protocol_term("crossslot", "CROSSSLOT"),
+    protocol_term("clusterdown", "CLUSTERDOWN"),
     term("full-coverage"),
     term("partition"),
     // -- client libraries

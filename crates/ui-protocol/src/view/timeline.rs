@@ -1,7 +1,7 @@
 //! The track of a run.
 
 use crate::view::branches::{BranchesLabel, OtherBranch};
-use crate::view::marks::{TrackMark, Window};
+use crate::view::marks::{DisruptionSpan, TrackMark};
 use crate::view::writes::WritesRow;
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
@@ -21,9 +21,9 @@ pub struct TimelineView {
     pub seen: f64,
     /// and when.
     pub until: Time,
-    /// When clients lacked something.
-    pub windows: Vec<Window>,
-    /// What happened.
+    /// The periods of outage or partition.
+    pub windows: Vec<DisruptionSpan>,
+    /// The marks of events.
     pub marks: Vec<TrackMark>,
     /// What came of an application's writes.
     pub writes: WritesRow,

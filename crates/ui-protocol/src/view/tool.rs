@@ -7,9 +7,9 @@ use serde::{Deserialize, Serialize};
 /// A button.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Tool {
-    /// Its sign.
-    pub sign: ToolSign,
-    /// Its word.
+    /// Its icon.
+    pub sign: ToolIcon,
+    /// Its visible label.
     pub text: String,
     /// Whether that stands below its sign.
     pub below: bool,
@@ -25,8 +25,8 @@ pub struct Tool {
 
 /// What a button is for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum ToolSign {
-    /// A fresh node.
+pub enum ToolIcon {
+    /// Add a node.
     Add,
     /// An application that keeps writing.
     Write,
@@ -35,3 +35,6 @@ pub enum ToolSign {
     /// The way back from one.
     Heal,
 }
+
+#[doc(hidden)]
+pub use self::ToolIcon as ToolSign;

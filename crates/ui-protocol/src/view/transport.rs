@@ -1,6 +1,6 @@
 //! The buttons of time.
 
-use crate::msg::speed::{LADDER, Tempo};
+use crate::msg::speed::{FIXED_SPEEDS, PlaybackSpeed};
 use crate::say::{Lang, word};
 use serde::{Deserialize, Serialize};
 
@@ -9,14 +9,14 @@ use serde::{Deserialize, Serialize};
 pub struct Transport {
     /// Whether time runs.
     pub playing: bool,
-    /// How fast.
-    pub tempo: Tempo,
+    /// The playback speed.
+    pub tempo: PlaybackSpeed,
 }
 
-/// A speed as people write it: `Auto`, `0.001×`.
-pub fn speed(lang: Lang, tempo: Tempo) -> String {
+/// A speed as text, such as `Auto` or `0.001×`.
+pub fn speed(lang: Lang, tempo: PlaybackSpeed) -> String {
     match tempo {
-        Tempo::Auto => word(lang, "speed-auto"),
-        Tempo::Fixed(rung) => LADDER[rung].text(),
+        PlaybackSpeed::Auto => word(lang, "speed-auto"),
+        PlaybackSpeed::Fixed(rung) => FIXED_SPEEDS[rung].text(),
     }
 }

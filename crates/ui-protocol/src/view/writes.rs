@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// What came of a write; a later one is worse.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
-pub enum Fate {
+pub enum WriteResult {
     /// Acknowledged, perhaps after a redirection.
     Fine,
     /// Acknowledged by another server than the one that was asked first.
@@ -17,18 +17,26 @@ pub enum Fate {
     Lost,
 }
 
-impl Fate {
+#[doc(hidden)]
+pub use self::WriteResult as Fate;
+
+impl WriteResult {
     /// All of them, in the order of the legend.
-    pub const ALL: [Fate; 5] =
-        [Fate::Fine, Fate::Redirected, Fate::Refused, Fate::Unanswered, Fate::Lost];
+    pub const ALL: [WriteResult; 5] = [
+        WriteResult::Fine,
+        WriteResult::Redirected,
+        WriteResult::Refused,
+        WriteResult::Unanswered,
+        WriteResult::Lost,
+    ];
     /// The id of its sentence in the locale files.
     pub fn id(self) -> &'static str {
         match self {
-            Fate::Fine => "writes-fine",
-            Fate::Redirected => "writes-redirected",
-            Fate::Refused => "writes-refused",
-            Fate::Unanswered => "writes-unanswered",
-            Fate::Lost => "writes-lost",
+            WriteResult::Fine => "writes-fine",
+            WriteResult::Redirected => "writes-redirected",
+            WriteResult::Refused => "writes-refused",
+            WriteResult::Unanswered => "writes-unanswered",
+            WriteResult::Lost => "writes-lost",
         }
     }
 }
@@ -36,10 +44,10 @@ impl Fate {
 /// The lane.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct WritesRow {
-    /// Where a write stands, in pixels, and what came of it.
-    pub ticks: Vec<(f64, Fate)>,
+    /// The position of each write in pixels, with its outcome.
+    pub ticks: Vec<(f64, WriteResult)>,
     /// `17 fine`, and so on; empty if nothing was written.
-    pub legend: Vec<(Fate, String)>,
+    pub legend: Vec<(WriteResult, String)>,
 }
 
 /// What is notable about a write besides its [`Fate`].

@@ -5,7 +5,7 @@ use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
 use crate::input;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::author::{DraftCheck, Draw};
+use slotlab_protocol::msg::author::{AuthorMsg, DraftCheck};
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::author::AuthorView;
 use slotlab_ui_kit::internal::use_context_parts;
@@ -33,10 +33,11 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
     use_focus(&first);
     let say = |id: &str| word(*lang, id);
     let context = use_context_parts();
-    let title = on_msg.reform(|event: InputEvent| Msg::Author(Draw::Title(input::value(&event))));
+    let title =
+        on_msg.reform(|event: InputEvent| Msg::Author(AuthorMsg::Title(input::value(&event))));
     let task = on_msg.reform(|event: InputEvent| {
         let field = event.target_dyn_into::<HtmlTextAreaElement>();
-        Msg::Author(Draw::Task(field.map(|field| field.value()).unwrap_or_default()))
+        Msg::Author(AuthorMsg::Task(field.map(|field| field.value()).unwrap_or_default()))
     });
     html! {
         <DialogFrame name="author" title={say("author-title")} lang={*lang} {on_msg}>
@@ -48,7 +49,7 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
                     <textarea class="field" id="author-task" rows="4" value={author.task.clone()} oninput={task} />
                     <h3>{ say("author-checks") }</h3>
                     <ul class="author-checks">{ for author.checks.iter().enumerate().map(|(nth, own)| check(nth, nth + 1 == author.checks.len(), own, *lang, on_msg)) }</ul>
-                    <button class="btn" id="author-other" onclick={draw(on_msg, Draw::Add(DraftCheck::default()))}>{ say("author-other") }</button>
+                    <button class="btn" id="author-other" onclick={draw(on_msg, AuthorMsg::Add(DraftCheck::default()))}>{ say("author-other") }</button>
                 </section>
                 <section>
                     <ul class="lights" role="status">{ for author.lights.iter().map(|(good, says)| html! {
@@ -56,7 +57,7 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
                     }) }</ul>
                     <h3>{ say("author-offers") }</h3>
                     <ul class="author-offers">{ for author.offers.iter().map(|own| html! {
-                        <li key={own.ask.clone()}><button onclick={draw(on_msg, Draw::Add(own.clone()))}>
+                        <li key={own.ask.clone()}><button onclick={draw(on_msg, AuthorMsg::Add(own.clone()))}>
                             <IconView icon={Icon::Plus} /><span>{ &own.says }</span><code>{ &own.ask }</code>
                         </button></li>
                     }) }</ul>
@@ -64,16 +65,16 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
             </div>
             <p class="sec">{ &author.begins }</p>
             <p class="row-of">
-                <button class="btn pri" disabled={!author.works} aria-describedby="author-error" onclick={draw(on_msg, Draw::HandOut)}>{ say("desk-hand-out") }</button>
-                <button class="btn" disabled={!author.works} aria-describedby="author-error" onclick={draw(on_msg, Draw::Save)}>{ say("share-save") }</button>
-                <button class="btn" onclick={draw(on_msg, Draw::Anew)}>{ say("author-anew") }</button>
+                <button class="btn pri" disabled={!author.works} aria-describedby="author-error" onclick={draw(on_msg, AuthorMsg::HandOut)}>{ say("desk-hand-out") }</button>
+                <button class="btn" disabled={!author.works} aria-describedby="author-error" onclick={draw(on_msg, AuthorMsg::Save)}>{ say("share-save") }</button>
+                <button class="btn" onclick={draw(on_msg, AuthorMsg::Anew)}>{ say("author-anew") }</button>
                 <span class="sec" id="author-error">{ &context.hand_out.draft_error }</span>
             </p>
         </DialogFrame>
     }
 }
 
-fn draw(on_msg: &Callback<Msg>, draw: Draw) -> Callback<MouseEvent> {
+fn draw(on_msg: &Callback<Msg>, draw: AuthorMsg) -> Callback<MouseEvent> {
     on_msg.reform(move |_: MouseEvent| Msg::Author(draw.clone()))
 }
 
@@ -86,17 +87,17 @@ fn check(
 ) -> Html {
     let word = |id: &str| word(lang, id);
     let kind = if own.stays { "lesson-stay" } else { "lesson-must" };
-    let change = |make: fn(usize, String) -> Draw| {
+    let change = |make: fn(usize, String) -> AuthorMsg| {
         on_msg.reform(move |event: InputEvent| Msg::Author(make(nth, input::value(&event))))
     };
     html! {
         <li key={nth}>
             <small>{ word(kind) }</small>
-            <input class="field" id={is_last.then_some("last-check")} value={own.says.clone()} oninput={change(Draw::Says)} aria-label={word("author-says")} placeholder={word("author-says")} />
-            <input class="field mono" value={own.ask.clone()} oninput={change(Draw::Asks)} aria-label={word("author-asks")} placeholder={EXAMPLE}
+            <input class="field" id={is_last.then_some("last-check")} value={own.says.clone()} oninput={change(AuthorMsg::Says)} aria-label={word("author-says")} placeholder={word("author-says")} />
+            <input class="field mono" value={own.ask.clone()} oninput={change(AuthorMsg::Asks)} aria-label={word("author-asks")} placeholder={EXAMPLE}
                 spellcheck="false" autocapitalize="off" autocomplete="off" />
             <small role="status">{ says }</small>
-            <button class="ib" aria-label={word("author-drop")} onclick={draw(on_msg, Draw::Drop(nth))}><IconView icon={Icon::Trash} /></button>
+            <button class="ib" aria-label={word("author-drop")} onclick={draw(on_msg, AuthorMsg::Drop(nth))}><IconView icon={Icon::Trash} /></button>
         </li>
     }
 }

@@ -13,7 +13,8 @@ mod wrong_answers;
 
 use crate::browser;
 use crate::dialog::DialogFrame;
-use crate::focus::{use_focus, use_page};
+use crate::downloads::Downloads;
+use crate::focus::{use_focus, use_refocus_on_change};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::teacher::TeacherTab;
 use slotlab_protocol::msg::Msg;
@@ -52,7 +53,7 @@ pub fn ClassroomDialog(
     let tab = teacher.map(|it| it.tab);
     let (first, panel) = (use_node_ref(), use_node_ref());
     use_focus(if tab.is_some() { &first } else { &panel });
-    use_page(&panel, true, tab);
+    use_refocus_on_change(&panel, true, tab);
     let copied = use_state_eq(String::new);
     let shows = |which: TeacherTab| tab.is_none_or(|it| it == which);
     let label = TABS.iter().find(|it| Some(it.0) == tab).map(|it| it.1);
@@ -68,6 +69,7 @@ pub fn ClassroomDialog(
                 if tab == Some(TeacherTab::Teach) { <teach::TeachTab lang={*lang} {on_msg} /> }
                 if shows(TeacherTab::HandOut) { { hand_out::section(classroom, &copied, *lang, on_msg, &dispatch) } }
                 if shows(TeacherTab::Grade) { { grade::section(classroom, (&parts.roster, prompts), *lang, on_msg, &dispatch) } }
+                if tab != Some(TeacherTab::Grade) { <Downloads lang={*lang} /> }
             </div>
         </DialogFrame>
     }

@@ -7,15 +7,15 @@ use crate::icon::{Icon, IconView};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::say::{Lang, word};
-use slotlab_protocol::view::exercise::{HandInView, HandedTask, Offer};
+use slotlab_protocol::view::exercise::{ExerciseOffer, HandInView, HandedTask};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// Properties of [`OfferDialog`].
 #[derive(Properties, PartialEq)]
 pub struct OfferDialogProps {
-    /// What was opened.
-    pub offer: Offer,
+    /// The exercise or assignment that was opened.
+    pub offer: ExerciseOffer,
     /// The language.
     pub lang: Lang,
     /// Where it sends what the student did.

@@ -4,7 +4,7 @@ use crate::browser;
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::input;
-use crate::keyboard::TABLE;
+use crate::keyboard::SHORTCUTS;
 use crate::legend::Legend;
 use crate::term::Term;
 use slotlab_protocol::msg::Msg;
@@ -33,7 +33,7 @@ pub fn HelpDialog(HelpDialogProps { lang, on_msg, children }: &HelpDialogProps) 
     // In a low window the first part ends where the dialog does, as if it were all.
     let way = |id: &str, class: &'static str, to: &NodeRef| {
         let to = to.clone();
-        let onclick = move |_: MouseEvent| browser::lead_to(&to);
+        let onclick = move |_: MouseEvent| browser::scroll_and_focus(&to);
         html! { <button class={classes!("link", class)} {onclick}>{ say(id) }</button> }
     };
     html! {
@@ -47,11 +47,11 @@ pub fn HelpDialog(HelpDialogProps { lang, on_msg, children }: &HelpDialogProps) 
             <h3 ref={shapes} tabindex="-1">{ say("help-shapes") }</h3>
             <Legend lang={*lang} />
             <h3 ref={words} tabindex="-1">{ say("help-words") }</h3>
-            <Words lang={*lang} />
+            <GlossarySearch lang={*lang} />
             <h3 ref={keys} tabindex="-1" class="by-key">{ say("help-keys") }</h3>
             <p class="sec by-key">{ say("help-note") }</p>
             <div class="shortcuts by-key">
-                { for TABLE.iter().map(|(keys, id)| html! {
+                { for SHORTCUTS.iter().map(|(keys, id)| html! {
                     <div>
                         <span>{ for keys.iter().map(|key| html! { <><kbd>{ *key }</kbd>{ " " }</> }) }</span>
                         <span>{ say(id) }</span>
@@ -67,13 +67,13 @@ pub fn HelpDialog(HelpDialogProps { lang, on_msg, children }: &HelpDialogProps) 
 
 /// Properties of [`Words`].
 #[derive(Properties, PartialEq)]
-struct WordsProps {
+struct GlossarySearchProps {
     lang: Lang,
 }
 
 /// The terms: each opens its card; whoever looks for something reads at once what was found.
 #[component]
-fn Words(WordsProps { lang }: &WordsProps) -> Html {
+fn GlossarySearch(GlossarySearchProps { lang }: &GlossarySearchProps) -> Html {
     let wanted = use_state(String::new);
     let found = terms::search(*lang, &wanted);
     let searched = !wanted.trim().is_empty();

@@ -3,29 +3,34 @@
 //! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 
 use slotlab_ui_kit::{
-    browser, carry, choose, dialog, focus, glyph, icon, input, keyboard, shared, term,
+    browser, choose, dialog, focus, glyph, icon, input, keyboard, shared, term, transfer,
 };
 
 mod assignment;
 pub mod author;
+mod challenge_link;
 pub mod classroom;
 mod compat;
-pub mod drill;
+mod downloads;
 pub mod exercise;
 pub mod explanation;
 #[doc(hidden)]
 pub mod feedback;
 #[doc(hidden)]
 pub mod help_dialog;
+#[doc(hidden)]
+pub mod learn;
 pub mod ledger;
 pub mod legend;
-pub mod map;
 pub mod opening;
-pub mod packed;
 pub mod paste;
+pub mod scorm_download;
 pub mod share;
 
-pub use compat::help;
+pub use compat::{drill, help, map};
 
 #[doc(hidden)]
 pub use self::classroom as desk;
+
+#[doc(hidden)]
+pub use self::scorm_download as packed;

@@ -1,6 +1,6 @@
 //! How far a recording is that is being opened, or why it cannot be.
 
-use crate::focus::{keep_inside, use_focus};
+use crate::focus::{trap_focus, use_focus};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::share::OpeningView;
@@ -27,7 +27,7 @@ pub fn OpeningDialog(OpeningDialogProps { opening, lang, on_msg }: &OpeningDialo
         <div class="dialog">
             <section class="opening" {role} aria-modal="true" aria-labelledby="opening-title"
                 aria-describedby="opening-says"
-                onkeydown={Callback::from(|event: KeyboardEvent| keep_inside(&event))}>
+                onkeydown={Callback::from(|event: KeyboardEvent| trap_focus(&event))}>
                 <h2 id="opening-title">{ &opening.title }</h2>
                 <div id="opening-says">
                     <p>{ &opening.says }</p>

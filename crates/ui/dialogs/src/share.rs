@@ -1,11 +1,12 @@
 //! The dialog in which a moment is shared and a recording is opened.
 
-use crate::carry;
 use crate::choose::ChooseFiles;
 use crate::dialog::DialogFrame;
+use crate::downloads::Downloads;
 use crate::focus::use_focus;
+use crate::transfer;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::author::Draw;
+use slotlab_protocol::msg::author::AuthorMsg;
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::share::Share;
@@ -32,24 +33,25 @@ pub fn ShareDialog(ShareDialogProps { share, lang, on_msg }: &ShareDialogProps) 
     html! {
         <DialogFrame name="share" title={say("share-title")} lang={*lang} {close} {on_msg}>
             <p class="sec">{ say("share-note") }</p>
-            <Give share={share.clone()} button={copy} label="share-link" lang={*lang} on_msg={on_msg} />
+            <ShareLink share={share.clone()} button={copy} label="share-link" lang={*lang} on_msg={on_msg} />
             if share.works {
                 <h2>{ say("share-article") }</h2>
                 <p class="sec">{ say("share-article-says") }</p>
                 <p class="row-of">
                     <button class="btn" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Embed)))}>{ say("embed-title") }</button>
-                    <button class="btn" onclick={on_msg.reform(|_| Msg::Author(Draw::Open))}>{ say("author-make") }</button>
+                    <button class="btn" onclick={on_msg.reform(|_| Msg::Author(AuthorMsg::Open))}>{ say("author-make") }</button>
                 </p>
             }
             <h2>{ say("record-title") }</h2>
             <p class="sec" id="record-note">{ say("record-note") }</p>
-            <Take lang={*lang} on_msg={on_msg} />
+            <OpenRecording lang={*lang} on_msg={on_msg} />
+            <Downloads lang={*lang} />
         </DialogFrame>
     }
 }
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct GiveProps {
+pub(crate) struct ShareLinkProps {
     pub(crate) share: Share,
     /// What copies the link.
     pub(crate) button: NodeRef,
@@ -61,7 +63,9 @@ pub(crate) struct GiveProps {
 
 /// The link, its length, and the run as a file.
 #[component]
-pub(crate) fn Give(GiveProps { share, button, label, lang, on_msg }: &GiveProps) -> Html {
+pub(crate) fn ShareLink(
+    ShareLinkProps { share, button, label, lang, on_msg }: &ShareLinkProps,
+) -> Html {
     let say = |id: &str| word(*lang, id);
     let field = use_node_ref();
     let copied = use_state(|| None::<bool>);
@@ -72,7 +76,7 @@ pub(crate) fn Give(GiveProps { share, button, label, lang, on_msg }: &GiveProps)
             told.set(false);
             let copied = copied.clone();
             if let Some(field) = field.cast::<HtmlInputElement>() {
-                carry::copy(&field, Callback::from(move |done| copied.set(Some(done))));
+                transfer::copy(&field, Callback::from(move |done| copied.set(Some(done))));
             }
         })
     };
@@ -122,14 +126,14 @@ pub fn select(event: FocusEvent) {
 }
 
 #[derive(Properties, PartialEq)]
-struct TakeProps {
+struct OpenRecordingProps {
     lang: Lang,
     on_msg: Callback<Msg>,
 }
 
 /// A link to paste, or a file to choose.
 #[component]
-fn Take(TakeProps { lang, on_msg }: &TakeProps) -> Html {
+fn OpenRecording(OpenRecordingProps { lang, on_msg }: &OpenRecordingProps) -> Html {
     let say = |id: &str| word(*lang, id);
     let field = use_node_ref();
     let open = {

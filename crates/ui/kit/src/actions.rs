@@ -1,27 +1,33 @@
 //! Buttons for what can be done to a node: its name, its key, the real command, and what comes of it.
 
-use crate::input::sometimes;
-use crate::internal::non_empty;
+use crate::input::filter_messages;
+use crate::non_empty::non_empty;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::view::actions::NodeButton;
 use yew::prelude::*;
 
 /// Properties of [`Rows`].
 #[derive(Properties, PartialEq)]
-pub struct RowsProps {
+pub struct ActionRowsProps {
     /// The actions.
     pub deeds: Vec<NodeButton>,
     /// Where it sends what the learner did.
     pub on_msg: Callback<Msg>,
 }
 
-/// One button a row.
+#[doc(hidden)]
+pub use self::{_ActionRowsProps as _RowsProps, ActionRowsProps as RowsProps};
+
+/// A list of action buttons, one per row.
 #[component]
-pub fn Rows(RowsProps { deeds: actions, on_msg }: &RowsProps) -> Html {
+pub fn ActionRows(ActionRowsProps { deeds: actions, on_msg }: &ActionRowsProps) -> Html {
     non_empty(html! {
         { for actions.iter().map(|action| html! { <ActionRow key={action.label.clone()} deed={action.clone()} {on_msg} /> }) }
     })
 }
+
+#[doc(hidden)]
+pub use self::ActionRows as Rows;
 
 /// Properties of [`ActionRow`].
 #[derive(Properties, PartialEq)]
@@ -36,7 +42,7 @@ pub struct ActionRowProps {
 #[component]
 pub fn ActionRow(ActionRowProps { deed: action, on_msg }: &ActionRowProps) -> Html {
     let msg = action.msg.clone();
-    let onclick = sometimes(on_msg, move |_: MouseEvent| msg.clone());
+    let onclick = filter_messages(on_msg, move |_: MouseEvent| msg.clone());
     html! {
         <button class={classes!("deed", action.danger.then_some("danger"))} {onclick}
             aria-disabled={action.msg.is_none().to_string()}>

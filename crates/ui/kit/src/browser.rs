@@ -3,10 +3,10 @@
 //! Storage may be forbidden or full; the page then works and says so once. Keys begin with `slotlab.`, as
 //! `www/boot.js` expects. Absent: every decision about what to keep (`session`).
 
-use crate::carry;
+use crate::transfer;
 use js_sys::{Function, Reflect};
 use slotlab_protocol::article::Article;
-use slotlab_protocol::effect::{Effect, Kept};
+use slotlab_protocol::effect::{BrowserState, Effect};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::console::HEIGHT;
 use slotlab_protocol::msg::storage::StorageMsg;
@@ -20,8 +20,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement, Storage, StorageEvent, Window};
 use yew::NodeRef;
 
-/// Stands before all keys of ours.
-const OURS: &str = "slotlab.";
+/// The prefix of all of Slotlab's storage keys.
+const KEY_PREFIX: &str = "slotlab.";
 
 fn window() -> Option<Window> {
     web_sys::window()
@@ -31,36 +31,46 @@ fn document() -> Option<Document> {
     window()?.document()
 }
 
-/// What outlives the visit. A browser may throw where it is only looked at.
-fn always() -> Option<Storage> {
+/// `localStorage`. Some browsers throw on merely accessing it.
+fn local_storage() -> Option<Storage> {
     window()?.local_storage().ok()?
 }
 
-/// What this window alone knows, until it is closed.
-fn noted() -> Option<Storage> {
+/// `sessionStorage`, which belongs to this window and lasts until it is closed.
+fn session_storage() -> Option<Storage> {
     window()?.session_storage().ok()?
 }
 
-/// Everything of ours that the browser has kept.
-pub fn kept() -> Kept {
-    let (lab, article) = (carry::lab(), Article::read(&carry::asked()));
-    Kept {
-        always: all(always()),
-        noted: all(noted()),
+/// Reads Slotlab's stored values, and the URL and date that the session starts from.
+pub fn load_browser_state() -> BrowserState {
+    let (lab, article) = (transfer::lab(), Article::read(&transfer::query_parameters()));
+    let mut stored = all(local_storage());
+    // The address's language counts as chosen for this visit, and is not stored.
+    stored.extend(
+        transfer::language()
+            .filter(|_| article.is_none())
+            .map(|it| ("lang".into(), it.tag().into())),
+    );
+    BrowserState {
+        always: stored,
+        noted: all(session_storage()),
         lab,
-        link: carry::link().filter(|_| lab.is_none() || article.is_some()),
+        link: transfer::link().filter(|_| lab.is_none() || article.is_some()),
         article,
         date: js_sys::Date::now() as u64,
         luck: (js_sys::Math::random() * (1u64 << 53) as f64) as u64,
     }
 }
 
+#[doc(hidden)]
+pub use self::load_browser_state as kept;
+
 fn all(storage: Option<Storage>) -> BTreeMap<String, String> {
     let Some(storage) = storage else { return BTreeMap::new() };
     let keys = (0..storage.length().unwrap_or(0)).filter_map(|at| storage.key(at).ok()?);
     let ours = keys.filter_map(|key| {
         let value = storage.get_item(&key).ok()??;
-        Some((key.strip_prefix(OURS)?.to_owned(), value))
+        Some((key.strip_prefix(KEY_PREFIX)?.to_owned(), value))
     });
     ours.gather()
 }
@@ -70,30 +80,32 @@ struct Local(Storage);
 
 impl StorageBackend for Local {
     fn get(&self, key: &str) -> Option<String> {
-        self.0.get_item(&format!("{OURS}{key}")).ok()?
+        self.0.get_item(&format!("{KEY_PREFIX}{key}")).ok()?
     }
     fn set(&mut self, key: &str, value: &str) -> bool {
-        keep(Some(self.0.clone()), key, Some(value))
+        set_or_remove(Some(self.0.clone()), key, Some(value))
     }
     fn remove(&mut self, key: &str) {
-        keep(Some(self.0.clone()), key, None);
+        set_or_remove(Some(self.0.clone()), key, None);
     }
 }
 
 /// Keeps or forgets something; a message if that failed, or if the session wants a confirmation.
 pub fn store(effect: Effect) -> Option<Msg> {
     let done = match &effect {
-        Effect::Keep { key, value } => keep(always(), key, Some(value)),
-        Effect::Forget(key) => keep(always(), key, None),
-        Effect::Note { key, value } => keep(noted(), key, value.as_deref()),
-        Effect::Store(write) => always().is_some_and(|storage| write.apply(&mut Local(storage))),
+        Effect::Keep { key, value } => set_or_remove(local_storage(), key, Some(value)),
+        Effect::Forget(key) => set_or_remove(local_storage(), key, None),
+        Effect::Note { key, value } => set_or_remove(session_storage(), key, value.as_deref()),
+        Effect::Store(write) => {
+            local_storage().is_some_and(|storage| write.apply(&mut Local(storage)))
+        }
         _ => true,
     };
     match effect {
         Effect::Store(write) if done => {
             write.confirm.then_some(Msg::Storage(StorageMsg::Saved(write.key)))
         }
-        effect => (!done).then(|| Msg::NotKept { wish: effect, full: always().is_some() }),
+        effect => (!done).then(|| Msg::NotKept { wish: effect, full: local_storage().is_some() }),
     }
 }
 
@@ -120,28 +132,34 @@ pub fn to_top() {
     all.for_each(|column| column.set_scroll_top(0));
 }
 
-/// What another window has kept or forgotten.
-pub fn elsewhere(event: &StorageEvent) -> Option<Msg> {
-    let key = event.key()?.strip_prefix(OURS)?.to_owned();
-    let here = event.storage_area().is_some_and(|area| Some(area) == always());
+/// The message for a change that another window made to `localStorage`.
+pub fn storage_event_message(event: &StorageEvent) -> Option<Msg> {
+    let key = event.key()?.strip_prefix(KEY_PREFIX)?.to_owned();
+    let here = event.storage_area().is_some_and(|area| Some(area) == local_storage());
     here.then(|| Msg::Elsewhere { key, value: event.new_value() })
 }
 
-/// Whether the page is in a frame, and the reader is not: then focus and scrolling are the article's.
-pub fn is_bystander() -> bool {
+#[doc(hidden)]
+pub use self::storage_event_message as elsewhere;
+
+/// Whether the page is in a frame that does not have the focus. It must then not move the focus or scroll the article.
+pub fn is_unfocused_frame() -> bool {
     let framed = window().is_some_and(|window| window.top().ok().flatten() != Some(window));
     framed && document().is_some_and(|document| document.has_focus() == Ok(false))
 }
 
-/// Whether nobody sees the page.
+#[doc(hidden)]
+pub use self::is_unfocused_frame as is_bystander;
+
+/// Whether the page is hidden.
 pub fn is_hidden() -> bool {
     document().is_some_and(|document| document.hidden())
 }
 
-/// Whether it could be done: storage may be forbidden or full.
-fn keep(storage: Option<Storage>, key: &str, value: Option<&str>) -> bool {
+/// Stores or removes a value. Returns false if the storage is forbidden or full.
+fn set_or_remove(storage: Option<Storage>, key: &str, value: Option<&str>) -> bool {
     let Some(storage) = storage else { return false };
-    let key = format!("{OURS}{key}");
+    let key = format!("{KEY_PREFIX}{key}");
     match value {
         Some(value) => storage.set_item(&key, value),
         None => storage.remove_item(&key),
@@ -149,8 +167,8 @@ fn keep(storage: Option<Storage>, key: &str, value: Option<&str>) -> bool {
     .is_ok()
 }
 
-/// Language and theme: what was chosen, else what the browser prefers.
-pub fn page(kept: &Kept) -> Page {
+/// The page's initial state. Language and theme are the user's stored choices, or else the browser's preferences.
+pub fn page(kept: &BrowserState) -> Page {
     let language = || window().and_then(|window| window.navigator().language());
     let lang = kept.always.get("lang").cloned().or_else(language);
     let lang = lang.map(|tag| Lang::of_tag(&tag)).unwrap_or_default();
@@ -161,11 +179,11 @@ pub fn page(kept: &Kept) -> Page {
         _ => Theme::Dark,
     };
     let still = prefers("(prefers-reduced-motion: reduce)");
-    let page = Page { lang, theme, still, address: carry::address(), ..Page::default() };
+    let page = Page { lang, theme, still, address: transfer::address(), ..Page::default() };
     let height = kept.always.get(HEIGHT).and_then(|height| height.parse().ok());
     let page = Page { console_height: height.unwrap_or(page.console_height), ..page };
     match &kept.article {
-        Some(article) => article.dress(page),
+        Some(article) => article.apply_to_page(page),
         None => page,
     }
 }
@@ -183,8 +201,9 @@ pub fn prefers(what: &str) -> bool {
     query.is_some_and(|query| query.matches())
 }
 
-/// Tells the document its language, theme and title.
-pub fn dress(lang: Lang, theme: Theme) {
+/// Sets the document's language, theme and title.
+pub fn apply_to_document(lang: Lang, theme: Theme) {
+    transfer::show_language(lang);
     if let Some(document) = document() {
         document.set_title(&word(lang, "page-title"));
     }
@@ -193,6 +212,9 @@ pub fn dress(lang: Lang, theme: Theme) {
     let _ = root.set_attribute("lang", lang.tag());
     let _ = root.set_attribute("data-theme", theme.name());
 }
+
+#[doc(hidden)]
+pub use self::apply_to_document as dress;
 
 /// The sizes of the window, of the stage and of the timeline's track.
 pub fn sizes(stage: &NodeRef, track: &NodeRef) -> Option<Msg> {
@@ -217,10 +239,13 @@ pub fn point_on(element: &NodeRef, width: f64, x: i32, y: i32) -> Point {
 }
 
 /// The wall clock in microseconds.
-pub fn wall() -> Option<u64> {
+pub fn wall_clock_micros() -> Option<u64> {
     let millis = window()?.performance()?.now();
     Some((millis * 1000.0) as u64)
 }
+
+#[doc(hidden)]
+pub use self::wall_clock_micros as wall;
 
 /// The name of the node that has the focus, if one has.
 pub fn node_in_focus() -> Option<String> {
@@ -243,26 +268,29 @@ pub fn focus_node(name: &str) {
     }
 }
 
-/// Gives the focus to what the session wants to have it.
-pub fn go_to(effect: &Effect) {
+/// Carries out an effect that moves the focus or scrolls.
+pub fn apply_focus_effect(effect: &Effect) {
     match effect {
-        _ if is_bystander() => {}
-        // Whoever is on a node by keyboard is on the stage, and stays there.
+        _ if is_unfocused_frame() => {}
+        // A focused node is already on the stage, so it keeps the focus.
         Effect::Focus("stage") if node_in_focus().is_some() => {}
         Effect::Focus(id) => focus(id),
         Effect::Select(id) => select(id),
-        Effect::See(id) => see(id, false),
-        Effect::Read(id) => see(id, true),
+        Effect::See(id) => reveal_element(id, false),
+        Effect::Read(id) => reveal_element(id, true),
         Effect::Nodes if node_in_focus().is_none() => focus_first_node(),
         _ => {}
     }
 }
 
-/// Scrolls no farther than it has to, or until it stands at the top.
-fn see(id: &str, at_top: bool) {
+#[doc(hidden)]
+pub use self::apply_focus_effect as go_to;
+
+/// Scrolls an element into view, or to the top, and focuses it if the focus was lost or scrolled out of view.
+fn reveal_element(id: &str, at_top: bool) {
     scroll_to(id, at_top);
-    // The button that brought it is gone, or out of sight now.
-    if is_on("body") || is_focus_scrolled_away().unwrap_or(false) {
+    // The button that was pressed is gone or out of view.
+    if focus_matches("body") || is_focus_scrolled_away().unwrap_or(false) {
         focus(id);
         // To take the focus may have scrolled.
         scroll_to(id, at_top);
@@ -304,11 +332,14 @@ fn focus_first_node() {
     }
 }
 
-/// Whether the focus is on such an element.
-pub fn is_on(which: &str) -> bool {
+/// Whether the focused element matches the CSS selector `which`.
+pub fn focus_matches(which: &str) -> bool {
     let active = document().and_then(|document| document.active_element());
     active.is_some_and(|element| element.matches(which).unwrap_or(false))
 }
+
+#[doc(hidden)]
+pub use self::focus_matches as is_on;
 
 /// Whether a click came from a finger.
 pub fn is_touch(event: &web_sys::MouseEvent) -> bool {
@@ -377,8 +408,8 @@ pub fn focus_on(which: &str) {
     }
 }
 
-/// Scrolls to the beginning of a part and goes on from there, with the focus as well.
-pub fn lead_to(part: &NodeRef) {
+/// Scrolls to the beginning of a section and focuses it.
+pub fn scroll_and_focus(part: &NodeRef) {
     if let Some(part) = part.cast::<web_sys::HtmlElement>() {
         part.scroll_into_view();
         // Without the focus it is read all the same.
@@ -386,8 +417,11 @@ pub fn lead_to(part: &NodeRef) {
     }
 }
 
-/// Types a text into the field that has the focus, over what is selected there, so that the browser's own undo
-/// knows of it; false if this browser cannot.
+#[doc(hidden)]
+pub use self::scroll_and_focus as lead_to;
+
+/// Inserts text into the focused field, replacing its selection, in a way that the browser's own undo records. Returns
+/// false if this browser cannot do that.
 pub fn type_text(text: &str) -> bool {
     let Some(document) = document() else { return false };
     // An old function, and still the only one that undo follows. Nothing is typed by deleting.

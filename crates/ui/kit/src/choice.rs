@@ -1,6 +1,6 @@
 //! Buttons and drop-down lists for the choices that a view offers.
 
-use crate::input::{sometimes, value};
+use crate::input::{filter_messages, value};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::view::partition::Choice;
 use web_sys::HtmlSelectElement;
@@ -9,7 +9,7 @@ use yew::prelude::*;
 /// A button; the primary one if the choice is on.
 pub fn button(choice: &Choice, on_msg: &Callback<Msg>) -> Html {
     let msg = choice.msg.clone();
-    let onclick = sometimes(on_msg, move |_: MouseEvent| msg.clone());
+    let onclick = filter_messages(on_msg, move |_: MouseEvent| msg.clone());
     html! { <button class={classes!("btn", choice.on.then_some("pri"))} {onclick}>{ &choice.label }</button> }
 }
 
@@ -22,7 +22,7 @@ pub fn buttons(choices: &[Choice], on_msg: &Callback<Msg>) -> Html {
 /// One of several buttons in a `.seg` group.
 pub fn segment(choice: &Choice, on_msg: &Callback<Msg>) -> Html {
     let msg = choice.msg.clone();
-    let onclick = sometimes(on_msg, move |_: MouseEvent| msg.clone());
+    let onclick = filter_messages(on_msg, move |_: MouseEvent| msg.clone());
     html! { <button aria-pressed={choice.on.to_string()} {onclick}>{ &choice.label }</button> }
 }
 
@@ -48,7 +48,7 @@ pub fn ChoiceSelect(ChoiceSelectProps { label, choices, on_msg }: &ChoiceSelectP
         }
     });
     let msgs: Vec<_> = choices.iter().map(|choice| choice.msg.clone()).collect();
-    let onchange = sometimes(on_msg, move |event: Event| {
+    let onchange = filter_messages(on_msg, move |event: Event| {
         msgs.get(value(&event).parse::<usize>().ok()?)?.clone()
     });
     let option = |(index, choice): (usize, &Choice)| {

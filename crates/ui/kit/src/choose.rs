@@ -1,6 +1,6 @@
 //! A button with which files are chosen from the learner's machine. They can be dropped on the page, too.
 
-use crate::carry;
+use crate::transfer;
 use slotlab_protocol::msg::Msg;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -35,7 +35,7 @@ pub fn ChooseFiles(props: &ChooseFilesProps) -> Html {
     let on_msg = props.on_msg.clone();
     let choose = move |event: Event| {
         let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
-        carry::take(input.files(), on_msg.clone());
+        transfer::upload_chosen(input.files(), on_msg.clone());
         // Otherwise choosing the same file again, after correcting it, fires no event.
         input.set_value("");
     };

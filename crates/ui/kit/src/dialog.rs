@@ -1,6 +1,6 @@
 //! What every dialog has: a title, a link to the manual, a way to close it, and the focus, which stays inside.
 
-use crate::focus::keep_inside;
+use crate::focus::trap_focus;
 use crate::icon::{Icon, IconView};
 use crate::internal::DialogManualLink;
 use slotlab_protocol::msg::Msg;
@@ -35,7 +35,7 @@ pub fn DialogFrame(props: &DialogFrameProps) -> Html {
         <div class="dialog" onclick={leave.clone()}>
             <section class={*name} role="dialog" aria-modal="true" aria-labelledby={id.clone()}
                 onclick={Callback::from(|event: MouseEvent| event.stop_propagation())}
-                onkeydown={Callback::from(|event: KeyboardEvent| keep_inside(&event))}>
+                onkeydown={Callback::from(|event: KeyboardEvent| trap_focus(&event))}>
                 <header role="presentation">
                     <h2 {id}>{ title }</h2>
                     <DialogManualLink name={*name} lang={*lang} />

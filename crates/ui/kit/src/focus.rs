@@ -10,34 +10,41 @@ use yew::prelude::*;
 /// Takes the focus to `element` for as long as the component is there.
 #[hook]
 pub fn use_focus(element: &NodeRef) {
-    use_start(element, element);
+    use_field_focus(element, element);
 }
 
 /// The same for a field that not everybody needs: under a finger it would bring up a keyboard that covers the rest,
 /// so there `other` takes the focus.
 #[hook]
-pub fn use_start(field: &NodeRef, other: &NodeRef) {
+pub fn use_field_focus(field: &NodeRef, other: &NodeRef) {
     let (field, other) = (field.clone(), other.clone());
     use_effect_with((), move |()| {
         let before = active();
-        give(if browser::prefers("(pointer: coarse)") { other.cast() } else { field.cast() });
-        move || give(before)
+        focus_element(if browser::prefers("(pointer: coarse)") {
+            other.cast()
+        } else {
+            field.cast()
+        });
+        move || focus_element(before)
     });
 }
 
-/// What can have the focus. (A field for a file is reached through its label's input.)
-const REACHABLE: &str =
+#[doc(hidden)]
+pub use self::use_field_focus as use_start;
+
+/// The selector for focusable elements. A file chooser is reached through the input inside its label.
+const FOCUSABLE: &str =
     "button:not([disabled]), input, select, textarea, summary, a[href], [tabindex='0']";
 
-/// Leads Tab from the last of a dialog's elements to its first, and back. The handler of the dialog.
-pub fn keep_inside(event: &KeyboardEvent) {
+/// A dialog's `keydown` handler that wraps Tab around between its last and first elements.
+pub fn trap_focus(event: &KeyboardEvent) {
     if event.key() != "Tab" {
         return;
     }
     // Yew listens at the root of the page, so that the current target says nothing.
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let dialog = target.and_then(|target| target.closest("[aria-modal=true]").ok()?);
-    let Some(all) = dialog.and_then(|dialog| dialog.query_selector_all(REACHABLE).ok()) else {
+    let Some(all) = dialog.and_then(|dialog| dialog.query_selector_all(FOCUSABLE).ok()) else {
         return;
     };
     let at = |place: u32| {
@@ -49,38 +56,43 @@ pub fn keep_inside(event: &KeyboardEvent) {
     let (edge, next) = if event.shift_key() { (first, last) } else { (last, first) };
     if active() == edge {
         event.prevent_default();
-        give(next);
+        focus_element(next);
     }
 }
 
-/// Takes the focus to `element` for as long as the component is there; it goes back unless something else was
-/// chosen meanwhile.
+#[doc(hidden)]
+pub use self::trap_focus as keep_inside;
+
+/// Focuses `element` when the component mounts. On unmount, restores the previous focus unless it has moved elsewhere.
 #[hook]
-pub fn use_visit(element: &NodeRef) {
+pub fn use_temporary_focus(element: &NodeRef) {
     let element = element.clone();
     use_effect_with((), move |()| {
         let before = active();
-        give(element.cast());
+        focus_element(element.cast());
         move || {
             let idle = active().is_none_or(|active| {
                 active.tag_name() == "BODY"
                     || active.closest(".menu").is_ok_and(|menu| menu.is_some())
             });
-            give(before.filter(|_| idle));
+            focus_element(before.filter(|_| idle));
         }
     });
 }
 
-/// Takes the focus to a panel that covers the text, as in a narrow window: what had it is not seen any more. A panel
-/// that stands beside the stage leaves it where it is, and so does one that is there from the start.
+#[doc(hidden)]
+pub use self::use_temporary_focus as use_visit;
+
+/// Focuses a panel when it opens over the text, as in a narrow window, where it hides the focused element. A panel that
+/// opens beside the stage, or is open from the start, leaves the focus alone.
 #[hook]
-pub fn use_cover(panel: &NodeRef, open: bool) {
+pub fn use_overlay_focus(panel: &NodeRef, open: bool) {
     let panel = panel.clone();
     use_effect_with(open, move |&open| {
         let before = active().filter(|active| active.tag_name() != "BODY");
         let before = before.filter(|_| open && covers());
         if before.is_some() {
-            give(panel.cast());
+            focus_element(panel.cast());
         }
         move || {
             // What is hidden now may have it still.
@@ -89,18 +101,21 @@ pub fn use_cover(panel: &NodeRef, open: bool) {
             };
             let lost = active().is_none_or(|active| active.tag_name() == "BODY" || hidden(&active));
             match before {
-                Some(before) if lost && before.is_connected() => give(Some(before)),
-                // A button of a card that is gone: back to the node that the card was about.
-                Some(_) if lost => browser::go_to(&Effect::Nodes),
+                Some(before) if lost && before.is_connected() => focus_element(Some(before)),
+                // The previous element was a button of a card that is gone, so return to that card's node.
+                Some(_) if lost => browser::apply_focus_effect(&Effect::Nodes),
                 _ => {}
             }
         }
     });
 }
 
-/// Keeps the focus in a panel that shows something else now: what had it is gone. It is read from its beginning.
+#[doc(hidden)]
+pub use self::use_overlay_focus as use_cover;
+
+/// When `page` changes, scrolls the panel to the top and focuses it if the focused element has disappeared.
 #[hook]
-pub fn use_page<T: PartialEq + 'static>(panel: &NodeRef, open: bool, page: T) {
+pub fn use_refocus_on_change<T: PartialEq + 'static>(panel: &NodeRef, open: bool, page: T) {
     let (panel, first) = (panel.clone(), use_mut_ref(|| true));
     use_effect_with(page, move |_| {
         let Some(element) = panel.cast::<HtmlElement>().filter(|_| !first.replace(false)) else {
@@ -108,10 +123,13 @@ pub fn use_page<T: PartialEq + 'static>(panel: &NodeRef, open: bool, page: T) {
         };
         element.set_scroll_top(0);
         if open && active().is_none_or(|active| active.tag_name() == "BODY") {
-            give(Some(element));
+            focus_element(Some(element));
         }
     });
 }
+
+#[doc(hidden)]
+pub use self::use_refocus_on_change as use_page;
 
 /// Whether a panel takes the text's place (see `side-panel.css`).
 fn covers() -> bool {
@@ -135,18 +153,22 @@ fn active() -> Option<HtmlElement> {
     Some(web_sys::window()?.document()?.active_element()?.unchecked_into())
 }
 
+/// Focuses an element, unless the page is in a frame that does not have the focus.
 #[doc(hidden)]
-pub fn give(element: Option<HtmlElement>) {
-    if let Some(element) = element.filter(|_| !browser::is_bystander()) {
+pub fn focus_element(element: Option<HtmlElement>) {
+    if let Some(element) = element.filter(|_| !browser::is_unfocused_frame()) {
         // Without focus a dialog still closes with Esc.
         let _ = element.focus();
     }
 }
 
-/// Gives the focus to the child at this place of an element.
+#[doc(hidden)]
+pub use self::focus_element as give;
+
+/// Focuses the child of `element` with this index.
 pub fn focus_child(element: &NodeRef, place: usize) {
     let child = element.cast::<Element>().and_then(|e| e.children().item(place as u32));
-    give(child.and_then(|child| child.dyn_into().ok()));
+    focus_element(child.and_then(|child| child.dyn_into().ok()));
 }
 
 /// The arrow keys: to the right or down, or back; and which way that is on the screen.
@@ -173,17 +195,22 @@ pub fn step_among(event: &KeyboardEvent, kind: &str, near: bool) {
         (0..all.length()).filter_map(|nth| all.item(nth)?.dyn_into().ok()).collect();
     let place = all.iter().position(|other| *other == here).unwrap_or(0) as i32;
     let in_order = || all.get((place + by).rem_euclid(all.len() as i32) as usize);
-    let next = if near { beyond(&here, &all, way).or_else(in_order) } else { in_order() };
+    let next =
+        if near { nearest_in_direction(&here, &all, way).or_else(in_order) } else { in_order() };
     if let Some(next) = next {
         event.prevent_default();
         event.stop_propagation();
-        give(Some(next.clone().unchecked_into()));
+        focus_element(Some(next.clone().unchecked_into()));
     }
 }
 
-/// The nearest one in a direction; what lies aside counts double, and what lies more aside than ahead comes last. Behind
-/// the last one it goes on from the other end: the same key again leads on, never back.
-fn beyond<'a>(here: &Element, all: &'a [Element], (x, y): (f64, f64)) -> Option<&'a Element> {
+/// The nearest element in a direction. Sideways distance counts double, and elements that are mostly to the side come
+/// last. After the last element it wraps around to the other end, so that repeating a key never goes back.
+fn nearest_in_direction<'a>(
+    here: &Element,
+    all: &'a [Element],
+    (x, y): (f64, f64),
+) -> Option<&'a Element> {
     /// Farther than any stage is wide, in pixels.
     const FAR: f64 = 100_000.0;
     let middle = |element: &Element| {

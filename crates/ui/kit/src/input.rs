@@ -20,8 +20,8 @@ fn of(target: &EventTarget) -> String {
     target.dyn_ref::<HtmlSelectElement>().map(HtmlSelectElement::value).unwrap_or_default()
 }
 
-/// A callback that sends a message for some events and lets the others pass.
-pub fn sometimes<E: 'static>(
+/// A callback that sends a message only for the events for which `message` returns one.
+pub fn filter_messages<E: 'static>(
     on_msg: &Callback<Msg>,
     message: impl Fn(E) -> Option<Msg> + 'static,
 ) -> Callback<E> {
@@ -32,3 +32,6 @@ pub fn sometimes<E: 'static>(
         }
     })
 }
+
+#[doc(hidden)]
+pub use self::filter_messages as sometimes;

@@ -9,8 +9,8 @@ use slotlab_protocol::view::actions;
 use slotlab_protocol::view::keymap::Keymap;
 use web_sys::KeyboardEvent;
 
-/// What the help shows: keys, and what they do.
-pub const TABLE: &[(&[&str], &str)] = &[
+/// The shortcuts that the help lists: the keys, and the message ID of their description.
+pub const SHORTCUTS: &[(&[&str], &str)] = &[
     (&["Space"], "key-play"),
     (&[",", "."], "key-step"),
     (&["<", ">"], "key-event"),
@@ -39,7 +39,10 @@ pub const TABLE: &[(&[&str], &str)] = &[
     (&["Ctrl Z", "Ctrl Y"], "key-undo"),
 ];
 
-/// What a key tells the engine; a text field keeps its own, and a button its Space and Enter.
+#[doc(hidden)]
+pub use self::SHORTCUTS as TABLE;
+
+/// The request for a key press, if any. A text field keeps its keys, and a button keeps Space and Enter.
 pub fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Down> {
     if event.default_prevented() || event.alt_key() {
         return None;
@@ -51,9 +54,11 @@ pub fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Down> {
     let key = name(event);
     // A presenter's remote control works wherever the focus is.
     let typing = browser::is_typing() && !matches!(&*key, "Escape" | "PageDown" | "PageUp");
-    // A button answers to these itself; but whoever chose to draw a line ends it with Enter from there, too.
-    let presses = key == " " || (key == "Enter" && !browser::is_on(".line-tool"));
-    if typing || (browser::on_button() && presses) || (key == "Enter" && browser::is_on("a[href]"))
+    // A button handles these keys itself, except that Enter on the partition tool's button finishes the line.
+    let presses = key == " " || (key == "Enter" && !browser::focus_matches(".line-tool"));
+    if typing
+        || (browser::on_button() && presses)
+        || (key == "Enter" && browser::focus_matches("a[href]"))
     {
         return None;
     }
@@ -73,8 +78,8 @@ pub fn begins_a_command(event: &KeyboardEvent) -> bool {
     let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key());
     let is_taken = event.default_prevented()
         || browser::is_typing()
-        || browser::is_on("[aria-modal=true], [aria-modal=true] *")
-        || actions::is_key(&key) && browser::is_on(".menu, .menu *");
+        || browser::focus_matches("[aria-modal=true], [aria-modal=true] *")
+        || actions::is_key(&key) && browser::focus_matches(".menu, .menu *");
     is_letter && is_plain && !is_taken
 }
 

@@ -23,8 +23,8 @@ pub struct LineLayerProps {
     pub on_msg: Callback<Msg>,
 }
 
-/// A press that moves less than this is a press on what is there, in pixels.
-const STILL: f64 = 8.0;
+/// A pointer that moves less than this many pixels makes a click, not a stroke.
+const DRAG_THRESHOLD: f64 = 8.0;
 
 /// Over the whole stage while a line is drawn: a stroke puts nodes behind the line, a press on a node does it
 /// one by one. (By keyboard: the nodes themselves.)
@@ -67,7 +67,7 @@ pub fn LineLayer(LineLayerProps { stage, on_msg }: &LineLayerProps) -> Html {
             let drawn = std::mem::take(&mut *drawn.borrow_mut());
             line.set(Vec::new());
             let Some(&first) = drawn.first() else { return };
-            let step = if drawn.iter().any(|at| STILL < at.distance(first)) {
+            let step = if drawn.iter().any(|at| DRAG_THRESHOLD < at.distance(first)) {
                 PartitionMsg::Around(behind(&stage, &drawn))
             } else {
                 match stage.disc_at(first) {

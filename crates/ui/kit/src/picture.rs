@@ -37,7 +37,7 @@ pub fn stage() -> Option<String> {
     let drawn = document.query_selector(".stage-svg, .diagram .diagram-svg").ok()??;
     let copy: Element = call(&drawn, "cloneNode", &true.into())?.dyn_into().ok()?;
     for (element, copied) in all(&drawn)?.iter().zip(all(&copy)?.iter()) {
-        dress(element.dyn_ref()?, copied.dyn_ref()?);
+        inline_styles(element.dyn_ref()?, copied.dyn_ref()?);
     }
     let around = document.body().and_then(|body| window_style(&body, "background-color"));
     // Not as a style: the page's policy allows none, also in the picture of which a PNG is made.
@@ -51,8 +51,8 @@ pub fn stage() -> Option<String> {
     Some(copy.outer_html())
 }
 
-/// Points of the picture for each of the drawing's: as sharp as a good screen.
-const SHARP: f64 = 2.0;
+/// The scale factor of a PNG, which matches a high-density screen.
+const PNG_SCALE: f64 = 2.0;
 
 /// A drawing on a canvas, with so many points for each of its pixels.
 async fn painted(svg: &str, sharp: f64) -> Option<CanvasRenderingContext2d> {
@@ -79,8 +79,8 @@ pub async fn pixels(svg: &str, (width, height): (u16, u16)) -> Option<Vec<u8>> {
 
 /// A drawing as PNG, for where SVG is not taken; None if the browser does not do it.
 pub async fn png(svg: &str) -> Option<Vec<u8>> {
-    let drawn = painted(svg, SHARP).await?.canvas()?.to_data_url().ok()?;
-    // The browser's own word for it gives a letter a byte.
+    let drawn = painted(svg, PNG_SCALE).await?.canvas()?.to_data_url().ok()?;
+    // `atob` returns one character per byte.
     let bytes = call(&web_sys::window()?.into(), "atob", &drawn.split_once(',')?.1.into())?;
     Some(bytes.as_string()?.chars().map(|letter| letter as u8).collect())
 }
@@ -89,7 +89,7 @@ fn window_style(element: &Element, name: &str) -> Option<String> {
     web_sys::window()?.get_computed_style(element).ok()??.get_property_value(name).ok()
 }
 
-fn dress(drawn: &Element, copied: &Element) {
+fn inline_styles(drawn: &Element, copied: &Element) {
     let styles = web_sys::window().and_then(|window| window.get_computed_style(drawn).ok()?);
     let Some(styles) = styles else { return };
     for name in STYLES {

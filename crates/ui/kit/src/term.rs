@@ -5,12 +5,12 @@
 //! when the learner turns to something else. Whose card is open, and what is on it, is the session's business, so
 //! that time can stand still meanwhile and there is never more than one.
 
-use crate::internal::non_empty;
+use crate::non_empty::non_empty;
 use crate::shared::Shared;
 use crate::term_card::TermCardView;
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::page::Asked;
+use slotlab_protocol::page::OpenTerm;
 use slotlab_protocol::say::Lang;
 use slotlab_protocol::view::rich::{Rich, RichPiece};
 use slotlab_protocol::view::terms;
@@ -43,20 +43,20 @@ pub struct TermProps {
     pub text: AttrValue,
 }
 
-/// For so long the pointer rests on a word before its card opens, in milliseconds of the wall.
-const REST_MS: u32 = 400;
-/// For so long it may be on its way from the word to the card.
-const WAY_MS: u32 = 260;
+/// How long the pointer must hover over a term before its card opens, in milliseconds.
+const OPEN_DELAY_MS: u32 = 400;
+/// How long the pointer may take to move from the term to its card, in milliseconds.
+const CLOSE_DELAY_MS: u32 = 260;
 
 /// What a word remembers between two events; nothing of it is drawn.
 #[derive(Default)]
-struct Hand {
-    /// What the pointer will have done.
-    soon: Option<Timeout>,
-    /// Somebody asked on purpose: leaving with the pointer does not close the card.
-    kept: bool,
-    /// The focus comes back to the word from its card: that is no question.
-    returns: bool,
+struct HoverState {
+    /// The pending timer that opens or closes the card.
+    timer: Option<Timeout>,
+    /// Whether the card was opened deliberately, so that it stays open when the pointer leaves.
+    is_pinned: bool,
+    /// Whether the focus is returning to the term from its card, which must not open the card again.
+    is_focus_returning: bool,
 }
 
 /// The word.
@@ -65,22 +65,22 @@ pub fn Term(TermProps { id, text }: &TermProps) -> Html {
     let glossary = use_context::<Glossary>();
     let place = *use_memo((), |()| next_place());
     let button = use_node_ref();
-    let hand = use_mut_ref(Hand::default);
+    let hand = use_mut_ref(HoverState::default);
     let Some(Glossary { lang, card, on_msg }) = glossary else { return html! { text } };
-    let of = Asked { term: id, place };
+    let of = OpenTerm { term: id, place };
     let card = card.as_ref().filter(|card| card.of == of);
-    let word = Word { of, is_open: card.is_some(), hand, button: button.clone(), on_msg };
+    let word = TermHandlers { of, is_open: card.is_some(), hand, button: button.clone(), on_msg };
     let name = if text.is_empty() {
         terms::find(id).map(|term| term.name(lang)).unwrap_or_default().into()
     } else {
         text.clone()
     };
     html! {
-        <span class="word" onpointerover={word.on(Word::reached)} onpointermove={word.on(Word::pointed)}
-            onpointerout={word.on(Word::left)} onfocusin={word.on(Word::focused)}
-            onfocusout={word.on(Word::blurred)} onkeydown={word.on(Word::key)}>
+        <span class="word" onpointerover={word.on(TermHandlers::reached)} onpointermove={word.on(TermHandlers::pointed)}
+            onpointerout={word.on(TermHandlers::left)} onfocusin={word.on(TermHandlers::focused)}
+            onfocusout={word.on(TermHandlers::blurred)} onkeydown={word.on(TermHandlers::key)}>
             <button type="button" class="term" ref={&button} aria-expanded={word.is_open.to_string()}
-                onclick={word.on(Word::pressed)}>{ name }</button>
+                onclick={word.on(TermHandlers::pressed)}>{ name }</button>
             if let Some(card) = card {
                 <TermCardView card={card.clone()} word={button} {lang} close={word.on(|word, ()| word.close())}
                     back={word.on(|word, ()| word.back())} on_msg={&word.on_msg} />
@@ -91,17 +91,17 @@ pub fn Term(TermProps { id, text }: &TermProps) -> Html {
 
 /// A word at one moment, and what becomes of it when something happens to it.
 #[derive(Clone)]
-struct Word {
-    of: Asked,
+struct TermHandlers {
+    of: OpenTerm,
     is_open: bool,
-    hand: Rc<RefCell<Hand>>,
+    hand: Rc<RefCell<HoverState>>,
     button: NodeRef,
     on_msg: Callback<Msg>,
 }
 
-impl Word {
-    /// Does this when an event of the kind comes.
-    fn on<E: 'static>(&self, act: fn(&Word, E)) -> Callback<E> {
+impl TermHandlers {
+    /// A callback that runs the handler `act` on this snapshot.
+    fn on<E: 'static>(&self, act: fn(&TermHandlers, E)) -> Callback<E> {
         let word = self.clone();
         Callback::from(move |event| act(&word, event))
     }
@@ -114,16 +114,16 @@ impl Word {
     /// Closes the card and takes the focus back.
     fn back(&self) {
         self.close();
-        *self.hand.borrow_mut() = Hand { returns: true, ..Hand::default() };
+        *self.hand.borrow_mut() = HoverState { is_focus_returning: true, ..HoverState::default() };
         focus(self.button.cast());
-        self.hand.borrow_mut().returns = false;
+        self.hand.borrow_mut().is_focus_returning = false;
     }
 
     fn reached(&self, event: PointerEvent) {
         if event.pointer_type() == "mouse" {
             let mut hand = self.hand.borrow_mut();
-            hand.kept &= self.is_open;
-            hand.soon = None;
+            hand.is_pinned &= self.is_open;
+            hand.timer = None;
         }
     }
     /// A word that came under a pointer at rest was not asked: the pointer itself has to move.
@@ -132,26 +132,26 @@ impl Word {
         if event.pointer_type() == "mouse"
             && has_moved(&event)
             && !self.is_open
-            && hand.soon.is_none()
+            && hand.timer.is_none()
         {
             let word = self.clone();
-            hand.soon = Some(Timeout::new(REST_MS, move || word.ask()));
+            hand.timer = Some(Timeout::new(OPEN_DELAY_MS, move || word.ask()));
         }
     }
     fn left(&self, event: PointerEvent) {
         let word = self.clone();
         let mut hand = self.hand.borrow_mut();
-        let is_asked = self.is_open || hand.soon.is_some();
-        let leaves = is_asked && !hand.kept && event.pointer_type() == "mouse";
-        hand.soon = leaves.then(|| Timeout::new(WAY_MS, move || word.close()));
+        let is_asked = self.is_open || hand.timer.is_some();
+        let leaves = is_asked && !hand.is_pinned && event.pointer_type() == "mouse";
+        hand.timer = leaves.then(|| Timeout::new(CLOSE_DELAY_MS, move || word.close()));
     }
     fn pressed(&self, event: MouseEvent) {
         // Enter and Space press without a place: they lead from an open card into it.
         let by_key = event.detail() == 0;
         let was_kept = {
             let mut hand = self.hand.borrow_mut();
-            hand.soon = None;
-            std::mem::replace(&mut hand.kept, true)
+            hand.timer = None;
+            std::mem::replace(&mut hand.is_pinned, true)
         };
         match self.is_open {
             true if by_key => enter_card(&event),
@@ -163,16 +163,16 @@ impl Word {
     fn focused(&self, event: FocusEvent) {
         let by_key = element(event.target())
             .is_some_and(|element| element.matches(":focus-visible").unwrap_or(false));
-        if by_key && !self.is_open && !self.hand.borrow().returns {
-            self.hand.borrow_mut().kept = true;
+        if by_key && !self.is_open && !self.hand.borrow().is_focus_returning {
+            self.hand.borrow_mut().is_pinned = true;
             self.ask();
         }
     }
     fn blurred(&self, event: FocusEvent) {
-        // Its card may still be on the way from the engine.
-        let is_asked = self.is_open || self.hand.borrow().kept;
+        // The card may have been requested but not yet sent by the engine.
+        let is_asked = self.is_open || self.hand.borrow().is_pinned;
         if is_asked && !stays(&event) {
-            self.hand.borrow_mut().kept = false;
+            self.hand.borrow_mut().is_pinned = false;
             self.close();
         }
     }
@@ -218,17 +218,20 @@ pub fn RichText(RichTextProps { text }: &RichTextProps) -> Html {
 }
 
 /// Where the pointer was when it last moved.
-static WAS_AT: AtomicU64 = AtomicU64::new(0);
+static LAST_POINTER_POSITION: AtomicU64 = AtomicU64::new(0);
 
 /// Whether the pointer itself did, and not what lies below it.
 pub fn has_moved(event: &PointerEvent) -> bool {
-    WAS_AT.load(Ordering::Relaxed) != place(event)
+    LAST_POINTER_POSITION.load(Ordering::Relaxed) != place(event)
 }
 
-/// Remembers where the pointer is. The page hears of it after the words on it.
-pub fn remember(event: PointerEvent) {
-    WAS_AT.store(place(&event), Ordering::Relaxed);
+/// Records the pointer's position. The page calls this after the terms have handled the event.
+pub fn record_pointer_position(event: PointerEvent) {
+    LAST_POINTER_POSITION.store(place(&event), Ordering::Relaxed);
 }
+
+#[doc(hidden)]
+pub use self::record_pointer_position as remember;
 
 fn place(event: &PointerEvent) -> u64 {
     (u64::from(event.screen_x().cast_unsigned()) << 32)

@@ -2,7 +2,7 @@
 
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::Lang;
-use slotlab_protocol::view::beside::{ScreenRect, beside};
+use slotlab_protocol::view::popup_position::{ScreenRect, beside};
 use slotlab_protocol::view::terms::TermCard;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -44,7 +44,7 @@ pub(super) fn TermCardView(props: &TermCardViewProps) -> Html {
                 // Where a browser does not know popovers, the card lies in its place all the same.
                 let _ = card.show_popover();
             }
-            let around = Around::listen(element, word, close.clone());
+            let around = WindowListeners::listen(element, word, close.clone());
             move || {
                 drop(around);
                 close.emit(());
@@ -53,7 +53,7 @@ pub(super) fn TermCardView(props: &TermCardViewProps) -> Html {
     }
     {
         let (element, word) = (element.clone(), word.clone());
-        use_effect_with((card.clone(), *lang), move |_| put(&element, &word));
+        use_effect_with((card.clone(), *lang), move |_| position_card(&element, &word));
     }
     let away = close.reform(|event: MouseEvent| event.stop_propagation());
     html! {
@@ -81,7 +81,7 @@ fn see(msg: &Msg, back: &Callback<()>, on_msg: &Callback<Msg>) -> Callback<Mouse
 }
 
 /// Puts the card beside its word.
-fn put(card: &NodeRef, word: &NodeRef) {
+fn position_card(card: &NodeRef, word: &NodeRef) {
     let (Some(card), Some(word)) = (card.cast::<HtmlElement>(), word.cast::<Element>()) else {
         return;
     };
@@ -114,14 +114,14 @@ fn nodes() -> Vec<ScreenRect> {
     (0..found.length()).filter_map(element).map(|node| area(&node)).collect()
 }
 
-/// What happens around an open card: a press somewhere else closes it, and it follows its word.
-struct Around {
+/// The window listeners of an open card: a press elsewhere closes it, and scrolling or resizing repositions it.
+struct WindowListeners {
     pressed: Closure<dyn FnMut(web_sys::Event)>,
     moved: Closure<dyn FnMut()>,
 }
 
-impl Around {
-    fn listen(card: NodeRef, word: NodeRef, close: Callback<()>) -> Around {
+impl WindowListeners {
+    fn listen(card: NodeRef, word: NodeRef, close: Callback<()>) -> WindowListeners {
         let whole = word.cast::<Element>().and_then(|word| word.closest(".word").ok()?);
         let pressed = Closure::<dyn FnMut(web_sys::Event)>::new(move |event: web_sys::Event| {
             let on = event.target().and_then(|target| target.dyn_into::<Node>().ok());
@@ -129,8 +129,8 @@ impl Around {
                 close.emit(());
             }
         });
-        let moved = Closure::<dyn FnMut()>::new(move || put(&card, &word));
-        let around = Around { pressed, moved };
+        let moved = Closure::<dyn FnMut()>::new(move || position_card(&card, &word));
+        let around = WindowListeners { pressed, moved };
         if let Some(window) = window() {
             for (event, callback) in around.all() {
                 // The window outlives the card.
@@ -150,7 +150,7 @@ impl Around {
     }
 }
 
-impl Drop for Around {
+impl Drop for WindowListeners {
     fn drop(&mut self) {
         let Some(window) = window() else { return };
         for (event, callback) in self.all() {

@@ -5,8 +5,8 @@
 
 use crate::browser;
 use crate::icon::{Icon, IconView};
-use crate::input::{sometimes, value};
-use crate::lines::{Lines, keys, to_last};
+use crate::input::{filter_messages, value};
+use crate::lines::{Lines, focus_last_line, key_handler};
 use crate::prompt::Prompt;
 use crate::shared::Shared;
 use crate::splitter::Splitter;
@@ -60,13 +60,13 @@ fn keep_focus(event: MouseEvent) {
     let button = event
         .target_dyn_into::<Element>()
         .and_then(|it| it.closest(".prompt-row :is(.btn, .ib)").ok()?);
-    if button.is_some() && browser::is_on("#cli") {
+    if button.is_some() && browser::focus_matches("#cli") {
         event.prevent_default();
     }
 }
 
-/// A reader who is so near the end, in pixels, wants to see what comes.
-const NEAR: i32 = 24;
+/// Within this many pixels of the end, the panel keeps scrolling to new lines.
+const AUTOSCROLL_MARGIN: i32 = 24;
 
 #[component]
 fn PanelView(ConsoleViewProps { console, lang, on_msg }: &ConsoleViewProps) -> Html {
@@ -91,7 +91,7 @@ fn PanelView(ConsoleViewProps { console, lang, on_msg }: &ConsoleViewProps) -> H
                 end_top.replace(body.cast().map_or(0, |it: HtmlElement| it.scroll_top()));
             }
             if went.take() {
-                to_last(&body);
+                focus_last_line(&body);
             }
         });
     }
@@ -128,7 +128,7 @@ fn PanelView(ConsoleViewProps { console, lang, on_msg }: &ConsoleViewProps) -> H
             }
         })
     };
-    let read = keys(&body);
+    let read = key_handler(&body);
     let go_to_end = {
         let body = body.clone();
         Callback::from(move |_: MouseEvent| to_end(&body))
@@ -143,14 +143,14 @@ fn PanelView(ConsoleViewProps { console, lang, on_msg }: &ConsoleViewProps) -> H
                     { tab(console, ConsoleTab::Compose, "docker compose".into(), on_msg) }
                 </div>
                 <span class="grow" />
-                if console.tab == ConsoleTab::Cli { { tools(console, *lang, on_msg) } }
-                if console.tab == ConsoleTab::Compose { { services(console, *lang, on_msg) } }
+                if console.tab == ConsoleTab::Cli { { cli_toolbar(console, *lang, on_msg) } }
+                if console.tab == ConsoleTab::Compose { { compose_toolbar(console, *lang, on_msg) } }
                 <button class="ib" aria-label={say("shell-close")} title={say("shell-close")}
                     onclick={on_msg.reform(|_| Msg::Panel(Panel::Console))}><IconView icon={Icon::Cross} /></button>
             </div>
             <div class="body" ref={body} role="tabpanel" tabindex="0" aria-label={say("console")} onscroll={scrolled} onkeydown={read}>
                 <Lines console={console.clone()} on_msg={go} />
-                if console.lines.is_empty() { <p class="none">{ say(empty(console.tab)) }</p> }
+                if console.lines.is_empty() { <p class="none">{ say(empty_text_id(console.tab)) }</p> }
             </div>
             if !*at_end {
                 <button class="btn to-end" onclick={go_to_end}><IconView icon={Icon::Down} />{ say("shell-to-end") }</button>
@@ -160,7 +160,7 @@ fn PanelView(ConsoleViewProps { console, lang, on_msg }: &ConsoleViewProps) -> H
 }
 
 fn is_at_end(body: &HtmlElement) -> bool {
-    body.scroll_height() - body.scroll_top() - body.client_height() < NEAR
+    body.scroll_height() - body.scroll_top() - body.client_height() < AUTOSCROLL_MARGIN
 }
 
 fn to_end(body: &NodeRef) {
@@ -169,7 +169,7 @@ fn to_end(body: &NodeRef) {
     }
 }
 
-fn empty(tab: ConsoleTab) -> &'static str {
+fn empty_text_id(tab: ConsoleTab) -> &'static str {
     match tab {
         ConsoleTab::Cli => "cli-empty",
         ConsoleTab::Log | ConsoleTab::Compose => "log-empty",
@@ -183,10 +183,10 @@ fn tab(console: &Console, tab: ConsoleTab, label: String, on_msg: &Callback<Msg>
     }
 }
 
-fn tools(console: &Console, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn cli_toolbar(console: &Console, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let follow = !console.follow;
     let label = word(lang, "follow");
-    let choose = sometimes(on_msg, |event: Event| {
+    let choose = filter_messages(on_msg, |event: Event| {
         let chosen = value(&event);
         Some(match chosen.parse() {
             Ok(node) => Msg::OpenTerminal(ContainerIx(node)),
@@ -216,12 +216,12 @@ fn tools(console: &Console, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-/// Whose lines `docker compose logs` shows, and the way back to their beginning.
-fn services(console: &Console, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+/// The toolbar of the `docker compose logs` tab: a button that replays the boot, and a filter by service.
+fn compose_toolbar(console: &Console, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     if console.services.is_empty() {
         return html! {};
     }
-    let choose = sometimes(on_msg, |event: Event| {
+    let choose = filter_messages(on_msg, |event: Event| {
         Some(Msg::LogsOf(value(&event).parse().ok().map(ContainerIx)))
     });
     let all = console.services.iter().all(|(.., chosen)| !chosen);

@@ -6,21 +6,21 @@
 
 use crate::browser;
 use crate::icon::{Icon, IconView};
-use crate::indent::{self, Stroke};
+use crate::indent::{self, TextEdit};
 use crate::input::value;
 use crate::shared::Shared;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::lab::Change;
+use slotlab_protocol::msg::lab::FileChange;
 use slotlab_protocol::say::{Lang, text, word};
-use slotlab_protocol::view::rail::{Rail, SourceLine};
+use slotlab_protocol::view::files_panel::{FilesPanelView, SourceLine};
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// Properties of [`Editor`].
 #[derive(Properties, PartialEq)]
 pub struct EditorProps {
-    /// The open file is in it.
-    pub rail: Shared<Rail>,
+    /// The state of the files panel, including the open file.
+    pub rail: Shared<FilesPanelView>,
     /// The language.
     pub lang: Lang,
     /// Where it sends what the learner did.
@@ -28,7 +28,7 @@ pub struct EditorProps {
 }
 
 /// A line's height in pixels, as in the style sheet.
-const LINE: i32 = 20;
+const LINE_HEIGHT: i32 = 20;
 
 /// The editor.
 #[component]
@@ -39,7 +39,7 @@ pub fn Editor(EditorProps { rail, lang, on_msg }: &EditorProps) -> Html {
         use_effect_with((rail.open.clone(), rail.line), move |(_, line)| {
             if let Some(frame) = frame.cast::<HtmlElement>() {
                 let line = i32::try_from(*line).unwrap_or(0);
-                frame.set_scroll_top((line - 4).max(0) * LINE);
+                frame.set_scroll_top((line - 4).max(0) * LINE_HEIGHT);
             }
         });
     }
@@ -54,9 +54,9 @@ pub fn Editor(EditorProps { rail, lang, on_msg }: &EditorProps) -> Html {
     html! {
         <>
         <div class="ed" ref={frame}>
-            <ol class="gutter" aria-hidden="true">{ for rail.lines.iter().zip(1..).map(number) }</ol>
+            <ol class="gutter" aria-hidden="true">{ for rail.lines.iter().zip(1..).map(gutter_line) }</ol>
             <div class="sheetlike">
-                <pre aria-hidden="true">{ for rail.lines.iter().map(drawn) }</pre>
+                <pre aria-hidden="true">{ for rail.lines.iter().map(highlighted_line) }</pre>
                 <textarea key={rail.open.clone()} id="file-text" class={classes!(rail.lines.is_empty().then_some("plain"))}
                     aria-label={label} aria-describedby="ed-says" onkeydown={press} spellcheck="false" autocapitalize="off" autocomplete="off"
                     wrap="off" rows={lines.to_string()} value={rail.text.clone()} oninput={edit} />
@@ -68,7 +68,7 @@ pub fn Editor(EditorProps { rail, lang, on_msg }: &EditorProps) -> Html {
         </p>
         if let Some(spread) = &rail.spread {
             <p class="ed-spread">
-                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Files(Change::Spread))}>{ &spread.label }</button>
+                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Files(FileChange::Spread))}>{ &spread.label }</button>
                 <code>{ &spread.settings }</code>
             </p>
         }
@@ -101,16 +101,16 @@ fn press(file: String, on_msg: Callback<Msg>) -> Callback<KeyboardEvent> {
             _ => return,
         };
         event.prevent_default();
-        // What is typed comes as any other input.
-        if stroke.is_some_and(|stroke| !write(&field, &stroke)) {
+        // An edit that the browser typed fires an input event; any other must be sent here.
+        if stroke.is_some_and(|stroke| !apply_edit(&field, &stroke)) {
             on_msg.emit(Msg::Edit { file: file.clone(), text: field.value() });
         }
     })
 }
 
-/// Whether the browser typed it.
-fn write(field: &HtmlTextAreaElement, stroke: &Stroke) -> bool {
-    // The field is there, and its places are its own: none of this can fail.
+/// Applies the edit to the field. Returns `true` if the browser typed it, and `false` if it was set directly.
+fn apply_edit(field: &HtmlTextAreaElement, stroke: &TextEdit) -> bool {
+    // These calls cannot fail: the field exists and the offsets come from its own text.
     let _ = field.set_selection_range(stroke.from, stroke.to);
     let typed = browser::type_text(&stroke.text);
     if !typed {
@@ -120,7 +120,7 @@ fn write(field: &HtmlTextAreaElement, stroke: &Stroke) -> bool {
     typed
 }
 
-fn number((line, number): (&SourceLine, usize)) -> Html {
+fn gutter_line((line, number): (&SourceLine, usize)) -> Html {
     html! {
         <li class={line.remark}>
             if !line.remark.is_empty() {
@@ -131,7 +131,7 @@ fn number((line, number): (&SourceLine, usize)) -> Html {
     }
 }
 
-fn drawn(line: &SourceLine) -> Html {
+fn highlighted_line(line: &SourceLine) -> Html {
     html! {
         <span class={line.remark}>
             { for line.pieces.iter().map(|(class, piece)| html! { <span class={*class}>{ piece }</span> }) }

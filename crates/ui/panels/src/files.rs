@@ -5,16 +5,16 @@ use crate::icon::{Icon, IconView};
 use crate::name_field::NameField;
 use crate::shared::Shared;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::lab::Change;
+use slotlab_protocol::msg::lab::FileChange;
 use slotlab_protocol::say::{Lang, text, word};
-use slotlab_protocol::view::rail::{FileTab, Rail};
+use slotlab_protocol::view::files_panel::{FileTab, FilesPanelView};
 use yew::prelude::*;
 
 /// Properties of [`FileTabs`] and [`FileTools`].
 #[derive(Properties, PartialEq)]
 pub struct FilesProps {
-    /// The files are in it.
-    pub rail: Shared<Rail>,
+    /// The state of the files panel, including the list of files.
+    pub rail: Shared<FilesPanelView>,
     /// The language.
     pub lang: Lang,
     /// Where it sends what the learner did.
@@ -66,15 +66,15 @@ pub fn FileTools(FilesProps { rail, lang, on_msg }: &FilesProps) -> Html {
             let is_new = *naming == Naming::New;
             naming.set(Naming::Nothing);
             if let Some(path) = path {
-                let rename = |to| Change::Rename { from: from.clone(), to };
-                let change = if is_new { Change::New(path) } else { rename(path) };
+                let rename = |to| FileChange::Rename { from: from.clone(), to };
+                let change = if is_new { FileChange::New(path) } else { rename(path) };
                 on_msg.emit(Msg::Files(change));
             }
         })
     };
     let name = if *naming == Naming::Open { rail.open.clone() } else { String::new() };
     let open = rail.open.clone();
-    let delete = on_msg.reform(move |_: MouseEvent| Msg::Files(Change::Delete(open.clone())));
+    let delete = on_msg.reform(move |_: MouseEvent| Msg::Files(FileChange::Delete(open.clone())));
     let on = |id: &str| text(*lang, id, &[("name", rail.open.as_str().into())]);
     html! {
         <div class="file-tools">
@@ -104,16 +104,16 @@ fn tab(file: &FileTab, lang: Lang, on_msg: &Callback<Msg>) -> Html {
             <IconView icon={Icon::File} />
             <code>{ &file.path }</code>
             if let Some((count, severity)) = file.remarks {
-                <span class={classes!("count", mark(severity).1)}>
-                    <IconView icon={mark(severity).0} />{ text(lang, "file-remarks", &[("count", count.into())]) }
+                <span class={classes!("count", severity_style(severity).1)}>
+                    <IconView icon={severity_style(severity).0} />{ text(lang, "file-remarks", &[("count", count.into())]) }
                 </span>
             }
         </button>
     }
 }
 
-/// The shape and the colour of a diagnostic.
-pub(super) fn mark(severity: &str) -> (Icon, &'static str) {
+/// The icon and the CSS class for a diagnostic's severity.
+pub(super) fn severity_style(severity: &str) -> (Icon, &'static str) {
     match severity {
         "error" => (Icon::Stop, "bad"),
         "warning" => (Icon::Warning, "wrn"),

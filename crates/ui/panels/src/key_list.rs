@@ -135,8 +135,8 @@ fn growth(growth: &Growth, lang: Lang) -> Html {
 
 /// All slots from left to right, by owner.
 fn ranges(ranges: &[(MasterTag, f64)]) -> Html {
-    /// A narrower range has no room for a name.
-    const LABELLED: f64 = 0.12;
+    /// The smallest share of the bar that has room for a master's name.
+    const MIN_LABELLED_SHARE: f64 = 0.12;
     let mut end = 0.0;
     let range = |(master, part): &(MasterTag, f64)| {
         let from = end;
@@ -144,7 +144,7 @@ fn ranges(ranges: &[(MasterTag, f64)]) -> Html {
         html! {
             <>
                 { rect(master.hue, from, *part) }
-                if LABELLED <= *part { <text x={percent(from + part / 2.0)} y="70%">{ &master.name }</text> }
+                if MIN_LABELLED_SHARE <= *part { <text x={percent(from + part / 2.0)} y="70%">{ &master.name }</text> }
             </>
         }
     };

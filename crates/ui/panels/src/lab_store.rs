@@ -4,7 +4,7 @@
 //! the button.
 
 use crate::choose::ChooseFiles;
-use crate::focus::{keep_inside, use_focus};
+use crate::focus::{trap_focus, use_focus};
 use crate::icon::{Icon, IconView};
 use crate::name_field::NameField;
 use crate::shared::Shared;
@@ -14,7 +14,7 @@ use slotlab_protocol::msg::lab_store::LabStoreMsg;
 use slotlab_protocol::msg::storage::StorageMsg;
 use slotlab_protocol::page::Dialog;
 use slotlab_protocol::say::{Lang, text, word};
-use slotlab_protocol::view::lab_store::{LabListing, LabMenu, Mine, Ready};
+use slotlab_protocol::view::lab_store::{BuiltInLabRow, LabListing, LabMenu, OwnLabRow};
 use slotlab_ui_kit::internal::ManualPage;
 use yew::prelude::*;
 
@@ -29,7 +29,7 @@ pub struct LabButtonProps {
     pub on_msg: Callback<Msg>,
 }
 
-fn ask(on_msg: &Callback<Msg>, ask: LabStoreMsg) -> Callback<MouseEvent> {
+fn send_on_click(on_msg: &Callback<Msg>, ask: LabStoreMsg) -> Callback<MouseEvent> {
     on_msg.reform(move |_: MouseEvent| Msg::Shelf(ask.clone()))
 }
 
@@ -43,7 +43,7 @@ pub fn LabButton(LabButtonProps { shelf: lab_store, lang, on_msg }: &LabButtonPr
     html! {
         <div class="labs">
             <button class="labs-open" id="labs" aria-haspopup="dialog" aria-expanded={open.to_string()} aria-label={label}
-                onclick={ask(on_msg, LabStoreMsg::List(!open))}>
+                onclick={send_on_click(on_msg, LabStoreMsg::List(!open))}>
                 <span>{ &lab_store.name }</span>
                 if let Some(unsaved) = unsaved { <b class="unsaved">{ unsaved }</b> }
                 <IconView icon={Icon::Down} />
@@ -95,36 +95,36 @@ fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
                 event.prevent_default();
                 on_msg.emit(Msg::Shelf(LabStoreMsg::List(false)));
             }
-            _ => keep_inside(&event),
+            _ => trap_focus(&event),
         })
     };
     html! {
         <>
-            <div class="labs-behind" onclick={ask(on_msg, LabStoreMsg::List(false))} />
+            <div class="labs-behind" onclick={send_on_click(on_msg, LabStoreMsg::List(false))} />
             <section class="labs-list" role="dialog" aria-modal="true" aria-label={say("lab-list")} onkeydown={press}>
                 <div class="head">
                     <h2>{ say("labs-mine") }</h2>
                     { ManualPage::Playground.link(*lang) }
-                    <button class="ib" ref={first} aria-label={say("close")} onclick={ask(on_msg, LabStoreMsg::List(false))}>
+                    <button class="ib" ref={first} aria-label={say("close")} onclick={send_on_click(on_msg, LabStoreMsg::List(false))}>
                         <IconView icon={Icon::Cross} />
                     </button>
                 </div>
                 <ul>{ for list.unreadable.iter().map(|item| unreadable(item, *lang, on_msg)) }</ul>
                 if list.mine.is_empty() { <p class="mut">{ say("labs-none") }</p> }
                 <ul>{ for list.mine.iter().map(|lab| html! {
-                    <MineView key={lab.id.0.to_string()} lab={lab.clone()} lang={*lang} {on_msg} />
+                    <SavedLabRow key={lab.id.0.to_string()} lab={lab.clone()} lang={*lang} {on_msg} />
                 }) }</ul>
                 if !list.gone.is_empty() {
                     <details>
                         <summary>{ say("labs-gone") }</summary>
-                        <ul>{ for list.gone.iter().map(|lab| gone(lab, *lang, on_msg)) }</ul>
+                        <ul>{ for list.gone.iter().map(|lab| deleted_lab(lab, *lang, on_msg)) }</ul>
                     </details>
                 }
                 { door(Dialog::Lessons, "lesson-title", "lesson-door-says") }
                 <ChooseFiles class="lab" folder=true label={say("folder-door")} says={say("folder-door-says")} on_msg={take} />
                 { door(Dialog::Paste, "paste-door", "paste-door-says") }
                 <h2>{ say("labs-ready") }</h2>
-                <ul>{ for list.ready.iter().map(|lab| ready(lab, on_msg)) }</ul>
+                <ul>{ for list.ready.iter().map(|lab| preset_lab(lab, on_msg)) }</ul>
                 { saved_data(*lang, on_msg) }
                 <p class="mut" id="storage-status" role="status">{ &list.storage }</p>
             </section>
@@ -154,16 +154,16 @@ fn unreadable((key, reason): &(String, String), lang: Lang, on_msg: &Callback<Ms
 }
 
 /// A deleted lab; a press brings it back.
-fn gone(lab: &Mine, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn deleted_lab(lab: &OwnLabRow, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let label = text(lang, "lab-restore", &[("name", lab.title.as_str().into())]);
     html! {
         <li key={lab.id.0.to_string()}>
-            <button class="lab" onclick={ask(on_msg, LabStoreMsg::Restore(lab.id))}><b>{ label }</b><span>{ &lab.says }</span></button>
+            <button class="lab" onclick={send_on_click(on_msg, LabStoreMsg::Restore(lab.id))}><b>{ label }</b><span>{ &lab.says }</span></button>
         </li>
     }
 }
 
-fn ready(lab: &Ready, on_msg: &Callback<Msg>) -> Html {
+fn preset_lab(lab: &BuiltInLabRow, on_msg: &Callback<Msg>) -> Html {
     let name = lab.name;
     let onclick = on_msg.reform(move |_: MouseEvent| Msg::OpenLab(name.into()));
     html! {
@@ -172,14 +172,14 @@ fn ready(lab: &Ready, on_msg: &Callback<Msg>) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct MineProps {
-    lab: Mine,
+struct SavedLabProps {
+    lab: OwnLabRow,
     lang: Lang,
     on_msg: Callback<Msg>,
 }
 
 #[component]
-fn MineView(MineProps { lab, lang, on_msg }: &MineProps) -> Html {
+fn SavedLabRow(SavedLabProps { lab, lang, on_msg }: &SavedLabProps) -> Html {
     let naming = use_state(|| false);
     let named = {
         let (id, on_msg, naming) = (lab.id, on_msg.clone(), naming.clone());
@@ -198,7 +198,7 @@ fn MineView(MineProps { lab, lang, on_msg }: &MineProps) -> Html {
         Callback::from(move |_: MouseEvent| naming.set(true))
     };
     let earlier = lab.earlier.iter().map(|(spot, says)| {
-        html! { <li><button class="lab" onclick={ask(on_msg, LabStoreMsg::Run(*spot))}><span>{ says }</span></button></li> }
+        html! { <li><button class="lab" onclick={send_on_click(on_msg, LabStoreMsg::Run(*spot))}><span>{ says }</span></button></li> }
     });
     html! {
         <li>
@@ -206,12 +206,12 @@ fn MineView(MineProps { lab, lang, on_msg }: &MineProps) -> Html {
                 <NameField label={word(*lang, "lab-name")} name={lab.title.clone()} done={named} />
             } else {
                 <div class="lab-row">
-                    <button class="lab" aria-current={lab.open.then_some("true")} onclick={ask(on_msg, LabStoreMsg::Go(lab.id))}>
+                    <button class="lab" aria-current={lab.open.then_some("true")} onclick={send_on_click(on_msg, LabStoreMsg::Go(lab.id))}>
                         <b>{ &lab.title }</b><span>{ &lab.says }</span>
                     </button>
                     { tool(Icon::Edit, "lab-rename", name) }
-                    { tool(Icon::Copy, "lab-copy", ask(on_msg, LabStoreMsg::Copy(lab.id))) }
-                    { tool(Icon::Trash, "lab-delete", ask(on_msg, LabStoreMsg::Delete(lab.id))) }
+                    { tool(Icon::Copy, "lab-copy", send_on_click(on_msg, LabStoreMsg::Copy(lab.id))) }
+                    { tool(Icon::Trash, "lab-delete", send_on_click(on_msg, LabStoreMsg::Delete(lab.id))) }
                 </div>
             }
             if !lab.earlier.is_empty() {

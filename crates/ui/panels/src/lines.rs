@@ -4,15 +4,15 @@ use crate::shared::Shared;
 use crate::term::RichText;
 use crate::why;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::view::console::{Console, ConsoleLine, InkSpan};
+use slotlab_protocol::view::console::{Console, ConsoleLine, StyledSpan};
 use slotlab_protocol::view::rich::Rich;
 use slotlab_ui_kit::internal::non_empty;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// Lines of a block.
-const BLOCK: usize = 100;
+/// The number of lines in a block.
+const LINES_PER_BLOCK: usize = 100;
 
 /// Properties of [`Lines`].
 #[derive(Properties, PartialEq)]
@@ -26,7 +26,7 @@ pub struct LinesProps {
 /// All lines.
 #[component]
 pub fn Lines(LinesProps { console, on_msg }: &LinesProps) -> Html {
-    let blocks = console.lines.len().div_ceil(BLOCK);
+    let blocks = console.lines.len().div_ceil(LINES_PER_BLOCK);
     non_empty(html! {
         { for (0..blocks).map(|nth| html! {
             <Block key={nth} {nth} console={console.clone()} on_msg={on_msg.clone()} />
@@ -43,7 +43,7 @@ struct BlockProps {
 
 impl BlockProps {
     fn lines(&self) -> &[ConsoleLine] {
-        self.console.lines.chunks(BLOCK).nth(self.nth).unwrap_or_default()
+        self.console.lines.chunks(LINES_PER_BLOCK).nth(self.nth).unwrap_or_default()
     }
 }
 
@@ -59,9 +59,9 @@ fn Block(props: &BlockProps) -> Html {
     html! { <div class="block">{ for props.lines().iter().map(|line| view(line, &props.on_msg)) }</div> }
 }
 
-/// The keys of whoever reads lines: they scroll, and travel through no time. The lines of the log are one stop of
-/// the Tab key; arrows go from one to the next.
-pub(super) fn keys(body: &NodeRef) -> Callback<KeyboardEvent> {
+/// The key handler for the output. It stops scrolling keys from reaching the page, where they would move the timeline.
+/// The log's lines are a single tab stop, and the arrow keys move between them.
+pub(super) fn key_handler(body: &NodeRef) -> Callback<KeyboardEvent> {
     let body = body.clone();
     Callback::from(move |event: KeyboardEvent| {
         let down = match event.key().as_str() {
@@ -71,14 +71,14 @@ pub(super) fn keys(body: &NodeRef) -> Callback<KeyboardEvent> {
             _ => return,
         };
         event.stop_propagation();
-        if down.and_then(|down| go_on(&body, down)).is_some() {
+        if down.and_then(|down| focus_adjacent_line(&body, down)).is_some() {
             event.prevent_default();
         }
     })
 }
 
-/// Gives the focus to the last line: whoever went to a line's moment finds it there, for nothing came later.
-pub(super) fn to_last(body: &NodeRef) {
+/// Focuses the last log line. After a jump to a line's time that line is the last, because later ones are not shown.
+pub(super) fn focus_last_line(body: &NodeRef) {
     let lines =
         body.cast::<HtmlElement>().and_then(|body| body.query_selector_all("button.row").ok());
     let last = lines.and_then(|lines| lines.item(lines.length().checked_sub(1)?));
@@ -88,8 +88,8 @@ pub(super) fn to_last(body: &NodeRef) {
     }
 }
 
-/// Gives the focus to the next line, or to the one before; to the last if none has it. None if no line takes it.
-fn go_on(body: &NodeRef, down: bool) -> Option<()> {
+/// Focuses the next or the previous log line, or the last if none has the focus. Returns `None` if no line is focused.
+fn focus_adjacent_line(body: &NodeRef, down: bool) -> Option<()> {
     let body = body.cast::<HtmlElement>()?;
     let lines = body.query_selector_all("button.row").ok()?;
     let active = body.owner_document()?.active_element();
@@ -111,7 +111,7 @@ fn go_on(body: &NodeRef, down: bool) -> Option<()> {
 fn view(line: &ConsoleLine, on_msg: &Callback<Msg>) -> Html {
     let body = html! { <><time>{ &line.time }</time>{ text(line) }</> };
     if line.class != "say" {
-        return html! { <div class="l">{ body }{ why::beside(line) }</div> };
+        return html! { <div class="l">{ body }{ why::button_for_line(line) }</div> };
     }
     let at = line.at;
     html! {
@@ -130,11 +130,11 @@ pub(super) fn text(line: &ConsoleLine) -> Html {
     }
 }
 
-fn explained(spans: &[InkSpan]) -> Html {
+fn explained(spans: &[StyledSpan]) -> Html {
     spans.iter().map(|span| html! { <RichText text={Rich::of(&span.text)} /> }).collect()
 }
 
-fn span(InkSpan { text, ink }: &InkSpan) -> Html {
+fn span(StyledSpan { text, ink }: &StyledSpan) -> Html {
     match ink.class() {
         None => html! { text },
         Some(class) => html! { <b {class}>{ text }</b> },

@@ -27,7 +27,7 @@ pub fn server(choices: &[Choice], lang: Lang, on_msg: &Callback<Msg>) -> Html {
 
 /// What leads elsewhere closes the menu first.
 #[doc(hidden)]
-pub fn leave(on_msg: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
+pub fn close_and_send(on_msg: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
     let on_msg = on_msg.clone();
     Callback::from(move |_| {
         if !matches!(msg, Msg::Theme(_)) {
@@ -37,7 +37,10 @@ pub fn leave(on_msg: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
     })
 }
 
-/// The theme that the switch leads to, with its icon and its words.
+#[doc(hidden)]
+pub use self::close_and_send as leave;
+
+/// The theme that the switch changes to, with its icon and the id of its label.
 #[doc(hidden)]
 pub fn theme_switch(now: Theme) -> (Theme, Icon, &'static str) {
     match now {

@@ -4,19 +4,19 @@
 //! do to the line is decided in `app::console::line_editor`; only a browser's field knows where its cursor is.
 
 use crate::browser;
-use crate::carry;
 use crate::icon::{Icon, IconView};
 use crate::input::value;
 use crate::lines::text;
 use crate::shared::Shared;
+use crate::transfer;
 use crate::why;
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::console::{Press, edit};
+use slotlab_protocol::msg::console::{PromptKey, edit};
 use slotlab_protocol::msg::why::error_of;
 use slotlab_protocol::page::{ConsoleTab, Panel};
 use slotlab_protocol::say::{Lang, word};
-use slotlab_protocol::view::console::{Console, Entering, WayOn};
+use slotlab_protocol::view::console::{Console, PromptSuggestion, PromptView};
 use slotlab_ui_kit::internal::{CommandPreview, CommandPreviewState};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -49,7 +49,7 @@ pub fn Prompt(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
             // Its place is kept from the start, so that no answer moves the stage.
             <div class="answer">
                 <div role="log">{ for entry.answer.iter().map(|line| html! { <p>{ text(line) }</p> }) }</div>
-                { for error.filter(|_| !shown).map(why::beside) }
+                { for error.filter(|_| !shown).map(why::button_for_line) }
                 if entry.more && !shown { <button class="btn" onclick={more}>{ say("shell-more") }</button> }
             </div>
             <div class="type">
@@ -61,21 +61,22 @@ pub fn Prompt(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
                     <IconView icon={if shown { Icon::Down } else { Icon::Up }} />
                 </button>
             </div>
-            // It stands above, but comes after the field: whoever types is there first.
-            if let Some(choice) = &entry.choice { { way_on(choice, on_msg) } }
+            // Displayed above the field, but after it in the DOM, so that the field comes first in the tab order.
+            if let Some(choice) = &entry.choice { { unreachable_choices(choice, on_msg) } }
             <TouchKeys lang={*lang} does={entry.does.clone()} playing={entry.playing} on_msg={on_msg.clone()} />
         </div>
     }
 }
 
-/// Past a node that does not answer, or into it.
-fn way_on(choice: &WayOn, on_msg: &Callback<Msg>) -> Html {
-    let go = if choice.plays { play(on_msg) } else { on_msg.reform(|_| Msg::Press(Press::Offer)) };
+/// The choices when a node does not reply: continue without it, or open a shell inside it.
+fn unreachable_choices(choice: &PromptSuggestion, on_msg: &Callback<Msg>) -> Html {
+    let go =
+        if choice.plays { play(on_msg) } else { on_msg.reform(|_| Msg::Press(PromptKey::Offer)) };
     html! {
         <div class="choice">
             <span>{ &choice.why }</span>
             if let Some((name, line)) = choice.inside.clone() {
-                <button class="btn" title={line.clone()} onclick={go_in(on_msg, line)}>
+                <button class="btn" title={line.clone()} onclick={enter_container(on_msg, line)}>
                     { name }
                 </button>
             }
@@ -95,8 +96,8 @@ fn play(on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
     })
 }
 
-/// Who goes into a container wants to type there.
-fn go_in(on_msg: &Callback<Msg>, line: String) -> Callback<MouseEvent> {
+/// Runs the command that enters a container, and focuses the prompt.
+fn enter_container(on_msg: &Callback<Msg>, line: String) -> Callback<MouseEvent> {
     let on_msg = on_msg.clone();
     Callback::from(move |_| {
         on_msg.emit(Msg::Say(line.clone()));
@@ -135,7 +136,7 @@ fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
         let on_msg = on_msg.clone();
         Callback::from(move |event: Event| {
             let Some(text) =
-                carry::pasted(&event).filter(|text| !send_lines(&event, text, &on_msg))
+                transfer::pasted(&event).filter(|text| !send_lines(&event, text, &on_msg))
             else {
                 return;
             };
@@ -167,7 +168,7 @@ fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
 
 fn on_key(console: Shared<Console>, on_msg: Callback<Msg>) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
-        if let Some(msg) = pressed(&event, &console.entry) {
+        if let Some(msg) = key_message(&event, &console.entry) {
             event.prevent_default();
             event.stop_propagation();
             on_msg.emit(msg);
@@ -183,15 +184,15 @@ fn prompt(text: &str) -> Html {
     }
 }
 
-/// What a key does in the field; None if the browser knows better.
-fn pressed(event: &KeyboardEvent, entry: &Entering) -> Option<Msg> {
+/// The message for a key pressed in the field, or `None` to leave the key to the browser.
+fn key_message(event: &KeyboardEvent, entry: &PromptView) -> Option<Msg> {
     if event.is_composing() || event.meta_key() || event.alt_key() {
         return None;
     }
     let field = event.target_dyn_into::<HtmlInputElement>()?;
     let line = field.value();
     if event.ctrl_key() {
-        return controlled(event, &field, entry);
+        return ctrl_key_message(event, &field, entry);
     }
     Some(match event.key().as_str() {
         "Enter" => {
@@ -199,15 +200,15 @@ fn pressed(event: &KeyboardEvent, entry: &Entering) -> Option<Msg> {
             field.set_value("");
             Msg::Submit
         }
-        "ArrowUp" => Msg::Press(Press::Older),
-        "ArrowDown" => Msg::Press(Press::Newer),
-        "ArrowRight" if entry.searches => Msg::Press(Press::Take),
+        "ArrowUp" => Msg::Press(PromptKey::Older),
+        "ArrowDown" => Msg::Press(PromptKey::Newer),
+        "ArrowRight" if entry.searches => Msg::Press(PromptKey::Take),
         "ArrowRight" if line.is_empty() && !entry.ghost.is_empty() => {
             Msg::Input(entry.ghost.clone())
         }
-        "Tab" if entry.searches => Msg::Press(Press::Take),
-        "Tab" if !event.shift_key() && !line.is_empty() => Msg::Press(Press::Complete),
-        "Escape" if entry.searches => Msg::Press(Press::Forget),
+        "Tab" if entry.searches => Msg::Press(PromptKey::Take),
+        "Tab" if !event.shift_key() && !line.is_empty() => Msg::Press(PromptKey::Complete),
+        "Escape" if entry.searches => Msg::Press(PromptKey::Forget),
         "Escape" => {
             event.prevent_default();
             browser::focus("stage");
@@ -217,20 +218,24 @@ fn pressed(event: &KeyboardEvent, entry: &Entering) -> Option<Msg> {
     })
 }
 
-/// The keys of a terminal.
-fn controlled(event: &KeyboardEvent, field: &HtmlInputElement, entry: &Entering) -> Option<Msg> {
+/// Handles a terminal's Ctrl shortcuts.
+fn ctrl_key_message(
+    event: &KeyboardEvent,
+    field: &HtmlInputElement,
+    entry: &PromptView,
+) -> Option<Msg> {
     let line = field.value();
     let at = |end: Result<Option<u32>, _>| end.ok().flatten().unwrap_or(0) as usize;
     let (from, to) = (at(field.selection_start()), at(field.selection_end()));
     match event.key().as_str() {
-        // What is selected is copied.
-        "c" if from == to => Some(Msg::Press(Press::Interrupt)),
-        // In a terminal a second one does nothing; in a browser it selects the line.
+        // With a selection, Ctrl+C copies instead.
+        "c" if from == to => Some(Msg::Press(PromptKey::Interrupt)),
+        // At the start of the line Ctrl+A would do nothing, so let the browser select the line.
         "a" if to == 0 => None,
-        "d" if line.is_empty() => Some(Msg::Press(Press::EndOfInput)),
-        "l" => Some(Msg::Press(Press::Clear)),
-        // A second one without a word is for the browser: it loads the page again.
-        "r" if !(entry.searches && line.is_empty()) => Some(Msg::Press(Press::Search)),
+        "d" if line.is_empty() => Some(Msg::Press(PromptKey::EndOfInput)),
+        "l" => Some(Msg::Press(PromptKey::Clear)),
+        // A second Ctrl+R with an empty search is left to the browser, which reloads the page.
+        "r" if !(entry.searches && line.is_empty()) => Some(Msg::Press(PromptKey::Search)),
         key => {
             let key = key.chars().next().filter(|_| key.len() == 1)?;
             let letters = |units: usize| {
@@ -279,10 +284,10 @@ fn TouchKeys(TouchKeysProps { lang, does, playing, on_msg }: &TouchKeysProps) ->
     html! {
         <div class={classes!("touch-keys", (!playing).then_some("stands"))}>
             if !does.is_empty() { <span class="does" aria-hidden="true">{ does }</span> }
-            { key(html! { "Tab" }, "shell-key-tab", Msg::Press(Press::Complete)) }
-            { key(html! { <IconView icon={Icon::Up} /> }, "shell-key-older", Msg::Press(Press::Older)) }
-            { key(html! { <IconView icon={Icon::Down} /> }, "shell-key-newer", Msg::Press(Press::Newer)) }
-            { key(html! { "Ctrl C" }, "shell-key-interrupt", Msg::Press(Press::Interrupt)) }
+            { key(html! { "Tab" }, "shell-key-tab", Msg::Press(PromptKey::Complete)) }
+            { key(html! { <IconView icon={Icon::Up} /> }, "shell-key-older", Msg::Press(PromptKey::Older)) }
+            { key(html! { <IconView icon={Icon::Down} /> }, "shell-key-newer", Msg::Press(PromptKey::Newer)) }
+            { key(html! { "Ctrl C" }, "shell-key-interrupt", Msg::Press(PromptKey::Interrupt)) }
             { key(html! { <IconView {icon} /> }, play, Msg::TogglePlay) }
         </div>
     }

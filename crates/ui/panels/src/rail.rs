@@ -1,15 +1,15 @@
 //! The Lab rail: files, editor, diagnostics, Boot.
 
 use crate::editor::Editor;
-use crate::files::{FileTabs, FileTools, mark};
-use crate::focus::use_cover;
+use crate::files::{FileTabs, FileTools, severity_style};
+use crate::focus::use_overlay_focus;
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::lab::Change;
+use slotlab_protocol::msg::lab::FileChange;
 use slotlab_protocol::page::{Dialog, Panel};
 use slotlab_protocol::say::{Lang, word};
-use slotlab_protocol::view::rail::{DiagnosticView, Rail};
+use slotlab_protocol::view::files_panel::{DiagnosticView, FilesPanelView};
 use slotlab_protocol::view::share::GuestCard;
 use slotlab_ui_kit::choice::buttons;
 use slotlab_ui_kit::internal::use_context_parts;
@@ -21,9 +21,9 @@ use yew::prelude::*;
 pub struct RailViewProps {
     /// Whether it is seen.
     pub open: bool,
-    /// What to show.
-    pub rail: Shared<Rail>,
-    /// Whose run is open, if not the learner's own.
+    /// The files, the open file's text and the diagnostics.
+    pub rail: Shared<FilesPanelView>,
+    /// Describes the open run, if it is not the user's own.
     pub guest: Shared<Option<GuestCard>>,
     /// The language.
     pub lang: Lang,
@@ -37,8 +37,9 @@ pub fn RailView(RailViewProps { open, rail, guest, lang, on_msg }: &RailViewProp
     let say = |id: &str| word(*lang, id);
     let context = use_context_parts();
     let frame = use_node_ref();
-    use_cover(&frame, *open);
-    // A first screen need not wait for an editor; once there, it keeps its cursor and its undo.
+    use_overlay_focus(&frame, *open);
+    // Render nothing until the panel is first opened, for a faster first screen. After that it stays mounted, so the
+    // editor keeps its cursor and undo history.
     let was_open = use_memo((), |()| Cell::new(false));
     was_open.set(was_open.get() || *open || guest.is_some());
     if !was_open.get() {
@@ -90,16 +91,16 @@ fn guest_view(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Msg>) -> 
     }
 }
 
-/// All diagnostics, folded: the editor needs the room. The gravest is always in sight.
-fn diagnostics_view(rail: &Rail, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+/// The diagnostics, collapsed to leave room for the editor. The most severe one is always visible.
+fn diagnostics_view(rail: &FilesPanelView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let gravest = rail.gravest.and_then(|nth| rail.remarks.get(nth));
     html! {
         <details class="remarks">
             <summary id="remarks">
                 <b>{ word(lang, "remarks") }</b>
                 if let Some(diagnostic) = gravest {
-                    <span class={classes!("count", mark(diagnostic.severity).1)}>
-                        <IconView icon={mark(diagnostic.severity).0} />{ rail.remarks.len() }
+                    <span class={classes!("count", severity_style(diagnostic.severity).1)}>
+                        <IconView icon={severity_style(diagnostic.severity).0} />{ rail.remarks.len() }
                     </span>
                     <span class="says">{ &diagnostic.says }</span>
                 } else {
@@ -112,12 +113,12 @@ fn diagnostics_view(rail: &Rail, lang: Lang, on_msg: &Callback<Msg>) -> Html {
 }
 
 fn diagnostic_view(diagnostic: &DiagnosticView, on_msg: &Callback<Msg>) -> Html {
-    let (icon, class) = mark(diagnostic.severity);
+    let (icon, class) = severity_style(diagnostic.severity);
     let (file, line) = (diagnostic.file.clone(), diagnostic.line);
     let onclick = on_msg.reform(move |_: MouseEvent| Msg::ShowRemark { file: file.clone(), line });
     let make = |file: &String| {
         let file = file.clone();
-        on_msg.reform(move |_: MouseEvent| Msg::Files(Change::New(file.clone())))
+        on_msg.reform(move |_: MouseEvent| Msg::Files(FileChange::New(file.clone())))
     };
     html! {
         <li>

@@ -11,7 +11,7 @@ use yew::prelude::*;
 const SPOKEN_CHARS: usize = 64;
 
 /// The button for a printed line, if that has an explanation.
-pub(crate) fn beside(line: &ConsoleLine) -> Html {
+pub(crate) fn button_for_line(line: &ConsoleLine) -> Html {
     let text = line.text();
     if line.class == "cmd" || !has_explanation(&text) {
         return html! {};

@@ -6,9 +6,10 @@ use crate::layout::{self, Replacements};
 use crate::parts::{Parts, use_extra_parts};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::{Dialog, Panel};
-use slotlab_protocol::say::word;
 use slotlab_protocol::view::outline::Outline;
+use slotlab_ui_dialogs::drill::DrillDialog;
 use slotlab_ui_dialogs::help::Help;
+use slotlab_ui_dialogs::map::MapView;
 use slotlab_ui_kit::internal;
 use slotlab_ui_panels::inspector::InspectorView;
 use slotlab_ui_panels::toast::ToastView;
@@ -54,8 +55,16 @@ fn replacements(parts: &internal::Parts, on_msg: &Callback<Msg>) -> Replacements
         inspector: Some(html! {
             <InspectorView open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
         }),
-        dialog: (dialog == Some(Dialog::Help))
-            .then(|| html! { <Help {lang} deeds={&parts.deeds} {on_msg} /> }),
+        dialog: match dialog {
+            Some(Dialog::Help) => Some(html! { <Help {lang} deeds={&parts.deeds} {on_msg} /> }),
+            Some(Dialog::Lessons) => {
+                (*parts.map).clone().map(|map| html! { <MapView {map} {lang} {on_msg} /> })
+            }
+            Some(Dialog::Drill) => (*parts.drill)
+                .clone()
+                .map(|drill| html! { <DrillDialog {drill} {lang} {on_msg} /> }),
+            _ => None,
+        },
     }
 }
 
@@ -64,11 +73,7 @@ fn lab_actions(parts: &internal::Parts, on_msg: &Callback<Msg>) -> Html {
     if !parts.screen.has_tools || parts.stage.tools.is_empty() || parts.builder.is_some() {
         return html! {};
     }
-    html! {
-        <div class="lab-actions" role="group" aria-label={word(parts.outline.lang, "bar-lab-actions")}>
-            { for parts.stage.tools.iter().enumerate().map(|(index, tool)| html! { <StageTool key={index} tool={tool.clone()} {on_msg} /> }) }
-        </div>
-    }
+    html! { for tool in &parts.stage.tools { <StageTool tool={tool.clone()} {on_msg} /> } }
 }
 
 fn column(parts: &internal::Parts, on_msg: &Callback<Msg>) -> Html {

@@ -19,11 +19,9 @@ use slotlab_protocol::say::word;
 use slotlab_protocol::view::moment::Moment;
 use slotlab_protocol::view::navigation::SideTab;
 use slotlab_protocol::view::outline::Outline;
-use slotlab_protocol::view::tool::ToolSign;
 use slotlab_ui_kit::internal::Parts;
 use slotlab_ui_panels::internal::{FailuresPanel, InspectorPanel, KeysPanel, NodesPanel, PinStrip};
 use slotlab_ui_stage::controls::RingControls;
-use slotlab_ui_stage::tools::StageTool;
 use slotlab_ui_stage::what_if::WhatIfPanel;
 use slotlab_ui_story::internal::{Banners, TopicText};
 use slotlab_ui_story::loupe::LoupeView;
@@ -36,8 +34,6 @@ pub(super) fn view(props: &ScreenProps) -> Html {
     let has_panels_in_column = navigation.tabs.contains(&SideTab::Text);
     let is_collapsed = parts.bar.placement == PanelPlacement::Collapsed;
     let open = parts.bar.open.filter(|_| navigation.shows(SideTab::Text) && !is_collapsed);
-    // It stops and restarts the application that the client settings have started.
-    let keep_writing = parts.stage.tools.iter().find(|it| it.sign == ToolSign::Write);
     let ring_controls = RingControls::new(
         screen.has_node_menu || parts.stage.drawing,
         screen.has_slot_handles && !is_first_screen(parts),
@@ -52,11 +48,7 @@ pub(super) fn view(props: &ScreenProps) -> Html {
             </section>
             <section class="nav-bar" aria-label={word(lang, "views")}>
                 if let Some(loupe) = parts.moment.loupe.as_ref().filter(|_| screen.has_timeline) { <LoupeView loupe={loupe.clone()} /> }
-                if let Some(tool) = keep_writing.filter(|_| parts.application.is_some()) {
-                    <div class="lab-actions"><StageTool tool={tool.clone()} {on_msg} /></div>
-                } else {
-                    { replacements.toolbar.clone() }
-                }
+                { replacements.toolbar.clone() }
                 <NavigationBar {navigation} in_lesson={!screen.follows_run} {lang} {on_msg} />
             </section>
             <ContextProvider<RingControls> context={ring_controls}>{ stage(parts, *acts, places, on_msg) }</ContextProvider<RingControls>>

@@ -68,10 +68,13 @@ pub(super) fn use_focus_kept() -> Callback<MouseEvent> {
     use_effect({
         let was_pressed = was_pressed.clone();
         move || {
-            if *was_pressed.borrow() && browser::is_on("body") && !browser::is_bystander() {
+            if *was_pressed.borrow()
+                && browser::focus_matches("body")
+                && !browser::is_unfocused_frame()
+            {
                 browser::focus_on("#card, .lead:not(:has(#card)) #lesson-title");
             }
-            if !browser::is_on("#card *, .class .to-details, .step-event *") {
+            if !browser::focus_matches("#card *, .class .to-details, .step-event *") {
                 was_pressed.replace(false);
             }
         }

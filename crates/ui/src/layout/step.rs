@@ -3,7 +3,7 @@
 use super::{ScreenProps, card, has_board};
 use crate::browser;
 use slotlab_protocol::internal::Message;
-use slotlab_protocol::internal::card::CardPlacement;
+use slotlab_protocol::internal::card::{CardMessage, CardPlacement};
 use slotlab_protocol::internal::lesson_controls::LessonControlsMessage;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::lesson::LessonMsg;
@@ -50,9 +50,12 @@ pub(super) fn Step(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
     });
     let Some(class) = (*parts.class).clone() else { return Html::from("") };
     let event = event.map(|it| card::event(it, parts, on_msg, &dispatch)).unwrap_or_default();
-    let details_link = html! { if run_card.is_some_and(|it| it.has_details_link) { { card::details_link(false, lang, &dispatch) } } };
+    let has_details = run_card.is_some_and(|it| it.has_details_link);
+    let details_link = html! { if has_details { { card::details_link(false, lang, &dispatch) } } };
+    let onclick = dispatch.reform(|_| Message::Card(CardMessage::ShowDetails(true)));
+    let run_link = html! { if has_details { <button class="link" {onclick}>{ word(lang, "play-run-details") }</button> } };
     let presented = (*parts.presentation).as_ref().map(|it| it.content.clone());
-    html! { <StepCard {class} {event} {details_link} {presented} {lang} {on_msg} /> }
+    html! { <StepCard {class} {event} {details_link} {run_link} {presented} {lang} {on_msg} /> }
 }
 
 /// Play and the clock, or the moments of a prediction that has run. A prediction keeps the row, so that its picture stays.

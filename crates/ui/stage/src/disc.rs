@@ -79,8 +79,8 @@ pub fn DiscView(DiscViewProps { disc, on_msg, on_point }: &DiscViewProps) -> Htm
             { for disc.marks.iter().map(|mark| mark_view(mark, disc.radius)) }
             if let Some(face) = disc.face {
                 if failed {
-                    <rect class="plate" x={(-plate(&disc.name, face)).to_string()} y="-10" rx="4" height="20"
-                        width={(plate(&disc.name, face) * 2.0).to_string()} />
+                    <rect class="plate" x={(-name_half_width(&disc.name, face)).to_string()} y="-10" rx="4" height="20"
+                        width={(name_half_width(&disc.name, face) * 2.0).to_string()} />
                 }
                 <text class={classes!("port", face.class())} y="4.5">{ &disc.name }</text>
             }
@@ -88,8 +88,8 @@ pub fn DiscView(DiscViewProps { disc, on_msg, on_point }: &DiscViewProps) -> Htm
     }
 }
 
-/// Half the width of a name's plate.
-fn plate(name: &str, face: Typeface) -> f64 {
+/// Half the width of the background behind a node's name.
+fn name_half_width(name: &str, face: Typeface) -> f64 {
     width(name, face) / 2.0 + 2.0
 }
 

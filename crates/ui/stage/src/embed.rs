@@ -1,19 +1,19 @@
 //! The dialog in which a moment goes into an article: a living preview, what can be chosen, what to paste, pictures.
 
-use crate::develop::{Developing, use_darkroom};
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
-use crate::input::{sometimes, value};
+use crate::input::{filter_messages, value};
+use crate::picture_export::{ExportProgress, use_picture_export};
 use crate::shared::Shared;
+use crate::snippet_picker::SnippetPicker;
 use crate::still::PictureFormat;
-use crate::ways::Ways;
 use gloo_timers::callback::Timeout;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::embedding::Pick;
+use slotlab_protocol::msg::embedding::EmbedMsg;
 use slotlab_protocol::say::{Lang, text, word};
 use slotlab_protocol::view::embed::EmbedView;
 use slotlab_protocol::view::partition::Choice;
-use slotlab_protocol::view::reel::Reel;
+use slotlab_protocol::view::reel::PictureFrames;
 use slotlab_ui_kit::internal::{ActionButton, use_context_parts};
 use yew::prelude::*;
 
@@ -22,8 +22,8 @@ use yew::prelude::*;
 pub struct EmbedDialogProps {
     /// What to show.
     pub embed: EmbedView,
-    /// What was shot for a picture.
-    pub reel: Shared<Option<Reel>>,
+    /// The frames that the engine captured for a picture export.
+    pub reel: Shared<Option<PictureFrames>>,
     /// The language.
     pub lang: Lang,
     /// Where it sends what the author did.
@@ -36,15 +36,15 @@ pub fn EmbedDialog(EmbedDialogProps { embed, reel, lang, on_msg }: &EmbedDialogP
     let say = |id: &str| word(*lang, id);
     let close = use_node_ref();
     use_focus(&close);
-    let (on_picture, developing) = use_darkroom(reel, on_msg);
-    let preview = use_calm(embed.preview.clone());
+    let (on_picture, developing) = use_picture_export(reel, on_msg);
+    let preview = use_debounced(embed.preview.clone());
     html! {
         <DialogFrame name="embed" title={say("embed-title")} lang={*lang} {close} {on_msg}>
             <p class="sec">{ say("embed-says") }</p>
             <div class="halves">
                 <div>
                     <Choices embed={embed.clone()} lang={*lang} {on_msg} />
-                    <Ways ways={embed.ways.clone()} lang={*lang} on_picture={&on_picture} {on_msg} />
+                    <SnippetPicker ways={embed.ways.clone()} lang={*lang} on_picture={&on_picture} {on_msg} />
                     if let Some(warning) = &embed.warning { <p class="sec">{ warning }</p> }
                 </div>
                 <div>
@@ -63,13 +63,13 @@ pub fn EmbedDialog(EmbedDialogProps { embed, reel, lang, on_msg }: &EmbedDialogP
 
 /// An address once it has stayed for a while: a cluster does not start anew with every letter of a task.
 #[hook]
-fn use_calm(address: Option<String>) -> Option<String> {
-    const CALM_MS: u32 = 400;
+fn use_debounced(address: Option<String>) -> Option<String> {
+    const DEBOUNCE_MS: u32 = 400;
     let calm = use_state_eq(|| address.clone());
     let set = calm.setter();
     use_effect_with(address, move |address| {
         let address = address.clone();
-        let timer = Timeout::new(CALM_MS, move || set.set(address));
+        let timer = Timeout::new(DEBOUNCE_MS, move || set.set(address));
         move || drop(timer)
     });
     (*calm).clone()
@@ -89,7 +89,7 @@ fn Choices(ChoicesProps { embed, lang, on_msg }: &ChoicesProps) -> Html {
     let (lang, tabs) = (*lang, use_context_parts().embed_tabs);
     let press = |choice: &Choice| {
         let msg = choice.msg.clone();
-        sometimes(on_msg, move |_: MouseEvent| msg.clone())
+        filter_messages(on_msg, move |_: MouseEvent| msg.clone())
     };
     let row = |(name, all): &(String, Vec<Choice>)| {
         html! {
@@ -110,10 +110,10 @@ fn Choices(ChoicesProps { embed, lang, on_msg }: &ChoicesProps) -> Html {
                 <label for="embed-task">{ word(lang, "embed-task") }</label>
                 <input class="field" id="embed-task" value={task} maxlength="400" autocomplete="off"
                     placeholder={word(lang, "embed-task-like")}
-                    oninput={on_msg.reform(|event: InputEvent| Msg::Embed(Pick::Task(value(&event))))} />
+                    oninput={on_msg.reform(|event: InputEvent| Msg::Embed(EmbedMsg::Task(value(&event))))} />
             } else {
                 <label for="embed-lesson">{ word(lang, "embed-which") }</label>
-                <select class="field" id="embed-lesson" onchange={on_msg.reform(|event: Event| Msg::Embed(Pick::Lesson(value(&event))))}>
+                <select class="field" id="embed-lesson" onchange={on_msg.reform(|event: Event| Msg::Embed(EmbedMsg::Lesson(value(&event))))}>
                     { for embed.lessons.iter().map(|(name, title, chosen)| html! {
                         <option value={name.clone()} selected={*chosen}>{ title }</option>
                     }) }
@@ -138,7 +138,7 @@ fn Choices(ChoicesProps { embed, lang, on_msg }: &ChoicesProps) -> Html {
 
 fn pictures(
     can_move: bool,
-    developing: &Developing,
+    developing: &ExportProgress,
     lang: Lang,
     ask: &Callback<(PictureFormat, bool)>,
 ) -> Html {
@@ -149,19 +149,21 @@ fn pictures(
         ("picture-film", PictureFormat::Svg, true),
     ];
     let says = match developing {
-        Developing::Nothing => {
+        ExportProgress::Idle => {
             word(lang, if can_move { "picture-says" } else { "picture-no-failure" })
         }
-        Developing::Busy(_) => word(lang, "picture-busy"),
-        Developing::Saved(name) => text(lang, "picture-saved", &[("name", name.as_str().into())]),
-        Developing::Failed => word(lang, "picture-failed"),
+        ExportProgress::Busy(_) => word(lang, "picture-busy"),
+        ExportProgress::Saved(name) => {
+            text(lang, "picture-saved", &[("name", name.as_str().into())])
+        }
+        ExportProgress::Failed => word(lang, "picture-failed"),
     };
     html! {
         <>
             <h3>{ word(lang, "picture-title") }</h3>
             <p class="sec" role="status">
                 { &says }
-                if let Developing::Busy(done) = developing {
+                if let ExportProgress::Busy(done) = developing {
                     <progress max="100" value={done.to_string()} aria-hidden="true" />
                 }
             </p>

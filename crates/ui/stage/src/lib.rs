@@ -3,32 +3,46 @@
 //! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 
 use slotlab_ui_kit::{
-    browser, carry, dialog, focus, glyph, icon, input, partition, parts, picture, shared, term,
+    browser, dialog, focus, glyph, icon, input, partition, parts, picture, shared, term, transfer,
 };
 
 mod boundary;
 #[doc(hidden)]
 pub mod controls;
 mod data;
-mod develop;
 pub mod diagram;
 pub mod disc;
+pub mod drag;
 pub mod embed;
-pub mod hand;
-#[doc(hidden)]
-pub mod internal;
 pub mod key_marks;
 pub mod label;
 mod long_press;
 pub mod menu;
 pub mod packet_menu;
 pub mod packets;
+#[doc(hidden)]
+mod paint;
+mod picture_export;
 pub mod place;
 pub mod pointed;
+pub mod snippet_picker;
 pub mod stage;
 pub mod still;
 pub mod tip;
-pub mod tools;
 pub mod traffic;
-pub mod ways;
 pub mod what_if;
+
+mod compat;
+pub use compat::tools;
+
+#[doc(hidden)]
+pub use self::drag as hand;
+
+#[doc(hidden)]
+pub use self::snippet_picker as ways;
+
+/// Not part of the public API.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::paint::paint;
+}

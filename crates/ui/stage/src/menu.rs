@@ -34,23 +34,23 @@ pub fn NodeMenu(NodeMenuProps { menu, lang, on_msg }: &NodeMenuProps) -> Html {
     let context = use_context_parts();
     let Some(menu) = &**menu else { return Html::from("") };
     let view = (*context.node_menu).clone().filter(|it| it.node == menu.node);
-    html! { <Open key={menu.node.0} menu={view.unwrap_or_else(|| menu.into())} lang={*lang} {on_msg} /> }
+    html! { <OpenMenu key={menu.node.0} menu={view.unwrap_or_else(|| menu.into())} lang={*lang} {on_msg} /> }
 }
 
 #[derive(Properties, PartialEq)]
-struct OpenProps {
+struct OpenMenuProps {
     menu: NodeMenuView,
     lang: Lang,
     on_msg: Callback<Msg>,
 }
 
 #[component]
-fn Open(OpenProps { menu, lang, on_msg }: &OpenProps) -> Html {
+fn OpenMenu(OpenMenuProps { menu, lang, on_msg }: &OpenMenuProps) -> Html {
     let frame = use_node_ref();
     let path = use_state(Vec::<usize>::new);
     let previews = use_context::<CommandPreviewState>();
     use_position(&frame, menu.at);
-    use_visit(&frame, &menu.title);
+    use_menu_focus(&frame, &menu.title);
     let dispatch = use_dispatch(on_msg);
     // An action closes the menu first, so that time goes on as it did.
     let act = Callback::from(move |message: Message| {
@@ -121,7 +121,7 @@ fn use_position(frame: &NodeRef, at: (f64, f64)) {
 /// The card takes the focus, none of its buttons: a key that is pressed by habit does no harm. When it
 /// closes, the node has the focus again, unless something else was chosen.
 #[hook]
-fn use_visit(frame: &NodeRef, name: &str) {
+fn use_menu_focus(frame: &NodeRef, name: &str) {
     let (frame, name) = (frame.clone(), name.to_owned());
     use_effect_with((), move |()| {
         take_focus(&frame);

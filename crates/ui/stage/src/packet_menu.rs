@@ -1,7 +1,7 @@
 //! What can be done to one packet while time stands still: lose it, hold it, hurry it. It has the focus while it is
 //! open; Escape and a press elsewhere close it.
 
-use crate::focus::{on_left, use_visit};
+use crate::focus::{on_left, use_temporary_focus};
 use crate::place::use_place;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::view::packets::Flight;
@@ -24,7 +24,7 @@ pub struct PacketMenuProps {
 pub fn PacketMenu(PacketMenuProps { flight, on_msg, on_close }: &PacketMenuProps) -> Html {
     let frame = use_node_ref();
     use_place(&frame, flight.menu_at);
-    use_visit(&frame);
+    use_temporary_focus(&frame);
     let press = on_close.reform(|_: KeyboardEvent| ());
     let press = Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Escape" {

@@ -31,7 +31,7 @@ pub fn PacketWays(PacketsProps { packets, .. }: &PacketsProps) -> Html {
             { for packets.ghosts.iter().map(|ghost| html! {
                 <path key={key(ghost)} class={ghost.trail_class} d={ghost.trail.clone()} />
             }) }
-            { for packets.flights.iter().map(way) }
+            { for packets.flights.iter().map(flight_path) }
         </g>
     }
 }
@@ -41,7 +41,7 @@ pub fn PacketWays(PacketsProps { packets, .. }: &PacketsProps) -> Html {
 pub fn PacketShapes(PacketsProps { packets, on_point, on_open }: &PacketsProps) -> Html {
     let flights = packets.flights.iter().enumerate().map(|(nth, packet)| {
         if packets.resting {
-            resting(packet, nth == 0, on_point, on_open)
+            focusable_packet(packet, nth == 0, on_point, on_open)
         } else {
             html! { <g key={packet.id} class="flight" aria-hidden="true">{ flight(packet) }</g> }
         }
@@ -59,8 +59,8 @@ pub fn PacketShapes(PacketsProps { packets, on_point, on_open }: &PacketsProps) 
     }
 }
 
-/// A packet that the focus can reach, and whose menu opens. `first`: the one that Tab leads to.
-fn resting(
+/// A focusable packet that opens its menu when pressed. Only the `first` is a tab stop.
+fn focusable_packet(
     packet: &Flight,
     first: bool,
     on_point: &Callback<Pointing>,
@@ -97,8 +97,8 @@ fn key(ghost: &Ghost) -> String {
     format!("{}-{}", ghost.key.0, ghost.key.1)
 }
 
-fn way(flight: &Flight) -> Html {
-    let quiet = if flight.glyph.quiet() { "quiet" } else { "live" };
+fn flight_path(flight: &Flight) -> Html {
+    let quiet = if flight.glyph.is_routine() { "quiet" } else { "live" };
     html! {
         <g key={flight.id}>
             <path class={classes!("ch", "ahead", quiet)} d={flight.ahead.clone()} />
@@ -111,7 +111,7 @@ fn way(flight: &Flight) -> Html {
 }
 
 fn ghost(ghost: &Ghost) -> Html {
-    let loud = ghost.glyph.loud().then_some("loud");
+    let loud = ghost.glyph.is_important().then_some("loud");
     html! {
         <g key={key(ghost)} class={classes!("ghost", loud)} transform={pose(ghost.at, ghost.turn)}>
             <title>{ &ghost.title }</title>

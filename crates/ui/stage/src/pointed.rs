@@ -97,17 +97,17 @@ pub fn Explained(props: &ExplainedProps) -> Html {
     }
 }
 
-/// What is pointed at, and how much had been done by then.
-type Since = (Pointed, TipTrigger, u64);
+/// The hovered or focused item, the trigger, and the number of user actions at that time.
+type TipState = (Pointed, TipTrigger, u64);
 
 /// Where things send that they are pointed at, and what the one says of itself that is. A tip goes when its thing
 /// goes, and with whatever is done: `acts` counts that.
 #[hook]
 pub fn use_tip(stage: &Stage, packets: &Packets, acts: u64) -> (Callback<Pointing>, Html) {
-    let pointed = use_state_eq(|| None::<Since>);
+    let pointed = use_state_eq(|| None::<TipState>);
     let known = use_mut_ref(|| acts);
     let told = use_mut_ref(|| None::<(Pointed, u64)>);
-    let place = use_mut_ref(|| None::<(Since, (f64, f64))>);
+    let place = use_mut_ref(|| None::<(TipState, (f64, f64))>);
     *known.borrow_mut() = acts;
     let set = pointed.setter();
     let on_point = use_callback((), move |now: Pointing, ()| {
@@ -125,8 +125,11 @@ pub fn use_tip(stage: &Stage, packets: &Packets, acts: u64) -> (Callback<Pointin
     let Some(since) = pointed.filter(|(_, _, then)| *then == acts) else {
         return (on_point, html! {});
     };
-    let Some((text, at)) = says(stage, packets, since.0) else { return (on_point, html! {}) };
-    // What has another place under a resting pointer is another thing; packets move, and the focus goes along.
+    let Some((text, at)) = tip_content(stage, packets, since.0) else {
+        return (on_point, html! {});
+    };
+    // An item that changed position under a resting pointer counts as a different one, unless it is a packet or has the
+    // focus.
     let before = place.borrow().filter(|(known, _)| *known == since);
     let (_, first) = *place.borrow_mut().insert(before.unwrap_or((since, at)));
     let same = first == at || matches!(since.0, Pointed::Packet(_)) || since.1 == TipTrigger::Focus;
@@ -141,10 +144,10 @@ pub fn use_tip(stage: &Stage, packets: &Packets, acts: u64) -> (Callback<Pointin
     )
 }
 
-/// What something says of itself, and where that stands; None if it is gone.
-fn says(stage: &Stage, packets: &Packets, pointed: Pointed) -> Option<(String, (f64, f64))> {
-    /// From the middle of a packet to its tip, in px.
-    const BELOW: f64 = 16.0;
+/// An item's tooltip text and position, or `None` if the item is gone.
+fn tip_content(stage: &Stage, packets: &Packets, pointed: Pointed) -> Option<(String, (f64, f64))> {
+    /// The distance from a packet's centre to its tooltip, in pixels.
+    const PACKET_TIP_OFFSET: f64 = 16.0;
     match pointed {
         Pointed::Node(ix) => {
             let disc = stage.discs.iter().find(|disc| disc.ix == ix);
@@ -152,7 +155,9 @@ fn says(stage: &Stage, packets: &Packets, pointed: Pointed) -> Option<(String, (
         }
         Pointed::Packet(id) => {
             let flight = packets.flights.iter().find(|flight| flight.id == id);
-            flight.map(|flight| (flight.title.clone(), (flight.at.x, flight.at.y + BELOW)))
+            flight.map(|flight| {
+                (flight.title.clone(), (flight.at.x, flight.at.y + PACKET_TIP_OFFSET))
+            })
         }
         Pointed::Arc(nth) => stage.arcs.get(nth).map(|arc| (arc.says.clone(), arc.tip_at)),
         Pointed::Trip(nth) => stage.on_the_way.get(nth).map(|way| (way.says.clone(), way.tip_at)),

@@ -3,7 +3,7 @@
 use crate::boundary::{Boundaries, FocusedBoundary};
 use crate::data::{KeyLabels, KeyLayer};
 use crate::disc::DiscView;
-use crate::hand::{Carried, ReplicaHint, ReplicaTargets, SlotCard, use_hands};
+use crate::drag::{Carried, ReplicaHint, ReplicaTargets, SlotCard, use_ring_drag};
 use crate::label::label;
 use crate::packet_menu::PacketMenu;
 use crate::packets::{PacketShapes, PacketWays};
@@ -13,10 +13,10 @@ use crate::shared::Shared;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::client::ClientSign;
-use slotlab_protocol::view::hand::Grip;
 use slotlab_protocol::view::packets::Packets;
 use slotlab_protocol::view::rails::{ReplicationRail, Stem};
-use slotlab_protocol::view::ring::{Arc, ArcService, Curved, KeyTick};
+use slotlab_protocol::view::ring::{Arc, ArcService, CurvedText, KeyTick};
+use slotlab_protocol::view::slot_selection::Grip;
 use slotlab_protocol::view::stage::Stage;
 use slotlab_protocol::view::wall::Wall;
 use yew::prelude::*;
@@ -42,7 +42,7 @@ pub fn StageView(props: &StageViewProps) -> Html {
     let StageViewProps { stage, packets, acts, lang, on_msg } = props;
     let (on_point, tip) = use_tip(stage, packets, *acts);
     let layer = use_node_ref();
-    let hands = use_hands(&layer, stage, on_msg);
+    let hands = use_ring_drag(&layer, stage, on_msg);
     let fold = on_msg.reform(|_: MouseEvent| Msg::Unfold(None));
     let focused = use_state_eq(FocusedBoundary::default);
     let opened = use_state_eq(|| None::<u64>);
@@ -65,7 +65,7 @@ pub fn StageView(props: &StageViewProps) -> Html {
             onpointerdown={hands.down} onpointermove={hands.moved} onpointerup={hands.up}
             onpointercancel={hands.cancel}>
             <rect class="ground" width="100%" height="100%" onclick={fold} />
-            <Fixed {stage} on_point={&on_point} on_grip={&hands.press} {on_msg} />
+            <StaticLayer {stage} on_point={&on_point} on_grip={&hands.press} {on_msg} />
             <Boundaries focused={focused.clone()} on_grip={hands.press} {on_msg} />
             <PacketWays packets={packets} />
             { for stage.discs.iter().map(|disc| {
@@ -95,7 +95,7 @@ pub fn StageView(props: &StageViewProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct FixedProps {
+struct StaticLayerProps {
     stage: Shared<Stage>,
     on_point: Callback<Pointing>,
     on_grip: Callback<(Option<MouseEvent>, Grip)>,
@@ -104,7 +104,7 @@ struct FixedProps {
 
 /// What lies below the packets. Drawn again only when the stage differs.
 #[component]
-fn Fixed(FixedProps { stage, on_point, on_grip, on_msg }: &FixedProps) -> Html {
+fn StaticLayer(StaticLayerProps { stage, on_point, on_grip, on_msg }: &StaticLayerProps) -> Html {
     let press = on_msg.reform(|_: Option<MouseEvent>| Msg::Prompt);
     let take = |slot: u16, key: Option<String>| {
         on_grip.reform(move |event| (event, Grip { slot, key: key.clone() }))
@@ -288,7 +288,7 @@ fn Labels(LabelsProps { stage }: &LabelsProps) -> Html {
     }
 }
 
-fn curved(label: &Curved) -> Html {
+fn curved(label: &CurvedText) -> Html {
     html! {
         <>
             <path id={label.id.clone()} d={label.path.clone()} fill="none" />

@@ -48,6 +48,7 @@ pub(crate) fn panel(
             <p class="cause"><RichText text={view.explanation.clone()} /></p>
             <div class="library" id="client-options" tabindex="-1">
                 <ChoiceSelect label={word(lang, "application-library")} choices={view.libraries.clone()} {on_msg} />
+                if let Some(toggle) = &view.keep_writing { <div class="seg">{ segment(toggle, on_msg) }</div> }
             </div>
             if !view.options.is_empty() { { options(view, lang, on_msg) } }
             if let Some(view) = &view.snippet { <Snippet view={view.clone()} {lang} {on_msg} /> }
@@ -62,7 +63,7 @@ pub(crate) fn panel(
             <div class="model">{ for view.model.iter().skip(1).map(|text| html! { <p><RichText text={text.clone()} /></p> }) }</div>
             <div class="application-actions">
                 <button class="btn to-options" onclick={show_options}>{ word(lang, "application-to-options") }</button>
-                <div onclick={|_| browser::go_to(&Effect::See("stage"))}>{ buttons(&view.actions, on_msg) }</div>
+                <div onclick={|_| browser::apply_focus_effect(&Effect::See("stage"))}>{ buttons(&view.actions, on_msg) }</div>
             </div>
         </article>
     }
@@ -71,7 +72,7 @@ pub(crate) fn panel(
 /// In one column the options are below the picture and the replay.
 fn show_options(_: MouseEvent) {
     browser::focus("client-options");
-    browser::go_to(&Effect::Read("client-options"));
+    browser::apply_focus_effect(&Effect::Read("client-options"));
 }
 
 fn options(view: &ApplicationView, lang: Lang, on_msg: &Callback<Msg>) -> Html {

@@ -5,7 +5,7 @@ use crate::hints::watching;
 use crate::icon::{Icon, IconView};
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::author::Draw;
+use slotlab_protocol::msg::author::AuthorMsg;
 use slotlab_protocol::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_protocol::msg::lesson::LessonMsg;
 use slotlab_protocol::page::Dialog;
@@ -58,13 +58,13 @@ impl BannerSource<'_> {
         html! {
             <>
                 if let Some(task) = self.task.filter(|task| !task.is_empty()) { <p class="task">{ task }</p> }
-                { greeting(self.guest, lang, on_msg) }
+                { guest_banner(self.guest, lang, on_msg) }
                 { for context.feedback.watched.iter().map(|it| slotlab_ui_kit::task_feedback::task_card(it, lang, on_msg)) }
                 { for self.hints.and_then(|hints| hints.watching.as_ref()).map(|it| watching(it, on_msg)) }
                 if self.has_assignment { { back_to_assignment(lang, on_msg) } }
                 if context.lesson.can_return { { return_button(lang, dispatch) } }
                 if self.is_drafting {
-                    <p><button class="btn" onclick={on_msg.reform(|_| Msg::Author(Draw::Open))}>{ word(lang, "author-back") }</button></p>
+                    <p><button class="btn" onclick={on_msg.reform(|_| Msg::Author(AuthorMsg::Open))}>{ word(lang, "author-back") }</button></p>
                 }
                 if let Some(offer) = &context.offers.on_new_version { <p class="version-offer">{ button(offer, on_msg) }</p> }
             </>
@@ -79,8 +79,8 @@ fn back_to_assignment(lang: Lang, on_msg: &Callback<Msg>) -> Html {
     html! { <p class="to-assignment"><button class="btn" {onclick}>{ word(lang, "assignment-back") }</button></p> }
 }
 
-/// That somebody else's lab is open, and the way back to one's own.
-fn greeting(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+/// A notice that another person's lab is open, with a button that returns to the user's own.
+fn guest_banner(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let Some((card, says)) = guest.as_ref().and_then(|card| Some((card, card.greeting.as_ref()?)))
     else {
         return html! {};

@@ -6,7 +6,7 @@ use crate::writes;
 use slotlab_protocol::internal::action_marks::ActionMark;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::view::branches::{OtherBranch, THIS_RUN};
-use slotlab_protocol::view::marks::{Lack, TrackMark, Window};
+use slotlab_protocol::view::marks::{DisruptionKind, DisruptionSpan, TrackMark};
 use slotlab_protocol::view::timeline::TimelineView;
 use slotlab_ui_kit::internal::{non_empty, use_context_parts};
 use web_sys::PointerEvent;
@@ -21,15 +21,15 @@ pub struct BranchProps {
     pub on_msg: Callback<Msg>,
 }
 
-/// What another branch adds to the height of the track, in pixels.
-const MORE: f64 = 26.0;
+/// The height that each other branch adds to the track, in pixels.
+const BRANCH_HEIGHT: f64 = 26.0;
 
 /// All that does not change with every frame.
 #[component]
 pub fn BranchView(BranchProps { timeline, on_msg }: &BranchProps) -> Html {
     let at = |x: f64| share(x, timeline.width);
     let line = THIS_RUN.to_string();
-    let height = (72.0 + MORE * timeline.lanes.len() as f64).to_string();
+    let height = (72.0 + BRANCH_HEIGHT * timeline.lanes.len() as f64).to_string();
     html! {
         <svg class="lane" width="100%" {height} role="group">
             <defs>
@@ -68,8 +68,11 @@ fn share(x: f64, width: f64) -> String {
     format!("{:.3}%", x / width.max(1.0) * 100.0)
 }
 
-/// What a press on something that is drawn does, and the same by keyboard.
-fn presses(on_msg: &Callback<Msg>, msg: Msg) -> (Callback<MouseEvent>, Callback<KeyboardEvent>) {
+/// Click and key handlers that make an SVG element send `msg` like a button.
+fn press_handlers(
+    on_msg: &Callback<Msg>,
+    msg: Msg,
+) -> (Callback<MouseEvent>, Callback<KeyboardEvent>) {
     let (click, press) = (on_msg.clone(), on_msg.clone());
     let (clicked, pressed) = (msg.clone(), msg);
     (
@@ -89,7 +92,7 @@ fn presses(on_msg: &Callback<Msg>, msg: Msg) -> (Callback<MouseEvent>, Callback<
 fn ActionMarks(BranchProps { timeline, on_msg }: &BranchProps) -> Html {
     let context = use_context_parts();
     let view = |mark: &ActionMark| {
-        let (onclick, onkeydown) = presses(on_msg, Msg::Seek(mark.at));
+        let (onclick, onkeydown) = press_handlers(on_msg, Msg::Seek(mark.at));
         let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
         html! {
             <svg class="ev action-mark" x={share(mark.x, timeline.width)} y={THIS_RUN.to_string()} overflow="visible"
@@ -106,7 +109,7 @@ fn ActionMarks(BranchProps { timeline, on_msg }: &BranchProps) -> Html {
 
 fn mark_view(mark: &TrackMark, width: f64, on_msg: &Callback<Msg>) -> Html {
     let (story, chapter) = mark.of;
-    let (onclick, onkeydown) = presses(on_msg, Msg::Chapter(story, chapter));
+    let (onclick, onkeydown) = press_handlers(on_msg, Msg::Chapter(story, chapter));
     let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
     html! {
         <svg class="ev" x={share(mark.x, width)} y={THIS_RUN.to_string()} overflow="visible" role="button" tabindex="0"
@@ -118,12 +121,12 @@ fn mark_view(mark: &TrackMark, width: f64, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-/// A time in which clients lacked something, or servers were cut off.
-fn window_view(window: &Window, width: f64, y: f64, height: f64) -> Html {
+/// A hatched interval in which some or all slots were unavailable to clients, or the network was partitioned.
+fn window_view(window: &DisruptionSpan, width: f64, y: f64, height: f64) -> Html {
     let fill = match window.lack {
-        Lack::Some => "url(#loose)",
-        Lack::All => "url(#dense)",
-        Lack::Wall => "url(#wall)",
+        DisruptionKind::Some => "url(#loose)",
+        DisruptionKind::All => "url(#dense)",
+        DisruptionKind::Wall => "url(#wall)",
     };
     let long = (window.to - window.from).max(1.0);
     html! {
@@ -143,7 +146,7 @@ struct OtherBranchProps {
 #[component]
 fn OtherBranchView(OtherBranchProps { lane: branch, width, on_msg }: &OtherBranchProps) -> Html {
     let at = |x: f64| share(x, *width);
-    let (onclick, onkeydown) = presses(on_msg, Msg::Lane(branch.id));
+    let (onclick, onkeydown) = press_handlers(on_msg, Msg::Lane(branch.id));
     let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
     let ((from, to), y) = (branch.reach, branch.y.to_string());
     let (begins, ends) = (at(branch.ends.0), at(branch.ends.1));

@@ -2,7 +2,7 @@
 
 use crate::create_steps;
 use crate::icon::{Icon, IconView};
-use crate::input::{sometimes, value};
+use crate::input::{filter_messages, value};
 use crate::shared::Shared;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
@@ -80,7 +80,7 @@ fn field(number: &NumberField, lang: Lang, on_msg: &Callback<Msg>) -> Html {
         let label = text(lang, id, &[("field", number.label.as_str().into())]);
         html! { <button tabindex="-1" aria-label={label} onclick={on_msg.reform(move |_| set(to.to_string()))}>{ sign }</button> }
     };
-    let onkeydown = sometimes(on_msg, move |event: KeyboardEvent| {
+    let onkeydown = filter_messages(on_msg, move |event: KeyboardEvent| {
         let to = match event.key().as_str() {
             "ArrowUp" => higher,
             "ArrowDown" => lower,

@@ -2,7 +2,7 @@
 
 use crate::focus::step_among;
 use crate::icon::{Icon, IconView};
-use crate::input::sometimes;
+use crate::input::filter_messages;
 use crate::shared::Shared;
 use crate::term::RichText;
 use slotlab_protocol::msg::Msg;
@@ -65,7 +65,7 @@ pub struct StepBarProps {
 pub fn StepBar(StepBarProps { builder, lang, on_msg }: &StepBarProps) -> Html {
     let Some(BuildView::Steps(step)) = &**builder else { return Html::from("") };
     let go = |to: Option<usize>| {
-        sometimes(on_msg, move |_: MouseEvent| to.map(CreateStepsMsg::Go).map(steps))
+        filter_messages(on_msg, move |_: MouseEvent| to.map(CreateStepsMsg::Go).map(steps))
     };
     let (previous, next) =
         (step.step.checked_sub(1), Some(step.step + 1).filter(|it| *it < step.names.len()));

@@ -33,7 +33,7 @@ pub fn DiagnosisCard(DiagnosisProps { lang, on_msg }: &DiagnosisProps) -> Html {
     let card = view.as_ref().and_then(|it| it.card.as_ref());
     use_effect_with(card.and_then(|it| it.remedies.as_ref()?.selected), |selected| {
         if selected.is_some() {
-            browser::go_to(&Effect::See("selected-remedy"));
+            browser::apply_focus_effect(&Effect::See("selected-remedy"));
         }
     });
     let painter = Card { lang: *lang, send: &send, on_msg };

@@ -2,8 +2,8 @@
 
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, StoryPiece, word};
+use slotlab_protocol::view::narration::RecoveryButton;
 use slotlab_protocol::view::story_card::{FigureRow, StoryCard};
-use slotlab_protocol::view::telling::Help;
 use slotlab_protocol::words::Time;
 use yew::prelude::*;
 
@@ -14,22 +14,22 @@ pub fn figures(card: &StoryCard, lang: Lang, on_msg: &Callback<Msg>) -> Html {
             <p>{ for card.began.iter().map(|piece| part(piece, on_msg)) }</p>
             if !card.reason.is_empty() { <p>{ &card.reason }</p> }
             if !card.returned.is_empty() { <p>{ for card.returned.iter().map(|piece| part(piece, on_msg)) }</p> }
-            <dl>{ for card.rows.iter().map(|row| number(row, on_msg)) }</dl>
+            <dl>{ for card.rows.iter().map(|row| figure_row(row, on_msg)) }</dl>
             if let Some(key) = &card.key {
-                <p class="still">{ word(lang, "card-still-there") }{ " " }{ run(&format!("get {key}"), lang, on_msg) }</p>
+                <p class="still">{ word(lang, "card-still-there") }{ " " }{ command_button(&format!("get {key}"), lang, on_msg) }</p>
             }
         </div>
     }
 }
 
-/// What brings the failed master back.
-pub(crate) fn help(help: Option<&Help>, on_msg: &Callback<Msg>) -> Html {
-    let Some(Help { label, msg }) = help else { return html! {} };
-    html! { <button class="btn help" onclick={now(msg.clone(), on_msg)}>{ label }</button> }
+/// The button that brings the failed master back.
+pub(crate) fn recovery_button(help: Option<&RecoveryButton>, on_msg: &Callback<Msg>) -> Html {
+    let Some(RecoveryButton { label, msg }) = help else { return html! {} };
+    html! { <button class="btn help" onclick={send_at_present(msg.clone(), on_msg)}>{ label }</button> }
 }
 
-/// Does it now, and not at the moment that a number led to.
-fn now(msg: Msg, on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
+/// A click handler that returns to the present and then sends `msg`, because a link may have moved to the past.
+fn send_at_present(msg: Msg, on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
     let on_msg = on_msg.clone();
     Callback::from(move |_| {
         on_msg.emit(Msg::Now);
@@ -38,8 +38,8 @@ fn now(msg: Msg, on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
 }
 
 /// A button that types a command for the learner.
-fn run(line: &str, lang: Lang, on_msg: &Callback<Msg>) -> Html {
-    let onclick = now(Msg::Say(line.to_owned()), on_msg);
+fn command_button(line: &str, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let onclick = send_at_present(Msg::Say(line.to_owned()), on_msg);
     html! { <button class="link" {onclick}>{ word(lang, "card-run") }{ " " }<code>{ line.to_owned() }</code></button> }
 }
 
@@ -56,7 +56,7 @@ fn to_moment(text: &str, at: Time, on_msg: &Callback<Msg>) -> Html {
     html! { <button class="link" {onclick}>{ text.to_owned() }</button> }
 }
 
-fn number(row: &FigureRow, on_msg: &Callback<Msg>) -> Html {
+fn figure_row(row: &FigureRow, on_msg: &Callback<Msg>) -> Html {
     html! {
         <div key={row.label.clone()} class={classes!(row.is_here.then_some("here"))}>
             <dt>{ &row.label }</dt>

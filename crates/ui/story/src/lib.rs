@@ -19,6 +19,7 @@ mod hints;
 #[doc(hidden)]
 pub mod internal;
 pub mod loupe;
+pub mod narration;
 pub mod navigation;
 pub mod picker;
 #[doc(hidden)]
@@ -27,7 +28,6 @@ pub mod runs;
 pub mod speed;
 pub mod status;
 pub mod symbol;
-pub mod telling;
 pub mod timeline;
 mod topic_text;
 pub mod track;
@@ -41,3 +41,6 @@ pub use compat::course;
 
 #[doc(hidden)]
 pub use self::branches as lanes;
+
+#[doc(hidden)]
+pub use self::narration as telling;

@@ -7,8 +7,8 @@ use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::{StageKind, Topic};
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::navigation::NavigationView;
-use slotlab_ui_kit::carry;
 use slotlab_ui_kit::internal::non_empty;
+use slotlab_ui_kit::transfer;
 use yew::prelude::*;
 
 /// Properties of [`NavigationBar`].
@@ -65,7 +65,7 @@ fn views(navigation: &NavigationView, lang: Lang, on_msg: &Callback<Msg>) -> Htm
         label: word(lang, "view-save"),
         is_checked: None,
         keeps_open: false,
-        run: Callback::from(move |()| carry::save_view(open)),
+        run: Callback::from(move |()| transfer::save_view(open)),
     }));
     html! { <Dropdown {picker} {actions} /> }
 }

@@ -2,13 +2,13 @@
 
 use crate::picker::{Dropdown, PickerItem, PickerProps};
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::speed::{LADDER, Speed, Tempo};
+use slotlab_protocol::msg::speed::{FIXED_SPEEDS, PlaybackSpeed, Speed};
 use slotlab_protocol::say::{Lang, text, word};
 use slotlab_protocol::view::transport;
 use yew::prelude::*;
 
-/// The listed speeds, besides Auto and the chosen one. More has all.
-const USUAL: [Speed; 3] = [
+/// The speeds listed besides Auto and the selected one. The More menu lists all speeds.
+const LISTED_SPEEDS: [Speed; 3] = [
     Speed { virtual_part: 1, wall_part: 10 },
     Speed { virtual_part: 1, wall_part: 1 },
     Speed { virtual_part: 5, wall_part: 1 },
@@ -18,7 +18,7 @@ const USUAL: [Speed; 3] = [
 #[derive(Properties, PartialEq)]
 pub struct SpeedMenuProps {
     /// The speed that is chosen.
-    pub tempo: Tempo,
+    pub tempo: PlaybackSpeed,
     /// The language.
     pub lang: Lang,
     /// Where it sends what the learner did.
@@ -30,15 +30,21 @@ pub struct SpeedMenuProps {
 pub fn SpeedMenu(SpeedMenuProps { tempo, lang, on_msg }: &SpeedMenuProps) -> Html {
     let shows = transport::speed(*lang, *tempo);
     let spoken = text(*lang, "speed-spoken", &[("speed", shows.as_str().into())]);
-    let choice = |one: Tempo| PickerItem {
+    let choice = |one: PlaybackSpeed| PickerItem {
         name: transport::speed(*lang, one),
-        says: if one == Tempo::Auto { word(*lang, "speed-auto-says") } else { String::new() },
+        says: if one == PlaybackSpeed::Auto {
+            word(*lang, "speed-auto-says")
+        } else {
+            String::new()
+        },
         chosen: one == *tempo,
         msg: Msg::Tempo(one),
     };
-    let is_listed =
-        |it: &Tempo| [Tempo::Auto, *tempo].contains(it) || USUAL.contains(&LADDER[it.rung()]);
-    let all = Tempo::all().filter(is_listed).map(choice).collect();
+    let is_listed = |it: &PlaybackSpeed| {
+        [PlaybackSpeed::Auto, *tempo].contains(it)
+            || LISTED_SPEEDS.contains(&FIXED_SPEEDS[it.speed_index()])
+    };
+    let all = PlaybackSpeed::all().filter(is_listed).map(choice).collect();
     let name = word(*lang, "speed");
     let picker = PickerProps { class: "speed", shows, spoken, name, all, on_msg: on_msg.clone() };
     html! { <Dropdown {picker} actions={Vec::new()} /> }

@@ -11,7 +11,7 @@ use crate::track::Track;
 use crate::transport::{Clock, Transport};
 use crate::writes::WritesLegend;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::lens::Zoom;
+use slotlab_protocol::msg::zoom::Zoom;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::moment::Moment;
 use slotlab_protocol::view::timeline::TimelineView;

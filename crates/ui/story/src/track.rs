@@ -3,10 +3,10 @@
 //! Places on it are shares of its width, so that nothing leaves it when the window turns.
 
 use crate::branches::BranchView;
-use crate::input::sometimes;
+use crate::input::filter_messages;
 use crate::shared::Shared;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::lens::Zoom;
+use slotlab_protocol::msg::zoom::Zoom;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::branches::THIS_RUN;
 use slotlab_protocol::view::timeline::TimelineView;
@@ -35,11 +35,11 @@ pub struct TrackProps {
 
 /// The fingers or the pointer on the track, by their numbers, and where they are, in pixels.
 #[derive(Default)]
-struct Fingers {
+struct ActivePointers {
     down: BTreeMap<i32, f64>,
-    /// A touch goes to its moment when it moves or ends: the first of two fingers shall not.
-    waits: bool,
-    /// There were two: the one that is lifted last goes nowhere.
+    /// Whether a touch has yet to seek. It seeks only when it moves or ends, because it may be the start of a pinch.
+    is_seek_pending: bool,
+    /// Whether this gesture was a pinch, so that the remaining finger must not seek.
     pinched: bool,
 }
 
@@ -47,13 +47,13 @@ struct Fingers {
 #[component]
 pub fn Track(props: &TrackProps) -> Html {
     let TrackProps { timeline, head, clock, lang, track, on_msg } = props;
-    let fingers = use_mut_ref(Fingers::default);
+    let fingers = use_mut_ref(ActivePointers::default);
     use_wheel(track, timeline, on_msg);
     let moves = {
         let (timeline, track, on_msg) = (timeline.clone(), track.clone(), on_msg.clone());
         let fingers = fingers.clone();
         move |event: &PointerEvent, down: bool| {
-            let Some(x) = place(&track, f64::from(event.client_x())) else { return };
+            let Some(x) = pointer_x(&track, f64::from(event.client_x())) else { return };
             let mut fingers = fingers.borrow_mut();
             let before = fingers.down.clone();
             if !down && !before.contains_key(&event.pointer_id()) {
@@ -61,11 +61,11 @@ pub fn Track(props: &TrackProps) -> Html {
             }
             fingers.down.insert(event.pointer_id(), x);
             if let Some(zoom) = pinch(&before, &fingers.down, &timeline) {
-                (fingers.waits, fingers.pinched) = (false, true);
+                (fingers.is_seek_pending, fingers.pinched) = (false, true);
                 on_msg.emit(Msg::Zoom(zoom));
             } else if fingers.down.len() == 1 && !fingers.pinched {
-                fingers.waits = down && event.pointer_type() == "touch";
-                if !fingers.waits {
+                fingers.is_seek_pending = down && event.pointer_type() == "touch";
+                if !fingers.is_seek_pending {
                     on_msg.emit(Msg::Seek(timeline.time_at(x)));
                 }
             }
@@ -88,8 +88,8 @@ pub fn Track(props: &TrackProps) -> Html {
             let mut fingers = fingers.borrow_mut();
             let x = fingers.down.remove(&event.pointer_id());
             fingers.pinched &= !fingers.down.is_empty();
-            if let Some(x) = x.filter(|_| fingers.waits && event.type_() == "pointerup") {
-                fingers.waits = false;
+            if let Some(x) = x.filter(|_| fingers.is_seek_pending && event.type_() == "pointerup") {
+                fingers.is_seek_pending = false;
                 on_msg.emit(Msg::Seek(timeline.time_at(x)));
             }
         })
@@ -98,13 +98,13 @@ pub fn Track(props: &TrackProps) -> Html {
         <div class="track" ref={track.clone()} {onpointerdown} {onpointermove} onpointerup={up.clone()}
             onpointercancel={up}>
             <BranchView {timeline} {on_msg} />
-            <Head {timeline} {head} {clock} lang={*lang} {on_msg} />
+            <Playhead {timeline} {head} {clock} lang={*lang} {on_msg} />
         </div>
     }
 }
 
 /// Where a pointer is on the track, in pixels.
-fn place(track: &NodeRef, client_x: f64) -> Option<f64> {
+fn pointer_x(track: &NodeRef, client_x: f64) -> Option<f64> {
     Some(client_x - track.cast::<Element>()?.get_bounding_client_rect().left())
 }
 
@@ -139,7 +139,7 @@ fn use_wheel(track: &NodeRef, timeline: &Shared<TimelineView>, on_msg: &Callback
             }
             event.prevent_default();
             let (aside, up) = (event.delta_x(), event.delta_y());
-            let Some(x) = place(&at, f64::from(event.client_x())) else { return };
+            let Some(x) = pointer_x(&at, f64::from(event.client_x())) else { return };
             let pixel = timeline.span as f64 / timeline.width.max(1.0);
             let zoom = if event.shift_key() || up.abs() < aside.abs() {
                 Zoom::Pan(((aside + if event.shift_key() { up } else { 0.0 }) * pixel) as i64)
@@ -165,7 +165,7 @@ fn use_wheel(track: &NodeRef, timeline: &Shared<TimelineView>, on_msg: &Callback
 }
 
 #[derive(Properties, PartialEq)]
-struct HeadProps {
+struct PlayheadProps {
     timeline: Shared<TimelineView>,
     head: f64,
     clock: AttrValue,
@@ -175,12 +175,12 @@ struct HeadProps {
 
 /// The playhead: arrow keys scrub, with Shift by a millisecond; plus and minus zoom.
 #[component]
-fn Head(HeadProps { timeline, head, clock, lang, on_msg }: &HeadProps) -> Html {
+fn Playhead(PlayheadProps { timeline, head, clock, lang, on_msg }: &PlayheadProps) -> Html {
     const MILLISECOND: i64 = 1_000;
     let share = head / timeline.width.max(1.0);
     let press = {
         let (step, now) = (timeline.span as i64 / 100, timeline.time_at(*head));
-        sometimes(on_msg, move |event: KeyboardEvent| {
+        filter_messages(on_msg, move |event: KeyboardEvent| {
             let step = if event.shift_key() { MILLISECOND } else { step };
             let msg = match event.key().as_str() {
                 "ArrowLeft" | "ArrowDown" => Msg::Nudge(-step),

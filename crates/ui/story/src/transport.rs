@@ -22,9 +22,10 @@ pub fn Transport(TransportProps { playing, lang, on_msg }: &TransportProps) -> H
     let button = |class: &'static str, icon: Icon, id: &str, msg: Msg| {
         let label = word(*lang, id);
         let solid = if class == "play" { "solid" } else { "" };
+        let paused = (class == "play" && !*playing).then_some("");
         let onclick = on_msg.reform(move |_: MouseEvent| msg.clone());
         html! {
-            <button {class} aria-label={label.clone()} title={label} {onclick}>
+            <button {class} data-paused={paused} aria-label={label.clone()} title={label} {onclick}>
                 <IconView {icon} class={solid} />
             </button>
         }

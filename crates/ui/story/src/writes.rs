@@ -1,12 +1,12 @@
 //! The application's writes: a lane of small marks below the track, and what they mean beside it.
 
 use slotlab_protocol::say::{Lang, word};
-use slotlab_protocol::view::writes::{Fate, WriteFlag, WritesRow};
+use slotlab_protocol::view::writes::{WriteFlag, WriteResult, WritesRow};
 use slotlab_ui_kit::internal::{non_empty, use_context_parts};
 use yew::prelude::*;
 
-/// Where the lane lies, in pixels from the top of the track.
-const LANE: f64 = 60.0;
+/// The row's distance from the top of the track, in pixels.
+const ROW_Y: f64 = 60.0;
 
 /// The marks, inside the track's `svg`.
 pub(super) fn ticks(writes: &WritesRow, width: f64) -> Html {
@@ -15,21 +15,21 @@ pub(super) fn ticks(writes: &WritesRow, width: f64) -> Html {
         .iter()
         .map(|(x, fate)| {
             let x = format!("{:.3}%", x / width.max(1.0) * 100.0);
-            html! { <svg {x} y={LANE.to_string()} overflow="visible">{ shape(*fate) }</svg> }
+            html! { <svg {x} y={ROW_Y.to_string()} overflow="visible">{ shape(*fate) }</svg> }
         })
         .collect()
 }
 
-/// A write's fate, around the origin.
-fn shape(fate: Fate) -> Html {
+/// The mark for a write's outcome, centred on the origin.
+fn shape(fate: WriteResult) -> Html {
     match fate {
-        Fate::Fine => html! { <path class="w" d="M0-4V4" /> },
-        Fate::Redirected => html! { <path class="w" d="M-3-4V1H3M0-2 3 1 0 4" /> },
-        Fate::Refused => html! { <path class="w refused" d="M-5-5H5V5H-5ZM-2.5 2.5l5-5" /> },
-        Fate::Unanswered => {
+        WriteResult::Fine => html! { <path class="w" d="M0-4V4" /> },
+        WriteResult::Redirected => html! { <path class="w" d="M-3-4V1H3M0-2 3 1 0 4" /> },
+        WriteResult::Refused => html! { <path class="w refused" d="M-5-5H5V5H-5ZM-2.5 2.5l5-5" /> },
+        WriteResult::Unanswered => {
             html! { <path class="w unanswered" d="M-2.6-2.4a2.6 2.6 0 1 1 3.9 2.2C.4.4 0 1 0 1.9M0 4.6v.1" /> }
         }
-        Fate::Lost => html! { <path class="w lost" d="M-5-4H5L0 5Z" /> },
+        WriteResult::Lost => html! { <path class="w lost" d="M-5-4H5L0 5Z" /> },
     }
 }
 
@@ -44,7 +44,7 @@ pub(super) fn FlaggedTicks(FlaggedTicksProps { width }: &FlaggedTicksProps) -> H
     let context = use_context_parts();
     let tick = |(x, flag): &(f64, WriteFlag)| {
         let x = format!("{:.3}%", x / width.max(1.0) * 100.0);
-        html! { <svg {x} y={LANE.to_string()} overflow="visible">{ flag_shape(*flag) }</svg> }
+        html! { <svg {x} y={ROW_Y.to_string()} overflow="visible">{ flag_shape(*flag) }</svg> }
     };
     non_empty(context.flagged_writes.ticks.iter().map(tick).collect())
 }

@@ -2,9 +2,9 @@
 
 use super::wording::LessonWording;
 use crate::app::classroom::gradebook::{Catalog, HandInFindings};
-use crate::app::classroom::grading::{Grade, Grading, Judged};
-use crate::app::classroom::grading_job::{LentPaper, PIECE};
-use crate::app::lessons::Class;
+use crate::app::classroom::grading::{Grade, Grading, TaskResult};
+use crate::app::classroom::grading_job::{EVENTS_PER_PIECE, GradingJob};
+use crate::app::lessons::Lessons;
 use crate::teach::feedback_link::{ExerciseSource, ReturnedWork};
 use crate::teach::points::AttemptPoints;
 use crate::teach::{ExerciseAttempt, parse_exercise};
@@ -31,15 +31,15 @@ pub(crate) struct ReviewedWork {
 }
 
 impl WorkReview {
-    pub(super) fn new(work: Option<&ReturnedWork>, class: &Class) -> WorkReview {
+    pub(super) fn new(work: Option<&ReturnedWork>, class: &Lessons) -> WorkReview {
         match work {
             None => WorkReview::Absent,
-            Some(_) if class.book.is_none() && !class.failed => WorkReview::AwaitsLessons,
+            Some(_) if class.loaded_library.is_none() && !class.failed => WorkReview::AwaitsLessons,
             Some(work) => WorkReview::start(work, class).unwrap_or(WorkReview::Failed),
         }
     }
 
-    fn start(work: &ReturnedWork, class: &Class) -> Option<WorkReview> {
+    fn start(work: &ReturnedWork, class: &Lessons) -> Option<WorkReview> {
         let attempt = ExerciseAttempt::read(&work.hand_in).ok()?;
         let catalog = Catalog::new(vec![match &work.exercise {
             ExerciseSource::Lesson(id) => class.assigned(id)?.clone(),
@@ -49,7 +49,7 @@ impl WorkReview {
         let wording = LessonWording::new(
             template.for_student(&attempt.hand.name, &attempt.log.variant).ok()?,
         );
-        let job = LentPaper { number: 0, exercise: template.text.clone(), hand: Ok(attempt) };
+        let job = GradingJob { number: 0, exercise: template.text.clone(), hand: Ok(attempt) };
         Some(WorkReview::Running(Box::new((job.begin().ok()?, wording))))
     }
 
@@ -61,7 +61,7 @@ impl WorkReview {
         for _ in 0..PIECES_PER_STEP {
             let WorkReview::Running(running) = self else { return };
             let (grading, wording) = &mut **running;
-            match grading.go_on(PIECE) {
+            match grading.advance(EVENTS_PER_PIECE) {
                 None => wording.read_values(grading.lesson_state()),
                 Some(Err(_)) => *self = WorkReview::Failed,
                 Some(Ok(grade)) => {
@@ -79,7 +79,7 @@ impl WorkReview {
         }
     }
 
-    pub(crate) fn task(&self, part: usize) -> Option<(&ReviewedWork, &Judged)> {
+    pub(crate) fn task(&self, part: usize) -> Option<(&ReviewedWork, &TaskResult)> {
         let WorkReview::Done(work) = self else { return None };
         Some((work, work.grade.tasks.iter().find(|task| task.part == part)?))
     }

@@ -3,8 +3,8 @@
 
 use super::queue::job_key;
 use super::{GradebookEntry, Grader};
-use crate::app::classroom::grading::{Grade, GradeDetails, Judged, Wrong};
-use crate::teach::hand_in::LONGEST_PART;
+use crate::app::classroom::grading::{Grade, GradeDetails, TaskMistake, TaskResult};
+use crate::teach::hand_in::MAX_PART_US;
 use crate::teach::{AnswerValue, ParsedLesson, Task};
 use crate::words::order::Arrange;
 use serde::{Deserialize, Serialize};
@@ -76,7 +76,7 @@ impl HandInFindings {
         let wrong = details.answers.iter().filter(|it| !it.is_right && it.expected.is_some());
         let answers = wrong.map(|it| StudentMistake {
             part: it.part,
-            at: it.at.min(LONGEST_PART),
+            at: it.at.min(MAX_PART_US),
             kind: MistakeKind::Answer(it.response.clone()),
             named: it.named.clone(),
         });
@@ -99,20 +99,20 @@ impl HandInFindings {
     }
 }
 
-fn wrong_action(task: &Judged, details: &GradeDetails) -> Option<StudentMistake> {
+fn wrong_action(task: &TaskResult, details: &GradeDetails) -> Option<StudentMistake> {
     let &(part, at) = details.mistakes.iter().find(|it| it.0 == task.part)?;
     let kind = match task.wrong.as_ref()? {
-        Wrong::Refused(command, error) => {
+        TaskMistake::Refused(command, error) => {
             MistakeKind::Refused { command: excerpt(command), error: excerpt(error) }
         }
-        Wrong::Broke(action, rule) => {
+        TaskMistake::Broke(action, rule) => {
             MistakeKind::BrokenRule { action: excerpt(action), rule: *rule }
         }
     };
     Some(StudentMistake { part, at, kind, named: None })
 }
 
-fn unmet_goal(task: &Judged, exercise: &ParsedLesson) -> Option<StudentMistake> {
+fn unmet_goal(task: &TaskResult, exercise: &ParsedLesson) -> Option<StudentMistake> {
     let Task::Exercise(own) = &exercise.parts.get(task.part)?.task else { return None };
     let goal = task.goals.iter().take(own.goals.len()).position(|holds| !holds)?;
     let kind = MistakeKind::UnmetGoal(goal);

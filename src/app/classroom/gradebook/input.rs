@@ -10,7 +10,7 @@ use super::{
 };
 use crate::shapes::files::Upload;
 use crate::teach::assignment::{ASSIGNMENT, AssignmentError};
-use crate::teach::hand_in::Trouble;
+use crate::teach::hand_in::HandInError;
 use crate::teach::scan::{FoundLink, find_links};
 use crate::teach::{
     EXERCISE, Handout, Homework, LessonError, OWN, ParsedLesson, Submission, parse_exercise,
@@ -174,7 +174,7 @@ impl Grader {
     fn add_link(
         &mut self,
         source: &str,
-        submission: Result<Submission, Trouble>,
+        submission: Result<Submission, HandInError>,
         from: &Receipt,
         ids: &mut BTreeSet<u64>,
     ) {

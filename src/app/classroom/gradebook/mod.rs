@@ -45,9 +45,9 @@ pub(crate) use table::{ScoreTable, StudentScores, percent, student_key};
 pub(crate) use unknown_scores::UnknownScore;
 pub(crate) use wrong_answers::CommonMistake;
 
-use super::grading_job::{GradedPaper, LentPaper};
+use super::grading_job::{GradingJob, GradingResult};
 use super::results::{ClassMarks, SameRuns};
-use crate::teach::hand_in::Trouble;
+use crate::teach::hand_in::HandInError;
 use crate::teach::{ExerciseAttempt, ParsedLesson};
 use queue::{GradingQueue, job_key};
 use std::collections::BTreeMap;
@@ -62,7 +62,7 @@ pub struct Grader {
     /// The digests of the only exercises that are graded; empty for all.
     pub(super) only: Vec<String>,
     /// Replayed hand-ins, by [`job_key`].
-    grades: BTreeMap<u64, GradedPaper>,
+    grades: BTreeMap<u64, GradingResult>,
     queue: GradingQueue,
     roster_cache: roster_input::RosterCache,
     owners_cache: owners::OwnersCache,
@@ -95,17 +95,21 @@ impl Grader {
         !self.book.entries.is_empty() || self.book.unreadable.iter().any(is_hand_in)
     }
     /// A hand-in to grade on any thread. Each is handed out once.
-    pub fn next_job(&mut self) -> Option<LentPaper> {
+    pub fn next_job(&mut self) -> Option<GradingJob> {
         let key = self.queue.next_waiting()?;
         self.job(key)
     }
-    /// Takes the result of a job.
-    pub fn take_back(&mut self, graded: GradedPaper) {
+    /// Records the result of a grading job.
+    pub fn finish_job(&mut self, graded: GradingResult) {
         let Some(index) = self.queue.finish(graded.number) else { return };
         self.set_score(index, &graded);
         self.grades.insert(graded.number, graded);
     }
-    /// How many hand-ins are replayed, of how many; None when all are.
+    #[doc(hidden)]
+    pub fn take_back(&mut self, graded: GradingResult) {
+        self.finish_job(graded)
+    }
+    /// The number of replayed hand-ins and their total; `None` once all are replayed.
     pub fn progress(&self) -> Option<(usize, usize)> {
         self.queue.progress()
     }
@@ -163,15 +167,15 @@ impl Grader {
         unscored.extend(scored);
         self.queue.replace(&unscored);
     }
-    /// A job for another worker, if so many wait that starting one pays.
-    pub(crate) fn lend(&mut self) -> Option<LentPaper> {
+    /// A job for another worker, if enough hand-ins are waiting to make starting one worthwhile.
+    pub(crate) fn job_for_worker(&mut self) -> Option<GradingJob> {
         self.queue.has_many_waiting().then(|| self.next_job())?
     }
     /// Replays a piece of the next hand-in on this thread.
     pub(crate) fn step(&mut self) {
         if self.queue.is_playing() {
             if let Some(graded) = self.queue.play() {
-                self.take_back(graded);
+                self.finish_job(graded);
             }
         } else if let Some(key) = self.queue.next_waiting().or_else(|| self.queue.first_open())
             && let Some(job) = self.job(key)
@@ -180,12 +184,12 @@ impl Grader {
         }
     }
 
-    fn job(&self, key: u64) -> Option<LentPaper> {
+    fn job(&self, key: u64) -> Option<GradingJob> {
         let entry = &self.book.entries[self.queue.index(key)?];
         let exercise = self.exercise(&entry.exercise)?.text.clone();
-        Some(LentPaper { number: key, exercise, hand: ExerciseAttempt::read(&entry.text) })
+        Some(GradingJob { number: key, exercise, hand: ExerciseAttempt::read(&entry.text) })
     }
-    fn set_score(&mut self, index: usize, grade: &GradedPaper) {
+    fn set_score(&mut self, index: usize, grade: &GradingResult) {
         let entry = &mut self.book.entries[index];
         let Some(exercise) = self.catalog.find(&entry.exercise) else { return };
         let score = Some(SavedScore::new(exercise, grade));
@@ -215,7 +219,7 @@ impl Grader {
 /// The hand-ins of one exercise in their order: whose each is, and its [`job_key`] or why it cannot be read.
 #[derive(Debug, Default)]
 pub(crate) struct DetailRows {
-    rows: Vec<(String, Result<u64, Trouble>)>,
+    rows: Vec<(String, Result<u64, HandInError>)>,
     same_runs: SameRuns,
 }
 

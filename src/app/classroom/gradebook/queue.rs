@@ -3,14 +3,14 @@
 //! Invariant: nothing waits for another worker. When no job is left to hand out, open ones are replayed here too.
 
 use crate::app::classroom::grading::Grading;
-use crate::app::classroom::grading_job::{GradedPaper, PIECE};
+use crate::app::classroom::grading_job::{EVENTS_PER_PIECE, GradingResult};
 use crate::protocol::storage::checksum;
-use crate::teach::hand_in::Trouble;
+use crate::teach::hand_in::HandInError;
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// So many are graded before another worker has started.
-const FEW: usize = 6;
+/// The number of hand-ins that this thread can grade in the time that another worker takes to start.
+const MAX_JOBS_WITHOUT_WORKER: usize = 6;
 
 /// Identifies a hand-in together with the version of the exercise that grades it.
 pub(super) fn job_key(entry: u64, exercise: &str) -> u64 {
@@ -23,9 +23,9 @@ pub(super) struct GradingQueue {
     open: BTreeMap<u64, usize>,
     /// Those that nobody has begun.
     waiting: VecDeque<u64>,
-    /// The one that is replayed on this thread.
-    playing: Option<(u64, Result<Box<Grading>, Trouble>)>,
-    /// How many were finished since the queue was last empty.
+    /// The job that is being replayed on this thread.
+    playing: Option<(u64, Result<Box<Grading>, HandInError>)>,
+    /// The number of jobs finished since the queue was last empty.
     done: usize,
 }
 
@@ -45,7 +45,7 @@ impl GradingQueue {
         (!self.open.is_empty()).then(|| (self.done, self.done + self.open.len()))
     }
     pub(super) fn has_many_waiting(&self) -> bool {
-        FEW < self.waiting.len()
+        MAX_JOBS_WITHOUT_WORKER < self.waiting.len()
     }
     pub(super) fn next_waiting(&mut self) -> Option<u64> {
         std::iter::from_fn(|| self.waiting.pop_front()).find(|key| self.open.contains_key(key))
@@ -65,17 +65,17 @@ impl GradingQueue {
     pub(super) fn is_playing(&self) -> bool {
         self.playing.is_some()
     }
-    pub(super) fn start(&mut self, key: u64, grading: Result<Grading, Trouble>) {
+    pub(super) fn start(&mut self, key: u64, grading: Result<Grading, HandInError>) {
         self.playing = Some((key, grading.map(Box::new)));
     }
-    /// Replays a piece of this thread's job; its result once there is one.
-    pub(super) fn play(&mut self) -> Option<GradedPaper> {
+    /// Replays a piece of this thread's job. Returns its result once it is complete.
+    pub(super) fn play(&mut self) -> Option<GradingResult> {
         let (number, grading) = self.playing.as_mut()?;
         let came = match grading {
-            Ok(grading) => grading.go_on(PIECE)?,
+            Ok(grading) => grading.advance(EVENTS_PER_PIECE)?,
             Err(trouble) => Err(trouble.clone()),
         };
         let details = grading.as_mut().map(|it| it.take_details()).unwrap_or_default();
-        Some(GradedPaper { number: *number, came, details })
+        Some(GradingResult { number: *number, came, details })
     }
 }

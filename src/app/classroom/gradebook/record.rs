@@ -6,12 +6,12 @@ use super::adjustments::merge_adjustments;
 use super::receipt::{OwnerChoice, Receipt};
 use super::{Adjustment, ClassRoster, RosterOptions};
 use crate::app::classroom::grading::Grade;
-use crate::app::classroom::grading_job::GradedPaper;
+use crate::app::classroom::grading_job::GradingResult;
 use crate::app::classroom::results::timed_run;
-use crate::app::storage::{RecordKind, SavedRecord, data};
+use crate::app::labs::storage::{RecordKind, SavedRecord, data};
 use crate::protocol::storage::checksum;
 use crate::shapes::files::UploadError;
-use crate::teach::hand_in::Trouble;
+use crate::teach::hand_in::HandInError;
 use crate::teach::{ExerciseAttempt, ParsedLesson, PartError};
 use crate::words::order::Gather;
 use serde::{Deserialize, Serialize};
@@ -84,8 +84,8 @@ pub(crate) struct GradebookEntry {
 pub(crate) struct SavedScore {
     /// The digest of the version that graded it.
     pub(crate) exercise: String,
-    /// How many parts are solved, of how many.
-    pub(crate) parts: Result<(usize, usize), Trouble>,
+    /// The number of solved parts and the total, or why the hand-in could not be graded.
+    pub(crate) parts: Result<(usize, usize), HandInError>,
     /// Whether the run was started under another name.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_borrowed: bool,
@@ -105,7 +105,7 @@ pub(crate) struct SavedScore {
 pub(crate) enum InputError {
     File(UploadError),
     NoHandIn,
-    HandIn(Trouble),
+    HandIn(HandInError),
     /// The gradebook has [`MAX_ENTRIES`].
     Full,
 }
@@ -131,14 +131,14 @@ impl GradebookEntry {
 }
 
 impl SavedScore {
-    pub(super) fn new(exercise: &ParsedLesson, graded: &GradedPaper) -> SavedScore {
+    pub(super) fn new(exercise: &ParsedLesson, graded: &GradingResult) -> SavedScore {
         let grade = &graded.came;
         let findings = grade.as_ref().map(|it| HandInFindings::new(exercise, it, &graded.details));
         let refusals = || grade.iter().flat_map(|it| &it.tasks).filter_map(|it| it.refusal());
         SavedScore {
             exercise: exercise.digest.clone(),
             findings: Some(findings.unwrap_or_default()),
-            parts: grade.as_ref().map(Grade::solved_parts).map_err(Trouble::clone),
+            parts: grade.as_ref().map(Grade::solved_parts).map_err(HandInError::clone),
             is_borrowed: grade.as_ref().is_ok_and(|grade| grade.is_borrowed),
             has_refused_part: refusals().any(|it| it != PartError::Omitted),
             has_omitted_part: refusals().any(|it| it == PartError::Omitted),

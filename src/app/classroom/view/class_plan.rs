@@ -64,7 +64,8 @@ pub fn check_class(
     library: &LessonLibrary,
     own: &[ParsedLesson],
 ) -> Result<String, LessonError> {
-    let course = Course::parse_with(file, &own.iter().chain(&library.lessons).collect::<Vec<_>>())?;
+    let course =
+        Course::parse_class(file, &own.iter().chain(&library.lessons).collect::<Vec<_>>())?;
     Ok(format!("{} · {}", course.title.replace(char::is_control, " "), summary(lang, &course)))
 }
 

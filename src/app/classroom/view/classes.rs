@@ -45,13 +45,13 @@ fn tab(session: &Session) -> ClassesView {
         )));
     }
     if let Some(id) = &state.plan
-        && let Some(Ok(course)) = file(class, desk, id).map(|it| Course::parse_with(it, &lessons))
+        && let Some(Ok(course)) = file(class, desk, id).map(|it| Course::parse_class(it, &lessons))
     {
         let buttons = vec![present(lang, id), button(lang, "classes-back", ClassesMsg::Plan(None))];
         return ClassesView::Plan(Box::new(plan(lang, &course, &lessons, buttons)));
     }
     let read = |id: &str, text: &str, is_own| {
-        let mut card = card(lang, id, text, &Course::parse_with(text, &lessons), is_own);
+        let mut card = card(lang, id, text, &Course::parse_class(text, &lessons), is_own);
         let last = class.last_presentation.as_ref().filter(|it| !it.is_finished);
         if card.summary.is_ok() && last.is_some_and(|it| it.source == Source::Class(id.into())) {
             let resume = Message::Presentation(PresentationMessage::Resume);
@@ -144,7 +144,7 @@ fn editor(
         ("exercises", MAX_EXERCISES.into()),
         ("size", (MAX_CLASS_BYTES / 1000).into()),
     ];
-    let course = Course::parse_with(file, lessons);
+    let course = Course::parse_class(file, lessons);
     let offset =
         |lines| file.split_inclusive('\n').take(lines).flat_map(str::encode_utf16).count() as u32;
     let error_line = |line: usize| {

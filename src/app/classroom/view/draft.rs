@@ -3,9 +3,9 @@
 pub use slotlab_protocol::view::author::AuthorView;
 
 use crate::app::Session;
-use crate::app::classroom::draft::{DraftCheck, ExerciseDraft, Stand};
-use crate::app::playback::view::time_format::seconds;
-use crate::app::run::Run;
+use crate::app::classroom::draft::{CheckStatus, DraftCheck, ExerciseDraft};
+use crate::app::simulation::playback::view::time_format::seconds;
+use crate::app::simulation::run::Run;
 use crate::protocol::page::Dialog;
 use crate::say::{Arg, Lang, text, word};
 use crate::teach::{Predicate, TABLE};
@@ -17,14 +17,14 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
         return None;
     }
     let (lang, draft) = (session.page.lang, session.draft.as_ref()?);
-    let stands = session.stands();
-    let known = |which: fn(&Stand) -> bool| stands.iter().all(which) && !stands.is_empty();
+    let stands = session.draft_check_statuses();
+    let known = |which: fn(&CheckStatus) -> bool| stands.iter().all(which) && !stands.is_empty();
     let goals = draft.checks.iter().zip(&stands).filter(|(check, _)| !check.stays);
-    let open = goals.clone().any(|(_, stand)| matches!(stand, Stand::Known(false, _)));
+    let open = goals.clone().any(|(_, stand)| matches!(stand, CheckStatus::Known(false, _)));
     let kept = draft.checks.iter().zip(&stands).filter(|(check, _)| check.stays);
-    let kept = kept.clone().all(|(_, stand)| matches!(stand, Stand::Known(true, _)));
-    let solved = known(|stand| matches!(stand, Stand::Known(_, Some(true))));
-    let is_unread = stands.iter().any(|stand| matches!(stand, Stand::Wrong(_)));
+    let kept = kept.clone().all(|(_, stand)| matches!(stand, CheckStatus::Known(true, _)));
+    let solved = known(|stand| matches!(stand, CheckStatus::Known(_, Some(true))));
+    let is_unread = stands.iter().any(|stand| matches!(stand, CheckStatus::Wrong(_)));
     let begins = match (goals.count(), open, kept) {
         _ if is_unread => "author-unread",
         (0, ..) => "author-no-goal",
@@ -38,15 +38,15 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
         (true, false) => "author-own-run",
     };
     let ends_well = open && ends == "author-own-run";
-    let says = |check: &DraftCheck, stand: &Stand| match stand {
-        Stand::Wrong(error) => {
+    let says = |check: &DraftCheck, stand: &CheckStatus| match stand {
+        CheckStatus::Wrong(error) => {
             let all: Vec<String> = TABLE.iter().map(Predicate::usage).collect();
             let help = text(lang, "author-help", &[("all", all.join(", ").into())]);
             let wrong = text(lang, "author-wrong", &[("why", error.why(lang).into())]);
             if check.ask.trim().is_empty() { help } else { format!("{wrong}\n{help}") }
         }
-        Stand::Known(true, _) => word(lang, "author-true-now"),
-        Stand::Known(false, _) => word(lang, "author-false-now"),
+        CheckStatus::Known(true, _) => word(lang, "author-true-now"),
+        CheckStatus::Known(false, _) => word(lang, "author-false-now"),
     };
     Some(AuthorView {
         title: draft.title.clone(),
@@ -112,9 +112,10 @@ fn offers(session: &Session, draft: &ExerciseDraft) -> Vec<DraftCheck> {
         stay("author-no-clusterdown", "never CLUSTERDOWN"),
     ];
     let is_new = |own: &DraftCheck| draft.checks.iter().all(|known| known.ask != own.ask);
-    let is_false =
-        |own: &DraftCheck| matches!(session.stand(draft, &own.ask), Stand::Known(false, _));
-    // First, for what went wrong is what most exercises are about.
+    let is_false = |own: &DraftCheck| {
+        matches!(session.draft_check_status(draft, &own.ask), CheckStatus::Known(false, _))
+    };
+    // List these first, because most exercises are about repairing a failure.
     let back = names.iter().map(|name| {
         let ask = format!("role(\"{name}\") != gone");
         check(lang, "author-is-back", &ask, &[("who", name.as_str().into())])

@@ -7,8 +7,9 @@ use crate::app::classroom::feedback::export::link_obstacle;
 use crate::app::classroom::feedback::review::{ReviewedWork, WorkReview};
 use crate::app::classroom::feedback::{FeedbackOrigin, FeedbackState, columns_of};
 use crate::app::classroom::gradebook::{MistakeKind, StudentMistake};
-use crate::app::classroom::grading::Judged;
-use crate::app::sharing::view::{embed_snippets, share_dialog};
+use crate::app::classroom::grading::TaskResult;
+use crate::app::links;
+use crate::app::links::length_warning;
 use crate::app::view::build::build;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::feedback::FeedbackMsg;
@@ -66,16 +67,19 @@ fn report(session: &Session) -> FeedbackReport {
 
 fn editor(session: &Session) -> Option<FeedbackEditor> {
     let (grader, state) = (&session.desk.grader, &session.desk.feedback);
-    let (lang, site, table) =
-        (session.page.lang, &session.page.address, grader.table_for(state.assignment(grader)));
+    let (lang, site, table) = (
+        session.page.lang,
+        links::prefix(&session.page),
+        grader.table_for(state.assignment(grader)),
+    );
     let (row, count) = (state.row(&table)?, table.students.len());
     let obstacle =
         link_obstacle(lang, grader, &table, &columns_of(grader, &table, state.assignment(grader)));
-    let link = obstacle.is_none().then(|| site.clone() + &state.report.clone().into_link());
+    let link = obstacle.is_none().then(|| site + &state.report.clone().into_link());
     let notes = [
         obstacle.or_else(|| Some(word(lang, "feedback-link-note"))),
-        link.as_ref().and_then(|link| share_dialog::length_warning(lang, link)),
-        embed_snippets::is_only_here(site).then(|| word(lang, "share-only-here")),
+        link.as_ref().and_then(|link| length_warning(lang, link)),
+        links::note(&session.page),
         session.storage.has_unsaved().then(|| word(lang, "gradebook-not-saved")),
     ];
     let buttons = [
@@ -146,7 +150,7 @@ fn answered(lang: Lang, answer: String) -> String {
 }
 
 /// A part's points, and why a goal or an answer that is met has earned none.
-fn points_note(lang: Lang, work: &ReviewedWork, judged: &Judged) -> String {
+fn points_note(lang: Lang, work: &ReviewedWork, judged: &TaskResult) -> String {
     let lesson = &work.wording.lesson;
     let points = work.points.in_part(lesson, judged.part, judged.is_solved());
     let (goals, conditions) =
@@ -165,7 +169,7 @@ fn task(
     state: &FeedbackState,
     work: &ReviewedWork,
     exercise: usize,
-    judged: &Judged,
+    judged: &TaskResult,
 ) -> TaskFeedback {
     let (ReviewedWork { wording, findings, .. }, part) = (work, judged.part);
     let goals = wording.lesson.graded_goals(lang, part).into_iter().zip(&judged.goals);

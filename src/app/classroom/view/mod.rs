@@ -2,6 +2,7 @@
 
 pub(crate) mod class_plan;
 pub(crate) mod classes;
+pub(crate) mod command_line;
 pub mod draft;
 pub(crate) mod feedback;
 pub mod gradebook;

@@ -2,18 +2,20 @@
 //!
 //! Absent: what counts as solved (`classroom::grading`).
 
-pub use slotlab_protocol::view::grades::{Bars, GradeOutcome, GradeRow};
+#[doc(hidden)]
+pub use slotlab_protocol::view::grades::Bars;
+pub use slotlab_protocol::view::grades::{GradeOutcome, GradeRow, PredictionBars};
 
 use crate::app::classroom::feedback::wording::LessonWording;
 use crate::app::classroom::gradebook::scoring::CountedEntry;
 use crate::app::classroom::gradebook::{Grader, percent};
-use crate::app::classroom::grading::{Grade, Guess, Wrong};
+use crate::app::classroom::grading::{Grade, Guess, TaskMistake};
 use crate::app::classroom::labels::names;
-use crate::app::classroom::results::{ClassMarks, Marked};
+use crate::app::classroom::results::{ClassMarks, GradedHandIn};
 
 use crate::say::{Arg, Lang, text, word};
 use crate::table_text::{aligned, csv_of};
-use crate::teach::hand_in::Trouble;
+use crate::teach::hand_in::HandInError;
 use crate::teach::{ParsedLesson, PartError, Task};
 use std::collections::BTreeMap;
 
@@ -39,7 +41,7 @@ pub(crate) fn rows(
     let related = RelatedRows::new(marks);
     let texts: Vec<_> =
         (0..exercise.parts.len()).map(|part| check_texts(lang, exercise, part)).collect();
-    let with_checks = |(nth, marked): (usize, &Marked)| {
+    let with_checks = |(nth, marked): (usize, &GradedHandIn)| {
         let checks = marked.came.iter().flat_map(|grade| &grade.tasks).flat_map(|task| {
             let texts = texts.get(task.part).into_iter().flatten().cloned();
             texts.zip(task.goals.iter().chain(&task.rules).copied())
@@ -91,7 +93,7 @@ impl RelatedRows<'_> {
 }
 
 fn row(lang: Lang, exercise: &ParsedLesson, related: &RelatedRows<'_>, nth: usize) -> GradeRow {
-    let Marked { from, came, .. } = &related.marks.0[nth];
+    let GradedHandIn { from, came, .. } = &related.marks.0[nth];
     match came {
         Ok(grade) => graded(lang, exercise, related, nth, grade),
         Err(trouble) => GradeRow {
@@ -99,7 +101,7 @@ fn row(lang: Lang, exercise: &ParsedLesson, related: &RelatedRows<'_>, nth: usiz
             name: from.clone(),
             came: GradeOutcome::Refused,
             result: word(lang, "grade-refused"),
-            way: self::trouble(lang, trouble),
+            way: self::hand_in_error_text(lang, trouble),
             hints: 0,
             seconds: 0,
             time: String::new(),
@@ -133,7 +135,7 @@ fn graded(
             lang,
             if came == GradeOutcome::Solved { "grade-solved" } else { "grade-not-yet" },
         ),
-        way: if ways.is_empty() { word(lang, "grade-nothing") } else { few(&ways) },
+        way: if ways.is_empty() { word(lang, "grade-nothing") } else { summarize_actions(&ways) },
         hints: grade.hints(),
         seconds,
         time: format!("{}:{:02}", seconds / 60, seconds % 60),
@@ -149,9 +151,9 @@ fn graded(
     }
 }
 
-/// What was done, with what was done again counted.
-fn few(ways: &[&str]) -> String {
-    /// More say no more.
+/// Joins the first few action descriptions, collapsing consecutive repeats into a count.
+fn summarize_actions(ways: &[&str]) -> String {
+    /// The maximum number of actions that are listed.
     const MAX: usize = 6;
     let mut said: Vec<(&str, usize)> = Vec::new();
     for way in ways {
@@ -169,10 +171,10 @@ fn few(ways: &[&str]) -> String {
     format!("{}{}", said.join(", "), if more { ", …" } else { "" })
 }
 
-fn wrong(lang: Lang, exercise: &ParsedLesson, grade: &Grade, wrong: &Wrong) -> String {
+fn wrong(lang: Lang, exercise: &ParsedLesson, grade: &Grade, wrong: &TaskMistake) -> String {
     match wrong {
-        Wrong::Refused(did, says) => format!("{did}: {says}"),
-        Wrong::Broke(did, nth) => {
+        TaskMistake::Refused(did, says) => format!("{did}: {says}"),
+        TaskMistake::Broke(did, nth) => {
             let rule = grade.tasks.iter().find(|task| task.wrong.as_ref() == Some(wrong));
             let rule = rule.and_then(|task| match &exercise.parts.get(task.part)?.task {
                 Task::Exercise(own) => own.rules.get(*nth).map(|(says, _)| plain(says)),
@@ -229,21 +231,24 @@ fn plain(says: &str) -> String {
     LessonWording::default().plain(0, Some(&says.to_owned()))
 }
 
-/// Why a text is no hand-in.
-pub fn trouble(lang: Lang, trouble: &Trouble) -> String {
+/// The message that explains why a hand-in cannot be read or graded.
+pub fn hand_in_error_text(lang: Lang, trouble: &HandInError) -> String {
     let id = match trouble {
-        Trouble::None => "grade-none",
-        Trouble::Damaged => "grade-damaged",
-        Trouble::OtherForm => "grade-other-form",
-        Trouble::TooMuch => "grade-too-much",
-        Trouble::Impossible => "grade-impossible",
-        Trouble::OtherExercise => "grade-other-exercise",
+        HandInError::None => "grade-none",
+        HandInError::Damaged => "grade-damaged",
+        HandInError::OtherForm => "grade-other-form",
+        HandInError::TooMuch => "grade-too-much",
+        HandInError::Impossible => "grade-impossible",
+        HandInError::OtherExercise => "grade-other-exercise",
     };
     word(lang, id)
 }
 
-/// The predictions of the class.
-pub(crate) fn bars(exercise: &ParsedLesson, marks: &ClassMarks) -> Vec<Bars> {
+#[doc(hidden)]
+pub use self::hand_in_error_text as trouble;
+
+/// For each prediction question, how often each choice was predicted and how often it came true.
+pub(crate) fn bars(exercise: &ParsedLesson, marks: &ClassMarks) -> Vec<PredictionBars> {
     let guesses: Vec<&Guess> =
         marks.0.iter().filter_map(|own| own.came.as_ref().ok()).flat_map(|g| &g.guesses).collect();
     let ask = |(part, own): (usize, &crate::teach::ParsedPart)| {
@@ -254,7 +259,10 @@ pub(crate) fn bars(exercise: &ParsedLesson, marks: &ClassMarks) -> Vec<Bars> {
             (plain(says), guessed, here().filter(|guess| guess.happened == Some(nth)).count())
         };
         let choices = predict.choices.iter().enumerate().map(choice).collect();
-        Some(Bars { question: plain(&format!("{}: {}", own.title, predict.question)), choices })
+        Some(PredictionBars {
+            question: plain(&format!("{}: {}", own.title, predict.question)),
+            choices,
+        })
     };
     exercise.parts.iter().enumerate().skip(exercise.steps().start).filter_map(ask).collect()
 }
@@ -270,7 +278,7 @@ pub(crate) fn headline(lang: Lang, exercise: &ParsedLesson, marks: &ClassMarks) 
 }
 
 /// The table as a terminal shows it.
-pub(crate) fn told(
+pub(crate) fn results_text(
     lang: Lang,
     exercise: &ParsedLesson,
     marks: &ClassMarks,
@@ -332,12 +340,12 @@ fn csv_with(
 
 #[cfg(test)]
 mod tests {
-    use super::few;
+    use super::summarize_actions;
     use crate::export::cell;
 
     #[test]
     fn what_was_done_again_is_counted() {
-        assert_eq!(few(&["start 7001", "get a", "get a"]), "start 7001, get a (×2)");
+        assert_eq!(summarize_actions(&["start 7001", "get a", "get a"]), "start 7001, get a (×2)");
     }
 
     #[test]

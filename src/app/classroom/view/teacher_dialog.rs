@@ -7,16 +7,18 @@ use super::{gradebook, outside_work};
 use crate::app::Session;
 use crate::app::classroom::gradebook::{SavedAssignment, exercise_key};
 use crate::app::classroom::{Classroom, ExerciseNotice};
+use crate::app::labs::sharing::view::qr;
 use crate::app::lessons::ClassMsg;
-use crate::app::sharing::view::{embed_snippets, qr, share_dialog};
+use crate::app::links;
+use crate::app::links::length_warning;
 use crate::app::view::build::build;
-use crate::protocol::internal::teacher::{TeacherTab, TeacherView};
+use crate::protocol::internal::teacher::{ExerciseGroup, TeacherTab, TeacherView};
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Dialog;
 use crate::protocol::view::author::AuthorView;
 use crate::protocol::view::classroom::HandOutView;
 use crate::say::{Lang, text, word};
-use crate::teach::{Handout, OWN, ParsedLesson, parse_exercise};
+use crate::teach::{Handout, OWN, ParsedLesson, drill, editions, parse_exercise};
 use crate::words::order::Arrange;
 
 /// The desk, while it is open.
@@ -27,7 +29,8 @@ pub fn draw(session: &Session) -> Option<ClassroomView> {
     let (lang, classroom) = (session.page.lang, &session.desk);
     let chosen = classroom.chosen.as_ref();
     let handout = handout_link(classroom);
-    let link = handout.as_ref().map(|handout| format!("{}{handout}", session.page.address));
+    let link = handout.as_ref().map(|handout| links::prefix(&session.page) + handout);
+    let address = link.as_deref().filter(|_| !links::is_file(&session.page));
     let (done, of) = (classroom.marks.0.len(), classroom.count());
     let (by, turned) = classroom.sorted;
     let columns = COLUMNS.iter().enumerate();
@@ -43,17 +46,16 @@ pub fn draw(session: &Session) -> Option<ClassroomView> {
         exercises: exercises(classroom, chosen.as_slice(), false),
         title: chosen.map(|own| own.title.clone()).unwrap_or_default(),
         handout: handout.unwrap_or_default(),
-        only_here: embed_snippets::is_only_here(&session.page.address)
-            .then(|| word(lang, "share-only-here")),
+        only_here: links::note(&session.page),
         present: chosen.map(|own| Msg::Class(ClassMsg::Present(own.id.clone()))),
         is_own: classroom.chosen_own().is_some(),
         taken: classroom.drawer.taken.as_ref().map(|own| {
             let args = [("title", own.title.as_str().into()), ("count", own.hand_ins.len().into())];
             text(lang, "desk-taken", &args)
         }),
-        code: link.as_deref().and_then(qr::of),
-        link_note: link.as_deref().and_then(|link| {
-            let notes = [qr::why_missing(lang, link), share_dialog::length_warning(lang, link)];
+        code: address.and_then(qr::of),
+        link_note: address.and_then(|link| {
+            let notes = [qr::why_missing(lang, link), length_warning(lang, link)];
             notes.into_iter().flatten().reduce(|one, other| format!("{one} {other}"))
         }),
         link,
@@ -97,16 +99,49 @@ pub(crate) fn tabs(session: &Session) -> TeacherView {
     }
     let assignment = session.desk.state.assignment.and_then(|it| grader.book.assignments.get(it));
     let scoring = assignment.filter(|it| it.has_points).map(|_| word(lang, "teacher-points"));
-    let excerpts = grader.catalog.all().filter(|it| it.is_excerpt());
-    TeacherView {
-        tab,
-        prompts,
-        scoring,
-        excerpts: excerpts.map(|it| exercise_key(it).to_owned()).collect(),
-    }
+    let assigned = assignment.map(|it| assigned(&session.desk, it)).unwrap_or_default();
+    let groups = if tab == TeacherTab::HandOut { groups(session, &assigned) } else { Vec::new() };
+    TeacherView { tab, prompts, scoring, groups }
 }
 
-/// The rest of the teacher's dialog, or of the dialog `author`, while one of them is open.
+/// The exercises to hand out, grouped by chapter. One that the Learn page does not list is in the last group, once it
+/// was assigned or handed in.
+fn groups(session: &Session, assigned: &[&ParsedLesson]) -> Vec<ExerciseGroup> {
+    let (lang, course, grader) = (session.page.lang, &session.class.course, &session.desk.grader);
+    let mut all = exercises(&session.desk, assigned, true);
+    let mut take = |title: String, keys: Vec<&str>| {
+        let exercises = keys
+            .into_iter()
+            .filter_map(|key| Some(all.remove(all.iter().position(|it| it.0 == key)?)));
+        ExerciseGroup { title, exercises: exercises.collect() }
+    };
+    let own = grader.catalog.all().filter(|it| it.id == OWN).map(exercise_key);
+    let mut groups = vec![take(word(lang, "hand-out-own"), own.collect())];
+    for (number, chapter) in (1..).zip(&course.chapters) {
+        let steps = chapter.steps.iter().map(|it| &course.excerpts[it.0]);
+        let listed = chapter.library.iter().filter_map(|id| session.class.named(id));
+        let practice = chapter.practice.iter().map(|it| &drill::templates(lang)[*it as usize]);
+        let keys = steps.chain(listed).chain(practice).map(exercise_key);
+        let mut group = take(format!("{number}. {}", chapter.title), keys.collect());
+        for (key, title, _) in &mut group.exercises {
+            // The Learn page names the steps, not their file.
+            if let Some(excerpt) = course.excerpts.iter().find(|it| exercise_key(it) == key) {
+                let steps: Vec<_> =
+                    excerpt.steps().map(|it| excerpt.parts[it].title.as_str()).collect();
+                *title = format!("{title}: {}", steps.join(" · "));
+            }
+        }
+        groups.push(group);
+    }
+    let saved = grader.book.assignments.iter().flat_map(|it| &it.exercises);
+    let used = saved.chain(grader.book.entries.iter().map(|it| &it.exercise));
+    let keys = used.filter_map(|key| grader.catalog.find(key)).map(exercise_key);
+    groups.push(take(word(lang, "hand-out-others"), keys.collect()));
+    groups.retain(|it| !it.exercises.is_empty());
+    groups
+}
+
+/// The hand-out options of the teacher's dialog, or the error of the draft in the authoring dialog.
 pub(crate) fn hand_out(session: &Session, author: Option<&AuthorView>) -> HandOutView {
     if session.page.dialog == Some(Dialog::Desk) {
         return options(&session.desk);
@@ -158,7 +193,8 @@ fn exercises(
         if it.is_excerpt() {
             is_chosen(it) || lists_course && !it.is_retired
         } else {
-            !it.is_retired || used.clone().any(|used| used.digest == it.digest)
+            !it.is_retired && editions::newest(&it.id) == it.id
+                || used.clone().any(|used| used.digest == it.digest)
         }
     };
     let mut all: Vec<&ParsedLesson> = catalog.all().filter(is_listed).collect();

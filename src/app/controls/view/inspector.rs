@@ -2,16 +2,16 @@
 
 pub use slotlab_protocol::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
 
-use super::node_menu::what_it_is;
+use super::node_menu::describe_node;
 use super::{keys, node_actions};
 use crate::app::Session;
-use crate::app::narration::view::log_sentence;
-use crate::app::playback::view::time_format::seconds;
-use crate::app::run::Run;
-use crate::app::run::log_index::until;
-use crate::app::run::view::server_state::{Member, Members, ProcessState};
-use crate::app::stage::view::node::Disc;
+use crate::app::simulation::narration::view::log_sentence;
+use crate::app::simulation::playback::view::time_format::seconds;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::log_index::until;
+use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
 use crate::protocol::page::InspectorTab;
+use crate::protocol::view::disc::Disc;
 use crate::protocol::view::rich;
 use crate::protocol::view::rich::Rich;
 use crate::say::{Arg, Lang, text, word};
@@ -27,7 +27,7 @@ pub fn entries(session: &Session, members: &Members, discs: &[Disc]) -> Vec<Serv
     let entry = |member: &Member| ServerChoice {
         node: member.ix,
         name: member.name.clone(),
-        says: what_it_is(session.page.lang, members, member, false),
+        says: describe_node(session.page.lang, members, member, false),
         disc: discs.iter().find(|disc| disc.ix == member.ix).cloned(),
     };
     members.0.iter().map(entry).collect()
@@ -42,9 +42,9 @@ pub fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<Insp
     Some(Inspector {
         name: member.name.clone(),
         title: title(run, member),
-        sub: sub(lang, members, member),
+        sub: subtitle(lang, members, member),
         disc,
-        whose: whose(lang, run, member),
+        whose: viewpoint_caption(lang, run, member),
         values: values(lang, run, members, member),
         tab: session.page.inspector,
         key_count: key_count(run, member),
@@ -61,7 +61,7 @@ fn title(run: &Run, member: &Member) -> String {
     }
 }
 
-fn sub(lang: Lang, members: &Members, member: &Member) -> String {
+fn subtitle(lang: Lang, members: &Members, member: &Member) -> String {
     let of = members.master_of(member).map(|place| members.0[place].name.clone());
     let args = [
         ("container", Arg::from(member.container.as_str())),
@@ -70,8 +70,8 @@ fn sub(lang: Lang, members: &Members, member: &Member) -> String {
     text(lang, if of.is_some() { "inspector-replica" } else { "inspector-master" }, &args)
 }
 
-/// A server that is cut off goes on believing what it heard last.
-fn whose(lang: Lang, run: &Run, member: &Member) -> String {
+/// The caption that says whose view is shown. It points out when the server is cut off, since its view may be stale.
+fn viewpoint_caption(lang: Lang, run: &Run, member: &Member) -> String {
     let id = match run.world().service().cut_off.contains(&member.ix) {
         _ if !member.answers() => return String::new(),
         true => "inspector-sees-alone",

@@ -1,8 +1,8 @@
 //! The keys of a server, and their values.
 
 use crate::app::Session;
-use crate::app::run::Run;
-use crate::app::run::view::server_state::{Member, Members};
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::view::server_state::{Member, Members};
 use crate::node::Node;
 use crate::node::keyspace::Value;
 use crate::protocol::msg::Msg;
@@ -13,8 +13,8 @@ use crate::words::Slot;
 
 /// At most so many keys, and parts of a value, are listed.
 const MAX: usize = 100;
-/// At most so many characters of one are shown.
-const LONGEST: usize = 600;
+/// The maximum number of characters shown of one element.
+const MAX_CHARS: usize = 600;
 
 /// The tab of keys of a server; None while it does not run.
 pub(crate) fn draw(
@@ -131,7 +131,7 @@ fn content(value: &Value) -> Box<dyn Iterator<Item = (String, String)> + '_> {
 /// Bytes as text, cut where they are long.
 fn shown(bytes: &[u8]) -> String {
     let text = String::from_utf8_lossy(bytes);
-    match text.char_indices().nth(LONGEST) {
+    match text.char_indices().nth(MAX_CHARS) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.into_owned(),
     }

@@ -3,7 +3,6 @@
 pub(crate) mod inspector;
 pub(crate) mod keys;
 pub mod node_actions;
-pub mod node_menu;
+pub(crate) mod node_menu;
 pub mod partition_card;
 pub mod partition_effects;
-pub mod toolbar;

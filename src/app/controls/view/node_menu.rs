@@ -1,15 +1,13 @@
 //! The menu of a node: its heading, its position on the stage, and its actions.
 
-pub use slotlab_protocol::view::menu::Menu;
-
 use super::node_actions;
 use crate::app::Session;
-use crate::app::run::view::server_state::{Member, Members, ProcessState};
-use crate::app::stage::view::geometry::Point;
-use crate::app::stage::view::node::Disc;
+use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
+use crate::protocol::view::curve::Point;
+use crate::protocol::view::disc::Disc;
+use crate::protocol::view::menu::Menu;
 use crate::say::{Arg, Lang, text};
 use crate::shapes::message::Flags;
-use crate::teach::part_view::Control;
 
 /// The width of a card with descriptions, in pixels, as in the style sheet.
 const WIDTH: f64 = 288.0;
@@ -20,8 +18,8 @@ const LABEL_WIDTH: f64 = 100.0;
 /// What stays free around it, in pixels.
 const MARGIN: f64 = 8.0;
 
-/// The card that is open, if one is.
-pub fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<Menu> {
+/// Builds the open node menu, if there is one.
+pub(crate) fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<Menu> {
     let run = session.run.as_ref()?;
     let ix = session.menu.as_ref()?.node;
     let (member, disc) = (members.get(ix)?, discs.iter().find(|disc| disc.ix == ix));
@@ -29,16 +27,11 @@ pub fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<Menu
     let corner = Point { x: session.page.stage.0 + MARGIN, y: 0.0 };
     let (at, radius) = disc.map_or((corner, 0.0), |disc| (disc.at, disc.radius));
     let lang = session.page.lang;
-    let actions = match session.class.part_view() {
-        Some(part) if part.offers(Control::Roles) => node_actions::roles_first,
-        Some(part) if part.offers(Control::Replicate) => node_actions::replicate_first,
-        _ => node_actions::of,
-    };
     Some(Menu {
         node: ix,
         title: member.name.clone(),
-        sub: what_it_is(lang, members, member, run.world().service().is_off(Some(ix))),
-        deeds: actions(lang, run, members, member),
+        sub: describe_node(lang, members, member, run.world().service().is_off(Some(ix))),
+        deeds: node_actions::of(lang, run, members, member),
         at: position(session.page.stage.0, at, radius),
     })
 }
@@ -65,8 +58,14 @@ pub(crate) fn beside((width, height): (f64, f64), at: Point, radius: f64, high: 
     (within(x, WIDTH, width), within(at.y - 56.0, high, height))
 }
 
-/// `master, slots 0-5460`, `replica of 7001`; and how it is, if it does not run or is cut off from the others.
-pub(crate) fn what_it_is(lang: Lang, members: &Members, member: &Member, is_off: bool) -> String {
+/// Describes a node's role, such as `master, slots 0-5460` or `replica of 7001`, and its state if it is not running or
+/// is cut off.
+pub(crate) fn describe_node(
+    lang: Lang,
+    members: &Members,
+    member: &Member,
+    is_off: bool,
+) -> String {
     let state = match member.state {
         ProcessState::Up if is_off => "cut-off",
         ProcessState::Up => "up",

@@ -3,20 +3,21 @@
 
 pub use slotlab_protocol::view::partition::{Choice, PartitionNote};
 
-use super::partition_effects::Speaker;
+use super::partition_effects::PartitionExplainer;
 use crate::app::Session;
-use crate::app::controls::partition::{Cut, CutDirection, Harm, Scope};
+use crate::app::controls::network_commands;
 use crate::app::controls::partition_draft::{PartitionDraft, PartitionMsg};
-use crate::app::controls::{client_side, network_commands};
-use crate::app::playback::view::buttons::is_past;
-use crate::app::playback::view::time_format::seconds;
-use crate::app::run::Run;
-use crate::app::run::view::blocked_links::Cuts;
-use crate::app::run::view::server_state::Members;
-use crate::app::stage::view::drawing::Stage;
-use crate::app::stage::view::node::Disc;
+use crate::app::simulation::client_side;
+use crate::app::simulation::partition::{Cut, CutDirection, PartitionEffect, Scope};
+use crate::app::simulation::playback::view::buttons::is_past;
+use crate::app::simulation::playback::view::time_format::seconds;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::view::blocked_links::BlockedLinks;
+use crate::app::simulation::run::view::server_state::Members;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::msg::Msg;
+use crate::protocol::view::disc::Disc;
+use crate::protocol::view::stage::Stage;
 use crate::say::{Arg, Lang, text, word};
 use crate::shapes::spec::ContainerIx;
 
@@ -24,7 +25,12 @@ use crate::shapes::spec::ContainerIx;
 pub fn draw(session: &Session, members: &Members, stage: &Stage) -> Option<PartitionNote> {
     match &session.drawing {
         Some(draft) => Some(drawing(session, draft, stage)),
-        None => Some(there(session, session.run.as_ref()?, members, &session.cut()?)),
+        None => Some(existing_partition_card(
+            session,
+            session.run.as_ref()?,
+            members,
+            &session.active_partition()?,
+        )),
     }
 }
 
@@ -47,14 +53,18 @@ fn step(step: PartitionMsg) -> Option<Msg> {
 /// While it is drawn that can be seen before there are two.
 fn choices(
     lang: Lang,
-    (harm, way, scope): (Option<Harm>, CutDirection, Scope),
+    (harm, way, scope): (Option<PartitionEffect>, CutDirection, Scope),
     pair: Option<(String, String)>,
     drawing: bool,
 ) -> Vec<Vec<Choice>> {
     let choice =
         |label, step: PartitionMsg, on| Choice { label, msg: Some(Msg::Partition(step)), on };
     let named = |id, step, on| choice(word(lang, id), step, on);
-    let harms = [(Harm::Stop, "harm-stop"), (Harm::Slow, "harm-slow"), (Harm::Lose, "harm-lose")];
+    let harms = [
+        (PartitionEffect::Stop, "harm-stop"),
+        (PartitionEffect::Slow, "harm-slow"),
+        (PartitionEffect::Lose, "harm-lose"),
+    ];
     let harms = harms.map(|(own, id)| named(id, PartitionMsg::Harm(own), Some(own) == harm));
     let ways = match &pair {
         Some((one, other)) if scope == Scope::Pair => {
@@ -78,10 +88,10 @@ fn choices(
     all
 }
 
-fn way_says(lang: Lang, way: CutDirection, harm: Option<Harm>) -> String {
+fn direction_description(lang: Lang, way: CutDirection, harm: Option<PartitionEffect>) -> String {
     match (way, harm) {
-        (_, Some(Harm::Slow)) => word(lang, "harm-slow-says"),
-        (_, Some(Harm::Lose)) => word(lang, "harm-lose-says"),
+        (_, Some(PartitionEffect::Slow)) => word(lang, "harm-slow-says"),
+        (_, Some(PartitionEffect::Lose)) => word(lang, "harm-lose-says"),
         (CutDirection::Both, _) => word(lang, "way-both-says"),
         (CutDirection::Out | CutDirection::In, _) => word(lang, "way-one-says"),
     }
@@ -121,7 +131,7 @@ fn drawing(session: &Session, draft: &PartitionDraft, stage: &Stage) -> Partitio
         },
         does: word(lang, "line-does"),
         choices: choices(lang, (Some(draft.harm), draft.way, draft.scope()), pair, true),
-        way_says: way_says(lang, draft.way, Some(draft.harm)),
+        way_says: direction_description(lang, draft.way, Some(draft.harm)),
         acts: vec![
             act("line-cut", PartitionMsg::Cut, !names.is_empty()),
             act("line-cancel", PartitionMsg::Draw, true),
@@ -130,12 +140,17 @@ fn drawing(session: &Session, draft: &PartitionDraft, stage: &Stage) -> Partitio
     }
 }
 
-fn there(session: &Session, run: &Run, members: &Members, cut: &Cut) -> PartitionNote {
+fn existing_partition_card(
+    session: &Session,
+    run: &Run,
+    members: &Members,
+    cut: &Cut,
+) -> PartitionNote {
     let lang = session.page.lang;
     let act = |id, done| Choice { label: word(lang, id), msg: step(done), on: false };
     let pair = pair(run, &cut.behind);
-    let speaker = Speaker { lang, run, members, cut, cuts: Cuts::of(run) };
-    let (title, text) = speaker.meaning();
+    let speaker = PartitionExplainer { lang, run, members, cut, cuts: BlockedLinks::of(run) };
+    let (title, text) = speaker.explain();
     let mut acts = vec![act("line-move", PartitionMsg::Move)];
     // The Failures tab has Restore all and Cut network… for these.
     if !session.has_tab(ControlTab::Failures) {
@@ -152,7 +167,7 @@ fn there(session: &Session, run: &Run, members: &Members, cut: &Cut) -> Partitio
         who: String::new(),
         does: word(lang, "line-does"),
         choices: choices(lang, (cut.harm, cut.way, cut.scope), pair, false),
-        way_says: way_says(lang, cut.way, cut.harm),
+        way_says: direction_description(lang, cut.way, cut.harm),
         acts,
         clients: speaker.clients(),
     }

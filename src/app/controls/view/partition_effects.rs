@@ -3,12 +3,14 @@
 //! Said is what follows from it now: a side without most masters refuses, but only once it has noticed; and the
 //! larger side refuses as well while nobody answers for the slots of those who are gone.
 
+#[doc(hidden)]
 pub use slotlab_protocol::view::partition::ClientGets;
+pub use slotlab_protocol::view::partition::ClientReply;
 
-use crate::app::controls::partition::{Cut, Harm, Scope};
-use crate::app::run::Run;
-use crate::app::run::view::blocked_links::Cuts;
-use crate::app::run::view::server_state::{Member, Members, PeerBelief};
+use crate::app::simulation::partition::{Cut, PartitionEffect, Scope};
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::view::blocked_links::BlockedLinks;
+use crate::app::simulation::run::view::server_state::{Member, Members, PeerBelief};
 use crate::say::{Arg, Lang, text, word};
 use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
@@ -26,7 +28,7 @@ struct Voter<'a> {
 }
 
 impl Voter<'_> {
-    fn has_most(&self) -> bool {
+    fn has_majority(&self) -> bool {
         self.masters < self.reached * 2
     }
     fn args(&self) -> Vec<(&'static str, Arg)> {
@@ -39,16 +41,16 @@ impl Voter<'_> {
     }
 }
 
-/// Whoever speaks of a line: the nodes as they are, who reaches whom, and what clients get.
-pub(crate) struct Speaker<'a> {
+/// Generates the explanatory text for one partition from the state of the nodes and their reachability.
+pub(crate) struct PartitionExplainer<'a> {
     pub(crate) lang: Lang,
     pub(crate) run: &'a Run,
     pub(crate) members: &'a Members<'a>,
     pub(crate) cut: &'a Cut,
-    pub(crate) cuts: Cuts,
+    pub(crate) cuts: BlockedLinks,
 }
 
-impl<'a> Speaker<'a> {
+impl<'a> PartitionExplainer<'a> {
     fn reaches(&self, one: usize, other: usize) -> bool {
         let open = !self.cuts.blocks(one, other) && !self.cuts.blocks(other, one);
         one == other || open && self.members.0[other].answers()
@@ -90,8 +92,8 @@ impl<'a> Speaker<'a> {
         })
     }
 
-    /// What is the matter, and why.
-    pub(crate) fn meaning(&self) -> (String, String) {
+    /// Returns the title and the explanation of the partition.
+    pub(crate) fn explain(&self) -> (String, String) {
         if self.cut.scope == Scope::Pair {
             return self.of_pair();
         }
@@ -100,9 +102,13 @@ impl<'a> Speaker<'a> {
         let who = [("who", Arg::from(behind.join(", ")))];
         let say = |id| text(self.lang, id, &who);
         match self.cut.harm {
-            Some(Harm::Slow) => return (say("part-slow"), word(self.lang, "part-slow-why")),
-            Some(Harm::Lose) => return (say("part-lossy"), word(self.lang, "part-lossy-why")),
-            Some(Harm::Stop) | None => {}
+            Some(PartitionEffect::Slow) => {
+                return (say("part-slow"), word(self.lang, "part-slow-why"));
+            }
+            Some(PartitionEffect::Lose) => {
+                return (say("part-lossy"), word(self.lang, "part-lossy-why"));
+            }
+            Some(PartitionEffect::Stop) | None => {}
         }
         match self.voter(true) {
             Some(master) => self.of_masters(&master),
@@ -117,7 +123,7 @@ impl<'a> Speaker<'a> {
         let mut args = master.args();
         args.extend([("all", Arg::from(all)), ("count", side.len().into())]);
         let say = |id| text(self.lang, id, &args);
-        if master.has_most() {
+        if master.has_majority() {
             let mut why = vec![say("part-majority-why")];
             why.extend(self.other_side(master));
             return (say("part-majority"), why.join(" "));
@@ -143,7 +149,7 @@ impl<'a> Speaker<'a> {
     /// Why the side that is not behind the line refuses as well, if it does.
     fn other_side(&self, behind: &Voter<'_>) -> Option<String> {
         let other = self.voter(false).filter(|other| other.refuses)?;
-        Some(if other.has_most() {
+        Some(if other.has_majority() {
             text(self.lang, "part-others-wait", &behind.args())
         } else {
             text(self.lang, "part-others-few", &other.args())
@@ -171,10 +177,10 @@ impl<'a> Speaker<'a> {
         let mut others = self.side(false).into_iter();
         let is_only_fault = others.all(|other| pair.iter().all(|one| self.reaches(other, *one)));
         let (title, why) = match self.cut.harm {
-            Some(Harm::Slow) => ("part-pair-slow", "part-slow-why"),
-            Some(Harm::Lose) => ("part-pair-lossy", "part-lossy-why"),
-            Some(Harm::Stop) | None if is_only_fault => ("part-pair", "part-pair-why"),
-            Some(Harm::Stop) | None => ("part-pair", "part-pair-more"),
+            Some(PartitionEffect::Slow) => ("part-pair-slow", "part-slow-why"),
+            Some(PartitionEffect::Lose) => ("part-pair-lossy", "part-lossy-why"),
+            Some(PartitionEffect::Stop) | None if is_only_fault => ("part-pair", "part-pair-why"),
+            Some(PartitionEffect::Stop) | None => ("part-pair", "part-pair-more"),
         };
         let mut says = word(self.lang, why);
         let copied = |&replica: &usize| {
@@ -207,29 +213,37 @@ impl<'a> Speaker<'a> {
         says
     }
 
-    /// What clients get beside the master behind the line, at the learner's own prompt, and beside a master of the
-    /// other side if that refuses.
-    pub(crate) fn clients(&self) -> Vec<ClientGets> {
-        // Behind a slow line clients get the same as everywhere, only later; and a pair has no sides.
-        if matches!(self.cut.harm, Some(Harm::Slow | Harm::Lose)) || self.cut.scope == Scope::Pair {
+    /// Lists the replies that clients get: next to the cut-off master, next to a master of the other side if that one
+    /// refuses commands, and at the user's own prompt.
+    pub(crate) fn clients(&self) -> Vec<ClientReply> {
+        // A slow or lossy link does not change the replies, and a pair has no sides.
+        if matches!(self.cut.harm, Some(PartitionEffect::Slow | PartitionEffect::Lose))
+            || self.cut.scope == Scope::Pair
+        {
             return Vec::new();
         }
         let Some(master) = self.voter(true) else { return Vec::new() };
         let world = self.run.world();
         let beside = world.answer_beside(master.ix);
         let why = match (beside, master.successor) {
-            (SlotAnswer::Refused(_) | SlotAnswer::Unowned, _) if master.has_most() => "",
+            (SlotAnswer::Refused(_) | SlotAnswer::Unowned, _) if master.has_majority() => "",
             (SlotAnswer::Refused(_) | SlotAnswer::Unowned, _) if master.refuses => "beside-refused",
             (SlotAnswer::Refused(_) | SlotAnswer::Unowned, _) => "",
             (SlotAnswer::Silent(_), _) => "beside-silent-why",
-            (SlotAnswer::Served, _) if master.has_most() => "",
+            (SlotAnswer::Served, _) if master.has_majority() => "",
             (SlotAnswer::Served, Some(_)) => "beside-lost",
             (SlotAnswer::Served, None) => "beside-served",
         };
-        let mut all = vec![self.gets("beside-title", beside, why, &master, "")];
+        let mut all = vec![self.client_reply("beside-title", beside, why, &master, "")];
         if let Some(other) = self.voter(false).filter(|other| other.refuses) {
-            let why = if other.has_most() { "" } else { "beside-refused" };
-            all.push(self.gets("beside-title", world.answer_beside(other.ix), why, &other, ""));
+            let why = if other.has_majority() { "" } else { "beside-refused" };
+            all.push(self.client_reply(
+                "beside-title",
+                world.answer_beside(other.ix),
+                why,
+                &other,
+                "",
+            ));
         }
         let service = world.service();
         let first = self.members.get(master.ix).and_then(Member::myself);
@@ -242,21 +256,21 @@ impl<'a> Speaker<'a> {
                 SlotAnswer::Served if span.owner != Some(master.ix) => "here-new",
                 _ => "",
             };
-            self.gets("here-title", span.answer, why, &master, &new)
+            self.client_reply("here-title", span.answer, why, &master, &new)
         }));
         all
     }
 
-    fn gets(
+    fn client_reply(
         &self,
         title: &str,
         answer: SlotAnswer,
         why: &str,
         master: &Voter<'_>,
         new: &str,
-    ) -> ClientGets {
+    ) -> ClientReply {
         let args = [("who", Arg::from(master.name)), ("new", new.into())];
-        ClientGets {
+        ClientReply {
             title: text(self.lang, title, &args),
             answer: match answer {
                 SlotAnswer::Served => "OK".into(),

@@ -1,13 +1,17 @@
 //! The lab that is open, and the list of all labs: ready ones and one's own.
 
-pub use slotlab_protocol::view::lab_store::{LabListing, LabMenu, Mine, Ready};
+#[doc(hidden)]
+pub use slotlab_protocol::view::lab_store::Mine;
+#[doc(hidden)]
+pub use slotlab_protocol::view::lab_store::Ready;
+pub use slotlab_protocol::view::lab_store::{BuiltInLabRow, LabListing, LabMenu, OwnLabRow};
 
 use crate::app::Session;
-use crate::app::labs::ids::{LabId, Spot};
-use crate::app::playback::view::time_format::seconds;
-use crate::app::storage::ReadError;
-use crate::app::storage::lab_format::{KeptRun, Lab};
-use crate::app::storage::open_lab::MAX_ACTIONS;
+use crate::app::labs::storage::ReadError;
+use crate::app::labs::storage::lab_format::{Lab, SavedRun};
+use crate::app::labs::storage::open_lab::MAX_ACTIONS;
+use crate::app::simulation::ids::{LabId, RunRef};
+use crate::app::simulation::playback::view::time_format::seconds;
 use crate::compose::labs::{LABS, ReadyLab};
 use crate::protocol::msg::lab::EMPTY_LAB;
 use crate::say::{Lang, text, word};
@@ -59,7 +63,7 @@ fn reason(lang: Lang, error: &ReadError, [newer, damaged]: [&str; 2]) -> String 
     }
 }
 
-fn ready(lang: Lang, project: &ReadyLab) -> Ready {
+fn ready(lang: Lang, project: &ReadyLab) -> BuiltInLabRow {
     let learn = match project.name {
         "tutorial-6" => "learn-tutorial-6",
         "three-hosts" => "learn-three-hosts",
@@ -69,21 +73,25 @@ fn ready(lang: Lang, project: &ReadyLab) -> Ready {
         "three-zones" => "learn-three-zones",
         _ => "learn-other",
     };
-    Ready { name: project.name, title: word(lang, project.title), learn: word(lang, learn) }
+    BuiltInLabRow { name: project.name, title: word(lang, project.title), learn: word(lang, learn) }
 }
 
-fn empty(lang: Lang) -> Ready {
-    Ready { name: EMPTY_LAB, title: word(lang, "lab-empty"), learn: word(lang, "learn-empty") }
+fn empty(lang: Lang) -> BuiltInLabRow {
+    BuiltInLabRow {
+        name: EMPTY_LAB,
+        title: word(lang, "lab-empty"),
+        learn: word(lang, "learn-empty"),
+    }
 }
 
-fn mine(session: &Session, id: LabId, lab: &Lab) -> Mine {
+fn mine(session: &Session, id: LabId, lab: &Lab) -> OwnLabRow {
     let lang = session.page.lang;
-    let told = |run: &KeptRun| run_says(lang, run, session.shelf.date());
+    let told = |run: &SavedRun| describe_run(lang, run, session.shelf.date());
     let mut runs = lab.runs.iter().rev();
     let last = runs.next();
     let says = last.map_or_else(|| ago(lang, lab.date, session.shelf.date()), told);
-    let spot = |run: &KeptRun| Spot { lab: id, run: run.nth };
-    Mine {
+    let spot = |run: &SavedRun| RunRef { lab: id, run: run.nth };
+    OwnLabRow {
         id,
         title: lab.title(lang),
         says,
@@ -92,8 +100,8 @@ fn mine(session: &Session, id: LabId, lab: &Lab) -> Mine {
     }
 }
 
-fn run_says(lang: Lang, run: &KeptRun, now: u64) -> String {
-    // The clock as the page shows it: before its zero it has a minus.
+fn describe_run(lang: Lang, run: &SavedRun, now: u64) -> String {
+    // Format the clock as the page does, with a minus sign before the run's zero.
     let zero = Time(u64::MAX / 2);
     let clock = seconds(zero, Time(zero.0.saturating_add_signed(run.clock)));
     let id = if run.stopped { "lab-run-stopped" } else { "lab-run" };

@@ -10,12 +10,12 @@ use crate::say::word;
 pub fn draw(session: &Session) -> Option<Paste> {
     let lang = session.page.lang;
     let draft = session.pasted.as_ref()?;
-    let told = |notes: &[PasteNote]| notes.iter().map(|note| note.told(lang)).collect();
-    // Whoever repairs slots here loses no keys, and would there.
+    let told = |notes: &[PasteNote]| notes.iter().map(|note| note.message(lang)).collect();
+    // List the differences, which matter: repairing slots loses no keys here, but would in the real cluster.
     let opens = draft.project.files.is_some();
     let mut differs: Vec<String> = opens.then(|| word(lang, "paste-compose")).into_iter().collect();
-    differs.extend(draft.project.notes.iter().map(|note| note.told(lang)));
-    let says = draft.summary.as_ref().map(|summary| summary.told(lang));
+    differs.extend(draft.project.notes.iter().map(|note| note.message(lang)));
+    let says = draft.summary.as_ref().map(|summary| summary.message(lang));
     Some(Paste {
         given: draft.given.clone(),
         says: says.unwrap_or_else(|| Summary::nothing(lang)),

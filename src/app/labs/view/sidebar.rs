@@ -1,11 +1,15 @@
 //! The Lab rail: files, the open file with its diagnostics at their lines, and Boot.
 
-pub use slotlab_protocol::view::rail::{DiagnosticView, FileTab, Rail, SourceLine, SpreadView};
+#[doc(hidden)]
+pub use slotlab_protocol::view::files_panel::Rail;
+pub use slotlab_protocol::view::files_panel::{
+    DiagnosticView, FileTab, FilesPanelView, SourceLine, SpreadView,
+};
 
-use super::next_step;
 use crate::app::Session;
 use crate::app::labs::incoming_files::missing_path;
 use crate::app::labs::missing_conf;
+use crate::app::simulation::run::view::next_step;
 use crate::compose::Severity;
 use crate::internal::diagnostic::Diagnostic;
 use crate::say::{Arg, Lang, text, word};
@@ -13,16 +17,16 @@ use crate::shapes::files::split_encoding;
 
 /// So many servers are named.
 const MAX_NAMES: usize = 8;
-/// Longer files are shown without colours: a drawing of 10 MB helps nobody.
-const COLOURED: usize = 200_000;
+/// The maximum file size for syntax highlighting, in bytes. Larger files would make the view data enormous.
+const MAX_HIGHLIGHTED_BYTES: usize = 200_000;
 
-/// The rail of a session.
-pub fn draw(session: &Session) -> Rail {
+/// Builds the sidebar.
+pub fn draw(session: &Session) -> FilesPanelView {
     let bench = &session.bench;
     let diagnostics = &missing_conf::diagnoses(bench.project());
     let mut views: Vec<_> =
         diagnostics.iter().map(|it| diagnostic_view(session.page.lang, it)).collect();
-    if let paths @ [_, _, ..] = &missing_conf::paths(bench.reading())[..] {
+    if let paths @ [_, _, ..] = &bench.missing_confs()[..] {
         views[0].says = next_step::missing_sentence(session.page.lang, paths);
         views[0].more = word(session.page.lang, "next-conf-effect");
     }
@@ -33,7 +37,7 @@ pub fn draw(session: &Session) -> Rail {
         (Some(_), true) => ("boot-changed", "boot-keeps"),
         (Some(_), false) => ("boot-anew", "boot-keeps"),
     };
-    Rail {
+    FilesPanelView {
         files: bench.files().iter().map(|(path, _)| file_tab(path, &open, diagnostics)).collect(),
         lines: lines(&open, &source, diagnostics),
         text: source,
@@ -52,7 +56,7 @@ pub fn draw(session: &Session) -> Rail {
 const MAX_SETTINGS: usize = 2;
 
 fn spread(session: &Session) -> Option<SpreadView> {
-    let spread = session.spread()?;
+    let spread = session.config_edit_to_copy()?;
     let count = spread.all.unwrap_or(spread.files.len());
     let id = if spread.all.is_some() { "file-spread-all" } else { "file-spread" };
     let mut settings = spread.settings;
@@ -105,7 +109,7 @@ fn file_tab(path: &str, open: &str, diagnostics: &[Diagnostic]) -> FileTab {
 }
 
 fn lines(path: &str, source: &str, diagnostics: &[Diagnostic]) -> Vec<SourceLine> {
-    if COLOURED < source.len() {
+    if MAX_HIGHLIGHTED_BYTES < source.len() {
         return Vec::new();
     }
     let yaml = path.ends_with(".yml") || path.ends_with(".yaml");
@@ -143,7 +147,7 @@ fn pieces(line: &str, yaml: bool) -> Vec<(&'static str, String)> {
 }
 
 fn diagnostic_view(lang: Lang, diagnostic: &Diagnostic) -> DiagnosticView {
-    let told = diagnostic.told(lang);
+    let told = diagnostic.localize(lang);
     let file = diagnostic.at.file.to_string();
     DiagnosticView {
         severity: class(diagnostic.severity()),

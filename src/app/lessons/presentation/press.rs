@@ -132,6 +132,7 @@ impl<'a> LessonState<'a> {
                     .previous()
                     .map_or_else(|| Cursor::Result(self.reveals().len()), Cursor::FollowUp),
             ),
+            (Cursor::Result(1), Task::Predict(_)) => Some(Cursor::Vote(Round::Second)),
             (Cursor::Result(shown @ 1..), _) => Some(Cursor::Result(shown - 1)),
             (_, Task::Predict(_)) => Some(Cursor::Vote(Round::Second)),
             (_, Task::Exercise(exercise)) => self.previous_of_task(exercise),

@@ -2,7 +2,7 @@
 //!
 //! Each tab has its own in its open lab. The last one is also kept for the whole browser.
 
-use crate::app::effects::Kept;
+use crate::app::effects::BrowserState;
 use crate::protocol::internal::presentation::Countdown;
 use crate::words::from_json;
 use serde::{Deserialize, Serialize};
@@ -110,7 +110,7 @@ impl SavedPresentation {
         }
     }
 
-    pub(crate) fn restore(kept: &Kept) -> Option<SavedPresentation> {
+    pub(crate) fn restore(kept: &BrowserState) -> Option<SavedPresentation> {
         SavedPresentation::read(kept.always.get(KEY)?)
     }
 

@@ -2,8 +2,8 @@
 //!
 //! Invariant: shortening it changes no points and gives no tries back. Grading ignores the results.
 
-use crate::app::lessons::Given;
-use crate::teach::hand_in::{HAND_IN, Trouble, unpack_json};
+use crate::app::lessons::StudentAttempt;
+use crate::teach::hand_in::{HAND_IN, HandInError, unpack_json};
 use crate::teach::omitted::AnswerVerdict;
 use crate::teach::points::{AttemptPoints, PartPoints};
 use crate::teach::submission::STATE_VERSION;
@@ -24,8 +24,8 @@ struct AttemptResults {
     was_at_end: bool,
 }
 
-/// The attempts in a state or a plain hand-in, and whether they have their results.
-pub(crate) fn read(text: &str) -> Result<(Vec<Given>, bool), Trouble> {
+/// Parses a stored state or a plain hand-in. Returns the attempts, and whether their results were included.
+pub(crate) fn read(text: &str) -> Result<(Vec<StudentAttempt>, bool), HandInError> {
     #[derive(Deserialize)]
     struct State {
         results: Option<Vec<AttemptResults>>,
@@ -33,23 +33,23 @@ pub(crate) fn read(text: &str) -> Result<(Vec<Given>, bool), Trouble> {
     let attempts = Submission::read(text)?.attempts().into_iter();
     let attempts = attempts.map(|ExerciseAttempt { hand, log }| {
         let micros = hand.seconds.saturating_mul(1_000_000).min(u64::MAX / 2);
-        Given { hand, log, micros, ..Given::default() }
+        StudentAttempt { hand, log, micros, ..StudentAttempt::default() }
     });
     let (_, json) = unpack_json(text, HAND_IN, STATE_VERSION)?;
-    let State { results } = serde_json::from_slice(&json).map_err(|_| Trouble::Impossible)?;
+    let State { results } = serde_json::from_slice(&json).map_err(|_| HandInError::Impossible)?;
     let Some(results) = results else { return Ok((attempts.collect(), false)) };
     if results.len() != attempts.len() {
-        return Err(Trouble::Impossible);
+        return Err(HandInError::Impossible);
     }
     let complete = attempts.zip(results).map(|(given, results)| {
         let AttemptResults { part, solved, scores, points, long_answers, was_at_end } = results;
         let points = AttemptPoints { parts: points, ..AttemptPoints::default() };
-        Given { part, solved, scores, points, long_answers, was_at_end, ..given }
+        StudentAttempt { part, solved, scores, points, long_answers, was_at_end, ..given }
     });
     Ok((complete.collect(), true))
 }
 
-pub(crate) fn to_text(attempts: &[Given]) -> String {
+pub(crate) fn to_text(attempts: &[StudentAttempt]) -> String {
     #[derive(Serialize)]
     struct State {
         #[serde(flatten)]
@@ -68,15 +68,17 @@ pub(crate) fn to_text(attempts: &[Given]) -> String {
             was_at_end: given.was_at_end,
         }
     });
-    let submission = Submission::of_attempts("", attempts.iter().map(Given::attempt).collect());
+    let submission =
+        Submission::of_attempts("", attempts.iter().map(StudentAttempt::attempt).collect());
     let json = serde_json::to_string(&State { submission, results: results.collect() });
     format!("{HAND_IN}{}", pack_version(STATE_VERSION, &json.unwrap_or_default()))
 }
 
-/// Omits all actions, and long answers if necessary. Then puts back the actions that fit: first those of the open
-/// part of attempt `open`, and then the shortest, so that as many parts as possible can be verified.
-pub(crate) fn shorten(attempts: &mut [Given], open: Option<usize>, max_length: usize) {
-    let fits = |attempts: &[Given]| to_text(attempts).len() <= max_length;
+/// Shortens the attempts to fit `max_length`. Omits all actions, and long answers if necessary. Then puts back the
+/// actions that fit: first those of the open part of attempt `open`, and then the shortest, so that as many parts as
+/// possible can be verified.
+pub(crate) fn shorten(attempts: &mut [StudentAttempt], open: Option<usize>, max_length: usize) {
+    let fits = |attempts: &[StudentAttempt]| to_text(attempts).len() <= max_length;
     let mut removed: Vec<(usize, Work)> = Vec::new();
     for (index, given) in attempts.iter_mut().enumerate() {
         for work in given.hand.works.clone().into_iter().filter(|it| !it.acts.is_empty()) {
@@ -106,7 +108,7 @@ pub(crate) fn shorten(attempts: &mut [Given], open: Option<usize>, max_length: u
     }
 }
 
-impl Given {
+impl StudentAttempt {
     fn omit_actions(&mut self, part: usize) {
         let work = self.hand.work_mut(part);
         *work = Work { part, hints: work.hints, ..Work::default() };

@@ -1,6 +1,7 @@
 //! The part of the saved progress that holds best scores, and the course's design and mistakes.
 
 use crate::design::Design;
+use crate::teach::editions;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -58,6 +59,15 @@ impl SavedChallenge {
 impl SavedResults {
     pub(crate) fn best(&self, challenge: &str) -> Option<&BestScore> {
         self.challenges.get(challenge)?.best.as_ref()
+    }
+
+    /// The latest entry of a step, or of one that it has replaced.
+    pub(crate) fn mistake(&self, step: &str) -> Option<&SavedMistake> {
+        let own = self
+            .mistakes
+            .iter()
+            .filter(|(name, _)| *name == step || editions::newest(name) == step);
+        own.map(|it| it.1).max_by_key(|it| it.date)
     }
 
     pub(crate) fn design(&self) -> Option<Design> {

@@ -4,6 +4,7 @@ use super::attempt_warnings;
 use crate::app::Session;
 use crate::app::lessons::ClassMsg;
 use crate::app::lessons::assignment::{AssignedExercise, OpenAssignment, UnavailableExercise};
+use crate::app::links;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::class::AssignmentMsg;
 use crate::say::{Arg, Lang, text, word};
@@ -11,12 +12,16 @@ use crate::teach::Submission;
 use crate::teach::assignment::{AssignmentError, MAX_EXERCISES, MAX_POINTS_EXERCISES};
 use crate::teach::points::points_text;
 use slotlab_protocol::view::class::{AssignmentNav, Button};
-use slotlab_protocol::view::exercise::{ExerciseList, ExerciseRow, HandInView, Offer};
+use slotlab_protocol::view::exercise::{ExerciseList, ExerciseOffer, ExerciseRow, HandInView};
 
 /// The dialog of an assignment; None if it is about a single exercise.
-pub(crate) fn offer(session: &Session) -> Option<Offer> {
+pub(crate) fn offer(session: &Session) -> Option<ExerciseOffer> {
     let (class, lang) = (&session.class, session.page.lang);
-    let message = |title: &str, says| Offer { title: word(lang, title), says, ..Offer::default() };
+    let message = |title: &str, says| ExerciseOffer {
+        title: word(lang, title),
+        says,
+        ..ExerciseOffer::default()
+    };
     if class.offered.is_some() {
         return None;
     }
@@ -26,7 +31,7 @@ pub(crate) fn offer(session: &Session) -> Option<Offer> {
     let assignment = class.assignment.as_ref()?;
     if class.assignment_lacks_lessons() && class.failed {
         let failed = message("assignment-error", word(lang, "map-failed"));
-        return Some(Offer { can_retry: true, ..failed });
+        return Some(ExerciseOffer { can_retry: true, ..failed });
     }
     if class.assignment_lacks_lessons() {
         return Some(message("assignment-title", word(lang, "map-loading")));
@@ -37,7 +42,7 @@ pub(crate) fn offer(session: &Session) -> Option<Offer> {
     if assignment.has_points {
         says = format!("{says} {}", word(lang, "points-intro"));
     }
-    Some(Offer {
+    Some(ExerciseOffer {
         title: title(lang, assignment),
         says,
         name: name.clone(),
@@ -177,7 +182,7 @@ pub(crate) fn hand_in(session: &Session) -> Option<HandInView> {
         tasks: Vec::new(),
         exercises,
         summary: with_score(session, assignment, text(lang, summary, &counts)),
-        link: format!("{}#{code}", session.page.address),
+        link: format!("{}#{code}", links::short_prefix(&session.page)),
         code,
         warnings,
     })

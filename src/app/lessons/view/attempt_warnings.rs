@@ -1,9 +1,9 @@
 //! Warnings about a student's work: it cannot be graded, or it is not being saved.
 
 use crate::app::Session;
-use crate::app::lessons::Given;
+use crate::app::lessons::StudentAttempt;
 use crate::say::{Arg, Lang, text, word};
-use crate::teach::hand_in::LONGEST_PART;
+use crate::teach::hand_in::MAX_PART_US;
 use crate::teach::limits::{MAX_PART_ACTIONS, MAX_PART_DATA, MAX_PART_EVENTS, MAX_PART_TEXT};
 use crate::teach::{ParsedLesson, PartError};
 
@@ -19,7 +19,7 @@ pub fn part_error(lang: Lang, error: PartError) -> String {
         PartError::Omitted => "scorm-part-omitted",
     };
     let limits = [
-        ("hours", Arg::from(LONGEST_PART / HOUR_US)),
+        ("hours", Arg::from(MAX_PART_US / HOUR_US)),
         ("millions", (MAX_PART_EVENTS / 1_000_000).into()),
         ("actions", MAX_PART_ACTIONS.into()),
         ("kilobytes", (MAX_PART_TEXT / 1_000).into()),
@@ -30,7 +30,7 @@ pub fn part_error(lang: Lang, error: PartError) -> String {
 
 /// The warnings for the exercise that a student has open.
 pub(crate) fn for_exercise(session: &Session) -> Vec<String> {
-    if session.given().is_none() {
+    if session.open_attempt().is_none() {
         return Vec::new();
     }
     ungradable(session).into_iter().chain(omitted(session)).chain(unsaved(session)).collect()
@@ -38,12 +38,12 @@ pub(crate) fn for_exercise(session: &Session) -> Vec<String> {
 
 /// That the open part was resumed without some of its work.
 fn omitted(session: &Session) -> Option<String> {
-    let is_omitted = session.given()?.log.omitted.affects(session.class.at.as_ref()?.part);
+    let is_omitted = session.open_attempt()?.log.omitted.affects(session.class.at.as_ref()?.part);
     is_omitted.then(|| word(session.page.lang, "scorm-part-restored"))
 }
 
 /// A warning for each unsolved part with an answer that was typed but not checked.
-pub(super) fn unchecked(lang: Lang, given: &Given, lesson: &ParsedLesson) -> Vec<String> {
+pub(super) fn unchecked(lang: Lang, given: &StudentAttempt, lesson: &ParsedLesson) -> Vec<String> {
     let has_draft = |part: usize| {
         given.drafts.iter().any(|((own, _), draft)| *own == part && !draft.trim().is_empty())
     };

@@ -1,35 +1,38 @@
 //! An exercise that was handed out, as a student sees it: the name that is asked for, and what is handed in.
 
+#[doc(hidden)]
+pub use slotlab_protocol::view::exercise::Offer;
 pub use slotlab_protocol::view::exercise::{
-    ExerciseList, ExerciseRow, HandInView, HandedTask, Offer,
+    ExerciseList, ExerciseOffer, ExerciseRow, HandInView, HandedTask,
 };
 
 use super::{assignment, attempt_warnings};
 use crate::app::Session;
-use crate::app::lessons::{ClassMsg, Given};
+use crate::app::lessons::{ClassMsg, StudentAttempt};
+use crate::app::links;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Dialog;
 use crate::say::{Arg, text, word};
 use crate::teach::points::points_text;
 use crate::teach::{ParsedPart, Submission, Task};
 
-/// An exercise that was opened and not begun.
-pub fn offer(session: &Session) -> Option<Offer> {
+/// Builds the dialog for an exercise that was opened but not started, while it is shown.
+pub fn offer(session: &Session) -> Option<ExerciseOffer> {
     if session.page.dialog != Some(Dialog::Exercise) {
         return None;
     }
     assignment::offer(session).or_else(|| single_offer(session))
 }
 
-fn single_offer(session: &Session) -> Option<Offer> {
+fn single_offer(session: &Session) -> Option<ExerciseOffer> {
     let lang = session.page.lang;
     let class = &session.class;
     let name = class.student.clone();
-    let none = |title: &str, says: String| Offer {
+    let none = |title: &str, says: String| ExerciseOffer {
         title: word(lang, title),
         says,
         name: name.clone(),
-        ..Offer::default()
+        ..ExerciseOffer::default()
     };
     if let Some(error) = &class.flaw {
         return Some(none("exercise-wrong", error.says(lang)));
@@ -41,14 +44,22 @@ fn single_offer(session: &Session) -> Option<Offer> {
             (false, _) => ("exercise-wrong", "exercise-unknown"),
         };
         let can_retry = class.library().is_empty() && class.failed;
-        return Some(Offer { can_retry, ..none(title, word(lang, says)) });
+        return Some(ExerciseOffer { can_retry, ..none(title, word(lang, says)) });
     };
     let parts = lesson.parts[lesson.steps()].iter().map(|part| part.title.as_str());
     let says = parts.filter(|title| *title != lesson.title).collect::<Vec<_>>().join(" → ");
     let is_own_run = lesson.is_individual() || (lesson.run.is_none() && lesson.seed.is_none());
     let continues = session.has_attempt(&name, lesson);
     let title = lesson.title.clone();
-    Some(Offer { title, says, name, is_own_run, works: true, continues, ..Offer::default() })
+    Some(ExerciseOffer {
+        title,
+        says,
+        name,
+        is_own_run,
+        works: true,
+        continues,
+        ..ExerciseOffer::default()
+    })
 }
 
 /// What will be handed in, while it is shown.
@@ -60,7 +71,7 @@ pub fn hand_in(session: &Session) -> Option<HandInView> {
 }
 
 fn single_hand_in(session: &Session) -> Option<HandInView> {
-    let (given, (lesson, at)) = (session.given()?, session.class.open_lesson()?);
+    let (given, (lesson, at)) = (session.open_attempt()?, session.class.open_lesson()?);
     let code = given.attempt().to_text();
     let fits = Submission::read(&code).is_ok();
     let args =
@@ -81,14 +92,14 @@ fn single_hand_in(session: &Session) -> Option<HandInView> {
         tasks: tasks.map(task).collect(),
         exercises: Vec::new(),
         summary: String::new(),
-        link: format!("{}#{code}", session.page.address),
+        link: format!("{}#{code}", links::short_prefix(&session.page)),
         code,
         warnings,
     })
 }
 
-/// What stands above a part: whose run it is, and its points once it has any.
-pub(crate) fn place(session: &Session, given: &Given) -> String {
+/// The heading above a part: the student's name, and their points once they have any.
+pub(crate) fn place(session: &Session, given: &StudentAttempt) -> String {
     let args = [("name", given.hand.name.as_str().into())];
     let student = text(session.page.lang, "exercise-of", &args);
     let open = session.class.open_lesson().filter(|_| given.log.has_points);

@@ -1,11 +1,12 @@
 //! A presentation's position, its votes, and the slides without a cluster: the opening, "Your turn" and the homework.
 
 use crate::app::Session;
+use crate::app::labs::sharing::view::qr;
 use crate::app::lessons::presentation::Presentation;
 use crate::app::lessons::presentation::deck::{Deck, Slide, SlideKind};
 use crate::app::lessons::presentation::saved::{Ballot, Cursor, Round, Source};
 use crate::app::lessons::{PartPhase, When};
-use crate::app::sharing::view::{embed_snippets, qr};
+use crate::app::links;
 use crate::protocol::internal::presentation::{
     Countdown, PresentationView, SlideContent, SlideLink, TextSlide, TimerAction, TimerView,
     VoteChoice, VoteView, letter,
@@ -172,7 +173,8 @@ fn opening(session: &Session, Presentation { deck, saved }: &Presentation) -> Te
             Source::Assignment { .. } | Source::Exercise(_) => exercises(lang, deck),
         },
         note: word(lang, "present-keys"),
-        warning: warning(session),
+        warning: warning(session)
+            .or_else(|| links::is_file(&session.page).then(|| word(lang, "present-needs-file"))),
         resume: unfinished.map(|it| {
             text(
                 lang,
@@ -192,7 +194,17 @@ fn your_turn(session: &Session, handout: &Handout, countdown: Countdown) -> Opti
     // A challenge opens without asking for a name.
     let is_listed =
         lesson.challenge.is_some() && session.class.library().iter().any(|it| it.id == lesson.id);
-    let end = if is_listed { format!("?lesson={}", lesson.id) } else { handout.to_link() };
+    let is_file = links::is_file(&session.page);
+    let end =
+        if is_listed && !is_file { format!("?lesson={}", lesson.id) } else { handout.to_link() };
+    let mut link = link(session, &end, "present-open-task");
+    if is_listed && is_file {
+        link.code = Err(text(
+            session.page.lang,
+            "present-find-task",
+            &[("title", lesson.title.as_str().into())],
+        ));
+    }
     let toggle = match countdown {
         Countdown::Paused { .. } => (say("present-timer-resume"), TimerAction::Run),
         Countdown::New { .. } | Countdown::Running { .. } => {
@@ -207,7 +219,7 @@ fn your_turn(session: &Session, handout: &Handout, countdown: Countdown) -> Opti
         },
         note: at.values.as_ref().map(|_| say("present-sample")).unwrap_or_default(),
         warning: warning(session),
-        link: Some(link(session, &end, "present-open-task")),
+        link: Some(link),
         timer: Some(TimerView {
             countdown,
             label: say("present-timer"),
@@ -250,16 +262,22 @@ fn exercises(lang: Lang, deck: &Deck) -> Vec<Rich> {
 }
 
 fn link(session: &Session, end: &str, label: &str) -> SlideLink {
-    let (lang, address) = (session.page.lang, format!("{}{end}", session.page.address));
+    let (lang, address) = (session.page.lang, links::prefix(&session.page) + end);
+    if links::is_file(&session.page) {
+        let code = Err(word(lang, "present-paste"));
+        return SlideLink { address, href: end.to_owned(), label: word(lang, label), code };
+    }
     let short = address.trim_start_matches("https://").trim_start_matches("http://");
     SlideLink {
         label: if short.len() <= MAX_TYPED_ADDRESS { short.into() } else { word(lang, label) },
         code: qr::of(&address).ok_or_else(|| qr::why_missing(lang, &address).unwrap_or_default()),
+        href: address.clone(),
         address,
     }
 }
 
 fn warning(session: &Session) -> Option<String> {
-    embed_snippets::is_only_here(&session.page.address)
-        .then(|| word(session.page.lang, "present-local"))
+    let page = &session.page;
+    (links::is_local_address(&page.address) && !links::is_file(page))
+        .then(|| word(page.lang, "present-local"))
 }

@@ -1,9 +1,9 @@
 //! The open step's number and address, and the way to the next and the previous step.
 
 use crate::app::Session;
+use crate::app::address::query;
 use crate::app::lessons::ClassMsg;
 use crate::app::lessons::course_progress::{ChallengeScreen, Destination};
-use crate::app::navigation::query;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::course::CourseMsg;
 use crate::protocol::view::class::Button;
@@ -22,7 +22,6 @@ pub(crate) fn next(session: &Session) -> Option<Button> {
     let (lang, course) = (session.page.lang, &session.class.course);
     let titled = |id: &str, title: &str| text(lang, id, &[("title", title.into())]);
     let label = match session.lesson_state().adjacent_steps().1 {
-        _ if session.challenges.reviewed == Some(at) => word(lang, "ending-open"),
         Some(next) if next.chapter != at.chapter => {
             titled("course-next-chapter", &course.chapters[next.chapter].title)
         }
@@ -33,14 +32,16 @@ pub(crate) fn next(session: &Session) -> Option<Button> {
         None if session.assigned_position() < session.next_assigned().map(|it| it.0) => {
             return super::assignment::next(session, true);
         }
-        None if session.given().is_some() => word(lang, "hand-in"),
+        None if session.open_attempt().is_some() => word(lang, "hand-in"),
         None => word(lang, "course-finish"),
     };
     Some(Button { label, msg: Msg::Class(ClassMsg::Next), works: true })
 }
 
 fn next_lesson(session: &Session) -> Option<Button> {
-    session.visit().filter(|visit| visit.is_self_study() && session.screen().has_site_links)?;
+    session
+        .lesson_visit()
+        .filter(|visit| visit.is_self_study() && session.screen().has_site_links)?;
     let (lesson, _) =
         session.class.open_lesson().filter(|(it, at)| at.part + 1 == it.parts.len())?;
     let title = session.class.lesson_after(&lesson.id)?.title.as_str();
@@ -62,10 +63,10 @@ pub(crate) fn back(session: &Session) -> Option<Msg> {
 ///
 /// A step goes by its number while that is still the one of the first edition, and otherwise by its name.
 fn open_step(session: &Session) -> Option<Destination> {
-    if session.visit()?.presentation.as_ref().is_some_and(|it| it.is_kept()) {
+    if session.lesson_visit()?.presentation.as_ref().is_some_and(|it| it.is_kept()) {
         return Some(Destination::Presentation);
     }
-    session.visit().filter(|visit| visit.is_self_study())?;
+    session.lesson_visit().filter(|visit| visit.is_self_study())?;
     if let Some(at) = session.class.course_step() {
         let name = session.class.course.name_of(at)?;
         let has_moved = editions::first_step_at(at).as_ref() != Some(&name);

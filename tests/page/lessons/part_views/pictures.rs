@@ -297,7 +297,7 @@ fn a_fact_of_the_result_appears_after_the_answer() {
         ("pubsub", 1, "1 subscriber"),
         ("memory", 3, "re-added"),
         ("docker-ports", 3, "bus port 16379"),
-        ("redis-and-valkey", 2, "delay 0 ms"),
+        ("redis-and-valkey", 2, "waits 0 ms"),
     ] {
         let mut tab = built_in(id, part);
         assert_hidden(&mut tab, &[fact]);

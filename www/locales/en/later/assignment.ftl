@@ -43,7 +43,7 @@ assignment-next = Next exercise
 assignment-next-titled = Next exercise: { $title }
 assignment-back = Back to the assignment
 assignment-close = Leave the assignment
-assignment-note = Nothing is sent automatically: “Hand in” gives you a link to send to your teacher. To come back after leaving, open the link again in this browser.
+assignment-note = Nothing is sent automatically: once you have begun, “Hand in” gives you a link to send to your teacher. To come back after leaving, open the link again in this browser.
 assignment-all-solved = All exercises are solved.
 assignment-unfinished = Not finished: { $unsolved ->
         [0] { $unbegun } not started

@@ -3,21 +3,13 @@
 challenges-offer = Challenges: build, repair and break clusters
 challenges-all = All challenges
 challenges-next = Next challenge: { $title }
-challenges-playground = Playground
-challenges-count = { $count } challenges.
-challenges-summary = { $solved ->
-    [0] Lower scores win. Par is the score of our solution.
-   *[other] You solved { $solved }{ $par ->
-        [0] {""}
-       *[other] , with { $par } at par or better
-    }.
-  }
-challenges-start = Start
 challenges-continue = Continue
-challenges-at-par = At par
-challenges-under-par = Under par
+challenges-at-par = { $score }, at par
+challenges-under-par = { $score }, under par
 challenges-score = { $score }
 challenges-par = Par: { $score }
+challenges-begun = Begun
+challenges-solved-earlier = { $score } in an earlier version
 challenges-over-par = { $score }, par { $par }
 challenges-assisted = { $score }, solution seen
 challenges-best = Your best: { $score }
@@ -30,7 +22,6 @@ challenges-share-unsolved = The link opens this challenge. Solve it to add a sco
 challenges-share-score = The link has your best score, { $score }. Without the solution, it is shown as a claim.
 challenges-share-solution = The link has your best solution, { $score }. It is scored again when the link is opened, and can be watched.
 challenges-link = Link to this challenge
-challenges-only-here = This page is only on your computer, so nobody else can open the link. Put the page on a web server first.
 challenges-received = Challenge: { $title }
 challenges-to-beat = Score to beat: { $score }
 challenges-beaten = You beat the shared score of { $score }
@@ -56,22 +47,15 @@ challenges-link-unknown = This version of Slotlab has no such challenge.
 
 # The course's end.
 
-ending-open = See my results
-ending-steps = { $done } of { $of } steps
+ending-open = See my design
 ending-unfinished = Your results so far
 ending-no-design = You have no saved design. Build one that passes the test in the last chapter, and it is kept here.
 ending-design = Design a cluster
 ending-built = You built this cluster
 ending-survived = It survived every tested failure with { $nodes } nodes.
-ending-par = Par is { $score }.
 ending-saved = Saved in My labs as “{ $name }”
 ending-export = Export
 ending-play = Play with my design
-ending-review = Worth another look
-ending-predicted = You expected “{ $answer }”.
-ending-answered = You answered “{ $answer }”.
-ending-mistake = You made a mistake in this step.
-ending-skipped = { $count ->
-    [1] One step is
-   *[other] { $count } steps are
-  } still open
+ending-predicted = Look again: you expected “{ $answer }”.
+ending-answered = Look again: you answered “{ $answer }”.
+ending-mistake = Look again: you expected something else.

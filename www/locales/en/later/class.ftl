@@ -144,6 +144,5 @@ teacher-settled = Your earlier choices
 teacher-options = Column and scale
 teacher-feedback = Feedback and wrong answers
 teacher-course = The course
-teacher-course-parts = Course: { $count } of { $of } parts
-teacher-no-link = The link, QR code and SCORM package appear here once an exercise is chosen and saved.
+teacher-no-link = The link, QR code and SCORM package appear here once you tick an exercise.
 teacher-points = All exercises count equally. Within one, each goal and question earns a point. To grade on another computer, add this link there too.

@@ -16,6 +16,8 @@ course-to-playground = Back to my own lab
 course-ending = You have seen how a key finds its slot, how slots and replicas are assigned, how a failover works and when it loses writes. Next, try your own Compose file in the playground, or go deeper in the library.
 course-no-step = There is no such step. Choose a chapter or a lesson.
 course-assign = Assign the whole course
+hand-out-own = Your own exercises
+hand-out-others = Others
 wrong-course-line = Cannot read “{ $found }”. Start the line with a field and a colon (question, minutes, steps, your-turn, note, mistake, homework, library)
 wrong-course-empty = There are no steps. Add a steps: line below a chapter's ## heading.
 wrong-course-lesson = No lesson or exercise is named “{ $found }” (one of your own needs its file too)
@@ -35,3 +37,26 @@ wrong-class-homework = Homework can have at most { $most } exercises.
 # A search finds the course if it consists of these words. A keyword may have any ending.
 course-keywords = beginner basic intro tutorial course learn start overview fundamental newbie hour 101
 course-filler-words = redis valkey cluster clusters clustering what whats s is a an the to for in how does do it i am m new work works get getting where why use guide one
+
+# The Learn page.
+
+learn-title = Learn Redis Cluster
+learn-summary = { $done ->
+    [0] Find { $of } rules in about an hour. You only need to know GET and SET.
+   *[other] You have found { $done } of { $of } rules. Press one to see its step.
+  }
+learn-challenges-summary = { $done ->
+    [0] Lower scores win. Par is the score of our solution.
+   *[other] You have solved { $done } of { $of }, and { $par } at par or better.
+  }
+learn-search = Search rules, lessons and errors
+learn-found = { $count ->
+    [one] 1 result
+   *[other] { $count } results
+  }
+learn-continue = Continue: { $title }
+learn-all = All chapters
+learn-deeper = Deeper
+learn-more = More
+learn-print = Print the rules
+learn-playground = Back to the playground

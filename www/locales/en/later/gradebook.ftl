@@ -1,8 +1,5 @@
 ### The teacher's side of a course: assignments, the exercise editor, the gradebook, and the account of an input.
 
-hand-out-kind = What to hand out
-hand-out-single = One exercise
-hand-out-several = Several exercises
 hand-out-which = Assignment
 hand-out-new = New assignment
 hand-out-untitled = Assignment { $nth }
@@ -15,7 +12,6 @@ hand-out-full = The assignment is full. Remove an exercise to add another.
 hand-out-withhold = Withhold solutions
 hand-out-withheld = Students get hints, but no solutions. Links that you have already sent do not change.
 hand-out-not-withheld = Students can open a solution, and the gradebook shows who did.
-hand-out-single-solutions = Students can open the solution. To withhold it, select this exercise under “Several exercises”.
 editor-copy = Copy as my exercise
 editor-duplicate = Duplicate
 editor-copy-title = { $nth ->

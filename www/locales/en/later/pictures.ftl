@@ -37,7 +37,7 @@ picture-subscribers = { $value ->
     [one] 1 subscriber
    *[other] { $value } subscribers
 }
-picture-election-delay = delay { $value } ms
+picture-election-delay = waits { $value } ms
 picture-outage = outage { $value }
 picture-sends-snapshot = sends snapshot
 picture-gets-snapshot = receives snapshot

@@ -4,9 +4,9 @@ points-earned = { $earned } of { $of ->
     [one] 1 point
    *[other] { $of } points
 }
-points-intro = All exercises count equally. Within one, each goal and graded question earns a point, but a part with a broken rule earns none.
+points-intro = All exercises count equally. Within one, each goal and graded question earns a point, but a part earns none if something that must stay true does not.
 points-so-far = Your score is { $score } / 100. All exercises count equally.
-points-broken-rule = A part with a broken rule earns no points.
+points-broken-rule = A part earns no points if something under “Must stay true” does not.
 points-conditions = Goals earn points only if the task’s limits are kept and its tests pass.
 points-unaided = A goal that holds without any action counts only once all goals are reached.
 points-result = { $solved } of { $of ->

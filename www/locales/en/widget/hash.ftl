@@ -1,4 +1,4 @@
-### The standalone hashing widget. Its other texts are in later/hashing.ftl.
+### The standalone hashing widget. Its other texts are in hashing.ftl.
 
 hash-widget-split = { $slots } slots, split as by redis-cli --cluster create. Masters: { $masters }
 hash-widget-bad-masters = The number of masters must be a whole number from 1 to { $max }. Showing { $masters }.

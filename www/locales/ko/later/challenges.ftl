@@ -3,22 +3,14 @@
 challenges-offer = 챌린지: 설계하고, 고치고, 고장 내기
 challenges-all = 챌린지 목록
 challenges-next = 다음 챌린지: { $title }
-challenges-playground = 실습 화면
-challenges-count = 챌린지 { $count }개.
-challenges-summary = { $solved ->
-    [0] 점수는 낮을수록 좋습니다. 기준은 모범 답안의 점수입니다.
-   *[other] { $par ->
-        [0] { $solved }개를 풀었습니다.
-       *[other] { $solved }개를 풀었고, { $par }개는 기준을 달성했습니다.
-    }
-  }
-challenges-start = 시작
 challenges-continue = 이어서 하기
-challenges-at-par = 기준 달성
-challenges-under-par = 기준 경신
+challenges-at-par = { $score }, 목표 달성
+challenges-under-par = { $score }, 목표 경신
 challenges-score = { $score }
-challenges-par = 기준: { $score }
-challenges-over-par = { $score }, 기준 { $par }
+challenges-par = 목표: { $score }
+challenges-begun = 진행 중
+challenges-solved-earlier = 이전 버전에서 { $score }
+challenges-over-par = { $score }, 목표 { $par }
 challenges-assisted = { $score }, 풀이 참고
 challenges-best = 내 최고 기록: { $score }
 
@@ -30,7 +22,6 @@ challenges-share-unsolved = 이 챌린지를 여는 링크입니다. 챌린지�
 challenges-share-score = 내 최고 기록({ $score })을 담은 링크입니다. 풀이가 없으면 미검증 기록으로 표시됩니다.
 challenges-share-solution = 내 최고 기록({ $score })의 풀이를 담은 링크입니다. 링크를 열면 다시 채점하며, 풀이도 볼 수 있습니다.
 challenges-link = 이 챌린지의 링크
-challenges-only-here = 이 페이지는 이 컴퓨터에만 있어서 다른 사람은 링크를 열 수 없습니다. 페이지를 먼저 웹 서버에 올리세요.
 challenges-received = 챌린지: { $title }
 challenges-to-beat = 도전할 기록: { $score }
 challenges-beaten = 공유받은 기록을 깼습니다: { $score }
@@ -56,19 +47,15 @@ challenges-link-unknown = 이 버전의 Slotlab에는 없는 챌린지입니다.
 
 # The course's end.
 
-ending-open = 내 결과 보기
-ending-steps = { $done }/{ $of }단계
+ending-open = 내 설계 보기
 ending-unfinished = 지금까지의 결과
 ending-no-design = 저장된 설계가 없습니다. 마지막 장에서 테스트를 통과한 설계는 여기에 보관됩니다.
 ending-design = 클러스터 설계하기
 ending-built = 직접 만든 클러스터
 ending-survived = 노드 { $nodes }개로 장애 테스트를 모두 통과했습니다.
-ending-par = 기준은 { $score }입니다.
 ending-saved = 내 실습에 저장됨: { $name }
 ending-export = 내보내기
 ending-play = 내 설계로 실습하기
-ending-review = 다시 볼 만한 단계
-ending-predicted = 내 예상: “{ $answer }”
-ending-answered = 내 답: “{ $answer }”
-ending-mistake = 이 단계에서 실수가 있었습니다.
-ending-skipped = 남은 단계 { $count }개
+ending-predicted = 다시 보세요. 내 예상: “{ $answer }”
+ending-answered = 다시 보세요. 내 답: “{ $answer }”
+ending-mistake = 다시 보세요. 예상과 달랐던 단계입니다.

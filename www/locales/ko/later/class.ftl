@@ -143,6 +143,5 @@ teacher-settled = 이전에 선택한 내용
 teacher-options = 점수 열과 만점
 teacher-feedback = 피드백과 오답
 teacher-course = 코스
-teacher-course-parts = 코스: { $of }개 중 { $count }개 부분
-teacher-no-link = 과제를 고르거나 저장하면 링크, QR 코드, SCORM 패키지가 여기에 나타납니다.
+teacher-no-link = 과제를 고르면 링크, QR 코드, SCORM 패키지가 여기에 나타납니다.
 teacher-points = 연습 문제의 비중은 모두 같고, 각 문제 안에서는 목표와 질문마다 1점입니다. 다른 컴퓨터에서 채점하려면 이 링크도 함께 추가하세요.

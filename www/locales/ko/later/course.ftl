@@ -16,6 +16,8 @@ course-to-playground = 내 실습으로 돌아가기
 course-ending = 키의 슬롯이 정해지는 과정, 슬롯과 레플리카의 배정, 페일오버의 동작과 쓰기가 유실되는 경우를 살펴봤습니다. 이제 실습 화면에서 내 Compose 파일을 실행해 보거나, 전체 학습 목록에서 더 깊이 알아보세요.
 course-no-step = 없는 단계입니다. 장이나 학습을 선택하세요.
 course-assign = 코스 전체를 과제로 내기
+hand-out-own = 직접 만든 과제
+hand-out-others = 기타
 wrong-course-line = “{ $found }” 부분을 읽을 수 없습니다. 줄을 question:, minutes:, steps:, your-turn:, note:, mistake:, homework:, library: 중 하나로 시작하세요
 wrong-course-empty = 단계가 없습니다. 장 제목(##) 아래에 steps: 줄을 추가하세요.
 wrong-course-lesson = 이름이 “{ $found }”인 학습이나 과제가 없습니다. 직접 만든 과제라면 그 파일도 추가하세요
@@ -35,3 +37,23 @@ wrong-class-homework = 숙제에는 과제를 { $most }개까지 넣을 수 있�
 # A search finds the course if it consists of these words. A keyword may have any ending.
 course-keywords = 초보 입문 기초 기본 처음 시작 소개 개요 개념 코스 강의 튜토리얼 배우 레디스 클러스터란 무엇 뭐 뭔가 beginner basic intro tutorial course learn start overview fundamental newbie hour 101
 course-filler-words = 클러스터 클러스터가 클러스터는 cluster란 cluster가 cluster는 란 만에 한 시간에 가이드 redis valkey cluster clusters clustering what whats s is a an the to for in how does do it i am m new work works get getting where why use guide one
+
+# The Learn page.
+
+learn-title = Redis Cluster 배우기
+learn-summary = { $done ->
+    [0] 약 한 시간 동안 규칙 { $of }개를 찾습니다. GET과 SET만 알면 됩니다.
+   *[other] 규칙 { $of }개 중 { $done }개를 찾았습니다. 규칙을 누르면 그 단계가 열립니다.
+  }
+learn-challenges-summary = { $done ->
+    [0] 점수는 낮을수록 좋습니다. 목표는 모범 답안의 점수입니다.
+   *[other] { $of }개 중 { $done }개를 풀었고, { $par }개는 목표를 달성했습니다.
+  }
+learn-search = 규칙, 학습, 오류 검색
+learn-found = 검색 결과 { $count }개
+learn-continue = 이어서 하기: { $title }
+learn-all = 전체 보기
+learn-deeper = 심화
+learn-more = 더 보기
+learn-print = 규칙 인쇄
+learn-playground = 실습 화면으로

@@ -20,7 +20,7 @@ wrong-no-failure = 이 블록에는 "- each host loses power" 같은 장애가 �
 failure-test-killed = { $name } 강제 종료
 failure-test-power = { $name } 정전
 failure-test-isolated = { $name } 고립
-failure-test-successor = { $name }, 이어서 후임
+failure-test-successor = { $name }, 새 마스터 연속 장애
 failure-test-any = { $scope ->
         [host] 호스트
         [zone] 존

@@ -1,8 +1,5 @@
 ### The teacher's side of a course: assignments, the exercise editor, the gradebook, and the account of an input.
 
-hand-out-kind = 배포할 내용
-hand-out-single = 과제 하나
-hand-out-several = 과제 모음
 hand-out-which = 과제 모음
 hand-out-new = 새 과제 모음
 hand-out-untitled = 과제 모음 { $nth }
@@ -15,7 +12,6 @@ hand-out-full = 과제 모음이 가득 찼습니다. 다른 과제를 넣으려
 hand-out-withhold = 정답 숨기기
 hand-out-withheld = 학생은 힌트만 볼 수 있고 정답은 볼 수 없습니다. 이미 보낸 링크에는 적용되지 않습니다.
 hand-out-not-withheld = 학생이 정답을 열어 볼 수 있고, 누가 열었는지 성적부에 표시됩니다.
-hand-out-single-solutions = 학생이 정답을 열어 볼 수 있습니다. 정답을 숨기려면 ‘과제 모음’에서 이 과제를 고르세요.
 editor-copy = 내 과제로 복사
 editor-duplicate = 사본 만들기
 editor-copy-title = { $nth ->

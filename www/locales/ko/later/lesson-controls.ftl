@@ -18,14 +18,14 @@ play-mechanism = { $key ->
     [replicas] 레플리카
    *[failover] 페일오버
 }
-play-par = 기준 { $n }
+play-par = 목표 { $n }
 play-budget = 최대 { $n }
-play-par-explained = 낮을수록 좋습니다. 기준은 모범 답안의 점수입니다.
+play-par-explained = 낮을수록 좋습니다. 목표는 모범 답안의 점수입니다.
 play-lower-wins = 적을수록 좋음
 play-no-score = 아직 점수 없음
-play-under-par = 기준보다 { $n } 적음
-play-at-par = 기준 달성
-play-over-par = 기준보다 { $n } 많음
+play-under-par = 목표보다 { $n } 적음
+play-at-par = 목표 달성
+play-over-par = 목표보다 { $n } 많음
 play-retry = 처음부터 다시 도전
 play-broken-rule = 규칙을 어겼습니다: { $rule }
 play-over-budget = 한도를 넘었습니다.
@@ -33,6 +33,9 @@ play-skip = 건너뛰기
 play-commands = 실제 명령
 play-pid = <{ $who }의 PID>
 play-node-id = <{ $who }의 ID>
-play-slow-motion = 느린 화면
+play-new-address = <새 주소>
+play-rule = 규칙
+play-go-on = 재생
+play-run-details = 클러스터에서 일어난 일
 play-since-failure = 장애 이후
 play-simulated = 가상 시간

@@ -1,9 +1,9 @@
 # Points, and work that was done outside an assignment.
 
 points-earned = { $of }점 중 { $earned }점
-points-intro = 연습 문제의 비중은 모두 같습니다. 각 문제 안에서는 목표와 채점되는 질문마다 1점을 받습니다. 규칙을 어긴 단계는 0점입니다.
+points-intro = 연습 문제의 비중은 모두 같습니다. 각 문제 안에서는 목표와 채점되는 질문마다 1점을 받습니다. 유지 조건을 어긴 단계는 0점입니다.
 points-so-far = 현재 점수는 100점 만점에 { $score }점입니다. 연습 문제의 비중은 모두 같습니다.
-points-broken-rule = 규칙을 어긴 단계는 점수를 받지 못합니다.
+points-broken-rule = 유지 조건을 어긴 단계는 점수를 받지 못합니다.
 points-conditions = 제한을 지키고 테스트를 통과해야 목표 점수를 받습니다.
 points-unaided = 아무것도 하지 않아도 충족되는 목표는 모든 목표를 달성해야 점수가 됩니다.
 points-result = 과제 { $of }개 중 { $solved }개를 완전히 해결했습니다.

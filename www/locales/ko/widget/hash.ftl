@@ -1,4 +1,4 @@
-### The standalone hashing widget. Its other texts are in later/hashing.ftl.
+### The standalone hashing widget. Its other texts are in hashing.ftl.
 
 hash-widget-split = 슬롯 { $slots }개를 redis-cli --cluster create와 같은 방식으로 마스터 { $masters }개에 나눴습니다.
 hash-widget-bad-masters = 마스터 수는 1부터 { $max }까지의 정수여야 합니다. { $masters }개로 표시합니다.

@@ -10,12 +10,12 @@ const LANGUAGES = ['en', 'ko'];
 const WINDOWS = [[390, 844], [390, 664], [720, 480], [1366, 650], [1280, 720], [1440, 900]];
 /** For each screen, the buttons of the others that open it. */
 const LINKS = {
-  home: '.map > header .ib, .challenges-header > p ~ button',
-  course: '.to-lessons, .challenges-header > b + button',
-  challenges: '.course-links > :first-child',
-  step: '.course-offer, .course-outline > .pri, .course-chapter[aria-current]',
+  home: '.learn-header :is(.to-playground, .ib)',
+  course: '.to-lessons, .to-chapters',
+  challenges: '.to-challenges',
+  step: '.course-offer, .learn-top > .pri, .learn-chapter.is-current > .learn-list > :first-child > .learn-link',
 };
-const KEY_FIELD = '#add-keys, #lesson-input input';
+const KEY_FIELD = '#add-keys';
 const labs = readdirSync(new URL('../../../../www/labs', import.meta.url), { withFileTypes: true });
 
 /** Runs in the page, until it has drawn for its present size. A resize is reported between two frames. */
@@ -26,14 +26,35 @@ async function settled() {
   }
 }
 
+/** Runs in the page. Notes for www/first-keys.js where the ring is, and which label counts each master's keys. */
+function markRing() {
+  const band = document.querySelector('.stage .band');
+  if (!band) return;
+  const { x, y, width } = band.getBBox();
+  band.dataset.circle = JSON.stringify({ x: x + width / 2, y: y + width / 2, radius: width / 2 });
+  const center = (element) => {
+    const box = element.getBoundingClientRect();
+    return [box.x + box.width / 2, box.y + box.height / 2];
+  };
+  const labels = [...document.querySelectorAll('.stage .labels text.b:not(.key-total, .sec)')];
+  // The page uses the same elements for other labels at another size.
+  document.querySelectorAll('[data-master]').forEach((label) => label.removeAttribute('data-master'));
+  for (const master of document.querySelectorAll('.stage .node.master')) {
+    const distance = (label) => Math.hypot(...center(label).map((value, axis) => value - center(master)[axis]));
+    const [nearest] = labels.toSorted((a, b) => distance(a) - distance(b));
+    if (nearest) Object.assign(nearest.dataset, { master: master.dataset.node, hue: master.className.baseVal.match(/sh-\w+/)[0] });
+  }
+}
+
 /** The screen without its stage, the stage, and the open dialog. */
-async function copy(page) {
+async function copy(page, marksRing) {
   await page.waitForFunction(() => {
     const { clientWidth, clientHeight, firstElementChild: drawn } = document.querySelector('.stage');
     return drawn.matches('.diagram')
       || (drawn.querySelector('.node') && drawn.width.baseVal.value === clientWidth && drawn.height.baseVal.value === clientHeight);
   });
   await page.evaluate(settled);
+  if (marksRing) await page.evaluate(markRing);
   return page.evaluate((links) => {
     document.activeElement.toggleAttribute('data-focus', true);
     const app = document.querySelector('.app').cloneNode(true);
@@ -94,7 +115,7 @@ async function printLayout(name, attributes = '') {
   // The languages of one drawing follow each other, where a compressor finds what they share.
   const screens = [];
   for (const [width, height] of WINDOWS) {
-    const copies = await inAll((page) => page.setViewportSize({ width, height }).then(() => copy(page)));
+    const copies = await inAll((page) => page.setViewportSize({ width, height }).then(() => copy(page, true)));
     screens.push(copies.map(({ screen }) => screen));
     copies.forEach((one, nth) => console.log(
       `<template class="stage-${name}-${LANGUAGES[nth]}" data-width="${one.width}" data-height="${one.height}">${one.inside}</template>`,
@@ -115,14 +136,14 @@ const open = (name, shown) => inAll(async (page) => {
 
 await noteOwners({}, '#app .stage');
 await printLayout('home');
-for (const [name, shown] of [['course', '.course-outline'], ['challenges', '.challenge-grid']]) {
+for (const [name, shown] of [['course', '.learn-top > .pri'], ['challenges', '.to-chapters']]) {
   await open(name, shown);
-  (await inAll(copy)).forEach(({ dialog }, nth) => console.log(`<template id="screen-${name}-${LANGUAGES[nth]}">${dialog}</template>`));
+  (await inAll((page) => copy(page))).forEach(({ dialog }, nth) => console.log(`<template id="screen-${name}-${LANGUAGES[nth]}">${dialog}</template>`));
 }
-await open('course', '.course-outline');
-await open('step', '#lesson-input');
+await open('course', '.learn-top > .pri');
+await open('step', '.has-step #add-keys');
 const step = await pages[0].evaluate(() => new URLSearchParams(location.search).get('course'));
-await noteOwners({ lesson: step.split('.')[0] }, '#lesson-input');
+await noteOwners({ lesson: step.split('.')[0] }, '.has-step');
 await printLayout('step', ` data-course="${step}"`);
 writeFileSync(join(folder, 'www/texts/rehearsal.txt'), await pages[0].evaluate(() => globalThis.firstAnswer));
 await inAll((page) => page.close());

@@ -14,8 +14,8 @@ use super::{files, hash_widget};
 
 const MANIFEST: &str = r#"<link rel="manifest" href="./app.webmanifest" />"#;
 
-/// Tells browsers that the page in `folder` can be installed; before its files get their hashes.
-pub(super) fn announce(folder: &Path) -> Result<()> {
+/// Adds the manifest that makes the page in `folder` installable. It must run before the file names are hashed.
+pub(super) fn add_manifest(folder: &Path) -> Result<()> {
     fs::write(folder.join("app.webmanifest"), include_str!("app.webmanifest"))?;
     add_to_head(folder, MANIFEST)
 }

@@ -25,6 +25,12 @@
   document.getElementById('single-plain').hidden = 'DecompressionStream' in globalThis;
   const scripts = [...document.querySelectorAll('[data-starts]')].sort((a, b) => a.dataset.starts - b.dataset.starts);
   (async () => {
+    // The licence notices follow this script.
+    if (document.readyState === 'loading') await new Promise((parsed) => { addEventListener('DOMContentLoaded', parsed); });
+    // A file cannot read itself from the disk, so its copy is made before anything changes the document.
+    const copy = document.documentElement.cloneNode(true);
+    copy.querySelector('#single-plain').hidden = false;
+    globalThis.slotlabSingleFile = URL.createObjectURL(new Blob([`<!doctype html>\n${copy.outerHTML}\n`], { type: 'text/html' }));
     for (const { id } of scripts) {
       await import(await address(id.split('-')[1]));
       await globalThis.slotlabLoader.started;

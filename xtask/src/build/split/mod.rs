@@ -12,7 +12,7 @@ use std::path::Path;
 use anyhow::{Context, Result, ensure};
 
 use super::{files, visit};
-use crate::{project, say};
+use crate::{progress, project};
 use plan::CallGraph;
 
 /// Each needs those before it.
@@ -26,14 +26,11 @@ pub(super) fn engine(folder: &Path) -> Result<()> {
     let whole = fs::read(folder.join(ENGINE))?;
     let module = cut::parse(&whole)?;
     let graph = CallGraph::of(&module);
-    let traces = say::step("Tracing what first visits need of the engine", || {
+    let traces = progress::step("Tracing what first visits need of the engine", || {
         trace(folder, &cut::traced(module))
     })?;
-    let Some(traces) = traces else {
-        say::note("the engine stays whole: tracing it needs Node and Chromium");
-        return Ok(());
-    };
-    let parts = say::step("Cutting the engine", || cut::cut(&whole, &graph.plan(&traces)))?;
+    let Some(traces) = traces else { return Ok(()) };
+    let parts = progress::step("Cutting the engine", || cut::cut(&whole, &graph.plan(&traces)))?;
     fs::write(folder.join(ENGINE), &parts[0])?;
     for (name, part) in PARTS.iter().zip(parts).skip(1) {
         fs::write(folder.join(format!("pkg/engine_{name}.wasm")), part)?;
@@ -47,7 +44,7 @@ fn trace(page: &Path, traced_engine: &[u8]) -> Result<Option<Vec<Vec<usize>>>> {
     files::empty(&folder)?;
     files::copy(page, &folder)?;
     fs::write(folder.join("traced.wasm"), traced_engine)?;
-    let Some(json) = visit::play("split/trace.mjs", &folder)? else { return Ok(None) };
+    let Some(json) = visit::run_script("split/trace.mjs", &folder)? else { return Ok(None) };
     let traces: Vec<Vec<usize>> = serde_json::from_str(&json).context("trace.mjs prints JSON")?;
     ensure!(traces.len() + 1 == PARTS.len(), "visits.mjs does not match the parts {PARTS:?}");
     Ok(Some(traces))

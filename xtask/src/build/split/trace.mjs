@@ -7,7 +7,7 @@ import { setImmediate } from 'node:timers/promises';
 import { Program } from '../../../../crates/worker/glue.js';
 import { browser } from '../visit.mjs';
 import { FAST_MACHINE, SLOW_MACHINE, SLOW_READER, retime } from './timing.mjs';
-import { DEVICES, VISITS, record } from './visits.mjs';
+import { DEVICES, LONG_VISITS, VISITS, record } from './visits.mjs';
 
 const FLAG = 'called_';
 
@@ -24,15 +24,18 @@ const files = Object.fromEntries(readdirSync(texts).map((name) => [basename(name
 async function replay(recording, timing) {
   let now = 0;
   const program = new Program({ module, files, clock: () => (now += timing.tick) });
+  await program.call('set_partial', Uint8Array.of(1));
   for (const request of retime(recording, timing)) {
     now += timing.frame;
     // As www/engine.js does.
     await program.call('hear', request);
+    await program.call('set_partial', Uint8Array.of(1));
     await program.call('lend');
     await program.call('set_pool', Uint8Array.of(1));
     // The browser is recording the next visit.
     await setImmediate();
   }
+  await program.call('set_partial', Uint8Array.of(0));
   await program.call('set_pool', Uint8Array.of(0));
   // A panic is reported without a download.
   await program.call('hear', Uint8Array.of(255)).catch(() => {});
@@ -45,7 +48,8 @@ await Promise.all(DEVICES.map(async (device) => {
   for (const { visits, replays } of parts) {
     for (const visit of visits) {
       const recordings = await record(visit, device);
-      replays.push(...recordings.flatMap((recording) => [replay(recording, FAST_MACHINE), replay(recording, SLOW_MACHINE)]));
+      const timings = LONG_VISITS.includes(visit) && !device.hasTouch ? [SLOW_MACHINE] : [FAST_MACHINE, SLOW_MACHINE];
+      replays.push(...recordings.flatMap((recording) => timings.map((timing) => replay(recording, timing))));
       // Once for each part, since it takes longest.
       if (visit === visits[0] && device === DEVICES[0]) replays.push(replay(recordings[0], SLOW_READER));
     }

@@ -4,8 +4,10 @@ import { speedUpClock } from '../../../../tests/browser/clock.mjs';
 import { tasks } from '../../../../tests/browser/course-tasks.mjs';
 import { address, laptop, phone } from '../../../../tests/browser/harness.mjs';
 import { leave } from '../../../../tests/browser/learner.mjs';
+import { loseWrite } from '../../../../tests/browser/lost-write.mjs';
 import { bePatient } from '../../../../tests/browser/patient.mjs';
-import { firstStepsInArticle, keepRequests, labArticle } from '../../../../tests/browser/site.mjs';
+import { firstStepsInArticle, keepRequests, labArticle, readmeArticle, runReadmeBlock } from '../../../../tests/browser/site.mjs';
+import { pressEveryControl } from '../../../../tests/browser/tab-controls.mjs';
 import { browser } from '../visit.mjs';
 
 /**
@@ -14,7 +16,7 @@ import { browser } from '../visit.mjs';
  * @typedef {(page: Page, device: Device, comeBack: (query: string, awaited: string) => Promise<void>) => Promise<void>} Visit
  */
 
-const FIRST_STEP = '?course=course-servers.fill';
+const FIRST_STEP = '?course=shop-servers.fill';
 
 /** @type {Device[]} */
 export const DEVICES = [
@@ -37,7 +39,8 @@ export async function record(visit, device) {
   /** @type {Uint8Array[][]} */
   const recordings = [];
   const save = async () => {
-    const frame = page.frames()[1] ?? page.mainFrame();
+    // A live block has a hidden frame besides its own, which runs nothing.
+    const frame = page.frames().findLast((it) => it.url().startsWith(address) && !it.url().includes('preload')) ?? page.mainFrame();
     await frame.evaluate(leave);
     recordings.push(await frame.evaluate('requests'));
   };
@@ -155,41 +158,56 @@ async function plainEmbed(page, { hasTouch }) {
 }
 
 /**
- * Submits a lesson's form with each of these values.
- * @param {Page} page
- * @param {string} field
- * @param {string} button
- * @param {string[]} values
+ * Every control of the three tabs: on the phone briefly in an embed, and on the laptop with time for the cluster to react.
+ * @type {Visit}
  */
-async function attempt(page, field, button, values) {
-  for (const value of values) {
-    await page.locator(`#input-${field}`).fill(value);
-    await press(page, `#submit-${button}`);
+async function controls(page, { hasTouch }) {
+  await page.addInitScript(() => localStorage.setItem('slotlab.pace', 'quick'));
+  await page.goto(hasTouch ? `${address}?embed` : address);
+  await pressEveryControl(page, hasTouch ? 4 : 24);
+}
+
+/** A whole story with those controls, or on the phone the README's live block. @type {Visit} */
+async function storyOrBlock(page, { hasTouch, locale }) {
+  await page.goto(hasTouch ? await readmeArticle(locale) : address);
+  await (hasTouch ? runReadmeBlock(page) : loseWrite(page));
+}
+
+/**
+ * Adds each of these patterns in the Keys panel.
+ * @param {Page} page
+ * @param {string[]} patterns
+ */
+async function addKeys(page, patterns) {
+  for (const pattern of patterns) {
+    await page.locator('#add-keys').fill(pattern);
+    await press(page, '#add-keys + button');
   }
 }
 
 /** @type {Visit} */
 async function firstChapter(page, { hasTouch }, comeBack) {
   await page.goto(hasTouch ? `${address}?course` : address);
-  await press(page, hasTouch ? '#app .course-outline > .pri' : '#app .course-offer');
-  for (const invalid of ['', 'a:9..', 'a:9..1', 'a:1..99999999']) await page.locator('#input-keys').fill(invalid);
-  await attempt(page, 'keys', 'add', hasTouch ? ['이름', '사용자:1..9'] : ['user:1..40', 'user:1..40', 'a b, {c}:1..3']);
-  if (hasTouch) await comeBack(FIRST_STEP, '#input-keys');
+  await press(page, hasTouch ? '#app .learn-top > .pri' : '#app .course-offer');
+  await page.locator('#app .has-step').waitFor();
+  for (const invalid of ['', 'a:9..', 'a:9..1', 'a:1..99999999']) await page.locator('#add-keys').fill(invalid);
+  await addKeys(page, hasTouch ? ['이름', '사용자:1..9'] : ['user:1..20', 'user:1..20', 'a b, {c}:1..3']);
+  if (hasTouch) await comeBack(FIRST_STEP, '.has-step');
   else await press(page, '.top .undo', 'button:has-text("Hint")');
   // As in a new tab.
   if (hasTouch) await page.addInitScript(() => sessionStorage.clear());
-  await comeBack('?course', '.course-outline');
-  await press(page, '#app .course-outline > .pri');
-  await tasks['course-servers.fill'](page);
+  await comeBack('?course', '.learn-related');
+  await press(page, '#app .learn-top > .pri');
+  await page.locator('#app .has-step').waitFor();
+  await addKeys(page, ['user:1..300']);
   await hover(page, '[data-node]', '.key-dots');
   await press(page, '.is-solved #lesson-main');
-  await page.locator('#input-masters').waitFor();
+  await page.locator('.is-working').waitFor();
   await press(page, '.task-brief .term', '.word .veil');
-  await attempt(page, 'masters', 'store', hasTouch ? ['2', '5'] : ['1', '3', '6']);
-  await tasks['course-servers.add-masters'](page);
+  await tasks['shop-servers.add-masters'](page);
   await page.locator('.is-solved').waitFor();
   await press(page, '.lesson-name');
-  await (hasTouch ? comeBack('?course', '.course-outline') : comeBack('', '.stage'));
+  await (hasTouch ? comeBack('?course', '.learn-related') : comeBack('', '.stage'));
 }
 
 /**
@@ -199,18 +217,21 @@ async function firstChapter(page, { hasTouch }, comeBack) {
 async function otherEntrances(page, { hasTouch }, comeBack) {
   if (hasTouch) {
     await page.goto(address + FIRST_STEP);
-    await attempt(page, 'keys', 'add', ['{a}:1..60', 'user:1..3000']);
-    await comeBack('?challenges', '.challenge-card');
+    await addKeys(page, ['{a}:1..20', 'user:1..3000']);
+    await comeBack('?challenges', '.learn-link');
   } else {
     await page.goto(`${address}?challenges`);
-    await page.locator('#app .challenge-card').first().waitFor();
+    await page.locator('#app .learn-link').first().waitFor();
     await page.keyboard.press('Escape');
     await press(page, '.main-action', '.main-action.danger');
     await enter(page, '#cli', 'set a 1');
     await comeBack('', '.stage');
-    await press(page, 'button:has-text("Lessons")', '.course-outline > .pri', '#submit-add');
+    await press(page, '.to-lessons', '.learn-top > .pri', '.has-step #add-keys + button');
   }
 }
 
 /** By the name of the part, in the order of `PARTS` in mod.rs. */
-export const VISITS = { first: [tour, shortTour, embed, plainEmbed], course: [firstChapter, otherEntrances] };
+export const VISITS = { first: [tour, shortTour, embed, plainEmbed, controls, storyOrBlock], course: [firstChapter, otherEntrances] };
+
+/** Replaying these from the laptop with a fast machine's many frames would take minutes. */
+export const LONG_VISITS = [controls];

@@ -1,6 +1,6 @@
 //! The options that [`super::Options`] has no field for, and those that are not simulated.
 
-use super::Ended;
+use super::EarlyExit;
 use crate::words::Millis;
 use crate::words::quote::split;
 
@@ -37,23 +37,25 @@ pub(crate) struct Modes {
 }
 
 impl Modes {
-    /// Whether it does something else than send the user's commands.
-    pub(crate) fn is_special(&self) -> bool {
+    /// Whether `--scan` or `--pipe` runs instead of the user's commands.
+    pub(crate) fn is_scan_or_pipe(&self) -> bool {
         self.scan || self.pipe
     }
 
-    /// Takes an option if it is one of these; how many words that used.
-    pub(super) fn take(&mut self, name: &str, value: Option<&String>) -> Result<usize, Ended> {
+    /// Parses an option if it belongs here. Returns the number of arguments consumed, or 0 for any other option.
+    pub(super) fn take(&mut self, name: &str, value: Option<&String>) -> Result<usize, EarlyExit> {
         let among = |list: &str| list.split(' ').any(|it| it == name);
         match (name, value) {
             ("--scan", _) => self.scan = true,
             ("--pipe", _) => self.pipe = true,
             ("-x", _) => self.stdin_last = true,
             _ if among(UNSIMULATED_FLAGS) || value.is_some() && among(UNSIMULATED_WITH_VALUE) => {
-                return Err(Ended::not_simulated(name));
+                return Err(EarlyExit::not_simulated(name));
             }
             _ if among(NEWER) => {
-                return Err(Ended::not_simulated(&format!("{name} (newer than redis-cli 7.0.15)")));
+                return Err(EarlyExit::not_simulated(&format!(
+                    "{name} (newer than redis-cli 7.0.15)"
+                )));
             }
             (_, Some(value)) => return self.take_value(name, value),
             (_, None) => return Ok(0),
@@ -61,13 +63,13 @@ impl Modes {
         Ok(1)
     }
 
-    fn take_value(&mut self, name: &str, value: &str) -> Result<usize, Ended> {
+    fn take_value(&mut self, name: &str, value: &str) -> Result<usize, EarlyExit> {
         match name {
             "--pattern" => self.pattern = Some(value.into()),
             "--quoted-pattern" => {
                 let word = split(value.as_bytes()).filter(|words| words.len() == 1);
                 let invalid =
-                    || Ended::error("Invalid quoted string specified for --quoted-pattern.\n");
+                    || EarlyExit::error("Invalid quoted string specified for --quoted-pattern.\n");
                 self.pattern = word.ok_or_else(invalid)?.pop();
             }
             "--pipe-timeout" => {
@@ -82,13 +84,13 @@ impl Modes {
     }
 
     /// Refuses options that do not go together.
-    pub(super) fn check(&self, has_cluster_command: bool) -> Result<(), Ended> {
+    pub(super) fn check(&self, has_cluster_command: bool) -> Result<(), EarlyExit> {
         let has_tag = self.stdin_tag.is_some();
         if self.stdin_last && has_tag {
-            return Err(Ended::error("Options -x and -X are mutually exclusive.\n"));
+            return Err(EarlyExit::error("Options -x and -X are mutually exclusive.\n"));
         }
         if has_cluster_command && (self.stdin_last || has_tag || self.element_delimiter.is_some()) {
-            return Err(Ended::not_simulated("--cluster with -x, -X or -d"));
+            return Err(EarlyExit::not_simulated("--cluster with -x, -X or -d"));
         }
         Ok(())
     }

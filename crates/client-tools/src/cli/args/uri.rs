@@ -2,14 +2,14 @@
 //!
 //! In Redis: `parseRedisUri`. As there, an IPv6 address in brackets is not understood.
 
-use super::{Ended, Options, atoi};
+use super::{EarlyExit, Options, atoi};
 
-pub(super) fn apply(uri: &str, options: &mut Options) -> Result<(), Ended> {
+pub(super) fn apply(uri: &str, options: &mut Options) -> Result<(), EarlyExit> {
     let (scheme, rest) = uri.split_once("://").unwrap_or_default();
     match scheme.to_ascii_lowercase().as_str() {
         "redis" | "valkey" => {}
-        "rediss" | "valkeys" => return Err(Ended::not_simulated("TLS")),
-        _ => return Err(Ended::error("Invalid URI scheme\n")),
+        "rediss" | "valkeys" => return Err(EarlyExit::not_simulated("TLS")),
+        _ => return Err(EarlyExit::error("Invalid URI scheme\n")),
     }
     let (login, rest) = rest.split_once('@').map_or((None, rest), |(it, rest)| (Some(it), rest));
     if let Some(login) = login {
@@ -29,8 +29,8 @@ pub(super) fn apply(uri: &str, options: &mut Options) -> Result<(), Ended> {
     Ok(())
 }
 
-/// Resolves `%40` and the like.
-fn decode(text: &str) -> Result<String, Ended> {
+/// Decodes percent escapes such as `%40`.
+fn decode(text: &str) -> Result<String, EarlyExit> {
     let (mut out, mut bytes) = (Vec::new(), text.bytes());
     while let Some(byte) = bytes.next() {
         if byte != b'%' {
@@ -40,8 +40,8 @@ fn decode(text: &str) -> Result<String, Ended> {
         let mut digit = || bytes.next().map(|byte| char::from(byte).to_digit(16));
         match (digit(), digit()) {
             (Some(Some(high)), Some(Some(low))) => out.push((high * 16 + low) as u8),
-            (None, _) => return Err(Ended::error("Incomplete URI encoding\n")),
-            _ => return Err(Ended::error("Illegal character in URI encoding\n")),
+            (None, _) => return Err(EarlyExit::error("Incomplete URI encoding\n")),
+            _ => return Err(EarlyExit::error("Illegal character in URI encoding\n")),
         }
     }
     Ok(String::from_utf8_lossy(&out).into_owned())

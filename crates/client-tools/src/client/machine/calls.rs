@@ -2,11 +2,11 @@
 
 use super::io::{CallId, CallResult, ClientEffect, SendPurpose};
 use super::pipeline::{CallMode, FailureCause};
-use super::{Call, ClusterClient, Counts, Next, Stage, Timer, Waiter};
+use super::{Call, CallCounters, ClusterClient, Next, Stage, Timer, Waiter};
 use crate::cli::io::LinkId;
 use crate::client::address::NodeAddress;
 use crate::client::failure::Failure;
-use crate::client::policy::{Disconnected, Offline, Order};
+use crate::client::policy::{Disconnected, DiscoveryOrder, Offline};
 use crate::words::{Argv, Millis, Reply, Slot, Time};
 
 /// The timeout of `WAIT`, in milliseconds.
@@ -39,7 +39,7 @@ impl ClusterClient {
             is_guess: false,
             is_asking: false,
             may_be_applied: false,
-            counts: Counts::default(),
+            counts: CallCounters::default(),
             mode,
             cause: None,
         };
@@ -107,7 +107,7 @@ impl ClusterClient {
     #[inline(never)]
     fn any_node(&mut self) -> NodeAddress {
         let masters: Vec<_> = self.map.masters().filter(|it| !self.is_avoided(it)).collect();
-        if masters.is_empty() || self.policy.discovery.order == Order::Rotating {
+        if masters.is_empty() || self.policy.discovery.order == DiscoveryOrder::Rotating {
             return self.map.nodes.first().unwrap_or(&self.seeds[0]).clone();
         }
         masters[self.rng.below(masters.len() as u64) as usize].clone()
@@ -136,7 +136,7 @@ impl ClusterClient {
                     Waiter::Asking(id),
                 );
             }
-            self.send(link, "ASKING".into(), SendPurpose::Auxiliary, Waiter::Nobody);
+            self.send(link, "ASKING".into(), SendPurpose::Auxiliary, Waiter::Discard);
         }
         self.send(link, command, SendPurpose::Call(id), Waiter::Call(id));
     }
@@ -171,7 +171,7 @@ impl ClusterClient {
         if let Some(node) = call.node.filter(|_| call.mode != CallMode::Blocking) {
             return self.ended.push((id, Ok((node, reply))));
         }
-        let Counts { moved, asked, .. } = call.counts;
+        let CallCounters { moved, asked, .. } = call.counts;
         self.report(id, CallResult::Ok { reply, moved, asked });
     }
 

@@ -78,7 +78,7 @@ pub(crate) enum CallResult {
 
 /// Counts of a client's redirections, retries and connection failures.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Detours {
+pub struct RetryStats {
     /// The number of `MOVED` replies.
     pub moved: u32,
     /// The number of `ASK` replies.
@@ -88,3 +88,6 @@ pub struct Detours {
     /// The number of connections that were refused or closed.
     pub cut: u32,
 }
+
+#[doc(hidden)]
+pub use self::RetryStats as Detours;

@@ -160,7 +160,7 @@ impl ClusterClient {
                 }
                 _ => self.on_ready(id),
             },
-            Some(Waiter::Nobody) | None => {}
+            Some(Waiter::Discard) | None => {}
         }
     }
 
@@ -269,7 +269,7 @@ impl ClusterClient {
             Waiter::Call(call) | Waiter::Asking(call) => self.on_failure(call, failure),
             // On another connection, WAIT would say nothing about this write.
             Waiter::Wait(call, _) => self.fail(call, self.describe(call, failure)),
-            Waiter::Handshake | Waiter::Refresh | Waiter::Nobody => {}
+            Waiter::Handshake | Waiter::Refresh | Waiter::Discard => {}
         }
     }
 }

@@ -15,11 +15,13 @@ mod refresh;
 mod retry;
 
 pub(crate) use io::CallResult;
-pub use io::{CallId, ClientEffect, ClientInput, Detours, SendPurpose};
+#[doc(hidden)]
+pub use io::Detours;
+pub use io::{CallId, ClientEffect, ClientInput, RetryStats, SendPurpose};
 
 use super::address::NodeAddress;
 use super::failure::Failure;
-use super::policy::{Order, Policy, Reload};
+use super::policy::{DiscoveryOrder, Policy, Reload};
 use super::slot_map::SlotMap;
 use super::state::{CachedRange, PendingCall, WaitReason};
 use crate::cli::io::LinkId;
@@ -54,7 +56,7 @@ pub(crate) struct ClusterClient {
     next_link: u32,
     next_call: u32,
     last_timer: u32,
-    pub(crate) detours: Detours,
+    pub(crate) detours: RetryStats,
     pub(crate) effects: Vec<ClientEffect>,
     pub(crate) result: Option<CallResult>,
     /// The pipelined calls that have ended.
@@ -78,14 +80,14 @@ struct Call {
     is_asking: bool,
     /// Whether a try got no reply.
     may_be_applied: bool,
-    counts: Counts,
+    counts: CallCounters,
     mode: CallMode,
     /// Why the last try failed.
     cause: Option<FailureCause>,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
-struct Counts {
+struct CallCounters {
     retries: u32,
     redirects: u32,
     /// Consecutive connection errors since the last reload.
@@ -149,6 +151,7 @@ enum Phase {
     Paused,
 }
 
+/// The operation that waits for a connection or for a reply on it.
 #[derive(Clone, PartialEq, Debug)]
 enum Waiter {
     Call(CallId),
@@ -158,7 +161,7 @@ enum Waiter {
     Wait(CallId, Reply),
     Handshake,
     Refresh,
-    Nobody,
+    Discard,
 }
 
 #[derive(Clone, Debug)]
@@ -180,7 +183,7 @@ impl ClusterClient {
         rng: Rng,
     ) -> ClusterClient {
         let mut map = SlotMap::default();
-        if policy.discovery.order == Order::Rotating {
+        if policy.discovery.order == DiscoveryOrder::Rotating {
             map.nodes.extend(seeds.iter().cloned());
         }
         let auth = ["AUTH".to_owned()].into_iter().chain(credentials.iter().cloned());
@@ -203,7 +206,7 @@ impl ClusterClient {
             next_link: 0,
             next_call: 0,
             last_timer: 0,
-            detours: Detours::default(),
+            detours: RetryStats::default(),
             effects: Vec::new(),
             result: None,
             ended: Vec::new(),

@@ -90,7 +90,7 @@ impl ClusterClient {
     pub(super) fn allow_replica_reads(&mut self, id: LinkId) {
         let link = self.links.get_mut(&id).filter(|_| self.policy.has_slot_map());
         if link.is_some_and(|link| !std::mem::replace(&mut link.is_readonly, true)) {
-            self.send(id, "READONLY".into(), SendPurpose::Internal, Waiter::Nobody);
+            self.send(id, "READONLY".into(), SendPurpose::Internal, Waiter::Discard);
         }
     }
 }

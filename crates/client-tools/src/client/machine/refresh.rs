@@ -5,7 +5,7 @@ use super::{ClusterClient, Next, Stage, Timer, Waiter};
 use crate::cli::io::LinkId;
 use crate::client::address::NodeAddress;
 use crate::client::failure::Failure;
-use crate::client::policy::{Disconnected, Order, Reload};
+use crate::client::policy::{Disconnected, DiscoveryOrder, Reload};
 use crate::client::slot_map::SlotMap;
 use crate::words::{Millis, Reply, Time};
 use std::collections::BTreeSet;
@@ -130,12 +130,12 @@ impl ClusterClient {
         }
         let count = nodes.len();
         match discovery.order {
-            Order::Rotating => nodes.rotate_left(self.refresh.rotation % count),
-            Order::SeedsFirst => nodes = self.seeds.iter().cloned().chain(nodes).collect(),
-            Order::Shuffled => {
+            DiscoveryOrder::Rotating => nodes.rotate_left(self.refresh.rotation % count),
+            DiscoveryOrder::SeedsFirst => nodes = self.seeds.iter().cloned().chain(nodes).collect(),
+            DiscoveryOrder::Shuffled => {
                 (1..count).for_each(|it| nodes.swap(it, self.rng.below(it as u64 + 1) as usize));
             }
-            Order::Sorted | Order::All => {}
+            DiscoveryOrder::Sorted | DiscoveryOrder::All => {}
         }
         if discovery.keeps_seeds {
             nodes.extend_from_slice(&self.seeds);
@@ -153,7 +153,8 @@ impl ClusterClient {
         let Some(load) = &mut self.refresh.running else { return };
         if !load.sources.is_empty() {
             if load.ready.len() == load.sources.len() {
-                let command = if order == Order::All { "CLUSTER NODES" } else { "CLUSTER SLOTS" };
+                let command =
+                    if order == DiscoveryOrder::All { "CLUSTER NODES" } else { "CLUSTER SLOTS" };
                 for link in take(&mut load.ready) {
                     self.send(link, command.into(), SendPurpose::Internal, Waiter::Refresh);
                 }
@@ -161,14 +162,17 @@ impl ClusterClient {
             return;
         }
         // A node that lost its nodes.conf replies with an empty map, so the next one is asked too.
-        let is_usable = |map: &SlotMap| map.is_loaded || order == Order::Rotating;
+        let is_usable = |map: &SlotMap| map.is_loaded || order == DiscoveryOrder::Rotating;
         if load.best.as_ref().is_some_and(is_usable) || load.remaining.is_empty() {
             return self.finish_load();
         }
-        let kept = if order == Order::All { 0 } else { load.remaining.len() - 1 };
+        let kept = if order == DiscoveryOrder::All { 0 } else { load.remaining.len() - 1 };
         for node in load.remaining.split_off(kept).into_iter().rev() {
-            let link =
-                if order == Order::Rotating { self.link_to(&node) } else { self.open(node, true) };
+            let link = if order == DiscoveryOrder::Rotating {
+                self.link_to(&node)
+            } else {
+                self.open(node, true)
+            };
             if let Some(load) = &mut self.refresh.running {
                 load.sources.push(link);
             }
@@ -234,7 +238,7 @@ impl ClusterClient {
     }
 
     fn install(&mut self, mut map: SlotMap) {
-        if self.policy.discovery.order == Order::Rotating {
+        if self.policy.discovery.order == DiscoveryOrder::Rotating {
             map.nodes.extend(take(&mut self.map.nodes));
         }
         self.map = map;

@@ -5,7 +5,7 @@ use super::pipeline::FailureCause;
 use super::{Call, ClusterClient, Next, Stage, Timer};
 use crate::client::address::NodeAddress;
 use crate::client::failure::Failure;
-use crate::client::policy::{Budget, Delay, Limit, Reaction, Reload, Target};
+use crate::client::policy::{Delay, Limit, Reaction, Reload, RetryLimits, Target};
 use crate::words::{Millis, Time};
 
 impl ClusterClient {
@@ -141,7 +141,7 @@ impl ClusterClient {
 
 impl Call {
     /// Counts another try against a limit, and returns its number. `None` if none is left.
-    fn spend(&mut self, limit: Limit, budget: &Budget) -> Option<u32> {
+    fn spend(&mut self, limit: Limit, budget: &RetryLimits) -> Option<u32> {
         let (used, allowed) = match limit {
             Limit::Redirects => (&mut self.counts.redirects, budget.redirects),
             Limit::Retries => {
@@ -153,11 +153,11 @@ impl Call {
         (*used <= allowed).then_some(*used)
     }
 
-    fn time_left(&self, budget: &Budget, now: Time) -> Option<Millis> {
+    fn time_left(&self, budget: &RetryLimits, now: Time) -> Option<Millis> {
         Some((self.started_at + budget.deadline?).since(now))
     }
 
-    fn share_of_time(&self, budget: &Budget, now: Time) -> Millis {
+    fn share_of_time(&self, budget: &RetryLimits, now: Time) -> Millis {
         let tries_left = u64::from(budget.retries.saturating_sub(self.counts.retries)) + 1;
         Millis(self.time_left(budget, now).unwrap_or_default().0 / tries_left.pow(2))
     }

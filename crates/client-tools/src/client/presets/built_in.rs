@@ -3,8 +3,8 @@
 use super::{Library, Preset, millis, seconds};
 use crate::client::option::{ClientOption, OptionKind};
 use crate::client::policy::{
-    BASE, Budget, Connections, Delay, Discovery, Endpoints, Order, Policy, Reaction, Reload,
-    Routing, Timeouts, Triggers,
+    BASE, Connections, Delay, Discovery, DiscoveryOrder, Endpoints, Policy, Reaction, Reload,
+    ReloadTriggers, RetryLimits, Routing, Timeouts,
 };
 use crate::words::Millis;
 
@@ -47,14 +47,14 @@ const RETRY_SOON: Reaction = Reaction::RETRY.after(Delay::Fixed(50));
 /// Never resends, and reloads the map before the call that follows a failure.
 const APPLICATION: Policy = Policy {
     endpoints: Endpoints::IpOnly,
-    discovery: Discovery { order: Order::Rotating, keeps_seeds: false, ..BASE.discovery },
+    discovery: Discovery { order: DiscoveryOrder::Rotating, keeps_seeds: false, ..BASE.discovery },
     connections: Connections {
         has_handshake: false,
         notices_close: false,
         pipelines_asking: false,
         ..BASE.connections
     },
-    budget: Budget { redirects: 5, ..BASE.budget },
+    budget: RetryLimits { redirects: 5, ..BASE.budget },
     patches_on_moved: true,
     on_refused: FAIL_AND_RELOAD,
     on_closed: FAIL_AND_RELOAD,
@@ -64,7 +64,7 @@ const APPLICATION: Policy = Policy {
 
 /// Has no timeout, and retries for half a minute whatever was certainly not applied.
 pub(crate) const LOAD: Policy = Policy {
-    budget: Budget { retries: 599, ..BASE.budget },
+    budget: RetryLimits { retries: 599, ..BASE.budget },
     on_moved: Reaction::RETRY,
     on_ask: Reaction::RETRY,
     on_refused: RETRY_SOON.reloading(Reload::Blocking),
@@ -77,7 +77,7 @@ pub(crate) const LOAD: Policy = Policy {
 pub(crate) const PIPELINE: Policy = Policy {
     routing: Routing::SlotMap,
     discovery: Discovery { avoids_failed: true, ..BASE.discovery },
-    triggers: Triggers { gap: Millis(250), period: Some(Millis(1000)), ..BASE.triggers },
+    triggers: ReloadTriggers { gap: Millis(250), period: Some(Millis(1000)), ..BASE.triggers },
     patches_on_moved: true,
     on_moved: Reaction::REDIRECT.reloading(Reload::Background),
     on_refused: Reaction::FAIL.reloading(Reload::Background),
@@ -101,7 +101,7 @@ pub(crate) const WRITER: Policy = Policy {
     endpoints: Endpoints::Named,
     timeouts: Timeouts { read: Some(WRITER_TIMEOUT), ..BASE.timeouts },
     connections: APPLICATION.connections,
-    budget: Budget { redirects: 3, ..BASE.budget },
+    budget: RetryLimits { redirects: 3, ..BASE.budget },
     on_ask: Reaction::FAIL,
     ..BASE
 };

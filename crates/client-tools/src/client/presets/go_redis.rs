@@ -5,7 +5,7 @@ use crate::client::failure::Messages;
 use crate::client::option::OptionValue::{Count, Ignored, Off};
 use crate::client::option::{ClientOption, OptionKind};
 use crate::client::policy::{
-    BASE, Connections, Delay, Disconnected, Policy, Reaction, Reload, Target, Triggers,
+    BASE, Connections, Delay, Disconnected, Policy, Reaction, Reload, ReloadTriggers, Target,
 };
 use crate::words::Millis;
 
@@ -81,7 +81,7 @@ const RETRY_21: Reaction =
 const RETRY_22: Reaction = RETRY_21.after(Delay::Jittered { min: 10, base: 10, cap: 1000 });
 
 const POLICY: Policy = Policy {
-    triggers: Triggers { gap: Millis(200), ..BASE.triggers },
+    triggers: ReloadTriggers { gap: Millis(200), ..BASE.triggers },
     connections: Connections {
         // A pool fails fast after as many errors as it has connections: ten on two cores.
         when_disconnected: Disconnected::Redial { dials: 5, pause: Millis(100), max_failures: 10 },

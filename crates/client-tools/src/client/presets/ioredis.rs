@@ -5,8 +5,8 @@ use crate::client::failure::Messages;
 use crate::client::option::OptionValue::{Count, Off};
 use crate::client::option::{ClientOption, OptionKind};
 use crate::client::policy::{
-    BASE, Budget, Connections, Delay, Disconnected, Discovery, Policy, Reaction, Reload, Target,
-    Timeouts,
+    BASE, Connections, Delay, Disconnected, Discovery, Policy, Reaction, Reload, RetryLimits,
+    Target, Timeouts,
 };
 use crate::words::Millis;
 
@@ -84,7 +84,7 @@ const POLICY: Policy = Policy {
         close_removed_after: Some(Millis::from_s(2)),
         ..BASE.connections
     },
-    budget: Budget { learns_from_last: false, ..BASE.budget },
+    budget: RetryLimits { learns_from_last: false, ..BASE.budget },
     patches_on_moved: true,
     on_moved: Reaction::RETRY.reloading(Reload::Background),
     on_ask: Reaction::RETRY,

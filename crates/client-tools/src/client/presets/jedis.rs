@@ -5,7 +5,7 @@ use crate::client::failure::Messages;
 use crate::client::option::OptionValue::{Count, Off};
 use crate::client::option::{ClientOption, OptionKind};
 use crate::client::policy::{
-    BASE, Connections, Delay, Discovery, Order, Policy, Reaction, Reload, Triggers,
+    BASE, Connections, Delay, Discovery, DiscoveryOrder, Policy, Reaction, Reload, ReloadTriggers,
 };
 
 pub(super) const V7: Preset = Preset {
@@ -57,8 +57,8 @@ const ON_CONNECTION_ERROR: Reaction =
     Reaction::RETRY.after(Delay::UntilDeadline).reloading(Reload::Blocking);
 
 const POLICY: Policy = Policy {
-    discovery: Discovery { order: Order::SeedsFirst, ..BASE.discovery },
-    triggers: Triggers { error_count: 2, ..BASE.triggers },
+    discovery: Discovery { order: DiscoveryOrder::SeedsFirst, ..BASE.discovery },
+    triggers: ReloadTriggers { error_count: 2, ..BASE.triggers },
     connections: Connections { notices_close: false, pipelines_asking: false, ..BASE.connections },
     on_moved: Reaction::RETRY.reloading(Reload::Blocking),
     on_ask: Reaction::RETRY,

@@ -5,8 +5,8 @@ use crate::client::failure::Messages;
 use crate::client::option::OptionValue::{Count, Off, On};
 use crate::client::option::{ClientOption, OptionKind};
 use crate::client::policy::{
-    BASE, Budget, Connections, Delay, Disconnected, Discovery, Offline, Order, Policy, Reaction,
-    Reconnect, Reload, Timeouts, Triggers,
+    BASE, Connections, Delay, Disconnected, Discovery, DiscoveryOrder, Offline, Policy, Reaction,
+    Reconnect, Reload, ReloadTriggers, RetryLimits, Timeouts,
 };
 use crate::words::Millis;
 
@@ -25,7 +25,10 @@ pub(super) const V7: Preset = Preset {
     library: Library::Lettuce,
     measured_version: Some("7.7.0"),
     options: &[TIMEOUT, PERIOD, ADAPTIVE.with_default(On), REDIRECTS, REPLAY_FILTER, REJECT],
-    policy: &Policy { triggers: Triggers { gap: Millis::from_s(5), ..POLICY.triggers }, ..POLICY },
+    policy: &Policy {
+        triggers: ReloadTriggers { gap: Millis::from_s(5), ..POLICY.triggers },
+        ..POLICY
+    },
 };
 
 const TIMEOUT: ClientOption = ClientOption::new(
@@ -86,8 +89,8 @@ const TIMED_OUT: &str = "Command timed out after {duration}";
 const UNABLE_TO_CONNECT: &str = "Unable to connect to {host}/<unresolved>:{port}";
 
 const POLICY: Policy = Policy {
-    discovery: Discovery { order: Order::All, ..BASE.discovery },
-    triggers: Triggers { gap: Millis::from_s(30), reconnect_count: Some(5), ..BASE.triggers },
+    discovery: Discovery { order: DiscoveryOrder::All, ..BASE.discovery },
+    triggers: ReloadTriggers { gap: Millis::from_s(30), reconnect_count: Some(5), ..BASE.triggers },
     timeouts: Timeouts { connect: Some(Millis::from_s(10)), ..BASE.timeouts },
     connections: Connections {
         when_disconnected: Disconnected::Reconnect(Reconnect {
@@ -100,7 +103,7 @@ const POLICY: Policy = Policy {
         close_removed_after: Some(Millis(0)),
         ..BASE.connections
     },
-    budget: Budget { learns_from_last: false, ..BASE.budget },
+    budget: RetryLimits { learns_from_last: false, ..BASE.budget },
     on_moved: Reaction::REDIRECT.reloading(Reload::Background),
     on_ask: Reaction::REDIRECT.reloading(Reload::Background),
     on_removed: Reaction::REDIRECT,

@@ -5,8 +5,8 @@ use crate::client::failure::Messages;
 use crate::client::option::OptionValue::{Count, Off};
 use crate::client::option::{ClientOption, OptionKind};
 use crate::client::policy::{
-    BASE, Budget, Connections, Delay, Disconnected, Discovery, Offline, Policy, Reaction,
-    Reconnect, Reload, Timeouts,
+    BASE, Connections, Delay, Disconnected, Discovery, Offline, Policy, Reaction, Reconnect,
+    Reload, RetryLimits, Timeouts,
 };
 use crate::words::Millis;
 
@@ -99,7 +99,7 @@ const fn policy(delay: Delay, messages: &'static Messages) -> Policy {
             close_removed_after: Some(Millis(0)),
             ..BASE.connections
         },
-        budget: Budget { learns_from_last: false, ..BASE.budget },
+        budget: RetryLimits { learns_from_last: false, ..BASE.budget },
         on_moved: Reaction::REDIRECT.reloading(Reload::Blocking),
         messages,
         ..BASE

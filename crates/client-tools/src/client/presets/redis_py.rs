@@ -5,7 +5,8 @@ use crate::client::failure::Messages;
 use crate::client::option::OptionValue::{Count, Off};
 use crate::client::option::{ClientOption, OptionKind};
 use crate::client::policy::{
-    BASE, Budget, Connections, Delay, Discovery, Order, Policy, Reaction, Reload, Triggers,
+    BASE, Connections, Delay, Discovery, DiscoveryOrder, Policy, Reaction, Reload, ReloadTriggers,
+    RetryLimits,
 };
 use crate::words::Millis;
 
@@ -63,14 +64,14 @@ const ON_CLUSTER_DOWN: Reaction =
 
 const POLICY_5: Policy = Policy {
     discovery: Discovery {
-        order: Order::Sorted,
+        order: DiscoveryOrder::Sorted,
         avoids_failed: true,
         keeps_seeds: false,
         timeout: None,
     },
-    triggers: Triggers { moved_count: 5, ..BASE.triggers },
+    triggers: ReloadTriggers { moved_count: 5, ..BASE.triggers },
     connections: Connections { pipelines_asking: false, ..BASE.connections },
-    budget: Budget { redirects: 15, ..BASE.budget },
+    budget: RetryLimits { redirects: 15, ..BASE.budget },
     patches_on_moved: true,
     on_moved: Reaction::REDIRECT.reloading(Reload::Blocking),
     on_refused: RETRY_5,
@@ -84,8 +85,8 @@ const POLICY_5: Policy = Policy {
 };
 
 const POLICY_8: Policy = Policy {
-    discovery: Discovery { order: Order::Shuffled, ..POLICY_5.discovery },
-    triggers: Triggers { gap: Millis::from_s(1), ..POLICY_5.triggers },
+    discovery: Discovery { order: DiscoveryOrder::Shuffled, ..POLICY_5.discovery },
+    triggers: ReloadTriggers { gap: Millis::from_s(1), ..POLICY_5.triggers },
     on_moved: Reaction::REDIRECT.reloading(Reload::Deferred),
     on_refused: RETRY_8,
     on_closed: RETRY_8,

@@ -1,6 +1,6 @@
 //! The snippet for go-redis.
 
-use super::literal::{SeedAddress, each, plain};
+use super::literal::{SeedAddress, plain, wrap_each};
 use crate::client::config::ClientConfig;
 use crate::client::option::OptionValue;
 use crate::words::Millis;
@@ -13,7 +13,8 @@ pub(super) fn go_redis(config: &ClientConfig, seeds: &[SeedAddress<'_>]) -> Stri
     let options: Vec<_> =
         changed.iter().map(|(it, value)| format!("{}: {}", it.name, literal(*value))).collect();
     let nodes: Vec<_> = seeds.iter().map(SeedAddress::escaped).collect();
-    let (nodes, options) = (each("\t\t\t\"", &nodes, "\",\n"), each("\t\t", &options, ",\n"));
+    let (nodes, options) =
+        (wrap_each("\t\t\t\"", &nodes, "\",\n"), wrap_each("\t\t", &options, ",\n"));
     format!(
         "package main
 

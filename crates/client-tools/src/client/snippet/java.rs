@@ -1,6 +1,6 @@
 //! The snippets for Lettuce and Jedis, as source files for Java 11 or later.
 
-use super::literal::{SeedAddress, each, plain};
+use super::literal::{SeedAddress, plain, wrap_each};
 use crate::client::config::ClientConfig;
 use crate::client::option::{OptionKind, OptionValue};
 
@@ -81,7 +81,10 @@ fn seed_list(constructor: &str, seeds: &[SeedAddress<'_>]) -> String {
 }
 
 fn builder(variable: &str, class: &str, calls: &[String]) -> String {
-    format!("var {variable} = {class}.builder()\n{}      .build()", each("      .", calls, "\n"))
+    format!(
+        "var {variable} = {class}.builder()\n{}      .build()",
+        wrap_each("      .", calls, "\n")
+    )
 }
 
 fn duration(value: OptionValue) -> String {
@@ -92,7 +95,7 @@ fn duration(value: OptionValue) -> String {
 }
 
 fn program(imports: &str, statements: &[String]) -> String {
-    let statements = each("    ", statements, ";\n");
+    let statements = wrap_each("    ", statements, ";\n");
     format!(
         "{imports}
 import java.time.Duration;

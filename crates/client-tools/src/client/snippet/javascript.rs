@@ -1,6 +1,6 @@
 //! The snippets for ioredis and node-redis, as ES modules.
 
-use super::literal::{SeedAddress, each, plain};
+use super::literal::{SeedAddress, plain, wrap_each};
 use crate::client::config::ClientConfig;
 use crate::client::option::{OptionKind, OptionValue};
 use crate::words::Millis;
@@ -17,8 +17,8 @@ pub(super) fn ioredis(config: &ClientConfig, seeds: &[SeedAddress<'_>]) -> Strin
             _ => cluster.push(field),
         }
     }
-    let nodes = each("  ", &addresses(seeds), ",\n");
-    let mut options = each("  ", &cluster, ",\n") + &object("redisOptions", &connection);
+    let nodes = wrap_each("  ", &addresses(seeds), ",\n");
+    let mut options = wrap_each("  ", &cluster, ",\n") + &object("redisOptions", &connection);
     if !options.is_empty() {
         options = format!(", {{\n{options}}}");
     }
@@ -49,8 +49,8 @@ pub(super) fn node_redis(config: &ClientConfig, seeds: &[SeedAddress<'_>]) -> St
             _ => cluster.push(field),
         }
     }
-    let nodes = each("    { socket: ", &addresses(seeds), " },\n");
-    let options = each("  ", &cluster, ",\n")
+    let nodes = wrap_each("    { socket: ", &addresses(seeds), " },\n");
+    let options = wrap_each("  ", &cluster, ",\n")
         + &object("commandOptions", &command)
         + &object("defaults", &connection);
     format!(
@@ -90,5 +90,5 @@ fn object(name: &str, fields: &[String]) -> String {
     if fields.is_empty() {
         return String::new();
     }
-    format!("  {name}: {{\n{}  }},\n", each("    ", fields, ",\n"))
+    format!("  {name}: {{\n{}  }},\n", wrap_each("    ", fields, ",\n"))
 }

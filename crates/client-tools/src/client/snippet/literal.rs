@@ -57,7 +57,7 @@ pub(super) fn plain(value: OptionValue, off: &str) -> String {
     }
 }
 
-/// Each item between a prefix and a suffix.
-pub(super) fn each(prefix: &str, items: &[String], suffix: &str) -> String {
+/// Concatenates the items, wrapping each in `prefix` and `suffix`.
+pub(super) fn wrap_each(prefix: &str, items: &[String], suffix: &str) -> String {
     items.iter().flat_map(|item| [prefix, item, suffix]).collect()
 }

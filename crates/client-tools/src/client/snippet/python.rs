@@ -1,6 +1,6 @@
 //! The snippet for redis-py.
 
-use super::literal::{SeedAddress, each, plain};
+use super::literal::{SeedAddress, plain, wrap_each};
 use crate::client::config::ClientConfig;
 use crate::client::option::OptionValue;
 use crate::words::Millis;
@@ -26,7 +26,7 @@ pub(super) fn redis_py(config: &ClientConfig, seeds: &[SeedAddress<'_>]) -> Stri
     let nodes: Vec<_> =
         seeds.iter().map(|it| format!("{}, {}", it.quoted_host(), it.port)).collect();
     let (nodes, options) =
-        (each("        ClusterNode(", &nodes, "),\n"), each("    ", &options, ",\n"));
+        (wrap_each("        ClusterNode(", &nodes, "),\n"), wrap_each("    ", &options, ",\n"));
     format!(
         "from redis.cluster import ClusterNode, RedisCluster
 {imports}

@@ -1,6 +1,6 @@
 //! Lettuce's options as properties of Spring Boot 3 and 4. A comment names those that have no property.
 
-use super::literal::{SeedAddress, each};
+use super::literal::{SeedAddress, wrap_each};
 use crate::client::config::ClientConfig;
 use crate::client::option::{OptionKind, OptionValue};
 
@@ -37,7 +37,7 @@ impl Settings {
     fn header(&self, file: &str) -> String {
         format!(
             "# {file}\n{}",
-            each("# ", &self.unsupported, " has no property: set it in Java.\n")
+            wrap_each("# ", &self.unsupported, " has no property: set it in Java.\n")
         )
     }
 }
@@ -48,20 +48,21 @@ pub(super) fn has_every_option(config: &ClientConfig) -> bool {
 
 pub(super) fn yaml(config: &ClientConfig, seeds: &[SeedAddress<'_>]) -> String {
     let settings = Settings::new(config, ": ");
-    let (header, root) = (settings.header("application.yml"), each("  ", &settings.root, "\n"));
-    let mut refresh = each("    ", &settings.refresh, "\n");
+    let (header, root) =
+        (settings.header("application.yml"), wrap_each("  ", &settings.root, "\n"));
+    let mut refresh = wrap_each("    ", &settings.refresh, "\n");
     if !refresh.is_empty() {
         refresh = format!("  {REFRESH}:\n{refresh}");
     }
-    let nodes = each("    - \"", &addresses(seeds), "\"\n");
+    let nodes = wrap_each("    - \"", &addresses(seeds), "\"\n");
     format!("{header}{ROOT}:\n{root}{refresh}  cluster.nodes:\n{nodes}")
 }
 
 pub(super) fn properties(config: &ClientConfig, seeds: &[SeedAddress<'_>]) -> String {
     let settings = Settings::new(config, "=");
     let header = settings.header("application.properties");
-    let root = each(&format!("{ROOT}."), &settings.root, "\n");
-    let refresh = each(&format!("{ROOT}.{REFRESH}."), &settings.refresh, "\n");
+    let root = wrap_each(&format!("{ROOT}."), &settings.root, "\n");
+    let refresh = wrap_each(&format!("{ROOT}.{REFRESH}."), &settings.refresh, "\n");
     format!("{header}{root}{refresh}{ROOT}.cluster.nodes={}\n", addresses(seeds).join(","))
 }
 

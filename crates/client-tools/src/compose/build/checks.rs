@@ -1,7 +1,7 @@
 //! What will surprise: networks shared, ports forgotten, files shared, data that will not be there.
 
-use super::namespaces::Spaces;
-use super::{Planned, server::Built};
+use super::namespaces::Namespaces;
+use super::{PlannedContainer, server::BuiltServer};
 use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::shapes::config::EndpointType;
 use crate::shapes::spec::{Namespace, Restart};
@@ -15,35 +15,39 @@ const LOW_TIMEOUT: Millis = Millis(500);
 const HIGH_TIMEOUT: Millis = Millis(60_000);
 
 /// A container that runs a server.
-struct Seen<'a> {
+struct ServerContainer<'a> {
     ix: usize,
-    it: &'a Planned<'a>,
-    built: &'a Built,
+    it: &'a PlannedContainer<'a>,
+    built: &'a BuiltServer,
 }
 
-/// Looks at every server, alone and beside the others.
-pub(super) fn check(planned: &[Planned], spaces: &Spaces, diagnostics: &mut Diagnostics) {
-    let servers: Vec<Seen> = planned
+/// Checks each server by itself and against the others.
+pub(super) fn check(
+    planned: &[PlannedContainer],
+    spaces: &Namespaces,
+    diagnostics: &mut Diagnostics,
+) {
+    let servers: Vec<ServerContainer> = planned
         .iter()
         .enumerate()
-        .filter_map(|(ix, it)| Some(Seen { ix, it, built: it.server.as_ref()? }))
+        .filter_map(|(ix, it)| Some(ServerContainer { ix, it, built: it.server.as_ref()? }))
         .collect();
     shared_namespaces(planned, spaces, &servers, diagnostics);
-    ports_differ(spaces, &servers, diagnostics);
-    host_ports_differ(planned, spaces, diagnostics);
+    check_port_conflicts(spaces, &servers, diagnostics);
+    check_host_port_conflicts(planned, spaces, diagnostics);
     for server in &servers {
-        alone(server, &servers, spaces, diagnostics);
-        published(server, &servers, spaces, diagnostics);
+        check_config(server, &servers, spaces, diagnostics);
+        check_published_ports(server, &servers, spaces, diagnostics);
     }
-    places_differ(&servers, diagnostics);
+    check_shared_resources(&servers, diagnostics);
     ports_unused(planned, spaces, &servers, diagnostics);
 }
 
 /// Several servers in the network of one container: when that stops, all lose theirs.
 fn shared_namespaces(
-    planned: &[Planned],
-    spaces: &Spaces,
-    servers: &[Seen],
+    planned: &[PlannedContainer],
+    spaces: &Namespaces,
+    servers: &[ServerContainer],
     diagnostics: &mut Diagnostics,
 ) {
     for (number, namespace) in spaces.list.iter().enumerate() {
@@ -59,10 +63,14 @@ fn shared_namespaces(
     }
 }
 
-/// Two servers of one namespace cannot listen on one port.
-fn ports_differ(spaces: &Spaces, servers: &[Seen], diagnostics: &mut Diagnostics) {
+/// Reports two servers that listen on the same port in one namespace.
+fn check_port_conflicts(
+    spaces: &Namespaces,
+    servers: &[ServerContainer],
+    diagnostics: &mut Diagnostics,
+) {
     let mut taken: BTreeMap<(u16, u16, Vec<IpAddr>), &str> = BTreeMap::new();
-    for Seen { ix, it, built } in servers {
+    for ServerContainer { ix, it, built } in servers {
         let config = &built.server.config;
         let bus = config.cluster_enabled.then(|| config.bus_port());
         for port in std::iter::once(config.port).chain(bus).filter(|_| config.port != 0) {
@@ -75,8 +83,12 @@ fn ports_differ(spaces: &Spaces, servers: &[Seen], diagnostics: &mut Diagnostics
     }
 }
 
-/// Docker forwards a port of the host to one container only.
-fn host_ports_differ(planned: &[Planned], spaces: &Spaces, diagnostics: &mut Diagnostics) {
+/// Reports a host port that is published twice. Docker forwards it to only one container.
+fn check_host_port_conflicts(
+    planned: &[PlannedContainer],
+    spaces: &Namespaces,
+    diagnostics: &mut Diagnostics,
+) {
     let mut taken: BTreeMap<(u16, Ipv4Addr), &FilePlace> = BTreeMap::new();
     for (ix, it) in planned.iter().enumerate() {
         if spaces.of(ix).owner.map(|owner| usize::from(owner.0)) != Some(ix) {
@@ -96,18 +108,18 @@ fn host_ports_differ(planned: &[Planned], spaces: &Spaces, diagnostics: &mut Dia
 
 /// A port is published to which nothing in the container listens.
 fn ports_unused(
-    planned: &[Planned],
-    spaces: &Spaces,
-    servers: &[Seen],
+    planned: &[PlannedContainer],
+    spaces: &Namespaces,
+    servers: &[ServerContainer],
     diagnostics: &mut Diagnostics,
 ) {
     for (ix, it) in planned.iter().enumerate().filter(|(_, it)| it.inside.is_none()) {
-        let here = |server: &&Seen| spaces.of[server.ix] == spaces.of[ix];
-        let known =
-            servers.iter().any(|server| server.ix == ix && !server.built.is_bare) && !it.unclear;
+        let here = |server: &&ServerContainer| spaces.of[server.ix] == spaces.of[ix];
+        let known = servers.iter().any(|server| server.ix == ix && !server.built.lacks_config_file)
+            && !it.unclear;
         for port in it.service.ports.iter().filter(|_| known) {
             let number = port.publish.container_port;
-            let listens = |server: &Seen| {
+            let listens = |server: &ServerContainer| {
                 let config = &server.built.server.config;
                 [config.port, config.bus_port()].contains(&number)
             };
@@ -119,13 +131,18 @@ fn ports_unused(
     }
 }
 
-/// What one server's own configuration says.
-fn alone(server: &Seen, servers: &[Seen], spaces: &Spaces, diagnostics: &mut Diagnostics) {
-    let Seen { ix, it, built } = server;
+/// Checks a single server's configuration.
+fn check_config(
+    server: &ServerContainer,
+    servers: &[ServerContainer],
+    spaces: &Namespaces,
+    diagnostics: &mut Diagnostics,
+) {
+    let ServerContainer { ix, it, built } = server;
     let config = &built.server.config;
     let timeout = config.cluster_node_timeout;
     let ms = || [("ms", timeout.0.to_string())];
-    if !config.cluster_enabled && (built.server.fatal.is_some() || built.is_bare) {
+    if !config.cluster_enabled && (built.server.fatal.is_some() || built.lacks_config_file) {
         return;
     }
     if !config.cluster_enabled {
@@ -162,8 +179,13 @@ fn alone(server: &Seen, servers: &[Seen], spaces: &Spaces, diagnostics: &mut Dia
     }
 }
 
-/// What clients outside and nodes elsewhere make of the ports that are published for a server.
-fn published(server: &Seen, servers: &[Seen], spaces: &Spaces, diagnostics: &mut Diagnostics) {
+/// Checks whether a server's published ports work for external clients and for other nodes.
+fn check_published_ports(
+    server: &ServerContainer,
+    servers: &[ServerContainer],
+    spaces: &Namespaces,
+    diagnostics: &mut Diagnostics,
+) {
     let config = &server.built.server.config;
     let namespace = spaces.of(server.ix);
     let port_of = |port: u16| namespace.published.iter().find(|p| p.container_port == port);
@@ -197,21 +219,21 @@ fn inner_address(namespace: &Namespace) -> Option<Ipv4Addr> {
     namespace.addresses.first().map(|&(_, ip)| ip)
 }
 
-/// Where the port of a server is published: in its own service, or its namespace's owner's.
-fn port_place(server: &Seen, spaces: &Spaces) -> Option<FilePlace> {
+/// The position of the `ports:` entry for the server's client port. `None` unless its container owns the namespace.
+fn port_place(server: &ServerContainer, spaces: &Namespaces) -> Option<FilePlace> {
     let port = server.built.server.config.port;
     let own = server.it.service.ports.iter().find(|p| p.publish.container_port == port);
     let shared = spaces.of(server.ix).owner.map(|owner| usize::from(owner.0)) != Some(server.ix);
     own.filter(|_| !shared).map(|port| port.at.clone())
 }
 
-/// Two servers must not share a file, a folder or an announced address.
-fn places_differ(servers: &[Seen], diagnostics: &mut Diagnostics) {
+/// Reports servers that share a `nodes.conf`, a data directory or an announced address.
+fn check_shared_resources(servers: &[ServerContainer], diagnostics: &mut Diagnostics) {
     let mut files: BTreeMap<&str, &str> = BTreeMap::new();
     let mut folders: BTreeMap<&str, (&str, &str)> = BTreeMap::new();
     let mut announced: BTreeMap<(&str, u16), &str> = BTreeMap::new();
     let mut reported = std::collections::BTreeSet::new();
-    for Seen { it, built, .. } in servers {
+    for ServerContainer { it, built, .. } in servers {
         let config = &built.server.config;
         let name = it.name.as_str();
         // Of two containers with one name only one is made: that was said.

@@ -2,9 +2,9 @@
 //!
 //! Output that does not fit the project is an error, and pins nothing.
 
-use super::Planned;
-use super::job::{Create, MAX_NODES, address};
-use super::reach::Ways;
+use super::PlannedContainer;
+use super::job::{CreateJob, MAX_NODES, address};
+use super::reach::Routes;
 use crate::cli::pins::{is_reachable_by_swaps, pin_pairs};
 use crate::compose::diagnostic::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
@@ -38,7 +38,7 @@ pub(super) struct PinnedNode {
 pub(super) fn read(
     project: &Project,
     files: &Files,
-    ways: &Ways,
+    ways: &Routes,
     diagnostics: &mut Diagnostics,
 ) -> Vec<PinnedNode> {
     let path = project.create_output.as_ref();
@@ -62,7 +62,7 @@ pub(super) fn apply(mut spec: Spec, nodes: &[PinnedNode]) -> Spec {
 fn read_file(
     path: &PlacedText,
     files: &Files,
-    ways: &Ways,
+    ways: &Routes,
     diagnostics: &mut Diagnostics,
 ) -> Vec<PinnedNode> {
     let key = ("key", CREATE_OUTPUT.to_owned());
@@ -117,9 +117,9 @@ fn entries(text: &str) -> Option<Vec<Entry<'_>>> {
 }
 
 /// Finds each entry's server: among the arguments of the project's own create, or else by its address.
-fn locate(entries: &[Entry], ways: &Ways) -> Result<Vec<PinnedNode>, DiagnosticCode> {
+fn locate(entries: &[Entry], ways: &Routes) -> Result<Vec<PinnedNode>, DiagnosticCode> {
     let planned = ways.planned.iter().enumerate();
-    let Some(job) = planned.flat_map(|(ix, it)| Create::all(ix, it)).next() else {
+    let Some(job) = planned.flat_map(|(ix, it)| CreateJob::all(ix, it)).next() else {
         let all = || entries.iter().map(|entry| (entry, entry.address));
         let from_one = (0..ways.planned.len()).find_map(|from| resolve(all(), ways, from));
         return from_one
@@ -146,25 +146,25 @@ fn in_argument_order<'a>(
     found.collect::<Option<Vec<_>>>().filter(|all| all.len() == entries.len())
 }
 
-fn client_port(planned: &Planned) -> Option<u16> {
+fn client_port(planned: &PlannedContainer) -> Option<u16> {
     planned.server().map(|server| server.config.port)
 }
 
 /// The servers at these addresses, as the container `from` reaches them.
 fn resolve<'a>(
     named: impl Iterator<Item = (&'a Entry<'a>, (&'a str, u16))>,
-    ways: &Ways,
+    ways: &Routes,
     from: usize,
 ) -> Option<Vec<PinnedNode>> {
     distinct(named.map(|(entry, (host, port))| {
-        Some((entry, *ways.servers(ways.end(from, host, port)?, client_port).first()?))
+        Some((entry, *ways.servers(ways.destination(from, host, port)?, client_port).first()?))
     }))
 }
 
-/// For a create that ran on the host, whose addresses lead nowhere from a container.
-fn by_port(entries: &[Entry], ways: &Ways) -> Option<Vec<PinnedNode>> {
+/// Matches entries by port alone, for a create that ran on the host with addresses that containers cannot reach.
+fn by_port(entries: &[Entry], ways: &Routes) -> Option<Vec<PinnedNode>> {
     distinct(entries.iter().map(|entry| {
-        let listens = |it: &Planned| client_port(it) == Some(entry.address.1);
+        let listens = |it: &PlannedContainer| client_port(it) == Some(entry.address.1);
         Some((entry, ways.planned.iter().position(listens)?))
     }))
 }
@@ -184,8 +184,9 @@ fn distinct<'a>(
     Some(nodes)
 }
 
-/// Whether this create can end with these pairs. It swaps nothing if its draft is perfect.
-fn can_produce(job: &Create, nodes: &[PinnedNode]) -> bool {
+/// Whether this create can produce these pairs. It swaps no replicas if its first assignment already has perfect
+/// anti-affinity.
+fn can_produce(job: &CreateJob, nodes: &[PinnedNode]) -> bool {
     let hosts: Vec<&str> = job.nodes.iter().map(|(host, _)| *host).collect();
     let order = interleave(&group_by_host(&hosts));
     let (masters, rest) = order.split_at(hosts.len() / job.replicas.saturating_add(1));

@@ -1,9 +1,9 @@
 //! Finds the gaps of a project's servers, and records them in their containers.
 
+use super::dry_run::{SecondStart, dry_run_restart};
 use super::launch::{Launch, command_place};
-use super::rehearse::{SecondStart, rehearse_restart};
-use super::server::Built;
-use super::{Planned, Surroundings, paths};
+use super::server::BuiltServer;
+use super::{BuildInputs, PlannedContainer, paths};
 use crate::compose::gaps::{
     GapKind, REQUIRED_COMMANDS, ServerGap, gap_at, is_compatibility_simulated,
 };
@@ -20,9 +20,9 @@ const PLACEHOLDER: &str = "data\n";
 
 #[inline(never)]
 pub(super) fn record(
-    planned: &[Planned],
+    planned: &[PlannedContainer],
     project: &Project,
-    around: &Surroundings,
+    around: &BuildInputs,
     containers: &mut [Container],
 ) {
     // A script's Docker commands compare the releases of the containers that they start.
@@ -71,32 +71,32 @@ pub(super) fn record(
 }
 
 /// A cluster node's image and simulated version.
-fn release<'a>(it: &'a Planned<'_>) -> Option<(&'a str, Profile)> {
+fn release<'a>(it: &'a PlannedContainer<'_>) -> Option<(&'a str, Profile)> {
     let config = &it.server()?.config;
     config.cluster_enabled.then(|| (it.recipe.image.name.as_str(), config.profile()))
 }
 
-fn mixed_versions(it: &Planned, releases: &[(&str, Profile)]) -> Option<ServerGap> {
+fn mixed_versions(it: &PlannedContainer, releases: &[(&str, Profile)]) -> Option<ServerGap> {
     let own = release(it)?;
     let other = releases.iter().find(|other| !is_compatibility_simulated(own, **other))?;
     let at = it.service.image.as_ref().map_or(&it.service.at, |image| &image.at);
     Some(gap_at(GapKind::Versions, at, &format!("{}, {}", own.0, other.0)))
 }
 
-fn renamed_command(built: &Built) -> Option<ServerGap> {
+fn renamed_command(built: &BuiltServer) -> Option<ServerGap> {
     let (name, at) =
         built.loaded.renamed.iter().find(|it| REQUIRED_COMMANDS.contains(&it.0.as_str()))?;
     Some(gap_at(GapKind::Setting, at, &format!("rename-command {name}")))
 }
 
 /// `d:/data` is read as one Windows path, and not as the volume `d` that it was meant to be.
-fn drive_target(it: &Planned) -> Option<ServerGap> {
+fn drive_target(it: &PlannedContainer) -> Option<ServerGap> {
     let mount = it.service.mounts.iter().find(|mount| mount.target.contains(':'))?;
     Some(gap_at(GapKind::Setting, &mount.at, mount.target.trim_start_matches('/')))
 }
 
 /// A configuration that is mounted where only the real Bitnami image looks for it.
-fn unread_config(it: &Planned, built: &Built) -> Option<ServerGap> {
+fn unread_config(it: &PlannedContainer, built: &BuiltServer) -> Option<ServerGap> {
     let is_config = |path: &str| {
         path.starts_with("/opt/bitnami/")
             && (path.ends_with(".conf") || path.trim_end_matches('/').ends_with("etc"))
@@ -110,7 +110,7 @@ fn is_inside(path: &str, folder: &str) -> bool {
     path.strip_prefix(folder).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
-fn tmpfs(it: &Planned, built: &Built, project: &Project) -> Option<ServerGap> {
+fn tmpfs(it: &PlannedContainer, built: &BuiltServer, project: &Project) -> Option<ServerGap> {
     data_files(built).iter().find_map(|path| {
         let Some((mount, _)) = paths::covering(it.service, path) else {
             return is_inside(path, "/dev/shm").then(|| gap_at(GapKind::Tmpfs, built.place("dir"), "/dev/shm"));
@@ -121,13 +121,13 @@ fn tmpfs(it: &Planned, built: &Built, project: &Project) -> Option<ServerGap> {
     })
 }
 
-fn read_only_mount(it: &Planned, built: &Built) -> Option<ServerGap> {
+fn read_only_mount(it: &PlannedContainer, built: &BuiltServer) -> Option<ServerGap> {
     let mut mounts = built.paths.iter().filter_map(|path| paths::covering(it.service, path));
     let (mount, _) = mounts.find(|(mount, _)| mount.is_read_only)?;
     Some(gap_at(GapKind::Setting, &mount.at, &format!("{}:ro", mount.target)))
 }
 
-fn storage(it: &Planned, built: &Built) -> Option<ServerGap> {
+fn storage(it: &PlannedContainer, built: &BuiltServer) -> Option<ServerGap> {
     let [data, conf] = built.paths.each_ref().map(|path| {
         // Bitnami's Valkey images are simulated with the folder of its Redis images.
         let in_valkey = path.replace("/bitnami/redis/", "/bitnami/valkey/");
@@ -147,8 +147,8 @@ fn storage(it: &Planned, built: &Built) -> Option<ServerGap> {
     Some(gap_at(kind, built.place("dir"), &format!("dir {}", built.paths[0])))
 }
 
-/// The place on some disk from which a server loads its data.
-fn loaded_file(built: &Built) -> String {
+/// The storage path from which a server loads its data.
+fn loaded_file(built: &BuiltServer) -> String {
     let config = &built.server.config;
     let names: &[&str] =
         if config.appendonly { &["appenddirname", "appendfilename"] } else { &["dbfilename"] };
@@ -159,7 +159,7 @@ fn loaded_file(built: &Built) -> String {
 }
 
 /// The paths of the files that a server may read at its start.
-fn data_files(built: &Built) -> [String; 6] {
+fn data_files(built: &BuiltServer) -> [String; 6] {
     let [rdb, folder, aof] = ["dbfilename", "appenddirname", "appendfilename"]
         .map(|name| built.server.config.get(name).unwrap_or_default());
     let dir = built.paths[0].trim_end_matches('/');
@@ -176,10 +176,10 @@ fn data_files(built: &Built) -> [String; 6] {
 
 /// Tries the script of the container `outer` on the files of all its servers.
 fn second_start(
-    planned: &[Planned],
+    planned: &[PlannedContainer],
     outer: usize,
     project: &Project,
-    around: &Surroundings,
+    around: &BuildInputs,
 ) -> SecondStart {
     let it = &planned[outer];
     let mut start = it.recipe.start(paths::mounted(around.files, &project.configs, it.service));
@@ -193,10 +193,14 @@ fn second_start(
     }
     let data = programs().filter_map(|program| program.server.as_ref()).flat_map(data_files);
     start.files.extend(data.map(|path| (path, PLACEHOLDER.to_owned())));
-    rehearse_restart(start)
+    dry_run_restart(start)
 }
 
-fn script_gaps(it: &Planned, built: &Built, restart: &SecondStart) -> [Option<ServerGap>; 3] {
+fn script_gaps(
+    it: &PlannedContainer,
+    built: &BuiltServer,
+    restart: &SecondStart,
+) -> [Option<ServerGap>; 3] {
     let at = command_place(it.service);
     let lost = data_files(built).into_iter().find_map(|path| match restart.files.get(&path) {
         None => Some(format!("rm {path}")),

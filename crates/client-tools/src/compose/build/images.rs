@@ -1,14 +1,14 @@
 //! The image and the variables of a service.
 
-use super::Surroundings;
-use crate::compose::contents::{self, Contents, split};
+use super::BuildInputs;
 use crate::compose::diagnostics::{Code, Diagnostics};
 use crate::compose::dockerfile;
 use crate::compose::env::Env;
+use crate::compose::image_contents::{self, ImageContents, split};
 use crate::compose::model::{ComposeService, Project};
 
-/// The most bytes of env files that are read for all services together.
-pub(super) const ENV_BYTES: usize = 4 << 20;
+/// The limit on the total size of the env files of all services, in bytes.
+pub(super) const MAX_ENV_BYTES: usize = 4 << 20;
 
 /// How many of a project's images may be built on top of each other.
 const MAX_IMAGE_DEPTH: u32 = 3;
@@ -17,22 +17,30 @@ const MAX_IMAGE_DEPTH: u32 = 3;
 pub(super) struct ImageStore<'a> {
     pub(super) project: &'a Project,
     pub(super) prefix: &'a str,
-    pub(super) around: &'a Surroundings<'a>,
+    pub(super) around: &'a BuildInputs<'a>,
 }
 
 impl ImageStore<'_> {
-    /// What is in the image of a service.
-    pub(super) fn of(&self, service: &ComposeService, diagnostics: &mut Diagnostics) -> Contents {
+    /// The contents of a service's image.
+    pub(super) fn of(
+        &self,
+        service: &ComposeService,
+        diagnostics: &mut Diagnostics,
+    ) -> ImageContents {
         if let Some(built) = self.build(service, MAX_IMAGE_DEPTH, diagnostics) {
             return built;
         }
         let Some(image) = &service.image else {
             diagnostics.add(&service.at, Code::ImageMissing, [("service", service.name.clone())]);
-            return Contents { unclear: true, folder: "/".into(), ..Contents::default() };
+            return ImageContents {
+                has_unknown_changes: true,
+                folder: "/".into(),
+                ..ImageContents::default()
+            };
         };
         self.built_as(&image.value, service, MAX_IMAGE_DEPTH, diagnostics).unwrap_or_else(|| {
-            crate::compose::image::read(image, self.around.server, diagnostics);
-            contents::of(&image.value)
+            crate::compose::image::check_tag(image, self.around.server, diagnostics);
+            image_contents::of(&image.value)
         })
     }
 
@@ -41,7 +49,7 @@ impl ImageStore<'_> {
         service: &ComposeService,
         depth: u32,
         diagnostics: &mut Diagnostics,
-    ) -> Option<Contents> {
+    ) -> Option<ImageContents> {
         let base = |name: &str, diagnostics: &mut Diagnostics| {
             self.built_as(name, service, depth - 1, diagnostics)
         };
@@ -61,7 +69,7 @@ impl ImageStore<'_> {
         user: &ComposeService,
         depth: u32,
         diagnostics: &mut Diagnostics,
-    ) -> Option<Contents> {
+    ) -> Option<ImageContents> {
         let tagged = |name: &str| match split(name) {
             (path, "") => format!("{path}:latest"),
             (path, tag) => format!("{path}:{tag}"),
@@ -86,7 +94,7 @@ impl ImageStore<'_> {
 /// The variables that the processes of `service` have: not those of `.env`, unless they are named.
 pub(super) fn environment(
     service: &ComposeService,
-    around: &Surroundings,
+    around: &BuildInputs,
     budget: &mut usize,
     diagnostics: &mut Diagnostics,
 ) -> Env {
@@ -112,7 +120,8 @@ pub(super) fn environment(
                 }
             }
             Some((_, text)) => {
-                let sizes = [("bytes", text.len().to_string()), ("limit", ENV_BYTES.to_string())];
+                let sizes =
+                    [("bytes", text.len().to_string()), ("limit", MAX_ENV_BYTES.to_string())];
                 diagnostics.add(&path.at, Code::FileTooLarge, sizes);
             }
             None if file.required => {

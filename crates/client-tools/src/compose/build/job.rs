@@ -1,9 +1,9 @@
 //! The job that makes the cluster: whether `redis-cli --cluster create` will find what it names.
 
+use super::dry_run::CliCall;
 use super::launch::{Launch, command_place};
-use super::reach::Ways;
-use super::rehearse::Called;
-use super::{Planned, until};
+use super::reach::Routes;
+use super::{PlannedContainer, start_condition};
 use crate::compose::diagnostic::DiagnosticCode;
 use crate::compose::diagnostics::{Code, Diagnostics};
 use crate::compose::env::shorten;
@@ -15,16 +15,16 @@ use std::net::IpAddr;
 /// A node's bus port is as much above its client port, if nothing else is said.
 const BUS_OFFSET: u16 = 10_000;
 
-/// The fewest masters of a cluster that `create` makes.
-const FEWEST_MASTERS: usize = 3;
+/// The minimum number of masters that `create` accepts.
+const MIN_MASTERS: usize = 3;
 
 /// More nodes of one command are not looked up: there are never so many containers.
 pub(super) const MAX_NODES: usize = 2000;
 
 /// A `redis-cli --cluster create`.
-pub(super) struct Create<'a> {
+pub(super) struct CreateJob<'a> {
     pub(super) ix: usize,
-    it: &'a Planned<'a>,
+    container: &'a PlannedContainer<'a>,
     argv: &'a [String],
     pub(super) nodes: Vec<(&'a str, u16)>,
     pub(super) replicas: usize,
@@ -36,20 +36,21 @@ pub(super) struct Create<'a> {
     ends: bool,
 }
 
-/// Looks at every job that makes a cluster.
-pub(super) fn check(project: &Project, ways: &Ways, diagnostics: &mut Diagnostics) {
+/// Checks every job that creates a cluster.
+pub(super) fn check(project: &Project, ways: &Routes, diagnostics: &mut Diagnostics) {
     let planned = ways.planned;
-    let jobs: Vec<Create> =
-        planned.iter().enumerate().flat_map(|(ix, it)| Create::all(ix, it)).collect();
+    let jobs: Vec<CreateJob> =
+        planned.iter().enumerate().flat_map(|(ix, it)| CreateJob::all(ix, it)).collect();
     let clustered = planned
         .iter()
         .filter(|it| it.server().is_some_and(|server| server.config.cluster_enabled))
         .count();
     let unclear = planned.iter().any(|it| it.unclear);
-    // Who has a nodes.conf knows the others already.
-    let known = |it: &Planned| it.server().is_some_and(|server| server.nodes_conf.is_some());
+    // A server that starts with a `nodes.conf` already knows the other nodes.
+    let known =
+        |it: &PlannedContainer| it.server().is_some_and(|server| server.nodes_conf.is_some());
     let starts_apart = !unclear && !planned.iter().any(known);
-    if jobs.is_empty() && FEWEST_MASTERS <= clustered && starts_apart {
+    if jobs.is_empty() && MIN_MASTERS <= clustered && starts_apart {
         diagnostics.add(&project.at, Code::CreateMissing, []);
     }
     // What a broken script passes to redis-cli is no second mistake.
@@ -57,7 +58,8 @@ pub(super) fn check(project: &Project, ways: &Ways, diagnostics: &mut Diagnostic
     let joined = joined_later(ways);
     for job in jobs.iter().filter(|_| !is_broken) {
         if let Some(word) = job.invalid_address() {
-            let (at, args) = (command_place(job.it.service), vec![("address", shorten(&word))]);
+            let (at, args) =
+                (command_place(job.container.service), vec![("address", shorten(&word))]);
             diagnostics.report(at, DiagnosticCode::CreateInvalidAddress, args);
             continue;
         }
@@ -68,9 +70,9 @@ pub(super) fn check(project: &Project, ways: &Ways, diagnostics: &mut Diagnostic
 }
 
 /// For each container, whether a job joins it with `--cluster add-node` or `CLUSTER MEET`.
-fn joined_later(ways: &Ways) -> Vec<bool> {
+fn joined_later(ways: &Routes) -> Vec<bool> {
     let mut joined = vec![false; ways.planned.len()];
-    let client = |it: &Planned| it.server().map(|server| server.config.port);
+    let client = |it: &PlannedContainer| it.server().map(|server| server.config.port);
     for (from, it) in ways.planned.iter().enumerate() {
         let calls = match &it.launch {
             Launch::Cli { argv, .. } => vec![argv],
@@ -78,7 +80,7 @@ fn joined_later(ways: &Ways) -> Vec<bool> {
             Launch::Server { .. } | Launch::Other => Vec::new(),
         };
         for word in calls.into_iter().flat_map(|argv| joined_addresses(argv)) {
-            let end = address(&word).and_then(|(host, port)| ways.end(from, host, port));
+            let end = address(&word).and_then(|(host, port)| ways.destination(from, host, port));
             end.into_iter()
                 .flat_map(|end| ways.servers(end, client))
                 .for_each(|ix| joined[ix] = true);
@@ -103,20 +105,20 @@ fn joined_addresses(argv: &[String]) -> Vec<String> {
     }
 }
 
-impl<'a> Create<'a> {
-    pub(super) fn all(ix: usize, it: &'a Planned<'a>) -> Vec<Create<'a>> {
+impl<'a> CreateJob<'a> {
+    pub(super) fn all(ix: usize, it: &'a PlannedContainer<'a>) -> Vec<CreateJob<'a>> {
         match &it.launch {
             Launch::Cli { argv, stdin, sleep } => {
                 let stdin = stdin.as_deref();
-                Create::of(ix, it, argv, stdin)
-                    .map(|job| Create { sleep: *sleep, ..job })
+                CreateJob::of(ix, it, argv, stdin)
+                    .map(|job| CreateJob { sleep: *sleep, ..job })
                     .into_iter()
                     .collect()
             }
             Launch::Shell { calls, ends, .. } => {
-                let job = |call: &'a Called| {
-                    let job = Create::of(ix, it, &call.argv, call.input.as_deref())?;
-                    Some(Create { sleep: call.sleep, waited: call.waited, ends: *ends, ..job })
+                let job = |call: &'a CliCall| {
+                    let job = CreateJob::of(ix, it, &call.argv, call.input.as_deref())?;
+                    Some(CreateJob { sleep: call.sleep, waited: call.waited, ends: *ends, ..job })
                 };
                 calls.iter().filter_map(job).collect()
             }
@@ -126,10 +128,10 @@ impl<'a> Create<'a> {
 
     fn of(
         ix: usize,
-        it: &'a Planned<'a>,
+        it: &'a PlannedContainer<'a>,
         argv: &'a [String],
         stdin: Option<&str>,
-    ) -> Option<Create<'a>> {
+    ) -> Option<CreateJob<'a>> {
         let start = argv.windows(2).position(|two| two[0] == "--cluster" && two[1] == "create")?;
         let after = &argv[start + 2..];
         let is_option = |word: &&String| word.starts_with('-');
@@ -148,7 +150,17 @@ impl<'a> Create<'a> {
         let piped = stdin.is_some_and(|text| text.starts_with("yes"));
         let nodes = named.into_iter().filter_map(|word| address(word)).take(MAX_NODES).collect();
         let (confirmed, sleep) = (yes || piped, Millis(0));
-        Some(Create { ix, it, argv, nodes, replicas, confirmed, sleep, waited: false, ends: true })
+        Some(CreateJob {
+            ix,
+            container: it,
+            argv,
+            nodes,
+            replicas,
+            confirmed,
+            sleep,
+            waited: false,
+            ends: true,
+        })
     }
 
     /// The first argument that lacks a host or a port. redis-cli stops there.
@@ -157,10 +169,10 @@ impl<'a> Create<'a> {
         command.args.into_iter().find(|word| !word.contains(':'))
     }
 
-    fn arguments(&self, planned: &[Planned], diagnostics: &mut Diagnostics) {
-        let at = command_place(self.it.service);
+    fn arguments(&self, planned: &[PlannedContainer], diagnostics: &mut Diagnostics) {
+        let at = command_place(self.container.service);
         let masters = self.nodes.len() / self.replicas.saturating_add(1);
-        if masters < FEWEST_MASTERS {
+        if masters < MIN_MASTERS {
             let args = [
                 ("nodes", self.nodes.len().to_string()),
                 ("replicas", self.replicas.to_string()),
@@ -178,41 +190,43 @@ impl<'a> Create<'a> {
         if let Some((name, _)) = by_name.filter(|(name, _)| !named && !name.is_empty()) {
             diagnostics.add(at, Code::CreateHostname, [("name", (*name).into())]);
         }
-        if self.it.service.restart == Restart::Always && self.ends {
+        if self.container.service.restart == Restart::Always && self.ends {
             let restart = [("restart", "always".into())];
-            diagnostics.add(&self.it.service.restart_at, Code::CreateRestarts, restart);
+            diagnostics.add(&self.container.service.restart_at, Code::CreateRestarts, restart);
         }
     }
 
     /// `depends_on` waits until a container runs, not until its server answers.
-    fn timing(&self, planned: &[Planned], diagnostics: &mut Diagnostics) {
+    fn timing(&self, planned: &[PlannedContainer], diagnostics: &mut Diagnostics) {
         let healthy = |name: &str| {
-            let target = planned.iter().find(|other| other.it_is(name));
+            let target = planned.iter().find(|other| other.belongs_to_service(name));
             target.is_some_and(|other| {
-                matches!(until(self.it.service, planned, other.of), Until::Healthy { .. })
+                matches!(
+                    start_condition(self.container.service, planned, other.service_index),
+                    Until::Healthy { .. }
+                )
             })
         };
-        let waits = &self.it.service.depends_on;
+        let waits = &self.container.service.depends_on;
         let checked = !waits.is_empty() && waits.iter().all(|wait| healthy(&wait.service.value));
         if self.sleep == Millis(0) && !checked && !self.waited {
-            let at = waits.first().map_or(&self.it.service.at, |wait| &wait.service.at);
+            let at = waits.first().map_or(&self.container.service.at, |wait| &wait.service.at);
             let args = [
-                ("service", self.it.service.name.clone()),
+                ("service", self.container.service.name.clone()),
                 ("nodes", self.nodes.len().to_string()),
             ];
             diagnostics.add(at, Code::CreateBeforeReady, args);
         }
     }
 
-    /// Every node named must be there, and every node that is there should be named. One that is named
-    /// wrongly is not also one that was left out.
-    fn nodes(&self, ways: &Ways, joined: &[bool], diagnostics: &mut Diagnostics) {
-        let at = command_place(self.it.service);
-        let client = |it: &Planned| it.server().map(|server| server.config.port);
+    /// Reports listed nodes that do not exist and, if there are none, cluster nodes that are not listed.
+    fn nodes(&self, ways: &Routes, joined: &[bool], diagnostics: &mut Diagnostics) {
+        let at = command_place(self.container.service);
+        let client = |it: &PlannedContainer| it.server().map(|server| server.config.port);
         let mut named = joined.to_vec();
         let mut unknown: Vec<String> = Vec::new();
         for &(host, port) in &self.nodes {
-            let end = ways.end(self.ix, host, port);
+            let end = ways.destination(self.ix, host, port);
             let found = end.map(|end| ways.servers(end, client)).unwrap_or_default();
             match found.first() {
                 None if end.is_some_and(|end| ways.is_unclear(end)) => {}
@@ -235,12 +249,19 @@ impl<'a> Create<'a> {
         }
     }
 
-    /// `CLUSTER MEET` goes to the same address, at a port 10000 higher.
-    fn bus(&self, host: &str, port: u16, node: usize, ways: &Ways, diagnostics: &mut Diagnostics) {
+    /// Checks that the bus is reachable. `CLUSTER MEET` uses the same host, with a port 10000 higher.
+    fn bus(
+        &self,
+        host: &str,
+        port: u16,
+        node: usize,
+        ways: &Routes,
+        diagnostics: &mut Diagnostics,
+    ) {
         let it = &ways.planned[node];
         let Some(bus) = port.checked_add(BUS_OFFSET) else { return };
-        let nodes = |it: &Planned| it.server().map(|server| server.config.bus_port());
-        let end = ways.end(self.ix, host, bus);
+        let nodes = |it: &PlannedContainer| it.server().map(|server| server.config.bus_port());
+        let end = ways.destination(self.ix, host, bus);
         let open = end.is_some_and(|end| ways.servers(end, nodes).contains(&node));
         let clustered = it.server().is_some_and(|server| server.config.cluster_enabled);
         if clustered && !open && !it.unclear {
@@ -253,8 +274,8 @@ impl<'a> Create<'a> {
     }
 }
 
-impl Planned<'_> {
-    fn it_is(&self, service: &str) -> bool {
+impl PlannedContainer<'_> {
+    fn belongs_to_service(&self, service: &str) -> bool {
         self.service.name == service
     }
 }

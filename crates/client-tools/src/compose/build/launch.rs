@@ -3,11 +3,11 @@
 //! Most containers start one program, which is read off their words. Where it is a shell, that is rehearsed:
 //! servers that it starts are built as any other, and if it does more, it runs in the simulation, too.
 
-use super::rehearse::{Called, ContainerFiles, Rehearsal, Served, matters, rehearse};
-use crate::compose::contents::Contents;
+use super::dry_run::{CliCall, ContainerFiles, DryRun, StartedServer, dry_run, may_change_state};
 use crate::compose::diagnostic::DiagnosticCode;
 use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::compose::env::shorten;
+use crate::compose::image_contents::ImageContents;
 use crate::compose::model::ComposeService;
 use crate::internal::variables::Variables;
 use crate::shapes::start::Start;
@@ -30,9 +30,9 @@ pub(super) enum Launch {
     },
     /// `redis-cli` with these arguments.
     Cli { argv: Vec<String>, stdin: Option<String>, sleep: Millis },
-    /// A shell, which runs `redis-cli` so.
-    Shell { start: Arc<Start>, calls: Vec<Called>, ends: bool },
-    /// Nothing that is known here.
+    /// A shell script, with the `redis-cli` calls that it makes.
+    Shell { start: Arc<Start>, calls: Vec<CliCall>, ends: bool },
+    /// A program that is not simulated.
     Other,
 }
 
@@ -40,31 +40,31 @@ pub(super) enum Launch {
 #[derive(Clone, Debug)]
 pub(super) struct Launched {
     pub(super) first: Launch,
-    pub(super) beside: Vec<Launch>,
-    /// Whether a program in it is not known: then nothing is claimed of what depends on it.
+    pub(super) additional: Vec<Launch>,
+    /// Whether it runs an unknown program. Diagnostics that would depend on that are suppressed.
     pub(super) unclear: bool,
     pub(super) sentinel: bool,
 }
 
 impl Launched {
     fn only(first: Launch) -> Launched {
-        Launched { first, beside: Vec::new(), unclear: false, sentinel: false }
+        Launched { first, additional: Vec::new(), unclear: false, sentinel: false }
     }
 }
 
 /// What the containers of a service start with; their names and addresses come later.
 #[derive(Clone, Debug)]
-pub(super) struct Recipe {
+pub(super) struct StartTemplate {
     argv: Vec<String>,
     variables: BTreeMap<String, String>,
     folder: String,
-    pub(super) image: Contents,
+    pub(super) image: ImageContents,
     files: Arc<ContainerFiles>,
     has_own_entry_script: bool,
 }
 
-/// What of a container only its place in the project says.
-pub(super) struct ContainerHome<'a> {
+/// The startup inputs that depend on the individual container and its project.
+pub(super) struct ContainerContext<'a> {
     pub(super) hostname: String,
     pub(super) addresses: Vec<String>,
     /// Files that are mounted, by their path inside.
@@ -78,9 +78,9 @@ pub(super) struct ContainerHome<'a> {
 /// Reads the words of a service.
 pub(super) fn recipe(
     service: &ComposeService,
-    image: Contents,
+    image: ImageContents,
     mut variables: BTreeMap<String, String>,
-) -> Recipe {
+) -> StartTemplate {
     let own = |words: &Option<crate::compose::model::fields::CommandWords>| {
         words.as_ref().map(|words| words.words.clone())
     };
@@ -95,13 +95,13 @@ pub(super) fn recipe(
     for (name, value) in &image.variables {
         variables.entry(name.clone()).or_insert_with(|| value.clone());
     }
-    image.rename(&mut variables);
+    image.alias_valkey_variables(&mut variables);
     let folder = service.working_dir.clone().unwrap_or_else(|| image.folder.clone());
     let text = |(path, text): (&String, &String)| (path.clone(), Arc::from(text.as_str()));
     let files = Arc::new(image.files.iter().map(text).gather());
     let mut paths = image.files.keys().chain(service.mounts.iter().map(|mount| &mount.target));
     let has_own_entry_script = paths.any(|path| path.ends_with("/docker-entrypoint.sh"));
-    Recipe { argv, variables, folder, image, files, has_own_entry_script }
+    StartTemplate { argv, variables, folder, image, files, has_own_entry_script }
 }
 
 /// Where a reader looks for what a service runs.
@@ -117,7 +117,7 @@ const WRAPPERS: [&str; 5] = ["tini", "dumb-init", "exec", "--", "-g"];
 /// The size of the variables that a container keeps for `docker exec`. Every link carries them.
 const MAX_VARIABLE_BYTES: usize = 4096;
 
-impl Recipe {
+impl StartTemplate {
     /// redis-cli's password, and then the variables that the project sets.
     fn own_variables(&self) -> impl Iterator<Item = (&String, &String)> {
         let own = self
@@ -212,7 +212,7 @@ impl Recipe {
     pub(super) fn launch(
         &self,
         service: &ComposeService,
-        home: ContainerHome<'_>,
+        home: ContainerContext<'_>,
         diagnostics: &mut Diagnostics,
     ) -> Launched {
         let mut start = Start {
@@ -224,7 +224,7 @@ impl Recipe {
             it.keeps_cr = true;
             it.is_stdin_open |= service.has_stdin;
         });
-        let found = rehearse(start.clone(), home.resolve);
+        let found = dry_run(start.clone(), home.resolve);
         let has_daemon = start
             .argv
             .iter()
@@ -245,36 +245,36 @@ impl Recipe {
         let is_broken = !found.crlf_scripts.is_empty();
         let mut unsaid = Diagnostics::default();
         let diagnostics = if is_broken { &mut unsaid } else { diagnostics };
-        let mut launched = self.sort(start, found, service, diagnostics);
-        launched.unclear |= self.image.unclear || is_broken;
+        let mut launched = self.classify_programs(start, found, service, diagnostics);
+        launched.unclear |= self.image.has_unknown_changes || is_broken;
         launched
     }
 
-    /// Which program is the first, and which are beside it.
-    fn sort(
+    /// Uses the dry run to pick the container's main program and its additional programs.
+    fn classify_programs(
         &self,
         start: Start,
-        found: Rehearsal,
+        found: DryRun,
         service: &ComposeService,
         diagnostics: &mut Diagnostics,
     ) -> Launched {
         let at = command_place(service);
-        self.tell(&found, service, diagnostics);
-        let unclear = !found.unknown.is_empty() || found.spent;
-        let is_sentinel = |server: &Served| {
+        self.report_script_problems(&found, service, diagnostics);
+        let unclear = !found.unknown.is_empty() || found.exceeded_limit;
+        let is_sentinel = |server: &StartedServer| {
             server.argv[0] == "redis-sentinel"
                 || server.argv.iter().any(|word| word == "--sentinel")
         };
         let all = || found.servers.iter().chain(&found.last);
         let sentinel = all().any(is_sentinel);
-        let server = |served: &Served| self.server(served, &start);
-        let real = |served: &&Served| !is_sentinel(served);
-        let matter = found.calls.iter().any(matters);
+        let server = |served: &StartedServer| self.server(served, &start);
+        let real = |served: &&StartedServer| !is_sentinel(served);
+        let matter = found.calls.iter().any(may_change_state);
         if all().next().is_none() {
             return match found.calls.as_slice() {
                 [] => Launched { unclear, ..Launched::only(Launch::Other) },
-                [Called { argv, input, sleep, .. }]
-                    if !found.is_more
+                [CliCall { argv, input, sleep, .. }]
+                    if !found.needs_shell
                         && found.ends
                         && !self.variables.contains_key("REDISCLI_AUTH") =>
                 {
@@ -306,15 +306,20 @@ impl Recipe {
             }
             None => shell(),
         };
-        Launched { first, beside, unclear, sentinel }
+        Launched { first, additional: beside, unclear, sentinel }
     }
 
-    /// What a reader has to know of a script.
-    fn tell(&self, found: &Rehearsal, service: &ComposeService, diagnostics: &mut Diagnostics) {
+    /// Reports the problems found in the dry run of a script.
+    fn report_script_problems(
+        &self,
+        found: &DryRun,
+        service: &ComposeService,
+        diagnostics: &mut Diagnostics,
+    ) {
         let at = command_place(service);
         let does_redis =
             found.last.is_some() || !found.servers.is_empty() || !found.calls.is_empty();
-        if found.spent {
+        if found.exceeded_limit {
             diagnostics.add(at, Code::ScriptSpent, [("service", service.name.clone())]);
         }
         let command = ("command", shorten(&found.unknown.join(", ")));
@@ -335,12 +340,16 @@ impl Recipe {
         if does_redis || self.image.has_redis {
             diagnostics.add(at, Code::CommandNotUnderstood, [command]);
         } else {
-            self.tell_image(service, diagnostics);
+            self.report_unknown_image(service, diagnostics);
         }
     }
 
-    /// That nothing is known of the image, once for all who use it.
-    pub(super) fn tell_image(&self, service: &ComposeService, diagnostics: &mut Diagnostics) {
+    /// Reports an unknown image, once for all services that use it.
+    pub(super) fn report_unknown_image(
+        &self,
+        service: &ComposeService,
+        diagnostics: &mut Diagnostics,
+    ) {
         if self.image.has_redis || self.image.name.is_empty() {
             return;
         }
@@ -348,8 +357,8 @@ impl Recipe {
         diagnostics.add(at, Code::UnknownImage, [("image", shorten(&self.image.name))]);
     }
 
-    fn server(&self, served: &Served, start: &Start) -> Launch {
-        // What is mounted is looked up where it comes from, so that diagnostics know the place.
+    fn server(&self, served: &StartedServer, start: &Start) -> Launch {
+        // Leave out unchanged mounted files. They are read from the project, so that diagnostics have their position.
         let is_new = |path: &String, text: &Arc<str>| {
             start.files.get(path).is_none_or(|old| **old != **text) || self.files.contains_key(path)
         };

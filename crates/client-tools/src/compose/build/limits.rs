@@ -1,6 +1,6 @@
 //! Reports the simulator's limits as such, so that nothing that follows from them is called a mistake.
 
-use super::Planned;
+use super::PlannedContainer;
 use crate::compose::diagnostic::Diagnostic;
 use crate::compose::diagnostics::{Code, Diagnostics};
 use crate::compose::host_paths::is_absolute;
@@ -17,7 +17,7 @@ pub(super) fn is_tls_only(server: &Server) -> bool {
 }
 
 /// Reports TLS and files outside of the project, and marks the containers that they concern.
-pub(super) fn report(planned: &mut [Planned], diagnostics: &mut Diagnostics) {
+pub(super) fn report(planned: &mut [PlannedContainer], diagnostics: &mut Diagnostics) {
     let mut outside = Vec::new();
     diagnostics.refine(|diagnostic| {
         let path =
@@ -36,6 +36,6 @@ pub(super) fn report(planned: &mut [Planned], diagnostics: &mut Diagnostics) {
         if has_tls(&built.server) {
             diagnostics.add_once(built.place("tls-port"), Code::Tls, []);
         }
-        it.unclear |= has_tls(&built.server) || built.is_bare && !outside.is_empty();
+        it.unclear |= has_tls(&built.server) || built.lacks_config_file && !outside.is_empty();
     }
 }

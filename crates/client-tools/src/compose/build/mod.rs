@@ -5,6 +5,7 @@
 
 mod checks;
 mod create_output;
+mod dry_run;
 mod gaps;
 mod images;
 mod job;
@@ -15,9 +16,8 @@ mod network;
 mod order;
 mod paths;
 mod reach;
-mod rehearse;
 mod server;
-mod sight;
+mod server_files;
 
 use super::Configs;
 
@@ -33,13 +33,13 @@ use crate::shapes::spec::{
 };
 use crate::shapes::start::Start;
 use crate::words::order::Gather;
-use images::{ENV_BYTES, ImageStore, environment};
-use launch::{ContainerHome, Launch, Recipe, command_place};
-use namespaces::Spaces;
+use images::{ImageStore, MAX_ENV_BYTES, environment};
+use launch::{ContainerContext, Launch, StartTemplate, command_place};
+use namespaces::Namespaces;
 use network::Networks;
 pub(super) use network::project_name as normalized_name;
 use order::StartOrder;
-use reach::Ways;
+use reach::Routes;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 use std::sync::Arc;
@@ -47,8 +47,8 @@ use std::sync::Arc;
 /// The most containers of a project.
 const MAX_CONTAINERS: usize = 2000;
 
-/// What a project is built with, besides its compose files.
-pub(super) struct Surroundings<'a> {
+/// The inputs for building a project, besides its Compose files.
+pub(super) struct BuildInputs<'a> {
     pub(super) files: &'a Files,
     pub(super) lab: &'a LabFile,
     /// How the version of its servers is chosen.
@@ -58,15 +58,15 @@ pub(super) struct Surroundings<'a> {
     pub(super) running: Option<&'a Spec>,
 }
 
-/// A container to be, with what the files say of it.
-struct Planned<'a> {
+/// A container that is being built, with its settings from the project's files.
+struct PlannedContainer<'a> {
     service: &'a ComposeService,
-    /// Its service's place among the active services.
-    of: usize,
+    /// The index of its service among the active services.
+    service_index: usize,
     /// Which of its service's containers it is, from 0.
     number: u16,
     name: String,
-    recipe: Arc<Recipe>,
+    recipe: Arc<StartTemplate>,
     launch: Launch,
     /// The container in which it is one more program.
     inside: Option<usize>,
@@ -75,16 +75,16 @@ struct Planned<'a> {
     /// Whether it is made and not started.
     is_down: bool,
     /// Its server, if it runs one.
-    server: Option<server::Built>,
+    server: Option<server::BuiltServer>,
 }
 
 /// The spec of `project`, and the files that its servers read; none if nothing in it can run.
 pub(super) fn build(
     project: &Project,
-    around: &Surroundings,
+    around: &BuildInputs,
     diagnostics: &mut Diagnostics,
 ) -> Option<(Spec, Configs)> {
-    let Surroundings { files, lab, env, running, .. } = *around;
+    let BuildInputs { files, lab, env, running, .. } = *around;
     let prefix = project_name(project, lab, env, diagnostics);
     let services = active(project, &profiles(lab, env), diagnostics);
     let order = order::order(project, &services, diagnostics);
@@ -92,9 +92,9 @@ pub(super) fn build(
         plan(&services, &ImageStore { project, prefix: &prefix, around }, diagnostics)?;
     planned.iter_mut().for_each(|it| it.is_down = lab.stopped.contains(&it.service.name));
     let mut networks = Networks::new(project, &prefix, &services, running, diagnostics);
-    let mut spaces = Spaces::new(&services, &order, &planned, &mut networks, diagnostics);
+    let mut spaces = Namespaces::new(&services, &order, &planned, &mut networks, diagnostics);
     launch_all(&mut planned, &mut spaces, &networks, (files, project), diagnostics);
-    let mut sheets = server::Sheets::new();
+    let mut sheets = server::ConfigCache::new();
     for planned in &mut planned {
         planned.build_server(
             files,
@@ -114,19 +114,19 @@ pub(super) fn build(
             .filter(|ip| !host.contains(ip))
             .collect::<Vec<_>>(),
     );
-    let ways = Ways { planned: &planned, spaces: &spaces, networks: &networks.list, host: &host };
+    let ways = Routes { planned: &planned, spaces: &spaces, networks: &networks.list, host: &host };
     job::check(project, &ways, diagnostics);
     let pinned = create_output::read(project, files, &ways, diagnostics);
     checks::check(&planned, &spaces, diagnostics);
-    waits_for_health(&services, diagnostics);
+    check_health_dependencies(&services, diagnostics);
     if running.is_none() && planned.iter().all(|it| it.server().is_none_or(limits::is_tls_only)) {
-        nothing_runs(project, &planned, diagnostics);
+        report_no_servers(project, &planned, diagnostics);
         return None;
     }
     let mut containers: Vec<Container> =
         (0..planned.len()).map(|ix| container(ix, &planned, &spaces, &order)).collect();
     gaps::record(&planned, project, around, &mut containers);
-    let config = |(ix, planned): (usize, &Planned<'_>)| {
+    let config = |(ix, planned): (usize, &PlannedContainer<'_>)| {
         let file = planned.server.as_ref()?.file.as_ref()?;
         Some((ContainerIx(ix as u16), file.to_string()))
     };
@@ -146,18 +146,18 @@ pub(super) fn build(
     Some((create_output::apply(spec, &pinned), configs))
 }
 
-/// What the containers of a service start with.
-pub(super) fn service_start(project: &Project, around: &Surroundings, name: &str) -> Option<Start> {
+/// The command, variables and files that the containers of a service start with.
+pub(super) fn service_start(project: &Project, around: &BuildInputs, name: &str) -> Option<Start> {
     let diagnostics = &mut Diagnostics::default();
     let service = project.services.iter().find(|service| service.name == name)?;
     let prefix = project_name(project, around.lab, around.env, diagnostics);
     let image = ImageStore { project, prefix: &prefix, around }.of(service, diagnostics);
-    let variables = environment(service, around, &mut { ENV_BYTES }, diagnostics).all();
+    let variables = environment(service, around, &mut { MAX_ENV_BYTES }, diagnostics).all();
     let mounted = paths::mounted(around.files, &project.configs, service);
     Some(launch::recipe(service, image, variables).start(mounted))
 }
 
-pub(super) fn service_images(project: &Project, around: &Surroundings) -> Vec<(String, String)> {
+pub(super) fn service_images(project: &Project, around: &BuildInputs) -> Vec<(String, String)> {
     let diagnostics = &mut Diagnostics::default();
     let prefix = project_name(project, around.lab, around.env, diagnostics);
     let store = ImageStore { project, prefix: &prefix, around };
@@ -215,7 +215,7 @@ fn plan<'a>(
     services: &[&'a ComposeService],
     images: &ImageStore,
     diagnostics: &mut Diagnostics,
-) -> Option<Vec<Planned<'a>>> {
+) -> Option<Vec<PlannedContainer<'a>>> {
     let count: u64 = services.iter().map(|service| service.replicas as u64).sum();
     if let Some(last) = services
         .iter()
@@ -227,16 +227,16 @@ fn plan<'a>(
         return None;
     }
     let mut planned = Vec::new();
-    let mut budget = ENV_BYTES;
+    let mut budget = MAX_ENV_BYTES;
     for (of, &service) in services.iter().enumerate() {
         let inside = environment(service, images.around, &mut budget, diagnostics);
         let image = images.of(service, diagnostics);
         let recipe = Arc::new(launch::recipe(service, image, inside.all()));
         for number in 0..service.replicas as u16 {
             let name = container_name(service, number, images.prefix, diagnostics);
-            planned.push(Planned {
+            planned.push(PlannedContainer {
                 service,
-                of,
+                service_index: of,
                 number,
                 name,
                 recipe: recipe.clone(),
@@ -248,7 +248,7 @@ fn plan<'a>(
             });
         }
     }
-    names_differ(&planned, diagnostics);
+    check_unique_names(&planned, diagnostics);
     Some(planned)
 }
 
@@ -257,8 +257,8 @@ const MAX_SCRIPTS: usize = 300;
 
 /// Finds out what each container runs. Programs beside the first one are put behind all containers.
 fn launch_all<'a>(
-    planned: &mut Vec<Planned<'a>>,
-    spaces: &mut Spaces,
+    planned: &mut Vec<PlannedContainer<'a>>,
+    spaces: &mut Namespaces,
     networks: &Networks,
     (files, project): (&Files, &Project),
     diagnostics: &mut Diagnostics,
@@ -270,7 +270,7 @@ fn launch_all<'a>(
         recipe.check_variables(service, diagnostics);
         if let Some(launch) = recipe.direct() {
             if launch == Launch::Other {
-                recipe.tell_image(service, diagnostics);
+                recipe.report_unknown_image(service, diagnostics);
             }
             planned[ix].launch = launch;
             continue;
@@ -288,7 +288,7 @@ fn launch_all<'a>(
                 spaces.resolve(ix, name, &networks.list).iter().map(Ipv4Addr::to_string).collect();
             (!addresses.is_empty()).then(|| addresses.join(" "))
         };
-        let home = ContainerHome {
+        let home = ContainerContext {
             hostname: service.hostname.clone().unwrap_or_else(|| it.name.clone()),
             addresses,
             mounted: paths::mounted(files, &project.configs, service),
@@ -302,15 +302,15 @@ fn launch_all<'a>(
             let name = [("service", service.name.clone())];
             diagnostics.add_once(command_place(service), Code::Sentinel, name);
         }
-        let (of, number, name) = (it.of, it.number, it.name.clone());
+        let (of, number, name) = (it.service_index, it.number, it.name.clone());
         planned[ix].launch = launched.first;
         planned[ix].unclear = launched.unclear;
-        for launch in launched.beside {
+        for launch in launched.additional {
             let (recipe, name, unclear) = (recipe.clone(), name.clone(), launched.unclear);
             let inside = Some(ix);
-            planned.push(Planned {
+            planned.push(PlannedContainer {
                 service,
-                of,
+                service_index: of,
                 number,
                 name,
                 recipe,
@@ -325,8 +325,8 @@ fn launch_all<'a>(
     }
 }
 
-/// Programs beside a container's first one are called after it and their port.
-fn name_programs(planned: &mut [Planned]) {
+/// Names each additional program `container:port`, or `container:sh` for a shell.
+fn name_programs(planned: &mut [PlannedContainer]) {
     for it in planned.iter_mut().filter(|it| it.inside.is_some()) {
         let port = it.server().map(|server| server.config.port.to_string());
         it.name = format!("{}:{}", it.name, port.as_deref().unwrap_or("sh"));
@@ -335,7 +335,7 @@ fn name_programs(planned: &mut [Planned]) {
 
 /// Addresses that servers announce and that are in no network of the project: the host's machine has them.
 fn host_addresses(
-    planned: &[Planned],
+    planned: &[PlannedContainer],
     networks: &Networks,
     diagnostics: &mut Diagnostics,
 ) -> Vec<Ipv4Addr> {
@@ -346,7 +346,7 @@ fn host_addresses(
         else {
             continue;
         };
-        if !networks.list.is_empty() && !networks.have(ip) && found.insert(ip) {
+        if !networks.list.is_empty() && !networks.contains(ip) && found.insert(ip) {
             let address = [("address", ip.to_string())];
             diagnostics.add(built.place("cluster-announce-ip"), Code::AnnounceHost, address);
         }
@@ -354,8 +354,12 @@ fn host_addresses(
     found.into_iter().collect()
 }
 
-/// Why there is no server at all.
-fn nothing_runs(project: &Project, planned: &[Planned], diagnostics: &mut Diagnostics) {
+/// Reports why the project has no server.
+fn report_no_servers(
+    project: &Project,
+    planned: &[PlannedContainer],
+    diagnostics: &mut Diagnostics,
+) {
     let profiles: BTreeSet<&str> =
         project.services.iter().flat_map(|own| &own.profiles).map(String::as_str).gather();
     if planned.is_empty() && !profiles.is_empty() {
@@ -382,9 +386,9 @@ fn container_name(
     }
 }
 
-fn names_differ(planned: &[Planned], diagnostics: &mut Diagnostics) {
+fn check_unique_names(planned: &[PlannedContainer], diagnostics: &mut Diagnostics) {
     let mut first: BTreeMap<&str, &ComposeService> = BTreeMap::new();
-    for Planned { name, service, .. } in planned {
+    for PlannedContainer { name, service, .. } in planned {
         if let Some(other) = first.insert(name, service) {
             let at = service.container_name.as_ref().map_or(&service.at, |text| &text.at);
             let line = other.at.line.to_string();
@@ -397,8 +401,8 @@ fn names_differ(planned: &[Planned], diagnostics: &mut Diagnostics) {
     }
 }
 
-/// `service_healthy` needs a health check.
-fn waits_for_health(services: &[&ComposeService], diagnostics: &mut Diagnostics) {
+/// Reports a `service_healthy` dependency on a service without a health check.
+fn check_health_dependencies(services: &[&ComposeService], diagnostics: &mut Diagnostics) {
     for wait in services.iter().flat_map(|service| &service.depends_on) {
         let target = services.iter().find(|service| service.name == wait.service.value);
         // An image that is built may bring a check of its own.
@@ -411,14 +415,19 @@ fn waits_for_health(services: &[&ComposeService], diagnostics: &mut Diagnostics)
     }
 }
 
-fn container(ix: usize, planned: &[Planned], spaces: &Spaces, order: &StartOrder) -> Container {
+fn container(
+    ix: usize,
+    planned: &[PlannedContainer],
+    spaces: &Namespaces,
+    order: &StartOrder,
+) -> Container {
     let it = &planned[ix];
     let mut depends_on = Vec::new();
-    let waits = if it.inside.is_some() { &[] } else { order.waits[it.of].as_slice() };
+    let waits = if it.inside.is_some() { &[] } else { order.waits[it.service_index].as_slice() };
     for &before in waits {
-        let until = until(it.service, planned, before);
+        let until = start_condition(it.service, planned, before);
         for (on, other) in planned.iter().enumerate() {
-            if other.of == before && other.inside.is_none() {
+            if other.service_index == before && other.inside.is_none() {
                 depends_on.push(Dependency { on: ContainerIx(on as u16), until });
             }
         }
@@ -453,10 +462,10 @@ fn container(ix: usize, planned: &[Planned], spaces: &Spaces, order: &StartOrder
     }
 }
 
-/// How far the service at `before` must be for `service`.
-fn until(service: &ComposeService, planned: &[Planned], before: usize) -> Until {
+/// The state that the service with index `before` must reach before `service` starts.
+fn start_condition(service: &ComposeService, planned: &[PlannedContainer], before: usize) -> Until {
     use super::model::Condition;
-    let Some(other) = planned.iter().find(|planned| planned.of == before) else {
+    let Some(other) = planned.iter().find(|planned| planned.service_index == before) else {
         return Until::Started;
     };
     let wait = service.depends_on.iter().find(|wait| wait.service.value == other.service.name);
@@ -467,7 +476,7 @@ fn until(service: &ComposeService, planned: &[Planned], before: usize) -> Until 
     }
 }
 
-impl Planned<'_> {
+impl PlannedContainer<'_> {
     fn server(&self) -> Option<&Server> {
         self.server.as_ref().map(|built| &built.server)
     }

@@ -1,6 +1,6 @@
 //! Network namespaces: who shares whose network, and who has which address.
 
-use super::Planned;
+use super::PlannedContainer;
 use super::network::Networks;
 use super::order::{StartOrder, shares_network_of};
 use crate::compose::diagnostics::{Code, Diagnostics};
@@ -9,7 +9,7 @@ use crate::shapes::spec::{ContainerIx, Namespace, NamespaceIx, Network, NetworkI
 use std::net::Ipv4Addr;
 
 /// The namespaces of a project.
-pub(super) struct Spaces {
+pub(super) struct Namespaces {
     pub(super) list: Vec<Namespace>,
     /// The namespace of each container.
     pub(super) of: Vec<NamespaceIx>,
@@ -24,30 +24,31 @@ enum Origin {
     Of(usize),
 }
 
-impl Spaces {
-    /// Makes them in the order in which containers start.
+impl Namespaces {
+    /// Creates the namespaces in the order in which the containers start.
     pub(super) fn new(
         services: &[&ComposeService],
         order: &StartOrder,
-        planned: &[Planned],
+        planned: &[PlannedContainer],
         networks: &mut Networks,
         diagnostics: &mut Diagnostics,
-    ) -> Spaces {
+    ) -> Namespaces {
         for service in services {
             networks.reserve(service, diagnostics);
         }
-        let mut spaces = Spaces { list: Vec::new(), of: vec![NamespaceIx(0); planned.len()] };
+        let mut spaces = Namespaces { list: Vec::new(), of: vec![NamespaceIx(0); planned.len()] };
         let origins: Vec<Origin> =
             (0..planned.len()).map(|ix| origin(ix, planned, diagnostics)).collect();
         let mut host = None;
         for &service in &order.sequence {
-            for (ix, it) in planned.iter().enumerate().filter(|(_, it)| it.of == service) {
-                published_in_vain(it, &origins[ix], diagnostics);
+            for (ix, it) in planned.iter().enumerate().filter(|(_, it)| it.service_index == service)
+            {
+                check_ineffective_ports(it, &origins[ix], diagnostics);
                 spaces.of[ix] = match origins[ix] {
                     Origin::Own => {
                         let addresses = networks.addresses(it.service, &it.name, diagnostics);
                         let published = networks.published(it.service, &it.name, it.number);
-                        let drawn = drawn(it.service, &addresses);
+                        let drawn = dynamic_networks(it.service, &addresses);
                         spaces.add(Namespace { addresses, drawn, published, ..own(ix, it) })
                     }
                     Origin::None => spaces.add(own(ix, it)),
@@ -61,9 +62,14 @@ impl Spaces {
         spaces
     }
 
-    /// Puts those who share a network where the one at the end of the chain is. A chain that ends
-    /// nowhere gives its containers no network at all.
-    fn share(&mut self, origins: &[Origin], planned: &[Planned], diagnostics: &mut Diagnostics) {
+    /// Assigns each container that shares a network to the namespace at the end of its `network_mode` chain. Containers
+    /// in a cycle get no network.
+    fn share(
+        &mut self,
+        origins: &[Origin],
+        planned: &[PlannedContainer],
+        diagnostics: &mut Diagnostics,
+    ) {
         for (ix, it) in planned.iter().enumerate() {
             if !matches!(origins[ix], Origin::Of(_)) {
                 continue;
@@ -79,8 +85,8 @@ impl Spaces {
         }
     }
 
-    /// The names that `links:` and `extra_hosts:` give to containers. Here every container knows them.
-    fn add_aliases(&mut self, services: &[&ComposeService], planned: &[Planned]) {
+    /// Adds the aliases from `links:` and `extra_hosts:`. In the simulation, every container can resolve them.
+    fn add_aliases(&mut self, services: &[&ComposeService], planned: &[PlannedContainer]) {
         for service in services {
             let linked = |name: &str| {
                 planned
@@ -147,8 +153,11 @@ fn end_of_chain(ix: usize, origins: &[Origin]) -> Option<usize> {
     step(&end).is_none().then_some(end)
 }
 
-/// The networks in which a service does not say its address.
-fn drawn(service: &ComposeService, addresses: &[(NetworkIx, Ipv4Addr)]) -> Vec<NetworkIx> {
+/// The networks in which the service has no fixed address, so that Docker assigns one.
+fn dynamic_networks(
+    service: &ComposeService,
+    addresses: &[(NetworkIx, Ipv4Addr)],
+) -> Vec<NetworkIx> {
     let fixed: Vec<Ipv4Addr> = service
         .networks
         .iter()
@@ -157,8 +166,8 @@ fn drawn(service: &ComposeService, addresses: &[(NetworkIx, Ipv4Addr)]) -> Vec<N
     addresses.iter().filter(|(_, ip)| !fixed.contains(ip)).map(|(net, _)| *net).collect()
 }
 
-/// A container's own namespace, with a loopback and no more.
-fn own(ix: usize, it: &Planned) -> Namespace {
+/// A new namespace for a container, with only a loopback interface.
+fn own(ix: usize, it: &PlannedContainer) -> Namespace {
     let mut names = vec![it.service.name.clone(), it.name.clone()];
     names.extend(it.service.hostname.clone());
     names.extend(it.service.networks.iter().flat_map(|attachment| attachment.aliases.clone()));
@@ -170,7 +179,7 @@ fn own(ix: usize, it: &Planned) -> Namespace {
     Namespace { owner: Some(ContainerIx(ix as u16)), names, ..Namespace::host() }
 }
 
-fn origin(ix: usize, planned: &[Planned], diagnostics: &mut Diagnostics) -> Origin {
+fn origin(ix: usize, planned: &[PlannedContainer], diagnostics: &mut Diagnostics) -> Origin {
     let service = planned[ix].service;
     let Some(mode) = &service.network_mode else { return Origin::Own };
     let other = match mode.value.as_str() {
@@ -193,8 +202,8 @@ fn origin(ix: usize, planned: &[Planned], diagnostics: &mut Diagnostics) -> Orig
     }
 }
 
-/// `ports:` of a container that has no network of its own to publish.
-fn published_in_vain(it: &Planned, origin: &Origin, diagnostics: &mut Diagnostics) {
+/// Reports `ports:` on a container that has no network of its own.
+fn check_ineffective_ports(it: &PlannedContainer, origin: &Origin, diagnostics: &mut Diagnostics) {
     let Some(port) = it.service.ports.first() else { return };
     match origin {
         Origin::Own => {}

@@ -25,8 +25,8 @@ pub(super) struct Networks<'a> {
     running: Option<&'a Spec>,
 }
 
-/// Docker draws ports from here up: the first of the kernel's ephemeral range.
-const FIRST_FREE: u16 = 32_768;
+/// The first host port that Docker assigns automatically: the start of the kernel's ephemeral range.
+const FIRST_EPHEMERAL_PORT: u16 = 32_768;
 
 /// The network of services that name none.
 pub(super) const DEFAULT: &str = "default";
@@ -61,8 +61,9 @@ impl<'a> Networks<'a> {
             .collect();
         let existing = running.map_or(&[][..], |spec| &spec.networks);
         let drawn = running.iter().flat_map(|spec| &spec.namespaces).flat_map(|own| &own.published);
-        let free_port =
-            drawn.map(|publish| publish.host_port.saturating_add(1)).fold(FIRST_FREE, u16::max);
+        let free_port = drawn
+            .map(|publish| publish.host_port.saturating_add(1))
+            .fold(FIRST_EPHEMERAL_PORT, u16::max);
         let mut networks = Networks {
             list: Vec::new(),
             by_key: BTreeMap::new(),
@@ -124,8 +125,8 @@ impl<'a> Networks<'a> {
         self.list.push(network);
     }
 
-    /// Whether an address is in one of them.
-    pub(super) fn have(&self, ip: Ipv4Addr) -> bool {
+    /// Whether the address is in one of the networks.
+    pub(super) fn contains(&self, ip: Ipv4Addr) -> bool {
         self.list.iter().any(|own| ip.to_bits() & mask(own.prefix) == own.subnet.to_bits())
     }
 
@@ -136,14 +137,14 @@ impl<'a> Networks<'a> {
             let Some(&ix) = self.by_key.get(&attachment.network.value) else { continue };
             let network = &self.list[usize::from(ix.0)];
             match address.value.parse::<Ipv4Addr>() {
-                Ok(ip) if inside(network, ip) => {
+                Ok(ip) if is_host_address(network, ip) => {
                     let taken = &mut self.taken[usize::from(ix.0)];
                     if let Some(first) = taken.get(&ip) {
-                        twice(&address.at, ip, first, diagnostics);
+                        report_duplicate_address(&address.at, ip, first, diagnostics);
                     } else {
                         taken.insert(ip, service.name.clone());
                         if 1 < service.replicas {
-                            twice(&address.at, ip, &service.name, diagnostics);
+                            report_duplicate_address(&address.at, ip, &service.name, diagnostics);
                         }
                     }
                 }
@@ -166,7 +167,7 @@ impl<'a> Networks<'a> {
     ) -> Vec<(NetworkIx, Ipv4Addr)> {
         if service.networks.is_empty() {
             let key = if uses_default_bridge(service) { BRIDGE } else { DEFAULT };
-            return self.draw(key, container).into_iter().collect();
+            return self.allocate_address(key, container).into_iter().collect();
         }
         let mut addresses = Vec::new();
         for attachment in &service.networks {
@@ -179,9 +180,9 @@ impl<'a> Networks<'a> {
             let fixed = attachment.address.as_ref().and_then(|text| text.value.parse().ok());
             let fixed = fixed.and_then(|ip| {
                 let ix = *self.by_key.get(key)?;
-                inside(&self.list[usize::from(ix.0)], ip).then_some((ix, ip))
+                is_host_address(&self.list[usize::from(ix.0)], ip).then_some((ix, ip))
             });
-            addresses.extend(fixed.or_else(|| self.draw(key, container)));
+            addresses.extend(fixed.or_else(|| self.allocate_address(key, container)));
         }
         addresses
     }
@@ -197,13 +198,13 @@ impl<'a> Networks<'a> {
         let mut published = Vec::new();
         for port in &service.ports {
             let Publish { host_port, container_port, .. } = port.publish;
-            let kept = before
-                .iter()
-                .find(|old| old.container_port == container_port && FIRST_FREE <= old.host_port);
+            let kept = before.iter().find(|old| {
+                old.container_port == container_port && FIRST_EPHEMERAL_PORT <= old.host_port
+            });
             let host_port = match (host_port, kept) {
                 (0, Some(old)) => old.host_port,
                 (0, None) => {
-                    let next = self.free_port.checked_add(1).unwrap_or(FIRST_FREE);
+                    let next = self.free_port.checked_add(1).unwrap_or(FIRST_EPHEMERAL_PORT);
                     std::mem::replace(&mut self.free_port, next)
                 }
                 (first, _) => first.saturating_add(number).min(port.last_host_port),
@@ -214,7 +215,7 @@ impl<'a> Networks<'a> {
     }
 
     /// The address that a container has in a network already, or else the next free one.
-    fn draw(&mut self, key: &str, container: &str) -> Option<(NetworkIx, Ipv4Addr)> {
+    fn allocate_address(&mut self, key: &str, container: &str) -> Option<(NetworkIx, Ipv4Addr)> {
         let ix = *self.by_key.get(key)?;
         let before = self.running_namespace(container);
         let (network, taken) = (&self.list[usize::from(ix.0)], &mut self.taken[usize::from(ix.0)]);
@@ -222,14 +223,14 @@ impl<'a> Networks<'a> {
         let kept = before
             .into_iter()
             .flat_map(addresses)
-            .find(|ip| inside(network, *ip) && !taken.contains_key(ip));
+            .find(|ip| is_host_address(network, *ip) && !taken.contains_key(ip));
         let held: BTreeSet<Ipv4Addr> =
             self.running.iter().flat_map(|spec| &spec.namespaces).flat_map(addresses).gather();
         let mut ip = kept.unwrap_or(next(network.gateway));
         while kept.is_none() && (taken.contains_key(&ip) || held.contains(&ip)) {
             ip = next(ip);
         }
-        if !inside(network, ip) {
+        if !is_host_address(network, ip) {
             return None;
         }
         taken.insert(ip, key.into());
@@ -267,7 +268,12 @@ fn implied_subnet(def: &NetworkDef, services: &[&ComposeService]) -> Option<(Ipv
     Some((Ipv4Addr::from_bits(ip.to_bits() & mask(16)), 16))
 }
 
-fn twice(at: &FilePlace, ip: Ipv4Addr, first: &str, diagnostics: &mut Diagnostics) {
+fn report_duplicate_address(
+    at: &FilePlace,
+    ip: Ipv4Addr,
+    first: &str,
+    diagnostics: &mut Diagnostics,
+) {
     diagnostics.add(at, Code::AddressTwice, [("address", ip.to_string()), ("first", first.into())]);
 }
 
@@ -280,7 +286,7 @@ fn configured(
 ) -> Network {
     let attachments = services.iter().flat_map(|service| &service.networks);
     let mut fixed = attachments.filter_map(|own| own.address.as_ref());
-    if let Some(gateway) = def.gateway.filter(|ip| inside(&network, *ip))
+    if let Some(gateway) = def.gateway.filter(|ip| is_host_address(&network, *ip))
         && fixed.any(|address| address.value.parse() == Ok(network.gateway))
     {
         network.gateway = gateway;
@@ -323,7 +329,7 @@ fn overlap(a: (Ipv4Addr, u8), b: (Ipv4Addr, u8)) -> bool {
 }
 
 /// Whether `ip` may be a container's: neither the network's own address nor the broadcast.
-fn inside(network: &Network, ip: Ipv4Addr) -> bool {
+fn is_host_address(network: &Network, ip: Ipv4Addr) -> bool {
     let mask = mask(network.prefix);
     let host = ip.to_bits() & !mask;
     ip.to_bits() & mask == network.subnet.to_bits() && host != 0 && host != !mask

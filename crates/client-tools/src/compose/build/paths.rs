@@ -7,9 +7,9 @@ use crate::shapes::files::{Files, clean};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// What a container sees at a path.
-pub(super) enum SeenPath<'a> {
-    /// A file with this text, which begins at this place.
+/// The contents of a path inside a container.
+pub(super) enum PathContents<'a> {
+    /// A file with this text, which begins at this source position.
     File { text: &'a str, at: FilePlace },
     /// Docker makes an empty folder in the place of a missing file: `source` as written at `at`.
     EmptyFolder { source: &'a str, at: &'a FilePlace },
@@ -41,31 +41,33 @@ pub(super) fn covering<'a, 'p>(
     covering.min_by_key(|(_, rest)| rest.len())
 }
 
-/// What the containers of `service` see at `path`.
-pub(super) fn seen<'a>(
+/// Looks up `path` in the mounts of `service`.
+pub(super) fn look_up<'a>(
     files: &'a Files,
     configs: &'a [ConfigDef],
     service: &'a ComposeService,
     path: &str,
-) -> SeenPath<'a> {
+) -> PathContents<'a> {
     match covering(service, path) {
         Some((mount, rest)) => match &mount.source {
             MountSource::Host(source) => match files.get_key_value(&format!("{source}{rest}")) {
-                Some((name, text)) => SeenPath::File { text, at: FilePlace::file(name) },
+                Some((name, text)) => PathContents::File { text, at: FilePlace::file(name) },
                 None if rest.is_empty() || clean(source).is_none() => {
-                    SeenPath::EmptyFolder { source, at: &mount.at }
+                    PathContents::EmptyFolder { source, at: &mount.at }
                 }
-                None => SeenPath::Nothing,
+                None => PathContents::Nothing,
             },
             MountSource::Config(name) => config(files, configs, name),
-            MountSource::Volume(_) | MountSource::Own | MountSource::Tmpfs => SeenPath::Nothing,
+            MountSource::Volume(_) | MountSource::Anonymous | MountSource::Tmpfs => {
+                PathContents::Nothing
+            }
         },
-        None => SeenPath::Nothing,
+        None => PathContents::Nothing,
     }
 }
 
-/// The most bytes of mounted files that a shell can read.
-const MOUNTED: usize = 1 << 20;
+/// The limit on the total size of the mounted files that a shell can read, in bytes.
+const MAX_MOUNTED_BYTES: usize = 1 << 20;
 
 /// All files that are mounted into the containers of `service`, by their path inside.
 pub(super) fn mounted(
@@ -73,7 +75,7 @@ pub(super) fn mounted(
     configs: &[ConfigDef],
     service: &ComposeService,
 ) -> BTreeMap<String, String> {
-    let (mut found, mut left) = (BTreeMap::new(), MOUNTED);
+    let (mut found, mut left) = (BTreeMap::new(), MAX_MOUNTED_BYTES);
     let mut add = |path: String, text: &str| {
         if let Some(rest) = left.checked_sub(text.len()) {
             left = rest;
@@ -97,23 +99,25 @@ pub(super) fn mounted(
                 }
             }
             MountSource::Config(name) => {
-                if let SeenPath::File { text, .. } = config(files, configs, name) {
+                if let PathContents::File { text, .. } = config(files, configs, name) {
                     add(target.to_owned(), text);
                 }
             }
-            MountSource::Volume(_) | MountSource::Own | MountSource::Tmpfs => {}
+            MountSource::Volume(_) | MountSource::Anonymous | MountSource::Tmpfs => {}
         }
     }
     found
 }
 
-fn config<'a>(files: &'a Files, configs: &'a [ConfigDef], name: &str) -> SeenPath<'a> {
-    let Some(def) = configs.iter().find(|def| def.key == name) else { return SeenPath::Nothing };
+fn config<'a>(files: &'a Files, configs: &'a [ConfigDef], name: &str) -> PathContents<'a> {
+    let Some(def) = configs.iter().find(|def| def.key == name) else {
+        return PathContents::Nothing;
+    };
     let file = def.file.as_ref().and_then(|file| files.get_key_value(&file.value));
     match (&def.content, file) {
-        (Some(content), _) => SeenPath::File { text: &content.value, at: content.at.clone() },
-        (None, Some((name, text))) => SeenPath::File { text, at: FilePlace::file(name) },
-        (None, None) => SeenPath::Nothing,
+        (Some(content), _) => PathContents::File { text: &content.value, at: content.at.clone() },
+        (None, Some((name, text))) => PathContents::File { text, at: FilePlace::file(name) },
+        (None, None) => PathContents::Nothing,
     }
 }
 
@@ -124,7 +128,7 @@ pub(super) fn disk(service: &ComposeService, container: &str, path: &str) -> Arc
     let place = match covering(service, path) {
         None => own(),
         Some((mount, rest)) => match &mount.source {
-            MountSource::Own | MountSource::Tmpfs | MountSource::Config(_) => own(),
+            MountSource::Anonymous | MountSource::Tmpfs | MountSource::Config(_) => own(),
             MountSource::Volume(name) => format!("volume {name}:{rest}"),
             MountSource::Host(source) => {
                 let whole = format!("{source}{rest}");

@@ -4,16 +4,16 @@
 //! The world decides the same way while it runs (`sim::route`); a test boots every project and holds what
 //! is remarked here against what then happens.
 
-use super::Planned;
+use super::PlannedContainer;
 use super::launch::Launch;
-use super::namespaces::Spaces;
+use super::namespaces::Namespaces;
 use crate::shapes::spec::{Namespace, NamespaceIx, Network};
 use std::net::Ipv4Addr;
 
-/// The ways between the containers of a project.
-pub(super) struct Ways<'a> {
-    pub(super) planned: &'a [Planned<'a>],
-    pub(super) spaces: &'a Spaces,
+/// The network topology of a project, for resolving routes between its containers.
+pub(super) struct Routes<'a> {
+    pub(super) planned: &'a [PlannedContainer<'a>],
+    pub(super) spaces: &'a Namespaces,
     pub(super) networks: &'a [Network],
     /// Addresses of the host beyond its networks.
     pub(super) host: &'a [Ipv4Addr],
@@ -26,12 +26,12 @@ pub(super) struct NamespacePort {
     pub(super) port: u16,
 }
 
-impl Ways<'_> {
-    /// The containers whose servers have `port_of` at the end of the way.
+impl Routes<'_> {
+    /// The containers in the namespace of `end` for which `port_of` returns its port.
     pub(super) fn servers(
         &self,
         end: NamespacePort,
-        port_of: fn(&Planned) -> Option<u16>,
+        port_of: fn(&PlannedContainer) -> Option<u16>,
     ) -> Vec<usize> {
         let there = |ix: &usize| {
             self.spaces.of[*ix] == end.namespace && port_of(&self.planned[*ix]) == Some(end.port)
@@ -41,14 +41,14 @@ impl Ways<'_> {
 
     /// Whether somebody lives there of whom nothing is known: perhaps a server.
     pub(super) fn is_unclear(&self, end: NamespacePort) -> bool {
-        let there = |(ix, it): (usize, &Planned)| {
+        let there = |(ix, it): (usize, &PlannedContainer)| {
             self.spaces.of[ix] == end.namespace && (it.unclear || it.launch == Launch::Other)
         };
         self.planned.iter().enumerate().any(there)
     }
 
-    /// Where `host:port` leads from the container `from`; None if nobody is there.
-    pub(super) fn end(&self, from: usize, host: &str, port: u16) -> Option<NamespacePort> {
+    /// The destination of a connection from the container `from` to `host:port`; `None` if it is unreachable.
+    pub(super) fn destination(&self, from: usize, host: &str, port: u16) -> Option<NamespacePort> {
         let here = self.spaces.of[from];
         let mine = self.spaces.of(from);
         let address = match host.parse::<Ipv4Addr>() {
@@ -68,7 +68,7 @@ impl Ways<'_> {
             return self.on_the_host(address, port);
         }
         let shared = |namespace: &Namespace| {
-            namespace.addresses.iter().any(|&(net, ip)| ip == address && self.is_near(mine, net))
+            namespace.addresses.iter().any(|&(net, ip)| ip == address && self.can_reach(mine, net))
         };
         let namespace = self.spaces.list.iter().position(shared)?;
         Some(NamespacePort { namespace: NamespaceIx(namespace as u16), port })
@@ -78,15 +78,15 @@ impl Ways<'_> {
         of.addresses.iter().map(|&(net, _)| self.networks[usize::from(net.0)].gateway)
     }
 
-    /// The host reaches every network, a container those that it is in.
-    fn is_near(&self, mine: &Namespace, net: crate::shapes::spec::NetworkIx) -> bool {
+    /// Whether `mine` can reach the network. The host reaches every network, and a container only those that it joined.
+    fn can_reach(&self, mine: &Namespace, net: crate::shapes::spec::NetworkIx) -> bool {
         mine.owner.is_none() || mine.addresses.iter().any(|&(own, _)| own == net)
     }
 
     fn named(&self, mine: &Namespace, name: &str, port: u16) -> Option<NamespacePort> {
         let has = |namespace: &Namespace| {
             namespace.names.iter().any(|known| known == name)
-                && namespace.addresses.iter().any(|&(net, _)| self.is_near(mine, net))
+                && namespace.addresses.iter().any(|&(net, _)| self.can_reach(mine, net))
         };
         let namespace = self.spaces.list.iter().position(has)?;
         Some(NamespacePort { namespace: NamespaceIx(namespace as u16), port })
@@ -98,8 +98,8 @@ impl Ways<'_> {
         let end = |ix: usize, port| NamespacePort { namespace: NamespaceIx(ix as u16), port };
         let host = spaces().find(|(_, namespace)| namespace.owner.is_none());
         let listens = |end: &NamespacePort| {
-            let clients = |it: &Planned| it.server().map(|server| server.config.port);
-            let nodes = |it: &Planned| it.server().map(|server| server.config.bus_port());
+            let clients = |it: &PlannedContainer| it.server().map(|server| server.config.port);
+            let nodes = |it: &PlannedContainer| it.server().map(|server| server.config.bus_port());
             !self.servers(*end, clients).is_empty() || !self.servers(*end, nodes).is_empty()
         };
         if let Some(here) = host.map(|(ix, _)| end(ix, port)).filter(listens) {

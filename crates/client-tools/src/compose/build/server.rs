@@ -1,10 +1,10 @@
 //! A `redis-server`: its configuration from file and flags, its disk, its id.
 
-use super::Planned;
+use super::PlannedContainer;
 use super::launch::{Launch, command_place};
-use super::paths::{self, SeenPath};
-use super::sight::ServerSight;
-use crate::compose::conf::{Find, Loaded, cannot_read};
+use super::paths::{self, PathContents};
+use super::server_files::ServerFiles;
+use crate::compose::conf::{IncludeResolver, LoadedConfig, cannot_read};
 use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::compose::image::ServerVersion;
 use crate::compose::lab::LabFile;
@@ -17,11 +17,11 @@ use crate::shapes::spec::Server;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// A server and where its directives stand.
-pub(super) struct Built {
+/// A built server, with the source positions of its directives.
+pub(super) struct BuiltServer {
     pub(super) server: Server,
-    pub(super) loaded: Loaded,
-    /// Where a reader looks for its configuration: its file, or its command.
+    pub(super) loaded: LoadedConfig,
+    /// The position for diagnostics about its configuration: its file, or else its command.
     pub(super) at: FilePlace,
     /// The file that it reads, if it is one of the project.
     pub(super) file: Option<Arc<str>>,
@@ -29,34 +29,35 @@ pub(super) struct Built {
     pub(super) folder: String,
     /// The paths of its data folder and its `nodes.conf` in the container.
     pub(super) paths: [String; 2],
-    /// Whether it finds nothing in place of its file. What follows from that was said with it.
-    pub(super) is_bare: bool,
+    /// Whether its configuration file is missing, so that it runs with defaults. The diagnostic about the file covers
+    /// the consequences.
+    pub(super) lacks_config_file: bool,
 }
 
 /// What the servers of a project share while they are built.
 #[derive(Default)]
-pub(super) struct Sheets {
-    /// Configuration files as they were read, by where they begin: a thousand servers may share one.
-    files: BTreeMap<(FilePlace, (ServerVersion, Profile)), Loaded>,
+pub(super) struct ConfigCache {
+    /// Parsed configuration files by source position and version. A thousand servers may share one.
+    files: BTreeMap<(FilePlace, (ServerVersion, Profile)), LoadedConfig>,
     /// The directives that were reported as not simulated.
     reported: BTreeSet<String>,
 }
 
-impl Sheets {
-    pub(super) fn new() -> Sheets {
-        Sheets::default()
+impl ConfigCache {
+    pub(super) fn new() -> ConfigCache {
+        ConfigCache::default()
     }
 }
 
-impl Planned<'_> {
-    /// Reads what its server is started with, if it runs one.
+impl PlannedContainer<'_> {
+    /// Builds the container's server from its arguments and files, if it runs one.
     #[expect(clippy::too_many_lines, reason = "each place in which a file may be")]
     pub(super) fn build_server(
         &mut self,
         files: &Files,
         configs: &[ConfigDef],
         (lab, choice): (&LabFile, Option<ServerChoice>),
-        sheets: &mut Sheets,
+        sheets: &mut ConfigCache,
         diagnostics: &mut Diagnostics,
     ) {
         let Launch::Server { args, folder, files: written } = &self.launch else { return };
@@ -66,13 +67,13 @@ impl Planned<'_> {
         // What follows from something unknown is nobody's mistake.
         let diagnostics = if self.unclear { &mut unsaid } else { diagnostics };
         let (service, unclear) = (self.service, self.unclear);
-        let sight = ServerSight { files, configs, service, folder, written, unclear };
-        let find: &Find = &|name| sight.find(name);
+        let sight = ServerFiles { files, configs, service, folder, written, unclear };
+        let find: &IncludeResolver = &|name| sight.find(name);
         let image = self.recipe.image.name.as_str();
         let profile = ServerChoice::profile(choice, image);
         let is_fixed = matches!(choice, Some(ServerChoice::Fixed(_)));
         let version = (ServerVersion::of(if is_fixed { profile.image() } else { image }), profile);
-        let mut loaded = Loaded::new(version);
+        let mut loaded = LoadedConfig::new(version);
         let mut at = command.clone();
         let (mut fatal, mut read, mut is_bare) = (None, None, false);
         let mut flags = args.as_slice();
@@ -84,30 +85,30 @@ impl Planned<'_> {
                 Some(text) => match origin(files, text) {
                     Some((name, text)) => {
                         at = FilePlace::file(name);
-                        loaded = sheet(text, &at, version, find, sheets, diagnostics);
+                        loaded = load_config(text, &at, version, find, sheets, diagnostics);
                         read = Some(at.file.clone());
                     }
                     None => {
-                        loaded.read_written(text, command, find, diagnostics);
+                        loaded.read_generated(text, command, find, diagnostics);
                         loaded.config.file = ConfigFile::NotOurs;
                     }
                 },
-                None => match paths::seen(files, configs, self.service, &path) {
-                    SeenPath::File { text, at: file } => {
-                        loaded = sheet(text, &file, version, find, sheets, diagnostics);
+                None => match paths::look_up(files, configs, self.service, &path) {
+                    PathContents::File { text, at: file } => {
+                        loaded = load_config(text, &file, version, find, sheets, diagnostics);
                         // One that is written into the compose file has no file of its own.
                         read = Some(file.file.clone()).filter(|_| file.line == 0);
                         at = file;
                     }
-                    // Redis opens the folder, reads nothing, and starts with what is built in.
-                    SeenPath::EmptyFolder { source, at } => {
+                    // Redis opens the directory, reads nothing, and starts with its defaults.
+                    PathContents::EmptyFolder { source, at } => {
                         let args = [("path", path.clone()), ("file", source.into())];
                         diagnostics.add(at, Code::ConfigMissing, args);
                         is_bare = true;
                     }
-                    // Somebody unknown may have written it.
-                    SeenPath::Nothing if self.unclear => return,
-                    SeenPath::Nothing => {
+                    // An unknown program may have written the file.
+                    PathContents::Nothing if self.unclear => return,
+                    PathContents::Nothing => {
                         diagnostics.add(command, Code::ConfigNotMounted, [("path", path.clone())]);
                         fatal = Some(cannot_read(&path));
                     }
@@ -124,8 +125,8 @@ impl Planned<'_> {
         let folder = paths::absolute(self.service, folder, &dir);
         let file = paths::absolute(self.service, Some(&folder), &config.cluster_config_file);
         let node_id = lab.ids.get(&self.service.name).copied().filter(|_| self.number == 0);
-        let nodes_conf = match paths::seen(files, configs, self.service, &file) {
-            SeenPath::File { text, .. } if config.cluster_enabled => Some(text.to_owned()),
+        let nodes_conf = match paths::look_up(files, configs, self.service, &file) {
+            PathContents::File { text, .. } if config.cluster_enabled => Some(text.to_owned()),
             _ => None,
         };
         let server = Server {
@@ -138,21 +139,29 @@ impl Planned<'_> {
         };
         let paths = [folder.clone(), file];
         let folder = paths::disk(self.service, &self.name, &folder).to_string();
-        self.server = Some(Built { server, loaded, at, file: read, folder, paths, is_bare });
+        self.server = Some(BuiltServer {
+            server,
+            loaded,
+            at,
+            file: read,
+            folder,
+            paths,
+            lacks_config_file: is_bare,
+        });
     }
 }
 
-/// A configuration file as it was read, or will be.
-fn sheet(
+/// Loads a configuration file, from the cache if possible.
+fn load_config(
     text: &str,
     file: &FilePlace,
     version: (ServerVersion, Profile),
-    find: &Find,
-    sheets: &mut Sheets,
+    find: &IncludeResolver,
+    sheets: &mut ConfigCache,
     diagnostics: &mut Diagnostics,
-) -> Loaded {
+) -> LoadedConfig {
     let mut read = || {
-        let mut sheet = Loaded::new(version);
+        let mut sheet = LoadedConfig::new(version);
         sheet.read_file(text, file, find, diagnostics);
         sheet
     };
@@ -172,8 +181,8 @@ fn origin<'a>(files: &'a Files, text: &str) -> Option<(&'a str, &'a str)> {
     files.iter().find(|(_, other)| *other == text && !text.trim().is_empty())
 }
 
-impl Built {
-    /// Where `directive` was set, or else where the configuration stands.
+impl BuiltServer {
+    /// The position where `directive` was set, or else that of the configuration.
     pub(super) fn place(&self, directive: &str) -> &FilePlace {
         self.loaded.place(directive).unwrap_or(&self.at)
     }

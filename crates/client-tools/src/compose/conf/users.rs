@@ -3,21 +3,21 @@
 //! In Redis: `ACLAppendUserForLoading`, `ACLLoadUsersAtStartup`, `ACLLoadFromFile` (acl.c 7.0.15).
 //! Absent: selectors, which are left out with a diagnostic.
 
-use super::{Find, LARGEST, Loaded};
+use super::{IncludeResolver, LoadedConfig, MAX_DIRECTIVE_BYTES};
 use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::compose::env::shorten;
 use crate::compose::image::ServerVersion;
 use crate::shapes::config::{AclError, AclUser};
 
-const BOTH: &str = "Configuring Redis with users defined in redis.conf and at the same setting an ACL \
+const USERS_AND_ACLFILE_ERROR: &str = "Configuring Redis with users defined in redis.conf and at the same setting an ACL \
     file path is invalid. This setup is very likely to lead to configuration errors and security \
     holes, please define either an ACL file or declare users directly in your redis.conf, but not both.";
 const ABORTING: &str = "Aborting Redis startup because of ACL errors: ";
 const UNCHANGED: &str =
     "WARNING: ACL errors detected, no change to the previously active ACL rules was performed";
 
-impl Loaded {
-    /// A `user` line of the configuration: `words` are all of its words.
+impl LoadedConfig {
+    /// Reads a `user` line of the configuration. `words` includes the `user` keyword.
     pub(super) fn read_user(
         &mut self,
         line: &str,
@@ -48,14 +48,14 @@ impl Loaded {
     /// Reads the ACL file, if there is one. In Redis that is the last step of the start.
     pub(in crate::compose) fn read_acl_file(
         &mut self,
-        find: &Find,
+        find: &IncludeResolver,
         at: &FilePlace,
         diagnostics: &mut Diagnostics,
     ) {
         let Some(path) = self.config.get("aclfile").filter(|path| !path.is_empty()) else { return };
         let at = self.place("aclfile").unwrap_or(at).clone();
         let text = match find(&path) {
-            _ if self.place("user").is_some() => BOTH.to_owned(),
+            _ if self.place("user").is_some() => USERS_AND_ACLFILE_ERROR.to_owned(),
             Some(found) => {
                 let Some(file) = found.first() else { return };
                 return self.read_acl_lines(&path, &file.text, file.at.as_ref(), &at, diagnostics);
@@ -78,8 +78,9 @@ impl Loaded {
         directive: &FilePlace,
         diagnostics: &mut Diagnostics,
     ) {
-        if LARGEST < text.len() {
-            let sizes = [("bytes", text.len().to_string()), ("limit", LARGEST.to_string())];
+        if MAX_DIRECTIVE_BYTES < text.len() {
+            let sizes =
+                [("bytes", text.len().to_string()), ("limit", MAX_DIRECTIVE_BYTES.to_string())];
             return diagnostics.add(file.unwrap_or(directive), Code::FileTooLarge, sizes);
         }
         let mut errors = String::new();

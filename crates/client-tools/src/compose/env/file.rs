@@ -79,7 +79,7 @@ impl Env {
             }
             Some(value) => {
                 let bare = value.split(" #").next().unwrap_or(value);
-                Some((Some(self.put_in(bare.trim_end(), at, diagnostics)), next))
+                Some((Some(self.interpolate(bare.trim_end(), at, diagnostics)), next))
             }
         };
         let Some((value, next)) = parsed else {
@@ -113,8 +113,11 @@ impl Env {
                 letter => inside.push(letter),
             }
         }
-        let value =
-            if quote == '"' { self.put_in(&unescape(&inside), at, diagnostics) } else { inside };
+        let value = if quote == '"' {
+            self.interpolate(&unescape(&inside), at, diagnostics)
+        } else {
+            inside
+        };
         Some((value, letters.as_str()))
     }
 }

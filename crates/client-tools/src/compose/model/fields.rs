@@ -12,8 +12,13 @@ pub(in crate::compose) struct PlacedText {
     pub(in crate::compose) at: FilePlace,
 }
 
-/// Says that `key` should have been `wanted`.
-pub(super) fn wrong(at: &FilePlace, key: &str, wanted: &str, diagnostics: &mut Diagnostics) {
+/// Reports that the value of `key` is not of the type `wanted`.
+pub(super) fn report_wrong_type(
+    at: &FilePlace,
+    key: &str,
+    wanted: &str,
+    diagnostics: &mut Diagnostics,
+) {
     let args = [("key", key.into()), ("wanted", wanted.into())];
     diagnostics.add(at, Code::WrongType, args);
 }
@@ -30,7 +35,7 @@ pub(super) fn text(
         }
         YamlKind::Null => None,
         YamlKind::List(_) | YamlKind::Map(_) => {
-            wrong(&value.at, key, "text", diagnostics);
+            report_wrong_type(&value.at, key, "text", diagnostics);
             None
         }
     }
@@ -56,7 +61,7 @@ pub(super) fn texts(
         YamlKind::Scalar(_) => text(value, key, diagnostics).into_iter().collect(),
         YamlKind::Null => Vec::new(),
         YamlKind::Map(_) => {
-            wrong(&value.at, key, "list", diagnostics);
+            report_wrong_type(&value.at, key, "list", diagnostics);
             Vec::new()
         }
     }
@@ -89,7 +94,7 @@ pub(super) fn pairs(
             .collect(),
         YamlKind::Null => Vec::new(),
         YamlKind::Scalar(_) => {
-            wrong(&value.at, key, "mapping", diagnostics);
+            report_wrong_type(&value.at, key, "mapping", diagnostics);
             Vec::new()
         }
     }
@@ -128,7 +133,7 @@ pub(super) fn command(
     let words = match &value.kind {
         YamlKind::Scalar(line) => {
             let Some((words, cut)) = split::command(line) else {
-                wrong(&at, key, "closed-quotes", diagnostics);
+                report_wrong_type(&at, key, "closed-quotes", diagnostics);
                 return None;
             };
             if let Some(sign) = cut {
@@ -141,7 +146,7 @@ pub(super) fn command(
         }
         YamlKind::Null => return None,
         YamlKind::Map(_) => {
-            wrong(&at, key, "list", diagnostics);
+            report_wrong_type(&at, key, "list", diagnostics);
             return None;
         }
     };

@@ -10,7 +10,7 @@ mod service;
 use super::diagnostics::{Code, Diagnostics, FilePlace};
 use super::env::Env;
 use super::yaml::{YamlEntry, YamlKind, YamlValue};
-use fields::{PlacedText, field, wrong};
+use fields::{PlacedText, field, report_wrong_type};
 pub(super) use service::{Build, ComposeService, Condition, DEFAULT_CONTEXT};
 
 /// A compose file.
@@ -64,7 +64,7 @@ const TOP_LEVEL: [&str; 9] = [
 /// Reads the tree of a compose file.
 pub(super) fn read(root: &YamlValue, env: &Env, diagnostics: &mut Diagnostics) -> Option<Project> {
     let Some(entries) = root.map() else {
-        wrong(&root.at, "docker-compose.yml", "mapping", diagnostics);
+        report_wrong_type(&root.at, "docker-compose.yml", "mapping", diagnostics);
         return None;
     };
     for entry in entries {
@@ -139,7 +139,7 @@ fn named<'a>(root: &'a YamlValue, key: &str, diagnostics: &mut Diagnostics) -> V
         Some((YamlKind::Map(entries), _)) => entries.iter().collect(),
         None | Some((YamlKind::Null, _)) => Vec::new(),
         Some((YamlKind::Scalar(_) | YamlKind::List(_), at)) => {
-            wrong(at, key, "mapping", diagnostics);
+            report_wrong_type(at, key, "mapping", diagnostics);
             Vec::new()
         }
     }

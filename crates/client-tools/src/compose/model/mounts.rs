@@ -22,8 +22,8 @@ pub(in crate::compose) enum MountSource {
     Host(String),
     /// A volume with a name, shared by all who name it.
     Volume(String),
-    /// A volume of this container only.
-    Own,
+    /// An anonymous volume of this container.
+    Anonymous,
     /// Memory, which is emptied when the container stops.
     Tmpfs,
     /// An entry of the top-level `configs:`.
@@ -81,14 +81,14 @@ fn items<'a>(value: &'a YamlValue, key: &str, diagnostics: &mut Diagnostics) -> 
         YamlKind::List(items) => items.iter().collect(),
         YamlKind::Null => Vec::new(),
         YamlKind::Scalar(_) | YamlKind::Map(_) => {
-            super::fields::wrong(&value.at, key, "list", diagnostics);
+            super::fields::report_wrong_type(&value.at, key, "list", diagnostics);
             Vec::new()
         }
     }
 }
 
 fn short_volume(text: &PlacedText) -> Mount {
-    let (source, target) = halves(&text.value);
+    let (source, target) = split_volume(&text.value);
     let mode = text.value.rsplit(':').next().unwrap_or_default();
     let is_read_only = mode.split(',').any(|it| it == "ro");
     Mount { at: text.at.clone(), source: source_of(source), target: target.into(), is_read_only }
@@ -96,11 +96,12 @@ fn short_volume(text: &PlacedText) -> Mount {
 
 /// Where a volume in its short form is mounted.
 pub(in crate::compose) fn target(text: &str) -> &str {
-    halves(text).1
+    split_volume(text).1
 }
 
-/// `source:target[:mode]`, or `target` alone. A drive letter (`C:\x:/y`) is part of the source.
-pub(in crate::compose) fn halves(text: &str) -> (&str, &str) {
+/// Splits `source:target[:mode]`, or `target` alone, into source and target. A drive letter (`C:\x:/y`) is part of the
+/// source.
+pub(in crate::compose) fn split_volume(text: &str) -> (&str, &str) {
     let drive = match text.as_bytes() {
         [letter, b':', b'\\' | b'/', ..] if letter.is_ascii_alphabetic() => 2,
         _ => 0,
@@ -121,7 +122,7 @@ pub(in crate::compose) fn is_path(source: &str) -> bool {
 
 fn source_of(text: &str) -> MountSource {
     match text {
-        "" => MountSource::Own,
+        "" => MountSource::Anonymous,
         _ if is_path(text) => MountSource::Host(text.into()),
         name => MountSource::Volume(name.into()),
     }
@@ -136,7 +137,7 @@ fn long_volume(item: &YamlValue, diagnostics: &mut Diagnostics) -> Option<Mount>
         (Some("volume"), Some(name)) => MountSource::Volume(name),
         (Some("tmpfs"), _) => MountSource::Tmpfs,
         (None, Some(text)) => source_of(&text),
-        (Some(_), Some(_)) | (_, None) => MountSource::Own,
+        (Some(_), Some(_)) | (_, None) => MountSource::Anonymous,
     };
     let is_read_only = field(item, "read_only", diagnostics).is_some_and(|it| it.value == "true");
     Some(Mount { at: item.at.clone(), source, target, is_read_only })

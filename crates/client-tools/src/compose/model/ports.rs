@@ -17,13 +17,13 @@ pub(in crate::compose) struct PublishedPort {
     pub(in crate::compose) last_host_port: u16,
 }
 
-/// The most published ports of a service.
-const MAX: usize = 8192;
+/// The maximum number of published ports of a service.
+const MAX_PORTS: usize = 8192;
 
 /// Reads the list under `ports:`.
 pub(super) fn read(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<PublishedPort> {
     let YamlKind::List(items) = &value.kind else {
-        super::fields::wrong(&value.at, "ports", "list", diagnostics);
+        super::fields::report_wrong_type(&value.at, "ports", "list", diagnostics);
         return Vec::new();
     };
     let (mut ports, mut seen) = (Vec::new(), std::collections::BTreeSet::new());
@@ -36,7 +36,7 @@ pub(super) fn read(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<Publ
         match range {
             Some(Some(range)) if range.udp => {}
             Some(Some(range))
-                if ports.len() + usize::from(range.container.1 - range.container.0) < MAX =>
+                if ports.len() + usize::from(range.container.1 - range.container.0) < MAX_PORTS =>
             {
                 let new = range.each(&item.at).into_iter();
                 ports.extend(new.filter(|port| {
@@ -48,7 +48,7 @@ pub(super) fn read(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<Publ
                         ))
                 }));
             }
-            Some(Some(_)) => diagnostics.add_limit(&item.at, "ports", MAX),
+            Some(Some(_)) => diagnostics.add_limit(&item.at, "ports", MAX_PORTS),
             Some(None) => {
                 let text = item.text().map(shorten).unwrap_or_default();
                 diagnostics.add(&item.at, Code::PortInvalid, [("text", text)]);

@@ -1,6 +1,6 @@
 //! One service of the file.
 
-use super::fields::{self, CommandWords, PlacedText, field, text, texts, wrong};
+use super::fields::{self, CommandWords, PlacedText, field, report_wrong_type, text, texts};
 use super::mounts::{self, Mount};
 use super::ports::{self, PublishedPort};
 use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
@@ -127,7 +127,7 @@ impl ComposeService {
     pub(super) fn read(entry: &YamlEntry, diagnostics: &mut Diagnostics) -> Option<ComposeService> {
         let value = &entry.value;
         let Some(entries) = value.map() else {
-            wrong(&entry.at, &entry.key, "mapping", diagnostics);
+            report_wrong_type(&entry.at, &entry.key, "mapping", diagnostics);
             return None;
         };
         for YamlEntry { key, at, .. } in entries {
@@ -289,7 +289,7 @@ fn waits(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<DependsOn> {
                 Some("service_completed_successfully") => Condition::Completed,
                 Some("service_started") | None => Condition::Started,
                 Some(_) => {
-                    wrong(&entry.value.at, "condition", "condition", diagnostics);
+                    report_wrong_type(&entry.value.at, "condition", "condition", diagnostics);
                     Condition::Started
                 }
             };
@@ -360,7 +360,7 @@ fn policy(text: &PlacedText, diagnostics: &mut Diagnostics) -> Restart {
         ("unless-stopped", Ok(0)) => Restart::UnlessStopped,
         ("on-failure", Ok(most)) => Restart::OnFailure(most),
         _ => {
-            wrong(&text.at, "restart", "restart-policy", diagnostics);
+            report_wrong_type(&text.at, "restart", "restart-policy", diagnostics);
             Restart::No
         }
     }
@@ -373,7 +373,7 @@ fn replicas(value: &YamlValue, diagnostics: &mut Diagnostics) -> usize {
     // The same count on 32 and 64 bits; any such number is above the limit.
     let is_huge = 9 < text.value.len() && text.value.bytes().all(|byte| byte.is_ascii_digit());
     (if is_huge { "999999999" } else { &text.value }).parse().unwrap_or_else(|_| {
-        wrong(&text.at, "replicas", "number", diagnostics);
+        report_wrong_type(&text.at, "replicas", "number", diagnostics);
         1
     })
 }

@@ -40,27 +40,32 @@ impl Loader<'_> {
         };
         let bases = Bases::of(root, file);
         let whole = services.entries().iter().map(|entry| {
-            let value = self.whole(entry, &bases, scope);
+            let value = self.resolve_service(entry, &bases, scope);
             YamlEntry { value, ..entry.clone() }
         });
         root.with("services", services.with_entries(whole.collect()))
     }
 
-    /// A service laid over the one that it extends, and so on to the end of the chain. Without
-    /// recursion: a file may chain ten thousand services.
-    fn whole(&mut self, entry: &YamlEntry, bases: &Bases, scope: &mut Scope<'_>) -> YamlValue {
+    /// Merges a service over its chain of base services. It avoids recursion, because a file may chain ten thousand
+    /// services.
+    fn resolve_service(
+        &mut self,
+        entry: &YamlEntry,
+        bases: &Bases,
+        scope: &mut Scope<'_>,
+    ) -> YamlValue {
         let (mut entry, mut bases) = (entry.clone(), bases.clone());
         let mut chain: Vec<(ExtendedService, YamlValue)> = Vec::new();
         let mut seen: BTreeSet<ExtendedService> = BTreeSet::new();
         let mut value = loop {
             let step = (scope.number, bases.file.clone(), entry.key.clone());
-            if let Some(whole) = self.wholes.get(&step) {
+            if let Some(whole) = self.resolved_services.get(&step) {
                 break whole.clone();
             }
             let Some(extends) = entry.value.get("extends") else { break entry.value };
             let own = entry.value.without("extends");
             if !seen.insert(step.clone()) {
-                self.circle(&extends.at, &entry.key);
+                self.report_cycle(&extends.at, &entry.key);
                 break own;
             }
             let Some(next) = self.base(extends, &bases, scope) else { break own };
@@ -68,8 +73,8 @@ impl Loader<'_> {
             (entry, bases) = next;
         };
         for (step, own) in chain.into_iter().rev() {
-            value = self.lay(&value, &own, &mut vec!["services", &step.2]);
-            self.wholes.insert(step, value.clone());
+            value = self.merge(&value, &own, &mut vec!["services", &step.2]);
+            self.resolved_services.insert(step, value.clone());
         }
         value
     }
@@ -102,7 +107,7 @@ impl Loader<'_> {
     /// The services of another file; it is read once.
     fn bases(&mut self, path: &str, at: &FilePlace, scope: &mut Scope<'_>) -> Option<Bases> {
         let Some((path, _)) = self.files.get_key_value(path) else {
-            self.missing(at, "extends", path);
+            self.report_missing(at, "extends", path);
             return None;
         };
         let key = (scope.number, path.to_owned());

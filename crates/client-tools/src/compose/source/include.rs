@@ -25,7 +25,7 @@ impl Loader<'_> {
             let Some(imported) = self.import(item, scope, trail) else { continue };
             for key in RESOURCES {
                 if let Some(theirs) = imported.get(key) {
-                    root = self.beside(&root, key, theirs);
+                    root = self.merge_section(&root, key, theirs);
                 }
             }
         }
@@ -46,10 +46,10 @@ impl Loader<'_> {
             let text = path.text().unwrap_or_default();
             match self.files.get_key_value(text) {
                 Some((name, _)) if trail.iter().any(|file| file == name) => {
-                    self.circle(&path.at, name);
+                    self.report_cycle(&path.at, name);
                 }
                 Some((name, _)) => found.push(name.to_owned()),
-                None => self.missing(&path.at, "include", text),
+                None => self.report_missing(&path.at, "include", text),
             }
         }
         let own = relocate::folder(found.first()?);
@@ -71,17 +71,18 @@ impl Loader<'_> {
             let path = file.text().unwrap_or_default();
             match self.files.get_key_value(path) {
                 Some((name, text)) => env.read(name, text, &outer, self.diagnostics),
-                None if named.is_some() => self.missing(&file.at, "env_file", path),
+                None if named.is_some() => self.report_missing(&file.at, "env_file", path),
                 None => {}
             }
         }
         env.set_all(&outer);
     }
 
-    /// `theirs` beside what `root` has under `key`; of two with one name its own is laid over theirs.
-    fn beside(&mut self, root: &YamlValue, key: &str, theirs: &YamlValue) -> YamlValue {
+    /// Adds the entries of `theirs` to the section `key` of `root`. If both have a name, the entry of `root` is merged
+    /// over the other.
+    fn merge_section(&mut self, root: &YamlValue, key: &str, theirs: &YamlValue) -> YamlValue {
         let Some(ours) = root.get(key) else { return root.with(key, theirs.clone()) };
-        if !self.count(ours.entries().len() + theirs.entries().len(), theirs) {
+        if !self.charge_copies(ours.entries().len() + theirs.entries().len(), theirs) {
             return root.clone();
         }
         let mut entries = ours.entries().to_vec();
@@ -92,7 +93,7 @@ impl Loader<'_> {
                 None => entries.push(entry.clone()),
                 Some(&at) => {
                     let own = &ours.entries()[at].value;
-                    entries[at].value = self.lay(&entry.value, own, &mut vec![key, &entry.key]);
+                    entries[at].value = self.merge(&entry.value, own, &mut vec![key, &entry.key]);
                 }
             }
         }

@@ -3,7 +3,7 @@
 //! Mappings are joined, lists are put behind each other, of two texts the upper one stays. What differs
 //! from that is in [`rule`]. In compose: compose-go's `override` package.
 
-use super::{COPIED, Loader};
+use super::{Loader, MAX_COPIED_VALUES};
 use crate::compose::diagnostics::Code;
 use crate::compose::model;
 use crate::compose::yaml::{YamlEntry, YamlKind, YamlStyle, YamlValue};
@@ -57,8 +57,8 @@ fn rule(path: &[&str]) -> Rule {
 }
 
 impl Loader<'_> {
-    /// `over` laid over `base`; both stand at `path`.
-    pub(super) fn lay<'a>(
+    /// Merges `over` onto `base`. Both are at `path` in their trees.
+    pub(super) fn merge<'a>(
         &mut self,
         base: &'a YamlValue,
         over: &'a YamlValue,
@@ -83,7 +83,7 @@ impl Loader<'_> {
                     own.items().iter().cloned().chain(own.entries().iter().map(joined))
                 });
                 let items: Vec<YamlValue> = items.collect();
-                self.count(items.len(), over);
+                self.charge_copies(items.len(), over);
                 over.with_items(items)
             }
             Rule::Mapping if matches!(over.kind, YamlKind::Null) => base.clone(),
@@ -93,8 +93,8 @@ impl Loader<'_> {
             }
             Rule::List => {
                 let items = base.items().iter().chain(over.items());
-                let items = each_once(items, path);
-                self.count(items.len(), over);
+                let items = deduplicate(items, path);
+                self.charge_copies(items.len(), over);
                 over.with_items(items)
             }
             Rule::Deep => match (&base.kind, &over.kind) {
@@ -105,7 +105,7 @@ impl Loader<'_> {
                 (_, YamlKind::Null) => base.clone(),
                 (YamlKind::Map(_), YamlKind::Map(_)) => self.join(base, over, path),
                 (YamlKind::List(below), YamlKind::List(above)) => {
-                    self.count(below.len() + above.len(), over);
+                    self.charge_copies(below.len() + above.len(), over);
                     over.with_items(below.iter().chain(above.iter()).cloned().collect())
                 }
                 (YamlKind::Map(_), _) => self.keep(base, over, "mapping", path),
@@ -118,7 +118,7 @@ impl Loader<'_> {
     /// Two mappings, key by key; what only one of them has is taken as it is.
     fn join(&mut self, base: &YamlValue, over: &YamlValue, path: &[&str]) -> YamlValue {
         let (below, above) = (base.entries(), over.entries());
-        if !self.count(below.len() + above.len(), over) {
+        if !self.charge_copies(below.len() + above.len(), over) {
             return base.clone();
         }
         let mut entries = below.to_vec();
@@ -130,7 +130,7 @@ impl Loader<'_> {
                 Some(&at) => {
                     let mut path = path.to_vec();
                     path.push(&entry.key);
-                    let value = self.lay(&below[at].value, &entry.value, &mut path);
+                    let value = self.merge(&below[at].value, &entry.value, &mut path);
                     entries[at] = YamlEntry { value, ..entry.clone() };
                 }
             }
@@ -152,12 +152,16 @@ impl Loader<'_> {
         base.clone()
     }
 
-    /// Whether so many more values may be copied.
-    pub(super) fn count(&mut self, values: usize, at: &YamlValue) -> bool {
+    /// Counts `values` against the copy limit. Returns false and reports it if the limit is exceeded.
+    pub(super) fn charge_copies(&mut self, values: usize, at: &YamlValue) -> bool {
         let left = self.copies.checked_sub(values);
         self.copies = left.unwrap_or(0);
         if left.is_none() {
-            self.diagnostics.add_once(&at.at, Code::YamlBomb, [("limit", COPIED.to_string())]);
+            self.diagnostics.add_once(
+                &at.at,
+                Code::YamlBomb,
+                [("limit", MAX_COPIED_VALUES.to_string())],
+            );
         }
         left.is_some()
     }
@@ -188,12 +192,12 @@ fn as_mapping(value: &YamlValue, path: &[&str]) -> YamlValue {
     value.with_entries(items.iter().filter_map(entry).collect())
 }
 
-/// Items in their order; one that is for the same place as an earlier one takes its place.
-fn each_once<'a>(items: impl Iterator<Item = &'a YamlValue>, path: &[&str]) -> Vec<YamlValue> {
+/// Removes duplicates. An item replaces an earlier one with the same key, in that one's position.
+fn deduplicate<'a>(items: impl Iterator<Item = &'a YamlValue>, path: &[&str]) -> Vec<YamlValue> {
     let mut places: BTreeMap<String, usize> = BTreeMap::new();
     let mut kept: Vec<YamlValue> = Vec::new();
     for item in items {
-        match place(item, path.last().copied().unwrap_or_default()) {
+        match item_key(item, path.last().copied().unwrap_or_default()) {
             Some(place) => match places.get(&place) {
                 Some(&at) => kept[at] = item.clone(),
                 None => {
@@ -207,8 +211,8 @@ fn each_once<'a>(items: impl Iterator<Item = &'a YamlValue>, path: &[&str]) -> V
     kept
 }
 
-/// What an item is for: where a volume is mounted, which file, which port.
-fn place(item: &YamlValue, list: &str) -> Option<String> {
+/// The key that identifies a list item, such as its mount point, file or port.
+fn item_key(item: &YamlValue, list: &str) -> Option<String> {
     let field = |key: &str| item.get(key).and_then(YamlValue::text).map(str::to_owned);
     match (list, item.text()) {
         ("volumes", Some(text)) => Some(model::mounts::target(text).into()),

@@ -24,8 +24,8 @@ use extend::{Bases, ExtendedService};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The most values that laying trees over each other may copy.
-const COPIED: usize = 200_000;
+/// The maximum number of values that merging may copy.
+const MAX_COPIED_VALUES: usize = 200_000;
 
 /// The most compose files that are read for one project.
 const MAX_FILES: usize = 100;
@@ -50,8 +50,8 @@ pub(super) fn load(
         host,
         diagnostics,
         bases: BTreeMap::new(),
-        wholes: BTreeMap::new(),
-        copies: COPIED,
+        resolved_services: BTreeMap::new(),
+        copies: MAX_COPIED_VALUES,
         reads: MAX_FILES,
         scopes: 0,
     };
@@ -95,7 +95,7 @@ fn main_files(
     };
     listed
         .split(between)
-        .map(|path| host.inside(path, files).unwrap_or_else(|| path.to_owned()))
+        .map(|path| host.to_project_path(path, files).unwrap_or_else(|| path.to_owned()))
         .filter(is_there)
         .collect()
 }
@@ -118,7 +118,7 @@ fn project_name(files: &Files, paths: &[String], env: &mut Env) -> bool {
         let text = compose_text(path, text, &mut unsaid);
         for root in yaml::read(&path.into(), text, &mut unsaid, &mut say) {
             if let Some(name) = root.get("name").and_then(YamlValue::text) {
-                let name = env.put_in(name, &FilePlace::file(path), &mut unsaid);
+                let name = env.interpolate(name, &FilePlace::file(path), &mut unsaid);
                 env.set(PROJECT_NAME, name);
             }
         }
@@ -140,8 +140,8 @@ struct Loader<'a> {
     diagnostics: &'a mut Diagnostics,
     /// The services of files that are extended, by scope and path.
     bases: BTreeMap<(usize, String), Bases>,
-    /// Services that extend others, whole.
-    wholes: BTreeMap<ExtendedService, YamlValue>,
+    /// A cache of services whose `extends:` has been resolved.
+    resolved_services: BTreeMap<ExtendedService, YamlValue>,
     /// How many more values may be copied.
     copies: usize,
     /// How many more files may be read.
@@ -168,7 +168,7 @@ impl Loader<'_> {
                 trail.pop();
                 let root = self.extended(&root, path, scope);
                 merged = Some(match merged {
-                    Some(base) => self.lay(&base, &root, &mut Vec::new()),
+                    Some(base) => self.merge(&base, &root, &mut Vec::new()),
                     None => root,
                 });
             }
@@ -182,7 +182,7 @@ impl Loader<'_> {
         let file: Arc<str> = path.into();
         let text = compose_text(path, text, self.diagnostics);
         let mut say = |text: &str, at: &FilePlace, diagnostics: &mut Diagnostics| {
-            scope.env.put_in(text, at, diagnostics)
+            scope.env.interpolate(text, at, diagnostics)
         };
         let roots = if self.reads == 0 {
             Vec::new()
@@ -199,14 +199,14 @@ impl Loader<'_> {
         roots.iter().map(|root| self.relocated(root, &mut Vec::new(), dir)).collect()
     }
 
-    /// Says that a file is not among the given ones.
-    fn missing(&mut self, at: &FilePlace, key: &str, file: &str) {
+    /// Reports a file that is not in the project.
+    fn report_missing(&mut self, at: &FilePlace, key: &str, file: &str) {
         let args = [("key", key.into()), ("file", file.into())];
         self.diagnostics.add(at, Code::SourceMissing, args);
     }
 
-    /// Says that what is named leads back to itself.
-    fn circle(&mut self, at: &FilePlace, name: &str) {
+    /// Reports an `include` or `extends` cycle.
+    fn report_cycle(&mut self, at: &FilePlace, name: &str) {
         self.diagnostics.add(at, Code::SourceCircle, [("name", name.into())]);
     }
 }

@@ -55,8 +55,8 @@ impl Loader<'_> {
                 let source = match text_at(path) {
                     Text::Path => text,
                     Text::Source if mounts::is_path(text) => text,
-                    Text::Volume if mounts::is_path(mounts::halves(text).0) => {
-                        mounts::halves(text).0
+                    Text::Volume if mounts::is_path(mounts::split_volume(text).0) => {
+                        mounts::split_volume(text).0
                     }
                     Text::Source | Text::Volume | Text::Other => return value.clone(),
                 };
@@ -92,7 +92,7 @@ impl Loader<'_> {
         if !crate::compose::host_paths::is_absolute(path) {
             return if dir.is_empty() { path.to_owned() } else { format!("./{dir}/{path}") };
         }
-        if let Some(inside) = self.host.inside(path, self.files) {
+        if let Some(inside) = self.host.to_project_path(path, self.files) {
             return format!("./{inside}");
         }
         let Some(file) = self.host.guess(path, self.files) else { return path.to_owned() };

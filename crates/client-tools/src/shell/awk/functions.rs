@@ -3,7 +3,7 @@
 use super::run::{Interpreter, Place};
 use super::syntax::Expr;
 use super::value::{Value, compile, split, split_at_matches};
-use crate::shell::budget::afford;
+use crate::shell::budget::check_bytes;
 use crate::shell::regex::Regex;
 use crate::shell::text::format::Conversion;
 use crate::shell::text::tool::{ToolError, ToolResult, WORK_PER_BYTE, require, supported};
@@ -117,7 +117,7 @@ impl Interpreter<'_, '_> {
                         }
                         _ => out += piece,
                     }
-                    afford(out.len())?;
+                    check_bytes(out.len())?;
                 }
             }
             Ok(())
@@ -146,7 +146,7 @@ impl Interpreter<'_, '_> {
                 _ => values.next().and_then(|value| conversion.number(value.number())),
             };
             out.extend([before, &supported(converted)?]);
-            afford(out.len())?;
+            check_bytes(out.len())?;
             rest = after;
         }
         Ok(out + rest)

@@ -3,7 +3,7 @@
 use super::lex::{is_reserved, unescape};
 use super::syntax::{Control, Expr, Pattern, Rule, Statement};
 use super::value::{Value, WORK_PER_ITEM, split};
-use crate::shell::budget::afford;
+use crate::shell::budget::check_bytes;
 use crate::shell::parse::is_name;
 use crate::shell::regex::WORK_PER_STEP;
 use crate::shell::text::tool::{Tool, ToolError, ToolResult, WORK_PER_BYTE, require, supported};
@@ -221,7 +221,7 @@ impl<'a, 'b> Interpreter<'a, 'b> {
         let (mut out, separator) = (String::new(), self.variable(separator).text());
         for (at, value) in values.into_iter().enumerate() {
             out.extend([if at == 0 { "" } else { &separator }, &value.text()]);
-            afford(out.len())?;
+            check_bytes(out.len())?;
         }
         self.tool.charge(out.len() + separator.len())?;
         Ok(out)
@@ -260,7 +260,7 @@ impl<'a, 'b> Interpreter<'a, 'b> {
             Expr::Call(name, args) => self.call(name, args)?,
         };
         self.tool.charge(WORK_PER_NODE + value.bytes())?;
-        afford(value.bytes())?;
+        check_bytes(value.bytes())?;
         require(!matches!(value, Value::Number(number) if !number.is_finite()))?;
         Ok(value)
     }

@@ -3,8 +3,8 @@
 //! What a letter means depends on where it stands, so the parser asks for one token at a time. The text of a
 //! here-document is read where it is announced, and passed over when its line comes.
 
-use super::Broken;
-use crate::shell::syntax::{CommandList, How, Word, WordPart, unescaped};
+use super::SyntaxError;
+use crate::shell::syntax::{CommandList, ParameterOp, Word, WordPart, unescaped};
 use std::collections::BTreeMap;
 
 /// A piece of a script.
@@ -12,18 +12,18 @@ use std::collections::BTreeMap;
 pub(super) enum ShellToken {
     Word(Word),
     /// `;`, `&&`, `|`, a newline, ...
-    Sign(&'static str),
+    Operator(&'static str),
     End,
 }
 
-/// Signs, the longer ones first.
-const SIGNS: [&str; 21] = [
+/// The operators, longer ones first.
+const OPERATORS: [&str; 21] = [
     ";;&", "&>>", "<<<", "<<-", "&&", "||", ";;", "&>", ">>", "<<", ">&", "<&", ">|", "|&", ";",
     "&", "|", "<", ">", "(", ")",
 ];
 
 /// The deepest nesting.
-pub(super) const DEPTH: u32 = 60;
+pub(super) const MAX_DEPTH: u32 = 60;
 
 /// A text and where one is in it.
 #[derive(Debug)]
@@ -83,13 +83,13 @@ impl Lexer {
         self.at += if there { with.chars().count() } else { 0 };
         there
     }
-    /// One level deeper; an error if that is too deep.
-    pub(super) fn enter(&mut self) -> Result<(), Broken> {
+    /// Increases the nesting depth, and fails at the limit.
+    pub(super) fn enter(&mut self) -> Result<(), SyntaxError> {
         self.depth += 1;
-        if self.depth < DEPTH { Ok(()) } else { Err(Broken) }
+        if self.depth < MAX_DEPTH { Ok(()) } else { Err(SyntaxError) }
     }
 
-    pub(super) fn token(&mut self) -> Result<ShellToken, Broken> {
+    pub(super) fn token(&mut self) -> Result<ShellToken, SyntaxError> {
         while let Some(' ' | '\t') = self.peek() {
             self.at += 1;
         }
@@ -99,7 +99,7 @@ impl Lexer {
         self.read_token().inspect(|_| self.token_line = line)
     }
 
-    fn read_token(&mut self) -> Result<ShellToken, Broken> {
+    fn read_token(&mut self) -> Result<ShellToken, SyntaxError> {
         match self.peek() {
             None => return Ok(ShellToken::End),
             Some('#') => {
@@ -107,14 +107,14 @@ impl Lexer {
                     self.at += 1;
                     // A backslash does not continue a comment.
                     if self.line() != self.token_line {
-                        return Ok(ShellToken::Sign("\n"));
+                        return Ok(ShellToken::Operator("\n"));
                     }
                 }
                 return self.token();
             }
             Some('\n') => {
                 self.at = self.jumps.get(&self.at).copied().unwrap_or(self.at + 1);
-                return Ok(ShellToken::Sign("\n"));
+                return Ok(ShellToken::Operator("\n"));
             }
             Some(_) => {}
         }
@@ -125,15 +125,15 @@ impl Lexer {
             self.depth -= 1;
             return Ok(ShellToken::Word(Word(vec![part(list)])));
         }
-        if let Some(sign) = SIGNS.iter().find(|sign| self.starts(sign)) {
+        if let Some(sign) = OPERATORS.iter().find(|sign| self.starts(sign)) {
             self.at += sign.len();
-            return Ok(ShellToken::Sign(sign));
+            return Ok(ShellToken::Operator(sign));
         }
         Ok(ShellToken::Word(self.word(&|letter| " \t\n;&|<>()".contains(letter))?))
     }
 
-    /// A word up to an unquoted letter that ends it.
-    pub(super) fn word(&mut self, ends: &dyn Fn(char) -> bool) -> Result<Word, Broken> {
+    /// Reads a word up to the first unquoted character for which `ends` is true.
+    pub(super) fn word(&mut self, ends: &dyn Fn(char) -> bool) -> Result<Word, SyntaxError> {
         let mut word = Word::default();
         while let Some(letter) = self.peek().filter(|letter| !ends(*letter)) {
             self.at += 1;
@@ -153,10 +153,10 @@ impl Lexer {
         Ok(word)
     }
 
-    fn single(&mut self, word: &mut Word) -> Result<(), Broken> {
+    fn single(&mut self, word: &mut Word) -> Result<(), SyntaxError> {
         word.add_text("", true);
         loop {
-            match self.next().ok_or(Broken)? {
+            match self.next().ok_or(SyntaxError)? {
                 '\'' => return Ok(()),
                 letter => word.add(letter, true),
             }
@@ -164,29 +164,29 @@ impl Lexer {
     }
 
     /// `$'a\n'`
-    fn escaped(&mut self, word: &mut Word) -> Result<(), Broken> {
+    fn escaped(&mut self, word: &mut Word) -> Result<(), SyntaxError> {
         word.add_text("", true);
         loop {
-            match self.next().ok_or(Broken)? {
+            match self.next().ok_or(SyntaxError)? {
                 '\'' => return Ok(()),
-                '\\' => word.add(unescaped(self.next().ok_or(Broken)?), true),
+                '\\' => word.add(unescaped(self.next().ok_or(SyntaxError)?), true),
                 letter => word.add(letter, true),
             }
         }
     }
 
-    /// What stands between double quotes, or in a here-document.
-    fn double(&mut self, word: &mut Word, ends: &dyn Fn(char) -> bool) -> Result<(), Broken> {
+    /// Reads the contents of double quotes, up to a character for which `ends` is true.
+    fn double(&mut self, word: &mut Word, ends: &dyn Fn(char) -> bool) -> Result<(), SyntaxError> {
         loop {
             match self.peek() {
-                None => return Err(Broken),
+                None => return Err(SyntaxError),
                 Some(letter) if ends(letter) => return Ok(()),
                 Some(letter) => self.double_letter(letter, word)?,
             }
         }
     }
 
-    fn double_letter(&mut self, letter: char, word: &mut Word) -> Result<(), Broken> {
+    fn double_letter(&mut self, letter: char, word: &mut Word) -> Result<(), SyntaxError> {
         self.at += 1;
         match letter {
             '\\' => match self.peek() {
@@ -202,8 +202,8 @@ impl Lexer {
         Ok(())
     }
 
-    /// A whole text as if it stood between double quotes; quotes in it are letters.
-    fn document(text: &str) -> Result<Word, Broken> {
+    /// Parses a here-document's body like a double-quoted string in which quotes are literal.
+    fn document(text: &str) -> Result<Word, SyntaxError> {
         let mut inner = Lexer::new(text);
         let mut word = Word::default();
         word.add_text("", true);
@@ -213,8 +213,8 @@ impl Lexer {
         Ok(word)
     }
 
-    /// What follows a dollar sign or stands between backticks.
-    fn expansion(&mut self, sign: char, word: &mut Word, quoted: bool) -> Result<(), Broken> {
+    /// Reads the expansion after a `$` or an opening backtick.
+    fn expansion(&mut self, sign: char, word: &mut Word, quoted: bool) -> Result<(), SyntaxError> {
         self.enter()?;
         let part = if sign == '`' {
             WordPart::Output { list: self.backticks()?, quoted }
@@ -231,17 +231,17 @@ impl Lexer {
                 word.add('$', true);
                 return Ok(());
             }
-            WordPart::Variable { name, index: None, how: How::Plain, quoted }
+            WordPart::Variable { name, index: None, how: ParameterOp::Plain, quoted }
         };
         self.depth -= 1;
         word.0.push(part);
         Ok(())
     }
 
-    fn backticks(&mut self) -> Result<CommandList, Broken> {
+    fn backticks(&mut self) -> Result<CommandList, SyntaxError> {
         let mut inside = String::new();
         loop {
-            match self.next().ok_or(Broken)? {
+            match self.next().ok_or(SyntaxError)? {
                 '`' => break,
                 '\\' if self.peek().is_some_and(|next| "`\\$".contains(next)) => {
                     inside.extend(self.next());
@@ -253,14 +253,14 @@ impl Lexer {
     }
 
     /// Up to `))`, with parentheses inside.
-    pub(super) fn arithmetic(&mut self) -> Result<Word, Broken> {
+    pub(super) fn arithmetic(&mut self) -> Result<Word, SyntaxError> {
         let mut word = Word::default();
         let mut open = 0;
         loop {
             if open == 0 && self.skips("))") {
                 return Ok(word);
             }
-            let letter = self.peek().ok_or(Broken)?;
+            let letter = self.peek().ok_or(SyntaxError)?;
             open += i32::from(letter == '(') - i32::from(letter == ')');
             match letter {
                 '"' | '\'' => self.at += 1,
@@ -290,7 +290,7 @@ impl Lexer {
     }
 
     /// `${...}`
-    fn braced(&mut self, quoted: bool) -> Result<WordPart, Broken> {
+    fn braced(&mut self, quoted: bool) -> Result<WordPart, SyntaxError> {
         let length = self.starts("#") && !self.starts("#}") && self.skips("#");
         let indirect = self.starts("!") && !self.starts("!}") && self.skips("!");
         let mut name = self.name();
@@ -306,18 +306,18 @@ impl Lexer {
             None
         };
         let how = match (length, indirect) {
-            (true, _) => How::Length,
-            (_, true) => How::Indirect,
+            (true, _) => ParameterOp::Length,
+            (_, true) => ParameterOp::Indirect,
             _ => self.operator(quoted)?,
         };
         if name.is_empty() || !self.skips("}") {
-            return Err(Broken);
+            return Err(SyntaxError);
         }
         Ok(WordPart::Variable { name, index, how, quoted })
     }
 
-    /// A word inside of braces: what is quoted around it is quoted in it.
-    fn inner(&mut self, quoted: bool, ends: &dyn Fn(char) -> bool) -> Result<Word, Broken> {
+    /// Reads a word inside `${...}`. It is quoted if the expansion is.
+    fn inner(&mut self, quoted: bool, ends: &dyn Fn(char) -> bool) -> Result<Word, SyntaxError> {
         let mut word = Word::default();
         if !quoted {
             return self.word(ends);
@@ -331,40 +331,42 @@ impl Lexer {
         Ok(word)
     }
 
-    fn operator(&mut self, quoted: bool) -> Result<How, Broken> {
+    fn operator(&mut self, quoted: bool) -> Result<ParameterOp, SyntaxError> {
         let closes = |letter| letter == '}';
         let empty = [":-", ":=", ":?", ":+"].iter().any(|sign| self.starts(sign));
         self.at += usize::from(empty);
-        let Some(sign) = self.peek() else { return Err(Broken) };
+        let Some(sign) = self.peek() else { return Err(SyntaxError) };
         self.at += usize::from(sign != '}');
         Ok(match sign {
-            '}' => How::Plain,
+            '}' => ParameterOp::Plain,
             '-' | '=' | '?' | '+' => {
-                How::Unless { sign, empty, word: self.inner(quoted, &closes)? }
+                ParameterOp::Unless { sign, empty, word: self.inner(quoted, &closes)? }
             }
             '#' | '%' => {
                 let long = self.skips(&sign.to_string());
-                How::Cut { back: sign == '%', long, pattern: self.word(&closes)? }
+                ParameterOp::Cut { back: sign == '%', long, pattern: self.word(&closes)? }
             }
             '/' => {
                 let all = self.skips("/");
                 let from = self.word(&|letter| letter == '/' || letter == '}')?;
                 let to = if self.skips("/") { self.word(&closes)? } else { Word::default() };
-                How::Replace { all, from, to }
+                ParameterOp::Replace { all, from, to }
             }
             ':' => {
                 let from = self.word(&|letter| letter == ':' || letter == '}')?;
                 let length = if self.skips(":") { Some(self.word(&closes)?) } else { None };
-                How::Slice { from, length }
+                ParameterOp::Slice { from, length }
             }
-            '^' | ',' => How::Case { upper: sign == '^', all: self.skips(&sign.to_string()) },
-            _ => return Err(Broken),
+            '^' | ',' => {
+                ParameterOp::Case { upper: sign == '^', all: self.skips(&sign.to_string()) }
+            }
+            _ => return Err(SyntaxError),
         })
     }
 
-    /// The text of a here-document that is announced here; `indented`: without its leading tabs.
-    pub(super) fn here(&mut self, indented: bool) -> Result<Word, Broken> {
-        let ShellToken::Word(end) = self.token()? else { return Err(Broken) };
+    /// Reads the body of the here-document whose delimiter comes next. `indented` strips leading tabs, as `<<-` does.
+    pub(super) fn here_document(&mut self, indented: bool) -> Result<Word, SyntaxError> {
+        let ShellToken::Word(end) = self.token()? else { return Err(SyntaxError) };
         let raw = end.0.iter().any(|part| matches!(part, WordPart::Text { quoted: true, .. }));
         let end: String = end
             .0

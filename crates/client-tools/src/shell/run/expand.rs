@@ -5,10 +5,10 @@
 
 use super::Shell;
 use crate::shell::braces::braces;
-use crate::shell::budget::afford;
-use crate::shell::syntax::{How, Word, WordPart};
+use crate::shell::budget::check_bytes;
+use crate::shell::syntax::{ParameterOp, Word, WordPart};
 use crate::shell::tape::{ShellFlow, ShellStop};
-use crate::shell::{number, pattern};
+use crate::shell::{arithmetic, pattern};
 use crate::words::order::Arrange;
 use std::sync::Arc;
 
@@ -74,7 +74,7 @@ impl Field {
 
 /// The letters of a word that nothing is done with.
 pub(in crate::shell) fn letters(word: &Word) -> Option<&str> {
-    word.letters()
+    word.literal()
 }
 
 impl Shell<'_> {
@@ -89,7 +89,7 @@ impl Shell<'_> {
                 self.spend(steps.max(1))?;
                 for field in fields {
                     let found =
-                        if field.wild { self.files_like(&field.pattern)? } else { Vec::new() };
+                        if field.wild { self.expand_glob(&field.pattern)? } else { Vec::new() };
                     if found.is_empty() { all.push(field.text) } else { all.extend(found) }
                 }
             }
@@ -97,13 +97,13 @@ impl Shell<'_> {
         Ok(all)
     }
 
-    /// A word as one text.
-    pub(in crate::shell) fn one(&mut self, word: &Word) -> ShellFlow<String> {
+    /// Expands a word into one string, without splitting or globbing.
+    pub(in crate::shell) fn expand_to_string(&mut self, word: &Word) -> ShellFlow<String> {
         let mut text = String::new();
-        for piece in self.deeper(|shell| shell.pieces(word))? {
+        for piece in self.nested(|shell| shell.pieces(word))? {
             match piece.kind {
                 Kind::End => text.push(' '),
-                Kind::Written if text.is_empty() => text += &self.at_home(&piece.text),
+                Kind::Written if text.is_empty() => text += &self.expand_tilde(&piece.text),
                 _ => text += &piece.text,
             }
         }
@@ -113,7 +113,7 @@ impl Shell<'_> {
     /// A word as a pattern.
     pub(in crate::shell) fn pattern(&mut self, word: &Word) -> ShellFlow<String> {
         let mut text = String::new();
-        for piece in self.deeper(|shell| shell.pieces(word))? {
+        for piece in self.nested(|shell| shell.pieces(word))? {
             match piece.kind {
                 Kind::Quoted => pattern::literal(&piece.text, &mut text),
                 _ => text += &piece.text,
@@ -125,7 +125,7 @@ impl Shell<'_> {
     /// A word as a regular expression, in which quoted text is literal.
     pub(in crate::shell) fn regex(&mut self, word: &Word) -> ShellFlow<String> {
         let mut text = String::new();
-        for piece in self.deeper(|shell| shell.pieces(word))? {
+        for piece in self.nested(|shell| shell.pieces(word))? {
             for letter in piece.text.chars() {
                 // The lexer marks a final `$` as quoted.
                 if piece.kind == Kind::Quoted && r"\.[]()*+?{}|^".contains(letter) {
@@ -137,8 +137,8 @@ impl Shell<'_> {
         Ok(text)
     }
 
-    /// `~/x`
-    fn at_home(&self, text: &str) -> String {
+    /// Expands a leading `~` to the home directory.
+    fn expand_tilde(&self, text: &str) -> String {
         match text.strip_prefix('~') {
             Some(rest) if rest.is_empty() || rest.starts_with('/') => {
                 format!("{}{rest}", self.state.get("HOME").unwrap_or("/root"))
@@ -150,14 +150,14 @@ impl Shell<'_> {
     fn fields(&mut self, word: &Word) -> ShellFlow<Vec<Field>> {
         let between = self.state.get("IFS").unwrap_or(" \t\n").to_owned();
         let (mut done, mut open): (Vec<Field>, Option<Field>) = (Vec::new(), None);
-        let pieces = self.deeper(|shell| shell.pieces(word))?;
+        let pieces = self.nested(|shell| shell.pieces(word))?;
         let nothing = pieces.iter().any(|piece| piece.kind == Kind::None)
             && pieces.iter().all(|piece| piece.text.is_empty());
         for piece in pieces {
             match piece.kind {
                 Kind::Quoted => open.get_or_insert_default().push(&piece.text, true),
                 Kind::Written if open.is_none() && done.is_empty() => {
-                    let text = self.at_home(&piece.text);
+                    let text = self.expand_tilde(&piece.text);
                     open.get_or_insert_default().push(&text, false);
                 }
                 Kind::Written => open.get_or_insert_default().push(&piece.text, false),
@@ -215,7 +215,7 @@ impl Shell<'_> {
                 WordPart::Variable { name, index, how, quoted } => {
                     let values = self.variable(name, index.as_ref(), how, *quoted)?;
                     bytes += values.bytes();
-                    afford(bytes)?;
+                    check_bytes(bytes)?;
                     self.add_values(values, *quoted, &mut pieces);
                     continue;
                 }
@@ -284,7 +284,7 @@ impl Shell<'_> {
         if values.is_empty() && UNSUPPORTED_VARIABLES.split(' ').any(|it| it == name) {
             self.note_unsupported(&format!("${name}"));
         }
-        let at = match index.map(|index| (index, index.letters())) {
+        let at = match index.map(|index| (index, index.literal())) {
             None => 0,
             Some((_, Some("@"))) => return Ok(Values::Many(values.to_vec(), false)),
             Some((_, Some("*"))) => return Ok(Values::Many(values.to_vec(), true)),
@@ -297,12 +297,17 @@ impl Shell<'_> {
         Ok(Values::One(values.get(at).cloned()))
     }
 
-    /// The same, but with `set -u` an unset variable without a default ends the script.
-    fn checked_values(&mut self, name: &str, index: Option<&Word>, how: &How) -> ShellFlow<Values> {
+    /// Like `values`, but under `set -u` an unset variable without a default ends the script.
+    fn checked_values(
+        &mut self,
+        name: &str,
+        index: Option<&Word>,
+        how: &ParameterOp,
+    ) -> ShellFlow<Values> {
         let values = self.values(name, index)?;
         if self.state.options.nounset
             && matches!(values, Values::One(None))
-            && !matches!(how, How::Unless { .. })
+            && !matches!(how, ParameterOp::Unless { .. })
         {
             self.err(&format!("bash: {name}: unbound variable\n"))?;
             return Err(ShellStop::Exit(1));
@@ -314,19 +319,19 @@ impl Shell<'_> {
         &mut self,
         name: &str,
         index: Option<&Word>,
-        how: &How,
+        how: &ParameterOp,
         quoted: bool,
     ) -> ShellFlow<Values> {
         let values = self.checked_values(name, index, how)?;
         let one = |text: String| Ok(Values::One(Some(text)));
         match how {
-            How::Plain => Ok(values),
-            How::Length => one(match values {
+            ParameterOp::Plain => Ok(values),
+            ParameterOp::Length => one(match values {
                 Values::One(value) => value.unwrap_or_default().chars().count(),
                 Values::Many(values, _) => values.len(),
             }
             .to_string()),
-            How::Indirect => match values {
+            ParameterOp::Indirect => match values {
                 Values::One(Some(name)) => self.values(&name, None),
                 // `${!array[@]}`
                 Values::Many(values, joined) => Ok(Values::Many(
@@ -335,30 +340,30 @@ impl Shell<'_> {
                 )),
                 unset @ Values::One(None) => Ok(unset),
             },
-            How::Unless { sign, empty, word } => {
-                self.unless(name, values, *sign, *empty, word, quoted)
+            ParameterOp::Unless { sign, empty, word } => {
+                self.expand_default(name, values, *sign, *empty, word, quoted)
             }
-            How::Cut { back, long, pattern } => {
+            ParameterOp::Cut { back, long, pattern } => {
                 let wanted = self.pattern(pattern)?;
                 self.matching(&wanted, |shell, glob| {
                     shell.each(values, |text| glob.cut(text, *back, *long).to_owned())
                 })
             }
-            How::Replace { all, from, to } => {
-                let (from, to) = (self.pattern(from)?, self.one(to)?);
+            ParameterOp::Replace { all, from, to } => {
+                let (from, to) = (self.pattern(from)?, self.expand_to_string(to)?);
                 self.matching(&from, |shell, glob| {
                     shell.each(values, |text| glob.replace(text, &to, *all))
                 })
             }
-            How::Case { upper, all } => self.each(values, |text| {
+            ParameterOp::Case { upper, all } => self.each(values, |text| {
                 let turned =
                     |part: &str| if *upper { part.to_uppercase() } else { part.to_lowercase() };
                 let end = text.chars().next().map_or(0, char::len_utf8);
                 if *all { turned(text) } else { turned(&text[..end]) + &text[end..] }
             }),
-            How::Slice { from, length } => {
-                let from = self.one(from)?;
-                let from = number::value(&mut self.state, &from)?.unwrap_or(0);
+            ParameterOp::Slice { from, length } => {
+                let from = self.expand_to_string(from)?;
+                let from = arithmetic::value(&mut self.state, &from)?.unwrap_or(0);
                 let length = match length {
                     Some(length) => Some(self.number(length)?),
                     None => None,
@@ -390,8 +395,8 @@ impl Shell<'_> {
         })
     }
 
-    /// `${name:-word}` and its like.
-    fn unless(
+    /// Expands `${name:-word}` and the related `=`, `?` and `+` forms.
+    fn expand_default(
         &mut self,
         name: &str,
         values: Values,
@@ -409,7 +414,7 @@ impl Shell<'_> {
             ('-' | '=' | '?', true) => Ok(values),
             ('+', false) => Ok(Values::One(Some(String::new()))),
             ('?', false) => {
-                let why = self.one(word)?;
+                let why = self.expand_to_string(word)?;
                 self.err(&format!(
                     "sh: {name}: {}\n",
                     if why.is_empty() { "parameter not set" } else { &why }
@@ -417,11 +422,11 @@ impl Shell<'_> {
                 Err(ShellStop::Exit(2))
             }
             ('=', false) => {
-                let text = self.one(word)?;
+                let text = self.expand_to_string(word)?;
                 self.state.set(name, text.clone());
                 Ok(Values::One(Some(text)))
             }
-            _ if quoted => Ok(Values::One(Some(self.one(word)?))),
+            _ if quoted => Ok(Values::One(Some(self.expand_to_string(word)?))),
             _ => {
                 let fields = self.fields(word)?;
                 Ok(Values::Many(fields.into_iter().map(|field| field.text).collect(), false))
@@ -429,8 +434,8 @@ impl Shell<'_> {
         }
     }
 
-    /// The files and folders whose path matches, in their order.
-    fn files_like(&mut self, wanted: &str) -> ShellFlow<Vec<String>> {
+    /// The files and directories that match a glob pattern, sorted.
+    fn expand_glob(&mut self, wanted: &str) -> ShellFlow<Vec<String>> {
         let whole = if wanted.starts_with('/') {
             wanted.to_owned()
         } else {
@@ -456,7 +461,7 @@ impl Shell<'_> {
                 *path = path.strip_prefix(&inside).unwrap_or(path).to_owned();
             }
         }
-        self.spend(glob.bill()?).map(|()| found)
+        self.spend(glob.steps_used()?).map(|()| found)
     }
 }
 

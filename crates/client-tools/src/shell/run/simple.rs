@@ -1,7 +1,7 @@
 //! Simple commands: assignments, and calls of programs and functions.
 
 use super::Shell;
-use crate::shell::budget::{COPIED_BYTES_PER_STEP, afford, check_words};
+use crate::shell::budget::{COPIED_BYTES_PER_STEP, check_bytes, check_words};
 use crate::shell::syntax::{Assign, AssignedValue, ShellCommand, Word, WordPart};
 use crate::shell::tape::{ShellFlow, ShellStop};
 use std::sync::Arc;
@@ -12,14 +12,14 @@ const DECLARATIONS: [&str; 5] = ["export", "local", "declare", "readonly", "type
 impl Shell<'_> {
     /// The words of a command. An assignment after `local` and the like is not split.
     fn arguments(&mut self, words: &[Word]) -> ShellFlow<Vec<String>> {
-        if !words.first().and_then(Word::letters).is_some_and(|name| DECLARATIONS.contains(&name)) {
+        if !words.first().and_then(Word::literal).is_some_and(|name| DECLARATIONS.contains(&name)) {
             return self.words(words);
         }
         let mut argv = Vec::new();
         for word in words {
             match word.0.first() {
                 Some(WordPart::Text { text, quoted: false }) if text.contains('=') => {
-                    let text = self.one(word)?;
+                    let text = self.expand_to_string(word)?;
                     self.spend(1 + text.len() / 64)?;
                     argv.push(text);
                 }
@@ -38,7 +38,7 @@ impl Shell<'_> {
             && self.state.first_local.is_some()
             && !words.iter().any(|word| word.starts_with('-') && word.contains('g'))
         {
-            self.hide(words.iter().chain(names()));
+            self.make_local(words.iter().chain(names()));
         }
         if argv.first().is_none_or(|name| DECLARATIONS.contains(&name.as_str())) {
             let reads_status = |assign: &Assign| matches!(&assign.value, AssignedValue::One(word) if word.has_status());
@@ -83,7 +83,7 @@ impl Shell<'_> {
             return Err(ShellStop::Exit(1));
         };
         check_words(at + 1)?;
-        let (at, text) = (at as usize, self.one(word)?);
+        let (at, text) = (at as usize, self.expand_to_string(word)?);
         if name == "SECONDS" {
             self.state.set_seconds(text.parse().unwrap_or(0));
         }
@@ -101,7 +101,7 @@ impl Shell<'_> {
             values[at] = text
         }
         let after = values[at].len();
-        afford(after)?;
+        check_bytes(after)?;
         self.spend(after.saturating_sub(before) / 64 + after / COPIED_BYTES_PER_STEP)
     }
 
@@ -123,7 +123,7 @@ impl Shell<'_> {
         let args = std::iter::once(zero).chain(argv.iter().skip(1).cloned()).collect();
         let before = std::mem::replace(&mut self.state.args, Arc::new(args));
         self.state.calls += 1;
-        let outer = self.state.hidden.len();
+        let outer = self.state.shadowed.len();
         let first_local = self.state.first_local.replace(outer);
         let (position, trap) = (self.state.position, self.suspend_error_trap());
         if body.line != 0 {
@@ -131,7 +131,7 @@ impl Shell<'_> {
         }
         let result = self.command(body);
         self.state.calls -= 1;
-        let hidden = self.state.hidden.split_off(outer.min(self.state.hidden.len()));
+        let hidden = self.state.shadowed.split_off(outer.min(self.state.shadowed.len()));
         self.state.restore_variables(hidden);
         (self.state.args, self.state.first_local) = (before, first_local);
         self.state.options.error_trap = self.state.options.error_trap.take().or(trap);

@@ -1,8 +1,8 @@
 //! Standard input, output and error: writing to them, capturing them and redirecting them.
 
 use super::Shell;
-use crate::shell::budget::{COPIED_BYTES_PER_STEP, afford};
-use crate::shell::state::Target;
+use crate::shell::budget::{COPIED_BYTES_PER_STEP, check_bytes};
+use crate::shell::state::OutputTarget;
 use crate::shell::syntax::{CommandKind, CommandList, Redirect, RedirectKind, Word, WordPart};
 use crate::shell::tape::{ShellFlow, ShellStop};
 
@@ -10,22 +10,22 @@ use crate::shell::tape::{ShellFlow, ShellStop};
 fn only_command(list: &CommandList) -> Option<(&[Word], &[Redirect])> {
     let [item] = &**list else { return None };
     let ([command], []) = (&item.first.commands[..], &item.rest[..]) else { return None };
-    let CommandKind::Simple { words, .. } = &command.what else { return None };
+    let CommandKind::Simple { words, .. } = &command.kind else { return None };
     Some((words, &command.redirects))
 }
 
 impl Shell<'_> {
-    /// What something prints.
-    pub(in crate::shell) fn catch(
+    /// Runs `run` and returns its captured standard output.
+    pub(in crate::shell) fn capture_output(
         &mut self,
         run: impl FnOnce(&mut Self) -> ShellFlow<()>,
     ) -> ShellFlow<String> {
-        let place = Target::Caught(self.state.caught.len());
+        let place = OutputTarget::Captured(self.state.captures.len());
         let before = std::mem::replace(&mut self.state.out, place);
-        self.state.caught.push(String::new());
+        self.state.captures.push(String::new());
         run(self)?;
         self.state.out = before;
-        Ok(self.state.caught.pop().unwrap_or_default())
+        Ok(self.state.captures.pop().unwrap_or_default())
     }
 
     /// The output of `$(...)` or `<(...)`.
@@ -40,32 +40,34 @@ impl Shell<'_> {
                 _ => shell.list(list),
             }
         };
-        self.catch(|shell| shell.apart(run)).inspect(|_| self.state.position = position)
+        self.capture_output(|shell| shell.in_subshell(run))
+            .inspect(|_| self.state.position = position)
     }
 
     /// The target that `>(tee FILE...)` stands for; `None` for any other word.
-    fn tee_target(&mut self, word: &Word) -> ShellFlow<Option<Target>> {
+    fn tee_target(&mut self, word: &Word) -> ShellFlow<Option<OutputTarget>> {
         let [WordPart::InputFile(list)] = &word.0[..] else { return Ok(None) };
         let Some(([name, words @ ..], redirects)) = only_command(list) else { return Ok(None) };
-        if name.letters() != Some("tee") {
+        if name.literal() != Some("tee") {
             return Ok(None);
         }
         let words = self.words(words)?;
         let (options, paths) = crate::shell::tools::split(&words, "");
         let appends = options.iter().any(|it| matches!(it, ('a', _) | ('-', "append")));
-        let mut paths: Vec<String> = paths.iter().map(|path| self.state.whole(path)).collect();
+        let mut paths: Vec<String> =
+            paths.iter().map(|path| self.state.absolute_path(path)).collect();
         paths.iter().for_each(|path| self.state.write(path, "", appends));
-        let mut next = Target::Nowhere;
+        let mut next = OutputTarget::Nowhere;
         self.redirected(redirects, |shell| {
             next = shell.state.out.clone();
             Ok(())
         })?;
-        if let Target::Tee(more, last) = next {
+        if let OutputTarget::Tee(more, last) = next {
             paths.extend(more);
             next = *last;
         }
         self.spend(paths.len())?;
-        Ok(Some(Target::Tee(paths, Box::new(next))))
+        Ok(Some(OutputTarget::Tee(paths, Box::new(next))))
     }
 
     /// Prints to standard output.
@@ -85,34 +87,34 @@ impl Shell<'_> {
         let target = self.state.err.clone();
         self.write(&target, text)
     }
-    fn write(&mut self, target: &Target, text: &str) -> ShellFlow<()> {
+    fn write(&mut self, target: &OutputTarget, text: &str) -> ShellFlow<()> {
         if text.is_empty() {
             return Ok(());
         }
-        afford(text.len())?;
+        check_bytes(text.len())?;
         self.spend(text.len() / 64)?;
         match target {
-            Target::Nowhere => {}
-            Target::Tee(paths, next) => {
+            OutputTarget::Nowhere => {}
+            OutputTarget::Tee(paths, next) => {
                 for path in paths {
-                    self.write(&Target::File(path.clone()), text)?;
+                    self.write(&OutputTarget::File(path.clone()), text)?;
                 }
                 self.write(next, text)?;
             }
-            Target::Shown { error } => {
+            OutputTarget::Shown { error } => {
                 self.state.shown += 1;
                 self.tape.show(self.state.shown, *error, text.to_owned());
             }
-            Target::Caught(place) => {
-                if let Some(caught) = self.state.caught.get_mut(*place) {
-                    afford(caught.len() + text.len())?;
+            OutputTarget::Captured(place) => {
+                if let Some(caught) = self.state.captures.get_mut(*place) {
+                    check_bytes(caught.len() + text.len())?;
                     caught.push_str(text);
                 }
             }
-            Target::File(path) => {
-                // What is there is copied.
+            OutputTarget::File(path) => {
+                // Appending copies the existing contents, so count them as work.
                 let there = self.state.files.get(path).map_or(0, |text| text.len());
-                afford(there + text.len())?;
+                check_bytes(there + text.len())?;
                 self.spend(there / COPIED_BYTES_PER_STEP)?;
                 self.state.write(path, text, true);
             }
@@ -156,9 +158,9 @@ impl Shell<'_> {
             self.state.reads_terminal &=
                 !matches!(kind, RedirectKind::Text(_) | RedirectKind::From(_));
             match kind {
-                RedirectKind::Text(word) => self.state.input = self.one(word)?.into(),
+                RedirectKind::Text(word) => self.state.input = self.expand_to_string(word)?.into(),
                 RedirectKind::From(word) => {
-                    let path = self.one(word)?;
+                    let path = self.expand_to_string(word)?;
                     let Some(text) = self.state.read(&path) else {
                         self.check_path("<", &path);
                         self.err(&format!("sh: {path}: No such file or directory\n"))?;
@@ -167,14 +169,14 @@ impl Shell<'_> {
                     };
                     self.state.input = text;
                 }
-                RedirectKind::Like(word) => {
-                    let like = match self.one(word)?.as_str() {
+                RedirectKind::Duplicate(word) => {
+                    let like = match self.expand_to_string(word)?.as_str() {
                         "1" => self.state.out.clone(),
                         "2" => self.state.err.clone(),
-                        "-" => Target::Nowhere,
+                        "-" => OutputTarget::Nowhere,
                         other => {
                             self.note_unsupported(&format!("/dev/fd/{other}"));
-                            Target::Nowhere
+                            OutputTarget::Nowhere
                         }
                     };
                     *self.stream(*stream) = like;
@@ -195,11 +197,11 @@ impl Shell<'_> {
     }
 
     /// Opens what follows `>`; `None` if that fails.
-    fn open_target(&mut self, word: &Word, append: bool) -> ShellFlow<Option<Target>> {
+    fn open_target(&mut self, word: &Word, append: bool) -> ShellFlow<Option<OutputTarget>> {
         if let Some(target) = self.tee_target(word)? {
             return Ok(Some(target));
         }
-        let path = self.one(word)?;
+        let path = self.expand_to_string(word)?;
         if ["/dev/tcp/", "/proc/sys", "/sys/"].iter().any(|it| path.starts_with(it)) {
             self.note_unsupported(&format!("> {path}"));
         }
@@ -211,17 +213,17 @@ impl Shell<'_> {
                 .then(|| self.state.out.clone()));
         }
         Ok(Some(match path.as_str() {
-            "/dev/null" => Target::Nowhere,
-            "/dev/stdout" | "/proc/1/fd/1" | "/dev/tty" => Target::Shown { error: false },
-            "/dev/stderr" | "/proc/1/fd/2" => Target::Shown { error: true },
+            "/dev/null" => OutputTarget::Nowhere,
+            "/dev/stdout" | "/proc/1/fd/1" | "/dev/tty" => OutputTarget::Shown { error: false },
+            "/dev/stderr" | "/proc/1/fd/2" => OutputTarget::Shown { error: true },
             _ => {
                 self.state.write(&path, "", append);
-                Target::File(self.state.whole(&path))
+                OutputTarget::File(self.state.absolute_path(&path))
             }
         }))
     }
 
-    fn stream(&mut self, number: u8) -> &mut Target {
+    fn stream(&mut self, number: u8) -> &mut OutputTarget {
         if number == 2 { &mut self.state.err } else { &mut self.state.out }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::args::Args;
 use super::tool::{Tool, ToolError, ToolResult, WORK_PER_BYTE, lines, require, supported};
-use crate::shell::budget::WIDEST;
+use crate::shell::budget::MAX_PADDING;
 
 pub(super) fn cut(tool: &mut Tool, words: &[String]) -> ToolResult {
     let declared = "f|fields= b|c|bytes|characters= d|delimiter= s|only-delimited complement \
@@ -108,7 +108,7 @@ pub(super) fn nl(tool: &mut Tool, words: &[String]) -> ToolResult {
     let args = Args::parse(words, declared)?;
     let (style, separator) = (args.value("b").unwrap_or("t"), args.value("s").unwrap_or("\t"));
     let (mut number, width) = (args.number("v")?.unwrap_or(1), args.number("w")?.unwrap_or(6));
-    require(["a", "t"].contains(&style) && (1..=WIDEST).contains(&width))?;
+    require(["a", "t"].contains(&style) && (1..=MAX_PADDING).contains(&width))?;
     for line in lines(&tool.read_all(args.files())?) {
         // Such a line begins a section with its own numbering.
         require(!line.starts_with("\\:"))?;

@@ -2,7 +2,7 @@
 
 use super::args::Args;
 use super::tool::{Tool, ToolResult, require, supported};
-use crate::shell::budget::{YES_LINES, afford};
+use crate::shell::budget::{YES_LINES, check_bytes};
 use crate::shell::parse::is_name;
 
 pub(super) fn cat(tool: &mut Tool, words: &[String]) -> ToolResult {
@@ -67,7 +67,7 @@ pub(super) fn head_or_tail(tool: &mut Tool, words: &[String]) -> ToolResult {
         require(!count.starts_with('-'))?;
         let bytes = tool.state.input.len();
         let copies = number.div_ceil(if unit == "n" { YES_LINES } else { bytes });
-        afford(copies.saturating_mul(bytes))?;
+        check_bytes(copies.saturating_mul(bytes))?;
         tool.state.input = tool.state.input.repeat(copies).into();
     }
     // Only the end of a pipe ends `tail -f`.
@@ -175,7 +175,7 @@ fn variable(text: &str) -> Option<(&str, &str)> {
 
 pub(super) fn yes(tool: &mut Tool, words: &[String]) -> ToolResult {
     let line = if words.is_empty() { "y".into() } else { words.join(" ") };
-    afford(line.len() * YES_LINES)?;
+    check_bytes(line.len() * YES_LINES)?;
     let text = (line + "\n").repeat(YES_LINES);
     tool.state.yes_output = Some(text.as_str().into());
     tool.print(&text)

@@ -1,6 +1,6 @@
 //! Numbers as C reads and prints them, for `awk`, `seq` and `sort`.
 
-use crate::shell::budget::WIDEST;
+use crate::shell::budget::MAX_PADDING;
 
 /// The decimal number that a text starts with, and the rest.
 pub(in crate::shell) fn number_prefix(text: &str) -> Option<(f64, &str)> {
@@ -32,7 +32,7 @@ impl<'a> Conversion<'a> {
         let number = |text: &'a str| {
             let (digits, rest) = text.split_at(text.bytes().take_while(u8::is_ascii_digit).count());
             let number = if digits.is_empty() { 0 } else { digits.parse().ok()? };
-            (number <= WIDEST).then_some((number, rest))
+            (number <= MAX_PADDING).then_some((number, rest))
         };
         // The flag `'` groups digits, but not in the C locale.
         let rest = text.trim_start_matches(['-', '+', ' ', '0', '\'']);

@@ -4,7 +4,7 @@
 
 use super::args::Args;
 use super::tool::{Tool, ToolResult, lines, require, supported};
-use crate::shell::budget::afford;
+use crate::shell::budget::check_bytes;
 use crate::shell::regex::{Dialect, Extent, Regex, Syntax, WORK_PER_STEP};
 
 const OPTIONS: &str = "E|extended-regexp F|fixed-strings G|basic-regexp P|perl-regexp e|regexp= \
@@ -160,7 +160,7 @@ impl Grep<'_> {
                         copied = end;
                     }
                 }
-                afford(out.len())
+                check_bytes(out.len())
             })?;
         }
         if !only_matches {

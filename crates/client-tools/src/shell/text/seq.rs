@@ -3,7 +3,7 @@
 use super::args::Args;
 use super::format::Conversion;
 use super::tool::{Tool, ToolResult, require, supported};
-use crate::shell::budget::{afford, checked_width};
+use crate::shell::budget::{check_bytes, checked_width};
 
 pub(super) fn seq(tool: &mut Tool, words: &[String]) -> ToolResult {
     // A negative number is an operand, not an option.
@@ -29,7 +29,7 @@ pub(super) fn seq(tool: &mut Tool, words: &[String]) -> ToolResult {
     require(by != 0 && scale < 10)?;
     if (from < to) == (0 < by) {
         // Each number takes at least a byte.
-        afford(usize::try_from(to.abs_diff(from) / by.unsigned_abs()).unwrap_or(usize::MAX))?;
+        check_bytes(usize::try_from(to.abs_diff(from) / by.unsigned_abs()).unwrap_or(usize::MAX))?;
     }
     let whole_digits = |text: &str| text.split('.').next().map_or(0, |whole| whole.len().max(1));
     let width = if args.has("w") { whole_digits(first).max(whole_digits(last)) } else { 0 };

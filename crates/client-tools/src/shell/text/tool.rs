@@ -1,6 +1,6 @@
 //! One call of a text program: what it reads, what it prints, and how much work it may still do.
 
-use crate::shell::budget::afford;
+use crate::shell::budget::check_bytes;
 use crate::shell::regex::charge;
 use crate::shell::state::ShellState;
 use crate::shell::tape::ShellStop;
@@ -66,7 +66,7 @@ impl<'a> Tool<'a> {
 
     pub(in crate::shell) fn print_to(&mut self, is_error: bool, text: &str) -> ToolResult {
         self.printed_bytes += text.len();
-        afford(self.printed_bytes)?;
+        check_bytes(self.printed_bytes)?;
         match self.printed.last_mut() {
             Some((stream, last)) if *stream == is_error => last.push_str(text),
             _ => self.printed.push((is_error, text.to_owned())),

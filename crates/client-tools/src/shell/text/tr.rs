@@ -4,7 +4,7 @@
 
 use super::args::Args;
 use super::tool::{Tool, ToolResult, require, supported};
-use crate::shell::budget::WIDEST;
+use crate::shell::budget::MAX_PADDING;
 use crate::shell::regex::{class, escape};
 
 pub(super) fn tr(tool: &mut Tool, words: &[String]) -> ToolResult {
@@ -63,7 +63,7 @@ fn expand(mut set: &str) -> Option<Vec<u8>> {
         } else {
             all.extend(first.to_string().bytes());
         }
-        if WIDEST < all.len() {
+        if MAX_PADDING < all.len() {
             return None;
         }
     }

@@ -1,7 +1,7 @@
 //! Adding a key set: its `SET` commands, and the count of their results.
 
 use crate::client::machine::pipeline::{CallEnd, FailureCause};
-use crate::internal::key_set::KeySet;
+use crate::key_set::KeySet;
 use crate::words::{Argv, Millis, Reply};
 use bytes::Bytes;
 use std::collections::BTreeMap;

@@ -1,18 +1,13 @@
 //! The actions that add keys and set the traffic. They are stored as jobs, with their parameters as JSON.
 
 use crate::client::spec::MAX_SEEDS;
-use crate::internal::key_set::{
+use crate::key_set::{
     KeySet, KeySetErrorKind, MAX_BULK_BYTES, MAX_BULK_KEYS, MAX_KEY_BYTES, display_name,
 };
 use crate::shapes::ContainerIx;
-use crate::shapes::action::{Action, Place};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::net::{Ipv4Addr, SocketAddrV4};
-
-pub(crate) const ADD_PROGRAM: &str = "slotlab-add-keys";
-pub(crate) const CANCEL_PROGRAM: &str = "slotlab-cancel-add-keys";
-pub(crate) const TRAFFIC_PROGRAM: &str = "slotlab-traffic";
 
 /// How a workload connects to the servers.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -82,18 +77,6 @@ impl Access {
 }
 
 impl AddKeys {
-    /// The action that adds these keys.
-    pub fn action(at: Place, keys: &KeySet, access: Access) -> Action {
-        let spec = AddKeys { keys: keys.to_string(), count: keys.count(), access };
-        let json = serde_json::to_string(&spec).unwrap_or_default();
-        Action::RunJob { at, argv: vec![ADD_PROGRAM.into(), json, spec.keys], stdin: None }
-    }
-
-    /// The action that stops all adding of keys.
-    pub fn cancel() -> Action {
-        Action::RunJob { at: Place::Host, argv: vec![CANCEL_PROGRAM.into()], stdin: None }
-    }
-
     /// Its keys, or what is wrong with them.
     pub fn key_set(&self) -> Result<KeySet, String> {
         match KeySet::from_line(&self.keys) {
@@ -134,12 +117,6 @@ impl SetTraffic {
             return Err(format!("a hot key has at most {MAX_KEY_BYTES} bytes"));
         }
         self.access.check()
-    }
-
-    /// The action that applies it.
-    pub fn action(&self, at: Place) -> Action {
-        let json = serde_json::to_string(self).unwrap_or_default();
-        Action::RunJob { at, argv: vec![TRAFFIC_PROGRAM.into(), json], stdin: None }
     }
 }
 

@@ -8,7 +8,7 @@ use std::net::IpAddr;
 
 /// Which clients may run a protected command: the value of `enable-debug-command`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
-#[serde(from = "Written", into = "Written")]
+#[serde(from = "SerializedAllowed", into = "SerializedAllowed")]
 pub enum Allowed {
     /// No client.
     #[default]
@@ -51,29 +51,29 @@ impl ConfigValue for Allowed {
 /// As recordings have it: there was a time without `local`.
 #[derive(Serialize, Deserialize)]
 #[serde(untagged)]
-enum Written {
+enum SerializedAllowed {
     Plain(bool),
     Word(String),
 }
 
-impl From<Written> for Allowed {
-    fn from(written: Written) -> Allowed {
+impl From<SerializedAllowed> for Allowed {
+    fn from(written: SerializedAllowed) -> Allowed {
         let mut allowed = Allowed::No;
         match written {
-            Written::Plain(true) => allowed = Allowed::Yes,
-            Written::Plain(false) => {}
-            Written::Word(word) => allowed.write(&word),
+            SerializedAllowed::Plain(true) => allowed = Allowed::Yes,
+            SerializedAllowed::Plain(false) => {}
+            SerializedAllowed::Word(word) => allowed.write(&word),
         }
         allowed
     }
 }
 
-impl From<Allowed> for Written {
-    fn from(allowed: Allowed) -> Written {
+impl From<Allowed> for SerializedAllowed {
+    fn from(allowed: Allowed) -> SerializedAllowed {
         match allowed {
-            Allowed::No => Written::Plain(false),
-            Allowed::Yes => Written::Plain(true),
-            Allowed::Local => Written::Word(allowed.read()),
+            Allowed::No => SerializedAllowed::Plain(false),
+            Allowed::Yes => SerializedAllowed::Plain(true),
+            Allowed::Local => SerializedAllowed::Word(allowed.read()),
         }
     }
 }

@@ -80,9 +80,13 @@ impl Events {
         LETTERS.find(letter).is_some_and(|place| self.0 & 1 << place != 0)
     }
     /// Whether the class of an event, such as `lpush`, is enabled. `K` and `E` are not checked.
-    pub fn tell(self, event: &str) -> bool {
+    pub fn is_enabled_for(self, event: &str) -> bool {
         let class = || CLASSES.iter().find(|(_, events)| events.contains(&event));
         self.0 != 0 && class().is_some_and(|(letter, _)| self.has(*letter))
+    }
+    #[doc(hidden)]
+    pub fn tell(self, event: &str) -> bool {
+        self.is_enabled_for(event)
     }
 }
 

@@ -5,16 +5,16 @@ use miniz_oxide::deflate::compress_to_vec;
 
 pub(super) static CRC32: Crc<u32> = Crc::<u32>::new(&CRC_32_ISO_HDLC);
 
-/// How hard it tries, of 10.
-const EFFORT: u8 = 6;
+/// The compression level, out of 10.
+const COMPRESSION_LEVEL: u8 = 6;
 /// Names are UTF-8.
 const UTF8: u16 = 1 << 11;
 const DEFLATE: u16 = 8;
 /// The first day that the format knows: 1 January 1980. The same run gives the same file.
 const DATE: u16 = 1 << 5 | 1;
-/// A file of Unix that may be run, or only read.
-const RUN: u32 = 0o100_755 << 16;
-const READ: u32 = 0o100_644 << 16;
+/// The Unix attributes of an executable file. `MODE_REGULAR` has those of an ordinary file.
+const MODE_EXECUTABLE: u32 = 0o100_755 << 16;
+const MODE_REGULAR: u32 = 0o100_644 << 16;
 
 /// Creates a zip archive from `(path, content)` pairs. Files ending in `.sh` are executable.
 pub fn zip<T: AsRef<[u8]>>(files: &[(String, T)]) -> Vec<u8> {
@@ -24,7 +24,7 @@ pub fn zip<T: AsRef<[u8]>>(files: &[(String, T)]) -> Vec<u8> {
 fn pack(files: &[(&str, &[u8])]) -> Vec<u8> {
     let (mut out, mut directory) = (Vec::new(), Vec::new());
     for (path, content) in files {
-        let packed = compress_to_vec(content, EFFORT);
+        let packed = compress_to_vec(content, COMPRESSION_LEVEL);
         let offset = out.len() as u32;
         let mut common = Vec::new();
         for number in [20, UTF8, DEFLATE, 0, DATE] {
@@ -43,7 +43,7 @@ fn pack(files: &[(&str, &[u8])]) -> Vec<u8> {
         directory.extend(b"PK\x01\x02\x14\x03");
         directory.extend(&common);
         directory.extend([0; 6]);
-        let mode = if path.ends_with(".sh") { RUN } else { READ };
+        let mode = if path.ends_with(".sh") { MODE_EXECUTABLE } else { MODE_REGULAR };
         directory.extend([mode, offset].into_iter().flat_map(u32::to_le_bytes));
         directory.extend(path.as_bytes());
     }

@@ -16,13 +16,13 @@ const START: Time = Time::from_unix_s(2_500_000_000);
 
 /// What servers have logged and what the tool has printed.
 #[derive(Default)]
-struct Heard {
+struct CapturedOutput {
     logs: BTreeMap<ContainerIx, String>,
     printed: [String; 2],
     exit: Option<i32>,
 }
 
-impl Log for Heard {
+impl Log for CapturedOutput {
     fn entry(&mut self, entry: Entry) {
         match (entry.who, &entry.what) {
             (Who::Container(ix), What::Logged(line)) => {
@@ -44,7 +44,7 @@ pub(super) struct Player {
     seed: u64,
     names: Vec<String>,
     world: World,
-    heard: Heard,
+    heard: CapturedOutput,
     connections: BTreeMap<String, ClientId>,
 }
 

@@ -3,16 +3,16 @@
 //! Users belong to one node; neither replication nor the bus carries them. In Redis: `aclCommand` (acl.c).
 //! Absent: selectors, and writing the ACL file.
 
-use super::absent::not_simulated;
 use super::acl_log::too_many;
 use super::facts::Facts;
 use super::index::look_up;
 use super::table::node;
+use super::unsimulated::not_simulated;
 use super::users::{Denial, Users};
 use super::{Call, Command, acl_log};
 use crate::data::arguments::{int, lower, text};
 use crate::data::row::{CommandFlags, help};
-use crate::data::{Answer, KeyPlaces, Refused};
+use crate::data::{CommandError, CommandResult, KeyPlaces};
 use crate::node::Node;
 use crate::node::clients::ChannelKind;
 use crate::node::io::ConnId;
@@ -45,7 +45,7 @@ pub(super) const SUBCOMMANDS: &[Command] = &[
     node("acl|load", 2, ADMIN, KeyPlaces::None, |node, call| load(node, call).into()),
     node("acl|log", -2, ADMIN, KeyPlaces::None, |node, call| acl_log::log(node, call).into()),
     node("acl|save", 2, ADMIN, KeyPlaces::None, |node, call| {
-        if has_file(node) { not_simulated(node, call) } else { Refused::text(NO_FILE).into() }
+        if has_file(node) { not_simulated(node, call) } else { CommandError::text(NO_FILE).into() }
     }),
     node("acl|setuser", -3, ADMIN, KeyPlaces::None, |node, call| setuser(node, call).into()),
     node("acl|users", 2, ADMIN, KeyPlaces::None, |node, _| {
@@ -64,7 +64,7 @@ impl Node {
     }
 }
 
-fn cat(call: &Call<'_>) -> Answer {
+fn cat(call: &Call<'_>) -> CommandResult {
     let name = match &call.argv[2..] {
         [] => return Ok(Reply::Array(AclUser::CATEGORIES.map(Reply::bulk).to_vec())),
         [name] => name,
@@ -72,23 +72,23 @@ fn cat(call: &Call<'_>) -> Answer {
     };
     let category = lower(name);
     if !AclUser::CATEGORIES.contains(&category.as_str()) {
-        return Err(Refused::text(format!("ERR Unknown category '{}'", text(name))));
+        return Err(CommandError::text(format!("ERR Unknown category '{}'", text(name))));
     }
     let facts = Facts::read();
     let rows = facts.in_category(&category);
     Ok(Reply::Array(rows.map(|row| Reply::bulk(row.name)).collect()))
 }
 
-/// All rules are applied, or none.
-fn setuser(node: &mut Node, call: &mut Call<'_>) -> Answer {
+/// `ACL SETUSER`: applies all rules, or none if one is invalid.
+fn setuser(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let name = &call.argv[2];
     let new = || AclUser::new(name, &node.config);
     let mut user = (node.users.get(name).cloned().map_or_else(new, Ok))
-        .map_err(|_| Refused::text("ERR Usernames can't contain spaces or null characters"))?;
+        .map_err(|_| CommandError::text("ERR Usernames can't contain spaces or null characters"))?;
     for rule in &call.argv[3..] {
         user.apply(rule, &node.config).map_err(|error| match error {
-            AclError::Selector => Refused::text(format!("ERR {error}")),
-            _ => Refused::text(format!(
+            AclError::Selector => CommandError::text(format!("ERR {error}")),
+            _ => CommandError::text(format!(
                 "ERR Error in ACL SETUSER modifier '{}': {error}",
                 text(rule)
             )),
@@ -108,10 +108,10 @@ fn setuser(node: &mut Node, call: &mut Call<'_>) -> Answer {
     Ok(Reply::OK)
 }
 
-fn deluser(node: &mut Node, call: &mut Call<'_>) -> Answer {
+fn deluser(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let names = call.argv[2..].to_vec();
     if names.iter().any(|name| name == AclUser::DEFAULT) {
-        return Err(Refused::text("ERR The 'default' user cannot be removed"));
+        return Err(CommandError::text("ERR The 'default' user cannot be removed"));
     }
     let removed = names.iter().filter(|name| node.users.remove(name)).count();
     close_clients(node, call, &|_, user| names.iter().any(|name| name == user));
@@ -122,10 +122,11 @@ pub(super) fn has_file(node: &Node) -> bool {
     node.config.get("aclfile").is_some_and(|file| !file.is_empty())
 }
 
-/// Goes back to the file as it was at start. All users are made anew, so only the default one keeps its clients.
-fn load(node: &mut Node, call: &mut Call<'_>) -> Answer {
+/// `ACL LOAD`: restores the users that the ACL file had at startup. All users are recreated, so only the default user's
+/// clients stay connected.
+fn load(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     if !has_file(node) {
-        return Err(Refused::text(NO_FILE));
+        return Err(CommandError::text(NO_FILE));
     }
     node.users = Users::new(&node.config);
     close_clients(node, call, &|_, user| user != AclUser::DEFAULT.as_bytes());
@@ -143,16 +144,16 @@ fn close_clients(node: &mut Node, call: &mut Call<'_>, selects: &dyn Fn(ConnId, 
     }
 }
 
-fn dryrun(node: &Node, call: &Call<'_>) -> Answer {
+fn dryrun(node: &Node, call: &Call<'_>) -> CommandResult {
     let (name, words) = (&call.argv[2], &call.argv[3..]);
     let Some(user) = node.users.get(name) else {
-        return Err(Refused::text(format!("ERR User '{}' not found", text(name))));
+        return Err(CommandError::text(format!("ERR User '{}' not found", text(name))));
     };
     let Ok(command) = look_up(node.profile, words) else {
-        return Err(Refused::text(format!("ERR Command '{}' not found", text(&words[0]))));
+        return Err(CommandError::text(format!("ERR Command '{}' not found", text(&words[0]))));
     };
     if !command.takes(words.len()) {
-        return Err(Refused::WrongArity(command.name.into()));
+        return Err(CommandError::WrongArity(command.name.into()));
     }
     let Err(denial) = node.users.check(user, command, words) else { return Ok(Reply::OK) };
     let verb = if denial == Denial::Command { "run" } else { "access" };
@@ -165,7 +166,7 @@ fn dryrun(node: &Node, call: &Call<'_>) -> Answer {
     Ok(Reply::bulk(format!("{who} has no permissions to {verb} the '{}' {kind}", text(&name))))
 }
 
-fn genpass(node: &mut Node, call: &Call<'_>) -> Answer {
+fn genpass(node: &mut Node, call: &Call<'_>) -> CommandResult {
     const MAX_BITS: i64 = 4096;
     let bits = match &call.argv[2..] {
         [] => 256,
@@ -173,7 +174,7 @@ fn genpass(node: &mut Node, call: &Call<'_>) -> Answer {
         _ => return Err(too_many(call)),
     };
     if !(1..=MAX_BITS).contains(&bits) {
-        return Err(Refused::text(
+        return Err(CommandError::text(
             "ERR ACL GENPASS argument must be the number of bits for the output password, a \
              positive number up to 4096",
         ));

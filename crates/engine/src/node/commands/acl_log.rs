@@ -7,18 +7,18 @@ use super::users::Denial;
 use super::{Call, Command};
 use crate::data::arguments::{int, is, text};
 use crate::data::number::show_float;
-use crate::data::{Answer, Refused};
+use crate::data::{CommandError, CommandResult};
 use crate::node::Node;
-use crate::node::clients::Occasion;
+use crate::node::clients::ClientLineContext;
 use crate::node::io::ConnId;
 use crate::words::{Argv, Millis, Reply, Time};
 use bytes::Bytes;
 use std::collections::{BTreeMap, VecDeque};
 
-/// How far back an entry like a new one is looked for.
-const COMPARED: usize = 10;
-const ALIKE_FOR: Millis = Millis(60_000);
-const SHOWN: i64 = 10;
+/// Number of recent entries that are searched for one to merge with.
+const MERGE_SEARCH_DEPTH: usize = 10;
+const MERGE_WINDOW: Millis = Millis(60_000);
+const DEFAULT_COUNT: i64 = 10;
 
 #[derive(Clone, Debug, Default)]
 pub(in crate::node) struct AclLog {
@@ -53,9 +53,9 @@ impl AclLog {
                 && old.context == new.context
                 && old.object == new.object
                 && old.user == new.user
-                && new.at <= old.at + ALIKE_FOR
+                && new.at <= old.at + MERGE_WINDOW
         };
-        let old = self.entries.iter().take(COMPARED).position(is_like_it);
+        let old = self.entries.iter().take(MERGE_SEARCH_DEPTH).position(is_like_it);
         let count = old.and_then(|place| self.entries.remove(place)).map_or(0, |old| old.count) + 1;
         self.entries.push_front(Entry { count, ..new });
         self.entries.truncate(max_len);
@@ -110,16 +110,17 @@ fn note(
         Context::Client | Context::Exec => "multi",
         Context::Script => "lua",
     };
-    let occasion = Occasion { now, request: Some((conn, argv)), replicas: &node.replication };
+    let occasion =
+        ClientLineContext { now, request: Some((conn, argv)), replicas: &node.replication };
     let client = node.clients.describe(occasion, conn, client);
     let max_len = node.config.get("acllog-max-len").and_then(|len| len.parse().ok());
     let entry = Entry { count: 1, reason, context, object, user, at: now, client };
     node.acl_log.add(entry, max_len.unwrap_or(usize::MAX));
 }
 
-pub(super) fn log(node: &mut Node, call: &Call<'_>) -> Answer {
+pub(super) fn log(node: &mut Node, call: &Call<'_>) -> CommandResult {
     let count = match &call.argv[2..] {
-        [] => SHOWN,
+        [] => DEFAULT_COUNT,
         [word] if is(word, "reset") => {
             node.acl_log.entries.clear();
             return Ok(Reply::OK);
@@ -145,7 +146,7 @@ fn show(entry: &Entry, now: Time) -> Reply {
     ])
 }
 
-/// What more words than it knows are answered with.
-pub(super) fn too_many(call: &Call<'_>) -> Refused {
-    Refused::UnknownOrArity { sub: text(&call.argv[1]), of: "ACL" }
+/// The error for an `ACL` subcommand with too many arguments.
+pub(super) fn too_many(call: &Call<'_>) -> CommandError {
+    CommandError::UnknownOrArity { sub: text(&call.argv[1]), of: "ACL" }
 }

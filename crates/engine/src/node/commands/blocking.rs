@@ -6,7 +6,7 @@
 //! `handleBlockedClientsTimeout`, `clusterRedirectBlockedClientIfNeeded`.
 
 use crate::node::Node;
-use crate::node::clients::{Blocked, Clients, Dismissal, Ending};
+use crate::node::clients::{Blocked, Clients, CloseMode, Ending};
 use crate::node::io::{ConnId, Outbox};
 use crate::node::route::{Query, Route};
 use crate::words::{Reply, Time};
@@ -37,13 +37,13 @@ impl Node {
     #[inline]
     pub(in crate::node) fn clients_cron(&mut self, now: Time, out: &mut Outbox) {
         for _ in 0..self.clients.due_for_cron(&self.config) {
-            match self.in_clients(now, out, Clients::tend_next) {
+            match self.in_clients(now, out, Clients::cron_next_client) {
                 None => {}
-                Some(Dismissal::Orderly(conn)) => self.disconnect(now, conn, out),
-                Some(Dismissal::AtOnce(conn)) => self.close_at_once(now, conn, out),
+                Some(CloseMode::Orderly(conn)) => self.disconnect(now, conn, out),
+                Some(CloseMode::AtOnce(conn)) => self.close_at_once(now, conn, out),
             }
         }
-        self.clients.limit_kept(self.config.tracking_table_max_keys, &mut self.rng);
+        self.clients.limit_tracked_keys(self.config.tracking_table_max_keys, &mut self.rng);
         if self.config.cluster_enabled && self.clients.has_blocked() {
             self.redirect_blocked(now, out);
         }
@@ -70,7 +70,7 @@ impl Node {
         }
         if self.clients.kept.may_have_news() {
             self.in_clients(now, out, |clients, cx| {
-                clients.tell_of_changes(cx);
+                clients.send_invalidations(cx);
                 clients.broadcast_changes(cx);
             });
         }

@@ -5,12 +5,12 @@
 //! `propagatePendingCommands` (server.c).
 
 use super::index::look_up;
-use super::monitor::{Shown, line_of};
+use super::monitor::{MonitorSource, line_of};
 use super::tracking::remember_keys;
 use super::{Call, Command, Outcome, help};
 use crate::data::db::{Effects, Expired};
 use crate::data::row::Handler;
-use crate::data::{Answer, Db};
+use crate::data::{CommandResult, Db};
 use crate::node::Node;
 use crate::node::clients::{Client, Clients, Ending};
 use crate::node::io::{ConnId, Outbox};
@@ -19,8 +19,9 @@ use crate::shapes::config::AclUser;
 use crate::words::{Argv, Reply, Time};
 use bytes::Bytes;
 
-/// Longer strings would be refused by the machine, whatever `proto-max-bulk-len` is.
-const LONGEST_STRING: u64 = 512 << 20;
+/// Hard limit on the length of a string, in bytes, whatever `proto-max-bulk-len` is. The host could not hold longer
+/// ones.
+const MAX_STRING_LEN: u64 = 512 << 20;
 
 impl Node {
     /// Runs a command that passed the gate, tells the replicas, then answers.
@@ -33,11 +34,11 @@ impl Node {
         out: &mut Outbox,
     ) {
         let mut call =
-            Call { now, conn, argv, command, may_block: true, shown: Shown::ByClient, out };
+            Call { now, conn, argv, command, may_block: true, shown: MonitorSource::ByClient, out };
         self.clients.kept.current = Some(conn);
-        self.clients.limit_kept(self.config.tracking_table_max_keys, &mut self.rng);
-        let ran = self.run_unseen(&mut call);
-        // MIGRATE holds up the transaction that it is in.
+        self.clients.limit_tracked_keys(self.config.tracking_table_max_keys, &mut self.rng);
+        let ran = self.run_deferring_monitor(&mut call);
+        // `MIGRATE` suspends the transaction that contains it, which is finished later.
         if !self.clients.is_in_transaction() {
             self.after_run(now, conn, ran, out);
         }
@@ -52,7 +53,7 @@ impl Node {
         out: &mut Outbox,
     ) {
         self.propagate_write(now, conn, out);
-        self.in_clients(now, out, Clients::tell_of_changes);
+        self.in_clients(now, out, Clients::send_invalidations);
         let offset = self.replication.offset();
         if let Some(client) = self.clients.get_mut(conn) {
             client.wrote_to = offset;
@@ -69,25 +70,28 @@ impl Node {
         // A client that monitors is answered before it sees what it asked.
         self.in_clients(now, out, |clients, cx| {
             clients.show(line, cx);
-            clients.tell_of_own_changes(conn, cx);
+            clients.send_deferred_messages(conn, cx);
         });
         self.serve_ready_keys(now, out);
         self.in_clients(now, out, |clients, cx| {
-            clients.tell_of_changes(cx);
-            clients.tell_of_own_changes(conn, cx);
+            clients.send_invalidations(cx);
+            clients.send_deferred_messages(conn, cx);
         });
         self.clients.kept.current = None;
     }
 
     /// Runs a command's handler and shows it to those who monitor; what it changed is kept in `effects`.
     pub(super) fn run(&mut self, call: &mut Call<'_>) -> Outcome {
-        let (outcome, line) = self.run_unseen(call);
+        let (outcome, line) = self.run_deferring_monitor(call);
         self.in_clients(call.now, call.out, |clients, cx| clients.show(line, cx));
         outcome
     }
 
-    /// Runs a command's handler; with what those who monitor are to be shown.
-    pub(super) fn run_unseen(&mut self, call: &mut Call<'_>) -> (Outcome, Option<Reply>) {
+    /// Runs a command's handler and updates the statistics. Returns the `MONITOR` line instead of sending it.
+    pub(super) fn run_deferring_monitor(
+        &mut self,
+        call: &mut Call<'_>,
+    ) -> (Outcome, Option<Reply>) {
         let line = line_of(&self.clients, call);
         let before = call.out.effects.len();
         let errors = self.clients.stats.error_replies;
@@ -121,9 +125,13 @@ impl Node {
         outcome
     }
 
-    /// Does something with the keyspace; what it changed is kept in `effects`.
-    fn with_db(&mut self, call: &Call<'_>, act: fn(&mut Db<'_>, &Argv) -> Answer) -> Outcome {
-        let expired = self.expired_keys_are(call.now);
+    /// Runs a data command's handler on the keyspace. Its writes are collected in `clients.effects`.
+    fn with_db(
+        &mut self,
+        call: &Call<'_>,
+        act: fn(&mut Db<'_>, &Argv) -> CommandResult,
+    ) -> Outcome {
+        let expired = self.expired_key_policy(call.now);
         let in_cluster = self.config.cluster_enabled;
         let user = || self.users.get(&self.clients.get(call.conn)?.user);
         let may_read_all_keys =
@@ -131,8 +139,8 @@ impl Node {
         let mut db = Db::new(&mut self.keyspace, call.now, &mut self.rng, expired, in_cluster);
         db.counts_lookups = call.command.reads_values();
         db.published = self.config.notify_keyspace_events;
-        db.longest = self.config.max_bulk_len.min(LONGEST_STRING);
-        db.in_script = call.shown == Shown::ByScript;
+        db.longest = self.config.max_bulk_len.min(MAX_STRING_LEN);
+        db.in_script = call.shown == MonitorSource::ByScript;
         db.may_read_all_keys = may_read_all_keys;
         db.reads_any_rdb_version = self.config.reads_any_rdb_version();
         db.rules = self.profile.rules();
@@ -144,21 +152,20 @@ impl Node {
             && self.clients.get(call.conn).is_some_and(|it| it.details.no_touch);
         let touched = if no_touch { crate::data::KeyPlaces::None } else { call.command.keys };
         self.track_command(call.now, (call.command.name, touched), &call.argv, &mut answer);
-        // To a real server a script is a client of its own.
-        let by = Some(call.conn).filter(|_| call.shown != Shown::ByScript);
+        // A real server runs a script as a separate client.
+        let by = Some(call.conn).filter(|_| call.shown != MonitorSource::ByScript);
         self.note_effects(effects, by);
         let Some(wait) = wait else { return answer.into() };
         self.clients.wait_for_keys(call.conn, wait);
         Outcome::Blocked
     }
 
-    /// Does something with the keyspace that no command asked for; what it propagates is kept in
-    /// `effects`.
-    pub(super) fn at_keys<T>(&mut self, now: Time, act: impl FnOnce(&mut Db<'_>) -> T) -> T {
-        let expired = self.expired_keys_are(now);
+    /// Accesses the keyspace outside of a command. Resulting writes are collected in `clients.effects`.
+    pub(super) fn with_keyspace<T>(&mut self, now: Time, act: impl FnOnce(&mut Db<'_>) -> T) -> T {
+        let expired = self.expired_key_policy(now);
         let in_cluster = self.config.cluster_enabled;
         let mut db = Db::new(&mut self.keyspace, now, &mut self.rng, expired, in_cluster);
-        db.nothing_else();
+        db.prevent_propagation();
         db.published = self.config.notify_keyspace_events;
         let done = act(&mut db);
         let effects = db.finish(&Argv::new([Bytes::new()]));
@@ -191,8 +198,8 @@ impl Node {
         }
     }
 
-    /// What is done with keys whose deadline has passed.
-    pub(in crate::node) fn expired_keys_are(&self, now: Time) -> Expired {
+    /// How expired keys are treated: hidden on a replica or while writes are paused, otherwise deleted.
+    pub(in crate::node) fn expired_key_policy(&self, now: Time) -> Expired {
         let waits = self.replication.master().is_some() || self.writes_are_paused(now);
         if waits { Expired::IsHidden } else { Expired::IsDeleted }
     }

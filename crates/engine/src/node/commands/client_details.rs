@@ -4,7 +4,7 @@ use super::table::node;
 use super::{Call, Command, Outcome};
 use crate::data::arguments::{is, lower, text};
 use crate::data::row::CommandFlags;
-use crate::data::{KeyPlaces, Refused};
+use crate::data::{CommandError, KeyPlaces};
 use crate::node::Node;
 use crate::node::clients::{Client, ClientDetails};
 use crate::node::io::ConnId;
@@ -29,21 +29,21 @@ pub(super) const VALKEY_9_1: &[Command] =
 fn edit(
     node: &mut Node,
     call: &Call<'_>,
-    change: fn(&mut Client, &Call<'_>) -> Result<(), Refused>,
+    change: fn(&mut Client, &Call<'_>) -> Result<(), CommandError>,
 ) -> Outcome {
     let changed = node.clients.get_mut(call.conn).map_or(Ok(()), |client| change(client, call));
     changed.map(|()| Reply::OK).into()
 }
 
-fn set_info(client: &mut Client, call: &Call<'_>) -> Result<(), Refused> {
+fn set_info(client: &mut Client, call: &Call<'_>) -> Result<(), CommandError> {
     let (name, value) = (text(&call.argv[2]), &call.argv[3]);
     let field = match lower(&call.argv[2]).as_str() {
         "lib-name" => &mut client.details.library,
         "lib-ver" => &mut client.details.library_version,
-        _ => return Err(Refused::text(format!("ERR Unrecognized option '{name}'"))),
+        _ => return Err(CommandError::text(format!("ERR Unrecognized option '{name}'"))),
     };
     if !value.iter().all(u8::is_ascii_graphic) {
-        return Err(Refused::text(format!(
+        return Err(CommandError::text(format!(
             "ERR {name} cannot contain spaces, newlines or special characters."
         )));
     }
@@ -51,11 +51,11 @@ fn set_info(client: &mut Client, call: &Call<'_>) -> Result<(), Refused> {
     Ok(())
 }
 
-fn no_touch(client: &mut Client, call: &Call<'_>) -> Result<(), Refused> {
+fn no_touch(client: &mut Client, call: &Call<'_>) -> Result<(), CommandError> {
     client.details.no_touch = match lower(&call.argv[2]).as_str() {
         "on" => true,
         "off" => false,
-        _ => return Err(Refused::Syntax),
+        _ => return Err(CommandError::Syntax),
     };
     Ok(())
 }

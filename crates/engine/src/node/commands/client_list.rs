@@ -5,9 +5,9 @@
 use super::kill::of_type;
 use super::{Call, Outcome};
 use crate::data::arguments::{int, is};
-use crate::data::{Answer, Refused};
+use crate::data::{CommandError, CommandResult};
 use crate::node::Node;
-use crate::node::clients::{Client, ClientType, Occasion};
+use crate::node::clients::{Client, ClientLineContext, ClientType};
 use crate::node::io::ConnId;
 use crate::words::Reply;
 use crate::words::order::Arrange;
@@ -30,7 +30,7 @@ pub(super) fn list(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     listed(node, call).into()
 }
 
-fn listed(node: &Node, call: &Call<'_>) -> Answer {
+fn listed(node: &Node, call: &Call<'_>) -> CommandResult {
     let has_filters = node.profile.rules().client_list_filters;
     let lines: Vec<String> = match &call.argv[2..] {
         [] => all(node, call, |_| true),
@@ -39,21 +39,21 @@ fn listed(node: &Node, call: &Call<'_>) -> Answer {
             all(node, call, |of_type| of_type == wanted)
         }
         [how, id, ..] if has_filters && is(how, "id") && int(id).is_err() => {
-            return Err(Refused::Syntax);
+            return Err(CommandError::Syntax);
         }
         [how, id, ..] if has_filters && is(how, "id") && int(id).is_ok_and(|id| id < 1) => {
-            return Err(Refused::text("ERR client-id should be greater than 0"));
+            return Err(CommandError::text("ERR client-id should be greater than 0"));
         }
         [how, _, ..] if has_filters && FILTERS.iter().any(|filter| is(how, filter)) => {
-            return Err(Refused::text("ERR CLIENT LIST with this filter is not simulated"));
+            return Err(CommandError::text("ERR CLIENT LIST with this filter is not simulated"));
         }
         [how, ids @ ..] if is(how, "id") && !ids.is_empty() => {
-            let invalid = |_| Refused::text("ERR Invalid client ID");
-            let ids: Result<Vec<i64>, Refused> =
+            let invalid = |_| CommandError::text("ERR Invalid client ID");
+            let ids: Result<Vec<i64>, CommandError> =
                 ids.iter().map(|id| int(id).map_err(invalid)).collect();
             ids?.into_iter().filter_map(|id| with_id(node, call, id)).collect()
         }
-        _ => return Err(Refused::Syntax),
+        _ => return Err(CommandError::Syntax),
     };
     let text: String = lines.into_iter().map(|line| line + "\n").collect();
     Ok(Reply::Verbatim(Bytes::from(text)))
@@ -79,7 +79,7 @@ fn with_id(node: &Node, call: &Call<'_>, id: i64) -> Option<String> {
 /// The line of a client, without its end, as it is during a call.
 pub(super) fn describe(node: &Node, call: &Call<'_>, conn: ConnId, client: &Client) -> String {
     let request = Some((call.conn, &call.argv));
-    let occasion = Occasion { now: call.now, request, replicas: &node.replication };
+    let occasion = ClientLineContext { now: call.now, request, replicas: &node.replication };
     let watched = if client.watch_broken { 0 } else { client.watched.len() };
     node.with_client_details(
         node.clients.describe(occasion, conn, client),

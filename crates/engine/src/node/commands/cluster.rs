@@ -14,16 +14,16 @@ use super::table::node;
 use super::{Call, Command, Outcome, help};
 use crate::data::arguments::{int, text};
 use crate::data::row::{CommandFlags, group};
-use crate::data::{Answer, KeyPlaces, Refused};
+use crate::data::{CommandError, CommandResult, KeyPlaces};
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::words::{NodeId, Slot};
 
 pub(in crate::node) const ADMIN: CommandFlags =
     CommandFlags::ADMIN.or(CommandFlags::STALE).or(CommandFlags::NO_ASYNC_LOADING);
-/// Those of [`ADMIN`] that may run while a dataset is swapped in.
-const ALSO_SWAPPING: CommandFlags = CommandFlags::ADMIN.or(CommandFlags::STALE);
-const ASK: CommandFlags = CommandFlags::STALE;
+/// [`ADMIN`] without `NO_ASYNC_LOADING`, for subcommands that may run while a replica loads a dataset with `swapdb`.
+const ADMIN_ASYNC_LOADING: CommandFlags = CommandFlags::ADMIN.or(CommandFlags::STALE);
+const REPORT: CommandFlags = CommandFlags::STALE;
 
 pub(super) const COMMANDS: &[Command] = &[group("cluster", -2, SUBCOMMANDS)];
 
@@ -31,28 +31,28 @@ const SUBCOMMANDS: &[Command] = &[
     row("cluster|addslots", -3, ADMIN, |node, call| on(node, call, slots::addslots)),
     row("cluster|addslotsrange", -4, ADMIN, |node, call| on(node, call, slots::addslotsrange)),
     row("cluster|bumpepoch", 2, ADMIN, |node, call| on(node, call, nodes::bumpepoch)),
-    row("cluster|count-failure-reports", 3, ALSO_SWAPPING, |node, call| {
+    row("cluster|count-failure-reports", 3, ADMIN_ASYNC_LOADING, |node, call| {
         on(node, call, read::reports)
     }),
-    row("cluster|countkeysinslot", 3, ASK, |node, call| on(node, call, read::countkeysinslot)),
+    row("cluster|countkeysinslot", 3, REPORT, |node, call| on(node, call, read::countkeysinslot)),
     row("cluster|delslots", -3, ADMIN, |node, call| on(node, call, slots::delslots)),
     row("cluster|delslotsrange", -4, ADMIN, |node, call| on(node, call, slots::delslotsrange)),
     row("cluster|failover", -2, ADMIN, |node, call| on(node, call, nodes::failover)),
     row("cluster|flushslots", 2, ADMIN, |node, call| on(node, call, slots::flushslots)),
     row("cluster|forget", 3, ADMIN, |node, call| on(node, call, nodes::forget)),
-    row("cluster|getkeysinslot", 4, ASK, |node, call| on(node, call, read::getkeysinslot)),
-    row("cluster|help", 2, ASK.or(CommandFlags::LOADING), |node, call| {
+    row("cluster|getkeysinslot", 4, REPORT, |node, call| on(node, call, read::getkeysinslot)),
+    row("cluster|help", 2, REPORT.or(CommandFlags::LOADING), |node, call| {
         on(node, call, |node, call| Ok(help::text(node.profile, call)))
     }),
-    row("cluster|info", 2, ASK, |node, call| on(node, call, read::info)),
-    row("cluster|keyslot", 3, ASK, |node, call| on(node, call, read::keyslot)),
-    row("cluster|links", 2, ASK, |node, call| on(node, call, read::links)),
+    row("cluster|info", 2, REPORT, |node, call| on(node, call, read::info)),
+    row("cluster|keyslot", 3, REPORT, |node, call| on(node, call, read::keyslot)),
+    row("cluster|links", 2, REPORT, |node, call| on(node, call, read::links)),
     row("cluster|meet", -4, ADMIN, |node, call| on(node, call, nodes::meet)),
-    row("cluster|myid", 2, ASK, |node, call| on(node, call, read::myid)),
-    row("cluster|nodes", 2, ASK, |node, call| on(node, call, read::nodes)),
-    row("cluster|replicas", 3, ALSO_SWAPPING, |node, call| on(node, call, read::replicas)),
+    row("cluster|myid", 2, REPORT, |node, call| on(node, call, read::myid)),
+    row("cluster|nodes", 2, REPORT, |node, call| on(node, call, read::nodes)),
+    row("cluster|replicas", 3, ADMIN_ASYNC_LOADING, |node, call| on(node, call, read::replicas)),
     row("cluster|replicate", 3, ADMIN, |node, call| on(node, call, nodes::replicate)),
-    row("cluster|reset", -2, ALSO_SWAPPING.or(CommandFlags::NOSCRIPT), |node, call| {
+    row("cluster|reset", -2, ADMIN_ASYNC_LOADING.or(CommandFlags::NOSCRIPT), |node, call| {
         on(node, call, nodes::reset)
     }),
     row("cluster|saveconfig", 2, ADMIN, |node, call| on(node, call, nodes::saveconfig)),
@@ -60,22 +60,22 @@ const SUBCOMMANDS: &[Command] = &[
     row("cluster|setslot", -4, ADMIN, |node, call| {
         on(node, call, |node, call| setslot::apply(node, &call.argv.clone(), call.now, call.out))
     }),
-    row("cluster|shards", 2, ASK, |node, call| on(node, call, read::shards)),
-    row("cluster|slaves", 3, ALSO_SWAPPING, |node, call| on(node, call, read::replicas)),
-    row("cluster|slots", 2, ASK, |node, call| on(node, call, read::slots)),
+    row("cluster|shards", 2, REPORT, |node, call| on(node, call, read::shards)),
+    row("cluster|slaves", 3, ADMIN_ASYNC_LOADING, |node, call| on(node, call, read::replicas)),
+    row("cluster|slots", 2, REPORT, |node, call| on(node, call, read::slots)),
 ];
 
-pub(super) const REDIS_7_4: &[Command] = &[row("cluster|myshardid", 2, ASK, |node, call| {
+pub(super) const REDIS_7_4: &[Command] = &[row("cluster|myshardid", 2, REPORT, |node, call| {
     on(node, call, |node, _| {
         Ok(crate::words::Reply::bulk(node.cluster.shard(PeerIx::MYSELF).to_string()))
     })
 })];
 
 pub(super) const SLOT_STATS: &[Command] =
-    &[row("cluster|slot-stats", -4, ASK, |node, call| on(node, call, slot_stats::slot_stats))];
+    &[row("cluster|slot-stats", -4, REPORT, |node, call| on(node, call, slot_stats::slot_stats))];
 
 pub(super) const VALKEY_9_1: &[Command] = &[
-    row("cluster|keyslot", 3, ASK, |node, call| read::keyslot(node, call).into()),
+    row("cluster|keyslot", 3, REPORT, |node, call| read::keyslot(node, call).into()),
     row("cluster|replicate", -3, ADMIN, |node, call| on(node, call, nodes::replicate_or_leave)),
     row("cluster|setslot", -4, ADMIN, setslot::replicated),
 ];
@@ -93,10 +93,10 @@ pub(in crate::node) const fn row(
 pub(in crate::node) fn on(
     node: &mut Node,
     call: &mut Call<'_>,
-    act: fn(&mut Node, &mut Call<'_>) -> Answer,
+    act: fn(&mut Node, &mut Call<'_>) -> CommandResult,
 ) -> Outcome {
     if !node.config.cluster_enabled {
-        return Refused::ClusterOff.into();
+        return CommandError::ClusterOff.into();
     }
     let first = call.out.log.lines.len();
     let outcome = act(node, call).into();
@@ -111,10 +111,10 @@ pub(in crate::node) fn on(
     outcome
 }
 
-/// A slot, as ADDSLOTS and SETSLOT read it.
-pub(in crate::node) fn slot(word: &[u8]) -> Result<Slot, Refused> {
+/// Parses a slot number as `ADDSLOTS` and `SETSLOT` do.
+pub(in crate::node) fn slot(word: &[u8]) -> Result<Slot, CommandError> {
     let number = int(word).ok().and_then(|number| u16::try_from(number).ok());
-    number.and_then(Slot::new).ok_or_else(|| Refused::text("ERR Invalid or out of range slot"))
+    number.and_then(Slot::new).ok_or_else(|| CommandError::text("ERR Invalid or out of range slot"))
 }
 
 /// The node with the id that a word says.
@@ -122,7 +122,7 @@ pub(super) fn find(node: &Node, word: &[u8]) -> Option<PeerIx> {
     NodeId::from_hex(word).and_then(|id| node.cluster.find(&id))
 }
 
-/// The same, or the error that most subcommands give.
-pub(super) fn known(node: &Node, word: &[u8]) -> Result<PeerIx, Refused> {
-    find(node, word).ok_or_else(|| Refused::text(format!("ERR Unknown node {}", text(word))))
+/// Like `find`, but returns the `Unknown node` error that most subcommands give.
+pub(super) fn known(node: &Node, word: &[u8]) -> Result<PeerIx, CommandError> {
+    find(node, word).ok_or_else(|| CommandError::text(format!("ERR Unknown node {}", text(word))))
 }

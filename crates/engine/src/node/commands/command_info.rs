@@ -11,24 +11,24 @@ use super::versions;
 use super::{Call, Command, Outcome, find};
 use crate::data::arguments::{is, lower};
 use crate::data::row::{CommandFlags, help};
-use crate::data::{Answer, KeyPlaces, Refused, matches};
+use crate::data::{CommandError, CommandResult, KeyPlaces, matches};
 use crate::node::Node;
 use crate::shapes::Profile;
 use crate::words::Reply;
 use bytes::Bytes;
 
-const EVER: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE);
+const LOADING_STALE: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE);
 
 pub(super) const SUBCOMMANDS: &[Command] = &[
-    node("command|count", 2, EVER, KeyPlaces::None, |node, _| {
+    node("command|count", 2, LOADING_STALE, KeyPlaces::None, |node, _| {
         Reply::Int(rows(node.profile).count() as i64).into()
     }),
-    node("command|docs", -2, EVER, KeyPlaces::None, documentation),
-    node("command|getkeys", -4, EVER, KeyPlaces::None, getkeys),
-    node("command|getkeysandflags", -4, EVER, KeyPlaces::None, getkeysandflags),
+    node("command|docs", -2, LOADING_STALE, KeyPlaces::None, documentation),
+    node("command|getkeys", -4, LOADING_STALE, KeyPlaces::None, getkeys),
+    node("command|getkeysandflags", -4, LOADING_STALE, KeyPlaces::None, getkeysandflags),
     help("command|help"),
-    node("command|info", -2, EVER, KeyPlaces::None, info),
-    node("command|list", -2, EVER, KeyPlaces::None, |node, call| {
+    node("command|info", -2, LOADING_STALE, KeyPlaces::None, info),
+    node("command|list", -2, LOADING_STALE, KeyPlaces::None, |node, call| {
         list(node.profile, &call.argv[2..]).into()
     }),
 ];
@@ -110,7 +110,7 @@ fn documentation(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 }
 
 /// COMMAND LIST, all or those that pass a filter.
-fn list(profile: Profile, words: &[Bytes]) -> Answer {
+fn list(profile: Profile, words: &[Bytes]) -> CommandResult {
     let names = |rows: Vec<&'static Command>| {
         Reply::Array(rows.into_iter().map(|row| Reply::bulk(row.name)).collect())
     };
@@ -124,8 +124,8 @@ fn list(profile: Profile, words: &[Bytes]) -> Answer {
                 let fits = |row: &&Command| matches(&pattern, row.name.as_bytes());
                 Ok(names(every_row(profile).filter(fits).collect()))
             }
-            _ => Err(Refused::Syntax),
+            _ => Err(CommandError::Syntax),
         },
-        _ => Err(Refused::Syntax),
+        _ => Err(CommandError::Syntax),
     }
 }

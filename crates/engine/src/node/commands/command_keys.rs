@@ -9,7 +9,7 @@ use super::key_specs::{KeySpec, flags};
 use super::{Call, Command, Outcome};
 use crate::data::arguments::is;
 use crate::data::row::CommandFlags;
-use crate::data::{KeyPlaces, Refused};
+use crate::data::{CommandError, KeyPlaces};
 use crate::node::Node;
 use crate::words::Reply;
 use bytes::Bytes;
@@ -34,20 +34,20 @@ pub(super) fn getkeysandflags(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     found(node.profile, words).map(|keys| Reply::Array(keys.into_iter().map(pair).collect())).into()
 }
 
-fn found(profile: crate::shapes::Profile, words: &[Bytes]) -> Result<Vec<Key>, Refused> {
+fn found(profile: crate::shapes::Profile, words: &[Bytes]) -> Result<Vec<Key>, CommandError> {
     let Ok(command) = look_up(profile, words) else {
-        return Err(Refused::text("ERR Invalid command specified"));
+        return Err(CommandError::text("ERR Invalid command specified"));
     };
     let specs: Vec<KeySpec> = Facts::read().of(command).key_specs().collect();
-    if specs.iter().all(KeySpec::is_no_key) && !asks_itself(command) {
-        return Err(Refused::text("ERR The command has no key arguments"));
+    if specs.iter().all(KeySpec::is_no_key) && !has_getkeys_proc(command) {
+        return Err(CommandError::text("ERR The command has no key arguments"));
     }
     if !command.takes(words.len()) {
-        return Err(Refused::text("ERR Invalid number of arguments specified for command"));
+        return Err(CommandError::text("ERR Invalid number of arguments specified for command"));
     }
     let keys = by_specs(&specs, words).unwrap_or_else(|| by_command(command, words));
     if keys.is_empty() && !command.flags.has(CommandFlags::NO_MANDATORY_KEYS) {
-        return Err(Refused::text("ERR Invalid arguments specified for command"));
+        return Err(CommandError::text("ERR Invalid arguments specified for command"));
     }
     Ok(keys)
 }
@@ -74,8 +74,8 @@ fn by_specs(specs: &[KeySpec], words: &[Bytes]) -> Option<Vec<Key>> {
     Some(keys)
 }
 
-/// Whether the places of its keys cannot be said in a table. In Redis: `getkeys_proc`.
-fn asks_itself(command: &Command) -> bool {
+/// Whether the command needs its own code to find its keys or their flags. In Redis: `getkeys_proc`.
+fn has_getkeys_proc(command: &Command) -> bool {
     match command.keys {
         KeyPlaces::None => false,
         KeyPlaces::Range { .. } => command.flags.has(CommandFlags::TELLS_KEY_USE),
@@ -88,7 +88,7 @@ fn asks_itself(command: &Command) -> bool {
 }
 
 fn by_command(command: &Command, words: &[Bytes]) -> Vec<Key> {
-    if !asks_itself(command) {
+    if !has_getkeys_proc(command) {
         return Vec::new();
     }
     let places = command.keys.places(words);

@@ -7,7 +7,7 @@ use super::table::node;
 use super::{Call, Command, Outcome};
 use crate::data::arguments::{is, text};
 use crate::data::row::{CommandFlags, help};
-use crate::data::{KeyPlaces, Refused, matches};
+use crate::data::{CommandError, KeyPlaces, matches};
 use crate::node::Node;
 use crate::node::log::Level;
 use crate::shapes::config::{ConfigDirective, ConfigFile};
@@ -61,8 +61,12 @@ fn set(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let words = &call.argv[2..];
     if !words.len().is_multiple_of(2) {
         let is_syntax = node.profile.rules().config_set_syntax_error;
-        return if is_syntax { Refused::Syntax } else { Refused::WrongArity("config|set".into()) }
-            .into();
+        return if is_syntax {
+            CommandError::Syntax
+        } else {
+            CommandError::WrongArity("config|set".into())
+        }
+        .into();
     }
     match changed(node, words) {
         Ok(config) => {
@@ -126,8 +130,12 @@ fn write_users(node: &mut Node) {
 
 fn rewrite(node: &mut Node, _call: &mut Call<'_>) -> Outcome {
     match node.config.file {
-        ConfigFile::None => Refused::text("ERR The server is running without a config file").into(),
-        ConfigFile::NotOurs => Refused::text("ERR Rewriting config file: Permission denied").into(),
+        ConfigFile::None => {
+            CommandError::text("ERR The server is running without a config file").into()
+        }
+        ConfigFile::NotOurs => {
+            CommandError::text("ERR Rewriting config file: Permission denied").into()
+        }
         ConfigFile::Ours => {
             write_users(node);
             node.persistence.rewrite_config(&node.config);
@@ -136,13 +144,13 @@ fn rewrite(node: &mut Node, _call: &mut Call<'_>) -> Outcome {
     }
 }
 
-/// The configuration with these changes; the first that cannot be is the answer.
-fn changed(node: &Node, words: &[Bytes]) -> Result<crate::shapes::Config, Refused> {
+/// Returns a copy of the configuration with these changes, or the error for the first invalid one.
+fn changed(node: &Node, words: &[Bytes]) -> Result<crate::shapes::Config, CommandError> {
     let mut asked: Vec<(&'static ConfigDirective, String, String)> = Vec::new();
     for pair in words.chunks_exact(2) {
         let name = text(&pair[0]);
         let Some(directive) = node.profile.directive(&name) else {
-            return Err(Refused::text(format!(
+            return Err(CommandError::text(format!(
                 "ERR Unknown option or number of arguments for CONFIG SET - '{name}'"
             )));
         };
@@ -158,12 +166,16 @@ fn changed(node: &Node, words: &[Bytes]) -> Result<crate::shapes::Config, Refuse
         // No simulated client is refused for being remote.
         let protects = directive.name == "protected-mode" && value.eq_ignore_ascii_case("yes");
         if protects || is_new && config.unsimulated().any(|absent| absent == directive.name) {
-            return Err(Refused::text(format!("ERR CONFIG SET {name} {value} is not simulated")));
+            return Err(CommandError::text(format!(
+                "ERR CONFIG SET {name} {value} is not simulated"
+            )));
         }
     }
     Ok(config)
 }
 
-fn failed(name: &str, why: &str) -> Refused {
-    Refused::text(format!("ERR CONFIG SET failed (possibly related to argument '{name}') - {why}"))
+fn failed(name: &str, why: &str) -> CommandError {
+    CommandError::text(format!(
+        "ERR CONFIG SET failed (possibly related to argument '{name}') - {why}"
+    ))
 }

@@ -7,7 +7,7 @@ use super::table::node;
 use super::{Call, Command, Outcome, client_list, tracking};
 use crate::data::arguments::{int, is, lower, text};
 use crate::data::row::{CommandFlags, group, help};
-use crate::data::{Answer, KeyPlaces, Refused};
+use crate::data::{CommandError, CommandResult, KeyPlaces};
 use crate::node::Node;
 use crate::node::clients::{Client, PauseKind, PausePurpose};
 use crate::node::io::ConnId;
@@ -113,7 +113,7 @@ pub(super) const COMMANDS: &[Command] = &[
 
 fn ping(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     if 2 < call.argv.len() {
-        return Refused::WrongArity("ping".into()).into();
+        return CommandError::WrongArity("ping".into()).into();
     }
     let said = call.argv.get(1).cloned();
     let client = node.clients.get(call.conn);
@@ -131,10 +131,12 @@ fn authenticate(
     call: &Call<'_>,
     user: &[u8],
     password: &[u8],
-) -> Result<(), Refused> {
+) -> Result<(), CommandError> {
     if !node.users.get(user).is_some_and(|user| user.accepts(password)) {
         note_failed_login(node, call, user);
-        return Err(Refused::text("WRONGPASS invalid username-password pair or user is disabled."));
+        return Err(CommandError::text(
+            "WRONGPASS invalid username-password pair or user is disabled.",
+        ));
     }
     if let Some(client) = node.clients.get_mut(call.conn) {
         client.authenticated = true;
@@ -147,7 +149,7 @@ fn auth(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let argv = call.argv.clone();
     let (user, password): (&[u8], &Bytes) = match &argv[1..] {
         [_] if node.users.default_user().nopass => {
-            return Refused::text(
+            return CommandError::text(
                 "ERR AUTH <password> called without any password configured for the default user. \
                  Are you sure your configuration is correct?",
             )
@@ -155,14 +157,14 @@ fn auth(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         }
         [password] => (b"default", password),
         [user, password] => (user, password),
-        _ => return Refused::Syntax.into(),
+        _ => return CommandError::Syntax.into(),
     };
     authenticate(node, call, user, password).map(|()| Reply::OK).into()
 }
 
-fn set_name(node: &mut Node, conn: ConnId, name: Bytes) -> Result<(), Refused> {
+fn set_name(node: &mut Node, conn: ConnId, name: Bytes) -> Result<(), CommandError> {
     if !name.iter().all(|c| (b'!'..=b'~').contains(c)) {
-        return Err(Refused::text(
+        return Err(CommandError::text(
             "ERR Client names cannot contain spaces, newlines or special characters.",
         ));
     }
@@ -176,22 +178,25 @@ fn hello(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     answer_hello(node, call).into()
 }
 
-fn answer_hello(node: &mut Node, call: &mut Call<'_>) -> Answer {
+fn answer_hello(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let argv = call.argv.clone();
     let version = match argv.get(1).map(|word| (int(word), word)) {
         None => None,
         Some((Ok(2), _)) => Some(Protocol::Resp2),
         Some((Ok(3), _)) => Some(Protocol::Resp3),
         Some((Ok(_), _)) => {
-            return Err(Refused::text("NOPROTO unsupported protocol version"));
+            return Err(CommandError::text("NOPROTO unsupported protocol version"));
         }
         Some((Err(_), _)) => {
-            return Err(Refused::text("ERR Protocol version is not an integer or out of range"));
+            return Err(CommandError::text(
+                "ERR Protocol version is not an integer or out of range",
+            ));
         }
     };
     let mut words = argv.iter().skip(2);
     while let Some(word) = words.next() {
-        let syntax = || Refused::text(format!("ERR Syntax error in HELLO option '{}'", text(word)));
+        let syntax =
+            || CommandError::text(format!("ERR Syntax error in HELLO option '{}'", text(word)));
         if is(word, "auth") {
             let user = words.next().ok_or_else(syntax)?;
             let password = words.next().ok_or_else(syntax)?;
@@ -206,7 +211,7 @@ fn answer_hello(node: &mut Node, call: &mut Call<'_>) -> Answer {
     let (in_cluster, profile) = (node.config.cluster_enabled, node.profile);
     let Some(client) = node.clients.get_mut(call.conn) else { return Ok(Reply::Nil) };
     if !client.authenticated {
-        return Err(Refused::text(
+        return Err(CommandError::text(
             "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO \
              AUTH <user> <pass> option can be used to authenticate the client and select \
              the RESP protocol version at the same time",
@@ -257,15 +262,15 @@ fn select(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         Err(refused) => refused.into(),
         Ok(0) => Reply::OK.into(),
         Ok(index) if (1..node.config.number("cluster-databases").unwrap_or(1)).contains(&index) => {
-            Refused::text("ERR other databases are not simulated").into()
+            CommandError::text("ERR other databases are not simulated").into()
         }
         Ok(_) if node.config.cluster_enabled => {
-            Refused::text("ERR SELECT is not allowed in cluster mode").into()
+            CommandError::text("ERR SELECT is not allowed in cluster mode").into()
         }
         Ok(index) if (1..databases(node)).contains(&index) => {
-            Refused::text("ERR other databases are not simulated").into()
+            CommandError::text("ERR other databases are not simulated").into()
         }
-        Ok(_) => Refused::text("ERR DB index is out of range").into(),
+        Ok(_) => CommandError::text("ERR DB index is out of range").into(),
     }
 }
 
@@ -277,7 +282,7 @@ fn cluster_flag(node: &mut Node, call: &mut Call<'_>, set: fn(&mut Client)) -> O
     let works_anywhere =
         node.profile.rules().cluster_commands_anywhere && call.command.name != "asking";
     if !node.config.cluster_enabled && !works_anywhere {
-        return Refused::ClusterOff.into();
+        return CommandError::ClusterOff.into();
     }
     if let Some(client) = node.clients.get_mut(call.conn) {
         set(client);
@@ -289,7 +294,7 @@ fn no_evict(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let never_evicted = match lower(&call.argv[2]).as_str() {
         "on" => true,
         "off" => false,
-        _ => return Refused::Syntax.into(),
+        _ => return CommandError::Syntax.into(),
     };
     if let Some(client) = node.clients.get_mut(call.conn) {
         client.never_evicted = never_evicted;
@@ -304,9 +309,10 @@ fn unblock(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         [reason] if is(reason, "timeout") => false,
         [reason] if is(reason, "error") => true,
         [_] => {
-            return Refused::text("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR").into();
+            return CommandError::text("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR")
+                .into();
         }
-        _ => return Refused::UnknownOrArity { sub: text(&call.argv[1]), of: "CLIENT" }.into(),
+        _ => return CommandError::UnknownOrArity { sub: text(&call.argv[1]), of: "CLIENT" }.into(),
     };
     let id = match int(&call.argv[2]) {
         Ok(id) => id,
@@ -339,7 +345,7 @@ fn client_reply(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         }
         "off" => client.silence.off = true,
         "skip" => client.silence.skip_next = !client.silence.off,
-        _ => return Refused::Syntax.into(),
+        _ => return CommandError::Syntax.into(),
     }
     Outcome::Silent
 }
@@ -349,15 +355,15 @@ fn pause(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         None => PauseKind::Everything,
         Some(word) if is(word, "all") => PauseKind::Everything,
         Some(word) if is(word, "write") => PauseKind::Writes,
-        Some(_) => return Refused::text("ERR CLIENT PAUSE mode must be WRITE or ALL").into(),
+        Some(_) => return CommandError::text("ERR CLIENT PAUSE mode must be WRITE or ALL").into(),
     };
-    let invalid = || Refused::text("ERR timeout is not an integer or out of range");
+    let invalid = || CommandError::text("ERR timeout is not an integer or out of range");
     let ms = match int(&call.argv[2]) {
         Ok(ms) => ms,
         Err(_) => return invalid().into(),
     };
     let Ok(ms) = u64::try_from(ms) else {
-        return Refused::text("ERR timeout is negative").into();
+        return CommandError::text("ERR timeout is negative").into();
     };
     node.clients.pause(PausePurpose::Command, kind, call.now + Millis(ms));
     call.out.stirred = true;

@@ -3,18 +3,18 @@
 //! Here nothing is slow (but DEBUG SLEEP), memory is only estimated and no module is loaded; what follows
 //! from that is answered, the rest is known by name. In Redis: latency.c, module.c, object.c.
 
-use super::absent::{absent, not_simulated};
 use super::table::node;
+use super::unsimulated::{not_simulated, unsimulated};
 use super::{Call, Command, Outcome, acl, functions, slowlog};
 use crate::data::arguments::{int, is, lower, text};
 use crate::data::dump::memory_usage as memory_usage_of;
 use crate::data::row::{CommandFlags, READ, group, help, key};
-use crate::data::{KeyPlaces, Refused};
+use crate::data::{CommandError, KeyPlaces};
 use crate::node::Node;
 use crate::words::Reply;
 
-const EVER: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE);
-const ADMIN: CommandFlags = EVER.or(CommandFlags::NOSCRIPT).or(CommandFlags::ADMIN);
+const LOADING_STALE: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE);
+const ADMIN: CommandFlags = LOADING_STALE.or(CommandFlags::NOSCRIPT).or(CommandFlags::ADMIN);
 const LOAD: CommandFlags = CommandFlags::ADMIN
     .or(CommandFlags::NOSCRIPT)
     .or(CommandFlags::NO_ASYNC_LOADING)
@@ -64,9 +64,9 @@ const MEMORY: &[Command] = &[
         Reply::Verbatim(LITTLE_MEMORY.into()).into()
     }),
     help("memory|help"),
-    absent("memory|malloc-stats", 2, CommandFlags::NONE, KeyPlaces::None),
+    unsimulated("memory|malloc-stats", 2, CommandFlags::NONE, KeyPlaces::None),
     node("memory|purge", 2, CommandFlags::NONE, KeyPlaces::None, |_, _| Reply::OK.into()),
-    absent("memory|stats", 2, CommandFlags::NONE, KeyPlaces::None),
+    unsimulated("memory|stats", 2, CommandFlags::NONE, KeyPlaces::None),
     node("memory|usage", -3, READ, key(2), memory_usage),
 ];
 
@@ -79,9 +79,9 @@ const MODULE: &[Command] = &[
         KeyPlaces::None,
         |node, _| modules(node.profile).into(),
     ),
-    absent("module|load", -3, LOAD, KeyPlaces::None),
-    absent("module|loadex", -3, LOAD, KeyPlaces::None),
-    absent("module|unload", 3, LOAD, KeyPlaces::None),
+    unsimulated("module|load", -3, LOAD, KeyPlaces::None),
+    unsimulated("module|loadex", -3, LOAD, KeyPlaces::None),
+    unsimulated("module|unload", 3, LOAD, KeyPlaces::None),
 ];
 
 /// The reply of a server whose latency monitor is off. With it on, a real one would have samples.
@@ -128,10 +128,10 @@ fn memory_usage(node: &mut Node, call: &mut Call<'_>) -> Outcome {
             [name, count] if is(name, "samples") => match int(count) {
                 Ok(0) => samples = usize::MAX,
                 Ok(count) if 0 < count => samples = usize::try_from(count).unwrap_or(usize::MAX),
-                Ok(_) => return Refused::Syntax.into(),
+                Ok(_) => return CommandError::Syntax.into(),
                 Err(refused) => return refused.into(),
             },
-            _ => return Refused::Syntax.into(),
+            _ => return CommandError::Syntax.into(),
         }
     }
     let key = &call.argv[2];

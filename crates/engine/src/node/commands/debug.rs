@@ -5,8 +5,8 @@
 use super::cluster::known;
 use super::{Call, Outcome};
 use crate::data::arguments::{int, is, lower, text};
-use crate::data::{Answer, Refused, Value};
-use crate::internal::key_set::{MAX_BULK_BYTES, MAX_BULK_KEYS};
+use crate::data::{CommandError, CommandResult, Value};
+use crate::internal::bulk_limits::{MAX_BULK_BYTES, MAX_BULK_KEYS};
 use crate::node::Node;
 use crate::node::io::Effect;
 use crate::node::log::Level;
@@ -60,24 +60,25 @@ pub(super) fn debug(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         }
         ("reload" | "loadaof", _) => Reply::OK.into(),
         (name, _) if NOT_SIMULATED.split(' ').any(|known| known == name) => {
-            Refused::text(format!("ERR DEBUG {} is not simulated", name.to_ascii_uppercase()))
+            CommandError::text(format!("ERR DEBUG {} is not simulated", name.to_ascii_uppercase()))
                 .into()
         }
-        _ => Refused::UnknownOrArity { sub: text(&call.argv[1]), of: "DEBUG" }.into(),
+        _ => CommandError::UnknownOrArity { sub: text(&call.argv[1]), of: "DEBUG" }.into(),
     }
 }
 
-/// Keys `key:0`, `key:1`, ... in whatever slots that is; no replica hears of them.
-fn populate(node: &mut Node, count: &Bytes, rest: &[Bytes]) -> Answer {
+/// `DEBUG POPULATE`: creates `key:0`, `key:1` and so on, regardless of slot ownership. They are not propagated to
+/// replicas.
+fn populate(node: &mut Node, count: &Bytes, rest: &[Bytes]) -> CommandResult {
     let positive = |word: &Bytes| {
-        let out_of_range = || Refused::text("ERR value is out of range, must be positive");
+        let out_of_range = || CommandError::text("ERR value is out of range, must be positive");
         u64::try_from(int(word)?).map_err(|_| out_of_range())
     };
     let count = positive(count)?;
     let prefix = rest.first().map_or("key".into(), |prefix| text(prefix));
     let size = rest.get(1).map(positive).transpose()?.unwrap_or(0);
     if !fits_bulk_limit(node, count, &prefix, size) {
-        return Err(Refused::text(format!(
+        return Err(CommandError::text(format!(
             "ERR DEBUG POPULATE beyond {MAX_BULK_KEYS} keys or {} MB on a node is not simulated",
             MAX_BULK_BYTES / 1_000_000
         )));
@@ -110,18 +111,18 @@ fn fits_bulk_limit(node: &Node, count: u64, prefix: &str, size: u64) -> bool {
         && node.keyspace.approximate_bytes() + new * each <= MAX_BULK_BYTES
 }
 
-/// CLUSTERLINK KILL TO, FROM or ALL. For a direction it does not know Redis has two answers; the
-/// second would be taken for that of the next command, so here there is one.
-fn kill_link(node: &mut Node, way: &[u8], id: &[u8], call: &mut Call<'_>) -> Answer {
+/// `DEBUG CLUSTERLINK KILL TO|FROM|ALL`. For an unknown direction Redis sends two replies. A client would take the
+/// second for the next command's reply, so only one is sent here.
+fn kill_link(node: &mut Node, way: &[u8], id: &[u8], call: &mut Call<'_>) -> CommandResult {
     if !node.config.cluster_enabled {
         let text = "ERR Debug option only available for cluster mode enabled setup!";
-        return Err(Refused::text(text));
+        return Err(CommandError::text(text));
     }
     let peer = known(node, id)?;
     let (to, from) = (is(way, "to"), is(way, "from"));
     let both = is(way, "all");
     if !(to || from || both) {
-        return Err(Refused::text(format!("ERR Unknown direction {}", text(way))));
+        return Err(CommandError::text(format!("ERR Unknown direction {}", text(way))));
     }
     node.cluster.kill_links(peer, to || both, from || both, call.out);
     Ok(Reply::OK)
@@ -134,7 +135,7 @@ fn leading_float(text: &str) -> f64 {
 }
 
 fn describe(node: &Node, key: &[u8]) -> Outcome {
-    let Some(entry) = node.keyspace.get(key) else { return Refused::NoSuchKey.into() };
+    let Some(entry) = node.keyspace.get(key) else { return CommandError::NoSuchKey.into() };
     let text = format!(
         "Value at:0x7f0000000000 refcount:1 encoding:{} serializedlength:{} lru:0 \
          lru_seconds_idle:0",

@@ -32,21 +32,22 @@ const DOCUMENTATION: [&str; 9] = [
 
 /// The facts about all commands, by name.
 #[derive(Debug)]
-pub(super) struct Facts(BTreeMap<&'static str, About>);
+pub(super) struct Facts(BTreeMap<&'static str, CommandMetadata>);
 
 /// The facts about one command.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct About(&'static str);
+pub(super) struct CommandMetadata(&'static str);
 
 impl Facts {
     /// Reads them.
     pub(super) fn read() -> Facts {
-        let named =
-            |block: &'static str| block.split_once('\n').map(|(name, rest)| (name, About(rest)));
+        let named = |block: &'static str| {
+            block.split_once('\n').map(|(name, rest)| (name, CommandMetadata(rest)))
+        };
         Facts(TEXT.split("\n\n").chain(LATER.split("\n\n")).filter_map(named).gather())
     }
-    /// Those about one command.
-    pub(super) fn of(&self, command: &Command) -> About {
+    /// The metadata of one command. Empty if it has none.
+    pub(super) fn of(&self, command: &Command) -> CommandMetadata {
         self.0.get(command.name).copied().unwrap_or_default()
     }
     /// The names of all commands and subcommands of a category.
@@ -81,7 +82,7 @@ pub(super) fn every_row() -> impl Iterator<Item = &'static Command> {
     rows.flat_map(|row| std::iter::once(row).chain(row.subcommands))
 }
 
-impl About {
+impl CommandMetadata {
     fn values(self, field: &str) -> impl Iterator<Item = &'static str> {
         let value = move |line: &'static str| line.strip_prefix(field)?.strip_prefix(' ');
         self.0.lines().filter_map(value)

@@ -3,13 +3,13 @@
 //! Functions are not simulated, so there is never a library to dump, list or delete. In Redis: functions.c.
 //! Absent: LOAD.
 
-use super::absent::absent;
 use super::scripting::{COUNTED, SCRIPTED, not_busy};
 use super::table::node;
+use super::unsimulated::unsimulated;
 use super::{Call, Command, Outcome};
 use crate::data::arguments::{is, text};
 use crate::data::row::{CommandFlags, data, help};
-use crate::data::{Answer, Db, KeyPlaces, Refused, dump};
+use crate::data::{CommandError, CommandResult, Db, KeyPlaces, dump};
 use crate::node::Node;
 use crate::words::{Argv, Reply};
 
@@ -18,7 +18,7 @@ const DENIED: CommandFlags = WRITE.or(CommandFlags::DENYOOM);
 
 pub(super) const SUBCOMMANDS: &[Command] = &[
     node("function|delete", 3, WRITE, KeyPlaces::None, |_, _| {
-        Refused::text("ERR Library not found").into()
+        CommandError::text("ERR Library not found").into()
     }),
     node("function|dump", 2, CommandFlags::NOSCRIPT, KeyPlaces::None, |_, _| {
         Reply::Bulk(dump::payload(Vec::new())).into()
@@ -35,7 +35,7 @@ pub(super) const SUBCOMMANDS: &[Command] = &[
     node("function|list", -2, CommandFlags::NOSCRIPT, KeyPlaces::None, |_, _| {
         Reply::Array(Vec::new()).into()
     }),
-    absent("function|load", -3, DENIED, KeyPlaces::None),
+    unsimulated("function|load", -3, DENIED, KeyPlaces::None),
     data("function|restore", -3, DENIED, KeyPlaces::None, restore),
     node(
         "function|stats",
@@ -53,7 +53,7 @@ pub(super) const COMMANDS: &[Command] = &[
 
 fn fcall(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     node.show_now(call);
-    Refused::text("ERR Function not found").into()
+    CommandError::text("ERR Function not found").into()
 }
 
 /// Nothing runs; of the one language that there is, nothing is loaded.
@@ -64,38 +64,38 @@ fn stats(_: &mut Node, _: &mut Call<'_>) -> Outcome {
     Reply::Map(vec![named("running_script", Reply::Nil), named("engines", engines)]).into()
 }
 
-/// It is a change even if there was nothing.
-fn flush(db: &mut Db<'_>, argv: &Argv) -> Answer {
+/// `FUNCTION FLUSH`. It counts as a change even though there is nothing to delete.
+fn flush(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     match &argv[2..] {
         [] => {}
         [how] if is(how, "async") || is(how, "sync") => {}
         [_] => {
-            return Err(Refused::text("ERR FUNCTION FLUSH only supports SYNC|ASYNC option"));
+            return Err(CommandError::text("ERR FUNCTION FLUSH only supports SYNC|ASYNC option"));
         }
-        _ => return Err(Refused::UnknownOrArity { sub: text(&argv[1]), of: "FUNCTION" }),
+        _ => return Err(CommandError::UnknownOrArity { sub: text(&argv[1]), of: "FUNCTION" }),
     }
-    db.changed_anyway();
+    db.count_change();
     Ok(Reply::OK)
 }
 
-/// Only a payload without libraries is restored, which is all that a node here dumps.
-fn restore(db: &mut Db<'_>, argv: &Argv) -> Answer {
+/// `FUNCTION RESTORE`. Accepts only a payload without libraries, which is the only kind that a simulated node dumps.
+fn restore(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     match &argv[3..] {
         [] => {}
         [policy] if ["flush", "append", "replace"].iter().any(|known| is(policy, known)) => {}
         [_] => {
             let text =
                 "ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.";
-            return Err(Refused::text(text));
+            return Err(CommandError::text(text));
         }
-        _ => return Err(Refused::WrongArity("function|restore".into())),
+        _ => return Err(CommandError::WrongArity("function|restore".into())),
     }
     if !dump::is_whole(&argv[2]) {
-        return Err(Refused::text("ERR DUMP payload version or checksum are wrong"));
+        return Err(CommandError::text("ERR DUMP payload version or checksum are wrong"));
     }
     if dump::payload(Vec::new()).len() < argv[2].len() {
-        return Err(Refused::text("ERR FUNCTION RESTORE of a library is not simulated"));
+        return Err(CommandError::text("ERR FUNCTION RESTORE of a library is not simulated"));
     }
-    db.changed_anyway();
+    db.count_change();
     Ok(Reply::OK)
 }

@@ -5,7 +5,7 @@
 
 use super::versions;
 use super::{COMMANDS, Command};
-use crate::data::Refused;
+use crate::data::CommandError;
 use crate::data::arguments::{lower, text};
 use crate::shapes::Profile;
 use crate::words::Argv;
@@ -60,7 +60,7 @@ pub fn find(name: &[u8]) -> Option<&'static Command> {
 }
 
 /// The row of a command or subcommand in a version.
-pub(super) fn look_up(profile: Profile, argv: &[Bytes]) -> Result<&'static Command, Refused> {
+pub(super) fn look_up(profile: Profile, argv: &[Bytes]) -> Result<&'static Command, CommandError> {
     if let Some(row) = profile.has_catalog().then(|| versions::find(profile, argv)).flatten() {
         return Ok(row);
     }
@@ -73,7 +73,7 @@ pub(super) fn look_up(profile: Profile, argv: &[Bytes]) -> Result<&'static Comma
         .subcommands
         .iter()
         .find(|row| row.short_name() == sub)
-        .ok_or_else(|| Refused::UnknownSubcommand { sub: clipped(&argv[1]), of: command.name })
+        .ok_or_else(|| CommandError::UnknownSubcommand { sub: clipped(&argv[1]), of: command.name })
 }
 
 /// Names in errors are cut at 128 bytes.
@@ -81,7 +81,7 @@ fn clipped(word: &[u8]) -> String {
     text(&word[..word.len().min(128)])
 }
 
-fn unknown(argv: &[Bytes]) -> Refused {
+fn unknown(argv: &[Bytes]) -> CommandError {
     let mut args = String::new();
     for arg in &argv[1..] {
         let room = 128usize.saturating_sub(args.len());
@@ -91,7 +91,7 @@ fn unknown(argv: &[Bytes]) -> Refused {
         args += &format!("'{}' ", text(&arg[..arg.len().min(room)]));
     }
     let name = clipped(&argv[0]);
-    Refused::text(format!("ERR unknown command '{name}', with args beginning with: {args}"))
+    CommandError::text(format!("ERR unknown command '{name}', with args beginning with: {args}"))
 }
 
 /// The row of a command in the first version that has it.

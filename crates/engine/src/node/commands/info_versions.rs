@@ -2,7 +2,7 @@
 //!
 //! A field that has its value in the catalog measures something that is not simulated. docs/reference/info.md lists those.
 
-use crate::data::wait::Wants;
+use crate::data::wait::BlockedOperation;
 use crate::node::Node;
 use crate::node::clients::{Blocked, Client, PauseKind, PausePurpose};
 use crate::shapes::message::Flags;
@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 /// A client counts as active for so long after its last request.
 const ACTIVE_FOR: Millis = Millis(512);
 /// Fields that a replica has only while its link is up.
-const OF_THE_LINK: [&str; 2] = ["master_link_up_since_seconds", "master_client_io_thread"];
+const LINK_UP_FIELDS: [&str; 2] = ["master_link_up_since_seconds", "master_client_io_thread"];
 
 /// The text of Redis 7.0.15 as this node's version has it.
 pub(super) fn adapt(node: &Node, now: Time, text: String) -> String {
@@ -23,7 +23,7 @@ pub(super) fn adapt(node: &Node, now: Time, text: String) -> String {
     }
     let fill = |line: &str| match line.strip_suffix(":\r\n") {
         None => line.to_owned(),
-        Some(name) if OF_THE_LINK.contains(&name) && !node.replication.link_is_up() => {
+        Some(name) if LINK_UP_FIELDS.contains(&name) && !node.replication.link_is_up() => {
             String::new()
         }
         Some(name) => format!("{name}:{}\r\n", value(node, now, name).unwrap_or_default()),
@@ -162,7 +162,7 @@ fn awaited_keys(client: &Client) -> &[bytes::Bytes] {
 
 /// XREADGROUP, which also ends when its key is deleted.
 fn waits_in_group(client: &Client) -> bool {
-    matches!(&client.blocked, Some(Blocked::Keys { wants: Wants::Read(reader), .. }) if reader.by.is_some())
+    matches!(&client.blocked, Some(Blocked::Keys { wants: BlockedOperation::Read(reader), .. }) if reader.by.is_some())
 }
 
 fn distinct<'a>(keys: impl Iterator<Item = &'a bytes::Bytes>) -> u64 {

@@ -13,14 +13,14 @@ use bytes::Bytes;
 pub(super) struct KeySpec {
     /// How they are used: `RO access`.
     pub flags: &'static str,
-    begin: Begin,
-    find: Find,
+    begin: BeginSearch,
+    find: FindKeys,
     notes: Option<&'static str>,
 }
 
 /// Where to begin.
 #[derive(Clone, Copy, Debug)]
-enum Begin {
+enum BeginSearch {
     Unknown,
     /// At this word.
     Index(i64),
@@ -33,7 +33,7 @@ enum Begin {
 
 /// What is there.
 #[derive(Clone, Copy, Debug)]
-enum Find {
+enum FindKeys {
     Unknown,
     /// Keys up to `last`: counted from the first, from the end if negative; a `limit` shares what is left.
     Range {
@@ -58,8 +58,8 @@ impl KeySpec {
     pub(super) fn read(line: &'static str) -> KeySpec {
         let mut cells = line.split('\t');
         let flags = cells.next().unwrap_or_default();
-        let begin = Begin::read(cells.next().unwrap_or_default());
-        let find = Find::read(cells.next().unwrap_or_default());
+        let begin = BeginSearch::read(cells.next().unwrap_or_default());
+        let find = FindKeys::read(cells.next().unwrap_or_default());
         KeySpec { flags, begin, find, notes: cells.next() }
     }
     /// Whether the cluster looks at it as at a key, though it is none.
@@ -88,13 +88,13 @@ impl KeySpec {
         let Some(begin) = self.begin.place(words)? else { return Ok(Vec::new()) };
         let len = words.len() as i64;
         let (first, last, step) = match self.find {
-            Find::Unknown => return Err(Unclear),
-            Find::Range { last, step, .. } if 0 <= last => (begin, begin + last, step),
-            Find::Range { last, step, limit: 0 } => (begin, len + last, step),
-            Find::Range { last, step, limit } => {
+            FindKeys::Unknown => return Err(Unclear),
+            FindKeys::Range { last, step, .. } if 0 <= last => (begin, begin + last, step),
+            FindKeys::Range { last, step, limit: 0 } => (begin, len + last, step),
+            FindKeys::Range { last, step, limit } => {
                 (begin, begin + (len - begin) / limit + last, step)
             }
-            Find::Counted { count, first, step } => {
+            FindKeys::Counted { count, first, step } => {
                 let word = usize::try_from(begin + count).ok().and_then(|at| words.get(at));
                 let count = word.and_then(|word| integer(word)).filter(|count| 0 <= *count);
                 let first = begin + first;
@@ -109,19 +109,19 @@ impl KeySpec {
     }
 }
 
-impl Begin {
-    fn read(cell: &'static str) -> Begin {
+impl BeginSearch {
+    fn read(cell: &'static str) -> BeginSearch {
         match cell.split(' ').collect::<Vec<_>>()[..] {
-            ["index", at] => Begin::Index(number(at)),
-            ["keyword", keyword, start] => Begin::Keyword { keyword, start: number(start) },
-            _ => Begin::Unknown,
+            ["index", at] => BeginSearch::Index(number(at)),
+            ["keyword", keyword, start] => BeginSearch::Keyword { keyword, start: number(start) },
+            _ => BeginSearch::Unknown,
         }
     }
     fn reply(self) -> Reply {
         match self {
-            Begin::Unknown => step("unknown", []),
-            Begin::Index(at) => step("index", [("index", Reply::Int(at))]),
-            Begin::Keyword { keyword, start } => step(
+            BeginSearch::Unknown => step("unknown", []),
+            BeginSearch::Index(at) => step("index", [("index", Reply::Int(at))]),
+            BeginSearch::Keyword { keyword, start } => step(
                 "keyword",
                 [("keyword", Reply::bulk(keyword)), ("startfrom", Reply::Int(start))],
             ),
@@ -129,9 +129,9 @@ impl Begin {
     }
     fn place(self, words: &[Bytes]) -> Result<Option<i64>, Unclear> {
         match self {
-            Begin::Unknown => Err(Unclear),
-            Begin::Index(at) => Ok(Some(at)),
-            Begin::Keyword { keyword, start } => {
+            BeginSearch::Unknown => Err(Unclear),
+            BeginSearch::Index(at) => Ok(Some(at)),
+            BeginSearch::Keyword { keyword, start } => {
                 let len = words.len() as i64;
                 // The last word is never the keyword, nor is, backwards, the second: no key could be there.
                 let from_there: Vec<i64> = match start {
@@ -145,26 +145,26 @@ impl Begin {
     }
 }
 
-impl Find {
-    fn read(cell: &'static str) -> Find {
+impl FindKeys {
+    fn read(cell: &'static str) -> FindKeys {
         match cell.split(' ').collect::<Vec<_>>()[..] {
             ["range", last, step, limit] => {
-                Find::Range { last: number(last), step: number(step), limit: number(limit) }
+                FindKeys::Range { last: number(last), step: number(step), limit: number(limit) }
             }
             ["keynum", count, first, step] => {
-                Find::Counted { count: number(count), first: number(first), step: number(step) }
+                FindKeys::Counted { count: number(count), first: number(first), step: number(step) }
             }
-            _ => Find::Unknown,
+            _ => FindKeys::Unknown,
         }
     }
     fn reply(self) -> Reply {
         let int = Reply::Int;
         match self {
-            Find::Unknown => step("unknown", []),
-            Find::Range { last, step: by, limit } => {
+            FindKeys::Unknown => step("unknown", []),
+            FindKeys::Range { last, step: by, limit } => {
                 step("range", [("lastkey", int(last)), ("keystep", int(by)), ("limit", int(limit))])
             }
-            Find::Counted { count, first, step: by } => step(
+            FindKeys::Counted { count, first, step: by } => step(
                 "keynum",
                 [("keynumidx", int(count)), ("firstkey", int(first)), ("keystep", int(by))],
             ),

@@ -6,7 +6,7 @@
 use super::{Call, Outcome};
 use crate::data::arguments::{is, text};
 use crate::data::number::integer;
-use crate::data::{Answer, Refused};
+use crate::data::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::clients::ClientType;
 use crate::node::io::ConnId;
@@ -21,7 +21,7 @@ struct Filter {
     id: Option<u64>,
     of_type: Option<ClientType>,
     user: Option<Bytes>,
-    spares_me: bool,
+    skip_me: bool,
 }
 
 /// A connection as a filter sees it.
@@ -35,13 +35,13 @@ struct Candidate {
 }
 
 impl Filter {
-    fn read(node: &Node, words: &[Bytes]) -> Result<Filter, Refused> {
+    fn read(node: &Node, words: &[Bytes]) -> Result<Filter, CommandError> {
         if let [address] = words {
             return Ok(Filter { address: Some(text(address)), ..Filter::default() });
         }
-        let mut filter = Filter { spares_me: true, ..Filter::default() };
+        let mut filter = Filter { skip_me: true, ..Filter::default() };
         for pair in words.chunks(2) {
-            let [name, value] = pair else { return Err(Refused::Syntax) };
+            let [name, value] = pair else { return Err(CommandError::Syntax) };
             match String::from_utf8_lossy(name).to_ascii_lowercase().as_str() {
                 "id" => filter.id = Some(id(value)?),
                 "type" => filter.of_type = Some(of_type(value)?),
@@ -49,11 +49,11 @@ impl Filter {
                 "laddr" => filter.local = Some(text(value)),
                 "user" if node.users.get(value).is_some() => filter.user = Some(value.clone()),
                 "user" => {
-                    return Err(Refused::text(format!("ERR No such user '{}'", text(value))));
+                    return Err(CommandError::text(format!("ERR No such user '{}'", text(value))));
                 }
-                "skipme" if is(value, "yes") => filter.spares_me = true,
-                "skipme" if is(value, "no") => filter.spares_me = false,
-                _ => return Err(Refused::Syntax),
+                "skipme" if is(value, "yes") => filter.skip_me = true,
+                "skipme" if is(value, "no") => filter.skip_me = false,
+                _ => return Err(CommandError::Syntax),
             }
         }
         Ok(filter)
@@ -66,17 +66,17 @@ impl Filter {
             && self.id.is_none_or(|id| candidate.id == Some(id))
             && self.of_type.is_none_or(|of_type| of_type == candidate.of_type)
             && (self.user.is_none() || self.user == candidate.user)
-            && !(self.spares_me && candidate.conn == me)
+            && !(self.skip_me && candidate.conn == me)
     }
 }
 
-fn id(word: &[u8]) -> Result<u64, Refused> {
+fn id(word: &[u8]) -> Result<u64, CommandError> {
     let id = integer(word).and_then(|id| u64::try_from(id).ok()).filter(|id| *id != 0);
-    id.ok_or_else(|| Refused::text("ERR client-id should be greater than 0"))
+    id.ok_or_else(|| CommandError::text("ERR client-id should be greater than 0"))
 }
 
-pub(super) fn of_type(word: &[u8]) -> Result<ClientType, Refused> {
-    let unknown = || Refused::text(format!("ERR Unknown client type '{}'", text(word)));
+pub(super) fn of_type(word: &[u8]) -> Result<ClientType, CommandError> {
+    let unknown = || CommandError::text(format!("ERR Unknown client type '{}'", text(word)));
     ClientType::named(word).ok_or_else(unknown)
 }
 
@@ -84,7 +84,7 @@ pub(super) fn kill(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     close_all(node, call).into()
 }
 
-fn close_all(node: &mut Node, call: &mut Call<'_>) -> Answer {
+fn close_all(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let filter = Filter::read(node, &call.argv[2..])?;
     let victims: Vec<Candidate> = candidates(node)
         .into_iter()
@@ -102,7 +102,7 @@ fn close_all(node: &mut Node, call: &mut Call<'_>) -> Answer {
         }
     }
     match call.argv.len() {
-        3 if victims.is_empty() => Err(Refused::text("ERR No such client")),
+        3 if victims.is_empty() => Err(CommandError::text("ERR No such client")),
         3 => Ok(Reply::OK),
         _ => Ok(Reply::Int(victims.len() as i64)),
     }

@@ -2,8 +2,8 @@
 //!
 //! In Redis: lolwut.c. Absent: the drawings of versions 5, 6, 8 and 9, which C's `rand` makes.
 
-use super::absent::not_simulated;
 use super::table::node;
+use super::unsimulated::not_simulated;
 use super::{Call, Command, Outcome};
 use crate::data::KeyPlaces;
 use crate::data::arguments::{int, is};

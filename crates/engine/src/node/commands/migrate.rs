@@ -6,12 +6,12 @@
 //! Spec: commands 4.
 
 use super::index::look_up;
-use super::monitor::Shown;
+use super::monitor::MonitorSource;
 use super::table::node;
 use super::{Call, Command, Outcome};
 use crate::data::arguments::{int, is, text};
 use crate::data::row::CommandFlags;
-use crate::data::{Db, KeyPlaces, Refused};
+use crate::data::{CommandError, Db, KeyPlaces};
 use crate::node::Node;
 use crate::node::clients::{Blocked, Clients};
 use crate::node::io::{ConnId, Outbox};
@@ -37,7 +37,7 @@ fn migrate(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         Ok(request) => request,
         Err(refused) => return refused.into(),
     };
-    let expired = node.expired_keys_are(call.now);
+    let expired = node.expired_key_policy(call.now);
     let mut db = Db::new(&mut node.keyspace, call.now, &mut node.rng, expired, true);
     db.published = node.config.notify_keyspace_events;
     let keys: Vec<Bytes> = request.keys.iter().filter(|key| db.look_up(key)).cloned().collect();
@@ -49,10 +49,10 @@ fn migrate(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let target = text(&call.argv[1]).parse::<IpAddr>().ok();
     let port = int(&call.argv[2]).ok().and_then(|port| u16::try_from(port).ok());
     let (Some(ip), Some(port)) = (target, port) else {
-        return Refused::text("IOERR error or timeout connecting to the client").into();
+        return CommandError::text("IOERR error or timeout connecting to the client").into();
     };
-    if call.shown == Shown::ByScript {
-        return Refused::text("ERR MIGRATE inside a script is not simulated").into();
+    if call.shown == MonitorSource::ByScript {
+        return CommandError::text("ERR MIGRATE inside a script is not simulated").into();
     }
     node.clients.block(call.conn, Blocked::Migration);
     let request = MigrateRequest { keys, ..request };
@@ -63,7 +63,7 @@ fn migrate(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     Outcome::Blocked
 }
 
-fn parse(argv: &[Bytes]) -> Result<MigrateRequest, Refused> {
+fn parse(argv: &[Bytes]) -> Result<MigrateRequest, CommandError> {
     let mut request = MigrateRequest {
         db: 0,
         copy: false,
@@ -79,20 +79,20 @@ fn parse(argv: &[Bytes]) -> Result<MigrateRequest, Refused> {
         } else if is(word, "replace") {
             request.replace = true;
         } else if is(word, "auth") {
-            request.auth = vec![words.next().ok_or(Refused::Syntax)?.clone()];
+            request.auth = vec![words.next().ok_or(CommandError::Syntax)?.clone()];
         } else if is(word, "auth2") {
-            let user = words.next().ok_or(Refused::Syntax)?.clone();
-            request.auth = vec![user, words.next().ok_or(Refused::Syntax)?.clone()];
+            let user = words.next().ok_or(CommandError::Syntax)?.clone();
+            request.auth = vec![user, words.next().ok_or(CommandError::Syntax)?.clone()];
         } else if is(word, "keys") {
             if !argv[3].is_empty() {
-                return Err(Refused::text(
+                return Err(CommandError::text(
                     "ERR When using MIGRATE KEYS option, the key argument must be set to the empty \
                      string",
                 ));
             }
             request.keys = words.by_ref().cloned().collect();
         } else {
-            return Err(Refused::Syntax);
+            return Err(CommandError::Syntax);
         }
     }
     let timeout = int(&argv[5])?;
@@ -111,7 +111,7 @@ impl Node {
         for key in keys {
             self.keyspace.remove(key);
             self.clients.touch(key);
-            if self.config.notify_keyspace_events.tell("del") {
+            if self.config.notify_keyspace_events.is_enabled_for("del") {
                 self.clients.events.push(("del", key.clone()));
             }
         }
@@ -134,9 +134,9 @@ impl Node {
     ) {
         let Migrated { client, argv, gone, reply } = migrated;
         self.delete_migrated(now, &gone, out);
-        self.has_run(now, client, &argv, &reply, out);
+        self.record_finished_command(now, client, &argv, &reply, out);
         if self.clients.is_in_transaction() {
-            self.go_on_with_exec(now, client, reply, out);
+            self.resume_exec(now, client, reply, out);
         } else {
             let offset = self.replication.offset();
             if let Some(client) = self.clients.get_mut(client) {
@@ -154,16 +154,23 @@ impl Node {
         }
     }
 
-    /// A command that held up the process is shown and counted when it is over.
-    fn has_run(&mut self, now: Time, by: ConnId, argv: &Argv, reply: &Reply, out: &mut Outbox) {
+    /// Shows a command that blocked the process to monitors, and counts it, once it has finished.
+    fn record_finished_command(
+        &mut self,
+        now: Time,
+        by: ConnId,
+        argv: &Argv,
+        reply: &Reply,
+        out: &mut Outbox,
+    ) {
         self.show_command_of(now, by, argv, out);
         if let Ok(command) = look_up(self.profile, argv) {
             self.clients.stats.count_call(command.name, Outcome::Reply(reply.clone()).ending());
         }
     }
 
-    /// The rest of the transaction in which MIGRATE was.
-    fn go_on_with_exec(&mut self, now: Time, conn: ConnId, reply: Reply, out: &mut Outbox) {
+    /// Sends the reply of `MIGRATE` and runs the rest of the transaction that contains it.
+    fn resume_exec(&mut self, now: Time, conn: ConnId, reply: Reply, out: &mut Outbox) {
         if let Some(client) = self.clients.get_mut(conn) {
             client.blocked = None;
         }
@@ -171,7 +178,7 @@ impl Node {
         if self.execute(now, conn, out) == Outcome::Blocked {
             return;
         }
-        self.has_run(now, conn, &Argv::from("EXEC"), &Reply::OK, out);
+        self.record_finished_command(now, conn, &Argv::from("EXEC"), &Reply::OK, out);
         self.after_run(now, conn, (Outcome::Silent, None), out);
         if let Some(client) = self.clients.get_mut(conn) {
             client.silence.next();

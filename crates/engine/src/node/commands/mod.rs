@@ -11,11 +11,11 @@
 //!
 //! In Redis: `processCommand`, `call` (server.c), networking.c. Spec: redirections 1.
 
-mod absent;
 mod acl;
 mod acl_log;
 mod blocking;
 mod call;
+mod checks;
 mod client_details;
 mod client_list;
 pub(super) mod cluster;
@@ -27,7 +27,6 @@ mod containers;
 mod debug;
 mod facts;
 mod functions;
-mod gate;
 mod help;
 mod index;
 mod info;
@@ -45,12 +44,13 @@ mod slowlog;
 pub mod table;
 mod tracking;
 mod transactions;
+mod unsimulated;
 mod users;
 mod versions;
 mod waits;
 
 pub(super) use acl_log::AclLog;
-pub(in crate::node) use gate::LOADING;
+pub(in crate::node) use checks::LOADING;
 pub(super) use scripting::Scripts;
 pub(super) use slowlog::SlowLog;
 pub(super) use users::Users;
@@ -91,8 +91,8 @@ impl Outcome {
     }
 }
 
-impl From<Answer> for Outcome {
-    fn from(answer: Answer) -> Outcome {
+impl From<CommandResult> for Outcome {
+    fn from(answer: CommandResult) -> Outcome {
         Outcome::Reply(answer.unwrap_or_else(|refused| Reply::error(refused.to_string())))
     }
 }
@@ -103,8 +103,8 @@ impl From<Reply> for Outcome {
     }
 }
 
-impl From<Refused> for Outcome {
-    fn from(refused: Refused) -> Outcome {
+impl From<CommandError> for Outcome {
+    fn from(refused: CommandError) -> Outcome {
         Outcome::from(Err(refused))
     }
 }
@@ -121,8 +121,8 @@ pub struct Call<'a> {
     pub command: &'static Command,
     /// Whether the command may block. False inside `EXEC` or a script.
     pub may_block: bool,
-    /// How MONITOR shows it.
-    pub(in crate::node) shown: monitor::Shown,
+    /// How `MONITOR` shows the command.
+    pub(in crate::node) shown: monitor::MonitorSource,
     /// The outbox that receives the command's effects.
     pub out: &'a mut Outbox,
 }
@@ -163,6 +163,10 @@ pub static COMMANDS: &[&[Command]] = &[
 
 // Names from the first release.
 #[doc(hidden)]
-pub use crate::data::{Answer, Refused};
+pub use crate::data::Answer;
+#[doc(hidden)]
+pub use crate::data::Refused;
+#[doc(hidden)]
+pub use crate::data::{CommandError, CommandResult};
 #[doc(hidden)]
 pub use crate::node::clients::{Client, Clients, PauseKind, PausePurpose};

@@ -11,7 +11,7 @@ use super::table::node;
 use super::{Call, Command, Outcome};
 use crate::data::arguments::{int, is};
 use crate::data::row::CommandFlags;
-use crate::data::{KeyPlaces, Refused};
+use crate::data::{CommandError, KeyPlaces};
 use crate::node::Node;
 use crate::node::clients::Clients;
 use crate::node::io::{ConnId, Outbox};
@@ -34,7 +34,7 @@ pub(super) const REDACTED: &[u8] = b"(redacted)";
 
 /// How a command that runs is shown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(in crate::node) enum Shown {
+pub(in crate::node) enum MonitorSource {
     /// With the client's address.
     ByClient,
     /// As a script's.
@@ -45,7 +45,7 @@ pub(in crate::node) enum Shown {
 
 fn monitor(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     if !call.may_block {
-        return Refused::text("ERR MONITOR isn't allowed for DENY BLOCKING client").into();
+        return CommandError::text("ERR MONITOR isn't allowed for DENY BLOCKING client").into();
     }
     if node.clients.is_monitor(call.conn) || node.replication.is_replica_link(call.conn) {
         return Outcome::Silent;
@@ -105,7 +105,7 @@ impl Node {
 
 /// What monitors will be shown of a command that is about to run, if there are any.
 pub(super) fn line_of(clients: &Clients, call: &Call<'_>) -> Option<Reply> {
-    let hidden = call.command.flags.has(HIDDEN) || call.shown == Shown::Already;
+    let hidden = call.command.flags.has(HIDDEN) || call.shown == MonitorSource::Already;
     if hidden || clients.monitors.is_empty() {
         return None;
     }
@@ -114,8 +114,8 @@ pub(super) fn line_of(clients: &Clients, call: &Call<'_>) -> Option<Reply> {
 
 fn whole_line(clients: &Clients, call: &Call<'_>) -> Option<Reply> {
     let by = match call.shown {
-        Shown::ByScript => "lua".to_owned(),
-        Shown::ByClient | Shown::Already => clients.peer(call.conn)?.to_string(),
+        MonitorSource::ByScript => "lua".to_owned(),
+        MonitorSource::ByClient | MonitorSource::Already => clients.peer(call.conn)?.to_string(),
     };
     Some(line(call.now, &by, call.command, &call.argv))
 }
@@ -131,11 +131,11 @@ fn line(now: Time, by: &str, command: &Command, argv: &Argv) -> Reply {
     Reply::Simple(Bytes::from(text))
 }
 
-/// An option of a command: how many values it has, and whether nobody may see them.
-type Valued = (&'static str, usize, bool);
+/// A command option: its name, its number of values, and whether they are secret.
+type OptionSpec = (&'static str, usize, bool);
 
-const OF_HELLO: &[Valued] = &[("auth", 2, true), ("setname", 1, false)];
-const OF_MIGRATE: &[Valued] =
+const HELLO_OPTIONS: &[OptionSpec] = &[("auth", 2, true), ("setname", 1, false)];
+const MIGRATE_OPTIONS: &[OptionSpec] =
     &[("copy", 0, false), ("replace", 0, false), ("auth", 1, true), ("auth2", 2, true)];
 
 /// The places of passwords, as far as the command reads its words.
@@ -143,15 +143,15 @@ pub(super) fn secrets(command: &Command, argv: &Argv) -> Vec<usize> {
     match command.name {
         "auth" if argv.len() <= 3 => (1..argv.len()).collect(),
         "hello" if argv.get(1).is_some_and(|word| matches!(int(word), Ok(2 | 3))) => {
-            secret_values(argv, 2, OF_HELLO)
+            secret_values(argv, 2, HELLO_OPTIONS)
         }
         "acl|setuser" => (2..argv.len()).collect(),
-        "migrate" => secret_values(argv, 6, OF_MIGRATE),
+        "migrate" => secret_values(argv, 6, MIGRATE_OPTIONS),
         _ => Vec::new(),
     }
 }
 
-fn secret_values(argv: &Argv, mut at: usize, options: &[Valued]) -> Vec<usize> {
+fn secret_values(argv: &Argv, mut at: usize, options: &[OptionSpec]) -> Vec<usize> {
     let mut places = Vec::new();
     while let Some(word) = argv.get(at) {
         let known = options.iter().find(|(name, ..)| is(word, name));

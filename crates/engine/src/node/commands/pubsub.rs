@@ -6,7 +6,7 @@
 use super::table::node;
 use super::{Call, Command, Outcome};
 use crate::data::row::{CommandFlags, group, help, key, keys_from};
-use crate::data::{KeyPlaces, Refused, matches};
+use crate::data::{CommandError, KeyPlaces, matches};
 use crate::node::Node;
 use crate::node::clients::ChannelKind;
 use crate::words::Reply;
@@ -19,7 +19,8 @@ const SUBSCRIBING: CommandFlags = CommandFlags::PUBSUB
     .or(CommandFlags::WHILE_SUBSCRIBED);
 const PUBLISHING: CommandFlags =
     CommandFlags::PUBSUB.or(CommandFlags::LOADING).or(CommandFlags::STALE).or(CommandFlags::FAST);
-const ASKING: CommandFlags = CommandFlags::PUBSUB.or(CommandFlags::LOADING).or(CommandFlags::STALE);
+const INTROSPECTION: CommandFlags =
+    CommandFlags::PUBSUB.or(CommandFlags::LOADING).or(CommandFlags::STALE);
 
 pub(super) const COMMANDS: &[Command] = &[
     node("subscribe", -2, SUBSCRIBING, KeyPlaces::None, |node, call| {
@@ -66,20 +67,20 @@ pub(super) const COMMANDS: &[Command] = &[
         "pubsub",
         -2,
         &[
-            node("pubsub|channels", -2, ASKING, KeyPlaces::None, |node, call| {
+            node("pubsub|channels", -2, INTROSPECTION, KeyPlaces::None, |node, call| {
                 list(node, call, ChannelKind::Channel)
             }),
-            node("pubsub|shardchannels", -2, ASKING, KeyPlaces::None, |node, call| {
+            node("pubsub|shardchannels", -2, INTROSPECTION, KeyPlaces::None, |node, call| {
                 list(node, call, ChannelKind::Shard)
             }),
-            node("pubsub|numsub", -2, ASKING, KeyPlaces::None, |node, call| {
+            node("pubsub|numsub", -2, INTROSPECTION, KeyPlaces::None, |node, call| {
                 count(node, call, ChannelKind::Channel)
             }),
-            node("pubsub|shardnumsub", -2, ASKING, KeyPlaces::None, |node, call| {
+            node("pubsub|shardnumsub", -2, INTROSPECTION, KeyPlaces::None, |node, call| {
                 count(node, call, ChannelKind::Shard)
             }),
             help("pubsub|help"),
-            node("pubsub|numpat", 2, ASKING, KeyPlaces::None, |node, _| {
+            node("pubsub|numpat", 2, INTROSPECTION, KeyPlaces::None, |node, _| {
                 let patterns = node.clients.subscriptions.of(ChannelKind::Pattern).len();
                 Reply::Int(patterns as i64).into()
             }),
@@ -89,7 +90,8 @@ pub(super) const COMMANDS: &[Command] = &[
 
 fn subscribe(node: &mut Node, call: &mut Call<'_>, kind: ChannelKind) -> Outcome {
     if !call.may_block && kind == ChannelKind::Shard {
-        return Refused::text("ERR SSUBSCRIBE isn't allowed for a DENY BLOCKING client").into();
+        return CommandError::text("ERR SSUBSCRIBE isn't allowed for a DENY BLOCKING client")
+            .into();
     }
     node.in_clients(call.now, call.out, |clients, cx| {
         clients.subscribe(call.conn, kind, &call.argv[1..], cx)

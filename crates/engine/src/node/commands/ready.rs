@@ -6,12 +6,12 @@
 //! 7.0).
 
 use super::index::look_up;
-use super::monitor::Shown;
+use super::monitor::MonitorSource;
 use super::{Call, Outcome};
-use crate::data::Refused;
+use crate::data::CommandError;
 use crate::data::arguments::lower;
 use crate::data::row::CommandFlags;
-use crate::data::wait::Wants;
+use crate::data::wait::BlockedOperation;
 use crate::node::Node;
 use crate::node::clients::Blocked;
 use crate::node::io::{ConnId, Outbox};
@@ -31,7 +31,7 @@ impl Node {
     }
 
     fn serve_key(&mut self, now: Time, key: &Bytes, out: &mut Outbox) {
-        let holds = self.at_keys(now, |db| db.value(key).map(|value| value.type_name()));
+        let holds = self.with_keyspace(now, |db| db.value(key).map(|value| value.type_name()));
         self.propagate_effects(now, out);
         for (place, conn) in self.clients.waiting_for(key) {
             let blocked = self.clients.get(conn).and_then(|client| client.blocked.clone());
@@ -49,17 +49,17 @@ impl Node {
         &mut self,
         now: Time,
         conn: ConnId,
-        (wants, keys): (Wants, &[Bytes]),
+        (wants, keys): (BlockedOperation, &[Bytes]),
         (key, holds): (&Bytes, Option<&'static str>),
         out: &mut Outbox,
     ) {
         match wants {
-            Wants::Pop(argv) if holds == Some(popped_type(&argv)) => {
+            BlockedOperation::Pop(argv) if holds == Some(popped_type(&argv)) => {
                 self.pop_again(now, conn, with_only(&argv, key), out);
             }
-            Wants::Pop(_) => {}
-            Wants::Read(reader) if holds == Some("stream") => {
-                let answer = self.at_keys(now, |db| reader.serve(db, keys, key));
+            BlockedOperation::Pop(_) => {}
+            BlockedOperation::Read(reader) if holds == Some("stream") => {
+                let answer = self.with_keyspace(now, |db| reader.serve(db, keys, key));
                 self.propagate_write(now, conn, out);
                 match answer {
                     Ok(None) => {}
@@ -67,10 +67,10 @@ impl Node {
                     Err(refused) => self.serve(now, conn, reader.command(), error(&refused), out),
                 }
             }
-            Wants::Read(reader) if reader.by.is_some() => {
+            BlockedOperation::Read(reader) if reader.by.is_some() => {
                 self.serve(now, conn, reader.command(), Reply::error(STREAM_IS_GONE), out);
             }
-            Wants::Read(_) => {}
+            BlockedOperation::Read(_) => {}
         }
     }
 
@@ -78,8 +78,8 @@ impl Node {
         let Ok(command) = look_up(self.profile, &argv) else { return };
         // It must not take a new turn if it still has to wait.
         let mut call =
-            Call { now, conn, argv, command, may_block: false, shown: Shown::Already, out };
-        // It was counted when it began to wait.
+            Call { now, conn, argv, command, may_block: false, shown: MonitorSource::Already, out };
+        // The command was counted when it blocked.
         let changes = self.persistence.changes();
         let outcome = self.handle(&mut call);
         if command.flags.has(CommandFlags::SERVED_UNCOUNTED) {
@@ -109,7 +109,7 @@ impl Node {
     }
 }
 
-fn error(refused: &Refused) -> Reply {
+fn error(refused: &CommandError) -> Reply {
     Reply::error(refused.to_string())
 }
 

@@ -7,12 +7,12 @@
 mod run;
 mod syntax;
 
-use super::absent::not_simulated;
 use super::table::node;
+use super::unsimulated::not_simulated;
 use super::{Call, Command, Outcome};
 use crate::data::arguments::{int, is, lower};
 use crate::data::row::{CommandFlags, group, help};
-use crate::data::{Answer, KeyPlaces, Refused};
+use crate::data::{CommandError, CommandResult, KeyPlaces};
 use crate::node::Node;
 use crate::words::Reply;
 use bytes::Bytes;
@@ -35,12 +35,12 @@ impl Scripts {
         self.0.len()
     }
 
-    /// Keeps a script; its digest.
-    fn load(&mut self, source: &[u8]) -> Result<String, Refused> {
+    /// Parses and caches a script, and returns its digest.
+    fn load(&mut self, source: &[u8]) -> Result<String, CommandError> {
         let digest: String =
             Sha1::digest(source).iter().map(|byte| format!("{byte:02x}")).collect();
         if !self.0.contains_key(&digest) {
-            let script = syntax::parse(source).ok_or_else(|| Refused::text(NOT_SIMULATED))?;
+            let script = syntax::parse(source).ok_or_else(|| CommandError::text(NOT_SIMULATED))?;
             self.0.insert(digest.clone(), Arc::new(script));
         }
         Ok(digest)
@@ -86,7 +86,7 @@ pub(super) const COMMANDS: &[Command] = &[
                 match lower(&call.argv[2]).as_str() {
                     "no" => Reply::OK.into(),
                     "yes" | "sync" => not_simulated(node, call),
-                    _ => Refused::text("ERR Use SCRIPT DEBUG YES/SYNC/NO").into(),
+                    _ => CommandError::text("ERR Use SCRIPT DEBUG YES/SYNC/NO").into(),
                 }
             }),
             help("script|help"),
@@ -96,7 +96,7 @@ pub(super) const COMMANDS: &[Command] = &[
 
 /// No script runs longer than a moment.
 pub(super) fn not_busy(_: &mut Node, _: &mut Call<'_>) -> Outcome {
-    Refused::text("NOTBUSY No scripts in execution right now.").into()
+    CommandError::text("NOTBUSY No scripts in execution right now.").into()
 }
 
 fn exists(node: &mut Node, call: &mut Call<'_>) -> Outcome {
@@ -108,7 +108,7 @@ fn flush(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     match &call.argv[2..] {
         [] => {}
         [how] if is(how, "async") || is(how, "sync") => {}
-        _ => return Refused::text("ERR SCRIPT FLUSH only support SYNC|ASYNC option").into(),
+        _ => return CommandError::text("ERR SCRIPT FLUSH only support SYNC|ASYNC option").into(),
     }
     node.scripts = Scripts::default();
     Reply::OK.into()
@@ -129,22 +129,22 @@ fn evalsha(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     run_cached(node, call, &digest).into()
 }
 
-fn no_script() -> Refused {
-    Refused::text("NOSCRIPT No matching script. Please use EVAL.")
+fn no_script() -> CommandError {
+    CommandError::text("NOSCRIPT No matching script. Please use EVAL.")
 }
 
-fn run_cached(node: &mut Node, call: &mut Call<'_>, digest: &str) -> Answer {
+fn run_cached(node: &mut Node, call: &mut Call<'_>, digest: &str) -> CommandResult {
     let key_count = key_count(call)?;
     let script = node.scripts.0.get(digest).cloned().ok_or_else(no_script)?;
-    run::run(node, call, &script, key_count).map_err(|run::Raised { text, line }| {
-        Refused::text(format!("{text} script: {digest}, on @user_script:{line}."))
+    run::run(node, call, &script, key_count).map_err(|run::ScriptFailure { text, line }| {
+        CommandError::text(format!("{text} script: {digest}, on @user_script:{line}."))
     })
 }
 
-fn key_count(call: &Call<'_>) -> Result<usize, Refused> {
+fn key_count(call: &Call<'_>) -> Result<usize, CommandError> {
     match int(&call.argv[2])? {
-        ..0 => Err(Refused::text("ERR Number of keys can't be negative")),
+        ..0 => Err(CommandError::text("ERR Number of keys can't be negative")),
         count if count <= call.argv.len() as i64 - 3 => Ok(count as usize),
-        _ => Err(Refused::text("ERR Number of keys can't be greater than number of args")),
+        _ => Err(CommandError::text("ERR Number of keys can't be greater than number of args")),
     }
 }

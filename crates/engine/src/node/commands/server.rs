@@ -2,17 +2,17 @@
 //!
 //! In Redis: server.c, replication.c, debug.c. What a cluster node refuses is refused here.
 
-use super::absent::not_simulated;
 use super::table::node;
+use super::unsimulated::not_simulated;
 use super::{Call, Command, Outcome, command_info, config, debug, info};
 use crate::data::arguments::{int, is, text};
 use crate::data::row::{CommandFlags, group};
-use crate::data::{KeyPlaces, Refused};
+use crate::data::{CommandError, KeyPlaces};
 use crate::node::Node;
 use crate::node::clients::Blocked;
 use crate::node::dataset::Snapshot;
 use crate::node::persistence::Persistence;
-use crate::node::replication::Enlisted;
+use crate::node::replication::PsyncOutcome;
 use crate::words::{Host, HostPort, Millis, Reply};
 
 const ADMIN: CommandFlags = CommandFlags::ADMIN
@@ -21,8 +21,8 @@ const ADMIN: CommandFlags = CommandFlags::ADMIN
     .or(CommandFlags::STALE);
 const OFFLINE: CommandFlags =
     CommandFlags::ADMIN.or(CommandFlags::NOSCRIPT).or(CommandFlags::NO_ASYNC_LOADING);
-const EVER: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE);
-const QUICK: CommandFlags = EVER.or(CommandFlags::FAST);
+const LOADING_STALE: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE);
+const QUICK: CommandFlags = LOADING_STALE.or(CommandFlags::FAST);
 
 pub(super) const COMMANDS: &[Command] = &[
     node("time", 1, QUICK, KeyPlaces::None, time),
@@ -32,12 +32,12 @@ pub(super) const COMMANDS: &[Command] = &[
     node(
         "role",
         1,
-        EVER.or(CommandFlags::NOSCRIPT).or(CommandFlags::FAST),
+        LOADING_STALE.or(CommandFlags::NOSCRIPT).or(CommandFlags::FAST),
         KeyPlaces::None,
         |node, _| node.replication.role_reply().into(),
     ),
     node("wait", 3, CommandFlags::NOSCRIPT, KeyPlaces::None, wait),
-    node("info", -1, EVER, KeyPlaces::None, info::info),
+    node("info", -1, LOADING_STALE, KeyPlaces::None, info::info),
     node("replconf", -1, ADMIN.or(CommandFlags::ALLOW_BUSY), KeyPlaces::None, replconf),
     node("psync", -3, OFFLINE.or(CommandFlags::NO_MULTI), KeyPlaces::None, psync),
     node("sync", 1, OFFLINE.or(CommandFlags::NO_MULTI), KeyPlaces::None, sync),
@@ -59,7 +59,7 @@ pub(super) const COMMANDS: &[Command] = &[
             if !node.config.cluster_enabled {
                 return not_simulated(node, call);
             }
-            Refused::text(
+            CommandError::text(
                 "ERR FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command instead.",
             )
             .into()
@@ -69,11 +69,11 @@ pub(super) const COMMANDS: &[Command] = &[
         if !node.config.cluster_enabled {
             return not_simulated(node, call);
         }
-        Refused::text("ERR SWAPDB is not allowed in cluster mode").into()
+        CommandError::text("ERR SWAPDB is not allowed in cluster mode").into()
     }),
     node("save", 1, OFFLINE.or(CommandFlags::NO_MULTI), KeyPlaces::None, |node, call| {
         node.clients.stats.rdb_saves += 1;
-        node.in_persistence(call.now, call.out, Persistence::save_and_tell);
+        node.in_persistence(call.now, call.out, Persistence::save_and_log);
         Reply::OK.into()
     }),
     node("bgsave", -1, OFFLINE, KeyPlaces::None, |node, call| {
@@ -92,7 +92,7 @@ pub(super) const COMMANDS: &[Command] = &[
     group("config", -2, config::SUBCOMMANDS),
     Command {
         subcommands: command_info::SUBCOMMANDS,
-        ..node("command", -1, EVER, KeyPlaces::None, command_info::all)
+        ..node("command", -1, LOADING_STALE, KeyPlaces::None, command_info::all)
     },
 ];
 
@@ -109,7 +109,7 @@ fn time(_: &mut Node, call: &mut Call<'_>) -> Outcome {
 
 fn replicaof(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     if node.config.cluster_enabled {
-        return Refused::text("ERR REPLICAOF not allowed in cluster mode.").into();
+        return CommandError::text("ERR REPLICAOF not allowed in cluster mode.").into();
     }
     let (host, port) = (Host::read(&text(&call.argv[1])), text(&call.argv[2]).parse::<u16>());
     if is(&call.argv[1], "no") && is(&call.argv[2], "one") {
@@ -117,7 +117,7 @@ fn replicaof(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     } else if let (Some(host), Ok(port)) = (host, port) {
         node.replicate(call.now, Some(HostPort::new(host, port)), call.out);
     } else {
-        return Refused::text("ERR Invalid master port").into();
+        return CommandError::text("ERR Invalid master port").into();
     }
     Reply::OK.into()
 }
@@ -137,7 +137,7 @@ const EXTERNAL_REPLICA: &str = "ERR replication to a server outside of Slotlab i
 
 fn psync(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     if node.clients.get(call.conn).is_some_and(|client| client.is_external) {
-        return Refused::text(EXTERNAL_REPLICA).into();
+        return CommandError::text(EXTERNAL_REPLICA).into();
     }
     let peer = node.clients.peer(call.conn);
     let enlisted = node.in_replication(call.now, call.out, |replication, cx| {
@@ -145,8 +145,8 @@ fn psync(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     });
     match enlisted {
         Err(refused) => return refused.into(),
-        Ok(Enlisted::NeedsFork) => node.fork_for_replicas(call.now, call.out),
-        Ok(Enlisted::Follows | Enlisted::Waits) => {}
+        Ok(PsyncOutcome::NeedsFork) => node.fork_for_replicas(call.now, call.out),
+        Ok(PsyncOutcome::Follows | PsyncOutcome::Waits) => {}
     }
     Outcome::Silent
 }
@@ -154,10 +154,11 @@ fn psync(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 /// A copy of the dataset for a client; replicas use PSYNC. The fork is done before anybody could look.
 fn sync(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     if node.clients.get(call.conn).is_some_and(|client| client.is_external && !client.rdb_only) {
-        return Refused::text(EXTERNAL_REPLICA).into();
+        return CommandError::text(EXTERNAL_REPLICA).into();
     }
     if !node.replication.may_be_copied() {
-        return Refused::text("NOMASTERLINK Can't SYNC while not connected with my master").into();
+        return CommandError::text("NOMASTERLINK Can't SYNC while not connected with my master")
+            .into();
     }
     let snapshot = Snapshot::new(call.now, &node.keyspace, *node.replication.history());
     Reply::Bulk(snapshot.rdb()).into()
@@ -165,7 +166,7 @@ fn sync(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 
 fn wait(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     if node.replication.master().is_some() {
-        return Refused::text(
+        return CommandError::text(
             "ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 \
              if a replica is configured to be writable (which is not the default) writes to \
              replicas are just local and are not propagated.",
@@ -177,10 +178,10 @@ fn wait(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         Err(refused) => return refused.into(),
     };
     let timeout = match int(&call.argv[2]) {
-        Ok(ms) if ms < 0 => return Refused::text("ERR timeout is negative").into(),
+        Ok(ms) if ms < 0 => return CommandError::text("ERR timeout is negative").into(),
         Ok(ms) => ms as u64,
         Err(_) => {
-            return Refused::text("ERR timeout is not an integer or out of range").into();
+            return CommandError::text("ERR timeout is not an integer or out of range").into();
         }
     };
     let offset = node.clients.get(call.conn).map_or(0, |client| client.wrote_to);

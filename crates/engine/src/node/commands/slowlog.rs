@@ -4,12 +4,12 @@
 //! sees others. Passwords are replaced, long words and long requests cut. In Redis: slowlog.c, `call`
 //! (server.c). Absent: a command that waited, which a real server notes when it is served.
 
-use super::monitor::{REDACTED, Shown, secrets};
+use super::monitor::{MonitorSource, REDACTED, secrets};
 use super::table::node;
 use super::{Call, Command, Outcome};
 use crate::data::arguments::{int, text};
 use crate::data::row::{CommandFlags, help};
-use crate::data::{KeyPlaces, Refused};
+use crate::data::{CommandError, KeyPlaces};
 use crate::node::Node;
 use crate::node::clients::Clients;
 use crate::node::io::Effect;
@@ -20,7 +20,8 @@ use std::collections::VecDeque;
 
 /// The most words of an entry, and the longest.
 const MAX_WORDS: usize = 32;
-const LONGEST_WORD: usize = 128;
+/// Maximum length of an argument in an entry, in bytes.
+const MAX_WORD_LEN: usize = 128;
 
 const SLOW: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE).or(CommandFlags::ADMIN);
 
@@ -82,7 +83,7 @@ impl SlowLog {
         if !skips && u64::try_from(limit).is_ok_and(|limit| limit <= took_us) {
             // A script is a client of its own, which comes from nowhere.
             let client = clients.get(call.conn);
-            let client = client.filter(|_| call.shown != Shown::ByScript);
+            let client = client.filter(|_| call.shown != MonitorSource::ByScript);
             self.entries.push_front(Entry {
                 id: self.next_id,
                 at: call.now,
@@ -109,10 +110,10 @@ fn shown(call: &Call<'_>) -> Vec<Bytes> {
     let secret = secrets(call.command, &call.argv);
     let cut = |(place, word): (usize, &Bytes)| match word.len() {
         _ if secret.contains(&place) => Bytes::from_static(REDACTED),
-        0..=LONGEST_WORD => word.clone(),
+        0..=MAX_WORD_LEN => word.clone(),
         len => {
-            let more = format!("... ({} more bytes)", len - LONGEST_WORD);
-            [&word[..LONGEST_WORD], more.as_bytes()].concat().into()
+            let more = format!("... ({} more bytes)", len - MAX_WORD_LEN);
+            [&word[..MAX_WORD_LEN], more.as_bytes()].concat().into()
         }
     };
     let mut words: Vec<Bytes> = call.argv.iter().take(MAX_WORDS).enumerate().map(cut).collect();
@@ -126,7 +127,7 @@ fn shown(call: &Call<'_>) -> Vec<Bytes> {
 }
 
 fn get(node: &mut Node, call: &mut Call<'_>) -> Outcome {
-    let invalid = || Refused::text("ERR count should be greater than or equal to -1");
+    let invalid = || CommandError::text("ERR count should be greater than or equal to -1");
     let count = match &call.argv[2..] {
         [] => 10,
         [count] => match int(count) {
@@ -134,7 +135,9 @@ fn get(node: &mut Node, call: &mut Call<'_>) -> Outcome {
             Ok(count) if 0 <= count => usize::try_from(count).unwrap_or(usize::MAX),
             Ok(_) | Err(_) => return invalid().into(),
         },
-        _ => return Refused::UnknownOrArity { sub: text(&call.argv[1]), of: "SLOWLOG" }.into(),
+        _ => {
+            return CommandError::UnknownOrArity { sub: text(&call.argv[1]), of: "SLOWLOG" }.into();
+        }
     };
     let row = |entry: &Entry| {
         Reply::Array(vec![

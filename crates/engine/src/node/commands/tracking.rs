@@ -4,12 +4,12 @@
 //! (tracking.c). Of two prefixes that were given and overlap, a real server complains and goes on all the
 //! same unless the first is among them; so does ours.
 
-use super::monitor::Shown;
+use super::monitor::MonitorSource;
 use super::table::node;
 use super::{Call, Command, Outcome};
 use crate::data::arguments::{int, is, lower, text};
 use crate::data::row::CommandFlags;
-use crate::data::{Answer, KeyPlaces, Refused};
+use crate::data::{CommandError, CommandResult, KeyPlaces};
 use crate::node::Node;
 use crate::node::clients::{Tracking, TrackingMode};
 use crate::node::io::ConnId;
@@ -41,33 +41,39 @@ struct Options {
 }
 
 impl Options {
-    fn read(node: &Node, words: &[Bytes]) -> Result<Options, Refused> {
+    fn read(node: &Node, words: &[Bytes]) -> Result<Options, CommandError> {
         let mut options = Options::default();
         let mut words = words.iter();
         while let Some(word) = words.next() {
             match lower(word).as_str() {
                 "redirect" => {
-                    let id = words.next().ok_or(Refused::Syntax)?;
+                    let id = words.next().ok_or(CommandError::Syntax)?;
                     options.redirect = options.redirected(node, id)?;
                 }
                 "bcast" => options.broadcast = true,
                 "optin" => options.opt_in = true,
                 "optout" => options.opt_out = true,
                 "noloop" => options.no_loop = true,
-                "prefix" => options.prefixes.push(words.next().ok_or(Refused::Syntax)?.clone()),
-                _ => return Err(Refused::Syntax),
+                "prefix" => {
+                    options.prefixes.push(words.next().ok_or(CommandError::Syntax)?.clone())
+                }
+                _ => return Err(CommandError::Syntax),
             }
         }
         Ok(options)
     }
 
-    fn redirected(&self, node: &Node, id: &Bytes) -> Result<u64, Refused> {
+    fn redirected(&self, node: &Node, id: &Bytes) -> Result<u64, CommandError> {
         if self.redirect != 0 {
-            return Err(Refused::text("ERR A client can only redirect to a single other client"));
+            return Err(CommandError::text(
+                "ERR A client can only redirect to a single other client",
+            ));
         }
         let id = int(id)?;
         let there = u64::try_from(id).ok().filter(|id| node.clients.with_id(*id).is_some());
-        there.ok_or_else(|| Refused::text("ERR The client ID you want redirect to does not exist"))
+        there.ok_or_else(|| {
+            CommandError::text("ERR The client ID you want redirect to does not exist")
+        })
     }
 
     fn mode(&self) -> TrackingMode {
@@ -79,8 +85,8 @@ impl Options {
         }
     }
 
-    /// Whether they go together, and with what holds now.
-    fn check(&self, now: Option<TrackingMode>) -> Result<(), Refused> {
+    /// Checks that the options are compatible with each other and with the current tracking mode, `now`.
+    fn check(&self, now: Option<TrackingMode>) -> Result<(), CommandError> {
         let broadcasts = now.map(|mode| mode == TrackingMode::Broadcast);
         let why = match self {
             Options { broadcast: false, prefixes, .. } if !prefixes.is_empty() => {
@@ -105,14 +111,15 @@ impl Options {
             }
             Options { .. } => return Ok(()),
         };
-        Err(Refused::text(why))
+        Err(CommandError::text(why))
     }
 
-    /// The first two prefixes that both would tell of one key, and whether that is an obstacle.
-    fn collision(&self, own: &[Bytes]) -> Option<(Refused, bool)> {
+    /// The error for the first pair of overlapping prefixes, and whether it prevents tracking from being enabled. `own`
+    /// are the client's existing prefixes.
+    fn collision(&self, own: &[Bytes]) -> Option<(CommandError, bool)> {
         let overlap = |a: &Bytes, b: &Bytes| a.starts_with(b) || b.starts_with(a);
         let error = |given: &Bytes, which: &str, other: &Bytes| {
-            Refused::text(format!(
+            CommandError::text(format!(
                 "ERR Prefix '{}' overlaps with {which} prefix '{}'. Prefixes for a single client \
                  must not overlap.",
                 text(given),
@@ -143,7 +150,7 @@ fn tracking(node: &mut Node, call: &mut Call<'_>) -> Outcome {
             Reply::OK.into()
         }
         word if is(word, "on") => turn_on(node, call, options),
-        _ => Refused::Syntax.into(),
+        _ => CommandError::Syntax.into(),
     }
 }
 
@@ -188,10 +195,10 @@ fn redirect(node: &Node, conn: ConnId) -> i64 {
     tracking.map_or(-1, |tracking| tracking.redirect as i64)
 }
 
-fn caching(node: &mut Node, call: &mut Call<'_>) -> Answer {
+fn caching(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let tracking = node.clients.get_mut(call.conn).and_then(|client| client.tracking.as_mut());
     let tracking = tracking.ok_or_else(|| {
-        Refused::text(
+        CommandError::text(
             "ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN \
              or OPTOUT mode enabled",
         )
@@ -205,10 +212,10 @@ fn caching(node: &mut Node, call: &mut Call<'_>) -> Answer {
             TrackingMode::OptOut,
             "ERR CLIENT CACHING NO is only valid when tracking is enabled in OPTOUT mode.",
         ),
-        _ => return Err(Refused::Syntax),
+        _ => return Err(CommandError::Syntax),
     };
     if tracking.mode != wanted {
-        return Err(Refused::text(why));
+        return Err(CommandError::text(why));
     }
     tracking.caching = true;
     Ok(Reply::OK)
@@ -247,9 +254,9 @@ pub(super) fn remember_keys(node: &mut Node, call: &Call<'_>) {
     }
 
     let keys = match call.shown {
-        // Whatever the script reads, it is its own keys that are remembered.
-        Shown::ByScript => node.clients.kept.declared.clone(),
-        Shown::ByClient | Shown::Already => {
+        // For a script, its declared keys are tracked, whichever keys it actually reads.
+        MonitorSource::ByScript => node.clients.kept.declared.clone(),
+        MonitorSource::ByClient | MonitorSource::Already => {
             let places = call.command.keys.places(&call.argv);
             places.into_iter().filter_map(|at| call.argv.get(at).cloned()).collect()
         }

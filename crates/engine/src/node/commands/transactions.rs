@@ -7,12 +7,12 @@
 
 use super::acl_log::{Context, check_and_log};
 use super::index::look_up;
-use super::monitor::Shown;
+use super::monitor::MonitorSource;
 use super::table::node;
 use super::users::Denial;
 use super::{Call, Command, Outcome};
 use crate::data::row::{CommandFlags, keys_from};
-use crate::data::{KeyPlaces, Keyspace, Refused};
+use crate::data::{CommandError, KeyPlaces, Keyspace};
 use crate::node::Node;
 use crate::node::clients::{Transaction, Watched};
 use crate::node::io::{ConnId, Outbox};
@@ -54,7 +54,7 @@ pub(super) fn may_queue(profile: Profile, command: &Command) -> Result<(), Strin
 fn multi(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let Some(client) = node.clients.get_mut(call.conn) else { return Outcome::Silent };
     if client.transaction.is_some() {
-        return Refused::text("ERR MULTI calls can not be nested").into();
+        return CommandError::text("ERR MULTI calls can not be nested").into();
     }
     client.transaction = Some(Transaction::default());
     Reply::OK.into()
@@ -63,7 +63,7 @@ fn multi(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 fn discard(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let Some(client) = node.clients.get_mut(call.conn) else { return Outcome::Silent };
     if client.transaction.is_none() {
-        return Refused::text("ERR DISCARD without MULTI").into();
+        return CommandError::text("ERR DISCARD without MULTI").into();
     }
     client.discard();
     Reply::OK.into()
@@ -72,7 +72,7 @@ fn discard(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 fn watch(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let Some(client) = node.clients.get_mut(call.conn) else { return Outcome::Silent };
     if client.transaction.is_some() {
-        return Refused::text("ERR WATCH inside MULTI is not allowed").into();
+        return CommandError::text("ERR WATCH inside MULTI is not allowed").into();
     }
     if client.watch_broken {
         return Reply::OK.into(); // EXEC will fail whatever else is watched.
@@ -98,12 +98,13 @@ fn exec(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let a_watch_expired = watch_expired(node, call.now, call.conn);
     let Some(client) = node.clients.get_mut(call.conn) else { return Outcome::Silent };
     let Some(transaction) = client.transaction.take() else {
-        return Refused::text("ERR EXEC without MULTI").into();
+        return CommandError::text("ERR EXEC without MULTI").into();
     };
     let touched = client.watch_broken || a_watch_expired;
     client.discard();
     if transaction.broken {
-        return Refused::text("EXECABORT Transaction discarded because of previous errors.").into();
+        return CommandError::text("EXECABORT Transaction discarded because of previous errors.")
+            .into();
     }
     if touched {
         return Reply::NilArray.into();
@@ -121,9 +122,9 @@ impl Node {
                 self.reply(now, conn, no_longer_allowed(denial), out);
                 continue;
             }
-            let (may_block, shown) = (false, Shown::ByClient);
+            let (may_block, shown) = (false, MonitorSource::ByClient);
             let mut inner = Call { now, conn, argv, command, may_block, shown, out: &mut *out };
-            let (outcome, line) = self.run_unseen(&mut inner);
+            let (outcome, line) = self.run_deferring_monitor(&mut inner);
             match outcome {
                 Outcome::Reply(reply) => self.reply(now, conn, reply, out),
                 Outcome::Silent => {}

@@ -1,6 +1,6 @@
 //! The commands that versions after Redis 7.0 add or replace. A subcommand has a row of its own here.
 
-use super::absent::absent;
+use super::unsimulated::unsimulated;
 use super::{Command, client_details, cluster, waits};
 use crate::data::KeyPlaces;
 use crate::data::commands::later;
@@ -10,12 +10,12 @@ use crate::shapes::Profile;
 
 /// Rows for commands on the key at place 1 that are not simulated.
 macro_rules! on_one_key {
-    ($flags:expr; $($name:literal)*) => { &[$(absent($name, -2, $flags, key(1))),*] };
+    ($flags:expr; $($name:literal)*) => { &[$(unsimulated($name, -2, $flags, key(1))),*] };
 }
 
 /// Rows for commands without keys that are not simulated.
 macro_rules! without_keys {
-    ($($name:literal)*) => { &[$(absent($name, -1, CommandFlags::NONE, KeyPlaces::None)),*] };
+    ($($name:literal)*) => { &[$(unsimulated($name, -1, CommandFlags::NONE, KeyPlaces::None)),*] };
 }
 
 type Tables = &'static [&'static [Command]];

@@ -7,7 +7,7 @@ use super::table::node;
 use super::{Call, Command, Outcome};
 use crate::data::arguments::int;
 use crate::data::row::CommandFlags;
-use crate::data::{KeyPlaces, Refused};
+use crate::data::{CommandError, KeyPlaces};
 use crate::node::Node;
 use crate::node::clients::Blocked;
 use crate::node::io::{ConnId, Outbox};
@@ -49,28 +49,32 @@ impl Waits {
 }
 
 /// A timeout in milliseconds; 0 means none.
-pub(super) fn timeout(word: &[u8]) -> Result<u64, Refused> {
-    let ms =
-        int(word).map_err(|_| Refused::text("ERR timeout is not an integer or out of range"))?;
-    u64::try_from(ms).map_err(|_| Refused::text("ERR timeout is negative"))
+pub(super) fn timeout(word: &[u8]) -> Result<u64, CommandError> {
+    let ms = int(word)
+        .map_err(|_| CommandError::text("ERR timeout is not an integer or out of range"))?;
+    u64::try_from(ms).map_err(|_| CommandError::text("ERR timeout is negative"))
 }
 
-fn waitaof(node: &mut Node, call: &mut Call<'_>) -> Result<Outcome, Refused> {
+fn waitaof(node: &mut Node, call: &mut Call<'_>) -> Result<Outcome, CommandError> {
     let local = match int(&call.argv[1])? {
         count @ 0..=1 => count == 1,
-        _ => return Err(Refused::text("ERR value is out of range, value must between 0 and 1")),
+        _ => {
+            return Err(CommandError::text(
+                "ERR value is out of range, value must between 0 and 1",
+            ));
+        }
     };
     let replicas = int(&call.argv[2]).ok().filter(|count| 0 <= *count);
-    let replicas =
-        replicas.ok_or_else(|| Refused::text("ERR value is out of range, must be positive"))?;
+    let replicas = replicas
+        .ok_or_else(|| CommandError::text("ERR value is out of range, must be positive"))?;
     let ms = timeout(&call.argv[3])?;
     if node.replication.master().is_some() {
-        return Err(Refused::text(
+        return Err(CommandError::text(
             "ERR WAITAOF cannot be used with replica instances. Please also note that writes to replicas are just local and are not propagated.",
         ));
     }
     if local && !node.config.appendonly {
-        return Err(Refused::text(
+        return Err(CommandError::text(
             "ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.",
         ));
     }

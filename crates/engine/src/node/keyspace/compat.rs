@@ -1,7 +1,9 @@
 //! The paths that the keyspace had in the first release, before it became the `slotlab-data` package.
 
+#[doc(hidden)]
+pub use crate::data::NoHll;
 pub use crate::data::{
-    Db, Digest, Hash, Hll, KeyEntry as Entry, List, NoHll, REGISTERS, Score, Set, Stream,
+    Db, Digest, Hash, Hll, HllParseError, KeyEntry as Entry, List, REGISTERS, Score, Set, Stream,
     StringForm as Form, Text, Typed, Zset, estimate, matches,
 };
 
@@ -18,19 +20,27 @@ pub mod dump {
 
 #[doc(hidden)]
 pub mod geohash {
-    pub use crate::data::geohash::{Cell, Edges, GeoPoint as Place, LATITUDE, LONGITUDE, STEPS};
+    #[doc(hidden)]
+    pub use crate::data::geohash::Edges;
+    pub use crate::data::geohash::{
+        BoundingBox, Cell, GeoPoint as Place, LATITUDE, LONGITUDE, STEPS,
+    };
 }
 
 #[doc(hidden)]
 pub mod number {
-    pub use crate::data::number::{Extended, float, integer, show_float};
+    #[doc(hidden)]
+    pub use crate::data::number::Extended;
+    pub use crate::data::number::{LongDouble, float, integer, show_float};
 }
 
 #[doc(hidden)]
 pub mod stream {
+    #[doc(hidden)]
+    pub use crate::data::stream::Marks;
     pub use crate::data::stream::{
-        Consumer, ConsumerGroup as Group, Keep, Marks, NODE_ENTRIES, PendingEntry as Pending,
-        StreamEntry as Entry, StreamNode as Node, Trim,
+        Consumer, ConsumerGroup as Group, Keep, NODE_ENTRIES, PendingEntry as Pending,
+        StreamEntry as Entry, StreamMetadata, StreamNode as Node, Trim,
     };
     pub use crate::data::{Stream, StreamId};
 }

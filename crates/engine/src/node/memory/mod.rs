@@ -8,17 +8,17 @@
 
 mod usage;
 
-use crate::data::Answer;
+use crate::data::CommandResult;
 use crate::data::arguments::{int, is};
 use crate::data::db::Expired;
 use crate::data::dump::estimate_memory;
 use crate::data::internal::KeyspaceExt;
-use crate::data::{KeyPlaces, Keyspace, Refused};
-use crate::internal::limits::MAX_EVICTION_SAMPLES;
+use crate::data::{CommandError, KeyPlaces, Keyspace};
 use crate::node::Node;
 use crate::node::clients::Clients;
 use crate::node::dataset::used_memory;
 use crate::node::io::Outbox;
+use crate::node::limits::MAX_EVICTION_SAMPLES;
 use crate::shapes::Config;
 use crate::words::{Argv, Reply, Rng, Seed, Time};
 use bytes::Bytes;
@@ -55,7 +55,7 @@ pub(super) struct Memory {
 #[derive(Clone, Copy, Debug)]
 struct Settings {
     limit: u64,
-    order: Order,
+    order: EvictionOrder,
     volatile_only: bool,
     samples: usize,
     log_factor: u64,
@@ -66,7 +66,7 @@ struct Settings {
 
 /// Which keys go first.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Order {
+enum EvictionOrder {
     NoEviction,
     Lru,
     Lfu,
@@ -81,12 +81,12 @@ impl Settings {
         let number = |name| text(name).parse::<u64>().unwrap_or(0);
         let (limit, policy) = (number("maxmemory"), text("maxmemory-policy"));
         let order = match policy.rsplit('-').next() {
-            Some("lru") => Order::Lru,
-            Some("lfu") => Order::Lfu,
-            Some("ttl") => Order::Ttl,
-            Some("random") => Order::Random,
+            Some("lru") => EvictionOrder::Lru,
+            Some("lfu") => EvictionOrder::Lfu,
+            Some("ttl") => EvictionOrder::Ttl,
+            Some("random") => EvictionOrder::Random,
             _ if limit == 0 => return None,
-            _ => Order::NoEviction,
+            _ => EvictionOrder::NoEviction,
         };
         Some(Settings {
             limit,
@@ -165,7 +165,7 @@ impl Node {
         now: Time,
         (name, keys): (&str, KeyPlaces),
         argv: &Argv,
-        answer: &mut Answer,
+        answer: &mut CommandResult,
     ) {
         let Some(memory) = &mut self.memory else { return };
         if !NO_TOUCH.contains(&name) && !name.starts_with("object|") {
@@ -190,7 +190,7 @@ impl Node {
         let is_replica = self.replication.master().is_some();
         let is_exempt = settings.limit == 0
             || is_replica && settings.ignored_by_replica
-            || !is_replica && self.expired_keys_are(now) == Expired::IsHidden
+            || !is_replica && self.expired_key_policy(now) == Expired::IsHidden
             || self.is_loading(now);
         let is_full = !is_exempt && !self.evict_to_limit(now, &settings, out);
         if let Some(memory) = &mut self.memory {
@@ -246,7 +246,7 @@ impl Node {
         self.clients.stats.evicted_keys += 1;
         self.clients.ended(&key);
         self.clients.signal(&key);
-        if self.config.notify_keyspace_events.tell("evicted") {
+        if self.config.notify_keyspace_events.is_enabled_for("evicted") {
             self.clients.events.push(("evicted", key.clone()));
             self.in_clients(now, out, Clients::publish_events);
         }
@@ -260,17 +260,18 @@ impl Memory {
         Arc::make_mut(&mut self.usage).get_mut(key).map(act)
     }
 
-    /// The part of OBJECT and RESTORE that the keyspace cannot do, as it does not know how keys are used.
-    fn complete(&mut self, now: Time, name: &str, argv: &Argv, answer: &mut Answer) {
+    /// Handles the parts of `OBJECT` and `RESTORE` that need access times and frequencies, which the keyspace does not
+    /// store.
+    fn complete(&mut self, now: Time, name: &str, argv: &Argv, answer: &mut CommandResult) {
         let settings = self.settings;
-        let is_lfu = settings.order == Order::Lfu;
+        let is_lfu = settings.order == EvictionOrder::Lfu;
         let number = match name {
             "object|freq" | "object|idletime" if *answer == Ok(Reply::Nil) => None,
             "object|freq" if is_lfu => {
                 self.with_key(&argv[2], |usage| usage.frequency(now, &settings).into())
             }
             "object|idletime" if is_lfu => {
-                return *answer = Err(Refused::text(IDLE_TIME_NOT_TRACKED));
+                return *answer = Err(CommandError::text(IDLE_TIME_NOT_TRACKED));
             }
             "object|idletime" => {
                 self.with_key(&argv[2], |usage| now.unix_s().saturating_sub(usage.used_at / 1000))
@@ -285,7 +286,7 @@ impl Memory {
 
     /// RESTORE's FREQ and IDLETIME, which it has checked. Each counts only under its kind of policy.
     fn restore(&mut self, now: Time, argv: &Argv) {
-        let is_lfu = self.settings.order == Order::Lfu;
+        let is_lfu = self.settings.order == EvictionOrder::Lfu;
         let option = if is_lfu { "freq" } else { "idletime" };
         let given = argv[4..].windows(2).rfind(|pair| is(&pair[0], option));
         let Some(Ok(value)) = given.map(|pair| int(&pair[1])) else { return };

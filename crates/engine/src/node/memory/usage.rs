@@ -3,7 +3,7 @@
 //! As in Redis, the choice is approximate: a few keys are sampled, and the best candidates so far are
 //! remembered. In Redis: `evictionPoolPopulate`, `LFULogIncr`, `LFUDecrAndReturn` (evict.c 7.0.15).
 
-use super::{Order, Settings};
+use super::{EvictionOrder, Settings};
 use crate::data::Keyspace;
 use crate::data::dump::estimate_memory;
 use crate::words::order::Arrange;
@@ -50,7 +50,7 @@ impl KeyUsage {
 
     /// A command used the key. The higher the counter, the less likely it grows.
     pub(super) fn touch(&mut self, now: Time, settings: &Settings, rng: &mut Rng) {
-        if settings.order == Order::Lfu {
+        if settings.order == EvictionOrder::Lfu {
             let counter = self.frequency(now, settings);
             let odds =
                 u64::from(counter.saturating_sub(INITIAL_FREQUENCY)) * settings.log_factor + 1;
@@ -111,10 +111,10 @@ impl Usage {
         }
         let mut sample = || &list[rng.below(list.len() as u64) as usize];
         match settings.order {
-            Order::NoEviction => return None,
-            Order::Random => return Some(sample().clone()),
-            Order::Ttl => return keyspace.first_deadline().map(|(_, key)| key.clone()),
-            Order::Lru | Order::Lfu => {}
+            EvictionOrder::NoEviction => return None,
+            EvictionOrder::Random => return Some(sample().clone()),
+            EvictionOrder::Ttl => return keyspace.first_deadline().map(|(_, key)| key.clone()),
+            EvictionOrder::Lru | EvictionOrder::Lfu => {}
         }
         let by_key = &self.by_key;
         self.pool.retain(|key| by_key.get(key).is_some_and(|usage| usage.indices[which].is_some()));
@@ -128,7 +128,7 @@ impl Usage {
         }
         self.pool.arrange_by(|key| {
             let usage = &by_key[key];
-            let by_frequency = settings.order == Order::Lfu;
+            let by_frequency = settings.order == EvictionOrder::Lfu;
             (by_frequency.then(|| usage.frequency(now, settings)), usage.used_at)
         });
         self.pool.truncate(POOL_SIZE);

@@ -3,7 +3,7 @@
 use super::job::{JobState, MigrationJob};
 use super::{pull, push};
 use crate::data::arguments::{is, lower, text};
-use crate::data::{Answer, Refused};
+use crate::data::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::node::commands::cluster::{ADMIN, on, row, slot};
@@ -26,8 +26,8 @@ pub(in crate::node) const PUSH_COMMANDS: &[Command] = &[
     row("cluster|cancelslotmigrations", 2, ADMIN, |node, call| on(node, call, cancel_exports)),
 ];
 
-fn refuse<T>(text: impl Into<String>) -> Result<T, Refused> {
-    Err(Refused::text(text))
+fn refuse<T>(text: impl Into<String>) -> Result<T, CommandError> {
+    Err(CommandError::text(text))
 }
 
 fn map(fields: Vec<(&'static str, Reply)>) -> Reply {
@@ -39,7 +39,7 @@ fn shown(value: impl ToString) -> Reply {
 }
 
 /// CLUSTER MIGRATION IMPORT, STATUS and CANCEL.
-fn migration(node: &mut Node, call: &mut Call<'_>) -> Answer {
+fn migration(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let wanted = match &call.argv[3..] {
         _ if is(&call.argv[2], "import") => return import(node, call),
         [all] if is(all, "all") => None,
@@ -64,9 +64,9 @@ fn migration(node: &mut Node, call: &mut Call<'_>) -> Answer {
     }
 }
 
-fn import(node: &mut Node, call: &mut Call<'_>) -> Answer {
+fn import(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     if !call.argv[3..].len().is_multiple_of(2) {
-        return Err(Refused::WrongArity(call.command.name.into()));
+        return Err(CommandError::WrongArity(call.command.name.into()));
     }
     let mut slots = SlotSet::EMPTY;
     for pair in call.argv[3..].chunks_exact(2) {
@@ -96,8 +96,8 @@ fn import(node: &mut Node, call: &mut Call<'_>) -> Answer {
     Ok(shown(id))
 }
 
-/// The source of an import that may begin.
-fn check_import(node: &Node, slots: &SlotSet) -> Result<PeerIx, Refused> {
+/// Validates an import of `slots`, and returns the source node.
+fn check_import(node: &Node, slots: &SlotSet) -> Result<PeerIx, CommandError> {
     if node.cluster.is_replica() {
         return refuse(pull::ON_REPLICA);
     } else if node.has_open_slots() {
@@ -143,7 +143,7 @@ fn task_status(job: &MigrationJob) -> Reply {
 }
 
 /// CLUSTER MIGRATESLOTS: a job for each `SLOTSRANGE … NODE id`, or none if any is refused.
-fn migrateslots(node: &mut Node, call: &mut Call<'_>) -> Answer {
+fn migrateslots(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     if node.cluster.is_replica() {
         return refuse(push::ON_REPLICA);
     } else if node.has_open_slots() {
@@ -153,7 +153,7 @@ fn migrateslots(node: &mut Node, call: &mut Call<'_>) -> Answer {
     while let [word, after @ ..] = rest {
         // valkey-cli sends this word with its terminating zero, which the server ignores.
         if !is(word, "slotsrange") && !is(word, "slotsrange\0") {
-            return Err(Refused::Syntax);
+            return Err(CommandError::Syntax);
         }
         let (ranges, after) = read_ranges(after)?;
         let slots = SlotSet::of_ranges(ranges.clone());
@@ -177,11 +177,11 @@ fn migrateslots(node: &mut Node, call: &mut Call<'_>) -> Answer {
 
 type Ranges = Vec<(Slot, Slot)>;
 
-/// The ranges up to the first word that is no number, and the words from there on.
-fn read_ranges(mut words: &[Bytes]) -> Result<(Ranges, &[Bytes]), Refused> {
+/// Parses slot ranges up to the first argument that is not a number. Also returns the remaining arguments.
+fn read_ranges(mut words: &[Bytes]) -> Result<(Ranges, &[Bytes]), CommandError> {
     let mut ranges = Ranges::new();
     while words.first().is_some_and(|word| crate::data::arguments::int(word).is_ok()) {
-        let (first, last) = (slot(&words[0])?, slot(words.get(1).ok_or(Refused::Syntax)?)?);
+        let (first, last) = (slot(&words[0])?, slot(words.get(1).ok_or(CommandError::Syntax)?)?);
         if last < first {
             return refuse(format!(
                 "ERR Start slot number {first} is greater than end slot number {last}."
@@ -198,7 +198,11 @@ fn read_ranges(mut words: &[Bytes]) -> Result<(Ranges, &[Bytes]), Refused> {
     if ranges.is_empty() { refuse("ERR No slot ranges specified") } else { Ok((ranges, words)) }
 }
 
-fn check_export(node: &Node, slots: &SlotSet, earlier: &[MigrationJob]) -> Result<(), Refused> {
+fn check_export(
+    node: &Node,
+    slots: &SlotSet,
+    earlier: &[MigrationJob],
+) -> Result<(), CommandError> {
     let is_busy = |slot: &Slot| {
         node.slot_migrations.active().chain(earlier).any(|job| job.slots.contains(*slot))
     };
@@ -212,10 +216,10 @@ fn check_export(node: &Node, slots: &SlotSet, earlier: &[MigrationJob]) -> Resul
     }
 }
 
-fn read_target<'a>(node: &Node, words: &'a [Bytes]) -> Result<(NodeId, &'a [Bytes]), Refused> {
-    let [word, name, rest @ ..] = words else { return Err(Refused::Syntax) };
+fn read_target<'a>(node: &Node, words: &'a [Bytes]) -> Result<(NodeId, &'a [Bytes]), CommandError> {
+    let [word, name, rest @ ..] = words else { return Err(CommandError::Syntax) };
     match NodeId::from_hex(name).and_then(|id| node.cluster.find(&id)) {
-        _ if !is(word, "node") => Err(Refused::Syntax),
+        _ if !is(word, "node") => Err(CommandError::Syntax),
         None if name.len() != 40 => refuse(format!("ERR Invalid node name: {}", text(name))),
         None => refuse(format!("ERR Unknown node name: {}", text(name))),
         Some(PeerIx::MYSELF) => refuse("ERR Target node can not be this node."),
@@ -223,7 +227,7 @@ fn read_target<'a>(node: &Node, words: &'a [Bytes]) -> Result<(NodeId, &'a [Byte
     }
 }
 
-fn cancel_exports(node: &mut Node, call: &mut Call<'_>) -> Answer {
+fn cancel_exports(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     if node.slot_migrations.active().all(|job| job.is_import) {
         return refuse("ERR No migrations ongoing");
     }
@@ -249,7 +253,7 @@ fn job_status(job: &MigrationJob) -> Reply {
     fields.extend([
         ("create_time", time(job.created)),
         ("last_update_time", time(job.updated)),
-        ("last_ack_time", time(job.heard)),
+        ("last_ack_time", time(job.last_received)),
         ("state", shown(job.state.word())),
         ("message", shown(&job.error)),
         ("cow_size", Reply::Int(0)),
@@ -259,8 +263,11 @@ fn job_status(job: &MigrationJob) -> Reply {
 }
 
 impl Node {
-    /// Refuses CLUSTER SETSLOT where an atomic migration is in its way.
-    pub(in crate::node) fn check_no_atomic_migration(&self, slot: Slot) -> Result<(), Refused> {
+    /// Rejects `CLUSTER SETSLOT` if it conflicts with an active atomic migration.
+    pub(in crate::node) fn check_no_atomic_migration(
+        &self,
+        slot: Slot,
+    ) -> Result<(), CommandError> {
         let is_pull = self.migration_kind() == Some(AtomicMigration::Pull);
         match self.slot_migrations.active().find(|job| !is_pull || job.slots.contains(slot)) {
             None => Ok(()),

@@ -108,8 +108,8 @@ pub struct MigrationJob {
     pub(super) created: Time,
     pub(super) started: Time,
     pub(super) updated: Time,
-    /// When the other node was last heard.
-    pub(super) heard: Time,
+    /// When the last message from the other node arrived.
+    pub(super) last_received: Time,
     pub(super) retries: u32,
     pub(super) paused_ms: u64,
     pub(super) conn: Option<ConnId>,
@@ -152,7 +152,7 @@ impl MigrationJob {
             created: now,
             started: now,
             updated: now,
-            heard: now,
+            last_received: now,
             retries: 0,
             paused_ms: 0,
             conn: None,
@@ -214,8 +214,8 @@ impl MigrationJob {
         self.messages.push(JobMessage { at, is_sent, name: name.to_owned(), peer: self.peer() });
     }
 
-    /// Whether the source passes on what is written to the slots.
-    pub(super) fn follows_writes(&self) -> bool {
+    /// Whether the source is forwarding writes to the migrating slots.
+    pub(super) fn forwards_writes(&self) -> bool {
         use JobState::{Replicating, SendBulkAndStream, SendStream, Snapshotting};
         matches!(self.state, SendBulkAndStream | SendStream | Snapshotting | Replicating)
     }

@@ -208,7 +208,7 @@ impl Node {
                 .unwrap_or_else(|error| send_message(conn, &format!("ERROR {error}"), out));
         };
         self.with_job(at, out, |node, job, out| {
-            job.heard = now;
+            job.last_received = now;
             if words[0] == KEEPALIVE {
                 return;
             }
@@ -227,8 +227,8 @@ impl Node {
             {
                 send_message(conn, KEEPALIVE, out);
             }
-            let is_silent =
-                job.conn.is_some() && job.heard + Millis::from_s(node.config.repl_timeout) < now;
+            let is_silent = job.conn.is_some()
+                && job.last_received + Millis::from_s(node.config.repl_timeout) < now;
             match node.migration_kind() {
                 Some(Pull) => pull::cron(node, job, now, (new_second, is_silent), out),
                 _ => push::cron(node, job, now, is_silent, out),
@@ -257,7 +257,7 @@ impl Node {
             .slot_migrations
             .jobs
             .iter_mut()
-            .filter(|job| job.follows_writes() && job.slots.contains(slot))
+            .filter(|job| job.forwards_writes() && job.slots.contains(slot))
         {
             match job.conn.filter(|_| job.snapshot_ends.is_none()) {
                 Some(conn) => {

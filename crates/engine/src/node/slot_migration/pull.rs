@@ -11,7 +11,7 @@ use super::job::{MigrationJob, send_message};
 use super::read_bounds;
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
-use crate::node::dataset::tell_of_cow;
+use crate::node::dataset::log_fork_cow;
 use crate::node::io::{ConnId, Outbox};
 use crate::node::log::Level::{Notice, Warning};
 use crate::words::{Millis, Time};
@@ -69,7 +69,7 @@ pub(super) fn start(node: &mut Node, job: &mut MigrationJob, now: Time, out: &mu
         );
     }
     log_event(job, "started", &format!(", source address: {}", peer_address(node, job)), out);
-    (job.state, job.started, job.heard) = (Connecting, now, now);
+    (job.state, job.started, job.last_received) = (Connecting, now, now);
     job.conn = node.connect_job(job, out);
     if job.conn.is_none() {
         fail(node, job, now, "Main channel - Failed to connect to source node", out);
@@ -206,7 +206,7 @@ fn send_snapshot(
 fn end_snapshot(node: &mut Node, job: &mut MigrationJob, now: Time, out: &mut Outbox) {
     if job.finish_snapshot(node, now, out) {
         job.state = SendStream;
-        tell_of_cow(&mut out.log, job.child, "RDB");
+        log_fork_cow(&mut out.log, job.child, "RDB");
         log(out, "Background RDB transfer terminated with success");
     }
 }

@@ -43,7 +43,7 @@ fn a_handshake_without_answer_is_given_up() {
     assert_eq!(ring.view(0).known(), 2);
     ring.run(1000);
     assert_eq!(ring.view(0).known(), 1);
-    assert_eq!(ring.who(|fact| matches!(fact, Fact::HandshakeExpired { .. })), [0]);
+    assert_eq!(ring.reporters(|fact| matches!(fact, Fact::HandshakeExpired { .. })), [0]);
 }
 
 #[test]
@@ -54,7 +54,7 @@ fn two_fresh_masters_with_one_epoch_are_told_apart() {
     let epochs = [0, 1].map(|ix| ring.view(ix).me().config_epoch());
     assert_ne!(epochs[0], epochs[1]);
     let smaller = usize::from(ring.id(1) < ring.id(0));
-    assert_eq!(ring.who(|fact| matches!(fact, Fact::EpochCollision { .. })), [smaller]);
+    assert_eq!(ring.reporters(|fact| matches!(fact, Fact::EpochCollision { .. })), [smaller]);
 }
 
 #[test]
@@ -62,7 +62,7 @@ fn a_forgotten_node_stays_forgotten_for_a_minute() {
     let mut ring = TestCluster::cluster(3, 0, 5, 2000);
     let gone = ring.id(2);
     let place = ring.place(0, gone);
-    ring.tell(0, |node, now, out| {
+    ring.with_node(0, |node, now, out| {
         node.in_cluster(now, out, |cluster, cx| cluster.forget(place, cx))
     });
     ring.run(55_000);

@@ -5,7 +5,7 @@ use crate::shapes::Fact;
 use crate::shapes::fact::ManualMode;
 
 fn fail_over(ring: &mut TestCluster, ix: usize, mode: ManualMode) {
-    ring.tell(ix, |node, now, out| {
+    ring.with_node(ix, |node, now, out| {
         node.in_cluster(now, out, |cluster, cx| cluster.begin_manual_failover(mode, cx))
     });
 }
@@ -16,9 +16,9 @@ fn a_manual_failover_swaps_master_and_replica_at_once() {
     fail_over(&mut ring, 3, ManualMode::Default);
     let took = ring.run_until(|ring| ring.view(0).is_replica() && ring.view(3).me().is_master());
     assert!(took < 10, "it takes some round trips, not {took} ms");
-    assert_eq!(ring.who(|fact| matches!(fact, Fact::ManualPaused { .. })), [0]);
+    assert_eq!(ring.reporters(|fact| matches!(fact, Fact::ManualPaused { .. })), [0]);
     assert!(!ring.node(0).cluster().writes_paused(ring.now), "nobody waits any more");
-    assert!(ring.who(|fact| matches!(fact, Fact::StateFail { .. })).is_empty());
+    assert!(ring.reporters(|fact| matches!(fact, Fact::StateFail { .. })).is_empty());
 }
 
 #[test]
@@ -27,7 +27,7 @@ fn a_forced_failover_leaves_the_master_out_of_it() {
     ring.freeze(0);
     fail_over(&mut ring, 3, ManualMode::Force);
     ring.run_until(|ring| ring.view(3).me().is_master());
-    assert!(ring.who(|fact| matches!(fact, Fact::ManualPaused { .. })).is_empty());
+    assert!(ring.reporters(|fact| matches!(fact, Fact::ManualPaused { .. })).is_empty());
 }
 
 #[test]
@@ -49,6 +49,6 @@ fn a_frozen_master_lets_a_manual_failover_time_out() {
     ring.freeze(0);
     fail_over(&mut ring, 3, ManualMode::Default);
     ring.run(5200);
-    assert_eq!(ring.who(|fact| matches!(fact, Fact::ManualTimedOut)), [3]);
+    assert_eq!(ring.reporters(|fact| matches!(fact, Fact::ManualTimedOut)), [3]);
     assert!(ring.view(3).is_replica());
 }

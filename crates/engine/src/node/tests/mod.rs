@@ -3,11 +3,11 @@
 //! Every packet takes the same time, every process ticks a little slower than every 100 ms. What
 //! a network can do is absent here; `sim` has it.
 
-mod failing;
+mod failover;
 mod joining;
 mod manual;
-mod memory;
-mod moving;
+mod migration;
+mod restart;
 
 use crate::node::Node;
 use crate::node::cluster::{Cluster, PeerIx};
@@ -90,12 +90,12 @@ impl TestCluster {
         let share = usize::from(Slot::COUNT).div_ceil(masters);
         for ix in 0..masters {
             let slots: SlotSet = Slot::all().skip(ix * share).take(share).collect();
-            ring.tell(ix, |node, _, _| {
+            ring.with_node(ix, |node, _, _| {
                 node.cluster.add_slots(&slots);
             });
         }
         for ix in 0..masters + replicas {
-            ring.tell(ix, |node, _, out| {
+            ring.with_node(ix, |node, _, out| {
                 node.cluster.set_config_epoch(Epoch(ix as u64 + 1), out);
             });
         }
@@ -108,7 +108,7 @@ impl TestCluster {
         ring.run_until(|ring| ring.all(everybody));
         for ix in masters..masters + replicas {
             let master = ring.id((ix - masters) % masters);
-            ring.tell(ix, |node, now, out| {
+            ring.with_node(ix, |node, now, out| {
                 let master = node.cluster().find(&master).expect("they have met");
                 node.in_cluster(now, out, |cluster, cx| cluster.replicate(master, cx));
             });
@@ -165,8 +165,8 @@ impl TestCluster {
         self.cut.clear();
     }
 
-    /// What an operator does to a node.
-    pub(super) fn tell(&mut self, ix: usize, act: impl FnOnce(&mut Node, Time, &mut Outbox)) {
+    /// Runs `act` on a node, as an operator's command would, and performs its effects.
+    pub(super) fn with_node(&mut self, ix: usize, act: impl FnOnce(&mut Node, Time, &mut Outbox)) {
         let mut out = self.outbox();
         let now = self.now;
         let node = self.processes[ix].node.as_mut().expect("it runs");
@@ -176,7 +176,7 @@ impl TestCluster {
     }
     pub(super) fn meet(&mut self, ix: usize, other: usize) {
         let (client, bus) = (addr(other, Port::Client), addr(other, Port::Bus));
-        self.tell(ix, |node, now, out| {
+        self.with_node(ix, |node, now, out| {
             node.in_cluster(now, out, |cluster, cx| {
                 cluster.meet(client.ip().into(), client.port(), bus.port(), cx)
             });
@@ -222,8 +222,8 @@ impl TestCluster {
     pub(super) fn all(&self, what: impl Fn(&Cluster) -> bool) -> bool {
         self.processes.iter().filter_map(|p| p.node.as_ref()).all(|node| what(node.cluster()))
     }
-    /// Who reported a fact, in order.
-    pub(super) fn who(&self, what: impl Fn(&Fact) -> bool) -> Vec<usize> {
+    /// The nodes that reported a matching fact, in order.
+    pub(super) fn reporters(&self, what: impl Fn(&Fact) -> bool) -> Vec<usize> {
         self.facts.iter().filter(|(_, _, fact)| what(fact)).map(|(_, ix, _)| *ix).collect()
     }
 

@@ -8,14 +8,14 @@ use super::{ClientEvent, ClientKind};
 use crate::cli::io::LinkId;
 use crate::client::machine::{CallId, ClientEffect, ClientInput, SendPurpose};
 use crate::client::{ApplicationSpec, ClientState, NodeAddress};
-use crate::internal::limits::MAX_RECORDED_ATTEMPTS;
 use crate::node::io::ConnId;
 use crate::shapes::action::Place;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::writer::Writer;
 use crate::sim::World;
-use crate::sim::agenda::Event;
+use crate::sim::access::MAX_RECORDED_ATTEMPTS;
 use crate::sim::entry::{Log, Trace, What, Who};
+use crate::sim::event_queue::Event;
 use crate::sim::history::{self, AttemptId, OperationId, Outcome, Response};
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::workload::{ApplicationEffect, ApplicationProcess, Write, WriteOutcome};
@@ -82,7 +82,7 @@ impl World {
         log: &mut dyn Log,
     ) -> ClientId {
         let seeds = self.seed_addresses(at, &spec.seeds);
-        let process = ApplicationProcess::new(spec, self.clients.number(), &seeds, self.seed);
+        let process = ApplicationProcess::new(spec, self.clients.next_id(), &seeds, self.seed);
         self.add_application(at, Process::Writing(Box::new(process)), &mut Trace::after(entry, log))
     }
 
@@ -95,7 +95,7 @@ impl World {
         log: &mut dyn Log,
     ) -> ClientId {
         let seeds = self.seed_addresses(at, &writer.nodes);
-        let process = ApplicationProcess::of_writer(writer, self.clients.number(), &seeds);
+        let process = ApplicationProcess::of_writer(writer, self.clients.next_id(), &seeds);
         self.add_application(at, Process::Writing(Box::new(process)), &mut Trace::after(entry, log))
     }
 
@@ -141,7 +141,7 @@ impl World {
     }
 
     #[inline(never)]
-    pub(super) fn application_hears(
+    pub(super) fn handle_application_event(
         &mut self,
         client: ClientId,
         conn: ConnId,

@@ -3,33 +3,33 @@
 //! A program asks for one thing at a time ([`crate::cli::io`]); the world carries it out with real
 //! connections in virtual time and resumes it with the answer.
 
-mod commands;
 mod operations;
+mod shell_script;
 mod start;
 mod stdin;
 
 use super::{ClientEvent, ClientKind};
-use crate::cli::io::{CliAnswer, CliStep, LinkId, Output, OutputStream, Request, Then};
+use crate::cli::io::{CliAnswer, CliStep, LinkId, Output, OutputStream, Request, StepOutcome};
 use crate::client::machine::ClientInput;
 use crate::manager::Process;
 use crate::node::io::ConnId;
 use crate::shapes::action::Place;
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::sim::World;
-use crate::sim::agenda::Event;
 use crate::sim::entry::{Cause, Log, Trace, What, Who};
+use crate::sim::event_queue::Event;
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::terminal::procedure::ProcedureEnd;
 use crate::sim::workload::Workload;
 use crate::words::{Millis, Reply, Time};
 use bytes::Bytes;
-use commands::Commands;
 use operations::OpenOperations;
+use shell_script::ContainerScript;
 use std::collections::{BTreeMap, VecDeque};
 
-/// How long a read takes once the input has ended. A real one takes no time, and a program that goes on
-/// asking spins; here it lets the world go on.
-const VAIN_READ: Millis = Millis(1000);
+/// How long a read takes after the end of input. A real one returns at once, so a program that keeps reading spins; the
+/// delay lets the simulation advance.
+const READ_AT_EOF_DELAY: Millis = Millis(1000);
 
 /// One of a program's connections.
 #[derive(Clone, Debug)]
@@ -45,7 +45,7 @@ struct Link {
 #[derive(Clone, Debug)]
 enum ProgramKind {
     RedisCli(Box<Process>),
-    Shell(Box<Commands>),
+    Shell(Box<ContainerScript>),
     Workload(Box<Workload>),
 }
 
@@ -208,8 +208,8 @@ impl World {
                 self.note(Who::Client(client), report, trace);
             }
             let request = match step.then {
-                Then::Exit(code) => return self.program_exits(client, code, trace),
-                Then::Ask(request) => request,
+                StepOutcome::Exit(code) => return self.program_exits(client, code, trace),
+                StepOutcome::Ask(request) => request,
             };
             let Some(answer) = self.carry_out_request(client, &request, trace) else {
                 return self.wait_for(client, request);
@@ -293,7 +293,7 @@ impl World {
             Request::ReadBytes { most } => {
                 let program = self.program_mut(client)?;
                 if program.read_the_end {
-                    let (at, turn) = (self.now + VAIN_READ, self.program_mut(client)?.turn);
+                    let (at, turn) = (self.now + READ_AT_EOF_DELAY, self.program_mut(client)?.turn);
                     self.agenda.add(at, Event::ProgramWakes { client, turn });
                     return None;
                 }
@@ -331,7 +331,7 @@ impl World {
         None
     }
 
-    pub(in crate::sim) fn program_hears(
+    pub(in crate::sim) fn handle_program_event(
         &mut self,
         client: ClientId,
         conn: ConnId,

@@ -258,7 +258,7 @@ impl World {
     fn is_replaced(&self, ix: ContainerIx) -> bool {
         let has_claim = match self.node(ix) {
             Some(_) => self.tracker.stale_masters.contains(&ix),
-            None => self.departed.values().any(|(departed, _)| *departed == ix),
+            None => self.stopped_claims.values().any(|(departed, _)| *departed == ix),
         };
         has_claim && self.slot_owners().all(|(.., owner)| owner != Some(ix))
     }

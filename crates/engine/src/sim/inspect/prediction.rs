@@ -20,7 +20,7 @@ impl World {
             Host::Ip(IpAddr::V6(_)) => return None,
             Host::Name(name) => self.resolve(from, name.as_str())?,
         };
-        match self.route(self.standpoint(from), None, SocketAddrV4::new(ip, to.port())) {
+        match self.route(self.namespace_ref(from), None, SocketAddrV4::new(ip, to.port())) {
             NetworkRoute::To { there, at, .. } => self
                 .listener(there, at)
                 .filter(|_| !self.is_vacated(End::Nobody, there.namespace, at)),

@@ -208,7 +208,7 @@ impl World {
                 Start { hostname: "localhost".into(), addresses, ..Start::default() },
             );
         };
-        let mut start = self.start_of(ix, &[], None);
+        let mut start = self.shell_start_in(ix, &[], None);
         start.files.remove(&format!("{}/nodes.conf", start.folder));
         start.hostname = super::container_id::id(&self.spec, ix);
         if let Some(service) = self.service_start(ix) {
@@ -298,7 +298,7 @@ impl World {
         self.node(ix).map(|node| node.disk()).or_else(|| {
             let server = self.server(ix)?;
             let mut disk = self.disks.get(&server.disk)?.clone();
-            disk.nodes_conf = self.as_found(server, disk.nodes_conf);
+            disk.nodes_conf = self.own_nodes_conf(server, disk.nodes_conf);
             Some(disk)
         })
     }

@@ -61,8 +61,9 @@ impl World {
 
     #[inline(never)]
     pub(super) fn servers_before_deployment(&self) -> PreviousServers {
-        let removed =
-            self.container_ixs().filter(|ix| self.is_to_be_made(*ix) && self.has_stored_files(*ix));
+        let removed = self
+            .container_ixs()
+            .filter(|ix| self.needs_creation(*ix) && self.has_stored_files(*ix));
         let existing =
             self.container_ixs().filter(|ix| self.is_up(*ix) || self.has_stored_files(*ix));
         PreviousServers {

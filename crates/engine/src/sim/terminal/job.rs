@@ -12,9 +12,9 @@ use crate::shell::{
     Pause, ScriptRun, ShellSession, Syscall, SyscallResult, not_simulated, program,
 };
 use crate::sim::World;
-use crate::sim::agenda::Event;
 use crate::sim::client::ClientKind;
 use crate::sim::entry::{Cause, Log, Trace, What, Who};
+use crate::sim::event_queue::Event;
 use crate::sim::ids::{ClientId, EntryId};
 use crate::words::{Millis, Time};
 
@@ -191,9 +191,9 @@ impl World {
             job.waiting = Waiting::Nothing;
             if let Some(answer) = answer.take() {
                 job.run.side_effects().elapsed_us = now.micros_since(job.began);
-                job.run.hear(answer);
+                job.run.answer(answer);
             }
-            let pause = job.run.go();
+            let pause = job.run.resume();
             for (is_error, text) in job.run.take_printed() {
                 self.print(client, is_error, text, trace);
             }
@@ -324,7 +324,7 @@ impl World {
     fn await_child(&mut self, client: ClientId, child: Child) -> Option<()> {
         let since = self.now;
         self.job_mut(client)?.waiting = Waiting::Child(Child { since, ..child });
-        self.clients.parents.insert(ClientId(self.clients.number()), client);
+        self.clients.parents.insert(ClientId(self.clients.next_id()), client);
         Some(())
     }
 
@@ -466,7 +466,7 @@ impl World {
                 job.run.extend_budget();
                 self.advance(
                     reader,
-                    Some(SyscallResult::says(&format!("{line}\n"))),
+                    Some(SyscallResult::success(&format!("{line}\n"))),
                     &mut Trace::after(entry, log),
                 );
             }

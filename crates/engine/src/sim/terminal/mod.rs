@@ -114,7 +114,7 @@ impl From<Failure> for Outcome {
 
 impl Outcome {
     fn prints(text: &str) -> Outcome {
-        Outcome::Ended(SyscallResult::says(text))
+        Outcome::Ended(SyscallResult::success(text))
     }
 
     /// It succeeds, and has something to say on standard error.

@@ -6,6 +6,7 @@ use super::baseline::{Baseline, Source};
 use super::unmodelled::Unmodelled;
 use crate::cli::io::{CliAnswer, Output, OutputStream};
 use crate::compose::{Caller, Files};
+use crate::internal::action::{ScriptMode, SimAction};
 use crate::internal::diagnostic::LoadedProject;
 use crate::internal::shell::data_pattern;
 use crate::shapes::action::{Action, Place};
@@ -89,8 +90,8 @@ fn errors(reply: &Reply) -> impl Iterator<Item = &str> {
 impl Procedure {
     /// The action that starts one: a script job whose input is closed.
     pub fn action(text: &str) -> Action {
-        let argv = ["bash", "-c", text].map(str::to_owned).into();
-        Action::RunJob { at: Place::Host, argv, stdin: Some(String::new()) }
+        let (line, mode) = (text.to_owned(), ScriptMode::Procedure);
+        SimAction::Script { at: Place::Host, line, mode }.encode()
     }
 
     /// Why it has ended by `now`, if it has.
@@ -144,7 +145,7 @@ impl World {
             position: Position::default(),
             warnings: BTreeMap::new(),
             has_connected: false,
-            client: ClientId(self.clients.number()),
+            client: ClientId(self.clients.next_id()),
             deadline: self.now + MAX_DURATION,
             end: None,
             output: Default::default(),

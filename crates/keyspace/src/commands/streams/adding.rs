@@ -2,22 +2,22 @@
 //!
 //! XADD is propagated with the id it got. In Redis: `xaddCommand`, `xdelCommand`, `xsetidCommand`.
 
-use super::options::{NewId, Of, StreamOptions};
+use super::options::{NewId, StreamCommand, StreamOptions};
 use super::{id, trimming};
 use crate::arguments::{int, is};
-use crate::stream::Marks;
+use crate::stream::StreamMetadata;
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, Refused, Stream, StreamId};
+use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
 
-pub(super) fn xadd(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    let options = StreamOptions::parse(argv, Of::Add, db.obeys())?;
+pub(super) fn xadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
+    let options = StreamOptions::parse(argv, StreamCommand::Add, db.is_from_master_or_aof())?;
     let words = argv.get(options.id_at + 1..).unwrap_or_default();
     if words.is_empty() || !words.len().is_multiple_of(2) {
-        return Err(Refused::WrongArity("xadd".into()));
+        return Err(CommandError::WrongArity("xadd".into()));
     }
     if options.id == NewId::Exactly(StreamId::MIN) {
-        return Err(Refused::text("ERR The ID specified in XADD must be greater than 0-0"));
+        return Err(CommandError::text("ERR The ID specified in XADD must be greater than 0-0"));
     }
     let key = &argv[1];
     let last = match db.get::<Stream>(key)? {
@@ -28,7 +28,7 @@ pub(super) fn xadd(db: &mut Db<'_>, argv: &Argv) -> Answer {
     let id = new_id(options.id, last, db.now_ms())?;
     db.get_or_make::<Stream>(key)?.add(id, words.to_vec());
     db.changed(key);
-    db.tell("xadd", key);
+    db.notify("xadd", key);
     let mut effective = argv.to_vec();
     if let Some(trim) = &options.trim {
         let stream = db.get_or_make::<Stream>(key)?;
@@ -37,7 +37,7 @@ pub(super) fn xadd(db: &mut Db<'_>, argv: &Argv) -> Answer {
             trimming::make_exact(&mut effective, options.trim_at, trim, stream);
         }
         if gone != 0 {
-            db.tell("xtrim", key);
+            db.notify("xtrim", key);
         }
     }
     let shown = Bytes::from(id.to_string());
@@ -48,9 +48,9 @@ pub(super) fn xadd(db: &mut Db<'_>, argv: &Argv) -> Answer {
     Ok(Reply::Bulk(shown))
 }
 
-fn new_id(asked: NewId, last: StreamId, now_ms: u64) -> Result<StreamId, Refused> {
+fn new_id(asked: NewId, last: StreamId, now_ms: u64) -> Result<StreamId, CommandError> {
     let Some(next) = last.next() else {
-        return Err(Refused::text(
+        return Err(CommandError::text(
             "ERR The stream has exhausted the last possible ID, unable to add more items",
         ));
     };
@@ -60,21 +60,21 @@ fn new_id(asked: NewId, last: StreamId, now_ms: u64) -> Result<StreamId, Refused
         // Whatever went wrong before is said here: an overflow has no words of its own.
         NewId::NextIn(ms) if ms == last.ms => {
             let seq = last.seq.checked_add(1);
-            let too_large = || Refused::text("ERR Elements are too large to be stored");
+            let too_large = || CommandError::text("ERR Elements are too large to be stored");
             StreamId { ms, seq: seq.ok_or_else(too_large)? }
         }
         NewId::NextIn(ms) => StreamId { ms, seq: 0 },
         NewId::Exactly(id) => id,
     };
     if id <= last {
-        return Err(Refused::text(
+        return Err(CommandError::text(
             "ERR The ID specified in XADD is equal or smaller than the target stream top item",
         ));
     }
     Ok(id)
 }
 
-pub(super) fn xdel(db: &mut Db<'_>, argv: &Argv) -> Answer {
+pub(super) fn xdel(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let key = &argv[1];
     if db.get::<Stream>(key)?.is_none() {
         return Ok(Reply::Int(0));
@@ -91,38 +91,38 @@ pub(super) fn xdel(db: &mut Db<'_>, argv: &Argv) -> Answer {
     if 0 < deleted {
         stream.note_first();
         db.changed_quietly(key, deleted);
-        db.tell("xdel", key);
+        db.notify("xdel", key);
     }
     Ok(Reply::Int(deleted as i64))
 }
 
 /// `XSETID key id [ENTRIESADDED n] [MAXDELETEDID id]`.
-pub(super) fn xsetid(db: &mut Db<'_>, argv: &Argv) -> Answer {
+pub(super) fn xsetid(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let last = id(&argv[2])?;
     let (mut added, mut max_deleted) = (None, StreamId::MIN);
     let mut rest = &argv[3..];
     while let [option, value, others @ ..] = rest {
         if is(option, "entriesadded") {
-            let negative = || Refused::text("ERR entries_added must be positive");
+            let negative = || CommandError::text("ERR entries_added must be positive");
             added = Some(Some(int(value)?).filter(|&n| 0 <= n).ok_or_else(negative)?);
         } else if is(option, "maxdeletedid") {
             max_deleted = id(value)?;
             if last < max_deleted {
-                return Err(Refused::text(
+                return Err(CommandError::text(
                     "ERR The ID specified in XSETID is smaller than the provided \
                          max_deleted_entry_id",
                 ));
             }
         } else {
-            return Err(Refused::Syntax);
+            return Err(CommandError::Syntax);
         }
         rest = others;
     }
     if !rest.is_empty() {
-        return Err(Refused::Syntax);
+        return Err(CommandError::Syntax);
     }
     let key = &argv[1];
-    let stream = db.get_mut::<Stream>(key)?.ok_or(Refused::NoSuchKey)?;
+    let stream = db.get_mut::<Stream>(key)?.ok_or(CommandError::NoSuchKey)?;
     if let Some(top) = stream.last_entry().map(|entry| entry.id) {
         may_set(&stream.marks, top, last, added)?;
     }
@@ -131,25 +131,25 @@ pub(super) fn xsetid(db: &mut Db<'_>, argv: &Argv) -> Answer {
     if max_deleted != StreamId::MIN {
         stream.marks.max_deleted = max_deleted;
     }
-    db.changed_anyway();
-    db.tell("xsetid", key);
+    db.count_change();
+    db.notify("xsetid", key);
     Ok(Reply::OK)
 }
 
 /// Whether a stream with entries up to `top` may get these numbers.
 fn may_set(
-    marks: &Marks,
+    marks: &StreamMetadata,
     top: StreamId,
     last: StreamId,
     added: Option<i64>,
-) -> Result<(), Refused> {
+) -> Result<(), CommandError> {
     if last < top {
-        return Err(Refused::text(
+        return Err(CommandError::text(
             "ERR The ID specified in XSETID is smaller than the target stream top item",
         ));
     }
     if added.is_some_and(|added| (added as u64) < marks.len) {
-        return Err(Refused::text(
+        return Err(CommandError::text(
             "ERR The entries_added specified in XSETID is smaller than the target stream length",
         ));
     }

@@ -7,11 +7,11 @@ use super::{entry_reply, id, id_reply, no_group, propagated, start};
 use crate::arguments::{int, is, text};
 use crate::stream::{ConsumerGroup, PendingEntry};
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, Refused, Stream, StreamId};
+use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
 
-/// What is set of each claimed entry, and what is answered of it.
-struct Claim {
+/// The options of a claim.
+struct ClaimOptions {
     min_idle_ms: i64,
     delivered_ms: i64,
     deliveries: Option<i64>,
@@ -39,7 +39,7 @@ struct Claiming<'a> {
     group: &'a Bytes,
     consumer: &'a Bytes,
     now_ms: i64,
-    claim: Claim,
+    claim: ClaimOptions,
     seen: bool,
     changes: u64,
     made_consumer: bool,
@@ -47,28 +47,28 @@ struct Claiming<'a> {
 }
 
 /// `XCLAIM key group consumer min-idle-time id... [option...]`.
-pub(super) fn xclaim(db: &mut Db<'_>, argv: &Argv) -> Answer {
+pub(super) fn xclaim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let (key, name) = (&argv[1], &argv[2]);
     if db.get::<Stream>(key)?.and_then(|stream| stream.group(name)).is_none() {
         return Err(no_group(key, name));
     }
-    db.has_looked_up();
+    db.stop_counting_lookups();
     let now_ms = db.now_ms() as i64;
     let min_idle_ms = min_idle(&argv[4], "XCLAIM")?;
     let ids: Vec<StreamId> = argv[5..].iter().map_while(|word| id(word).ok()).collect();
     let (ids_at, options) = argv[5..].split_at(ids.len());
-    let claim = Claim::parse(options, min_idle_ms, now_ms)?;
+    let claim = ClaimOptions::parse(options, min_idle_ms, now_ms)?;
     let Some(stream) = db.get_mut::<Stream>(key)? else { return Err(no_group(key, name)) };
     let mut claiming = Claiming::new(argv, now_ms, claim);
-    let mut moved = claiming.move_on(stream);
+    let mut moved = claiming.advance_last_id(stream);
     let mut replies = Vec::new();
     for (&id, word) in ids.iter().zip(ids_at) {
-        match claiming.one(stream, id, word.clone()) {
+        match claiming.claim_entry(stream, id, word.clone()) {
             Claimed::Yes(reply) => replies.push(reply),
             Claimed::Gone => {}
             Claimed::No => continue,
         }
-        moved = false; // The claim of an entry tells it too.
+        moved = false; // The propagated XCLAIM already carries LASTID.
     }
     if let Some(group) = stream.group(name).filter(|_| moved) {
         claiming.effects.push(propagated::set_id(key, name, group));
@@ -79,19 +79,19 @@ pub(super) fn xclaim(db: &mut Db<'_>, argv: &Argv) -> Answer {
 }
 
 /// `XAUTOCLAIM key group consumer min-idle-time start [COUNT n] [JUSTID]`.
-pub(super) fn xautoclaim(db: &mut Db<'_>, argv: &Argv) -> Answer {
+pub(super) fn xautoclaim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let (key, name) = (&argv[1], &argv[2]);
     // The key is looked up before any word is read.
     db.value(key);
-    db.has_looked_up();
+    db.stop_counting_lookups();
     let now_ms = db.now_ms() as i64;
-    let mut claim = Claim::new(min_idle(&argv[4], "XAUTOCLAIM")?, now_ms);
+    let mut claim = ClaimOptions::new(min_idle(&argv[4], "XAUTOCLAIM")?, now_ms);
     let from = start(&argv[5])?;
     let mut count = count(&mut claim, &argv[6..])?;
     let stream = db.get_mut::<Stream>(key)?.ok_or_else(|| no_group(key, name))?;
     let group = stream.group(name).ok_or_else(|| no_group(key, name))?;
     if TOO_MANY <= count {
-        return Err(Refused::text(
+        return Err(CommandError::text(
             "ERR Insufficient memory, failed allocating transient memory, COUNT too high.",
         ));
     }
@@ -105,7 +105,7 @@ pub(super) fn xautoclaim(db: &mut Db<'_>, argv: &Argv) -> Answer {
             break;
         }
         let Some(id) = left.next() else { break };
-        match claiming.one(stream, id, Bytes::from(id.to_string())) {
+        match claiming.claim_entry(stream, id, Bytes::from(id.to_string())) {
             Claimed::Yes(reply) => replies.push(reply),
             Claimed::Gone => gone.push(id_reply(id)),
             Claimed::No => continue,
@@ -122,37 +122,37 @@ const ATTEMPTS: i64 = 10;
 /// A list of so many ids has no room in memory.
 const TOO_MANY: i64 = 1 << 43;
 
-fn min_idle(word: &[u8], of: &str) -> Result<i64, Refused> {
-    let invalid = |_| Refused::text(format!("ERR Invalid min-idle-time argument for {of}"));
+fn min_idle(word: &[u8], of: &str) -> Result<i64, CommandError> {
+    let invalid = |_| CommandError::text(format!("ERR Invalid min-idle-time argument for {of}"));
     Ok(int(word).map_err(invalid)?.max(0))
 }
 
-/// What follows the start in XAUTOCLAIM.
-fn count(claim: &mut Claim, options: &[Bytes]) -> Result<i64, Refused> {
-    const USUALLY: i64 = 100;
+/// Parses the options of `XAUTOCLAIM` and returns its `COUNT`.
+fn count(claim: &mut ClaimOptions, options: &[Bytes]) -> Result<i64, CommandError> {
+    const DEFAULT_COUNT: i64 = 100;
     const MAX: i64 = i64::MAX / 16;
-    let mut count = USUALLY;
+    let mut count = DEFAULT_COUNT;
     let mut rest = options;
     loop {
         rest = match rest {
             [] => return Ok(count),
             [word, value, others @ ..] if is(word, "count") => {
                 let several = int(value).ok().filter(|n| (1..=MAX).contains(n));
-                count = several.ok_or_else(|| Refused::text("ERR COUNT must be > 0"))?;
+                count = several.ok_or_else(|| CommandError::text("ERR COUNT must be > 0"))?;
                 others
             }
             [word, others @ ..] if is(word, "justid") => {
                 claim.just_id = true;
                 others
             }
-            _ => return Err(Refused::Syntax),
+            _ => return Err(CommandError::Syntax),
         };
     }
 }
 
-impl Claim {
-    fn new(min_idle_ms: i64, now_ms: i64) -> Claim {
-        Claim {
+impl ClaimOptions {
+    fn new(min_idle_ms: i64, now_ms: i64) -> ClaimOptions {
+        ClaimOptions {
             min_idle_ms,
             delivered_ms: now_ms,
             deliveries: None,
@@ -162,12 +162,16 @@ impl Claim {
         }
     }
 
-    /// What follows the ids in XCLAIM.
-    fn parse(options: &[Bytes], min_idle_ms: i64, now_ms: i64) -> Result<Claim, Refused> {
-        let mut claim = Claim::new(min_idle_ms, now_ms);
+    /// Parses the options that follow the IDs in `XCLAIM`.
+    fn parse(
+        options: &[Bytes],
+        min_idle_ms: i64,
+        now_ms: i64,
+    ) -> Result<ClaimOptions, CommandError> {
+        let mut claim = ClaimOptions::new(min_idle_ms, now_ms);
         let number = |word: &Bytes, option: &str| {
             let text = format!("ERR Invalid {option} option argument for XCLAIM");
-            int(word).map_err(|_| Refused::text(text))
+            int(word).map_err(|_| CommandError::text(text))
         };
         let (mut rest, mut delivered_ms) = (options, now_ms);
         loop {
@@ -199,7 +203,7 @@ impl Claim {
                 }
                 [word, ..] => {
                     let option = text(word);
-                    return Err(Refused::text(format!(
+                    return Err(CommandError::text(format!(
                         "ERR Unrecognized XCLAIM option '{option}'"
                     )));
                 }
@@ -213,7 +217,7 @@ impl Claim {
 }
 
 impl<'a> Claiming<'a> {
-    fn new(argv: &'a Argv, now_ms: i64, claim: Claim) -> Claiming<'a> {
+    fn new(argv: &'a Argv, now_ms: i64, claim: ClaimOptions) -> Claiming<'a> {
         Claiming {
             key: &argv[1],
             group: &argv[2],
@@ -227,8 +231,8 @@ impl<'a> Claiming<'a> {
         }
     }
 
-    /// The group has read up to LASTID at least; whether that is news.
-    fn move_on(&self, stream: &mut Stream) -> bool {
+    /// Advances the group's last delivered ID to `LASTID`, and returns whether it moved.
+    fn advance_last_id(&self, stream: &mut Stream) -> bool {
         let Some(group) = stream.group_mut(self.group) else { return false };
         let moves = group.last < self.claim.last;
         group.last = group.last.max(self.claim.last);
@@ -236,7 +240,7 @@ impl<'a> Claiming<'a> {
     }
 
     /// Claims one entry; `word` is its id as it is propagated.
-    fn one(&mut self, stream: &mut Stream, id: StreamId, word: Bytes) -> Claimed {
+    fn claim_entry(&mut self, stream: &mut Stream, id: StreamId, word: Bytes) -> Claimed {
         let entry = stream
             .get(id)
             .map(|entry| if self.claim.just_id { id_reply(id) } else { entry_reply(entry) });
@@ -245,7 +249,7 @@ impl<'a> Claiming<'a> {
         let Some(reply) = entry else {
             let Some(before) = before else { return Claimed::No };
             self.note(group, word, &before);
-            group.take_back(id);
+            group.remove_pending(id);
             return Claimed::Gone;
         };
         let deliveries = match &before {
@@ -259,7 +263,9 @@ impl<'a> Claiming<'a> {
                 before.deliveries
             }
         };
-        if !std::mem::replace(&mut self.seen, true) && group.see(self.consumer, self.now_ms) {
+        if !std::mem::replace(&mut self.seen, true)
+            && group.touch_consumer(self.consumer, self.now_ms)
+        {
             self.changes += 1;
             self.made_consumer = true;
         }
@@ -270,7 +276,7 @@ impl<'a> Claiming<'a> {
             deliveries: self.claim.deliveries.unwrap_or(deliveries.wrapping_add(once_more)),
         };
         self.note(group, word, &pending);
-        group.give(id, pending);
+        group.add_pending(id, pending);
         Claimed::Yes(reply)
     }
 
@@ -280,11 +286,11 @@ impl<'a> Claiming<'a> {
     }
 
     fn finish(self, db: &mut Db<'_>) {
-        db.nothing_else();
+        db.prevent_propagation();
         if self.made_consumer {
-            db.tell("xgroup-createconsumer", self.key);
+            db.notify("xgroup-createconsumer", self.key);
         }
-        self.effects.into_iter().for_each(|effect| db.also(effect));
-        (0..self.changes).for_each(|_| db.changed_anyway());
+        self.effects.into_iter().for_each(|effect| db.also_propagate(effect));
+        (0..self.changes).for_each(|_| db.count_change());
     }
 }

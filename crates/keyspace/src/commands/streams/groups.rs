@@ -7,7 +7,7 @@ use crate::arguments::{int, is, text};
 use crate::row::{CommandRow, Executor, GROW, WRITE, data, help, key};
 use crate::stream::ConsumerGroup;
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, Refused, Stream, StreamId};
+use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
 
 pub(super) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
@@ -31,7 +31,7 @@ struct Options {
 }
 
 impl Options {
-    fn parse(argv: &Argv, may_make: bool) -> Result<Options, Refused> {
+    fn parse(argv: &Argv, may_make: bool) -> Result<Options, CommandError> {
         let mut options = Options::default();
         let mut rest = &argv[5..];
         loop {
@@ -45,44 +45,44 @@ impl Options {
                     options.read = entries_read(int(value)?)?;
                     others
                 }
-                _ => return Err(not_so(argv)),
+                _ => return Err(subcommand_syntax_error(argv)),
             };
         }
     }
 }
 
-/// A number of entries read; -1 is unknown.
-fn entries_read(number: i64) -> Result<Option<i64>, Refused> {
+/// Validates the value of `ENTRIESREAD`, where -1 means unknown.
+fn entries_read(number: i64) -> Result<Option<i64>, CommandError> {
     match number {
         -1 => Ok(None),
         0.. => Ok(Some(number)),
-        _ => Err(Refused::text("ERR value for ENTRIESREAD must be positive or -1")),
+        _ => Err(CommandError::text("ERR value for ENTRIESREAD must be positive or -1")),
     }
 }
 
-fn not_so(argv: &Argv) -> Refused {
-    Refused::UnknownOrArity { sub: text(&argv[1]), of: "XGROUP" }
+fn subcommand_syntax_error(argv: &Argv) -> CommandError {
+    CommandError::UnknownOrArity { sub: text(&argv[1]), of: "XGROUP" }
 }
 
-fn stream_must_exist() -> Refused {
-    Refused::text(
+fn stream_must_exist() -> CommandError {
+    CommandError::text(
         "ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want to \
          use the MKSTREAM option to create an empty stream automatically.",
     )
 }
 
-/// The stream to be changed.
-fn stream<'a>(db: &'a mut Db<'_>, key: &Bytes) -> Result<&'a mut Stream, Refused> {
+/// The stream at `key`, or the `XGROUP` error if the key is missing.
+fn stream<'a>(db: &'a mut Db<'_>, key: &Bytes) -> Result<&'a mut Stream, CommandError> {
     db.get_mut::<Stream>(key)?.ok_or_else(stream_must_exist)
 }
 
-/// The group to be changed.
-fn group<'a>(db: &'a mut Db<'_>, argv: &Argv) -> Result<&'a mut ConsumerGroup, Refused> {
+/// The consumer group that the command names, or an error if it is missing.
+fn group<'a>(db: &'a mut Db<'_>, argv: &Argv) -> Result<&'a mut ConsumerGroup, CommandError> {
     let (key, name) = (&argv[2], &argv[3]);
     stream(db, key)?.group_mut(name).ok_or_else(|| no_group_of_key(key, name))
 }
 
-fn create(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn create(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let options = Options::parse(argv, true)?;
     let (key, name) = (&argv[2], &argv[3]);
     let there = db.get::<Stream>(key)?.map(|stream| stream.marks.last);
@@ -90,7 +90,7 @@ fn create(db: &mut Db<'_>, argv: &Argv) -> Answer {
         return Err(stream_must_exist());
     }
     if 8 < argv.len() {
-        return Err(not_so(argv));
+        return Err(subcommand_syntax_error(argv));
     }
     let last = match &argv[4][..] {
         b"$" => there.unwrap_or(StreamId::MIN),
@@ -100,20 +100,20 @@ fn create(db: &mut Db<'_>, argv: &Argv) -> Answer {
     let fresh = stream.add_group(name, ConsumerGroup::new(last, options.read));
     match there {
         None => db.changed(key),
-        Some(_) if fresh => db.changed_anyway(),
+        Some(_) if fresh => db.count_change(),
         Some(_) => {
-            return Err(Refused::text("BUSYGROUP Consumer Group name already exists"));
+            return Err(CommandError::text("BUSYGROUP Consumer Group name already exists"));
         }
     }
-    db.tell("xgroup-create", key);
+    db.notify("xgroup-create", key);
     Ok(Reply::OK)
 }
 
-fn set_id(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn set_id(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let options = Options::parse(argv, false)?;
     group(db, argv)?;
     if argv.len() != 5 && argv.len() != 7 {
-        return Err(not_so(argv));
+        return Err(subcommand_syntax_error(argv));
     }
     let last = match &argv[4][..] {
         b"$" => stream(db, &argv[2])?.marks.last,
@@ -121,37 +121,37 @@ fn set_id(db: &mut Db<'_>, argv: &Argv) -> Answer {
     };
     let group = group(db, argv)?;
     (group.last, group.read) = (last, options.read);
-    db.changed_anyway();
-    db.tell("xgroup-setid", &argv[2]);
+    db.count_change();
+    db.notify("xgroup-setid", &argv[2]);
     Ok(Reply::OK)
 }
 
-/// Consumers that wait for it are told that it is gone.
-fn destroy(db: &mut Db<'_>, argv: &Argv) -> Answer {
+/// Destroys a group, and wakes the clients blocked on it so that they get an error.
+fn destroy(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     if !stream(db, &argv[2])?.remove_group(&argv[3]) {
         return Ok(Reply::Int(0));
     }
-    db.changed_anyway();
-    db.tell("xgroup-destroy", &argv[2]);
+    db.count_change();
+    db.notify("xgroup-destroy", &argv[2]);
     db.signal(&argv[2]);
     Ok(Reply::Int(1))
 }
 
-fn create_consumer(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn create_consumer(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let now_ms = db.now_ms() as i64;
     let fresh = group(db, argv)?.add_consumer(&argv[4], now_ms);
     if fresh {
-        db.changed_anyway();
-        db.tell("xgroup-createconsumer", &argv[2]);
+        db.count_change();
+        db.notify("xgroup-createconsumer", &argv[2]);
     }
     Ok(Reply::Int(i64::from(fresh)))
 }
 
-fn delete_consumer(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn delete_consumer(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let pending = group(db, argv)?.remove_consumer(&argv[4]);
     if pending.is_some() {
-        db.changed_anyway();
-        db.tell("xgroup-delconsumer", &argv[2]);
+        db.count_change();
+        db.notify("xgroup-delconsumer", &argv[2]);
     }
     Ok(Reply::Int(pending.unwrap_or(0) as i64))
 }

@@ -7,7 +7,7 @@ use crate::arguments::{int, is, text};
 use crate::row::{CommandRow, Executor, READ, data, help, key};
 use crate::stream::{Consumer, ConsumerGroup, PendingEntry};
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, Refused, Stream, StreamId};
+use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
 
 pub(super) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
@@ -33,9 +33,9 @@ fn number_or_nil(number: Option<i64>) -> Reply {
     number.map_or(Reply::Nil, Reply::Int)
 }
 
-fn consumers(db: &mut Db<'_>, argv: &Argv) -> Answer {
+fn consumers(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let now_ms = db.now_ms() as i64;
-    let stream = db.get::<Stream>(&argv[2])?.ok_or(Refused::NoSuchKey)?;
+    let stream = db.get::<Stream>(&argv[2])?.ok_or(CommandError::NoSuchKey)?;
     let group = stream.group(&argv[3]).ok_or_else(|| no_group_of_key(&argv[2], &argv[3]))?;
     let row = |(name, consumer): (&Bytes, &Consumer)| {
         Reply::Map(vec![
@@ -47,8 +47,8 @@ fn consumers(db: &mut Db<'_>, argv: &Argv) -> Answer {
     Ok(Reply::Array(group.consumers().iter().map(row).collect()))
 }
 
-fn groups(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    let stream = db.get::<Stream>(&argv[2])?.ok_or(Refused::NoSuchKey)?;
+fn groups(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
+    let stream = db.get::<Stream>(&argv[2])?.ok_or(CommandError::NoSuchKey)?;
     let row = |(name, group): (&Bytes, &std::sync::Arc<ConsumerGroup>)| {
         Reply::Map(vec![
             field("name", Reply::Bulk(name.clone())),
@@ -63,22 +63,22 @@ fn groups(db: &mut Db<'_>, argv: &Argv) -> Answer {
 }
 
 /// `XINFO STREAM key [FULL [COUNT n]]`.
-fn stream(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    let stream = db.get::<Stream>(&argv[2])?.ok_or(Refused::NoSuchKey)?;
+fn stream(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
+    let stream = db.get::<Stream>(&argv[2])?.ok_or(CommandError::NoSuchKey)?;
     let most = match &argv[3..] {
         [] => return Ok(brief(stream)),
-        [full] if is(full, "full") => USUALLY,
+        [full] if is(full, "full") => DEFAULT_COUNT,
         [full, word, value] if is(full, "full") && is(word, "count") => match int(value)? {
             0 => usize::MAX,
-            count => usize::try_from(count).unwrap_or(USUALLY),
+            count => usize::try_from(count).unwrap_or(DEFAULT_COUNT),
         },
-        _ => return Err(Refused::UnknownOrArity { sub: text(&argv[1]), of: "XINFO" }),
+        _ => return Err(CommandError::UnknownOrArity { sub: text(&argv[1]), of: "XINFO" }),
     };
     Ok(full(stream, most))
 }
 
-/// How much FULL shows of each list.
-const USUALLY: usize = 10;
+/// The default `COUNT` of `XINFO STREAM ... FULL`.
+const DEFAULT_COUNT: usize = 10;
 
 fn numbers(stream: &Stream) -> Vec<(Reply, Reply)> {
     let marks = &stream.marks;

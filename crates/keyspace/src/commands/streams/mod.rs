@@ -22,7 +22,7 @@ use crate::row::{
 };
 use crate::stream::{StreamEntry, StreamId};
 use crate::words::Reply;
-use crate::{KeyPlaces, Refused, Stream};
+use crate::{CommandError, KeyPlaces, Stream};
 
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
@@ -76,18 +76,17 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     }
 }
 
-fn invalid_id() -> Refused {
-    Refused::text("ERR Invalid stream ID specified as stream command argument")
+fn invalid_id() -> CommandError {
+    CommandError::text("ERR Invalid stream ID specified as stream command argument")
 }
 
-/// An id; `-` and `+` are none here.
-fn id(word: &[u8]) -> Result<StreamId, Refused> {
+/// Parses a stream ID. `-` and `+` are not accepted.
+fn id(word: &[u8]) -> Result<StreamId, CommandError> {
     StreamId::parse(word, 0).ok_or_else(invalid_id)
 }
 
-/// An end of a range, as far as it is closed; an id without its second part stands for the first or
-/// the last of its millisecond.
-fn bound(word: &[u8], missing_seq: u64) -> Result<StreamId, Refused> {
+/// Parses an inclusive range bound: `-`, `+` or an ID. An ID without a sequence number gets `missing_seq`.
+fn bound(word: &[u8], missing_seq: u64) -> Result<StreamId, CommandError> {
     match word {
         b"-" => Ok(StreamId::MIN),
         b"+" => Ok(StreamId::MAX),
@@ -95,18 +94,18 @@ fn bound(word: &[u8], missing_seq: u64) -> Result<StreamId, Refused> {
     }
 }
 
-/// Where a range begins; after `(`, with the next id.
-fn start(word: &[u8]) -> Result<StreamId, Refused> {
-    let outside = || Refused::text("ERR invalid start ID for the interval");
+/// Parses the start of a range as an inclusive ID. A leading `(` excludes the given ID.
+fn start(word: &[u8]) -> Result<StreamId, CommandError> {
+    let outside = || CommandError::text("ERR invalid start ID for the interval");
     match word {
         [b'(', open @ ..] if !open.is_empty() => id(open)?.next().ok_or_else(outside),
         _ => bound(word, 0),
     }
 }
 
-/// Where a range ends; after `(`, with the id before.
-fn end(word: &[u8]) -> Result<StreamId, Refused> {
-    let outside = || Refused::text("ERR invalid end ID for the interval");
+/// Parses the end of a range as an inclusive ID. A leading `(` excludes the given ID.
+fn end(word: &[u8]) -> Result<StreamId, CommandError> {
+    let outside = || CommandError::text("ERR invalid end ID for the interval");
     match word {
         [b'(', open @ ..] if !open.is_empty() => {
             StreamId::parse(open, u64::MAX).ok_or_else(invalid_id)?.previous().ok_or_else(outside)
@@ -124,14 +123,14 @@ fn entry_reply(entry: &StreamEntry) -> Reply {
     Reply::Array(vec![id_reply(entry.id), Reply::Array(words)])
 }
 
-/// There is no such group, in the words of most commands.
-fn no_group(key: &[u8], group: &[u8]) -> Refused {
+/// The `NOGROUP` error as most commands word it.
+fn no_group(key: &[u8], group: &[u8]) -> CommandError {
     let (key, group) = (text(key), text(group));
-    Refused::text(format!("NOGROUP No such key '{key}' or consumer group '{group}'"))
+    CommandError::text(format!("NOGROUP No such key '{key}' or consumer group '{group}'"))
 }
 
-/// There is no such group, in the words of XGROUP and XINFO.
-fn no_group_of_key(key: &[u8], group: &[u8]) -> Refused {
+/// The `NOGROUP` error as `XGROUP` and `XINFO` word it.
+fn no_group_of_key(key: &[u8], group: &[u8]) -> CommandError {
     let (key, group) = (text(key), text(group));
-    Refused::text(format!("NOGROUP No such consumer group '{group}' for key name '{key}'"))
+    CommandError::text(format!("NOGROUP No such consumer group '{group}' for key name '{key}'"))
 }

@@ -3,17 +3,17 @@
 //! In Redis: `streamParseAddOrTrimArgsOrReply` (t_stream.c 7.0).
 
 use super::{id, invalid_id};
-use crate::Refused;
+use crate::CommandError;
 use crate::arguments::{int, is};
 use crate::stream::{Keep, NODE_ENTRIES, StreamId, Trim};
 use bytes::Bytes;
 
-/// So many nodes go at most when nothing is said of a limit.
-const NODES: u64 = 100;
+/// The most nodes that approximate trimming removes when no `LIMIT` is given.
+const DEFAULT_LIMIT_NODES: u64 = 100;
 
 /// Which of two commands it is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Of {
+pub(super) enum StreamCommand {
     Add,
     Trim,
 }
@@ -46,8 +46,13 @@ pub(super) struct StreamOptions {
 }
 
 impl StreamOptions {
-    /// Reads them; who obeys (a replica) limits nothing, for its master did.
-    pub(super) fn parse(words: &[Bytes], of: Of, obeys: bool) -> Result<StreamOptions, Refused> {
+    /// Parses the options. `obeys` is true for a command from the master or the append-only file, to which no `LIMIT`
+    /// applies.
+    pub(super) fn parse(
+        words: &[Bytes],
+        of: StreamCommand,
+        obeys: bool,
+    ) -> Result<StreamOptions, CommandError> {
         let mut options = StreamOptions {
             trim: None,
             trim_at: 0,
@@ -58,7 +63,7 @@ impl StreamOptions {
         };
         let mut at = 2;
         while at < words.len() {
-            match options.one(words, at, of)? {
+            match options.parse_option(words, at, of)? {
                 Some(next) => at = next,
                 None => {
                     options.id_at = at;
@@ -70,46 +75,51 @@ impl StreamOptions {
         Ok(options)
     }
 
-    /// Reads the option at `at`; where the next one is, or None at the id.
-    fn one(&mut self, words: &[Bytes], at: usize, of: Of) -> Result<Option<usize>, Refused> {
+    /// Parses the option at index `at`. Returns the index of the next one, or `None` if this is the ID.
+    fn parse_option(
+        &mut self,
+        words: &[Bytes],
+        at: usize,
+        of: StreamCommand,
+    ) -> Result<Option<usize>, CommandError> {
         let (word, more) = (&words[at], words.len() - 1 - at);
-        if of == Of::Add && word == "*" {
+        if of == StreamCommand::Add && word == "*" {
             Ok(None)
         } else if is(word, "maxlen") && 0 < more {
-            self.keep(words, at, |word| {
+            self.parse_threshold(words, at, |word| {
                 u64::try_from(int(word)?)
                     .map(Keep::Newest)
-                    .map_err(|_| Refused::text("ERR The MAXLEN argument must be >= 0."))
+                    .map_err(|_| CommandError::text("ERR The MAXLEN argument must be >= 0."))
             })
         } else if is(word, "minid") && 0 < more {
-            self.keep(words, at, |word| id(word).map(Keep::From))
+            self.parse_threshold(words, at, |word| id(word).map(Keep::From))
         } else if is(word, "limit") && 0 < more {
-            let negative = |_| Refused::text("ERR The LIMIT argument must be >= 0.");
+            let negative = |_| CommandError::text("ERR The LIMIT argument must be >= 0.");
             self.limit = Some(u64::try_from(int(&words[at + 1])?).map_err(negative)?);
             Ok(Some(at + 2))
-        } else if of == Of::Add && is(word, "nomkstream") {
+        } else if of == StreamCommand::Add && is(word, "nomkstream") {
             self.only_if_there = true;
             Ok(Some(at + 1))
-        } else if of == Of::Add {
+        } else if of == StreamCommand::Add {
             self.id = match StreamId::parse_open(word) {
                 Some(ms) => NewId::NextIn(ms),
                 None => StreamId::parse(word, 0).map(NewId::Exactly).ok_or_else(invalid_id)?,
             };
             Ok(None)
         } else {
-            Err(Refused::Syntax)
+            Err(CommandError::Syntax)
         }
     }
 
-    /// MAXLEN or MINID, with what follows.
-    fn keep(
+    /// Parses `MAXLEN` or `MINID` with its optional `~` or `=` and its threshold.
+    fn parse_threshold(
         &mut self,
         words: &[Bytes],
         at: usize,
-        read: fn(&[u8]) -> Result<Keep, Refused>,
-    ) -> Result<Option<usize>, Refused> {
+        read: fn(&[u8]) -> Result<Keep, CommandError>,
+    ) -> Result<Option<usize>, CommandError> {
         if self.trim.is_some() {
-            return Err(Refused::text(
+            return Err(CommandError::text(
                 "ERR syntax error, MAXLEN and MINID options at the same time are not compatible",
             ));
         }
@@ -122,30 +132,30 @@ impl StreamOptions {
         Ok(Some(value + 1))
     }
 
-    fn limit(&mut self, of: Of, obeys: bool) -> Result<(), Refused> {
+    fn limit(&mut self, of: StreamCommand, obeys: bool) -> Result<(), CommandError> {
         let Some(trim) = &mut self.trim else {
             return match of {
-                _ if self.limit.is_some_and(|limit| limit != 0) => Err(Refused::text(
+                _ if self.limit.is_some_and(|limit| limit != 0) => Err(CommandError::text(
                     "ERR syntax error, LIMIT cannot be used without specifying a trimming strategy",
                 )),
-                Of::Trim => Err(Refused::text(
+                StreamCommand::Trim => Err(CommandError::text(
                     "ERR syntax error, XTRIM must be called with a trimming strategy",
                 )),
-                Of::Add if self.limit.is_some() && !obeys => Err(limit_needs_nearly()),
-                Of::Add => Ok(()),
+                StreamCommand::Add if self.limit.is_some() && !obeys => Err(limit_needs_nearly()),
+                StreamCommand::Add => Ok(()),
             };
         };
         match self.limit {
             _ if obeys => {}
             Some(_) if !trim.nearly => return Err(limit_needs_nearly()),
             Some(limit) => trim.limit = limit,
-            None if trim.nearly => trim.limit = NODES * NODE_ENTRIES as u64,
+            None if trim.nearly => trim.limit = DEFAULT_LIMIT_NODES * NODE_ENTRIES as u64,
             None => {}
         }
         Ok(())
     }
 }
 
-fn limit_needs_nearly() -> Refused {
-    Refused::text("ERR syntax error, LIMIT cannot be used without the special ~ option")
+fn limit_needs_nearly() -> CommandError {
+    CommandError::text("ERR syntax error, LIMIT cannot be used without the special ~ option")
 }

@@ -6,30 +6,30 @@ use super::{end, id, id_reply, no_group, start};
 use crate::arguments::{int, is};
 use crate::stream::{ConsumerGroup, PendingEntry};
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, Refused, Stream, StreamId};
+use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
 
-pub(super) fn xack(db: &mut Db<'_>, argv: &Argv) -> Answer {
+pub(super) fn xack(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let (key, name) = (&argv[1], &argv[2]);
     if db.get::<Stream>(key)?.and_then(|stream| stream.group(name)).is_none() {
         return Ok(Reply::Int(0));
     }
-    db.has_looked_up();
+    db.stop_counting_lookups();
     let ids: Vec<StreamId> = argv[3..].iter().map(|word| id(word)).collect::<Result<_, _>>()?;
     let Some(group) = db.get_mut::<Stream>(key)?.and_then(|stream| stream.group_mut(name)) else {
         return Ok(Reply::Int(0));
     };
-    let acknowledged = ids.into_iter().filter(|&id| group.take_back(id).is_some()).count();
-    (0..acknowledged).for_each(|_| db.changed_anyway());
+    let acknowledged = ids.into_iter().filter(|&id| group.remove_pending(id).is_some()).count();
+    (0..acknowledged).for_each(|_| db.count_change());
     Ok(Reply::Int(acknowledged as i64))
 }
 
 /// `XPENDING key group [[IDLE ms] start end count [consumer]]`.
-pub(super) fn xpending(db: &mut Db<'_>, argv: &Argv) -> Answer {
+pub(super) fn xpending(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let asked = match argv.len() {
         3 => None,
-        6..=9 => Some(Asked::parse(&argv[3..])?),
-        _ => return Err(Refused::Syntax),
+        6..=9 => Some(PendingFilter::parse(&argv[3..])?),
+        _ => return Err(CommandError::Syntax),
     };
     let now_ms = db.now_ms() as i64;
     let group = db.get::<Stream>(&argv[1])?.and_then(|stream| stream.group(&argv[2]));
@@ -55,8 +55,8 @@ fn summary(group: &ConsumerGroup) -> Reply {
     Reply::Array(vec![total, id_reply(first), id_reply(last), Reply::Array(owners.collect())])
 }
 
-/// Which pending entries are asked for.
-struct Asked {
+/// The filter arguments of the extended form of `XPENDING`.
+struct PendingFilter {
     idle_ms: i64,
     start: StreamId,
     end: StreamId,
@@ -64,13 +64,13 @@ struct Asked {
     consumer: Option<Bytes>,
 }
 
-impl Asked {
-    fn parse(words: &[Bytes]) -> Result<Asked, Refused> {
+impl PendingFilter {
+    fn parse(words: &[Bytes]) -> Result<PendingFilter, CommandError> {
         let (idle_ms, words) = match words {
             [word, idle, rest @ ..] if is(word, "idle") => {
                 let idle = int(idle)?;
                 if rest.len() < 3 {
-                    return Err(Refused::Syntax);
+                    return Err(CommandError::Syntax);
                 }
                 (idle, rest)
             }
@@ -78,7 +78,7 @@ impl Asked {
         };
         let count = usize::try_from(int(&words[2])?).unwrap_or(0);
         let (start, end) = (start(&words[0])?, end(&words[1])?);
-        Ok(Asked { idle_ms, start, end, count, consumer: words.get(3).cloned() })
+        Ok(PendingFilter { idle_ms, start, end, count, consumer: words.get(3).cloned() })
     }
 
     fn rows(&self, group: &ConsumerGroup, now_ms: i64) -> Reply {

@@ -5,22 +5,22 @@
 use super::{end, entry_reply, start};
 use crate::arguments::{int, is};
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, Refused, Stream};
+use crate::{CommandError, CommandResult, Db, Stream};
 
-pub(super) fn xrange(db: &mut Db<'_>, argv: &Argv, reversed: bool) -> Answer {
+pub(super) fn xrange(db: &mut Db<'_>, argv: &Argv, reversed: bool) -> CommandResult {
     let (low, high) = if reversed { (3, 2) } else { (2, 3) };
     let (low, high) = (start(&argv[low])?, end(&argv[high])?);
     let mut count = usize::MAX;
     let mut rest = &argv[4..];
     while let [word, value, others @ ..] = rest {
         if !is(word, "count") {
-            return Err(Refused::Syntax);
+            return Err(CommandError::Syntax);
         }
         count = usize::try_from(int(value)?).unwrap_or(0);
         rest = others;
     }
     if !rest.is_empty() {
-        return Err(Refused::Syntax);
+        return Err(CommandError::Syntax);
     }
     let Some(stream) = db.get::<Stream>(&argv[1])? else { return Ok(Reply::Array(Vec::new())) };
     if count == 0 {

@@ -6,17 +6,17 @@
 use super::id;
 use super::waiting::{by_stream, read};
 use crate::arguments::{int, is, text};
-use crate::wait::{GroupReader, KeyWait, StreamReader, Wants};
+use crate::wait::{BlockedOperation, GroupReader, KeyWait, StreamReader};
 use crate::words::{Argv, Millis, Reply};
-use crate::{Answer, Db, Refused, Stream, StreamId};
+use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
 
-/// One who waits gets no more than so many entries.
-const WHEN_IT_COMES: usize = 1000;
+/// The most entries that a blocked client gets when it gave no `COUNT`.
+const BLOCKED_DEFAULT_COUNT: usize = 1000;
 
-/// What is asked for.
-struct Reading {
-    /// At most so many entries of each stream; 0 is any number.
+/// The parsed arguments.
+struct ReadArgs {
+    /// The maximum number of entries per stream; 0 means no limit.
     count: usize,
     /// How long it waits for one, in ms; 0 is for ever.
     block: Option<u64>,
@@ -34,26 +34,26 @@ const NO_LAST: &str = "ERR The $ ID is meaningless in the context of XREADGROUP:
 const NO_NEW: &str = "ERR The > ID can be specified only when calling XREADGROUP using the GROUP \
     <group> <consumer> option.";
 
-impl Reading {
-    fn parse(argv: &Argv, in_script: bool) -> Result<Reading, Refused> {
+impl ReadArgs {
+    fn parse(argv: &Argv, in_script: bool) -> Result<ReadArgs, CommandError> {
         let of_group = is(&argv[0], "xreadgroup");
         let only_of_group = |option: &str| {
             if of_group {
                 Ok(())
             } else {
-                Err(Refused::text(format!(
+                Err(CommandError::text(format!(
                     "ERR The {option} option is only supported by XREADGROUP. You called XREAD instead."
                 )))
             }
         };
         let mut reading =
-            Reading { count: 0, block: None, by: None, keys: Vec::new(), after: Vec::new() };
+            ReadArgs { count: 0, block: None, by: None, keys: Vec::new(), after: Vec::new() };
         let (mut group, mut no_ack) = (None, false);
         let mut rest = &argv[1..];
         loop {
             rest = match rest {
                 [word, _, ..] if is(word, "block") && in_script => {
-                    return Err(Refused::text(format!(
+                    return Err(CommandError::text(format!(
                         "ERR {} command is not allowed with BLOCK option from scripts",
                         text(&argv[0])
                     )));
@@ -68,7 +68,7 @@ impl Reading {
                 }
                 [word, names @ ..] if is(word, "streams") && !names.is_empty() => {
                     if !names.len().is_multiple_of(2) {
-                        return Err(Refused::text(UNBALANCED));
+                        return Err(CommandError::text(UNBALANCED));
                     }
                     let (keys, after) = names.split_at(names.len() / 2);
                     (reading.keys, reading.after) = (keys.to_vec(), after.to_vec());
@@ -84,11 +84,11 @@ impl Reading {
                     no_ack = true;
                     others
                 }
-                _ => return Err(Refused::Syntax),
+                _ => return Err(CommandError::Syntax),
             };
         }
         if of_group && group.is_none() {
-            return Err(Refused::text("ERR Missing GROUP option for XREADGROUP"));
+            return Err(CommandError::text("ERR Missing GROUP option for XREADGROUP"));
         }
         reading.by = group.map(|(group, name)| GroupReader { group, name, no_ack });
         Ok(reading)
@@ -99,29 +99,29 @@ impl Reading {
     }
 }
 
-fn timeout(word: &Bytes) -> Result<u64, Refused> {
-    let not_integer = |_| Refused::text("ERR timeout is not an integer or out of range");
+fn timeout(word: &Bytes) -> Result<u64, CommandError> {
+    let not_integer = |_| CommandError::text("ERR timeout is not an integer or out of range");
     u64::try_from(int(word).map_err(not_integer)?)
-        .map_err(|_| Refused::text("ERR timeout is negative"))
+        .map_err(|_| CommandError::text("ERR timeout is negative"))
 }
 
-pub(super) fn xread(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    let reading = Reading::parse(argv, db.in_script)?;
-    db.nothing_else();
+pub(super) fn xread(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
+    let reading = ReadArgs::parse(argv, db.in_script)?;
+    db.prevent_propagation();
     let after = reading.resolve(db)?;
     let reply = reading.read(db, &after)?;
     if let (Reply::NilArray, Some(ms)) = (&reply, reading.block) {
         let until = (ms != 0).then(|| db.now + Millis(ms));
-        let count = if reading.count == 0 { WHEN_IT_COMES } else { reading.count };
-        let wants = Wants::Read(StreamReader { after, count, by: reading.by });
+        let count = if reading.count == 0 { BLOCKED_DEFAULT_COUNT } else { reading.count };
+        let wants = BlockedOperation::Read(StreamReader { after, count, by: reading.by });
         db.wait = Some(KeyWait { wants, keys: reading.keys, until });
     }
     Ok(reply)
 }
 
-impl Reading {
-    /// What the words for ids mean now. The greatest id stands for `>`.
-    fn resolve(&self, db: &mut Db<'_>) -> Result<Vec<StreamId>, Refused> {
+impl ReadArgs {
+    /// Resolves the ID arguments against the current streams. `>` becomes the maximum ID.
+    fn resolve(&self, db: &mut Db<'_>) -> Result<Vec<StreamId>, CommandError> {
         let (ids, reads_last_entry) =
             (self.keys.iter().zip(&self.after), db.rules.reads_last_entry);
         ids.map(|(key, word)| {
@@ -133,7 +133,7 @@ impl Reading {
                 }
             }
             match (&word[..], &self.by) {
-                (b"$", Some(_)) => Err(Refused::text(NO_LAST)),
+                (b"$", Some(_)) => Err(CommandError::text(NO_LAST)),
                 (b"$", None) => Ok(stream.map_or(StreamId::MIN, |stream| stream.marks.last)),
                 (b"+", None) if reads_last_entry => {
                     let last = stream
@@ -141,7 +141,7 @@ impl Reading {
                         .and_then(|entry| entry.id.previous());
                     Ok(last.or(stream.map(|stream| stream.marks.last)).unwrap_or(StreamId::MIN))
                 }
-                (b">", None) => Err(Refused::text(NO_NEW)),
+                (b">", None) => Err(CommandError::text(NO_NEW)),
                 (b">", Some(_)) => Ok(StreamId::MAX),
                 (word, _) => id(word),
             }
@@ -149,7 +149,7 @@ impl Reading {
         .collect()
     }
 
-    fn read(&self, db: &mut Db<'_>, after: &[StreamId]) -> Answer {
+    fn read(&self, db: &mut Db<'_>, after: &[StreamId]) -> CommandResult {
         let mut found = Vec::new();
         for (key, &after) in self.keys.iter().zip(after) {
             let Some(stream) = db.get::<Stream>(key)? else { continue };
@@ -158,15 +158,15 @@ impl Reading {
             let rows = match &self.by {
                 None if has_after(after) => read(stream, after, self.most()),
                 None => continue,
-                Some(consumer) if after != StreamId::MAX => {
-                    db.again(|db| consumer.show(db, key, after, self.most()))?
-                }
+                Some(consumer) if after != StreamId::MAX => db.without_counting_lookups(|db| {
+                    consumer.redeliver_pending(db, key, after, self.most())
+                })?,
                 Some(consumer) => {
                     let group = stream.group(&consumer.group);
                     if !group.is_some_and(|group| has_after(group.last)) {
                         continue;
                     }
-                    db.again(|db| consumer.give(db, key, self.most()))?
+                    db.without_counting_lookups(|db| consumer.deliver_new(db, key, self.most()))?
                 }
             };
             found.push((Reply::Bulk(key.clone()), Reply::Array(rows)));
@@ -178,9 +178,9 @@ impl Reading {
     }
 }
 
-fn no_group(key: &[u8], group: &[u8]) -> Refused {
+fn no_group(key: &[u8], group: &[u8]) -> CommandError {
     let (key, group) = (text(key), text(group));
-    Refused::text(format!(
+    CommandError::text(format!(
         "NOGROUP No such key '{key}' or consumer group '{group}' in XREADGROUP with GROUP option"
     ))
 }

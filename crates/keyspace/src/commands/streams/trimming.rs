@@ -3,15 +3,15 @@
 //! A trim that is only near enough depends on how the stream lies in memory, so it is propagated as an
 //! exact one to what was left. In Redis: `xtrimCommand`, `streamRewriteTrimArgument`.
 
-use super::options::{Of, StreamOptions};
+use super::options::{StreamCommand, StreamOptions};
 use crate::arguments::number_word;
 use crate::stream::{Keep, Trim};
 use crate::words::{Argv, Reply};
-use crate::{Answer, Db, Stream, StreamId};
+use crate::{CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
 
-pub(super) fn xtrim(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    let options = StreamOptions::parse(argv, Of::Trim, db.obeys())?;
+pub(super) fn xtrim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
+    let options = StreamOptions::parse(argv, StreamCommand::Trim, db.is_from_master_or_aof())?;
     let key = &argv[1];
     let (Some(stream), Some(trim)) = (db.get_mut::<Stream>(key)?, options.trim) else {
         return Ok(Reply::Int(0));
@@ -23,7 +23,7 @@ pub(super) fn xtrim(db: &mut Db<'_>, argv: &Argv) -> Answer {
             make_exact(&mut effective, options.trim_at, &trim, stream);
         }
         db.changed_quietly(key, gone);
-        db.tell("xtrim", key);
+        db.notify("xtrim", key);
         db.rewrite(Argv::new(effective));
     }
     Ok(Reply::Int(gone as i64))

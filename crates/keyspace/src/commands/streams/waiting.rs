@@ -6,7 +6,7 @@ use super::{entry_reply, id_reply, propagated};
 use crate::stream::{ConsumerGroup, PendingEntry, StreamId};
 use crate::wait::{GroupReader, StreamReader};
 use crate::words::{Argv, Reply};
-use crate::{Db, Refused, Stream};
+use crate::{CommandError, Db, Stream};
 use bytes::Bytes;
 
 const GROUP_IS_GONE: &str =
@@ -23,14 +23,14 @@ impl StreamReader {
         db: &mut Db<'_>,
         keys: &[Bytes],
         key: &Bytes,
-    ) -> Result<Option<Reply>, Refused> {
+    ) -> Result<Option<Reply>, CommandError> {
         let Some(stream) = db.get::<Stream>(key)? else { return Ok(None) };
         let place = keys.iter().position(|other| other == key).unwrap_or(0);
         let after = match &self.by {
             None => self.after.get(place).copied().unwrap_or_default(),
             Some(consumer) => {
                 let group = stream.group(&consumer.group);
-                group.ok_or_else(|| Refused::text(GROUP_IS_GONE))?.last
+                group.ok_or_else(|| CommandError::text(GROUP_IS_GONE))?.last
             }
         };
         if stream.marks.last <= after {
@@ -38,7 +38,7 @@ impl StreamReader {
         }
         let rows = match &self.by {
             None => read(stream, after, self.count),
-            Some(consumer) => consumer.give(db, key, self.count)?,
+            Some(consumer) => consumer.deliver_new(db, key, self.count)?,
         };
         Ok(Some(by_stream(vec![(Reply::Bulk(key.clone()), Reply::Array(rows))])))
     }
@@ -59,13 +59,13 @@ pub(super) fn read(stream: &Stream, after: StreamId, count: usize) -> Vec<Reply>
 }
 
 impl GroupReader {
-    /// Gives it the entries that its group has not read.
-    pub(super) fn give(
+    /// Delivers up to `count` new entries to this consumer, and makes them pending unless `NOACK` was given.
+    pub(super) fn deliver_new(
         &self,
         db: &mut Db<'_>,
         key: &Bytes,
         count: usize,
-    ) -> Result<Vec<Reply>, Refused> {
+    ) -> Result<Vec<Reply>, CommandError> {
         let now_ms = db.now_ms() as i64;
         self.visit(db, key, |stream, group, effects| {
             let mut rows = Vec::new();
@@ -79,7 +79,7 @@ impl GroupReader {
                     let id = Bytes::from(entry.id.to_string());
                     let pending = self.pending(now_ms);
                     effects.push(propagated::claim(key, &self.group, group, id, &pending));
-                    group.give(entry.id, pending);
+                    group.add_pending(entry.id, pending);
                 }
             }
             if self.no_ack && group.last != before {
@@ -89,14 +89,14 @@ impl GroupReader {
         })
     }
 
-    /// Shows it what it was given before and has not acknowledged.
-    pub(super) fn show(
+    /// Returns this consumer's own pending entries after `after`, and counts another delivery of each.
+    pub(super) fn redeliver_pending(
         &self,
         db: &mut Db<'_>,
         key: &Bytes,
         after: StreamId,
         count: usize,
-    ) -> Result<Vec<Reply>, Refused> {
+    ) -> Result<Vec<Reply>, CommandError> {
         let now_ms = db.now_ms() as i64;
         self.visit(db, key, |stream, group, _| {
             let from = after.next().unwrap_or(StreamId::MIN);
@@ -108,7 +108,7 @@ impl GroupReader {
                 rows.push(match stream.get(id) {
                     None => Reply::Array(vec![id_reply(id), Reply::NilArray]),
                     Some(entry) => {
-                        group.show_again(id, now_ms);
+                        group.record_redelivery(id, now_ms);
                         entry_reply(entry)
                     }
                 });
@@ -123,11 +123,11 @@ impl GroupReader {
         db: &mut Db<'_>,
         key: &Bytes,
         read: impl FnOnce(&Stream, &mut ConsumerGroup, &mut Vec<Argv>) -> Vec<Reply>,
-    ) -> Result<Vec<Reply>, Refused> {
+    ) -> Result<Vec<Reply>, CommandError> {
         let (now_ms, mut effects) = (db.now_ms() as i64, Vec::new());
         let Some(stream) = db.get_mut::<Stream>(key)? else { return Ok(Vec::new()) };
         let visited = stream.with_group(&self.group, |stream, group| {
-            let fresh = group.see(&self.name, now_ms);
+            let fresh = group.touch_consumer(&self.name, now_ms);
             if fresh && self.no_ack {
                 effects.push(propagated::create_consumer(key, &self.group, &self.name));
             }
@@ -146,8 +146,8 @@ impl GroupReader {
 /// Reading counts as a change, and so does a new consumer.
 fn propagate(db: &mut Db<'_>, key: &Bytes, fresh: bool, effects: Vec<Argv>) {
     if fresh {
-        db.tell("xgroup-createconsumer", key);
+        db.notify("xgroup-createconsumer", key);
     }
-    effects.into_iter().for_each(|effect| db.also(effect));
-    (0..1 + u64::from(fresh)).for_each(|_| db.changed_anyway());
+    effects.into_iter().for_each(|effect| db.also_propagate(effect));
+    (0..1 + u64::from(fresh)).for_each(|_| db.count_change());
 }

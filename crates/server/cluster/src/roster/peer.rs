@@ -11,10 +11,10 @@ use super::Roster;
 use crate::bits::PeerBits;
 use crate::peer_ix::PeerIx;
 use crate::record::{BusLink, PeerRecord};
+use crate::relations::{Inbound, Outbound, PeerRelations};
 use crate::shapes::message::Flags;
 use crate::shapes::{Card, Epoch};
 use crate::stamp::Stamp;
-use crate::tie::{Inbound, Outbound, Tie};
 use crate::words::{Host, HostPort, NodeId, SlotSet};
 use std::sync::Arc;
 
@@ -44,7 +44,7 @@ impl<'a> Peer<'a> {
         self.roster.bits(self.ix)
     }
     #[inline]
-    fn tie(self) -> &'a Tie {
+    fn tie(self) -> &'a PeerRelations {
         self.roster.tie(self.ix)
     }
     #[inline]
@@ -118,7 +118,7 @@ impl<'a> Peer<'a> {
     /// When the outstanding ping was sent, or [`Stamp::NEVER`] if there is none.
     #[inline]
     pub fn ping_sent(self) -> Stamp {
-        if self.is_awaited() { self.roster.pulse(self.ix).ping_sent } else { Stamp::NEVER }
+        if self.is_awaited() { self.roster.activity(self.ix).ping_sent } else { Stamp::NEVER }
     }
     /// Whether a ping to the peer is outstanding.
     #[inline]
@@ -127,7 +127,7 @@ impl<'a> Peer<'a> {
     }
     /// When a packet last arrived from the peer.
     pub fn data_received(self) -> Stamp {
-        self.roster.pulse(self.ix).data_received
+        self.roster.activity(self.ix).data_received
     }
     /// When this entry was created.
     pub fn created(self) -> Stamp {
@@ -137,6 +137,7 @@ impl<'a> Peer<'a> {
     pub fn fail_time(self) -> Stamp {
         self.roster.fail_time(self.ix)
     }
+    /// How often `nodes.conf` had been written when the peer was added.
     pub(crate) fn added(self) -> u32 {
         self.record().added
     }
@@ -145,11 +146,11 @@ impl<'a> Peer<'a> {
     /// master's instead: see [`Cluster::shown_epoch`](crate::Cluster::shown_epoch).
     #[inline]
     pub fn config_epoch(self) -> Epoch {
-        self.roster.pulse(self.ix).config_epoch
+        self.roster.activity(self.ix).config_epoch
     }
     /// The replication offset that the peer last announced, in bytes.
     pub fn offset(self) -> u64 {
-        self.roster.pulse(self.ix).offset
+        self.roster.activity(self.ix).offset
     }
     /// The slots it owns in this node's view.
     #[inline]

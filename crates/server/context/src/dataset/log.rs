@@ -16,17 +16,23 @@ const COW: &str = "current 0 MB, peak 0 MB, average 0 MB";
 
 /// How much of its memory a child no longer shared.
 #[doc(hidden)]
-pub fn tell_of_cow(log: &mut ServerLog, pid: u32, what: &str) {
+pub fn log_fork_cow(log: &mut ServerLog, pid: u32, what: &str) {
     log.write_as(LogWriter::Child(pid), Notice, format!("Fork CoW for {what}: {COW}"));
 }
 
+#[doc(hidden)]
+pub use self::log_fork_cow as tell_of_cow;
+
 /// [`log_rdb_header`] for a dataset that the server's own version wrote.
 #[doc(hidden)]
-pub fn tell_of_rdb(log: &mut ServerLog, now: Time, made: Time, used_memory: u64) {
+pub fn log_own_rdb_header(log: &mut ServerLog, now: Time, made: Time, used_memory: u64) {
     log_rdb_header(log, RdbFormat::of(log.profile()), now, made, used_memory);
 }
 
-/// The head of a dataset in a file or from a master.
+#[doc(hidden)]
+pub use self::log_own_rdb_header as tell_of_rdb;
+
+/// Logs the version, age and memory usage from the header of an RDB that is being loaded.
 #[doc(hidden)]
 pub fn log_rdb_header(
     log: &mut ServerLog,
@@ -66,14 +72,17 @@ pub fn log_rdb_refusal(log: &mut ServerLog, format: RdbFormat, is_aof: bool) -> 
 
 /// What was in it.
 #[doc(hidden)]
-pub fn tell_of_keys(log: &mut ServerLog, loaded: u64, expired: u64) {
+pub fn log_keys_loaded(log: &mut ServerLog, loaded: u64, expired: u64) {
     let text = format!("Done loading RDB, keys loaded: {loaded}, keys expired: {expired}.");
     log.write(Notice, text);
 }
 
-/// How large a file is that was written, in the versions that say so.
 #[doc(hidden)]
-pub fn tell_of_saving(
+pub use self::log_keys_loaded as tell_of_keys;
+
+/// Logs the key count and size of a saved RDB, in the versions that do so.
+#[doc(hidden)]
+pub fn log_keys_saved(
     log: &mut ServerLog,
     writer: LogWriter,
     saved: impl FnOnce() -> super::Snapshot,
@@ -88,3 +97,6 @@ pub fn tell_of_saving(
         );
     }
 }
+
+#[doc(hidden)]
+pub use self::log_keys_saved as tell_of_saving;

@@ -8,9 +8,17 @@ mod log;
 mod rdb;
 
 pub use history::{Former, History};
-pub use log::{CACHED_MYSELF, tell_of_cow, tell_of_keys, tell_of_rdb};
 #[doc(hidden)]
-pub use log::{log_rdb_header, log_rdb_refusal, tell_of_saving};
+pub use log::tell_of_cow;
+#[doc(hidden)]
+pub use log::tell_of_keys;
+#[doc(hidden)]
+pub use log::tell_of_rdb;
+#[doc(hidden)]
+pub use log::tell_of_saving;
+pub use log::{CACHED_MYSELF, log_fork_cow, log_keys_loaded, log_own_rdb_header};
+#[doc(hidden)]
+pub use log::{log_keys_saved, log_rdb_header, log_rdb_refusal};
 pub use rdb::used_memory;
 
 use crate::data::Keyspace;

@@ -10,7 +10,7 @@ use crate::shapes::fact::{CannotWhy, ClearedWhy, Denial, ManualMode, ReplicaWhy}
 /// Writes what Redis writes of a fact. No arm is for all others: a new fact has to say whether it is logged.
 #[doc(hidden)]
 #[expect(clippy::too_many_lines, reason = "a table, one row a fact")]
-pub fn tell(log: &mut ServerLog, fact: &Fact) {
+pub fn log_fact(log: &mut ServerLog, fact: &Fact) {
     match fact {
         Fact::OwnAddress { ip } => {
             log.write(Warning, format_args!("IP address for this node updated to {ip}"))
@@ -38,8 +38,10 @@ pub fn tell(log: &mut ServerLog, fact: &Fact) {
         Fact::FailHeard { peer, from } => {
             log.write(Notice, format_args!("FAIL message received from {from} about {peer}"))
         }
-        Fact::FailCleared { peer, why } => log
-            .write(Notice, format_args!("Clear FAIL state for node {peer}: {}", of_clearing(*why))),
+        Fact::FailCleared { peer, why } => log.write(
+            Notice,
+            format_args!("Clear FAIL state for node {peer}: {}", clear_fail_reason(*why)),
+        ),
         Fact::StateOk => log.write(Warning, "Cluster state changed: ok"),
         Fact::StateFail { .. } => log.write(Warning, "Cluster state changed: fail"),
         Fact::EpochBumped { epoch } => {
@@ -111,16 +113,17 @@ pub fn tell(log: &mut ServerLog, fact: &Fact) {
         Fact::Voted { candidate, epoch } => log
             .write(Warning, format_args!("Failover auth granted to {candidate} for epoch {epoch}")),
         Fact::VoteDenied { candidate, why } => {
-            if let Some(why) = of_denial(*why) {
+            if let Some(why) = denial_reason(*why) {
                 log.write(Warning, format_args!("Failover auth denied to {candidate}: {why}"));
             }
         }
         Fact::ElectionWon { .. } => {
             log.write(Warning, "Failover election won: I'm the new master.")
         }
-        Fact::CannotFailOver { why } => {
-            log.write(Warning, format_args!("Currently unable to failover: {}", of_obstacle(*why)))
-        }
+        Fact::CannotFailOver { why } => log.write(
+            Warning,
+            format_args!("Currently unable to failover: {}", cannot_failover_reason(*why)),
+        ),
         Fact::ManualRequested { mode } => log.write(
             Warning,
             match mode {
@@ -164,7 +167,10 @@ pub fn tell(log: &mut ServerLog, fact: &Fact) {
     }
 }
 
-fn of_clearing(why: ClearedWhy) -> &'static str {
+#[doc(hidden)]
+pub use self::log_fact as tell;
+
+fn clear_fail_reason(why: ClearedWhy) -> &'static str {
     match why {
         ClearedWhy::ReplicaReachable => "replica is reachable again.",
         ClearedWhy::MasterWithoutSlots => "master without slots is reachable again.",
@@ -174,8 +180,8 @@ fn of_clearing(why: ClearedWhy) -> &'static str {
     }
 }
 
-/// Two refusals are silent.
-fn of_denial(why: Denial) -> Option<String> {
+/// The logged reason for denying a vote. A replica and a master without slots log none.
+fn denial_reason(why: Denial) -> Option<String> {
     Some(match why {
         Denial::IAmReplica | Denial::NoSlots => return None,
         Denial::StaleEpoch { asked, current } => {
@@ -194,7 +200,7 @@ fn of_denial(why: Denial) -> Option<String> {
     })
 }
 
-fn of_obstacle(why: CannotWhy) -> &'static str {
+fn cannot_failover_reason(why: CannotWhy) -> &'static str {
     match why {
         CannotWhy::DataTooOld => {
             "Disconnected from master for longer than allowed. Please check the 'cluster-replica-validity-factor' configuration option."

@@ -14,6 +14,8 @@ mod facts;
 mod start;
 mod versions;
 
+pub use facts::log_fact;
+#[doc(hidden)]
 pub use facts::tell;
 
 use crate::shapes::{Config, Profile};
@@ -121,8 +123,8 @@ impl fmt::Display for Stamp {
 /// The minimum level, role and server version that apply to new log lines.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LogFilter {
-    /// Lines that matter less are not written; none are if there is none.
-    least: Option<Level>,
+    /// The minimum level that is logged; `None` logs nothing.
+    min_level: Option<Level>,
     writer: LogWriter,
     /// Whose text is written.
     profile: Profile,
@@ -136,7 +138,7 @@ impl LogFilter {
         let least =
             word("logfile").is_empty().then(|| Level::from_word(&word("loglevel"))).flatten();
         let (profile, rdb_channel) = (config.profile(), config.uses_rdb_channel());
-        LogFilter { least, writer: LogWriter::Master, profile, rdb_channel }
+        LogFilter { min_level: least, writer: LogWriter::Master, profile, rdb_channel }
     }
     /// Returns the filter with its role set to replica or master.
     #[must_use]
@@ -149,7 +151,7 @@ impl LogFilter {
 impl Default for LogFilter {
     fn default() -> LogFilter {
         LogFilter {
-            least: None,
+            min_level: None,
             writer: LogWriter::Master,
             profile: Profile::default(),
             rdb_channel: false,
@@ -169,7 +171,7 @@ pub struct ServerLog {
 impl ServerLog {
     /// Whether lines of this level pass the filter.
     pub fn is_heard(&self, level: Level) -> bool {
-        self.filter.least.is_some_and(|least| least <= level)
+        self.filter.min_level.is_some_and(|least| least <= level)
     }
     /// Appends a line if `level` passes the filter.
     pub fn write(&mut self, level: Level, text: impl fmt::Display) {

@@ -8,7 +8,7 @@ use slotlab_protocol::msg::classroom::ClassroomMsg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::classroom::ClassroomView;
 use slotlab_protocol::view::gradebook::ScoreColumn;
-use slotlab_protocol::view::grades::{Bars, GradeOutcome, GradeRow};
+use slotlab_protocol::view::grades::{GradeOutcome, GradeRow, PredictionBars};
 use yew::prelude::*;
 
 /// The section, for a gradebook that has columns.
@@ -107,8 +107,8 @@ fn row_view(
     }
 }
 
-/// What happened is solid, what did not is hatched; both carry their number.
-fn bars(own: &Bars, lang: Lang) -> Html {
+/// A bar chart of the predictions. The choice that happened is solid, the others are hatched, and each shows its count.
+fn bars(own: &PredictionBars, lang: Lang) -> Html {
     let most = own.choices.iter().map(|(_, count, _)| *count).max().unwrap_or(0).max(1);
     html! {
         <div class="bars">

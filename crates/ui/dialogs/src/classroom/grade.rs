@@ -28,7 +28,7 @@ pub(super) fn section(
     let has_hand_ins = !book.columns.is_empty();
     html! {
         <div class={classes!("grade", book.rows.is_empty().then_some("is-empty"))}>
-            <Collect {lang} {on_msg} />
+            <HandInInputs {lang} {on_msg} />
             <div id="marks" tabindex="-1">
                 <p role="status" class="account" aria-busy={classroom.progress.is_some().to_string()}>{ &book.account }</p>
                 if let Some((done, of)) = classroom.progress {
@@ -65,7 +65,7 @@ pub(super) fn section(
 
 /// Files to drop or to choose, and a field for pasted text.
 #[component]
-fn Collect(FeedbackProps { lang, on_msg }: &FeedbackProps) -> Html {
+fn HandInInputs(FeedbackProps { lang, on_msg }: &FeedbackProps) -> Html {
     let field = use_node_ref();
     let say = |id: &str| word(*lang, id);
     let add = {

@@ -2,15 +2,16 @@
 
 use super::send;
 use crate::input;
-use crate::packed::Packed;
+use crate::scorm_download::ScormDownload;
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::presentation::{PresentationMessage, Subject};
+use slotlab_protocol::internal::teacher::ExerciseGroup;
 use slotlab_protocol::msg::Msg;
-use slotlab_protocol::msg::author::Draw;
+use slotlab_protocol::msg::author::AuthorMsg;
 use slotlab_protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
-use slotlab_protocol::say::{Lang, text, word};
+use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::classroom::{AssignmentForm, ClassroomView};
-use slotlab_protocol::view::qr::Code;
+use slotlab_protocol::view::qr::QrCodeView;
 use slotlab_ui_kit::internal::{ManualPage, use_context_parts};
 use yew::prelude::*;
 
@@ -23,40 +24,26 @@ pub(super) fn section(
     dispatch: &Callback<Message>,
 ) -> Html {
     let say = |id: &str| word(lang, id);
-    let mode = |msg: HandOutMsg| send(on_msg, ClassroomMsg::HandOut(msg));
-    let is_set = classroom.assignment.is_some();
-    let several =
-        classroom.assignment.as_ref().map_or(classroom.last_assignment, |form| form.index);
     html! {
         <div class="desk-top">
             <section>
-                <div class="row-of">
-                    <div class="seg" role="group" aria-label={say("hand-out-kind")}>
-                        <button aria-pressed={(!is_set).to_string()} onclick={mode(HandOutMsg::Single)}>{ say("hand-out-single") }</button>
-                        <button aria-pressed={is_set.to_string()} onclick={mode(HandOutMsg::Assignment(several))}>{ say("hand-out-several") }</button>
-                    </div>
-                    <button class="btn" onclick={mode(HandOutMsg::Course)}>{ say("course-assign") }</button>
-                </div>
-                if let Some(form) = &classroom.assignment {
-                    <AssignmentFields form={form.clone()} {lang} {on_msg} />
-                } else {
-                    { choice(classroom, lang, on_msg) }
-                }
+                if let Some(form) = &classroom.assignment { <AssignmentFields form={form.clone()} {lang} {on_msg} /> }
             </section>
             <section class="ways">
                 if let Some(address) = &classroom.link {
                     <h3>{ say("desk-link") }</h3>
                     { link(address, classroom.code.as_ref(), copied, lang, on_msg) }
                     { for classroom.link_note.iter().chain(&classroom.only_here).map(|says| html! { <p class="sec">{ says }</p> }) }
-                    if !is_set { <p class="sec">{ say("hand-out-single-solutions") }</p> }
                     { other_ways(classroom, lang, dispatch) }
                 } else {
                     <p class="sec">{ say("teacher-no-link") }</p>
                 }
             </section>
-            <section>
+            <section class="desk-own">
+                <h3>{ say("hand-out-own") }</h3>
+                { choice(classroom, lang, on_msg) }
                 <p class="row-of">
-                    <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Author(Draw::Open))}>{ say("author-make") }</button>
+                    <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Author(AuthorMsg::Open))}>{ say("author-make") }</button>
                 </p>
                 <p class="sec">{ say("desk-own-says") }</p>
             </section>
@@ -83,7 +70,7 @@ fn other_ways(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message
                 </p>
                 <p class="sec">{ word(lang, "present-says") }</p>
             }
-            <Packed title={title.clone()} run={classroom.handout.clone()} {lang} />
+            <ScormDownload title={title.clone()} run={classroom.handout.clone()} {lang} />
         </>
     }
 }
@@ -161,11 +148,12 @@ fn AssignmentFields(AssignmentFieldsProps { form, lang, on_msg }: &AssignmentFie
     let saved = saved.map(|(nth, title)| super::option(&nth.to_string(), title, nth == form.index));
     html! {
         <>
-            <p class="row-of snippet" hidden={form.saved.is_empty()}>
-                <select class="field" onchange={open} aria-label={say("hand-out-which")}>
+            <p class="row-of desk-assignments">
+                <select class="field" onchange={open} hidden={form.saved.is_empty()} aria-label={say("hand-out-which")}>
                     { for saved.chain(is_new.then(|| super::option("", &say("hand-out-new"), true))) }
                 </select>
-                <button class="btn" onclick={send(on_msg, ClassroomMsg::HandOut(HandOutMsg::Assignment(form.saved.len())))}>{ say("hand-out-new") }</button>
+                if !is_new { <button class="btn" onclick={send(on_msg, ClassroomMsg::HandOut(HandOutMsg::Assignment(form.saved.len())))}>{ say("hand-out-new") }</button> }
+                <button class="btn" onclick={send(on_msg, ClassroomMsg::HandOut(HandOutMsg::Course))}>{ say("course-assign") }</button>
             </p>
             <input class="field" value={form.title.clone()} oninput={title} maxlength="80" autocomplete="off"
                 aria-label={say("hand-out-title")} placeholder={say("hand-out-title")} />
@@ -199,33 +187,29 @@ fn Exercises(AssignmentFieldsProps { form, lang, on_msg }: &AssignmentFieldsProp
             </label>
         }
     };
-    let is_excerpt = |key: &String| parts.teacher.iter().any(|it| it.excerpts.contains(key));
-    let (course, others): (Vec<_>, Vec<_>) =
-        form.exercises.iter().partition(|it| is_excerpt(&it.0));
-    // Those that the assignment had when it was opened come first. A later tick moves nothing.
-    let initial = use_memo((form.index, form.exercises.len()), |_| {
-        form.exercises.iter().filter(|it| it.2).map(|it| it.0.clone()).collect::<Vec<_>>()
+    let groups = (*parts.teacher).as_ref().map_or(&[][..], |it| &it.groups);
+    let ticked = |group: &ExerciseGroup| group.exercises.iter().filter(|it| it.2).count();
+    // Initially open the groups that have a ticked exercise, or else the first. Ticking later opens or closes nothing.
+    let initial = use_memo((form.index, groups.len()), |_| {
+        let open: Vec<_> = groups.iter().filter(|it| 0 < ticked(it)).collect();
+        let first = groups.first().filter(|_| open.is_empty());
+        open.into_iter().chain(first).map(|it| it.title.clone()).collect::<Vec<_>>()
     });
-    let (first, others): (Vec<_>, Vec<_>) =
-        others.into_iter().partition(|it| initial.contains(&it.0));
-    let counts =
-        [("count", course.iter().filter(|it| it.2).count().into()), ("of", course.len().into())];
     html! {
         <div class="desk-ticks" role="group" aria-label={word(*lang, "hand-out-exercises")}>
-            if !course.is_empty() {
-                <details>
-                    <summary>{ text(*lang, "teacher-course-parts", &counts) }</summary>
-                    <div>{ for course.into_iter().map(exercise) }</div>
+            for group in groups {
+                <details key={format!("{} {}", form.index, group.title)} open={initial.contains(&group.title)}>
+                    <summary>{ &group.title }{ " " }<small>{ format!("{}/{}", ticked(group), group.exercises.len()) }</small></summary>
+                    <div>{ for group.exercises.iter().map(exercise) }</div>
                 </details>
             }
-            <div>{ for first.into_iter().chain(others).map(exercise) }</div>
         </div>
     }
 }
 
 fn link(
     link: &str,
-    code: Option<&Code>,
+    code: Option<&QrCodeView>,
     copied: &UseStateHandle<String>,
     lang: Lang,
     on_msg: &Callback<Msg>,
@@ -244,7 +228,7 @@ fn link(
                 <input class="field mono" readonly=true value={link.to_owned()} aria-label={word(lang, "desk-link")} />
                 <button class="btn pri" onclick={copy}>{ word(lang, says) }</button>
             </p>
-            if let Some(Code { side, path }) = code {
+            if let Some(QrCodeView { side, path }) = code {
                 <details class="qr">
                     <summary>{ word(lang, "desk-code") }</summary>
                     <svg viewBox={format!("0 0 {side} {side}")} role="img" aria-label={word(lang, "desk-code-says")} shape-rendering="crispEdges">

@@ -53,6 +53,7 @@ macro_rules! parts {
                     lesson_controls: extra.lesson_controls,
                     lesson_input: extra.lesson_input,
                     challenges: extra.challenges,
+                    learn: extra.learn,
                     design: extra.design,
                     pins: extra.pins,
                     main_card: Shared::default(),

@@ -1,8 +1,8 @@
 //! The connection with the backend, with the released protocol types.
 
-pub use crate::internal::connection::text;
+pub use crate::connection::text;
 
-use crate::internal::connection::Connection;
+use crate::connection::Connection;
 use slotlab_protocol::internal::Update;
 use slotlab_protocol::{Down, Hello, Response, Up};
 use yew::Callback;

@@ -1,41 +1,23 @@
 //! Working types that the page's crates share. No part of the API: they can change in any release.
 
-mod action_button;
-mod command_preview;
-pub mod connection;
-mod control_icon;
-pub mod design;
-mod manual;
-mod non_empty;
-mod parts;
-mod popup;
-mod result_row;
-mod tab_keys;
-
-pub use action_button::ActionButton;
-pub use command_preview::{
+pub use crate::action_button::ActionButton;
+pub use crate::command_preview::{
     CommandPreview, CommandPreviewProvider, CommandPreviewState, ShowCommands,
 };
-pub use control_icon::ControlIcon;
-pub(crate) use manual::DialogManualLink;
-pub use manual::ManualPage;
-pub use non_empty::non_empty;
-pub use parts::{ContextParts, Parts, use_context_parts};
-pub use popup::place_popup;
-pub use result_row::{ResultMark, result_row};
-pub use tab_keys::next_tab;
+pub use crate::control_icon::ControlIcon;
+pub(crate) use crate::manual::DialogManualLink;
+pub use crate::manual::ManualPage;
+pub use crate::non_empty::non_empty;
+pub use crate::popup::place_popup;
+pub use crate::result_row::{ResultMark, result_row};
+pub use crate::tab_keys::next_tab;
+pub use crate::view_parts::{ContextParts, Parts, use_context_parts};
 
-use slotlab_protocol::internal::Message;
-use slotlab_protocol::msg::Msg;
-use yew::Callback;
+pub use crate::dispatch::use_dispatch;
 
-/// The callback for any message. Outside Slotlab's page, the released messages go to `on_msg`.
-#[yew::hook]
-pub fn use_dispatch(on_msg: &Callback<Msg>) -> Callback<Message> {
-    let on_msg = on_msg.clone();
-    yew::use_context::<Callback<Message>>().unwrap_or_else(|| {
-        Callback::from(move |it: Message| {
-            it.into_released().into_iter().for_each(|msg| on_msg.emit(msg))
-        })
-    })
+pub mod connection {
+    pub use crate::connection::*;
+}
+pub mod design {
+    pub use crate::design_editor::*;
 }

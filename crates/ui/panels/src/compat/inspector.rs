@@ -5,7 +5,7 @@ use crate::shared::Shared;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::inspector::{Inspector, ServerChoice, TabView};
-use slotlab_ui_kit::actions::Rows;
+use slotlab_ui_kit::actions::ActionRows;
 use yew::prelude::*;
 
 /// Properties of [`InspectorView`].
@@ -40,12 +40,12 @@ fn actions(inspector: &Inspector, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     html! {
         <>
             if !actions.join.is_empty() {
-                <div class="acts"><Rows deeds={actions.join.clone()} {on_msg} /></div>
+                <div class="acts"><ActionRows deeds={actions.join.clone()} {on_msg} /></div>
             }
-            <div class="acts usual"><Rows deeds={actions.first.clone()} {on_msg} /></div>
+            <div class="acts usual"><ActionRows deeds={actions.first.clone()} {on_msg} /></div>
             <details class="acts-more">
                 <summary>{ word(lang, "deeds-more") }</summary>
-                <div class="acts"><Rows deeds={actions.more.clone()} {on_msg} /></div>
+                <div class="acts"><ActionRows deeds={actions.more.clone()} {on_msg} /></div>
             </details>
             if let Some(node) = inspector.disc.as_ref().map(|disc| disc.ix) {
                 <button class="btn open-terminal" onclick={on_msg.reform(move |_| Msg::OpenTerminal(node))}>{ word(lang, "act-terminal") }</button>

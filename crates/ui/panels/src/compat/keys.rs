@@ -1,7 +1,7 @@
 //! The tab of keys, with a form that says where a key goes before it is sent.
 
 use crate::input::value;
-use crate::internal::node_keys;
+use crate::node_keys;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::keys::KeysMsg;
 use slotlab_protocol::say::{Lang, word};

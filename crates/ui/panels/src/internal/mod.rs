@@ -1,19 +1,9 @@
 //! Components that the page's crates share. No part of the API: they can change in any release.
 
-mod dropdown;
-mod failures;
-mod header;
-mod inspector;
-mod keys;
-mod more_menu;
-pub(crate) mod node_keys;
-mod nodes;
-mod pins;
-
-pub use failures::{FailuresPanel, fault_list, node_list, quick_cuts};
-pub use header::Header;
-pub use inspector::InspectorPanel;
-pub use keys::KeysPanel;
-pub use more_menu::{MoreMenu, more_entry};
-pub use nodes::{NodesPanel, comparison, masters, move_fields};
-pub use pins::PinStrip;
+pub use crate::failures_panel::{FailuresPanel, fault_list, node_list, quick_cuts};
+pub use crate::header::Header;
+pub use crate::inspector_panel::InspectorPanel;
+pub use crate::keys_panel::KeysPanel;
+pub use crate::more_menu::{MoreMenu, more_entry};
+pub use crate::nodes_panel::{NodesPanel, comparison, masters, move_fields};
+pub use crate::pin_strip::PinStrip;

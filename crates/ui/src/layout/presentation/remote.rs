@@ -59,7 +59,7 @@ fn on_key(event: &KeyboardEvent, dispatch: &Callback<Message>) {
     // With Shift, the arrows still move among nodes and options.
     let is_modified = event.shift_key() || event.ctrl_key() || event.alt_key() || event.meta_key();
     let is_needed = event.key().starts_with("Arrow")
-        && (browser::is_on("textarea, .menu *") || moves_caret(event) == Some(true));
+        && (browser::focus_matches("textarea, .menu *") || moves_caret(event) == Some(true));
     if is_modified || is_needed || event.is_composing() || find("[aria-modal=true]").is_some() {
         return;
     }

@@ -9,7 +9,7 @@ use slotlab_protocol::internal::presentation::{
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::class::{Button, ClassView};
-use slotlab_protocol::view::qr::Code;
+use slotlab_protocol::view::qr::QrCodeView;
 use yew::prelude::*;
 
 const TICK_MS: u32 = 250;
@@ -64,7 +64,7 @@ fn Link(LinkProps { link, lang, dispatch }: &LinkProps) -> Html {
         Message::from(Msg::Copy(address.clone()))
     });
     let code = match &link.code {
-        Ok(Code { side, path }) => html! {
+        Ok(QrCodeView { side, path }) => html! {
             <svg viewBox={format!("0 0 {side} {side}")} role="img" aria-label={word(*lang, "desk-code-says")} shape-rendering="crispEdges">
                 <path d={path.clone()} />
             </svg>
@@ -74,7 +74,7 @@ fn Link(LinkProps { link, lang, dispatch }: &LinkProps) -> Html {
     html! {
         <div class="slide-link">
             { code }
-            <a href={link.address.clone()} target="_blank" rel="noopener">{ for link.label.split_inclusive('/').map(|it| html! { <span>{ it }</span> }) }</a>
+            <a href={link.href.clone()} target="_blank" rel="noopener">{ for link.label.split_inclusive('/').map(|it| html! { <span>{ it }</span> }) }</a>
             <button class="btn" aria-live="polite" onclick={copy}>{ label }</button>
         </div>
     }

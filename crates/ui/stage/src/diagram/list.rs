@@ -8,9 +8,9 @@ use slotlab_protocol::view::diagram::SearchList;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::browser::focus_on;
 use slotlab_ui_kit::choice::segment;
-use slotlab_ui_kit::focus::{keep_inside, step_among, use_start};
+use slotlab_ui_kit::focus::{step_among, trap_focus, use_field_focus};
 use slotlab_ui_kit::icon::{Icon, IconView};
-use slotlab_ui_kit::input::{sometimes, value};
+use slotlab_ui_kit::input::{filter_messages, value};
 use slotlab_ui_kit::internal::use_dispatch;
 use yew::prelude::*;
 
@@ -25,15 +25,15 @@ pub(super) struct ListProps {
 pub(super) fn ListPanel(ListProps { list, lang, on_msg }: &ListProps) -> Html {
     let dispatch = use_dispatch(on_msg);
     let (field, close, is_first) = (use_node_ref(), use_node_ref(), use_mut_ref(|| true));
-    use_start(&field, &close);
-    // The button that led to another list is gone.
+    use_field_focus(&field, &close);
+    // The button that opened another list has been removed, so move the focus to the header.
     use_effect_with(list.title.clone(), move |_| {
         if !is_first.replace(false) {
             focus_on(".search-list header .ib");
         }
     });
     let onkeydown = Callback::from(|event: KeyboardEvent| {
-        keep_inside(&event);
+        trap_focus(&event);
         step_among(&event, ".search-row", false);
     });
     let requests = dispatch.reform(|msg| Message::Navigate(Navigation::Requests(msg)));
@@ -73,6 +73,6 @@ fn row((cells, msg): &([String; 3], Option<Msg>), is_first: bool, on_msg: &Callb
 fn page(choice: &Choice, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let reason = choice.msg.is_none().then(|| word(lang, "disabled-no-page"));
     let msg = choice.msg.clone();
-    let onclick = sometimes(on_msg, move |_: MouseEvent| msg.clone());
+    let onclick = filter_messages(on_msg, move |_: MouseEvent| msg.clone());
     html! { <button class="btn" aria-disabled={choice.msg.is_none().to_string()} aria-description={reason} {onclick}>{ &choice.label }</button> }
 }

@@ -7,7 +7,7 @@ use slotlab_protocol::view::curve::Point;
 use slotlab_protocol::view::diagram::{Diagram, Shape, Target};
 use slotlab_ui_kit::browser::point_on;
 use slotlab_ui_kit::focus::step_among;
-use slotlab_ui_kit::input::sometimes;
+use slotlab_ui_kit::input::filter_messages;
 use slotlab_ui_kit::internal::use_dispatch;
 use web_sys::Element;
 use yew::prelude::*;
@@ -102,7 +102,7 @@ fn target(target: &Target, is_tab_stop: bool, dragging: &Dragging, on_msg: &Call
     let msg = target.msg.clone();
     let onclick = dragging.press.reform(move |_: MouseEvent| msg.clone());
     let msg = target.msg.clone();
-    let onkeydown = sometimes(on_msg, move |event: KeyboardEvent| {
+    let onkeydown = filter_messages(on_msg, move |event: KeyboardEvent| {
         step_among(&event, ".target", true);
         let is_press = matches!(event.key().as_str(), "Enter" | " ");
         is_press.then(|| {
@@ -150,7 +150,7 @@ fn use_drag(svg: &NodeRef, diagram: &Diagram, on_msg: &Callback<Msg>) -> Draggin
         state.set(Some(Drag { to, ..drag }));
     });
     let (state, flag, zones) = (drag.clone(), has_dragged.clone(), diagram.drop_zones.clone());
-    let end = sometimes(on_msg, move |event: Option<PointerEvent>| {
+    let end = filter_messages(on_msg, move |event: Option<PointerEvent>| {
         let drag = *state;
         state.set(None);
         let (drag, x) = (drag.filter(|drag| drag.to.is_some())?, point(&event?).x);
@@ -159,6 +159,6 @@ fn use_drag(svg: &NodeRef, diagram: &Diagram, on_msg: &Callback<Msg>) -> Draggin
         let (.., host) = zone(x).filter(|to| Some(*to) != zone(drag.from.x))?;
         Some(Msg::Host(HostMsg::Move(drag.node, *host)))
     });
-    let press = sometimes(on_msg, move |msg: Msg| (!has_dragged.take()).then_some(msg));
+    let press = filter_messages(on_msg, move |msg: Msg| (!has_dragged.take()).then_some(msg));
     Dragging { drag: *drag, start, moved, end, press }
 }

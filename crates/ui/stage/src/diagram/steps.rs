@@ -8,7 +8,7 @@ use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::icon::{Icon, IconView};
-use slotlab_ui_kit::input::sometimes;
+use slotlab_ui_kit::input::filter_messages;
 use yew::prelude::*;
 
 #[inline(never)]
@@ -21,7 +21,7 @@ pub(super) fn view(
 ) -> Html {
     let press = |choice: &Choice| {
         let msg = choice.msg.clone();
-        sometimes(on_msg, move |_: MouseEvent| msg.clone())
+        filter_messages(on_msg, move |_: MouseEvent| msg.clone())
     };
     let step = |(index, step): (usize, &Choice)| {
         html! {

@@ -9,8 +9,8 @@ use std::collections::BTreeMap;
 
 type Rgb = [u8; 3];
 
-/// The place in the palette that lets the frame before show.
-const CLEAR: u8 = 255;
+/// The transparent palette index, which lets the previous frame show through.
+const TRANSPARENT: u8 = 255;
 const IN_MEMORY: &str = "a frame has the picture's size, and memory takes any bytes";
 
 /// A GIF that is being written; it plays for ever.
@@ -38,13 +38,13 @@ impl Gif {
         let mut old = before.as_chunks::<4>().0.iter();
         let place = |pixel: &[u8; 4]| {
             if old.next() == Some(pixel) {
-                CLEAR
+                TRANSPARENT
             } else {
-                self.place([pixel[0], pixel[1], pixel[2]])
+                self.palette_index([pixel[0], pixel[1], pixel[2]])
             }
         };
         let places: Vec<u8> = rgba.as_chunks().0.iter().map(place).collect();
-        let mut frame = Frame::from_indexed_pixels(SIZE.0, SIZE.1, places, Some(CLEAR));
+        let mut frame = Frame::from_indexed_pixels(SIZE.0, SIZE.1, places, Some(TRANSPARENT));
         (frame.delay, frame.dispose) = ((lasts / 10) as u16, DisposalMethod::Keep);
         self.encoder.write_frame(&frame).expect(IN_MEMORY);
         self.before = rgba;
@@ -55,10 +55,10 @@ impl Gif {
         self.encoder.into_inner().expect(IN_MEMORY)
     }
 
-    fn place(&mut self, colour: Rgb) -> u8 {
+    fn palette_index(&mut self, colour: Rgb) -> u8 {
         let off =
             |own: &Rgb| (0..3).map(|c| u32::from(own[c].abs_diff(colour[c])).pow(2)).sum::<u32>();
-        let nearest = || self.palette.iter().zip(0..CLEAR).min_by_key(|(own, _)| off(own));
+        let nearest = || self.palette.iter().zip(0..TRANSPARENT).min_by_key(|(own, _)| off(own));
         *self.nearest.entry(colour).or_insert_with(|| nearest().map_or(0, |(_, place)| place))
     }
 }
@@ -72,7 +72,7 @@ fn palette(rules: &str) -> Vec<Rgb> {
         }
     }
     let paper = inks.first().copied().unwrap_or_default();
-    let steps = usize::from(CLEAR) / inks.len().max(1);
+    let steps = usize::from(TRANSPARENT) / inks.len().max(1);
     let blend = |ink: Rgb, step: usize| {
         [0, 1, 2].map(|c| {
             ((usize::from(ink[c]) * step + usize::from(paper[c]) * (steps - step)) / steps) as u8

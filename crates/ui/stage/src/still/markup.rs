@@ -15,10 +15,10 @@ pub(super) enum MarkupNode {
     },
 }
 
-/// Attributes that a picture has no use for.
-const LIVE: [&str; 5] = ["role", "tabindex", "aria-", "data-", "key"];
-/// Classes of what is not seen.
-const UNSEEN: [&str; 3] = ["hit", "reach", "ground"];
+/// Prefixes of the attributes that are dropped.
+const INTERACTIVE_ATTRIBUTES: [&str; 5] = ["role", "tabindex", "aria-", "data-", "key"];
+/// The classes of invisible elements, which are dropped.
+const INVISIBLE_CLASSES: [&str; 3] = ["hit", "reach", "ground"];
 
 /// Reads markup that a program wrote: every element is closed, every value quoted.
 pub(super) fn read(markup: &str) -> Vec<MarkupNode> {
@@ -57,7 +57,7 @@ fn element(rest: &mut &str) -> Option<MarkupNode> {
     while let Some((name, value)) = pairs.split_once("=\"") {
         let (value, more) = value.split_once('"').unwrap_or((value, ""));
         let name = name.rsplit(' ').next().unwrap_or_default();
-        if !LIVE.iter().any(|live| name.starts_with(live)) {
+        if !INTERACTIVE_ATTRIBUTES.iter().any(|live| name.starts_with(live)) {
             attributes.push((name.to_owned(), value.to_owned()));
         }
         pairs = more;
@@ -68,7 +68,7 @@ fn element(rest: &mut &str) -> Option<MarkupNode> {
         *rest = rest.split_once('>').map_or("", |(_, after)| after);
     }
     let item = MarkupNode::Element { name: name.to_owned(), attributes, inside };
-    let unseen = name == "title" || item.classes().any(|class| UNSEEN.contains(&class));
+    let unseen = name == "title" || item.classes().any(|class| INVISIBLE_CLASSES.contains(&class));
     (!unseen).then_some(item)
 }
 
@@ -81,13 +81,13 @@ impl MarkupNode {
     pub(super) fn classes(&self) -> impl Iterator<Item = &str> {
         self.attribute("class").unwrap_or_default().split_whitespace()
     }
-    /// Itself, or what is in it if it only holds things together.
-    pub(super) fn loose(self) -> Vec<MarkupNode> {
+    /// Replaces a `<g>` that only groups elements with its children, recursively.
+    pub(super) fn flatten_groups(self) -> Vec<MarkupNode> {
         let holds = self.attribute("transform").is_none()
             && self.classes().all(|class| ["labels", "explained", "grip"].contains(&class));
         match self {
             MarkupNode::Element { name, inside, .. } if holds && name == "g" => {
-                inside.into_iter().flat_map(MarkupNode::loose).collect()
+                inside.into_iter().flat_map(MarkupNode::flatten_groups).collect()
             }
             item => vec![item],
         }
@@ -130,7 +130,10 @@ mod tests {
         let drawn = r#"<g class="explained" tabindex="0" aria-label="7001"><path class="reach" d="M0 0"></path><text x="1">a &lt; b</text></g><path d="M1 1"/>"#;
         let mut out = String::new();
         let items = read(drawn);
-        items.into_iter().flat_map(super::MarkupNode::loose).for_each(|item| item.write(&mut out));
+        items
+            .into_iter()
+            .flat_map(super::MarkupNode::flatten_groups)
+            .for_each(|item| item.write(&mut out));
         assert_eq!(out, r#"<text x="1">a &lt; b</text><path d="M1 1"/>"#);
     }
 }

@@ -3,22 +3,24 @@
 //! The page's own components draw each shot of a reel, in a browser (`develop`) or without one ([`print()`]). Absent:
 //! making pixels of a drawing, which a browser does, or the command line.
 
-mod film;
+mod animation;
 mod gif;
 mod markup;
 mod sheet;
+#[cfg(feature = "still")]
+mod with_keys;
 
 pub use self::gif::Gif;
 
 use crate::shared::Shared;
 use crate::stage::StageView;
-use film::{Frame, cut};
+use animation::{Frame, animate};
 use markup::{MarkupNode, read};
 use slotlab_protocol::internal::data::DataView;
 use slotlab_protocol::page::Theme;
 use slotlab_protocol::say::Lang;
 use slotlab_protocol::view::packets::Packets;
-use slotlab_protocol::view::reel::{Reel, STAGE, Shot};
+use slotlab_protocol::view::reel::{PictureFrame, PictureFrames, STAGE};
 use slotlab_protocol::view::stage::Stage;
 use slotlab_ui_kit::internal::ContextParts;
 use std::collections::BTreeSet;
@@ -41,14 +43,17 @@ pub enum PictureFormat {
 
 /// Shots that are drawn.
 #[derive(Debug)]
-pub struct Print {
+pub struct RenderedFrames {
     frames: Vec<Frame>,
     theme: Theme,
 }
 
-/// Draws a reel without a browser.
+#[doc(hidden)]
+pub use self::RenderedFrames as Print;
+
+/// Renders a reel without a browser.
 #[cfg(feature = "still")]
-pub fn print(reel: &Reel) -> Print {
+pub fn print(reel: &PictureFrames) -> RenderedFrames {
     internal::print(reel, &[])
 }
 
@@ -56,21 +61,7 @@ pub fn print(reel: &Reel) -> Print {
 #[cfg(feature = "still")]
 #[doc(hidden)]
 pub mod internal {
-    use super::{DataView, Print, Reel, ShotView, props};
-
-    /// Draws a reel with the keys of each shot.
-    pub fn print(reel: &Reel, data: &[DataView]) -> Print {
-        let mut print = Print::new(reel.look.theme);
-        for (index, shot) in reel.shots.iter().enumerate() {
-            let renderer = yew::LocalServerRenderer::<ShotView>::with_props(props(
-                reel,
-                shot,
-                data.get(index),
-            ));
-            print.add(shot, &futures::executor::block_on(renderer.hydratable(false).render()));
-        }
-        print
-    }
+    pub use super::with_keys::*;
 }
 
 #[derive(Properties, PartialEq)]
@@ -92,7 +83,11 @@ pub(crate) fn ShotView(ShotProps { stage, packets, data, lang }: &ShotProps) -> 
     }
 }
 
-pub(crate) fn props(reel: &Reel, shot: &Shot, data: Option<&DataView>) -> ShotProps {
+pub(crate) fn props(
+    reel: &PictureFrames,
+    shot: &PictureFrame,
+    data: Option<&DataView>,
+) -> ShotProps {
     ShotProps {
         stage: Shared::new(shot.stage.clone()),
         packets: Shared::new(shot.packets.clone()),
@@ -101,21 +96,24 @@ pub(crate) fn props(reel: &Reel, shot: &Shot, data: Option<&DataView>) -> ShotPr
     }
 }
 
-impl Print {
-    pub(crate) fn new(theme: Theme) -> Print {
-        Print { frames: Vec::new(), theme }
+impl RenderedFrames {
+    pub(crate) fn new(theme: Theme) -> RenderedFrames {
+        RenderedFrames { frames: Vec::new(), theme }
     }
 
-    /// One more shot, with the markup of its stage.
-    pub(crate) fn add(&mut self, shot: &Shot, html: &str) {
-        // A browser writes one entity that SVG does not know.
+    /// Appends a shot, given the markup of its stage. A shot equal to the previous one only extends its duration.
+    pub(crate) fn add(&mut self, shot: &PictureFrame, html: &str) {
+        // A browser writes `&nbsp;`, which SVG does not define.
         let stage = read(&html.replace("&nbsp;", "\u{a0}")).into_iter().next();
         let Some(MarkupNode::Element { inside, .. }) = stage else { return };
-        let items =
-            inside.into_iter().flat_map(MarkupNode::loose).chain(read(&words(shot))).collect();
+        let items = inside
+            .into_iter()
+            .flat_map(MarkupNode::flatten_groups)
+            .chain(read(&caption_markup(shot)))
+            .collect();
         match self.frames.last_mut().filter(|last| last.items == items) {
-            Some(last) => last.lasts += shot.lasts,
-            None => self.frames.push(Frame { items, lasts: shot.lasts }),
+            Some(last) => last.duration_ms += shot.lasts,
+            None => self.frames.push(Frame { items, duration_ms: shot.lasts }),
         }
     }
 
@@ -126,7 +124,7 @@ impl Print {
 
     /// Each shot as a drawing, and how long it stands, in milliseconds.
     pub fn stills(&self) -> impl ExactSizeIterator<Item = (String, u64)> {
-        self.frames.chunks(1).map(|one| (self.draw(one), one[0].lasts))
+        self.frames.chunks(1).map(|one| (self.draw(one), one[0].duration_ms))
     }
 
     /// An empty GIF with the colours that these need.
@@ -142,7 +140,7 @@ impl Print {
     }
 
     fn draw(&self, frames: &[Frame]) -> String {
-        let ((drawn, times), rules, (width, height)) = (cut(frames), self.rules(frames), SIZE);
+        let ((drawn, times), rules, (width, height)) = (animate(frames), self.rules(frames), SIZE);
         format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" height=\"{height}\">\n\
              <style>\n{rules}.ghost,.trail{{opacity:.4;animation:none}}\n{times}</style>\n\
@@ -151,10 +149,10 @@ impl Print {
     }
 }
 
-/// What is told below the stage.
-fn words(Shot { title, says, .. }: &Shot) -> String {
+/// The markup of the caption below the stage: the title and up to three lines of text.
+fn caption_markup(PictureFrame { title, says, .. }: &PictureFrame) -> String {
     let mut out = line(title, STAGE.1 + 28.0, "t16 b");
-    for (nth, says) in lines(says).iter().take(3).enumerate() {
+    for (nth, says) in wrap_text(says).iter().take(3).enumerate() {
         out += &line(says, STAGE.1 + 52.0 + 20.0 * nth as f64, "t13 sec");
     }
     out
@@ -165,15 +163,15 @@ fn line(text: &str, y: f64, class: &str) -> String {
     format!("<text class=\"{class}\" x=\"24\" y=\"{y}\">{text}</text>")
 }
 
-/// Broken where a line is full. Korean letters are twice as wide as others.
-fn lines(text: &str) -> Vec<String> {
-    /// Narrow letters of 13 pixels in a line.
-    const ROOM: usize = 98;
+/// Wraps text at spaces. A Korean character counts as two columns.
+fn wrap_text(text: &str) -> Vec<String> {
+    /// The number of narrow characters that fit in a line of 13-pixel text.
+    const MAX_COLUMNS: usize = 98;
     let wide = |text: &str| text.chars().map(|c| if c < '\u{1100}' { 1 } else { 2 }).sum::<usize>();
     let mut lines = vec![String::new()];
     for word in text.split(' ') {
         let last = lines.last_mut().expect("there is one from the beginning");
-        if ROOM < wide(last) + 1 + wide(word) {
+        if MAX_COLUMNS < wide(last) + 1 + wide(word) {
             lines.push(word.to_owned());
         } else {
             *last += if last.is_empty() { "" } else { " " };

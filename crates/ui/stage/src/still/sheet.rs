@@ -18,18 +18,18 @@ pub(super) fn rules(classes: &BTreeSet<&str>, theme: Theme) -> String {
             if body.contains("var(--sh") || selector.starts_with(".node") {
                 let hues = classes.iter().filter(|class| class.starts_with("sh-"));
                 out.extend(
-                    hues.map(|hue| written_out(&format!(".{hue}{rule}"), &format!(".{hue}"))),
+                    hues.map(|hue| resolve_variables(&format!(".{hue}{rule}"), &format!(".{hue}"))),
                 );
             } else {
                 out += &rule;
             }
         }
     }
-    written_out(&written_out(&out, &format!("[data-theme={}]", theme.name())), ":root")
+    resolve_variables(&resolve_variables(&out, &format!("[data-theme={}]", theme.name())), ":root")
 }
 
-/// With the values that the tokens have under this selector.
-fn written_out(rules: &str, selector: &str) -> String {
+/// Replaces CSS variables with the values that `tokens.css` defines under `selector`.
+fn resolve_variables(rules: &str, selector: &str) -> String {
     let blocks = blocks(TOKENS).into_iter().filter(|(own, _)| own.ends_with(selector));
     let tokens =
         blocks.flat_map(|(_, body)| body.split(';')).filter_map(|one| one.rsplit_once(':'));

@@ -11,7 +11,7 @@ use pens::Pens;
 use slotlab_protocol::page::Theme;
 use slotlab_protocol::view::curve::Point;
 use slotlab_protocol::view::outline::Outline;
-use slotlab_protocol::view::packets::{GHOST_US, Ghost, LOUD_GHOST_US, Traffic};
+use slotlab_protocol::view::packets::{GHOST_US, Ghost, IMPORTANT_GHOST_US, Traffic};
 use slotlab_protocol::view::stage::Stage;
 use std::f64::consts::TAU;
 use wasm_bindgen::JsCast;
@@ -20,17 +20,17 @@ use yew::NodeRef;
 
 /// What only fades is painted so rarely, in wall microseconds: nobody sees steps of a twentieth.
 const FADE_US: u64 = 60_000;
-/// How strong a ghost is at first, as in `@keyframes fade`.
-const FRESH: f64 = 0.75;
+/// A ghost's initial opacity, as in `@keyframes fade`.
+const INITIAL_OPACITY: f64 = 0.75;
 
-/// What a canvas was prepared for: width, height, the screen's points a pixel, theme.
-type Fit = (f64, f64, f64, Theme);
+/// The settings that a canvas was prepared for: width, height, pixel ratio and theme.
+type CanvasSettings = (f64, f64, f64, Theme);
 
 /// Paints the packets.
 #[derive(Debug, Default)]
 pub struct Painter {
-    easel: Option<Easel>,
-    /// What is on the canvas, and since when on the wall.
+    surface: Option<Canvas>,
+    /// The traffic on the canvas, and the wall-clock time at which it was painted.
     painted: Option<(Shared<Traffic>, u64)>,
     trails: Vec<Trail>,
 }
@@ -43,9 +43,10 @@ struct Trail {
     path: Path2d,
 }
 
+/// A prepared canvas, with its cached styles and glyph paths.
 #[derive(Debug)]
-struct Easel {
-    fit: Fit,
+struct Canvas {
+    fit: CanvasSettings,
     pens: Pens,
     /// The paths of glyphs, read once.
     shapes: Vec<(&'static str, Path2d)>,
@@ -64,7 +65,7 @@ impl Painter {
         stage: &Stage,
         outline: &Outline,
     ) -> Option<()> {
-        let now = browser::wall()?;
+        let now = browser::wall_clock_micros()?;
         if !self.is_due(traffic, now) {
             return None;
         }
@@ -72,15 +73,15 @@ impl Painter {
         let zoom = if outline.on_wall { 1.5 } else { 1.0 };
         let sharp = (web_sys::window()?.device_pixel_ratio() * zoom).min(2.0);
         let fit = (stage.width, stage.height, sharp, outline.theme);
-        if self.easel.as_ref().is_none_or(|easel| easel.fit != fit) {
-            (self.easel, self.trails) = (Easel::new(&canvas.cast()?, fit), Vec::new());
+        if self.surface.as_ref().is_none_or(|easel| easel.fit != fit) {
+            (self.surface, self.trails) = (Canvas::new(&canvas.cast()?, fit), Vec::new());
         }
         let trails = traffic.ghosts.iter().map(|ghost| self.trail(ghost, now));
         self.trails = trails.collect::<Option<_>>()?;
         self.painted = (!is_empty(traffic)).then(|| (traffic.clone(), now));
-        let easel = self.easel.as_mut()?;
-        easel.ways(traffic, &self.trails, now)?;
-        easel.spare(stage)?;
+        let easel = self.surface.as_mut()?;
+        easel.draw_paths(traffic, &self.trails, now)?;
+        easel.erase_nodes_and_labels(stage)?;
         easel.glyphs(traffic, &self.trails, now)
     }
 
@@ -99,23 +100,23 @@ impl Painter {
     }
 }
 
-impl Easel {
-    fn new(canvas: &HtmlCanvasElement, fit: Fit) -> Option<Easel> {
+impl Canvas {
+    fn new(canvas: &HtmlCanvasElement, fit: CanvasSettings) -> Option<Canvas> {
         let (width, height, sharp, _) = fit;
         canvas.set_width((width * sharp) as u32);
         canvas.set_height((height * sharp) as u32);
         let pens = Pens::new(canvas.get_context("2d").ok()??.unchecked_into());
-        Some(Easel { fit, pens, shapes: Vec::new() })
+        Some(Canvas { fit, pens, shapes: Vec::new() })
     }
 
-    fn ways(&mut self, traffic: &Traffic, trails: &[Trail], now: u64) -> Option<()> {
-        self.go_to(Point::default(), 0.0)?;
+    fn draw_paths(&mut self, traffic: &Traffic, trails: &[Trail], now: u64) -> Option<()> {
+        self.set_transform(Point::default(), 0.0)?;
         self.pens.context.clear_rect(0.0, 0.0, self.fit.0, self.fit.1);
         for (ghost, trail) in traffic.ghosts.iter().zip(trails) {
             self.pens.draw(("", ghost.trail_class), &trail.path, strength(ghost, trail, now));
         }
         for flight in &traffic.flights {
-            let quiet = flight.glyph.quiet();
+            let quiet = flight.glyph.is_routine();
             let ahead = if quiet { "ch ahead quiet" } else { "ch ahead live" };
             let behind = if quiet { "ch quiet" } else { "ch live" };
             self.pens.draw(("", ahead), &path(&flight.ahead)?, 1.0);
@@ -124,8 +125,8 @@ impl Easel {
         Some(())
     }
 
-    /// Ways lead below nodes and words.
-    fn spare(&self, stage: &Stage) -> Option<()> {
+    /// Erases the areas of nodes and labels, so that the paths appear to pass below them.
+    fn erase_nodes_and_labels(&self, stage: &Stage) -> Option<()> {
         let context = &self.pens.context;
         context.set_global_composite_operation("destination-out").ok()?;
         context.set_global_alpha(1.0);
@@ -142,22 +143,22 @@ impl Easel {
 
     fn glyphs(&mut self, traffic: &Traffic, trails: &[Trail], now: u64) -> Option<()> {
         for (ghost, trail) in traffic.ghosts.iter().zip(trails) {
-            self.go_to(ghost.at, ghost.turn)?;
-            let around = if ghost.glyph.loud() { "ghost loud" } else { "ghost" };
+            self.set_transform(ghost.at, ghost.turn)?;
+            let around = if ghost.glyph.is_important() { "ghost loud" } else { "ghost" };
             for &(class, outline) in shape(ghost.glyph).iter().chain(ghost.held.then_some(&LOST)) {
-                self.stamp((around, class), outline, strength(ghost, trail, now))?;
+                self.draw_glyph((around, class), outline, strength(ghost, trail, now))?;
             }
         }
         for flight in &traffic.flights {
-            self.go_to(flight.at, flight.turn)?;
+            self.set_transform(flight.at, flight.turn)?;
             for &(class, outline) in shape(flight.glyph) {
-                self.stamp(("", class), outline, 1.0)?;
+                self.draw_glyph(("", class), outline, 1.0)?;
             }
         }
         Some(())
     }
 
-    fn stamp(
+    fn draw_glyph(
         &mut self,
         look: pens::PenClasses,
         outline: &'static str,
@@ -172,7 +173,7 @@ impl Easel {
         Some(())
     }
 
-    fn go_to(&self, at: Point, degrees: f64) -> Option<()> {
+    fn set_transform(&self, at: Point, degrees: f64) -> Option<()> {
         let (sharp, context) = (self.fit.2, &self.pens.context);
         context.set_transform(sharp, 0.0, 0.0, sharp, at.x * sharp, at.y * sharp).ok()?;
         context.rotate(degrees.to_radians()).ok()
@@ -188,6 +189,6 @@ fn path(outline: &str) -> Option<Path2d> {
 }
 
 fn strength(ghost: &Ghost, trail: &Trail, now: u64) -> f64 {
-    let lasts = if ghost.glyph.loud() { LOUD_GHOST_US } else { GHOST_US };
-    FRESH * (1.0 - now.saturating_sub(trail.since) as f64 / lasts as f64).max(0.0)
+    let lasts = if ghost.glyph.is_important() { IMPORTANT_GHOST_US } else { GHOST_US };
+    INITIAL_OPACITY * (1.0 - now.saturating_sub(trail.since) as f64 / lasts as f64).max(0.0)
 }

@@ -24,24 +24,24 @@ struct Pen {
 pub(super) struct Pens {
     pub(super) context: CanvasRenderingContext2d,
     known: Vec<(PenClasses, Option<Pen>)>,
-    in_hand: Option<usize>,
+    current: Option<usize>,
 }
 
 impl Pens {
     pub(super) fn new(context: CanvasRenderingContext2d) -> Pens {
         context.set_line_join("round");
-        Pens { context, known: Vec::new(), in_hand: None }
+        Pens { context, known: Vec::new(), current: None }
     }
 
     /// Draws a path as an element with these classes looks, faded to `strength` of 1.
     pub(super) fn draw(&mut self, look: PenClasses, path: &Path2d, strength: f64) {
         let nth = self.known.iter().position(|(own, _)| *own == look).unwrap_or_else(|| {
-            self.known.push((look, ask(look)));
+            self.known.push((look, computed_pen(look)));
             self.known.len() - 1
         });
         let Some(pen) = &self.known[nth].1 else { return };
         let context = &self.context;
-        if self.in_hand.replace(nth) != Some(nth) {
+        if self.current.replace(nth) != Some(nth) {
             context.set_stroke_style_str(&pen.stroke);
             context.set_line_width(pen.width);
             context.set_line_cap(&pen.cap);
@@ -57,8 +57,8 @@ impl Pens {
     }
 }
 
-/// What the style sheet says of an element that is there for this moment only.
-fn ask((around, class): PenClasses) -> Option<Pen> {
+/// Reads the computed style of a temporary element with these classes.
+fn computed_pen((around, class): PenClasses) -> Option<Pen> {
     let window = web_sys::window()?;
     let document = window.document()?;
     let make = |name, class| {

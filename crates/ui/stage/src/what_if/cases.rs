@@ -6,7 +6,7 @@ use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::what_if::{CaseGroup, CaseRow};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::icon::{Icon, IconView};
-use slotlab_ui_kit::input::sometimes;
+use slotlab_ui_kit::input::filter_messages;
 use slotlab_ui_kit::internal::{ResultMark, result_row};
 use yew::prelude::*;
 
@@ -37,7 +37,7 @@ fn row(
 ) -> Html {
     let (index, is_selected) = (row.index, row.explanation.is_some());
     let select = move || Msg::WhatIf(WhatIfMsg::Select(index));
-    let onkeyup = sometimes(on_msg, move |event: KeyboardEvent| {
+    let onkeyup = filter_messages(on_msg, move |event: KeyboardEvent| {
         event.key().starts_with("Arrow").then(select)
     });
     let tabindex = if is_tab_stop { "0" } else { "-1" };
@@ -83,7 +83,7 @@ fn result(row: &CaseRow, lang: Lang) -> Html {
 
 fn on_key(row: &CaseRow, on_msg: &Callback<Msg>) -> Callback<KeyboardEvent> {
     let watch = row.watch.as_ref().map(|(_, msg)| msg.clone());
-    sometimes(on_msg, move |event: KeyboardEvent| {
+    filter_messages(on_msg, move |event: KeyboardEvent| {
         match event.key().as_str() {
             "ArrowUp" => browser::focus_on(".cases li:has(+ li :focus) .case"),
             "ArrowDown" => browser::focus_on(".cases li:focus-within + li .case"),

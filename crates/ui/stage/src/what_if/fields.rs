@@ -5,7 +5,7 @@ use slotlab_protocol::msg::what_if::WhatIfMsg;
 use slotlab_protocol::view::partition::Choice;
 use slotlab_protocol::view::what_if::{Field, TextArea};
 use slotlab_ui_kit::choice::{ChoiceSelect, button};
-use slotlab_ui_kit::input::{sometimes, value};
+use slotlab_ui_kit::input::{filter_messages, value};
 use yew::prelude::*;
 
 pub(super) fn all(fields: &[Field], on_msg: &Callback<Msg>) -> Html {
@@ -19,7 +19,7 @@ fn field(field: &Field, on_msg: &Callback<Msg>) -> Html {
             let oninput = on_msg.reform(move |event: InputEvent| {
                 Msg::WhatIf(WhatIfMsg::Type(option.clone(), value(&event)))
             });
-            let onkeydown = sometimes(on_msg, |event: KeyboardEvent| {
+            let onkeydown = filter_messages(on_msg, |event: KeyboardEvent| {
                 (event.key() == "Enter" && !event.is_composing())
                     .then_some(Msg::WhatIf(WhatIfMsg::Run))
             });
@@ -55,7 +55,7 @@ fn text_area(area: &TextArea, on_msg: &Callback<Msg>) -> Html {
     let name = area.name.clone();
     let oninput = on_msg
         .reform(move |event: InputEvent| Msg::WhatIf(WhatIfMsg::Type(name.clone(), value(&event))));
-    let onkeydown = sometimes(on_msg, |event: KeyboardEvent| {
+    let onkeydown = filter_messages(on_msg, |event: KeyboardEvent| {
         (event.key() == "Enter" && (event.ctrl_key() || event.meta_key())).then(|| {
             event.prevent_default();
             Msg::WhatIf(WhatIfMsg::Run)
@@ -73,6 +73,6 @@ fn text_area(area: &TextArea, on_msg: &Callback<Msg>) -> Html {
 
 fn check(choice: &Choice, on_msg: &Callback<Msg>) -> Html {
     let msg = choice.msg.clone();
-    let onchange = sometimes(on_msg, move |_: Event| msg.clone());
+    let onchange = filter_messages(on_msg, move |_: Event| msg.clone());
     html! { <label><input type="checkbox" checked={choice.on} {onchange} />{ &choice.label }</label> }
 }

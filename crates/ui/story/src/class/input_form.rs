@@ -40,7 +40,8 @@ pub(super) fn InputForm(props: &InputFormProps) -> Html {
 
 /// Scrolls a pressed button's result into view, and no further, so that the fields stay in view too.
 fn reveal(result: &NodeRef) -> Option<()> {
-    let result = result.cast::<web_sys::Element>().filter(|_| browser::is_on("#lesson-input *"))?;
+    let result =
+        result.cast::<web_sys::Element>().filter(|_| browser::focus_matches("#lesson-input *"))?;
     result.first_element_child()?;
     let column = result.closest(".lesson-text").ok()??;
     let hidden =

@@ -4,11 +4,11 @@ use crate::icon::{Icon, IconView};
 use crate::term::RichText;
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::button::Button;
-use slotlab_protocol::internal::lesson_controls::{LessonControlsMessage, ScoreView};
+use slotlab_protocol::internal::lesson_controls::{LessonControlsMessage, ScoreView, StepSummary};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::rich::Rich;
-use slotlab_ui_kit::internal::ActionButton;
+use slotlab_ui_kit::internal::{ActionButton, ManualPage};
 use yew::prelude::*;
 
 /// A larger scale is drawn as a bar.
@@ -70,10 +70,27 @@ pub(super) fn mistake(text: Option<&Rich>, lang: Lang, on_msg: &Callback<Msg>) -
     }
 }
 
-pub(super) fn commands(lines: &[String], lang: Lang) -> Html {
+pub(super) fn rule(summary: &StepSummary, lang: Lang) -> Html {
+    html! { <p class="step-rule"><small>{ word(lang, "play-rule") }</small>{ " " }<b><RichText text={summary.rule.clone()} /></b></p> }
+}
+
+/// The Details of a finished step. `run_link` opens the details of the run.
+pub(super) fn details(summary: &StepSummary, run_link: &Html, lang: Lang) -> Html {
+    html! {
+        <div class="lesson-text step-details" id="step-details" tabindex="0" role="group" aria-labelledby="lesson-title">
+            { for summary.details.iter().map(|it| html! { <p class="prose"><RichText text={it.clone()} /></p> }) }
+            <p class="row-of">
+                { for summary.manual.iter().filter_map(|it| ManualPage::of_mechanism(it)).map(|it| it.link(lang)) }
+                { run_link.clone() }
+            </p>
+        </div>
+    }
+}
+
+pub(super) fn commands(lines: &[String], is_summary: bool, lang: Lang) -> Html {
     let (title, code) = (word(lang, "play-commands"), lines.join("\n"));
     html! {
-        if MAX_OPEN_LENGTH < code.chars().count() {
+        if MAX_OPEN_LENGTH < code.chars().count() && !is_summary {
             <details class="real-command"><summary>{ title }</summary><pre>{ code }</pre></details>
         } else if !lines.is_empty() {
             <div class="real-command"><small>{ title }</small><pre>{ code }</pre></div>

@@ -7,7 +7,7 @@ use slotlab_protocol::internal::presentation::{VoteChoice, VoteView, letter};
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::ClassMsg;
 use slotlab_protocol::say::{Lang, text, word};
-use slotlab_protocol::view::class::{Counted, MomentLink, TaskView};
+use slotlab_protocol::view::class::{CountedChoice, MomentLink, TaskView};
 use slotlab_protocol::view::rich::Rich;
 use yew::prelude::*;
 
@@ -16,9 +16,9 @@ use yew::prelude::*;
 pub struct CountedProps {
     /// The question.
     pub question: Rich,
-    /// What can be guessed.
-    pub choices: Vec<Counted>,
-    /// Whether hands can be counted now.
+    /// The choices and their vote counts.
+    pub choices: Vec<CountedChoice>,
+    /// Whether the vote counts can be edited now.
     pub counts: bool,
     /// Whether what happened is none of the choices.
     pub other: bool,
@@ -36,7 +36,7 @@ pub struct CountedProps {
 #[component]
 pub fn CountedView(props: &CountedProps) -> Html {
     let CountedProps { question, choices, counts, other, moments, cause, lang, on_msg } = props;
-    let choice = |(index, it): (usize, &Counted)| VoteChoice {
+    let choice = |(index, it): (usize, &CountedChoice)| VoteChoice {
         letter: letter(index),
         text: it.text.clone(),
         counts: vec![it.hands],

@@ -1,7 +1,7 @@
 //! A lesson's questions: open, with answers to select, and answered, with the outcome marked.
 
 use crate::icon::{Icon, IconView};
-use crate::input::sometimes;
+use crate::input::filter_messages;
 use crate::term::RichText;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
@@ -21,7 +21,7 @@ pub(super) fn open(
     let count = choices.len();
     let choice = |(index, (text, is_selected)): (usize, &(Rich, bool))| {
         let submit = main.filter(|_| *is_selected).map(|main| main.msg.clone());
-        let onkeydown = sometimes(on_msg, move |event: KeyboardEvent| {
+        let onkeydown = filter_messages(on_msg, move |event: KeyboardEvent| {
             let msg = match event.key().as_str() {
                 "Enter" => submit.clone().unwrap_or_else(|| select(index)),
                 key => {

@@ -30,7 +30,10 @@ pub struct StepCardProps {
     /// The link to Details.
     #[prop_or_default]
     pub details_link: Html,
-    /// What a presentation shows of the step.
+    /// The same link, as it is labelled within the step's own details.
+    #[prop_or_default]
+    pub run_link: Html,
+    /// The part of the step that the current slide shows, in presentation mode.
     #[prop_or_default]
     pub presented: Option<SlideContent>,
     pub lang: Lang,
@@ -54,9 +57,16 @@ pub fn StepCard(props: &StepCardProps) -> Html {
     let shows_task = shows_task && matches!(presented, None | Some(SlideContent::Task));
     let is_pinned = |it: &&PieceView| play.pins_task && matches!(it, PieceView::Text(_));
     let (pinned, before) = before.split_at(before.iter().take_while(is_pinned).count());
+    // Stores the title of the step whose details are open, so that the next step starts with them closed.
+    let opened = use_state(|| None);
+    let summary = play.summary.as_ref();
+    let has_details = summary.is_some_and(|it| !it.details.is_empty()) && presented.is_none();
+    let shows_details = has_details && opened.as_ref() == Some(&class.title);
+    let link = has_details.then(|| details_toggle(&opened, shows_details, props));
     html! {
-        <section class="class" aria-labelledby="lesson-title">
-            { heading(props, screen, &play) }
+        <section class={classes!("class", summary.map(|_| "has-rule"), shows_details.then_some("shows-details"))} aria-labelledby="lesson-title">
+            { heading(props, screen, &play, link.unwrap_or_else(|| props.details_link.clone())) }
+            if let Some(summary) = summary.filter(|_| shows_details) { { play::details(summary, &props.run_link, *lang) } }
             if play.pins_task {
                 <div class="task-brief" tabindex="0" role="group" aria-labelledby="lesson-title">
                     <div class="before">{ pieces(pinned) }</div>
@@ -73,11 +83,12 @@ pub fn StepCard(props: &StepCardProps) -> Html {
                     if let Some(SlideContent::Vote(vote)) = &presented { { present::view(vote, &class.body, *lang, on_msg) } }
                     <ChallengeLinks {on_msg} />
                     <div class="after" id="after">{ pieces(&class.after) }</div>
+                    if let Some(summary) = summary { { play::rule(summary, *lang) }{ play::commands(&play.commands, true, *lang) } }
                     if shows_task {
                         <input_form::InputForm {on_msg} />
                         if matches!(class.body, TaskView::Work { solved: true, .. }) { { props.event.clone() } }
                         <DesignResults lang={*lang} {on_msg} />
-                        { play::commands(&play.commands, *lang) }
+                        if summary.is_none() { { play::commands(&play.commands, false, *lang) } }
                         { below_controls(props, screen, &play) }
                     }
                 </div>
@@ -89,32 +100,46 @@ pub fn StepCard(props: &StepCardProps) -> Html {
                 }
                 if let Some(follow_up) = follow_up { <div class="why" id="why" tabindex="-1">{ follow_up }</div> }
             </div>
-            <p class="vh" role="status">{ &class.status }</p>
+            <p class="vh" role="status">{ &class.status }{ for summary.iter().map(|it| format!(" {}", it.rule.to_text())) }</p>
             { footer::view(props, &parts) }
         </section>
+    }
+}
+
+fn details_toggle(
+    opened: &UseStateHandle<Option<String>>,
+    is_open: bool,
+    props: &StepCardProps,
+) -> Html {
+    let (setter, next) = (opened.setter(), (!is_open).then(|| props.class.title.clone()));
+    html! {
+        <button class="link to-details" aria-expanded={is_open.to_string()} onclick={move |_| setter.set(next.clone())}>
+            { word(props.lang, if is_open { "card-back" } else { "deeds-details" }) }
+        </button>
     }
 }
 
 #[hook]
 fn use_focus_follow_up(is_shown: bool) {
     use_effect_with(is_shown, |is_shown| {
-        if *is_shown && browser::is_on("#lesson-main") {
+        if *is_shown && browser::focus_matches("#lesson-main") {
             browser::focus("why");
         }
     });
 }
 
 fn heading(
-    StepCardProps { class, details_link, lang, .. }: &StepCardProps,
+    StepCardProps { class, lang, .. }: &StepCardProps,
     screen: &LessonScreenView,
     play: &LessonControlsView,
+    details_link: Html,
 ) -> Html {
     html! {
         <header>
             <p class="card-label">{ play.challenge.as_ref().map_or(&screen.step, |it| &it.kind) }</p>
             <h2 id="lesson-title" tabindex="-1">{ &class.title }</h2>
             if screen.has_prompt { <a class="btn to-prompt" href="#cli" onclick={skip_to_prompt}>{ word(*lang, "skip-to-prompt") }</a> }
-            { details_link.clone() }
+            { details_link }
         </header>
     }
 }

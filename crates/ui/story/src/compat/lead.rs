@@ -1,6 +1,6 @@
 //! The text beside the stage. It says one thing at a time: what matters most now.
 
-use crate::actions::Rows;
+use crate::actions::ActionRows;
 use crate::banners::BannerSource;
 use crate::builder::Builder;
 use crate::class::ClassPanel;
@@ -8,12 +8,12 @@ use crate::course::CourseOffer;
 use crate::diagnosis::DiagnosisCard;
 use crate::hashing::HashSteps;
 use crate::hints::{client_side, pace_buttons};
+use crate::narration::NarrationView;
 use crate::partition::PartitionNoteView;
 use crate::shared::Shared;
 use crate::status::Status;
 use crate::steps::{NextStep, StepsList};
 use crate::story_card::StoryCardView;
-use crate::telling::TellingView;
 use crate::term::RichText;
 use crate::{application, browser};
 use slotlab_protocol::internal::Message;
@@ -26,11 +26,11 @@ use slotlab_protocol::view::caption::Caption;
 use slotlab_protocol::view::class::ClassView;
 use slotlab_protocol::view::hashing::HashView;
 use slotlab_protocol::view::hints::Hints;
+use slotlab_protocol::view::narration::Narration;
 use slotlab_protocol::view::partition::PartitionNote;
 use slotlab_protocol::view::share::GuestCard;
 use slotlab_protocol::view::steps::StepsView;
 use slotlab_protocol::view::story_card::StoryCard;
-use slotlab_protocol::view::telling::Telling;
 use slotlab_ui_kit::internal::{ContextParts, use_context_parts, use_dispatch};
 use yew::prelude::*;
 
@@ -63,9 +63,9 @@ pub struct LeadProps {
     pub guest: Shared<Option<GuestCard>>,
     /// What waits for somebody: a new server, or what was wrong with a pasted cluster.
     pub advice: Shared<Option<Advice>>,
-    /// The chapter of a failure that is told now.
-    pub telling: Shared<Option<Telling>>,
-    /// The failure that was told last.
+    /// The chapter of a failure that is being narrated.
+    pub telling: Shared<Option<Narration>>,
+    /// The summary of the last narrated failure.
     pub card: Shared<Option<StoryCard>>,
     /// The first minute's steps, unless they were closed.
     pub steps: Shared<Option<StepsView>>,
@@ -184,7 +184,7 @@ fn advice_and_notes(props: &LeadProps) -> Html {
             if let Some(advice) = advice.as_ref().filter(|_| draws.is_none() && telling.is_none()) {
                 <div class="advice" role="status">
                     <p>{ &advice.says }</p>
-                    <Rows deeds={advice.deeds.clone()} {on_msg} />
+                    <ActionRows deeds={advice.deeds.clone()} {on_msg} />
                 </div>
             }
             { for hints.filter(|_| draws.is_none()).map(notes) }
@@ -207,7 +207,7 @@ fn story(props: &LeadProps, context: &ContextParts, dispatch: &Callback<Message>
             } else if let Some(view) = &*context.application {
                 { application::panel(view, *lang, on_msg, dispatch) }
             } else if telling.is_some() {
-                <TellingView {telling} lang={*lang} on_msg={on_msg.clone()} />
+                <NarrationView {telling} lang={*lang} on_msg={on_msg.clone()} />
                 { for props.pace.map(|pace| pace_buttons(pace, context.playground.is_none(), *lang, on_msg)) }
             } else if card.is_some() {
                 <StoryCardView {card} lang={*lang} {on_msg} />

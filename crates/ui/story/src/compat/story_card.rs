@@ -1,12 +1,12 @@
 //! The card of a failure that was told. It stays until it is closed.
 
 use crate::browser;
-use crate::figures::{figures, help};
+use crate::figures::{figures, recovery_button};
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
-use slotlab_protocol::view::story_card::{Besides, StoryCard};
+use slotlab_protocol::view::story_card::{RelatedFailure, StoryCard};
 use slotlab_ui_kit::choice::buttons;
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
@@ -45,7 +45,7 @@ pub fn StoryCardView(StoryCardProps { card, lang, on_msg }: &StoryCardProps) -> 
             { figures(card, *lang, on_msg) }
             <button class="link" onclick={again}>{ word(*lang, "card-again") }</button>
             if is_stuck { <p class="stuck">{ &card.stuck }</p> }
-            { help(card.help.as_ref(), on_msg) }
+            { recovery_button(card.help.as_ref(), on_msg) }
             if !card.besides.is_empty() {
                 <p class="besides">{ word(*lang, "card-besides") }{ for card.besides.iter().map(|other| besides(other, on_msg)) }</p>
             }
@@ -57,8 +57,8 @@ pub fn StoryCardView(StoryCardProps { card, lang, on_msg }: &StoryCardProps) -> 
     }
 }
 
-/// The way to another failure's card.
-fn besides(other: &Besides, on_msg: &Callback<Msg>) -> Html {
+/// A link to another failure's card.
+fn besides(other: &RelatedFailure, on_msg: &Callback<Msg>) -> Html {
     let story = other.story;
     html! {
         <>{ " " }<button class="link" onclick={on_msg.reform(move |_: MouseEvent| Msg::Card(story))}>{ &other.title }</button></>

@@ -51,7 +51,7 @@ fn MainButton(MainButtonProps { button, on_msg }: &MainButtonProps) -> Html {
         let was_pressed = was_pressed.clone();
         move |()| {
             move || {
-                if *was_pressed.borrow() && browser::is_on(".tour-button, body") {
+                if *was_pressed.borrow() && browser::focus_matches(".tour-button, body") {
                     browser::focus_on(".lead");
                 }
             }

@@ -33,7 +33,8 @@ impl FeedbackFormat<'_> {
         ));
         if let Some(link) = link {
             let [link, label] = [link, &self.labels[0]].map(|it| self.escape(it));
-            text += &if self.is_html {
+            // A link without an address is pasted, so it must be visible.
+            text += &if self.is_html && !link.starts_with('#') {
                 format!(" <a href=\"{link}\">{label}</a>")
             } else {
                 format!(" {label}: {link}")

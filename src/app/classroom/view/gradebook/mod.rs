@@ -1,7 +1,7 @@
 //! A gradebook in words: for the page, for a terminal, and for a spreadsheet.
 
-mod account;
 pub(super) mod feedback;
+mod input_report;
 pub(crate) mod kept_grades;
 pub(crate) mod roster;
 pub(crate) mod roster_messages;
@@ -10,13 +10,13 @@ mod submitters;
 pub use crate::app::classroom::feedback::export::{feedback_csv, wrong_answers_csv};
 pub(crate) use crate::app::classroom::labels::numbered;
 pub use crate::app::classroom::roster_upload::{missing_exercises, upload_csv};
-pub use account::account;
 pub use feedback::wrong_answers_text;
+pub use input_report::account;
 pub use roster_messages::{roster_errors, roster_report};
 pub use slotlab_protocol::view::gradebook::{GradebookView, ScoreColumn, StudentRow};
 pub(crate) use submitters::prompts;
 
-use super::results::trouble;
+use super::results::hand_in_error_text;
 use crate::app::Session;
 use crate::app::classroom::gradebook::{
     Grader, ScoreTable, StudentScores, excerpt, exercise_key, student_key,
@@ -73,8 +73,8 @@ pub(crate) fn draw(session: &Session) -> GradebookView {
             summary(lang, grader, &table)
         },
         warnings: warnings.iter().filter(|it| it.1).map(|(id, _)| word(lang, id)).collect(),
-        account: account::headline(lang, grader),
-        problems: if is_loading { Vec::new() } else { account::problems(lang, grader) },
+        account: input_report::headline(lang, grader),
+        problems: if is_loading { Vec::new() } else { input_report::problems(lang, grader) },
         columns: columns.collect(),
         csv: if is_complete { csv_of(&cells(lang, &titles, &rows, false)) } else { String::new() },
         rows: with_kept_grades(lang, grader, &table, rows),
@@ -228,7 +228,9 @@ fn roster_notes(
 ) -> Vec<String> {
     // A roster line may hold more than the name, and a student may add their number to it.
     let line = student_key(&[&student.id, &student.name, &student.id].map(String::as_str).concat());
-    let is_other = |name: &&String| !line.contains(&student_key(name));
+    // Its words may be in another order, as in "One, Alpha".
+    let is_other =
+        |name: &&String| name.split_whitespace().any(|it| !line.contains(&student_key(it)));
     let others: Vec<&str> = handed_in_as.iter().filter(is_other).map(String::as_str).collect();
     let note = if handed_in_as.is_empty() {
         Some(word(lang, "gradebook-nothing"))
@@ -251,11 +253,6 @@ fn exercise_notes(
     let entries = &student.entries[column];
     let scores = || entries.iter().filter_map(|entry| grader.score(entry));
     let mut notes = Vec::new();
-    if let Some(exercise) = entries.first().and_then(|it| grader.exercise(&it.exercise)) {
-        let findings = entries.iter().filter_map(|it| grader.findings(it));
-        let all: Vec<_> = findings.flat_map(|it| &it.scores).copied().collect();
-        notes.extend(super::results::score_notes(lang, exercise, &all));
-    }
     if 1 < entries.len() {
         notes.push(text(lang, "gradebook-best", &[("count", entries.len().into())]));
     }
@@ -274,7 +271,9 @@ fn exercise_notes(
     if scores().any(|score| score.has_refused_part) {
         notes.push(word(lang, "gradebook-part-refused"));
     }
-    notes.extend(scores().find_map(|it| it.parts.as_ref().err()).map(|why| trouble(lang, why)));
+    notes.extend(
+        scores().find_map(|it| it.parts.as_ref().err()).map(|why| hand_in_error_text(lang, why)),
+    );
     if entries.iter().filter_map(|it| grader.findings(it)).any(|it| !it.solutions.is_empty()) {
         notes.push(word(lang, "feedback-solution-opened"));
     }

@@ -10,16 +10,18 @@ use crate::app::classroom::gradebook::{
 };
 use crate::app::classroom::roster_upload::UploadPlan;
 use crate::app::classroom::roster_upload::wording::column_label;
-use crate::app::sharing::view::embed_snippets::is_only_here;
+use crate::app::links;
 use crate::app::view::build::build;
 use crate::protocol::msg::roster::{ColumnRole, RosterChoice};
+use crate::protocol::page::Page;
 use crate::protocol::view::roster::{RosterExportView, RosterSelect, RosterView};
 use crate::say::{Lang, text, word};
 
 const PREVIEW_ROWS: usize = 5;
 
 #[inline(never)]
-pub(crate) fn draw(lang: Lang, grader: &Grader, address: &str) -> RosterView {
+pub(crate) fn draw(page: &Page, grader: &Grader) -> RosterView {
+    let lang = page.lang;
     let (roster, errors) = (grader.roster(), roster_errors(lang, grader));
     if roster.sheet.rows.is_empty() {
         return build!(RosterView { errors });
@@ -36,16 +38,12 @@ pub(crate) fn draw(lang: Lang, grader: &Grader, address: &str) -> RosterView {
         headers: [ColumnRole::Name, ColumnRole::Id, ColumnRole::Email]
             .map(|it| role_label(lang, it)),
         students: students.map(|it| [&it.name, &it.id, &it.email].map(String::clone)).collect(),
-        export: Some(export(lang, &roster, &UploadPlan::new(lang, grader), address)),
+        export: Some(export(page, &roster, &UploadPlan::new(lang, grader))),
     })
 }
 
-fn export(
-    lang: Lang,
-    roster: &ClassRoster,
-    plan: &UploadPlan<'_>,
-    address: &str,
-) -> RosterExportView {
+fn export(page: &Page, roster: &ClassRoster, plan: &UploadPlan<'_>) -> RosterExportView {
+    let lang = page.lang;
     let (column, titles) = (plan.column(), plan.titles());
     let is_source_open = column == Err(TargetError::Source);
     let has_score = !is_source_open && !plan.source.columns.is_empty();
@@ -74,7 +72,7 @@ fn export(
     };
     let mut help = word(lang, help);
     let has_links = roster.can_add_feedback() || roster.columns.get(ColumnRole::Feedback).is_some();
-    if has_links && is_only_here(address) {
+    if has_links && links::is_local_address(&page.address) && !links::is_file(page) {
         help = format!("{} {help}", word(lang, "roster-only-here"));
     }
     let writes =

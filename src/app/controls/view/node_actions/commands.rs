@@ -1,11 +1,11 @@
 //! The real commands for a node's faults. They depend on whether it is a container, or a process in one or on the host.
 
-use super::At;
+use super::NodeActionBuilder;
 use crate::app::controls::cluster_commands::comment;
 use crate::app::controls::network_commands::{self, main_process};
 use crate::sim::{Group, Rule, Verdict};
 
-impl At<'_> {
+impl NodeActionBuilder<'_> {
     pub(super) fn comment(&self, id: &str) -> String {
         comment(self.lang, id, &self.member.name)
     }

@@ -7,11 +7,11 @@
 use super::{Advice, NodeButton};
 use crate::app::Session;
 use crate::app::controls::cluster_commands::manager;
-use crate::app::run::Run;
-use crate::app::run::host_access::address;
-use crate::app::run::log_index::until;
-use crate::app::run::view::open_slots::why_not_fixable;
-use crate::app::run::view::server_state::{Member, Members, PeerBelief};
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::host_access::address;
+use crate::app::simulation::run::log_index::until;
+use crate::app::simulation::run::view::open_slots::why_not_fixable;
+use crate::app::simulation::run::view::server_state::{Member, Members, PeerBelief};
 use crate::node::cluster::Cluster;
 use crate::protocol::internal::bar::ControlTab;
 use crate::protocol::msg::Msg;
@@ -22,15 +22,15 @@ use crate::words::Slot;
 
 /// Where a server stands on its way into the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Stand {
-    /// It knows only itself, though there is a cluster.
+enum JoinState {
+    /// It knows no other node, although a cluster exists.
     Alone,
-    /// It is meeting the others, and not all of them know it.
-    Met,
-    /// A master whose part would be `due` slots, and who has fewer.
-    Poor { slots: u16, due: u16 },
-    /// As before; and a slot was left open: it is on its way, and nobody brings it there.
-    Open,
+    /// It has started to meet the other nodes, but not all of them know it yet.
+    Meeting,
+    /// It is a master with fewer slots than its even share, `due`.
+    TooFewSlots { slots: u16, due: u16 },
+    /// It has too few slots, and a slot was left migrating or importing with no command running to finish the move.
+    OpenSlot,
 }
 
 /// The first server that was added and has no place yet.
@@ -40,23 +40,23 @@ pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
         panel.is_changing() || panel.change.is_some() && session.has_tab(ControlTab::Nodes);
     let (run, lang) = (session.run.as_ref().filter(|_| !has_panel)?, session.page.lang);
     // The Nodes panel has its own button to rebalance, and the diagnosis covers open slots.
-    let is_needed = |stand: Stand| match stand {
-        Stand::Alone | Stand::Met => true,
-        Stand::Poor { .. } => !session.has_tab(ControlTab::Nodes),
-        Stand::Open => false,
+    let is_needed = |stand: JoinState| match stand {
+        JoinState::Alone | JoinState::Meeting => true,
+        JoinState::TooFewSlots { .. } => !session.has_tab(ControlTab::Nodes),
+        JoinState::OpenSlot => false,
     };
     let added =
         members.0.iter().filter(|member| run.is_added(member.ix) && !was_removed(run, member));
     let (member, stand) = added
         .filter_map(|member| Some((member, stand(run, members, member)?)))
         .filter(|(_, stand)| is_needed(*stand))
-        .min_by_key(|(_, stand)| *stand != Stand::Alone)?;
+        .min_by_key(|(_, stand)| *stand != JoinState::Alone)?;
     let (says, slots, due) = match stand {
-        Stand::Alone => ("new-alone", 0, 0),
-        Stand::Met => ("new-met", 0, 0),
-        Stand::Poor { slots: 0, due } => ("new-empty", 0, due),
-        Stand::Poor { slots, due } => ("new-poor", slots, due),
-        Stand::Open => return None,
+        JoinState::Alone => ("new-alone", 0, 0),
+        JoinState::Meeting => ("new-met", 0, 0),
+        JoinState::TooFewSlots { slots: 0, due } => ("new-empty", 0, due),
+        JoinState::TooFewSlots { slots, due } => ("new-poor", slots, due),
+        JoinState::OpenSlot => return None,
     };
     let args = [
         ("who", Arg::from(member.name.as_str())),
@@ -64,7 +64,7 @@ pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
         ("due", usize::from(due).into()),
     ];
     let mut actions = actions(lang, run, members, member);
-    actions.retain(|_| stand != Stand::Met || !session.has_tab(ControlTab::Nodes));
+    actions.retain(|_| stand != JoinState::Meeting || !session.has_tab(ControlTab::Nodes));
     Some(Advice { says: text(lang, says, &args), deeds: actions })
 }
 
@@ -83,11 +83,11 @@ pub(super) fn actions(
     member: &Member,
 ) -> Vec<NodeButton> {
     let Some(stand) = stand(run, members, member) else { return Vec::new() };
-    let Some(door) = insider(members, member) else { return Vec::new() };
+    let Some(door) = other_member(members, member) else { return Vec::new() };
     let address = |member: &Member| address(run.world(), member.ix);
     let (mine, theirs) = (address(member), address(door));
     let why_not = match stand {
-        Stand::Met => Some("deed-why-not-met"),
+        JoinState::Meeting => Some("deed-why-not-met"),
         _ => run.busy().map(|_| "deed-why-busy"),
     };
     let typed = |label: &str, says: &str, command: String| NodeButton {
@@ -102,14 +102,14 @@ pub(super) fn actions(
     let add = format!("{manager} add-node {mine} {theirs}");
     let give = format!("{manager} rebalance {theirs} --cluster-use-empty-masters");
     match stand {
-        Stand::Alone => vec![
+        JoinState::Alone => vec![
             typed("deed-add-master", "deed-add-master-says", add.clone()),
             typed("deed-add-replica", "deed-add-replica-says", add + " --cluster-slave"),
         ],
-        Stand::Met | Stand::Poor { .. } => {
+        JoinState::Meeting | JoinState::TooFewSlots { .. } => {
             vec![typed("deed-give-slots", "deed-give-slots-says", give)]
         }
-        Stand::Open => {
+        JoinState::OpenSlot => {
             let fix = format!("{manager} fix {theirs}");
             let button = typed("deed-fix", "deed-fix-says", fix);
             vec![match why_not_fixable(lang, run, door.ix) {
@@ -120,11 +120,11 @@ pub(super) fn actions(
     }
 }
 
-fn stand(run: &Run, members: &Members, member: &Member) -> Option<Stand> {
-    insider(members, member)?;
+fn stand(run: &Run, members: &Members, member: &Member) -> Option<JoinState> {
+    other_member(members, member)?;
     let me = member.myself().filter(|me| member.answers() && me.flags.has(Flags::MASTER))?;
     if member.is_alone() {
-        return Some(if member.is_joining() { Stand::Met } else { Stand::Alone });
+        return Some(if member.is_joining() { JoinState::Meeting } else { JoinState::Alone });
     }
     // One that failed gives nothing away until somebody has taken over its slots.
     let master = |line: &&PeerBelief| {
@@ -139,14 +139,14 @@ fn stand(run: &Run, members: &Members, member: &Member) -> Option<Stand> {
     let mut clusters = run.world().nodes().map(|(_, node)| node.cluster());
     let open = |own: &Cluster| own.all_migrating().chain(own.all_importing()).next().is_some();
     Some(match (is_known(members, me), run.busy()) {
-        (false, _) => Stand::Met,
-        (true, None) if clusters.any(open) => Stand::Open,
-        (true, _) => Stand::Poor { slots, due },
+        (false, _) => JoinState::Meeting,
+        (true, None) if clusters.any(open) => JoinState::OpenSlot,
+        (true, _) => JoinState::TooFewSlots { slots, due },
     })
 }
 
-/// Somebody else who is in the cluster and answers.
-fn insider<'a>(members: &'a Members<'a>, member: &Member) -> Option<&'a Member<'a>> {
+/// Finds another responsive node that is a member of the cluster.
+fn other_member<'a>(members: &'a Members<'a>, member: &Member) -> Option<&'a Member<'a>> {
     let is_in = |other: &&Member| other.answers() && other.has_met();
     members.0.iter().filter(is_in).find(|other| other.ix != member.ix)
 }

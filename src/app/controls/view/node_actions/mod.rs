@@ -19,10 +19,11 @@ pub use slotlab_protocol::view::actions::{Advice, NodeActions, NodeButton, by_ke
 use crate::app::Session;
 use crate::app::controls::cluster_commands::cli;
 use crate::app::controls::drain;
-use crate::app::failures::active::missing_owner;
-use crate::app::labs::view::next_step;
-use crate::app::run::Run;
-use crate::app::run::view::server_state::{Member, Members, ProcessState};
+use crate::app::controls::failures::active::missing_owner;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::view::next_step;
+use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
+use crate::internal::fault::CLOCK_JUMP_MS;
 use crate::protocol::internal::bar::Section;
 use crate::protocol::msg::Msg;
 use crate::say::{Arg, Lang, text};
@@ -36,12 +37,9 @@ pub fn advice(session: &Session, members: &Members) -> Option<Advice> {
     next_step::advice(session).or_else(|| joining::newcomer(session, members))
 }
 
-/// How long a clock jumps, in milliseconds: longer than any node timeout here.
-const JUMP: i64 = 60_000;
-
-/// What can be done to a node now.
+/// Builds the actions for a node in its current state.
 pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> NodeActions {
-    let at = At::new(lang, run, members, member);
+    let at = NodeActionBuilder::new(lang, run, members, member);
     let first = match member.state {
         ProcessState::Off => vec![at.restart(), at.isolate(), at.kill(), at.pause()],
         ProcessState::Up | ProcessState::Paused | ProcessState::Loading => {
@@ -49,7 +47,7 @@ pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> NodeActi
         }
     };
     let of_container = at.docker_container().map(|ix| [at.stop(ix), at.kill_container(ix)]);
-    let of_host = [at.power(), at.disk(), at.clock(JUMP), at.clock(-JUMP)];
+    let of_host = [at.power(), at.disk(), at.clock(CLOCK_JUMP_MS), at.clock(-CLOCK_JUMP_MS)];
     let others = [at.drain(), at.crash()]
         .into_iter()
         .chain(of_container.into_iter().flatten())
@@ -62,35 +60,7 @@ pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> NodeActi
     }
 }
 
-/// The same actions, with the role changes on the menu's first page and all faults on the second.
-#[inline(never)]
-pub(super) fn roles_first(
-    lang: Lang,
-    run: &Run,
-    members: &Members,
-    member: &Member,
-) -> NodeActions {
-    let at = At::new(lang, run, members, member);
-    let NodeActions { first, mut more, join } = of(lang, run, members, member);
-    let first = more.splice(..at.role_changes().count(), first).collect();
-    NodeActions { first, more, join }
-}
-
-/// The same, with only a replica's other masters on the first page.
-#[inline(never)]
-pub(super) fn replicate_first(
-    lang: Lang,
-    run: &Run,
-    members: &Members,
-    member: &Member,
-) -> NodeActions {
-    let mut actions = roles_first(lang, run, members, member);
-    let failover = actions.first.remove(0);
-    actions.more.insert(0, failover);
-    actions
-}
-
-/// What a key does to the node with this name, if it does anything.
+/// Returns the message for the shortcut `key` on the node called `name`, if that action is available.
 pub fn for_key(session: &Session, name: &str, key: &str) -> Option<Msg> {
     let run = session.run.as_ref()?;
     let members = Members::of(run);
@@ -120,8 +90,8 @@ pub(crate) fn is_unlimited(session: &Session) -> bool {
     session.class.part_view().is_none_or(|part| part.sections.is_empty())
 }
 
-/// The node whose actions are listed.
-pub(crate) struct At<'a> {
+/// Builds the action buttons for one node.
+pub(crate) struct NodeActionBuilder<'a> {
     lang: Lang,
     run: &'a Run,
     members: &'a Members<'a>,
@@ -139,20 +109,20 @@ struct Row<'a> {
     msg: Msg,
 }
 
-impl<'a> At<'a> {
+impl<'a> NodeActionBuilder<'a> {
     pub(crate) fn new(
         lang: Lang,
         run: &'a Run,
         members: &'a Members<'a>,
         member: &'a Member<'a>,
-    ) -> At<'a> {
-        At { lang, run, members, member, container: run.container_name(member.ix) }
+    ) -> NodeActionBuilder<'a> {
+        NodeActionBuilder { lang, run, members, member, container: run.container_name(member.ix) }
     }
     fn ix(&self) -> ContainerIx {
         self.member.ix
     }
-    fn role_changes(&self) -> impl Iterator<Item = NodeButton> {
-        let failover = self.hand_over().unwrap_or_else(|| self.failover());
+    pub(crate) fn role_changes(&self) -> impl Iterator<Item = NodeButton> {
+        let failover = self.failover_to_replica().unwrap_or_else(|| self.failover());
         std::iter::once(failover).chain(self.takeover()).chain(replicate::buttons(self))
     }
     pub(crate) fn other_masters(&self) -> Vec<NodeButton> {
@@ -277,7 +247,7 @@ impl<'a> At<'a> {
             why_not: self.is_off(),
             msg: Msg::Act(Action::Crash(self.ix())),
         };
-        let others = self.sharers(self.ix());
+        let others = self.network_dependents(self.ix());
         let mut button = self.danger(row, &others);
         if button.msg.is_some() && !others.is_empty() {
             let args = [("others", self.names(&others).into())];
@@ -287,7 +257,7 @@ impl<'a> At<'a> {
     }
 
     fn stop(&self, container: ContainerIx) -> NodeButton {
-        let others = self.sharers(container);
+        let others = self.network_dependents(container);
         let row = Row {
             key: "",
             label: "deed-stop",
@@ -300,7 +270,7 @@ impl<'a> At<'a> {
     }
 
     fn kill_container(&self, container: ContainerIx) -> NodeButton {
-        let others = self.sharers(container);
+        let others = self.network_dependents(container);
         let row = Row {
             key: "",
             label: "deed-kill-container",
@@ -391,8 +361,9 @@ impl<'a> At<'a> {
         self.action(Row { key: "", label, says, command, why_not: None, msg })
     }
 
-    /// Whoever wants to relieve a master looks for that at the master; the command goes to its replica all the same.
-    pub(crate) fn hand_over(&self) -> Option<NodeButton> {
+    /// The manual failover as offered on a master, where users look for it. The command is still sent to one of its
+    /// replicas.
+    pub(crate) fn failover_to_replica(&self) -> Option<NodeButton> {
         let follows = |other: &&Member| {
             let master = self.members.master_of(other).map(|place| self.members.0[place].ix);
             master == Some(self.ix()) && other.answers()
@@ -422,8 +393,8 @@ impl<'a> At<'a> {
         })
     }
 
-    /// Servers that lose their network with this container.
-    fn sharers(&self, container: ContainerIx) -> Vec<ContainerIx> {
+    /// The other running servers that use this container's network namespace, and so lose their network with it.
+    fn network_dependents(&self, container: ContainerIx) -> Vec<ContainerIx> {
         let spec = self.run.world().spec();
         let home = spec.container(self.ix()).map(|own| own.namespace);
         let owner = home.and_then(|home| spec.namespaces.get(usize::from(home.0))?.owner);

@@ -1,43 +1,53 @@
 //! The menu's items that restart one node, or all running nodes, at a new address.
 
-use super::{At, NodeButton, Row};
+use super::{NodeActionBuilder, NodeButton, Row};
+use crate::internal::fault::FaultKind;
 use crate::protocol::msg::Msg;
 use crate::say::text;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
 
-pub(super) fn buttons(at: &At<'_>) -> [NodeButton; 3] {
-    let world = at.run.world();
-    let button = |label, says, args: &str, nodes: &[ContainerIx], keeps_disk| {
-        let row = Row {
-            key: "",
-            label,
-            says,
-            command: format!("SLOTLAB NEW-ADDRESS {args}"),
-            why_not: nodes.is_empty().then_some("act-why-not-running"),
-            msg: Msg::Act(Action::new_address(nodes, keeps_disk)),
-        };
-        let mut button = at.danger(row, &[]);
-        if let Some((ix, why)) =
-            nodes.iter().find_map(|&ix| Some((ix, world.address_obstacle(ix)?)))
-        {
-            button.says = text(at.lang, why.message(), &[("who", at.run.name_of(ix).into())]);
-            button.msg = None;
-        }
-        button
+pub(super) fn buttons(at: &NodeActionBuilder<'_>) -> [NodeButton; 3] {
+    [of_node(at, true), of_node(at, false), of_all(at)]
+}
+
+pub(super) fn of_node(at: &NodeActionBuilder<'_>, keeps_disk: bool) -> NodeButton {
+    let (name, own) = (at.run.world().name(at.ix()), [at.ix()]);
+    if keeps_disk {
+        return button(at, FaultKind::NewAddress, "new-address-says", name, &own);
+    }
+    let args = format!("{name} no-disk");
+    button(at, FaultKind::NewAddressWithoutDisk, "new-address-no-disk-says", &args, &own)
+}
+
+pub(super) fn of_all(at: &NodeActionBuilder<'_>) -> NodeButton {
+    let servers = at.run.shown_servers().iter().copied();
+    let running: Vec<ContainerIx> = servers.filter(|ix| at.run.world().is_up(*ix)).collect();
+    button(at, FaultKind::NewAddressForAll, "new-address-all-says", "all", &running)
+}
+
+/// `says` is the message ID of the description, and `args` are the arguments of the directive.
+fn button(
+    at: &NodeActionBuilder<'_>,
+    kind: FaultKind,
+    says: &str,
+    args: &str,
+    nodes: &[ContainerIx],
+) -> NodeButton {
+    let (world, label) = (at.run.world(), kind.names().label);
+    let keeps_disk = kind != FaultKind::NewAddressWithoutDisk;
+    let row = Row {
+        key: "",
+        label,
+        says,
+        command: format!("SLOTLAB NEW-ADDRESS {args}"),
+        why_not: nodes.is_empty().then_some("act-why-not-running"),
+        msg: Msg::Act(Action::new_address(nodes, keeps_disk)),
     };
-    let (name, own) = (world.name(at.ix()), [at.ix()]);
-    let running: Vec<ContainerIx> =
-        at.run.shown_servers().iter().copied().filter(|ix| world.is_up(*ix)).collect();
-    [
-        button("new-address", "new-address-says", name, &own, true),
-        button(
-            "new-address-no-disk",
-            "new-address-no-disk-says",
-            &format!("{name} no-disk"),
-            &own,
-            false,
-        ),
-        button("new-address-all", "new-address-all-says", "all", &running, true),
-    ]
+    let mut button = at.danger(row, &[]);
+    if let Some((ix, why)) = nodes.iter().find_map(|&ix| Some((ix, world.address_obstacle(ix)?))) {
+        button.says = text(at.lang, why.message(), &[("who", at.run.name_of(ix).into())]);
+        button.msg = None;
+    }
+    button
 }

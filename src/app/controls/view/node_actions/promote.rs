@@ -1,14 +1,14 @@
 //! The three kinds of manual failover that a replica offers.
 
-use super::{At, NodeButton, Row};
+use super::{NodeActionBuilder, NodeButton, Row};
 use crate::app::controls::cluster_commands::cli;
-use crate::app::run::view::server_state::Member;
+use crate::app::simulation::run::view::server_state::Member;
 use crate::protocol::internal::node_menu::MenuItem;
 use crate::protocol::msg::Msg;
 use crate::say::word;
 
-impl At<'_> {
-    /// The button beside FORCE, in lists that have no submenus.
+impl NodeActionBuilder<'_> {
+    /// The TAKEOVER button, shown next to FORCE in lists that have no submenus.
     pub(super) fn takeover(&self) -> Option<NodeButton> {
         let master = &self.members.0[self.members.master_of(self.member)?];
         (self.member.answers() && !master.answers()).then(|| {

@@ -1,15 +1,15 @@
 //! The buttons that give a replica another master, so that nobody has to type a node id.
 
-use super::{At, NodeButton, Row};
+use super::{NodeActionBuilder, NodeButton, Row};
 use crate::app::controls::cluster_commands::replicate;
-use crate::app::run::view::server_state::Member;
+use crate::app::simulation::run::view::server_state::Member;
 use crate::protocol::msg::Msg;
 
 /// A larger cluster gets no buttons, since they would fill the menu.
 const MAX_MASTERS: usize = 6;
 
-/// One for each other master with slots; none unless the node is a running replica.
-pub(super) fn buttons(at: &At<'_>) -> Vec<NodeButton> {
+/// Returns a button for each other master with slots, or none unless the node is a running replica.
+pub(super) fn buttons(at: &NodeActionBuilder<'_>) -> Vec<NodeButton> {
     let Some(own) = at.members.master_of(at.member).filter(|_| at.member.answers()) else {
         return Vec::new();
     };

@@ -2,13 +2,13 @@
 
 use super::{Step, StepButton, StepStatus, StepsView, nth};
 use crate::app::Session;
-use crate::app::console::shell::suggest;
-use crate::app::console::shell::suggest::Suggestion;
-use crate::app::labs::editor::Change;
+use crate::app::labs::editor::FileChange;
 use crate::app::lessons::lab_tours;
 use crate::app::lessons::lab_tours::{Goal, Tour};
-use crate::app::run::Run;
-use crate::app::run::host_access::address;
+use crate::app::simulation::console::shell::suggest;
+use crate::app::simulation::console::shell::suggest::Suggestion;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::host_access::address;
 use crate::protocol::msg::Msg;
 use crate::protocol::view::rich;
 use crate::say::{Arg, Lang, text, word};
@@ -22,8 +22,8 @@ const WRITE: &str = "set score 42";
 
 /// The steps of the lab that is open, if it has some of its own.
 pub(super) fn draw(session: &Session) -> Option<StepsView> {
-    let (run, Tour { lab, goals, done }) = (session.run.as_ref()?, session.lesson()?);
-    let words = Words { lang: session.page.lang, session, run };
+    let (run, Tour { lab, goals, done }) = (session.run.as_ref()?, session.lab_tour()?);
+    let words = TourText { lang: session.page.lang, session, run };
     let steps: Vec<Step> =
         goals.iter().enumerate().map(|(place, goal)| words.step(*goal, place.cmp(&done))).collect();
     let says = match done.checked_sub(1) {
@@ -36,7 +36,7 @@ pub(super) fn draw(session: &Session) -> Option<StepsView> {
         Some(last) if goals[last] == Goal::OpenBus && !session.is_changed() => {
             "goal-join-waits".to_owned()
         }
-        Some(last) if goals[last] == Goal::Plan && words.is_being_made() => {
+        Some(last) if goals[last] == Goal::Plan && words.is_creating_cluster() => {
             "goal-agree-waits".to_owned()
         }
         Some(last) => format!("{}.news", id(goals[last])),
@@ -79,13 +79,14 @@ const fn id(goal: Goal) -> &'static str {
     }
 }
 
-struct Words<'a> {
+/// Builds the texts and buttons of the tour's steps from the run.
+struct TourText<'a> {
     lang: Lang,
     session: &'a Session,
     run: &'a Run,
 }
 
-impl Words<'_> {
+impl TourText<'_> {
     fn step(&self, goal: Goal, place: std::cmp::Ordering) -> Step {
         let title = word(self.lang, id(goal));
         let (stands, says, button) = match place {
@@ -175,40 +176,51 @@ impl Words<'_> {
                 let msg = Msg::Act(Action::KillProcess(master));
                 Some(StepButton { label, code: String::new(), msg, danger: true })
             }
-            Goal::AskNode => Some(self.types("cluster nodes".into())),
-            Goal::OpenBus => Some(self.does("goal-open-bus-button", Msg::Files(Change::OpenBus))),
-            // Once it is booted there is nothing to do but to wait.
-            Goal::Join => self.session.is_changed().then(|| self.does("boot-changed", Msg::Boot)),
+            Goal::AskNode => Some(self.command_button("cluster nodes".into())),
+            Goal::OpenBus => {
+                Some(self.message_button("goal-open-bus-button", Msg::Files(FileChange::OpenBus)))
+            }
+            // After the boot the user only has to wait, so there is no button.
+            Goal::Join => {
+                self.session.is_changed().then(|| self.message_button("boot-changed", Msg::Boot))
+            }
             Goal::Plan => {
                 let line = suggest::create(self.run)?;
                 let code = "redis-cli --cluster create …".to_owned();
-                Some(StepButton { code, ..self.types(line) })
+                Some(StepButton { code, ..self.command_button(line) })
             }
-            Goal::Agree if self.is_being_made() => None,
-            // Whoever said no may ask for the plan again.
-            Goal::Agree => match self.session.offer() {
-                Some(Suggestion::Line(line)) if line == "yes" => Some(self.types(line)),
+            Goal::Agree if self.is_creating_cluster() => None,
+            // If the user declined the plan, offer to run the command again.
+            Goal::Agree => match self.session.prompt_suggestion() {
+                Some(Suggestion::Line(line)) if line == "yes" => Some(self.command_button(line)),
                 _ => self.button(Goal::Plan),
             },
-            Goal::Write => Some(self.types(WRITE.into())),
+            Goal::Write => Some(self.command_button(WRITE.into())),
             Goal::ServeRest => {
                 let door = address(self.run.world(), self.master()?);
                 let setting = "cluster-require-full-coverage no";
                 let line = format!("redis-cli --cluster call {door} config set {setting}");
-                Some(StepButton { code: format!("config set {setting}"), ..self.types(line) })
+                Some(StepButton {
+                    code: format!("config set {setting}"),
+                    ..self.command_button(line)
+                })
             }
             Goal::TakeOver | Goal::AllRefuse => None,
         }
     }
-    fn does(&self, id: &str, msg: Msg) -> StepButton {
+    fn message_button(&self, id: &str, msg: Msg) -> StepButton {
         StepButton { label: word(self.lang, id), code: String::new(), msg, danger: false }
     }
-    fn types(&self, code: String) -> StepButton {
-        StepButton { msg: Msg::Say(code.clone()), code, ..self.does("step-run", Msg::Prompt) }
+    fn command_button(&self, code: String) -> StepButton {
+        StepButton {
+            msg: Msg::Say(code.clone()),
+            code,
+            ..self.message_button("step-run", Msg::Prompt)
+        }
     }
 
-    /// Whether the plan is carried out: somebody has slots already.
-    fn is_being_made(&self) -> bool {
+    /// Whether cluster creation is under way, judged by some node already having slots.
+    fn is_creating_cluster(&self) -> bool {
         self.run.world().nodes().any(|(_, node)| !node.cluster().me().slots().is_empty())
     }
     /// Masters with slots that run, in the order of the servers.

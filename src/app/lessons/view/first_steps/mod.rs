@@ -5,11 +5,11 @@ mod lab_tours;
 pub use slotlab_protocol::view::steps::{Step, StepButton, StepStatus, StepsView};
 
 use crate::app::Session;
-use crate::app::keys::{DEFAULT_PATTERN, actions};
+use crate::app::controls::keys::{DEFAULT_PATTERN, actions};
 use crate::app::lessons::first_steps::TourStep;
 use crate::app::numbers::grouped;
-use crate::app::run::Run;
-use crate::app::run::view::server_state::Members;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::view::server_state::Members;
 use crate::internal::key_set::KeySet;
 use crate::protocol::msg::Msg;
 use crate::protocol::view::rich::{self, Rich};

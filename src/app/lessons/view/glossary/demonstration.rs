@@ -2,8 +2,8 @@
 //!
 //! What takes several commands is offered one at a time: the state of the cluster tells which is next.
 
-use crate::app::console::terminal::command;
-use crate::app::run::Run;
+use crate::app::simulation::console::terminal::command;
+use crate::app::simulation::run::Run;
 use crate::node::Node;
 use crate::protocol::msg::Msg;
 use crate::say::{Arg, Lang, text, word};
@@ -13,8 +13,8 @@ use crate::words::Slot;
 
 /// What makes a term happen.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Try {
-    /// Type this.
+pub(crate) enum Demonstration {
+    /// Type this command.
     Type(&'static str),
     /// Kill a master whose replica can take over.
     Kill,
@@ -38,38 +38,40 @@ pub(crate) enum Try {
 const KEY: &str = "score";
 const ABSENT: &str = "{score}:old";
 
-impl Try {
-    /// What the button says and does; None if this cluster has nothing for it.
+impl Demonstration {
+    /// The button's label and message, or `None` if the demonstration is impossible in this cluster.
     pub(crate) fn offer(self, lang: Lang, run: &Run) -> Option<(String, Msg)> {
         let act = |id: &str, ix: ContainerIx, action: Action| {
             Some((text(lang, id, &[("who", Arg::from(run.name_of(ix)))]), Msg::Act(action)))
         };
         match self {
-            Try::Type(line) => Some(run_it(lang, line.to_owned())),
-            Try::Kill => {
+            Demonstration::Type(line) => Some(run_it(lang, line.to_owned())),
+            Demonstration::Kill => {
                 let ix = master(run)?;
                 act("term-kill", ix, Action::KillProcess(ix))
             }
-            Try::Crash => {
+            Demonstration::Crash => {
                 let ix = master(run)?;
                 act("term-crash", ix, Action::Crash(ix))
             }
-            Try::Cut => {
+            Demonstration::Cut => {
                 let ix = master(run)?;
                 Some((text(lang, "term-cut", &[("who", run.name_of(ix).into())]), Msg::Isolate(ix)))
             }
-            Try::HandOver => {
+            Demonstration::HandOver => {
                 let ix = run.replica_of(master(run)?)?;
                 let argv = vec!["CLUSTER".into(), "FAILOVER".into()];
                 act("term-hand-over", ix, Action::Command { node: ix, argv })
             }
-            Try::Reshard => Some((word(lang, "term-reshard-now"), Msg::Say(reshard(run)?))),
-            Try::AskTheWrongOne => {
-                let line = to(run, others(run)?, &format!("get {KEY}"));
+            Demonstration::Reshard => {
+                Some((word(lang, "term-reshard-now"), Msg::Say(reshard(run)?)))
+            }
+            Demonstration::AskTheWrongOne => {
+                let line = to(run, non_owner(run)?, &format!("get {KEY}"));
                 Some(run_it(lang, line))
             }
-            Try::AskWhileMoving => while_moving(lang, run, &format!("get {ABSENT}")),
-            Try::AskForTwoWhileMoving => {
+            Demonstration::AskWhileMoving => while_moving(lang, run, &format!("get {ABSENT}")),
+            Demonstration::AskForTwoWhileMoving => {
                 let (ix, node) = owner(run)?;
                 match node.keyspace().get(KEY.as_bytes()) {
                     None => Some(run_it(lang, to(run, ix, &format!("set {KEY} 42")))),
@@ -91,7 +93,7 @@ fn while_moving(lang: Lang, run: &Run, query: &str) -> Option<(String, Msg)> {
     if node.cluster().migrating(slot).is_some() {
         return Some(run_it(lang, to(run, ix, query)));
     }
-    let target = run.world().node_id(others(run)?)?;
+    let target = run.world().node_id(non_owner(run)?)?;
     let line = to(run, ix, &format!("cluster setslot {slot} migrating {target}"));
     Some((text(lang, "term-open-slot", &[("slot", slot.to_string().into())]), Msg::Say(line)))
 }
@@ -146,8 +148,8 @@ fn owner(run: &Run) -> Option<(ContainerIx, &Node)> {
     Some((ix, run.world().node(ix)?))
 }
 
-/// A master that has it not.
-fn others(run: &Run) -> Option<ContainerIx> {
+/// A master that does not own the key's slot.
+fn non_owner(run: &Run) -> Option<ContainerIx> {
     let slot = Slot::of(KEY.as_bytes());
     masters(run).find(|&ix| !has(run, ix, slot))
 }

@@ -9,143 +9,175 @@ mod occurrences;
 pub use slotlab_protocol::view::terms::{TERMS, Term, TermCard, find, found, search};
 
 use crate::app::Session;
-use crate::app::narration::view::narrator::with_teller;
-use crate::app::playback::view::time_format::seconds;
+use crate::app::simulation::narration::view::narrator::with_teller;
+use crate::app::simulation::playback::view::time_format::seconds;
 use crate::protocol::msg::Msg;
 use crate::say::{text, word};
 use crate::shapes::Fact;
 use crate::sim::Entry;
-pub(crate) use demonstration::Try;
+pub(crate) use demonstration::Demonstration;
 use occurrences::{fact, printed};
 
-/// Where a term is seen.
-struct TermSight {
+/// How to find a term in the log, and how to demonstrate it otherwise.
+struct TermExample {
     id: &'static str,
     /// Whether this entry of the log shows it.
     seen: fn(&Entry) -> bool,
-    /// What makes it happen.
-    attempt: Try,
+    /// The action that demonstrates the term.
+    attempt: Demonstration,
 }
 
-const fn shown(id: &'static str, seen: fn(&Entry) -> bool, attempt: Try) -> TermSight {
-    TermSight { id, seen, attempt }
+const fn shown(id: &'static str, seen: fn(&Entry) -> bool, attempt: Demonstration) -> TermExample {
+    TermExample { id, seen, attempt }
 }
 
 /// One for each of the [`TERMS`].
-const SIGHTS: &[TermSight] = &[
+const EXAMPLES: &[TermExample] = &[
     // -- where a key is
-    shown("key", never, Try::Type("set score 42")),
-    shown("slot", never, Try::Type("cluster keyslot score")),
-    shown("hash-tag", never, Try::Type("mset {user:1}:name Kim {user:1}:city Seoul")),
-    shown("master", |e| fact(e, |f| matches!(f, Fact::Promoted { .. })), Try::Type("role")),
+    shown("key", never, Demonstration::Type("set score 42")),
+    shown("slot", never, Demonstration::Type("cluster keyslot score")),
+    shown("hash-tag", never, Demonstration::Type("mset {user:1}:name Kim {user:1}:city Seoul")),
+    shown(
+        "master",
+        |e| fact(e, |f| matches!(f, Fact::Promoted { .. })),
+        Demonstration::Type("role"),
+    ),
     shown(
         "replica",
         |e| fact(e, |f| matches!(f, Fact::SyncDone { .. })),
-        Try::Type("info replication"),
+        Demonstration::Type("info replication"),
     ),
-    shown("shard", never, Try::Type("cluster shards")),
+    shown("shard", never, Demonstration::Type("cluster shards")),
     shown(
         "acknowledged-write",
         |e| fact(e, |f| matches!(f, Fact::WriteLost { .. })),
-        Try::Type("set score 42"),
+        Demonstration::Type("set score 42"),
     ),
     // -- how a failure is noticed
     shown(
         "cluster-bus",
         |e| fact(e, |f| matches!(f, Fact::HandshakeStarted { .. })),
-        Try::Type("cluster info"),
+        Demonstration::Type("cluster info"),
     ),
-    shown("ping", never, Try::Type("cluster info")),
+    shown("ping", never, Demonstration::Type("cluster info")),
     shown(
         "meet",
         |e| fact(e, |f| matches!(f, Fact::HandshakeStarted { .. })),
-        Try::Type("cluster nodes"),
+        Demonstration::Type("cluster nodes"),
     ),
-    shown("gossip", |e| fact(e, |f| matches!(f, Fact::FailureReported { .. })), Try::Kill),
+    shown(
+        "gossip",
+        |e| fact(e, |f| matches!(f, Fact::FailureReported { .. })),
+        Demonstration::Kill,
+    ),
     shown(
         "node-timeout",
         |e| fact(e, |f| matches!(f, Fact::Pfail { .. })),
-        Try::Type("config get cluster-node-timeout"),
+        Demonstration::Type("config get cluster-node-timeout"),
     ),
-    shown("pfail", |e| fact(e, |f| matches!(f, Fact::Pfail { .. })), Try::Kill),
-    shown("failure-report", |e| fact(e, |f| matches!(f, Fact::FailureReported { .. })), Try::Kill),
-    shown("majority", |e| fact(e, |f| matches!(f, Fact::Fail { .. })), Try::Kill),
-    shown("quorum", |e| fact(e, |f| matches!(f, Fact::Fail { .. })), Try::Kill),
-    shown("fail", |e| fact(e, |f| matches!(f, Fact::Fail { .. })), Try::Kill),
+    shown("pfail", |e| fact(e, |f| matches!(f, Fact::Pfail { .. })), Demonstration::Kill),
+    shown(
+        "failure-report",
+        |e| fact(e, |f| matches!(f, Fact::FailureReported { .. })),
+        Demonstration::Kill,
+    ),
+    shown("majority", |e| fact(e, |f| matches!(f, Fact::Fail { .. })), Demonstration::Kill),
+    shown("quorum", |e| fact(e, |f| matches!(f, Fact::Fail { .. })), Demonstration::Kill),
+    shown("fail", |e| fact(e, |f| matches!(f, Fact::Fail { .. })), Demonstration::Kill),
     // -- how a new master is found
-    shown("failover", |e| fact(e, |f| matches!(f, Fact::Promoted { .. })), Try::Kill),
-    shown("election", |e| fact(e, |f| matches!(f, Fact::ElectionStarted { .. })), Try::Kill),
-    shown("candidate", |e| fact(e, |f| matches!(f, Fact::ElectionStarted { .. })), Try::Kill),
-    shown("rank", |e| fact(e, |f| matches!(f, Fact::ElectionScheduled { .. })), Try::Kill),
-    shown("vote", |e| fact(e, |f| matches!(f, Fact::Voted { .. })), Try::Kill),
+    shown("failover", |e| fact(e, |f| matches!(f, Fact::Promoted { .. })), Demonstration::Kill),
+    shown(
+        "election",
+        |e| fact(e, |f| matches!(f, Fact::ElectionStarted { .. })),
+        Demonstration::Kill,
+    ),
+    shown(
+        "candidate",
+        |e| fact(e, |f| matches!(f, Fact::ElectionStarted { .. })),
+        Demonstration::Kill,
+    ),
+    shown(
+        "rank",
+        |e| fact(e, |f| matches!(f, Fact::ElectionScheduled { .. })),
+        Demonstration::Kill,
+    ),
+    shown("vote", |e| fact(e, |f| matches!(f, Fact::Voted { .. })), Demonstration::Kill),
     shown(
         "epoch",
         |e| fact(e, |f| matches!(f, Fact::ElectionStarted { .. })),
-        Try::Type("cluster info"),
+        Demonstration::Type("cluster info"),
     ),
     shown(
         "config-epoch",
         |e| fact(e, |f| matches!(f, Fact::Promoted { .. })),
-        Try::Type("cluster nodes"),
+        Demonstration::Type("cluster nodes"),
     ),
     shown(
         "manual-failover",
         |e| fact(e, |f| matches!(f, Fact::ManualRequested { .. })),
-        Try::HandOver,
+        Demonstration::HandOver,
     ),
-    // -- what a client is told
-    shown("moved", |e| printed(e, "MOVED "), Try::AskTheWrongOne),
-    shown("ask", |e| printed(e, "ASK "), Try::AskWhileMoving),
-    shown("asking", |e| printed(e, "ASK "), Try::AskWhileMoving),
-    shown("tryagain", |e| printed(e, "TRYAGAIN "), Try::AskForTwoWhileMoving),
-    shown("crossslot", |e| printed(e, "CROSSSLOT "), Try::Type("mget score name")),
-    shown("clusterdown", |e| printed(e, "CLUSTERDOWN "), Try::Kill),
+    // -- replies to clients
+    shown("moved", |e| printed(e, "MOVED "), Demonstration::AskTheWrongOne),
+    shown("ask", |e| printed(e, "ASK "), Demonstration::AskWhileMoving),
+    shown("asking", |e| printed(e, "ASK "), Demonstration::AskWhileMoving),
+    shown("tryagain", |e| printed(e, "TRYAGAIN "), Demonstration::AskForTwoWhileMoving),
+    shown("crossslot", |e| printed(e, "CROSSSLOT "), Demonstration::Type("mget score name")),
+    shown("clusterdown", |e| printed(e, "CLUSTERDOWN "), Demonstration::Kill),
     shown(
         "full-coverage",
         |e| fact(e, |f| matches!(f, Fact::StateFail { .. })),
-        Try::Type("config get cluster-require-full-coverage"),
+        Demonstration::Type("config get cluster-require-full-coverage"),
     ),
-    shown("partition", occurrences::is_cut, Try::Cut),
+    shown("partition", occurrences::is_cut, Demonstration::Cut),
     // -- client libraries
-    shown("slot-map", never, Try::Type("cluster slots")),
-    shown("topology-refresh", never, Try::Type("cluster slots")),
-    shown("command-timeout", never, Try::Cut),
-    shown("idempotent", never, Try::Type("sadd orders order-7")),
-    // -- slots on their way
-    shown("migrating", |e| fact(e, |f| matches!(f, Fact::SlotsMoved { .. })), Try::Reshard),
-    shown("importing", |e| fact(e, |f| matches!(f, Fact::SlotHeldForOther { .. })), Try::Reshard),
-    shown("reshard", never, Try::Reshard),
+    shown("slot-map", never, Demonstration::Type("cluster slots")),
+    shown("topology-refresh", never, Demonstration::Type("cluster slots")),
+    shown("command-timeout", never, Demonstration::Cut),
+    shown("idempotent", never, Demonstration::Type("sadd orders order-7")),
+    // -- slot migration
+    shown(
+        "migrating",
+        |e| fact(e, |f| matches!(f, Fact::SlotsMoved { .. })),
+        Demonstration::Reshard,
+    ),
+    shown(
+        "importing",
+        |e| fact(e, |f| matches!(f, Fact::SlotHeldForOther { .. })),
+        Demonstration::Reshard,
+    ),
+    shown("reshard", never, Demonstration::Reshard),
     // -- how data is copied
     shown(
         "replication",
         |e| fact(e, |f| matches!(f, Fact::SyncStarted { .. })),
-        Try::Type("info replication"),
+        Demonstration::Type("info replication"),
     ),
     shown(
         "offset",
         |e| fact(e, |f| matches!(f, Fact::SyncDone { .. })),
-        Try::Type("info replication"),
+        Demonstration::Type("info replication"),
     ),
     shown(
         "full-resync",
         |e| fact(e, |f| matches!(f, Fact::FullResync { .. })),
-        Try::Type("info replication"),
+        Demonstration::Type("info replication"),
     ),
     shown(
         "backlog",
         |e| fact(e, |f| matches!(f, Fact::PartialResync { .. })),
-        Try::Type("info replication"),
+        Demonstration::Type("info replication"),
     ),
     shown(
         "replica-migration",
         |e| fact(e, |f| matches!(f, Fact::Migrating { .. })),
-        Try::Type("config get cluster-migration-barrier"),
+        Demonstration::Type("config get cluster-migration-barrier"),
     ),
     // -- how a server is run
-    shown("node-id", never, Try::Type("cluster myid")),
-    shown("nodes-conf", never, Try::Type("cluster nodes")),
-    shown("published-port", never, Try::Type("docker compose ps")),
-    shown("restart-policy", occurrences::is_restart, Try::Crash),
+    shown("node-id", never, Demonstration::Type("cluster myid")),
+    shown("nodes-conf", never, Demonstration::Type("cluster nodes")),
+    shown("published-port", never, Demonstration::Type("docker compose ps")),
+    shown("restart-policy", occurrences::is_restart, Demonstration::Crash),
 ];
 
 /// No entry of a log is about it.
@@ -180,7 +212,7 @@ fn here(session: &Session, term: &Term) -> Option<String> {
 /// The last moment of this run that shows the term; else what makes it happen.
 fn see(session: &Session, term: &Term) -> Option<(String, Msg)> {
     let run = session.run.as_ref()?;
-    let (lang, sight) = (session.page.lang, SIGHTS.iter().find(|sight| sight.id == term.id)?);
+    let (lang, sight) = (session.page.lang, EXAMPLES.iter().find(|sight| sight.id == term.id)?);
     match run.log().iter().rfind(|entry| (sight.seen)(entry)) {
         Some(entry) if entry.at < run.zero() => {
             Some((word(lang, "term-go-boot"), Msg::Seek(entry.at)))
@@ -195,10 +227,10 @@ fn see(session: &Session, term: &Term) -> Option<(String, Msg)> {
 
 #[cfg(test)]
 mod tests {
-    use super::{SIGHTS, TERMS};
+    use super::{EXAMPLES, TERMS};
 
     #[test]
     fn every_term_can_be_seen() {
-        assert!(SIGHTS.iter().map(|sight| sight.id).eq(TERMS.iter().map(|term| term.id)));
+        assert!(EXAMPLES.iter().map(|sight| sight.id).eq(TERMS.iter().map(|term| term.id)));
     }
 }

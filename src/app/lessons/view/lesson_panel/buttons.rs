@@ -1,6 +1,6 @@
 //! The buttons below a lesson's text. There is always a main button, so that it never moves.
 
-use super::{Button, Draw, checks};
+use super::{Button, PanelBuilder, checks};
 use crate::app::lessons::view::{assignment, steps};
 use crate::app::lessons::{ClassMsg, PartPhase};
 use crate::protocol::msg::Msg;
@@ -8,7 +8,7 @@ use crate::protocol::page::Dialog;
 use crate::say::text;
 use crate::teach::{Exercise, Piece, Task};
 
-impl Draw<'_> {
+impl PanelBuilder<'_> {
     pub(super) fn button(&self, id: &str, msg: Msg) -> Button {
         Button { label: self.say(id), msg, works: true }
     }
@@ -27,7 +27,7 @@ impl Draw<'_> {
         self.at.part + 1 == self.lesson.parts.len() && !self.is_in_course()
     }
     fn has_seen_hand_in(&self) -> bool {
-        self.session.given().is_some_and(|given| given.was_at_end) && !self.is_in_course()
+        self.session.open_attempt().is_some_and(|given| given.was_at_end) && !self.is_in_course()
     }
 
     fn next(&self) -> Button {
@@ -40,7 +40,7 @@ impl Draw<'_> {
                 msg: Msg::Class(ClassMsg::Next),
                 works: true,
             },
-            None if self.session.given().is_some() => self.hand_in(true),
+            None if self.session.open_attempt().is_some() => self.hand_in(true),
             None => self.step_button("lesson-over", ClassMsg::Next),
         }
     }
@@ -73,9 +73,11 @@ impl Draw<'_> {
 
     fn during_exercise(&self, exercise: &Exercise) -> (Button, Vec<Button>) {
         let again = self.step_button("lesson-part-again", ClassMsg::Part(self.at.part));
-        let leave = if self.has_seen_hand_in() || self.session.given().is_some() && self.is_last() {
+        let leave = if self.has_seen_hand_in()
+            || self.session.open_attempt().is_some() && self.is_last()
+        {
             self.hand_in(false)
-        } else if self.session.lesson_state().best_score().is_some() {
+        } else if self.session.lesson_state().best_score().is_some() || self.at.result.is_some() {
             Button { label: self.say("pace-next"), ..self.next() }
         } else {
             self.step_button("lesson-skip", ClassMsg::Next)
@@ -131,7 +133,7 @@ impl Draw<'_> {
         }
         let has_returned = self.at.stage == PartPhase::Solved && !self.is_last();
         // A student finds skipped exercises in the hand-in.
-        match self.skipped().filter(|_| self.is_at_end() && self.session.given().is_none()) {
+        match self.skipped().filter(|_| self.is_at_end() && self.session.open_attempt().is_none()) {
             Some(part) => {
                 (self.step_button("lesson-to-skipped", ClassMsg::Part(part)), vec![self.next()])
             }

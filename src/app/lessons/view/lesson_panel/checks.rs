@@ -3,12 +3,12 @@
 pub(crate) use crate::app::lessons::output::shown;
 
 use crate::say::{Arg, Lang, text, word};
-use crate::teach::{Evaluated, Expression, ExpressionType, Predicate, Seen, TABLE};
+use crate::teach::{CheckContext, Evaluated, Expression, ExpressionType, Predicate, TABLE};
 use std::cmp::Ordering;
 
 /// Why a check does not hold; empty if it does.
 #[inline(never)]
-pub(super) fn progress(lang: Lang, check: &Expression, seen: &Seen<'_>) -> String {
+pub(super) fn progress(lang: Lang, check: &Expression, seen: &CheckContext<'_>) -> String {
     if check.is_unknown(seen) {
         return word(lang, "lesson-check-unknown");
     }
@@ -24,13 +24,13 @@ pub(super) fn progress(lang: Lang, check: &Expression, seen: &Seen<'_>) -> Strin
 }
 
 /// Whether no further action can make a check hold.
-pub(super) fn needs_restart(check: &Expression, seen: &Seen<'_>) -> bool {
+pub(super) fn needs_restart(check: &Expression, seen: &CheckContext<'_>) -> bool {
     check.is_unknown(seen)
         || matches!(check.miss(seen), Some((.., true)))
         || is_ruled_out(check, seen)
 }
 
-fn is_ruled_out(check: &Expression, seen: &Seen<'_>) -> bool {
+fn is_ruled_out(check: &Expression, seen: &CheckContext<'_>) -> bool {
     match check {
         Expression::Join(a, true, b) => is_ruled_out(a, seen) || is_ruled_out(b, seen),
         Expression::Join(a, false, b) => is_ruled_out(a, seen) && is_ruled_out(b, seen),
@@ -50,8 +50,8 @@ fn is_ruled_out(check: &Expression, seen: &Seen<'_>) -> bool {
     }
 }
 
-/// The first fact that gives a check its present value.
-fn describe(lang: Lang, check: &Expression, seen: &Seen<'_>) -> String {
+/// Describes the first fact that determines the check's current value.
+fn describe(lang: Lang, check: &Expression, seen: &CheckContext<'_>) -> String {
     let event = |id: &str, name: &str| {
         text(lang, id, &[("a", name.into()), ("value", yes_or_no(check.holds(seen)))])
     };
@@ -94,8 +94,14 @@ fn is_calculation(predicate: &Predicate) -> bool {
     TABLE.iter().all(|row| row.name != predicate.name)
 }
 
-/// A calculation, and a call without a value, are described by their operands.
-fn describe_call(lang: Lang, call: &Expression, seen: &Seen<'_>, target: Option<i64>) -> String {
+/// Describes a predicate call by its value. A calculation, or a call without a value, is described by its operands
+/// instead.
+fn describe_call(
+    lang: Lang,
+    call: &Expression,
+    seen: &CheckContext<'_>,
+    target: Option<i64>,
+) -> String {
     let Expression::Word(predicate, literals) = call else { return String::new() };
     if let Some(names) = seen.fatal_losses(predicate.name) {
         return text(lang, "progress-fatal-losses", &[("a", names.into())]);

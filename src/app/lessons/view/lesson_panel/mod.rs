@@ -15,11 +15,13 @@ pub(crate) mod screen;
 pub use slotlab_protocol::view::class::{Button, CheckView, ClassView, Hint, PartMark, TaskView};
 
 pub use moments::MomentLink;
+#[doc(hidden)]
 pub use presentation::Counted;
+pub use presentation::CountedChoice;
 pub use prose::PieceView;
 
 use crate::app::Session;
-use crate::app::lessons::{Attended, ClassMsg, PartPhase, When};
+use crate::app::lessons::{ActiveLesson, ClassMsg, PartPhase, When};
 use crate::protocol::msg::Msg;
 use crate::protocol::view::rich::Rich;
 use crate::say::{Arg, Lang, text, word};
@@ -30,7 +32,7 @@ use prose::Prose;
 
 /// The part of a lesson that is on the screen, if one is.
 pub fn draw(session: &Session) -> Option<ClassView> {
-    let draw = Draw::new(session)?;
+    let draw = PanelBuilder::new(session)?;
     let mut view = for_learner(&draw)?;
     if let Some(presentation) = &session.class.presentation {
         draw.present(presentation, &mut view);
@@ -38,14 +40,13 @@ pub fn draw(session: &Session) -> Option<ClassView> {
     Some(view)
 }
 
-fn for_learner(view: &Draw<'_>) -> Option<ClassView> {
-    let Draw { session, lesson, at, part, .. } = *view;
+fn for_learner(view: &PanelBuilder<'_>) -> Option<ClassView> {
+    let PanelBuilder { session, lesson, at, part, .. } = *view;
     let (main, side) = view.buttons();
-    let over = at.stage.is_over() && at.presented.is_none();
-    let after = view.prose(match at.stage {
-        PartPhase::Seen(seeing) => When::End(seeing),
-        _ => When::Now,
-    });
+    let is_watching = matches!(at.stage, PartPhase::Watch(_));
+    let over =
+        (at.stage.is_over() || at.result.is_some() && !is_watching) && at.presented.is_none();
+    let after = view.result_prose();
     let body = view.body();
     let mut before = view.prose(When::Begin).pieces(&part.before, at.why);
     let mut labels = session.class.part_view()?.buttons.iter().map(String::as_str);
@@ -59,10 +60,10 @@ fn for_learner(view: &Draw<'_>) -> Option<ClassView> {
     }
     let mut after = if over { after.pieces(&part.after, at.why) } else { Vec::new() };
     prose::label_buttons(&mut after, &mut labels);
-    if !session.class.shows_follow_up() {
+    if !session.class.shows_follow_up() && part.rule.is_none() {
         moments::append_evidence(&mut after, &body);
     }
-    let is_alone = session.given().is_none()
+    let is_alone = session.open_attempt().is_none()
         && at.presented.is_none()
         && !view.is_in_course()
         && lesson.challenge.is_none();
@@ -94,21 +95,27 @@ fn for_learner(view: &Draw<'_>) -> Option<ClassView> {
 
 /// A sentence of a lesson, with the values at the cursor.
 pub(crate) fn filled(session: &Session, text: &str) -> Rich {
-    Prose { session, when: When::Now }.rich(text)
+    Prose { session, when: When::Now, is_result: false }.rich(text)
 }
 
-struct Draw<'a> {
+/// A sentence that explains the open part's result.
+pub(crate) fn filled_result(session: &Session, text: &str) -> Rich {
+    PanelBuilder::new(session).map(|it| it.result_prose().rich(text)).unwrap_or_default()
+}
+
+/// Builds the panel for the open part of a lesson.
+struct PanelBuilder<'a> {
     session: &'a Session,
     lang: Lang,
     lesson: &'a ParsedLesson,
-    at: &'a Attended,
+    at: &'a ActiveLesson,
     part: &'a ParsedPart,
 }
 
-impl Draw<'_> {
-    fn new(session: &Session) -> Option<Draw<'_>> {
+impl PanelBuilder<'_> {
+    fn new(session: &Session) -> Option<PanelBuilder<'_>> {
         let (lesson, at) = session.class.open_lesson()?;
-        Some(Draw {
+        Some(PanelBuilder {
             session,
             lang: session.page.lang,
             lesson,
@@ -124,22 +131,26 @@ impl Draw<'_> {
     }
     /// Sentences with the values of this moment.
     fn prose(&self, when: When) -> Prose<'_> {
-        Prose { session: self.session, when }
+        Prose { session: self.session, when, is_result: false }
+    }
+    fn result_prose(&self) -> Prose<'_> {
+        let when = if let PartPhase::Seen(it) = self.at.stage { When::End(it) } else { When::Now };
+        Prose { session: self.session, when, is_result: true }
     }
     fn rich(&self, text: &str) -> Rich {
         self.prose(When::Begin).rich(text)
     }
 
     fn place(&self) -> String {
-        if let Some(given) = self.session.given() {
+        if let Some(given) = self.session.open_attempt() {
             return super::hand_in::place(self.session, given);
         }
         let class = &self.session.class;
-        let lessons: Vec<_> = class.library().iter().filter(|it| class.is_listed(it)).collect();
-        let chapter = chapter(self.lang, self.lesson.chapter);
-        let Some(nth) = lessons.iter().position(|own| own.id == self.lesson.id) else {
-            return chapter;
+        let lessons: Vec<_> = class.listed().filter(|it| it.1.challenge.is_none()).collect();
+        let Some(nth) = lessons.iter().position(|it| it.1.id == self.lesson.id) else {
+            return chapter(self.lang, self.lesson.chapter);
         };
+        let chapter = class.course.chapters[lessons[nth].0].title.as_str();
         let args = [
             ("chapter", Arg::from(chapter)),
             ("nth", (nth + 1).into()),
@@ -149,7 +160,7 @@ impl Draw<'_> {
         text(self.lang, "lesson-place", &args)
     }
     fn parts(&self) -> Vec<PartMark> {
-        let (all, behind) = (self.lesson.parts.iter().enumerate(), self.session.parts_behind());
+        let (all, behind) = (self.lesson.parts.iter().enumerate(), self.session.parts_passed());
         all.map(|(nth, part)| {
             let is_current = nth == self.at.part;
             let is_behind = nth < behind && !is_current;
@@ -210,12 +221,14 @@ impl Draw<'_> {
     }
     fn work(&self, exercise: &Exercise, solved: bool) -> TaskView {
         let (goals, rules) = self.session.checks().unwrap_or_default();
+        // The course and the challenges say in their own words what is missing.
+        let has_figures = !solved && self.part.rule.is_none() && self.lesson.challenge.is_none();
         let check = |yes: &'static str, no: &'static str| {
             move |((text, ask), holds): (&(String, crate::teach::Expression), bool)| CheckView {
                 text: self.rich(text),
                 holds,
                 says: self.say(if holds { yes } else { no }),
-                miss: if solved { String::new() } else { self.prose(When::Now).miss(ask) },
+                miss: if has_figures { self.prose(When::Now).miss(ask) } else { String::new() },
             }
         };
         // What was reached stays reached, wherever one goes afterwards.
@@ -255,13 +268,13 @@ impl Draw<'_> {
 
     /// The first other part whose exercise was left unsolved.
     fn skipped(&self) -> Option<usize> {
-        let mut behind = (0..self.session.parts_behind()).filter(|nth| *nth != self.at.part);
+        let mut behind = (0..self.session.parts_passed()).filter(|nth| *nth != self.at.part);
         behind.find(|nth| self.session.has_skipped(*nth))
     }
     /// Whether nothing new lies ahead: this is the last part, or an exercise that one came back to from there.
     fn is_at_end(&self) -> bool {
         let all = self.lesson.parts.len();
-        let is_made_up = self.at.stage == PartPhase::Solved && self.session.parts_behind() == all;
+        let is_made_up = self.at.stage == PartPhase::Solved && self.session.parts_passed() == all;
         self.at.part + 1 == all || is_made_up
     }
     /// Whether there is a question about the cause that was not answered.

@@ -4,24 +4,24 @@ pub use slotlab_protocol::view::class::MomentLink;
 
 use super::{PieceView, Rich, TaskView};
 use crate::app::Session;
-use crate::app::console::view::plain;
-use crate::app::lessons::Seeing;
+use crate::app::lessons::PredictionRun;
 use crate::app::lessons::moments::{self, RunMoment};
-use crate::app::narration::view::narrator::with_teller;
-use crate::app::narration::view::outage;
-use crate::app::playback::view::time_format::row;
+use crate::app::simulation::console::view::plain;
+use crate::app::simulation::narration::view::narrator::with_teller;
+use crate::app::simulation::narration::view::outage;
+use crate::app::simulation::playback::view::time_format::row;
 use crate::protocol::msg::Msg;
 use crate::words::Time;
 
-/// The moments of what was watched, and why the cluster stays down, if it does.
-pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<MomentLink>, String) {
+/// Returns the moments of a prediction's run, and the reason why the cluster stays down, if it does.
+pub(super) fn draw(session: &Session, seeing: &PredictionRun) -> (Vec<MomentLink>, String) {
     last(session, seeing, seeing.end, moments::MAX)
 }
 
 /// The same, limited to the last `count` moments up to `end`.
 pub(super) fn last(
     session: &Session,
-    seeing: &Seeing,
+    seeing: &PredictionRun,
     end: Time,
     count: usize,
 ) -> (Vec<MomentLink>, String) {

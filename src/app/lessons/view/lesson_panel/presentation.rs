@@ -1,21 +1,27 @@
 //! A presented step. It shows one thing at a time, so that large text fits, and nothing before its turn.
 
+#[doc(hidden)]
 pub use slotlab_protocol::view::class::Counted;
+pub use slotlab_protocol::view::class::CountedChoice;
 
-use super::{Button, ClassView, Draw, PieceView, TaskView, line, moments, prose};
+use super::{Button, ClassView, PanelBuilder, PieceView, TaskView, moments, prose};
 use crate::app::Session;
-use crate::app::design::view::board;
-use crate::app::lesson_input::view::submit_label;
+use crate::app::lessons::controls::view::command as real_commands;
+use crate::app::lessons::design::view::board;
+use crate::app::lessons::input::view::submit_label;
 use crate::app::lessons::presentation::Presentation;
 use crate::app::lessons::presentation::press::{Press, Reveal, is_wait};
 use crate::app::lessons::presentation::saved::{Cursor, Round};
 use crate::app::lessons::view::slides;
-use crate::app::lessons::{ClassMsg, PartPhase, Presented, When};
+use crate::app::lessons::{ClassMsg, PartPhase, Presented};
 use crate::design::Design;
+use crate::internal::key_set::display_name;
+use crate::internal::key_workload::Traffic;
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::lesson::LessonMsg;
 use crate::protocol::view::rich::{Rich, RichPiece};
-use crate::say::{Arg, text};
+use crate::say::{Arg, Lang, text};
+use crate::teach::data_line::DataLine;
 use crate::teach::{Exercise, LessonLine, Predict, TEST_LINE, Task, design_blocks};
 
 /// How many moments of a run are listed at once.
@@ -27,7 +33,7 @@ pub fn turn(session: &Session, forward: bool) -> Option<Msg> {
     Some(if forward { LessonMsg::PresentNext } else { LessonMsg::PresentBack }.into())
 }
 
-impl Draw<'_> {
+impl PanelBuilder<'_> {
     /// Reduces a learner's screen to what the class sees now.
     #[inline(never)]
     pub(super) fn present(&self, presentation: &Presentation, view: &mut ClassView) -> Option<()> {
@@ -73,11 +79,7 @@ impl Draw<'_> {
     fn explanation(&self) -> Option<Vec<PieceView>> {
         let range = self.session.lesson_state().shown_text()?;
         let pieces = [&self.part.before[..], &self.part.after].concat();
-        let prose = self.prose(if let PartPhase::Seen(seeing) = self.at.stage {
-            When::End(seeing)
-        } else {
-            When::Now
-        });
+        let prose = self.result_prose();
         let mut labels = self.session.class.part_view()?.buttons.iter().map(String::as_str);
         prose::label_buttons(&mut prose.pieces(&pieces[..range.start], None), &mut labels);
         let mut shown = prose.pieces(&pieces[range], None);
@@ -104,7 +106,12 @@ impl Draw<'_> {
                 PieceView::Text(Rich::marked(&self.say("present-test")))
             }
             (Some(label), _) => PieceView::Text(Rich(vec![RichPiece::Text(label)])),
-            (None, _) => PieceView::Output(vec![line(self.lang, current).0]),
+            (None, _) => match real_commands::of_line(self.session, current) {
+                Some(commands) => PieceView::Output(commands),
+                None => {
+                    PieceView::Text(Rich::marked(&description(self.session.page.lang, current)))
+                }
+            },
         })
     }
 
@@ -157,7 +164,7 @@ impl Draw<'_> {
             PartPhase::Seen(seeing) if 0 < presented.shown => Some(seeing),
             _ => None,
         };
-        let choices = predict.choices.iter().enumerate().map(|(nth, (text, _))| Counted {
+        let choices = predict.choices.iter().enumerate().map(|(nth, (text, _))| CountedChoice {
             text: self.rich(text),
             hands: presented.hands(self.at.part, nth),
             happened: seen.map(|seen| seen.happened == Some(nth)),
@@ -178,5 +185,15 @@ impl Draw<'_> {
             // A step that explains its result needs no diagnosis.
             cause: if presented.shown == reveals.len() { cause } else { String::new() },
         }
+    }
+}
+
+/// Describes a line that has no equivalent real command.
+fn description(lang: Lang, line: &LessonLine) -> String {
+    match DataLine::of(line) {
+        Some(DataLine::Traffic(Some(Traffic { hot_key: Some(key), .. }))) => {
+            text(lang, "traffic-make-hot", &[("key", display_name(&key).into())])
+        }
+        _ => super::line(lang, line).0,
     }
 }

@@ -3,10 +3,11 @@
 pub use slotlab_protocol::view::class::PieceView;
 
 use crate::app::Session;
-use crate::app::console::view::so_far;
-use crate::app::lesson_input::view::submit_label;
+use crate::app::lessons::input::view::submit_label;
 use crate::app::lessons::output::matching_lines;
+use crate::app::lessons::query::LessonState;
 use crate::app::lessons::{ClassMsg, When};
+use crate::app::simulation::console::view::so_far;
 use crate::protocol::msg::Msg;
 use crate::protocol::view::rich::Rich;
 use crate::say::text;
@@ -18,6 +19,8 @@ use crate::teach::{ClientLine, Expression, LessonLine, Piece, Why};
 pub(super) struct Prose<'a> {
     pub(super) session: &'a Session,
     pub(super) when: When,
+    /// Whether the text explains a finished part, whose values may have been frozen.
+    pub(super) is_result: bool,
 }
 
 impl Prose<'_> {
@@ -95,7 +98,8 @@ impl Prose<'_> {
 
     /// A sentence with its marks, and with values of the run where it has braces.
     pub(super) fn rich(&self, text: &str) -> Rich {
-        Rich::marked(&self.session.lesson_state().filled(self.session.page.lang, self.when, text))
+        let fill = if self.is_result { LessonState::filled_result } else { LessonState::filled };
+        Rich::marked(&fill(self.session.lesson_state(), self.session.page.lang, self.when, text))
     }
     /// How far a check is from holding.
     pub(super) fn miss(&self, ask: &Expression) -> String {

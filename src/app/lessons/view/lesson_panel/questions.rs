@@ -1,6 +1,6 @@
 //! The fields of a part's graded questions, and their answers in the solution.
 
-use super::{Draw, PieceView};
+use super::{PanelBuilder, PieceView};
 use crate::app::lessons::answers::QuestionState;
 use crate::app::view::build::build;
 use crate::protocol::view::lesson::AnswerField;
@@ -10,7 +10,7 @@ use crate::teach::answer_log::MAX_ANSWER_CHARS;
 use crate::teach::question::key::{AnswerKey, AnswerKind};
 use crate::teach::question::words::Unclear;
 
-impl Draw<'_> {
+impl PanelBuilder<'_> {
     pub(super) fn answer_fields(&self) -> Vec<AnswerField> {
         let questions = self.session.lesson_state().questions();
         questions.iter().enumerate().map(|(index, it)| self.answer_field(index, it)).collect()
@@ -42,7 +42,7 @@ impl Draw<'_> {
             choices: choices.into_iter().map(|it| (self.label(state, &it), it)).collect(),
             answer,
             draft: state.draft.map(str::to_owned),
-            student: self.session.given().map(|it| it.hand.name.clone()).unwrap_or_default(),
+            student: self.session.open_attempt().map(|it| it.hand.name.clone()).unwrap_or_default(),
             status: verdict.into_iter().chain(tries).collect::<Vec<_>>().join(" "),
             is_open: state.is_open(),
             is_right: state.is_right,

@@ -1,14 +1,15 @@
 //! The controls of a lesson's step: only those that the part declares, for the pointer and for the keyboard.
 
-use super::{Button, ClassView, Draw, MomentLink, TaskView};
 use crate::app::Session;
+use crate::app::lessons::view::lesson_panel::{
+    Button, ClassView, MomentLink, PanelBuilder, TaskView,
+};
 use crate::app::lessons::view::steps;
 use crate::app::lessons::{ClassMsg, PartPhase};
-use crate::app::narration::current_story::Beside;
-use crate::app::run::view::cluster_status::has_outage;
+use crate::app::simulation::narration::current_story::NarrationItem;
+use crate::app::simulation::run::view::cluster_status::has_outage;
 use crate::app::view::View;
 use crate::app::view::build::build;
-use crate::protocol::internal::bar::Section;
 use crate::protocol::internal::{Message, Navigation};
 use crate::protocol::msg::Msg;
 use crate::protocol::msg::lesson::LessonMsg;
@@ -23,7 +24,7 @@ const MAX_MOMENTS: usize = 4;
 
 pub(crate) fn draw(session: &Session, view: &View) -> LessonScreenView {
     if let Some(class) = &view.class {
-        return Draw::new(session).map(|it| it.screen(class, view)).unwrap_or_default();
+        return PanelBuilder::new(session).map(|it| it.screen(class, view)).unwrap_or_default();
     }
     let can_return = session.class.screen.original(&session.shelf).is_some();
     build!(LessonScreenView { can_return })
@@ -32,7 +33,8 @@ pub(crate) fn draw(session: &Session, view: &View) -> LessonScreenView {
 /// Whether the narration is left out: it is about the part's setup, or about replicas that the part hides.
 pub(crate) fn omits_narration(session: &Session) -> bool {
     let Some(begin) = session.class.at.as_ref().and_then(|at| at.begin()) else { return false };
-    let (Some(Beside::Chapter(story, nth)), Some(run)) = (session.beside(), &session.run) else {
+    let (Some(NarrationItem::Chapter(story, nth)), Some(run)) = (session.side_card(), &session.run)
+    else {
         return false;
     };
     let chapter = run.stories().all().nth(story).and_then(|it| it.chapters.get(nth));
@@ -60,12 +62,6 @@ pub(crate) fn allows(session: &Session, msg: &Msg) -> bool {
     })
 }
 
-/// Whether the stage has a button for this message. A part's Failures panel has its own for a partition.
-pub(crate) fn shows_tool(session: &Session, msg: &Msg) -> bool {
-    let is_in_panel = session.class.at.is_some() && session.sections().has(Section::CutNetwork);
-    allows(session, msg) && !(is_in_panel && matches!(msg, Msg::Partition(_)))
-}
-
 /// Selects the answer with this index, if a question is open and has one.
 pub(crate) fn select_answer(session: &Session, index: usize) -> Option<Msg> {
     let (lesson, at) = session.class.open_lesson().filter(|(_, at)| at.presented.is_none())?;
@@ -78,7 +74,7 @@ pub(crate) fn select_answer(session: &Session, index: usize) -> Option<Msg> {
     (index < why.choices.len()).then(|| LessonMsg::SelectAnswer(index).into())
 }
 
-impl Draw<'_> {
+impl PanelBuilder<'_> {
     #[inline(never)]
     fn screen(&self, class: &ClassView, view: &View) -> LessonScreenView {
         let state = &self.session.class;

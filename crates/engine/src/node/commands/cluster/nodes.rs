@@ -5,7 +5,7 @@
 
 use super::known;
 use crate::data::arguments::{int, is, text};
-use crate::data::{Answer, Refused};
+use crate::data::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::node::commands::Call;
@@ -16,13 +16,13 @@ use crate::words::Reply;
 use bytes::Bytes;
 use std::net::IpAddr;
 
-pub(super) fn meet(node: &mut Node, call: &mut Call<'_>) -> Answer {
+pub(super) fn meet(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     if 5 < call.argv.len() {
         return Err(too_many(call));
     }
     let (host, port) = (&call.argv[2], &call.argv[3]);
     let bad_port = |what: &str, word: &Bytes| {
-        Refused::text(format!("ERR Invalid TCP {what} port specified: {}", text(word)))
+        CommandError::text(format!("ERR Invalid TCP {what} port specified: {}", text(word)))
     };
     let base = int(port).map_err(|_| bad_port("base", port))?;
     let bus = match call.argv.get(4) {
@@ -32,13 +32,13 @@ pub(super) fn meet(node: &mut Node, call: &mut Call<'_>) -> Answer {
     let in_range = |port: i64| u16::try_from(port).ok().filter(|port| *port != 0);
     for (port, name) in [(base, "Port"), (bus, "Cluster bus port")] {
         if in_range(port).is_none() && node.profile.rules().checks_port_range {
-            return Err(Refused::text(format!("ERR {name} number is out of range")));
+            return Err(CommandError::text(format!("ERR {name} number is out of range")));
         }
     }
     let ip: Option<IpAddr> = text(host).parse().ok();
     let (Some(ip), Some(base), Some(bus)) = (ip, in_range(base), in_range(bus)) else {
         let address = format!("{}:{}", text(host), text(port));
-        return Err(Refused::text(format!("ERR Invalid node address specified: {address}")));
+        return Err(CommandError::text(format!("ERR Invalid node address specified: {address}")));
     };
     log_request(node, call, format_args!("Cluster meet {ip}:{base}"));
     node.in_cluster(call.now, call.out, |cluster, cx| cluster.meet(ip.into(), base, bus, cx));
@@ -51,12 +51,13 @@ fn log_request(node: &Node, call: &mut Call<'_>, what: std::fmt::Arguments<'_>) 
     }
 }
 
-/// FAILOVER, MEET and RESET have an arity that is a minimum; what is too much they say themselves.
-fn too_many(call: &Call<'_>) -> Refused {
-    Refused::UnknownOrArity { sub: text(&call.argv[1]), of: "CLUSTER" }
+/// The error for too many arguments. `FAILOVER`, `MEET` and `RESET` check this themselves, since their arity is only a
+/// minimum.
+fn too_many(call: &Call<'_>) -> CommandError {
+    CommandError::UnknownOrArity { sub: text(&call.argv[1]), of: "CLUSTER" }
 }
 
-pub(super) fn forget(node: &mut Node, call: &mut Call<'_>) -> Answer {
+pub(super) fn forget(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let peer = match known(node, &call.argv[2]) {
         Err(_)
             if crate::words::NodeId::from_hex(&call.argv[2])
@@ -67,10 +68,10 @@ pub(super) fn forget(node: &mut Node, call: &mut Call<'_>) -> Answer {
         peer => peer?,
     };
     if peer == PeerIx::MYSELF {
-        return Err(Refused::text("ERR I tried hard but I can't forget myself..."));
+        return Err(CommandError::text("ERR I tried hard but I can't forget myself..."));
     }
     if node.cluster.is_replica() && node.cluster.me().master() == Some(peer) {
-        return Err(Refused::text("ERR Can't forget my master!"));
+        return Err(CommandError::text("ERR Can't forget my master!"));
     }
     log_request(node, call, format_args!("Cluster forget {}", node.cluster.peer(peer).id()));
     node.in_cluster(call.now, call.out, |cluster, cx| cluster.forget(peer, cx));
@@ -78,7 +79,7 @@ pub(super) fn forget(node: &mut Node, call: &mut Call<'_>) -> Answer {
 }
 
 /// Valkey's REPLICATE, which also takes NO ONE.
-pub(super) fn replicate_or_leave(node: &mut Node, call: &mut Call<'_>) -> Answer {
+pub(super) fn replicate_or_leave(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     match &call.argv[2..] {
         [_] => return replicate(node, call),
         [no, one] if is(no, "no") && is(one, "one") => {}
@@ -94,18 +95,18 @@ pub(super) fn replicate_or_leave(node: &mut Node, call: &mut Call<'_>) -> Answer
     Ok(Reply::OK)
 }
 
-pub(super) fn replicate(node: &mut Node, call: &mut Call<'_>) -> Answer {
+pub(super) fn replicate(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let master = known(node, &call.argv[2])?;
     if master == PeerIx::MYSELF {
-        return Err(Refused::text("ERR Can't replicate myself"));
+        return Err(CommandError::text("ERR Can't replicate myself"));
     }
     if node.cluster.peer(master).is_replica() {
-        return Err(Refused::text("ERR I can only replicate a master, not a replica."));
+        return Err(CommandError::text("ERR I can only replicate a master, not a replica."));
     }
     let me = node.cluster.me();
     let is_empty = me.slots().is_empty() && node.keyspace.is_empty();
     if !me.is_replica() && !is_empty {
-        return Err(Refused::text(
+        return Err(CommandError::text(
             "ERR To set a master the node must be empty and without assigned slots.",
         ));
     }
@@ -113,24 +114,24 @@ pub(super) fn replicate(node: &mut Node, call: &mut Call<'_>) -> Answer {
     Ok(Reply::OK)
 }
 
-pub(super) fn failover(node: &mut Node, call: &mut Call<'_>) -> Answer {
+pub(super) fn failover(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let mode = match &call.argv[2..] {
         [] => ManualMode::Default,
         [word] if is(word, "force") => ManualMode::Force,
         [word] if is(word, "takeover") => ManualMode::Takeover,
-        [_] => return Err(Refused::Syntax),
+        [_] => return Err(CommandError::Syntax),
         _ => return Err(too_many(call)),
     };
     let me = node.cluster.me();
     if !me.is_replica() {
-        return Err(Refused::text("ERR You should send CLUSTER FAILOVER to a replica"));
+        return Err(CommandError::text("ERR You should send CLUSTER FAILOVER to a replica"));
     }
     let Some(master) = me.master().map(|master| node.cluster.peer(master)) else {
-        return Err(Refused::text("ERR I'm a replica but my master is unknown to me"));
+        return Err(CommandError::text("ERR I'm a replica but my master is unknown to me"));
     };
     let reachable = !master.has_failed() && master.is_linked();
     if mode == ManualMode::Default && !reachable {
-        return Err(Refused::text(
+        return Err(CommandError::text(
             "ERR Master is down or failed, please use CLUSTER FAILOVER FORCE",
         ));
     }
@@ -138,16 +139,16 @@ pub(super) fn failover(node: &mut Node, call: &mut Call<'_>) -> Answer {
     Ok(Reply::OK)
 }
 
-pub(super) fn reset(node: &mut Node, call: &mut Call<'_>) -> Answer {
+pub(super) fn reset(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let hard = match &call.argv[2..] {
         [] => false,
         [word] if is(word, "hard") => true,
         [word] if is(word, "soft") => false,
-        [_] => return Err(Refused::Syntax),
+        [_] => return Err(CommandError::Syntax),
         _ => return Err(too_many(call)),
     };
     if !node.cluster.is_replica() && !node.keyspace.is_empty() {
-        return Err(Refused::text(
+        return Err(CommandError::text(
             "ERR CLUSTER RESET can't be called with master nodes containing keys",
         ));
     }
@@ -156,25 +157,25 @@ pub(super) fn reset(node: &mut Node, call: &mut Call<'_>) -> Answer {
     Ok(Reply::OK)
 }
 
-pub(super) fn set_epoch(node: &mut Node, call: &mut Call<'_>) -> Answer {
+pub(super) fn set_epoch(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let number = int(&call.argv[2])?;
     let Ok(epoch) = u64::try_from(number) else {
-        return Err(Refused::text(format!("ERR Invalid config epoch specified: {number}")));
+        return Err(CommandError::text(format!("ERR Invalid config epoch specified: {number}")));
     };
     if 1 < node.cluster.known() {
-        return Err(Refused::text(
+        return Err(CommandError::text(
             "ERR The user can assign a config epoch only when the node does not know any other \
              node.",
         ));
     }
     if node.cluster.me().config_epoch() != Epoch(0) {
-        return Err(Refused::text("ERR Node config epoch is already non-zero"));
+        return Err(CommandError::text("ERR Node config epoch is already non-zero"));
     }
     node.cluster.set_config_epoch(Epoch(epoch), call.out);
     Ok(Reply::OK)
 }
 
-pub(super) fn bumpepoch(node: &mut Node, call: &mut Call<'_>) -> Answer {
+pub(super) fn bumpepoch(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let (word, epoch) = match node.cluster.bump_epoch_and_save(call.out) {
         Some(epoch) => ("BUMPED", epoch),
         None => ("STILL", node.cluster.me().config_epoch()),
@@ -182,7 +183,7 @@ pub(super) fn bumpepoch(node: &mut Node, call: &mut Call<'_>) -> Answer {
     Ok(Reply::Simple(Bytes::from(format!("{word} {epoch}"))))
 }
 
-pub(super) fn saveconfig(node: &mut Node, _: &mut Call<'_>) -> Answer {
+pub(super) fn saveconfig(node: &mut Node, _: &mut Call<'_>) -> CommandResult {
     node.cluster.save_config();
     Ok(Reply::OK)
 }

@@ -5,7 +5,7 @@
 
 use super::known;
 use crate::data::arguments::int;
-use crate::data::{Answer, Refused};
+use crate::data::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::cluster::{Peer, PeerIx};
 use crate::node::commands::Call;
@@ -18,21 +18,21 @@ use crate::words::{Reply, Slot};
 use bytes::Bytes;
 use std::fmt::Write;
 
-pub(super) fn myid(node: &mut Node, _: &mut Call<'_>) -> Answer {
+pub(super) fn myid(node: &mut Node, _: &mut Call<'_>) -> CommandResult {
     Ok(Reply::bulk(node.cluster.myself().to_string()))
 }
 
-pub(super) fn keyslot(_: &mut Node, call: &mut Call<'_>) -> Answer {
+pub(super) fn keyslot(_: &mut Node, call: &mut Call<'_>) -> CommandResult {
     Ok(Reply::Int(i64::from(Slot::of(&call.argv[2]).number())))
 }
 
-pub(super) fn nodes(node: &mut Node, _: &mut Call<'_>) -> Answer {
+pub(super) fn nodes(node: &mut Node, _: &mut Call<'_>) -> CommandResult {
     Ok(Reply::Verbatim(Bytes::from(node.cluster.topology().to_string())))
 }
 
-pub(super) fn countkeysinslot(node: &mut Node, call: &mut Call<'_>) -> Answer {
+pub(super) fn countkeysinslot(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let slot = u16::try_from(int(&call.argv[2])?).ok().and_then(Slot::new);
-    let slot = slot.ok_or_else(|| Refused::text("ERR Invalid slot"))?;
+    let slot = slot.ok_or_else(|| CommandError::text("ERR Invalid slot"))?;
     Ok(Reply::Int(if hides_keys(node, slot) {
         0
     } else {
@@ -47,34 +47,34 @@ fn hides_keys(node: &Node, slot: Slot) -> bool {
         && node.cluster.importing(slot).is_none()
 }
 
-pub(super) fn getkeysinslot(node: &mut Node, call: &mut Call<'_>) -> Answer {
+pub(super) fn getkeysinslot(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let slot = u16::try_from(int(&call.argv[2])?).ok().and_then(Slot::new);
     let count = usize::try_from(int(&call.argv[3])?).ok();
     let (Some(slot), Some(count)) = (slot, count) else {
-        return Err(Refused::text("ERR Invalid slot or number of keys"));
+        return Err(CommandError::text("ERR Invalid slot or number of keys"));
     };
     let keys =
         node.keyspace.slot_keys(slot).take(if hides_keys(node, slot) { 0 } else { count }).cloned();
     Ok(Reply::Array(keys.map(Reply::Bulk).collect()))
 }
 
-pub(super) fn reports(node: &mut Node, call: &mut Call<'_>) -> Answer {
+pub(super) fn reports(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let peer = known(node, &call.argv[2])?;
     let timeout = node.config.cluster_node_timeout;
     Ok(Reply::Int(node.cluster.failure_reports(call.now, peer, timeout) as i64))
 }
 
-pub(super) fn replicas(node: &mut Node, call: &mut Call<'_>) -> Answer {
+pub(super) fn replicas(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let master = known(node, &call.argv[2])?;
     let master = node.cluster.peer(master);
     if master.is_replica() {
-        return Err(Refused::text("ERR The specified node is not a master"));
+        return Err(CommandError::text("ERR The specified node is not a master"));
     }
     let line = |replica| Reply::bulk(node.cluster.node_line(replica).to_string());
     Ok(Reply::Array(master.replicas().map(line).collect()))
 }
 
-pub(super) fn info(node: &mut Node, call: &mut Call<'_>) -> Answer {
+pub(super) fn info(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let cluster = &node.cluster;
     let slots_of = |flags: Flags| {
         let failed = cluster.peers().filter(|(_, peer)| peer.flags().has(flags));
@@ -122,7 +122,7 @@ fn offset_of(node: &Node, ix: PeerIx, peer: Peer<'_>) -> u64 {
     if ix == PeerIx::MYSELF { node.replication.bus_offset() } else { peer.offset() }
 }
 
-pub(super) fn slots(node: &mut Node, _: &mut Call<'_>) -> Answer {
+pub(super) fn slots(node: &mut Node, _: &mut Call<'_>) -> CommandResult {
     let mut rows: Vec<(Slot, Reply)> = Vec::new();
     for (ix, peer) in node.cluster.peers() {
         for (first, last) in peer.slots().ranges() {
@@ -171,7 +171,7 @@ fn ip(peer: Peer<'_>) -> Reply {
     Reply::bulk(peer.ip().map(|ip| ip.to_string()).unwrap_or_default())
 }
 
-pub(super) fn shards(node: &mut Node, _: &mut Call<'_>) -> Answer {
+pub(super) fn shards(node: &mut Node, _: &mut Call<'_>) -> CommandResult {
     let (cluster, rules) = (&node.cluster, node.profile.rules());
     // With shard ids a replaced master stays in its shard.
     let mut shards: Vec<(NodeId, SlotSet, Vec<Reply>)> = Vec::new();
@@ -232,7 +232,7 @@ fn member(node: &Node, ix: PeerIx) -> Reply {
     Reply::Map(rows.into_iter().map(|(name, value)| (Reply::bulk(name), value)).collect())
 }
 
-pub(super) fn links(node: &mut Node, _: &mut Call<'_>) -> Answer {
+pub(super) fn links(node: &mut Node, _: &mut Call<'_>) -> CommandResult {
     let row = |row: crate::node::cluster::LinkRow| {
         let direction = if row.outbound { "to" } else { "from" };
         let (used, allocated) = node.cluster.send_buffer(row.link);

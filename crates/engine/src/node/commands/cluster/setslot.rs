@@ -4,7 +4,7 @@
 
 use super::{find, known, slot};
 use crate::data::arguments::{is, lower, text};
-use crate::data::{Answer, Refused};
+use crate::data::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::node::commands::waits::{Wait, timeout};
@@ -23,25 +23,27 @@ enum Change {
 }
 
 /// Checks the command and executes it here.
-pub(super) fn apply(node: &mut Node, argv: &Argv, now: Time, out: &mut Outbox) -> Answer {
+pub(super) fn apply(node: &mut Node, argv: &Argv, now: Time, out: &mut Outbox) -> CommandResult {
     let (slot, change) = check(node, argv)?;
     execute(node, slot, change, now, out);
     Ok(Reply::OK)
 }
 
-fn check(node: &Node, argv: &Argv) -> Result<(Slot, Change), Refused> {
+fn check(node: &Node, argv: &Argv) -> Result<(Slot, Change), CommandError> {
     if node.cluster.is_replica() {
-        return Err(Refused::text("ERR Please use SETSLOT only with masters."));
+        return Err(CommandError::text("ERR Please use SETSLOT only with masters."));
     }
     let slot = slot(&argv[2])?;
     node.check_no_atomic_migration(slot)?;
     let is_mine = node.cluster.owner(slot) == Some(PeerIx::MYSELF);
     let change = match (lower(&argv[3]).as_str(), &argv[4..]) {
         ("migrating", [_]) if !is_mine => {
-            return Err(Refused::text(format!("ERR I'm not the owner of hash slot {slot}")));
+            return Err(CommandError::text(format!("ERR I'm not the owner of hash slot {slot}")));
         }
         ("importing", [_]) if is_mine => {
-            return Err(Refused::text(format!("ERR I'm already the owner of hash slot {slot}")));
+            return Err(CommandError::text(format!(
+                "ERR I'm already the owner of hash slot {slot}"
+            )));
         }
         ("migrating", [id]) => Change::Migrating(other_master(node, id)?),
         ("importing", [id]) => Change::Importing(other_master(node, id)?),
@@ -50,7 +52,7 @@ fn check(node: &Node, argv: &Argv) -> Result<(Slot, Change), Refused> {
         }
         ("node", [id]) => Change::Node(new_owner(node, slot, id)?),
         _ => {
-            return Err(Refused::text(
+            return Err(CommandError::text(
                 "ERR Invalid CLUSTER SETSLOT action or number of arguments. Try CLUSTER HELP",
             ));
         }
@@ -58,7 +60,7 @@ fn check(node: &Node, argv: &Argv) -> Result<(Slot, Change), Refused> {
     let is_to_myself =
         matches!(change, Change::Migrating(PeerIx::MYSELF) | Change::Importing(PeerIx::MYSELF));
     if is_to_myself && node.profile.rules().replicated_setslot {
-        return Err(Refused::text("ERR Target node is myself"));
+        return Err(CommandError::text("ERR Target node is myself"));
     }
     Ok((slot, change))
 }
@@ -85,9 +87,9 @@ pub(super) fn replicated(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     start(node, call).unwrap_or_else(Outcome::from)
 }
 
-fn start(node: &mut Node, call: &mut Call<'_>) -> Result<Outcome, Refused> {
+fn start(node: &mut Node, call: &mut Call<'_>) -> Result<Outcome, CommandError> {
     if !node.config.cluster_enabled {
-        return Err(Refused::ClusterOff);
+        return Err(CommandError::ClusterOff);
     }
     let end = call
         .argv
@@ -97,7 +99,7 @@ fn start(node: &mut Node, call: &mut Call<'_>) -> Result<Outcome, Refused> {
         .map_or(call.argv.len(), |at| at + 4);
     let ms = match &call.argv[end..] {
         [] => DEFAULT_TIMEOUT,
-        [_] => return Err(Refused::text("ERR Missing timeout value")),
+        [_] => return Err(CommandError::text("ERR Missing timeout value")),
         [_, ms, ..] => timeout(ms)?,
     };
     let argv = Argv::new(call.argv[..end].iter().cloned());
@@ -143,24 +145,24 @@ impl Node {
     }
 }
 
-fn other_master(node: &Node, id: &[u8]) -> Result<PeerIx, Refused> {
-    let unknown = || Refused::text(format!("ERR I don't know about node {}", text(id)));
+fn other_master(node: &Node, id: &[u8]) -> Result<PeerIx, CommandError> {
+    let unknown = || CommandError::text(format!("ERR I don't know about node {}", text(id)));
     must_be_master(node, find(node, id).ok_or_else(unknown)?)
 }
 
-fn must_be_master(node: &Node, ix: PeerIx) -> Result<PeerIx, Refused> {
+fn must_be_master(node: &Node, ix: PeerIx) -> Result<PeerIx, CommandError> {
     if node.cluster.peer(ix).is_replica() {
-        Err(Refused::text("ERR Target node is not a master"))
+        Err(CommandError::text("ERR Target node is not a master"))
     } else {
         Ok(ix)
     }
 }
 
-fn new_owner(node: &Node, slot: Slot, id: &[u8]) -> Result<PeerIx, Refused> {
+fn new_owner(node: &Node, slot: Slot, id: &[u8]) -> Result<PeerIx, CommandError> {
     let to = must_be_master(node, known(node, id)?)?;
     let mine = node.cluster.owner(slot) == Some(PeerIx::MYSELF);
     if mine && to != PeerIx::MYSELF && node.keyspace.has_keys_in(slot) {
-        return Err(Refused::text(format!(
+        return Err(CommandError::text(format!(
             "ERR Can't assign hashslot {slot} to a different node while I still hold keys for this \
              hash slot."
         )));

@@ -2,14 +2,14 @@
 
 use super::slot;
 use crate::data::arguments::{int, is, text};
-use crate::data::{Answer, Refused};
+use crate::data::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::commands::Call;
 use crate::words::order::Arrange;
 use crate::words::{Reply, Slot};
 use bytes::Bytes;
 
-pub(super) fn slot_stats(node: &mut Node, call: &mut Call<'_>) -> Answer {
+pub(super) fn slot_stats(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let me = node.cluster.me();
     let served = me.master().map_or(me, |master| node.cluster.peer(master)).slots();
     let mut rows: Vec<(Slot, usize)> =
@@ -18,7 +18,7 @@ pub(super) fn slot_stats(node: &mut Node, call: &mut Call<'_>) -> Answer {
         [word, first, last] if is(word, "slotsrange") => {
             let (first, last) = (slot(first)?, slot(last)?);
             if last < first {
-                return Err(Refused::text(format!(
+                return Err(CommandError::text(format!(
                     "ERR Start slot number {first} is greater than end slot number {last}"
                 )));
             }
@@ -26,7 +26,7 @@ pub(super) fn slot_stats(node: &mut Node, call: &mut Call<'_>) -> Answer {
         }
         [word, metric, options @ ..] if is(word, "orderby") => {
             if !is(metric, "key-count") {
-                return Err(Refused::text("ERR Unrecognized sort metric for ORDERBY."));
+                return Err(CommandError::text("ERR Unrecognized sort metric for ORDERBY."));
             }
             let (limit, ascending) = read_order(options)?;
             rows.arrange_by(|&(slot, keys)| {
@@ -34,7 +34,7 @@ pub(super) fn slot_stats(node: &mut Node, call: &mut Call<'_>) -> Answer {
             });
             rows.truncate(limit);
         }
-        _ => return Err(Refused::UnknownOrArity { sub: text(&call.argv[1]), of: "CLUSTER" }),
+        _ => return Err(CommandError::UnknownOrArity { sub: text(&call.argv[1]), of: "CLUSTER" }),
     }
     let row = |(slot, keys): (Slot, usize)| {
         let metrics = Reply::Map(vec![(Reply::bulk("key-count"), Reply::Int(keys as i64))]);
@@ -43,8 +43,8 @@ pub(super) fn slot_stats(node: &mut Node, call: &mut Call<'_>) -> Answer {
     Ok(Reply::Array(rows.into_iter().map(row).collect()))
 }
 
-/// `[LIMIT n] [ASC | DESC]`
-fn read_order(mut words: &[Bytes]) -> Result<(usize, bool), Refused> {
+/// Parses `[LIMIT n] [ASC | DESC]` into the limit and whether the order is ascending.
+fn read_order(mut words: &[Bytes]) -> Result<(usize, bool), CommandError> {
     let (mut limit, mut ascending) = (None, None);
     while !words.is_empty() {
         let is_repeated;
@@ -53,7 +53,7 @@ fn read_order(mut words: &[Bytes]) -> Result<(usize, bool), Refused> {
                 let number =
                     int(number).ok().filter(|number| (1..=Slot::COUNT.into()).contains(number));
                 let number = number.ok_or_else(|| {
-                    Refused::text(
+                    CommandError::text(
                         "ERR Limit has to lie in between 1 and 16384 (maximum number of slots).",
                     )
                 })?;
@@ -62,10 +62,12 @@ fn read_order(mut words: &[Bytes]) -> Result<(usize, bool), Refused> {
             [word, rest @ ..] if is(word, "asc") || is(word, "desc") => {
                 (ascending.replace(is(word, "asc")).is_some(), rest)
             }
-            _ => return Err(Refused::Syntax),
+            _ => return Err(CommandError::Syntax),
         };
         if is_repeated {
-            return Err(Refused::text("ERR Multiple filters of the same type are disallowed."));
+            return Err(CommandError::text(
+                "ERR Multiple filters of the same type are disallowed.",
+            ));
         }
     }
     Ok((limit.unwrap_or(usize::MAX), ascending.unwrap_or(false)))

@@ -4,7 +4,7 @@
 
 use super::slot;
 
-use crate::data::{Answer, Refused};
+use crate::data::{CommandError, CommandResult};
 use crate::node::Node;
 
 use crate::node::commands::Call;
@@ -13,43 +13,45 @@ use bytes::Bytes;
 
 /// Whether slots are given or taken.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Way {
+enum SlotAction {
     Add,
     Delete,
 }
 
-/// The slots of ranges, if all of them may be given or taken.
-fn checked(node: &Node, ranges: &[(Slot, Slot)], way: Way) -> Result<SlotSet, Refused> {
+/// Collects the slots of `ranges`, or fails if one is repeated or cannot be assigned or unassigned.
+fn checked(node: &Node, ranges: &[(Slot, Slot)], way: SlotAction) -> Result<SlotSet, CommandError> {
     let mut set = SlotSet::EMPTY;
     for &(first, last) in ranges {
         for slot in (first.number()..=last.number()).filter_map(Slot::new) {
             let owned = node.cluster.owner(slot).is_some();
             let problem = match way {
-                Way::Add if owned => Some("is already busy"),
-                Way::Delete if !owned => Some("is already unassigned"),
-                Way::Add | Way::Delete if !set.insert(slot) => Some("specified multiple times"),
-                Way::Add | Way::Delete => None,
+                SlotAction::Add if owned => Some("is already busy"),
+                SlotAction::Delete if !owned => Some("is already unassigned"),
+                SlotAction::Add | SlotAction::Delete if !set.insert(slot) => {
+                    Some("specified multiple times")
+                }
+                SlotAction::Add | SlotAction::Delete => None,
             };
             if let Some(problem) = problem {
-                return Err(Refused::text(format!("ERR Slot {slot} {problem}")));
+                return Err(CommandError::text(format!("ERR Slot {slot} {problem}")));
             }
         }
     }
     Ok(set)
 }
 
-fn single(words: &[Bytes]) -> Result<Vec<(Slot, Slot)>, Refused> {
+fn single(words: &[Bytes]) -> Result<Vec<(Slot, Slot)>, CommandError> {
     words.iter().map(|word| slot(word).map(|slot| (slot, slot))).collect()
 }
 
-fn ranges(name: &str, words: &[Bytes]) -> Result<Vec<(Slot, Slot)>, Refused> {
+fn ranges(name: &str, words: &[Bytes]) -> Result<Vec<(Slot, Slot)>, CommandError> {
     if !words.len().is_multiple_of(2) {
-        return Err(Refused::WrongArity(name.into()));
+        return Err(CommandError::WrongArity(name.into()));
     }
     let range = |pair: &[Bytes]| {
         let (first, last) = (slot(&pair[0])?, slot(&pair[1])?);
         if last < first {
-            return Err(Refused::text(format!(
+            return Err(CommandError::text(format!(
                 "ERR start slot number {first} is greater than end slot number {last}"
             )));
         }
@@ -58,33 +60,33 @@ fn ranges(name: &str, words: &[Bytes]) -> Result<Vec<(Slot, Slot)>, Refused> {
     words.chunks_exact(2).map(range).collect()
 }
 
-pub(super) fn addslots(node: &mut Node, call: &mut Call<'_>) -> Answer {
-    let slots = checked(node, &single(&call.argv[2..])?, Way::Add)?;
+pub(super) fn addslots(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
+    let slots = checked(node, &single(&call.argv[2..])?, SlotAction::Add)?;
     node.cluster.add_slots(&slots);
     Ok(Reply::OK)
 }
 
-pub(super) fn addslotsrange(node: &mut Node, call: &mut Call<'_>) -> Answer {
-    let slots = checked(node, &ranges(call.command.name, &call.argv[2..])?, Way::Add)?;
+pub(super) fn addslotsrange(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
+    let slots = checked(node, &ranges(call.command.name, &call.argv[2..])?, SlotAction::Add)?;
     node.cluster.add_slots(&slots);
     Ok(Reply::OK)
 }
 
-pub(super) fn delslots(node: &mut Node, call: &mut Call<'_>) -> Answer {
-    let slots = checked(node, &single(&call.argv[2..])?, Way::Delete)?;
+pub(super) fn delslots(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
+    let slots = checked(node, &single(&call.argv[2..])?, SlotAction::Delete)?;
     node.cluster.del_slots(&slots);
     Ok(Reply::OK)
 }
 
-pub(super) fn delslotsrange(node: &mut Node, call: &mut Call<'_>) -> Answer {
-    let slots = checked(node, &ranges(call.command.name, &call.argv[2..])?, Way::Delete)?;
+pub(super) fn delslotsrange(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
+    let slots = checked(node, &ranges(call.command.name, &call.argv[2..])?, SlotAction::Delete)?;
     node.cluster.del_slots(&slots);
     Ok(Reply::OK)
 }
 
-pub(super) fn flushslots(node: &mut Node, _: &mut Call<'_>) -> Answer {
+pub(super) fn flushslots(node: &mut Node, _: &mut Call<'_>) -> CommandResult {
     if !node.keyspace.is_empty() {
-        return Err(Refused::text("ERR DB must be empty to perform CLUSTER FLUSHSLOTS."));
+        return Err(CommandError::text("ERR DB must be empty to perform CLUSTER FLUSHSLOTS."));
     }
     node.cluster.flush_slots();
     Ok(Reply::OK)

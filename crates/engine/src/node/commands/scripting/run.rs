@@ -4,12 +4,12 @@
 //! Spec: redirections 6.
 
 use super::syntax::{Expression, Operator, Statement};
-use crate::data::Refused;
+use crate::data::CommandError;
 use crate::data::row::CommandFlags;
 use crate::node::Node;
 use crate::node::commands::acl_log::{Context, check_and_log};
 use crate::node::commands::index::look_up;
-use crate::node::commands::monitor::Shown;
+use crate::node::commands::monitor::MonitorSource;
 use crate::node::commands::users::Denial;
 use crate::node::commands::{Call, Command, FEW_REPLICAS, Outcome};
 use crate::node::memory::OOM;
@@ -56,7 +56,7 @@ impl Value {
 }
 
 /// An error of `redis.call`, which ends the script.
-pub(super) struct Raised {
+pub(super) struct ScriptFailure {
     pub text: String,
     pub line: usize,
 }
@@ -67,7 +67,7 @@ pub(super) fn run(
     call: &mut Call<'_>,
     script: &[Statement],
     key_count: usize,
-) -> Result<Reply, Raised> {
+) -> Result<Reply, ScriptFailure> {
     let argv = call.argv.clone();
     let (keys, arguments) = argv[3..].split_at(key_count);
     node.clients.kept.declared = keys.to_vec();
@@ -86,8 +86,8 @@ struct Run<'a, 'call> {
 }
 
 impl Run<'_, '_> {
-    /// The value of the `return` that ended it, if one did.
-    fn block(&mut self, block: &[Statement]) -> Result<Option<Value>, Raised> {
+    /// Executes a block. Returns the value of the `return` statement that ended it, if any.
+    fn block(&mut self, block: &[Statement]) -> Result<Option<Value>, ScriptFailure> {
         let outer_locals = self.locals.len();
         for statement in block {
             match statement {
@@ -109,7 +109,7 @@ impl Run<'_, '_> {
         Ok(None)
     }
 
-    fn value(&mut self, expression: &Expression) -> Result<Value, Raised> {
+    fn value(&mut self, expression: &Expression) -> Result<Value, ScriptFailure> {
         let nth = |words: &[Bytes], index: usize| {
             let word = index.checked_sub(1).and_then(|at| words.get(at));
             word.map_or(Value::Nil, |word| Value::Reply(Reply::Bulk(word.clone())))
@@ -131,7 +131,7 @@ impl Run<'_, '_> {
                 match self.command(words).unwrap_or_else(Reply::error) {
                     Reply::Error(text) if !protected => {
                         let text = String::from_utf8_lossy(&text).into_owned();
-                        return Err(Raised { text, line: *line });
+                        return Err(ScriptFailure { text, line: *line });
                     }
                     Reply::Nil => Value::Bool(false),
                     reply => Value::Reply(reply),
@@ -151,7 +151,7 @@ impl Run<'_, '_> {
         })
     }
 
-    fn values(&mut self, expressions: &[Expression]) -> Result<Vec<Value>, Raised> {
+    fn values(&mut self, expressions: &[Expression]) -> Result<Vec<Value>, ScriptFailure> {
         expressions.iter().map(|expression| self.value(expression)).collect()
     }
 
@@ -177,7 +177,7 @@ impl Run<'_, '_> {
         self.has_written |= command.flags.has(CommandFlags::WRITE);
         self.check_route(command, &argv)?;
         let Call { now, conn, .. } = *self.call;
-        let (may_block, shown, out) = (false, Shown::ByScript, &mut *self.call.out);
+        let (may_block, shown, out) = (false, MonitorSource::ByScript, &mut *self.call.out);
         match self.node.run(&mut Call { now, conn, argv, command, may_block, shown, out }) {
             Outcome::Reply(reply) => Ok(as_seen_by_lua(reply)),
             Outcome::Silent | Outcome::Blocked => Ok(Reply::Nil),
@@ -208,7 +208,7 @@ impl Run<'_, '_> {
             return Ok(());
         }
         if node.replication.master().is_some() && node.config.replica_read_only {
-            return Err(Refused::ReadOnlyReplica.to_string());
+            return Err(CommandError::ReadOnlyReplica.to_string());
         }
         if node.has_too_few_replicas() {
             return Err(FEW_REPLICAS.into());

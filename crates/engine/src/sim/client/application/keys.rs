@@ -59,7 +59,7 @@ impl World {
         self.history.has_unrecorded_writes |= MAX_RECORDED_KEYS < spec.count;
         let seeds = self.seed_addresses(at, &spec.access.seeds);
         let process = KeyProcess::adding(keys, &spec.access, &seeds, self.seed);
-        self.clients.key_writers.running.push(ClientId(self.clients.number()));
+        self.clients.key_writers.running.push(ClientId(self.clients.next_id()));
         Some(self.add_application(at, Process::Keys(Box::new(process)), trace))
     }
 

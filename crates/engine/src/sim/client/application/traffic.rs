@@ -88,7 +88,7 @@ impl World {
         let seeds = self.seed_addresses(at, &access.seeds);
         let process = KeyProcess::traffic(settings.clone(), &access, &seeds, self.seed);
         self.clients.traffic = Some(RunningTraffic {
-            client: ClientId(self.clients.number()),
+            client: ClientId(self.clients.next_id()),
             settings,
             access,
             counts: RequestCounts::default(),

@@ -4,7 +4,7 @@
 //! failure to connect meanwhile. Any other request is an auxiliary operation of its own.
 
 use super::{ClientProgram, ProgramKind};
-use crate::cli::io::{CliAnswer, Request, Then};
+use crate::cli::io::{CliAnswer, Request, StepOutcome};
 use crate::manager::Process;
 use crate::shapes::action::Place;
 use crate::shapes::spec::ContainerIx;
@@ -69,10 +69,10 @@ impl ProgramKind {
 }
 
 impl World {
-    /// A program has run until its next request or its end.
-    pub(super) fn record_step(&mut self, client: ClientId, then: &Then) -> Option<()> {
+    /// Updates the history after a program has run until its next request or its exit.
+    pub(super) fn record_step(&mut self, client: ClientId, then: &StepOutcome) -> Option<()> {
         let ClientProgram { run, operations, links, .. } = self.program_mut(client)?;
-        let request = if let Then::Ask(request) = then { Some(request) } else { None };
+        let request = if let StepOutcome::Ask(request) = then { Some(request) } else { None };
         let (sender, command) = ((client, run.client_kind()), request.and_then(|_| run.command()));
         let ended = operations.current.take_if(|(_, current)| {
             let goes_on = |(argv, is_retry): &(Argv, bool)| {

@@ -1,6 +1,6 @@
 //! The kinds of programs that can be started.
 
-use super::commands::{Commands, with_password};
+use super::shell_script::{ContainerScript, with_password};
 use super::{Command, ProgramKind};
 use crate::cli::io::CliEnv;
 use crate::internal::pins;
@@ -33,7 +33,7 @@ impl World {
     ) -> ClientId {
         let env =
             CliEnv { term_xterm: true, stdin_tty: true, stdout_tty: true, ..CliEnv::default() };
-        let run = self.redis_cli(at, &self.words_in(at, argv), env);
+        let run = self.redis_cli(at, &self.cli_args_at(at, argv), env);
         let command = Command { run, stdin: None, owner: None };
         self.start_program(at, command, because, log)
     }
@@ -52,13 +52,13 @@ impl World {
         let run = match (argv, at) {
             // Redis has no command of this name.
             ([shell, flag, _, ..], Place::Container(ix)) if shell == "sh" && flag == "-c" => {
-                ProgramKind::Shell(Box::new(Commands::new(
-                    self.start_of(ix, argv, stdin),
+                ProgramKind::Shell(Box::new(ContainerScript::new(
+                    self.shell_start_in(ix, argv, stdin),
                     self,
                     at,
                 )))
             }
-            _ => self.redis_cli(at, &self.words_in(at, argv), CliEnv::default()),
+            _ => self.redis_cli(at, &self.cli_args_at(at, argv), CliEnv::default()),
         };
         self.start_program(at, Command { run, stdin, owner }, because, log)
     }
@@ -72,7 +72,7 @@ impl World {
         entry: EntryId,
         log: &mut dyn Log,
     ) -> ClientId {
-        let workload = Workload::new(load, self.clients.number(), self.front_door(door));
+        let workload = Workload::new(load, self.clients.next_id(), self.front_door(door));
         let run = ProgramKind::Workload(Box::new(workload));
         self.start_program(at, Command { run, stdin: None, owner: None }, Some(entry), log)
     }
@@ -86,7 +86,7 @@ impl World {
     ) {
         let variable = |name: &str| spawn.variables.get(name).map(String::as_str);
         let argv =
-            self.words_in(spawn.at, &with_password(&spawn.argv[1..], variable("REDISCLI_AUTH")));
+            self.cli_args_at(spawn.at, &with_password(&spawn.argv[1..], variable("REDISCLI_AUTH")));
         let yes_env = variable("REDISCLI_CLUSTER_YES") == Some("1");
         let env = CliEnv {
             term_xterm: spawn.tty,
@@ -105,7 +105,7 @@ impl World {
 
     /// Starts `nc -z` or `ping` for a script that asks whether somebody answers.
     pub(in crate::sim) fn start_probe(&mut self, at: Place, argv: Vec<String>, log: &mut dyn Log) {
-        let run = ProgramKind::Shell(Box::new(Commands::new(
+        let run = ProgramKind::Shell(Box::new(ContainerScript::new(
             Start { argv, ..Start::default() },
             self,
             at,

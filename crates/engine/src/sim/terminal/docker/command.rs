@@ -26,8 +26,8 @@ pub enum Verb {
 
 /// Something that is done to containers, one after the other.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Errand {
-    /// What.
+pub struct LifecycleCommand {
+    /// The operation.
     pub verb: Verb,
     /// Whose words are used.
     pub by: DockerTool,
@@ -39,7 +39,10 @@ pub struct Errand {
     pub unknown: Vec<String>,
 }
 
-/// A table of containers.
+#[doc(hidden)]
+pub use self::LifecycleCommand as Errand;
+
+/// A request for the container table of `ps`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ContainerTable {
     /// Whose words are used.
@@ -77,8 +80,12 @@ impl Invocation {
         of_services(&self.names, spec, scope)
     }
 
-    /// What it does to containers; None if it is no such command.
-    pub fn errand(&self, spec: &Spec, scope: &[ContainerIx]) -> Option<Result<Errand, Failure>> {
+    /// Interprets the line as a lifecycle command. `None` if it is another kind of command.
+    pub fn lifecycle_command(
+        &self,
+        spec: &Spec,
+        scope: &[ContainerIx],
+    ) -> Option<Result<LifecycleCommand, Failure>> {
         let signal = self.value("signal").unwrap_or("KILL").trim_start_matches("SIG");
         let verb = match (self.verb, signal) {
             ("up", _) => Verb::Up,
@@ -93,7 +100,7 @@ impl Invocation {
             ("down", _) => Verb::Down(self.has("volumes")),
             _ => return None,
         };
-        let errand = Errand {
+        let errand = LifecycleCommand {
             verb,
             by: self.tool,
             to: Vec::new(),
@@ -101,12 +108,14 @@ impl Invocation {
             unknown: Vec::new(),
         };
         Some(match self.tool {
-            DockerTool::Compose => self.services(spec, scope).map(|to| Errand { to, ..errand }),
+            DockerTool::Compose => {
+                self.services(spec, scope).map(|to| LifecycleCommand { to, ..errand })
+            }
             DockerTool::Docker if errand.whole => Err(Failure::Error(format!(
                 "\"docker {}\" requires at least 1 argument.\n",
                 self.verb
             ))),
-            DockerTool::Docker => Ok(Errand {
+            DockerTool::Docker => Ok(LifecycleCommand {
                 to: self.names.iter().filter_map(|name| container(spec, name)).collect(),
                 unknown: self
                     .names
@@ -117,6 +126,14 @@ impl Invocation {
                 ..errand
             }),
         })
+    }
+    #[doc(hidden)]
+    pub fn errand(
+        &self,
+        spec: &Spec,
+        scope: &[ContainerIx],
+    ) -> Option<Result<LifecycleCommand, Failure>> {
+        self.lifecycle_command(spec, scope)
     }
 
     /// The table of `ps`, before its filters.

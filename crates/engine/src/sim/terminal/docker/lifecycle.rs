@@ -4,23 +4,23 @@
 //! Absent: the order of `depends_on`, which the task that carries it out keeps.
 
 use super::args::DockerTool;
-use super::command::{Errand, Verb};
+use super::command::{LifecycleCommand, Verb};
 use super::{id, no_such};
-use crate::compose::print::daemon_refuses;
+use crate::compose::print::daemon_error;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ContainerState, World};
 use std::collections::BTreeSet;
 
 /// What is told of an errand.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ErrandPlan {
-    /// Whose words are used.
+pub struct LifecyclePlan {
+    /// The tool that was invoked, which determines the output.
     pub by: DockerTool,
     /// `Stopping`, above the table.
     pub title: &'static str,
-    /// What is done, to one after the other.
-    pub steps: Vec<ErrandStep>,
-    /// The project's networks, which are made before.
+    /// One step per container, in order.
+    pub steps: Vec<LifecycleStep>,
+    /// The project's networks that are created before the steps.
     pub made: Vec<String>,
     /// Volumes and networks that are removed when all is done: `Network config_default`.
     pub removed: Vec<String>,
@@ -28,22 +28,28 @@ pub struct ErrandPlan {
     pub refused: String,
 }
 
-/// What is done to a container.
+#[doc(hidden)]
+pub use self::LifecyclePlan as ErrandPlan;
+
+/// The operation on one container.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct ErrandStep {
-    /// Which.
+pub struct LifecycleStep {
+    /// The container.
     pub ix: ContainerIx,
     /// While it is being done.
     pub doing: &'static str,
     /// When it is done.
     pub done: &'static str,
-    /// When that is.
-    pub when: ErrandTime,
+    /// When the step counts as complete.
+    pub when: StepCompletion,
 }
 
-/// When something is done.
+#[doc(hidden)]
+pub use self::LifecycleStep as ErrandStep;
+
+/// The event that completes a step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum ErrandTime {
+pub enum StepCompletion {
     /// At once.
     Now,
     /// When the container has ended.
@@ -54,8 +60,11 @@ pub enum ErrandTime {
     Removed,
 }
 
-/// What comes of an errand now.
-pub fn plan(world: &World, errand: &Errand) -> (ErrandPlan, Vec<Action>) {
+#[doc(hidden)]
+pub use self::StepCompletion as ErrandTime;
+
+/// Plans a lifecycle command for the current state, and returns the plan with the actions to apply.
+pub fn plan(world: &World, errand: &LifecycleCommand) -> (LifecyclePlan, Vec<Action>) {
     let title = match errand.verb {
         Verb::Stop => "Stopping",
         Verb::Kill => "Killing",
@@ -64,14 +73,15 @@ pub fn plan(world: &World, errand: &Errand) -> (ErrandPlan, Vec<Action>) {
     };
     let refused = errand.unknown.iter().map(|name| match errand.verb {
         Verb::Kill => {
-            daemon_refuses(&format!("Cannot kill container: {name}: No such container: {name}"))
+            daemon_error(&format!("Cannot kill container: {name}: No such container: {name}"))
                 + "\n"
         }
         _ => no_such(name),
     });
-    let (made, removed) = around(world, errand);
+    let (made, removed) = project_resources(world, errand);
     let refused = refused.collect::<String>();
-    let mut plan = ErrandPlan { by: errand.by, title, steps: Vec::new(), made, removed, refused };
+    let mut plan =
+        LifecyclePlan { by: errand.by, title, steps: Vec::new(), made, removed, refused };
     let mut actions = Vec::new();
     for &ix in &errand.to {
         match decide(world, ix, errand) {
@@ -79,8 +89,8 @@ pub fn plan(world: &World, errand: &Errand) -> (ErrandPlan, Vec<Action>) {
                 plan.steps.push(step);
                 actions.extend(action);
             }
-            Err(Some(why)) => plan.refused += &(daemon_refuses(&why) + "\n"),
-            // Compose passes over what it cannot be done to.
+            Err(Some(why)) => plan.refused += &(daemon_error(&why) + "\n"),
+            // Compose silently skips containers that the command does not apply to.
             Err(None) => {}
         }
     }
@@ -92,8 +102,8 @@ pub fn plan(world: &World, errand: &Errand) -> (ErrandPlan, Vec<Action>) {
     (plan, actions)
 }
 
-/// What is made before containers are, and what is removed after them.
-fn around(world: &World, errand: &Errand) -> (Vec<String>, Vec<String>) {
+/// The resources that are created before the containers, and those that are removed after them.
+fn project_resources(world: &World, errand: &LifecycleCommand) -> (Vec<String>, Vec<String>) {
     let spec = world.spec();
     let networks = || {
         spec.networks
@@ -121,13 +131,13 @@ fn around(world: &World, errand: &Errand) -> (Vec<String>, Vec<String>) {
 fn decide(
     world: &World,
     ix: ContainerIx,
-    errand: &Errand,
-) -> Result<(ErrandStep, Option<Action>), Option<String>> {
+    errand: &LifecycleCommand,
+) -> Result<(LifecycleStep, Option<Action>), Option<String>> {
     use ContainerState as S;
     let state = world.state(ix);
     let up = !matches!(state, S::Absent | S::Created | S::Exited(_));
-    let step = |doing, done, when| ErrandStep { ix, doing, done, when };
-    let already = |done| Ok((step("", done, ErrandTime::Now), None));
+    let step = |doing, done, when| LifecycleStep { ix, doing, done, when };
+    let already = |done| Ok((step("", done, StepCompletion::Now), None));
     let id = id(world.spec(), ix);
     let refuse = |why: String| match errand.by {
         DockerTool::Docker => Err(Some(why)),
@@ -138,11 +148,11 @@ fn decide(
         (Verb::Down(volumes), _) if there => {
             let action = Action::Remove { node: ix, volumes };
             let doing = if up { "Stopping" } else { "Removing" };
-            Ok((step(doing, "Removed", ErrandTime::Removed), Some(action)))
+            Ok((step(doing, "Removed", StepCompletion::Removed), Some(action)))
         }
         (Verb::Down(_), _) => Err(None),
         (Verb::Up, false) => {
-            Ok((step("Starting", "Started", ErrandTime::Started), Some(Action::Start(ix))))
+            Ok((step("Starting", "Started", StepCompletion::Started), Some(Action::Start(ix))))
         }
         // What is gone can only be made anew.
         _ if !there => match errand.by {
@@ -155,17 +165,17 @@ fn decide(
             DockerTool::Compose => Err(None),
         },
         (Verb::Start, false) => {
-            Ok((step("Starting", "Started", ErrandTime::Started), Some(Action::Start(ix))))
+            Ok((step("Starting", "Started", StepCompletion::Started), Some(Action::Start(ix))))
         }
         (Verb::Stop, false) => already("Stopped"),
         (Verb::Stop, true) => {
-            Ok((step("Stopping", "Stopped", ErrandTime::Ended), Some(Action::Stop(ix))))
+            Ok((step("Stopping", "Stopped", StepCompletion::Ended), Some(Action::Stop(ix))))
         }
         (Verb::Restart, _) => {
-            Ok((step("Restarting", "Started", ErrandTime::Started), Some(Action::Restart(ix))))
+            Ok((step("Restarting", "Started", StepCompletion::Started), Some(Action::Restart(ix))))
         }
         (Verb::Kill, true) => {
-            Ok((step("Killing", "Killed", ErrandTime::Ended), Some(Action::Kill(ix))))
+            Ok((step("Killing", "Killed", StepCompletion::Ended), Some(Action::Kill(ix))))
         }
         (Verb::Kill, false) => {
             let name = world.spec().container(ix).map(|own| own.name.as_str()).unwrap_or_default();
@@ -175,11 +185,11 @@ fn decide(
             refuse(format!("Container {id} is already paused"))
         }
         (Verb::Pause, _) if world.node(ix).is_some() => {
-            Ok((step("Pausing", "Paused", ErrandTime::Now), Some(Action::Pause(ix))))
+            Ok((step("Pausing", "Paused", StepCompletion::Now), Some(Action::Pause(ix))))
         }
         (Verb::Pause, _) => refuse(format!("Container {id} is not running")),
         (Verb::Unpause, _) if state == S::Paused => {
-            Ok((step("Unpausing", "Unpaused", ErrandTime::Now), Some(Action::Resume(ix))))
+            Ok((step("Unpausing", "Unpaused", StepCompletion::Now), Some(Action::Resume(ix))))
         }
         (Verb::Unpause, _) => refuse(format!("Container {id} is not paused")),
     }

@@ -51,7 +51,7 @@ impl World {
         let out = self.merged_logs(&logs.of, is_named, |lines| {
             lines.drain(..lines.len().saturating_sub(tail));
             for (at, line) in lines.iter_mut().filter(|_| call.has("timestamps")) {
-                let time = print::stamped(*at, 0, "").trim_end().replace(' ', "T");
+                let time = print::timestamped_log_line(*at, 0, "").trim_end().replace(' ', "T");
                 *line = format!("{time}.{:06}000Z {line}", at.0 % 1_000_000);
             }
         });

@@ -22,7 +22,7 @@ use super::container_id::{container_id, long_id};
 use super::files::DataFile;
 use super::unmodelled::Unmodelled;
 use super::{Failure, Outcome, Spawn};
-use crate::compose::print::daemon_refuses;
+use crate::compose::print::daemon_error;
 use crate::shapes::Spec;
 use crate::shapes::action::{Action, Place};
 use crate::shapes::spec::ContainerIx;
@@ -52,7 +52,7 @@ pub fn container(spec: &Spec, name: &str) -> Option<ContainerIx> {
 
 /// What the daemon says of a name that no container has.
 pub fn no_such(name: &str) -> String {
-    daemon_refuses(&format!("No such container: {name}")) + "\n"
+    daemon_error(&format!("No such container: {name}")) + "\n"
 }
 
 /// The containers that Docker knows: not the programs inside of them, nor the host's own processes.
@@ -97,12 +97,14 @@ impl World {
             DockerTool::Docker => containers(&self.spec),
             DockerTool::Compose => self.project_containers(&call, cx),
         };
-        if let Some(errand) = call.errand(&self.spec, &scope).filter(|_| call.verb != "up") {
+        if let Some(errand) =
+            call.lifecycle_command(&self.spec, &scope).filter(|_| call.verb != "up")
+        {
             let errand = errand?;
             if ["start", "restart"].contains(&call.verb) {
                 self.reload_configs(&errand.to, cx);
             }
-            return Ok(self.start_errand(&errand, log));
+            return Ok(self.start_lifecycle_command(&errand, log));
         }
         match (call.tool, call.verb) {
             (_, "version") => Ok(Outcome::prints(call.version())),
@@ -145,7 +147,7 @@ impl World {
             (ContainerState::Loading | ContainerState::Running | ContainerState::Asleep(_), _) => {
                 None
             }
-            (ContainerState::Paused, _) => Some(daemon_refuses(&format!(
+            (ContainerState::Paused, _) => Some(daemon_error(&format!(
                 "Container {} is paused, unpause the container before exec",
                 call.names[0]
             ))),
@@ -153,7 +155,7 @@ impl World {
                 Some(format!("service \"{}\" is not running", call.names[0]))
             }
             (ContainerState::Absent, _) => Some(no_such(&call.names[0])),
-            _ => Some(daemon_refuses(&format!("container {} is not running", id(&self.spec, ix)))),
+            _ => Some(daemon_error(&format!("container {} is not running", id(&self.spec, ix)))),
         };
         match refusal {
             Some(text) => Err(Failure::Error(text)),
@@ -208,9 +210,8 @@ impl World {
                 Ok(ix) if self.is_up(ix) && !kills => {
                     let why =
                         "container is running: stop the container before removing or force remove";
-                    err +=
-                        &(daemon_refuses(&format!("cannot remove container \"/{name}\": {why}"))
-                            + "\n");
+                    err += &(daemon_error(&format!("cannot remove container \"/{name}\": {why}"))
+                        + "\n");
                 }
                 Ok(node) => {
                     // The kill is refused if it is down already.

@@ -4,7 +4,7 @@ use super::args::Invocation;
 use super::tables::table;
 use super::template::Template;
 use super::{containers, long_id};
-use crate::compose::print::daemon_refuses;
+use crate::compose::print::daemon_error;
 use crate::shapes::Spec;
 use crate::shapes::action::{Action, Group, Rule, Verdict};
 use crate::shapes::spec::{ContainerIx, Network};
@@ -22,7 +22,7 @@ const POOL_OVERLAPS: &str =
     "invalid pool request: Pool overlaps with other one on this address space";
 
 fn refused(why: &str) -> Failure {
-    Failure::Error(daemon_refuses(why))
+    Failure::Error(daemon_error(why))
 }
 
 /// The first and the last address of a subnet.
@@ -74,7 +74,7 @@ impl World {
             Err(Failure::Error(format!(
                 "failed to create network {}: {}",
                 network.name,
-                daemon_refuses(POOL_OVERLAPS)
+                daemon_error(POOL_OVERLAPS)
             )))
         })
     }

@@ -8,7 +8,7 @@ use super::task::{Deployment, Then};
 use super::up::{notes, one_off, yaml};
 use super::{Context, container_id};
 use crate::compose::lab::LAB_FILE;
-use crate::compose::print::daemon_refuses;
+use crate::compose::print::daemon_error;
 use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{self, Code, Files};
 use crate::shapes::Spec;
@@ -26,14 +26,14 @@ fn list<T: AsRef<str>>(words: impl IntoIterator<Item = T>) -> Json {
 }
 
 /// A container that is ready to be deployed.
-struct Single {
+struct SingleService {
     spec: Spec,
     origin: Origin,
     files: Files,
     notes: String,
 }
 
-impl Single {
+impl SingleService {
     fn deployment(self, joins: Option<ContainerIx>, then: Then) -> Deployment {
         let (spec, origin) = (Arc::new(self.spec), Arc::new(self.origin));
         Deployment {
@@ -103,7 +103,7 @@ impl World {
             str::to_owned,
         );
         let prefix = if call.verb == "run" { "docker: " } else { "" };
-        let refused = |why: String| Failure::Error(format!("{prefix}{}", daemon_refuses(&why)));
+        let refused = |why: String| Failure::Error(format!("{prefix}{}", daemon_error(&why)));
         if name.is_empty()
             || !name.chars().all(|letter| letter.is_ascii_alphanumeric() || "_.-".contains(letter))
         {
@@ -238,7 +238,7 @@ impl World {
         name: &str,
         fields: Vec<(&str, Json)>,
         networks: Vec<(&str, Json)>,
-    ) -> Result<Single, Failure> {
+    ) -> Result<SingleService, Failure> {
         let (service, images) = (
             format!("  {}: {}\n", yaml(&name.into()), yaml(&object(fields))),
             self.image_services(),
@@ -274,7 +274,12 @@ impl World {
             .spec
             .filter(|spec| !spec.containers.is_empty())
             .ok_or_else(|| Failure::Error(notes.clone()))?;
-        Ok(Single { spec, origin: Origin { caller, options, project: None, images }, files, notes })
+        Ok(SingleService {
+            spec,
+            origin: Origin { caller, options, project: None, images },
+            files,
+            notes,
+        })
     }
 }
 

@@ -227,8 +227,11 @@ pub(super) fn table(lines: &[String]) -> String {
     let mut text = String::new();
     for row in &rows {
         for (n, cell) in row.iter().enumerate() {
-            let width =
-                if n + 1 == columns { 0 } else { widths[n].min(crate::compose::print::WIDEST) };
+            let width = if n + 1 == columns {
+                0
+            } else {
+                widths[n].min(crate::compose::print::MAX_PADDING)
+            };
             text += &format!("{cell:width$}");
         }
         text.push('\n');

@@ -1,9 +1,9 @@
 //! A Docker command that takes time: it acts on containers in the order of their dependencies, and waits for them.
 
 use super::args::DockerTool;
-use super::command::{Errand, Verb};
+use super::command::{LifecycleCommand, Verb};
 use super::container_id;
-use super::lifecycle::{ErrandPlan, ErrandStep, ErrandTime, plan};
+use super::lifecycle::{LifecyclePlan, LifecycleStep, StepCompletion, plan};
 use crate::compose::print::{self, RowProgress, UpRow};
 use crate::recording::check::{MAX_CONTAINERS, MAX_SERVERS};
 use crate::shapes::Spec;
@@ -27,7 +27,7 @@ const COLUMNS: usize = 60;
 /// A command that waits for containers.
 #[derive(Clone, Debug)]
 pub(in crate::sim::terminal) struct DockerTask {
-    plan: ErrandPlan,
+    plan: LifecyclePlan,
     steps: Vec<Step>,
     began: Time,
     /// What is printed first.
@@ -37,8 +37,8 @@ pub(in crate::sim::terminal) struct DockerTask {
 
 #[derive(Clone, Debug)]
 struct Step {
-    step: ErrandStep,
-    /// What has not been done yet.
+    step: LifecycleStep,
+    /// The action to apply. `None` once it has been applied.
     action: Option<Action>,
     /// The container's incarnation when it was done.
     incarnation: u32,
@@ -80,14 +80,18 @@ pub(super) struct Deployment {
 }
 
 impl World {
-    pub(super) fn start_errand(&mut self, errand: &Errand, log: &mut dyn Log) -> Outcome {
+    pub(super) fn start_lifecycle_command(
+        &mut self,
+        errand: &LifecycleCommand,
+        log: &mut dyn Log,
+    ) -> Outcome {
         let task = self.task(errand, String::new(), Then::Report);
         self.poll_task(task, log)
     }
 
-    fn task(&self, errand: &Errand, notes: String, then: Then) -> DockerTask {
+    fn task(&self, errand: &LifecycleCommand, notes: String, then: Then) -> DockerTask {
         let (plan, actions) = plan(self, errand);
-        let step = |step: &ErrandStep| {
+        let step = |step: &LifecycleStep| {
             let action = actions.iter().find(|action| action.container() == Some(step.ix)).cloned();
             Step { step: *step, action, incarnation: 0, done_at: None }
         };
@@ -119,7 +123,7 @@ impl World {
             .iter()
             .filter_map(|ix| self.deployed(&deployment.spec, *ix))
             .collect();
-        let errand = Errand {
+        let errand = LifecycleCommand {
             verb: Verb::Stop,
             by: DockerTool::Compose,
             to,
@@ -165,7 +169,7 @@ impl World {
             let out = container_id(&self.spec, ix) + "\n";
             return Outcome::Ended(SyscallResult::Ended { code: 0, out, err: notes });
         }
-        let errand = Errand {
+        let errand = LifecycleCommand {
             verb: Verb::Up,
             by: DockerTool::Compose,
             to,
@@ -185,7 +189,7 @@ impl World {
     ) -> Outcome {
         for nth in 0..task.steps.len() {
             let ix = task.steps[nth].step.ix;
-            let starts = task.steps[nth].step.when == ErrandTime::Started
+            let starts = task.steps[nth].step.when == StepCompletion::Started
                 && task.plan.by == DockerTool::Compose;
             if task.steps[nth].action.is_some()
                 && (!starts || self.dependencies_are_met(ix, &task.steps))
@@ -282,11 +286,11 @@ impl World {
     fn is_done(&self, step: &Step) -> bool {
         let (runtime, state) = (self.runtime(step.step.ix), self.state(step.step.ix));
         match step.step.when {
-            ErrandTime::Now => true,
-            ErrandTime::Ended => !self.is_up(step.step.ix),
-            ErrandTime::Removed => state == ContainerState::Absent,
-            // A server is waited for until it listens, which takes less time than Docker's own reply.
-            ErrandTime::Started => {
+            StepCompletion::Now => true,
+            StepCompletion::Ended => !self.is_up(step.step.ix),
+            StepCompletion::Removed => state == ContainerState::Absent,
+            // Wait until a server listens, which takes less time than the real Docker needs to reply.
+            StepCompletion::Started => {
                 let has_started =
                     !matches!(state, ContainerState::Starting | ContainerState::Loading);
                 let has_restarted = step.incarnation + 1 < runtime.incarnation;

@@ -207,9 +207,9 @@ impl World {
         else {
             // A run that came without its files still has its containers.
             let errand = call
-                .errand(&self.spec, scope)
+                .lifecycle_command(&self.spec, scope)
                 .filter(|_| !scope.is_empty() && self.terminal.copied.is_empty());
-            return Ok(self.start_errand(&errand.ok_or_else(no_file)??, log));
+            return Ok(self.start_lifecycle_command(&errand.ok_or_else(no_file)??, log));
         };
         let mut notes = notes(&reading, |diagnostic| {
             call.verb != "run" || !diagnostic.code.name().starts_with("create-")

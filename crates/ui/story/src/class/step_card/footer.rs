@@ -2,7 +2,7 @@
 
 use super::StepCardProps;
 use crate::icon::{Icon, IconView};
-use crate::input::sometimes;
+use crate::input::filter_messages;
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::class::ClassMsg;
 use slotlab_protocol::say::word;
@@ -33,6 +33,9 @@ pub(super) fn view(props: &StepCardProps, parts: &ContextParts) -> Html {
     html! {
         <div class="on" id="next-step">
             if is_working && parts.design.iter().any(|it| it.test.is_some()) { <TestButton lang={*lang} {on_msg} /> }
+            if parts.lesson_controls.iter().any(|it| it.awaits_play) {
+                <button class="btn" id="step-play" onclick={on_msg.reform(|_| Msg::TogglePlay)}><IconView icon={Icon::Play} />{ word(*lang, "play-go-on") }</button>
+            }
             if let Some(main) = &class.main { { button(main, Some("lesson-main"), "btn pri") } }
             <button class="btn previous" aria-label={label.clone()} title={label} onclick={press(back, on_msg)}
                 aria-disabled={back.is_none().then_some("true")} aria-description={back.is_none().then(|| word(*lang, "disabled-first-step"))}>
@@ -59,5 +62,5 @@ fn short_label(
 
 fn press(button: Option<&Button>, on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
     let msg = button.filter(|it| it.works).map(|it| it.msg.clone());
-    sometimes(on_msg, move |_: MouseEvent| msg.clone())
+    filter_messages(on_msg, move |_: MouseEvent| msg.clone())
 }

@@ -1,0 +1,214 @@
+//! `SLOTLAB` on any connection: the directives of the script language, and what only a server has.
+//!
+//! A directive is done at the moment at which it came. Nothing here has a grammar of its own: the words
+//! after `SLOTLAB` are a line of a script, its first word in any case of letters.
+
+mod shell;
+mod story;
+
+use crate::clock::PacedClock;
+use crate::record::{self, PAGE};
+use crate::world::Simulation;
+use slotlab::internal::client::directive_notes;
+use slotlab::script::{DIRECTIVES, ScriptRequest, WAIT_TIMEOUT, live, refused};
+use slotlab::sim::ClientId;
+use slotlab::words::{Argv, Reply, quote};
+
+/// The subcommands that only `slotlab serve` has, each as its name, its arguments and its help text.
+const SERVE_SUBCOMMANDS: [[&str; 3]; 10] = [
+    [
+        "docker",
+        "ps | logs | inspect | exec | run | kill | stop | start | rm | network | compose ...",
+        "Runs a Docker command on the host and replies with its output.",
+    ],
+    [
+        "sh",
+        "<line>",
+        "Runs a line in the host's shell: pipes, loops, variables and the project's scripts.",
+    ],
+    ["answer", "<text>", "Answers the question at which the last command has stopped."],
+    ["interrupt", "", "Ctrl-C for the commands that still run."],
+    ["clock", "", "Shows the simulated time, the elapsed time and the speed."],
+    ["speed", "[<virtual seconds per second>]", "Shows or changes the speed; 0 pauses."],
+    ["script", "<directives, one per line>", "Runs them in order and stops at the first error."],
+    [
+        "record",
+        "[link [<page URL>]]",
+        "The run so far as JSON: spec, seed, and every action with its time; or as a link that opens in the page.",
+    ],
+    [
+        "story",
+        "[chapters]",
+        "Summarizes each failure: detection, the promoted replica and the outage. If the cluster is still down, says since when and why, and tries remedies on copies.",
+    ],
+    ["help", "", "This."],
+];
+
+/// The reply to a `SLOTLAB` command, or `None` if it will be sent later.
+pub(crate) type CommandReply = Option<Reply>;
+
+/// Executes a `SLOTLAB` command from the client `from`.
+pub(crate) fn execute(simulation: &mut Simulation, argv: &Argv, from: ClientId) -> CommandReply {
+    let Some(name) = argv.get(1) else { return Some(lines(&help())) };
+    let name = String::from_utf8_lossy(name).to_lowercase();
+    let words: Vec<String> =
+        argv[1..].iter().map(|word| String::from_utf8_lossy(word).into_owned()).collect();
+    match name.as_str() {
+        "answer" => return shell::answer(simulation, &words[1..].join(" "), from),
+        "yes" if words.len() == 1 => return shell::answer(simulation, "yes", from),
+        _ => {}
+    }
+    let is_directive =
+        DIRECTIVES.iter().any(|directive| directive.is_live() && directive.name == name);
+    if let Some(line) = shell::line_of(&words).filter(|_| !is_directive) {
+        return shell::run(simulation, &line, from);
+    }
+    let reply = match (name.as_str(), &argv[2..]) {
+        ("help", _) => lines(&help()),
+        ("interrupt", []) => shell::interrupt(simulation),
+        ("clock", []) => lines(&clock(simulation)),
+        ("speed", []) => lines(&simulation.clock.speed().to_string()),
+        ("speed", [speed]) => set_speed(simulation, &String::from_utf8_lossy(speed)),
+        ("story", []) => lines(&story::text(simulation, false)),
+        ("story", [word]) if word.eq_ignore_ascii_case(b"chapters") => {
+            lines(&story::text(simulation, true))
+        }
+        ("record", []) => Reply::bulk(simulation.recording().to_json()),
+        ("record", [link]) if link.eq_ignore_ascii_case(b"link") => link_to(simulation, PAGE),
+        ("record", [link, page]) if link.eq_ignore_ascii_case(b"link") => {
+            link_to(simulation, &String::from_utf8_lossy(page))
+        }
+        ("script", [script]) => run_script(simulation, &String::from_utf8_lossy(script)),
+        ("clock" | "speed" | "record" | "script" | "story", _) => {
+            Reply::error(format!("ERR usage: SLOTLAB {}", usage(&name)))
+        }
+        _ => return directive(simulation, &line_of(&name, &argv[2..]), from),
+    };
+    Some(reply)
+}
+
+/// The words as a line of a script. Those that hold a space or a quote are quoted.
+fn line_of(name: &str, words: &[bytes::Bytes]) -> String {
+    let mut line = name.as_bytes().to_vec();
+    for word in words {
+        line.push(b' ');
+        let plain = |byte: &u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
+        if !word.is_empty() && word.iter().all(plain) {
+            line.extend_from_slice(word)
+        } else {
+            quote::quoted(word, &mut line)
+        }
+    }
+    String::from_utf8_lossy(&line).into_owned()
+}
+
+fn directive(simulation: &mut Simulation, line: &str, from: ClientId) -> CommandReply {
+    match live(&simulation.world, line) {
+        Err(trouble) => Some(error(&trouble)),
+        Ok(ScriptRequest::Said(said)) => Some(lines(&said)),
+        Ok(ScriptRequest::Act(actions)) => {
+            for action in &actions {
+                if let Err(refusal) = simulation.act(action) {
+                    return Some(error(&refused(&simulation.world, &refusal)));
+                }
+            }
+            let notes = directive_notes(&actions);
+            Some(if notes.is_empty() { Reply::OK } else { lines(&notes) })
+        }
+        Ok(ScriptRequest::Catch(catch)) => {
+            let until = simulation.world.now() + WAIT_TIMEOUT;
+            simulation.wait_for(from, catch, until);
+            None
+        }
+    }
+}
+
+/// Runs several directives, one per line, up to the first error. A directive that waits for a packet is refused, and
+/// must be sent on its own.
+fn run_script(simulation: &mut Simulation, script: &str) -> Reply {
+    let mut said = String::new();
+    for line in script.lines().map(str::trim) {
+        if line.is_empty() || line.starts_with('#') {
+            continue;
+        }
+        match live(&simulation.world, line) {
+            Err(trouble) => return error(&format!("{line}: {trouble}")),
+            Ok(ScriptRequest::Catch(_)) => {
+                return error(&format!("{line}: not supported in a script"));
+            }
+            Ok(ScriptRequest::Said(more)) => said += &more,
+            Ok(ScriptRequest::Act(actions)) => {
+                said += &directive_notes(&actions);
+                for action in &actions {
+                    if let Err(refusal) = simulation.act(action) {
+                        let why = refused(&simulation.world, &refusal);
+                        return error(&format!("{line}: {why}"));
+                    }
+                }
+            }
+        }
+    }
+    if said.is_empty() { Reply::OK } else { lines(&said) }
+}
+
+fn link_to(simulation: &mut Simulation, page: &str) -> Reply {
+    match record::link(&simulation.recording(), page) {
+        Ok(link) => Reply::bulk(link),
+        Err(trouble) => error(&trouble),
+    }
+}
+
+fn set_speed(simulation: &mut Simulation, speed: &str) -> Reply {
+    match speed.parse::<f64>() {
+        Ok(speed) if (0.0..=100_000.0).contains(&speed) => {
+            simulation.clock = PacedClock::start(simulation.world.now(), speed);
+            Reply::OK
+        }
+        _ => error("the speed must be between 0 and 100000"),
+    }
+}
+
+fn clock(simulation: &Simulation) -> String {
+    let (world, clock) = (&simulation.world, &simulation.clock);
+    let since = world.now().micros_since(world.spec().start);
+    let late = clock.now().micros_since(world.now());
+    format!(
+        "unix_ms:{}\nrunning_ms:{}\nspeed:{}\nlate_us:{late}",
+        world.now().unix_ms(),
+        since / 1000,
+        clock.speed()
+    )
+}
+
+fn usage(name: &str) -> String {
+    let row = SERVE_SUBCOMMANDS.iter().find(|[own, ..]| *own == name);
+    row.map(|[name, args, _]| format!("{} {args}", name.to_uppercase())).unwrap_or_default()
+}
+
+fn help() -> String {
+    let mut said = String::from("SLOTLAB <directive> [<word> ...]. Directives are:");
+    let live = DIRECTIVES.iter().filter(|directive| directive.is_live());
+    let all = live
+        .map(|directive| [directive.name, directive.args, directive.says])
+        .chain(SERVE_SUBCOMMANDS);
+    for [name, args, says] in all {
+        let usage = format!("{} {args}", name.to_uppercase());
+        said += &format!("\n{}\n    {says}", usage.trim_end());
+    }
+    said
+}
+
+/// The error that says why.
+pub(crate) fn error(trouble: &str) -> Reply {
+    Reply::error(format!("ERR {}", trouble.trim_end().replace(['\r', '\n'], " ")))
+}
+
+/// One line is a status, more are an array of them.
+pub(crate) fn lines(text: &str) -> Reply {
+    let mut all: Vec<Reply> =
+        text.trim_end().lines().map(|line| Reply::Simple(line.to_owned().into())).collect();
+    match all.len() {
+        1 => all.remove(0),
+        _ => Reply::Array(all),
+    }
+}

@@ -1,0 +1,143 @@
+//! `SLOTLAB docker ...`, `SLOTLAB sh LINE` and their like: lines for the shell that the page's console uses.
+//!
+//! A line is answered with all that it printed when it has ended, or when it asks a question. `SLOTLAB answer` goes on
+//! from there, on any connection.
+
+use crate::world::Simulation;
+use crate::world::commands::{CommandReply, error};
+use slotlab::session::shell::command::{ConsoleCommand, DockerTool, is_for_a_shell, of_words};
+use slotlab::session::shell::docker_call;
+use slotlab::session::shell::errand::plan;
+use slotlab::sim::{Action, ClientId, Place};
+use slotlab::words::Reply;
+use slotlab::words::quote::for_shell;
+
+/// Arguments that join commands, if a command follows them.
+const OPERATORS: [&str; 4] = ["|", "&&", "||", ";"];
+
+/// The shell's line that the words of a request stand for; None if they are no such line.
+pub(super) fn line_of(words: &[String]) -> Option<String> {
+    let first = words.first()?.to_lowercase();
+    match words {
+        [_, flag, line] if ["sh", "bash"].contains(&first.as_str()) && flag == "-c" => {
+            Some(line.clone())
+        }
+        [_, line] if first == "sh" && (line.contains(' ') || !line.ends_with(".sh")) => {
+            Some(line.clone())
+        }
+        [line] => {
+            is_for_a_shell(line).then(|| if line.contains(' ') { line.clone() } else { first })
+        }
+        // The client has split and unquoted these already, so they are taken literally.
+        [_, rest @ ..] if ["docker", "docker-compose", "redis-cli"].contains(&first.as_str()) => {
+            let word = |(at, word): (usize, &String)| {
+                let joins = OPERATORS.contains(&word.as_str()) && is_command(&rest[at + 1..]);
+                if joins { word.clone() } else { for_shell(word) }
+            };
+            Some(
+                std::iter::once(first)
+                    .chain(rest.iter().enumerate().map(word))
+                    .collect::<Vec<_>>()
+                    .join(" "),
+            )
+        }
+        _ => {
+            let word = |word: &String| {
+                if word.contains(char::is_whitespace) { for_shell(word) } else { word.clone() }
+            };
+            is_command(words).then(|| words.iter().map(word).collect::<Vec<_>>().join(" "))
+        }
+    }
+}
+
+fn is_command(words: &[String]) -> bool {
+    words
+        .first()
+        .is_some_and(|first| is_for_a_shell(first) || ["echo", "sort"].contains(&first.as_str()))
+}
+
+/// Runs a line on the host.
+pub(super) fn run(simulation: &mut Simulation, line: &str, from: ClientId) -> CommandReply {
+    if let Some(program) = simulation.collector.programs.asking.take() {
+        // It may have ended with its container.
+        _ = simulation.act(&Action::Interrupt(program));
+    }
+    let call = docker_call(line);
+    if call.is_some() && !simulation.world.has_docker() {
+        return Some(error("there is no Docker here: the servers are processes on one host"));
+    }
+    let changes_containers = call
+        .as_ref()
+        .is_some_and(|call| call.lifecycle_command(simulation.world.spec(), &[]).is_some());
+    if changes_containers
+        && simulation.clock.speed() == 0.0
+        && let Some(reply) = act_at_once(simulation, line)
+    {
+        return Some(reply);
+    }
+    for action in simulation.host.updates(&simulation.world, line) {
+        if let Err(refusal) = simulation.act(&action) {
+            return Some(error(&refusal.to_string()));
+        }
+    }
+    // The names that `docker kill` prints have no newline behind them, so that a client can compare them.
+    let trims = changes_containers && call.is_some_and(|call| call.tool == DockerTool::Docker);
+    simulation.run_for(from, &Action::script_job(Place::Host, line), trims)
+}
+
+/// While time is paused nothing can be waited for: the reply names the containers that were told.
+fn act_at_once(simulation: &mut Simulation, line: &str) -> Option<Reply> {
+    let words = slotlab::shell::literal_command(line)?;
+    let ConsoleCommand::Errand(errand) = of_words(&words, simulation.world.spec(), Place::Host)
+    else {
+        return None;
+    };
+    let (plan, actions) = plan(&simulation.world, &errand);
+    if let Some(refusal) = actions.iter().find_map(|action| simulation.act(action).err()) {
+        return Some(error(&refusal.to_string()));
+    }
+    let names = plan
+        .steps
+        .iter()
+        .filter_map(|step| Some(simulation.world.spec().container(step.ix)?.name.as_str()));
+    Some(Reply::bulk(plan.refused.clone() + &names.collect::<Vec<_>>().join("\n")))
+}
+
+/// Types a line to the program that has asked a question.
+pub(super) fn answer(simulation: &mut Simulation, line: &str, from: ClientId) -> CommandReply {
+    match simulation.collector.programs.asking.take() {
+        Some(client) => {
+            simulation.run_for(from, &Action::Type { client, line: line.to_owned() }, false)
+        }
+        None => Some(error("no command is waiting for an answer")),
+    }
+}
+
+/// Ctrl-C for every line that still runs.
+pub(super) fn interrupt(simulation: &mut Simulation) -> Reply {
+    let scripts: Vec<ClientId> = simulation
+        .world
+        .clients()
+        .map(|view| view.id)
+        .filter(|id| simulation.world.is_script(*id))
+        .collect();
+    // A script ends the ones that it has started, and these are then refused.
+    let ended =
+        scripts.into_iter().filter(|client| simulation.act(&Action::Interrupt(*client)).is_ok());
+    Reply::Int(ended.count() as i64)
+}
+
+impl Simulation {
+    /// Starts a program or types to one; `from` is answered when it has ended or asks a question.
+    fn run_for(&mut self, from: ClientId, action: &Action, trims: bool) -> CommandReply {
+        self.collector.programs.begin();
+        let done = self.act(action);
+        let program = match (action, &done) {
+            (_, Err(_)) => None,
+            (Action::Type { client, .. }, Ok(_)) => Some(*client),
+            (_, Ok(done)) => done.client,
+        };
+        self.collector.programs.began(from, program, trims);
+        done.err().map(|refusal| error(&refusal.to_string()))
+    }
+}

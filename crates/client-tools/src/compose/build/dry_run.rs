@@ -1,0 +1,227 @@
+//! What a script comes to, found out before it runs: which servers it starts, and what it asks of them.
+//!
+//! The script runs with guesses for answers: every server is up, every name leads somewhere. What follows from
+//! a guess is never told as the reader's mistake.
+
+use crate::cli::args::parse;
+use crate::shapes::start::Start;
+use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
+use crate::words::{Millis, Time};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// A server that a script starts.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct StartedServer {
+    /// The program name and its arguments.
+    pub(super) argv: Vec<String>,
+    pub(super) folder: String,
+    /// The files as they are at that moment.
+    pub(super) files: ContainerFiles,
+}
+
+/// Text files by their whole path.
+pub(super) type ContainerFiles = BTreeMap<String, Arc<str>>;
+
+/// A `redis-cli` that a script runs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct CliCall {
+    /// Its arguments, without the program name.
+    pub(super) argv: Vec<String>,
+    pub(super) input: Option<String>,
+    /// How long the script slept before.
+    pub(super) sleep: Millis,
+    /// Whether it looked before whether somebody is there.
+    pub(super) waited: bool,
+}
+
+/// What came of a script.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct DryRun {
+    /// Servers in the background.
+    pub(super) servers: Vec<StartedServer>,
+    /// The foreground server, which replaces the shell or which the shell waits for.
+    pub(super) last: Option<StartedServer>,
+    pub(super) calls: Vec<CliCall>,
+    /// Programs that are not known.
+    pub(super) unknown: Vec<String>,
+    /// Whether the script does more than sleep and run one `redis-cli`.
+    pub(super) needs_shell: bool,
+    /// Whether it ends by itself.
+    pub(super) ends: bool,
+    /// Whether it exceeded the limits of the dry run.
+    pub(super) exceeded_limit: bool,
+    /// A command that deletes files in a way that is not simulated.
+    deletion: Option<String>,
+    /// The scripts with CRLF line ends that it runs.
+    pub(super) crlf_scripts: Vec<String>,
+}
+
+/// What a script does when its container starts again and its server is then killed.
+pub(super) struct SecondStart {
+    /// The files that are left.
+    pub(super) files: ContainerFiles,
+    /// A command that deletes data without changing `files`.
+    pub(super) deletion: Option<String>,
+    /// Whether the server is started again.
+    pub(super) is_supervised: bool,
+    /// Whether it ends without starting a server.
+    pub(super) fails: bool,
+}
+
+/// Words that make a command delete files, as in `find -exec rm`.
+const DELETING: [&str; 6] = ["rm", "mv", "unlink", "shred", "truncate", "-delete"];
+/// The limit on a script's system calls, not counting calls of `redis-cli`.
+const MAX_SYSCALLS: usize = 2000;
+/// Enough to call `redis-cli` for each slot.
+const MAX_CLI_CALLS: usize = 20_000;
+/// A script that sleeps for a day is run as a script, and not as one delayed call.
+const MAX_SLEEP: Millis = Millis(86_400_000);
+
+/// Dry-runs a container's start command. `resolve` returns the addresses of a hostname.
+pub(super) fn dry_run(start: Start, resolve: &dyn Fn(&str) -> Option<String>) -> DryRun {
+    let mut run = ScriptRun::new(start).guessing();
+    let found = answer_all(&mut run, resolve);
+    DryRun { crlf_scripts: run.crlf_scripts().to_vec(), ..found }
+}
+
+/// Runs a script on the files that its first start has left.
+pub(super) fn dry_run_restart(mut start: Start) -> SecondStart {
+    let resolve = |_: &str| Some("127.0.0.1".to_owned());
+    let mut run = ScriptRun::new(start.clone()).guessing();
+    let found = answer_all(&mut run, &resolve);
+    // A start has no empty folders, so each that the script made gets a file.
+    start
+        .files
+        .extend(run.session().folders().iter().map(|it| (format!("{it}/.keep"), String::new())));
+    let again = answer_all(&mut ScriptRun::new(start).guessing(), &resolve);
+    let mut is_repeated = found.servers.windows(2).any(|two| two[0] == two[1]);
+    if found.last.is_some() {
+        run.answer(SyscallResult::Ended { code: 137, out: String::new(), err: String::new() });
+        is_repeated |= answer_all(&mut run, &resolve).last.is_some();
+    }
+    let reset = found.calls.iter().find_map(|call| {
+        let command = parse(&call.argv).ok()?.command.join(" ").to_ascii_uppercase();
+        ["FLUSHALL", "FLUSHDB", "CLUSTER RESET"].into_iter().find(|it| command.starts_with(*it))
+    });
+    SecondStart {
+        files: run.files().clone(),
+        deletion: found.deletion.or(reset.map(str::to_owned)),
+        fails: again.ends && again.servers.is_empty() && again.last.is_none(),
+        is_supervised: is_repeated || run.has_supervisor(),
+    }
+}
+
+#[expect(clippy::too_many_lines, reason = "a table: what each question is answered")]
+fn answer_all(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>) -> DryRun {
+    let mut found = DryRun::default();
+    let (mut slept, mut waited) = (Millis(0), false);
+    for asked in 0.. {
+        if MAX_SYSCALLS + found.calls.len() <= asked || MAX_CLI_CALLS < found.calls.len() {
+            break;
+        }
+        let pause = run.resume();
+        found.needs_shell |= !run.take_printed().is_empty();
+        let ask = match pause {
+            Pause::Ask(ask) => ask,
+            Pause::Ended(_) => {
+                found.ends = true;
+                return found;
+            }
+            Pause::Spent => break,
+        };
+        let answer = match ask {
+            Syscall::Cli { argv, input, shown, .. } => {
+                let said = guess(&argv);
+                let looks = said != CHANGES;
+                waited |= looks;
+                // A single call becomes a job with its input. Of later ones only create's answer is read, and a loop
+                // may pass a large file to each.
+                let kept =
+                    if found.calls.is_empty() { input } else { input.chars().take(1024).collect() };
+                let input = Some(kept).filter(|input| !input.is_empty());
+                let call = CliCall { argv, input, sleep: slept, waited };
+                found.needs_shell |= looks;
+                found.calls.push(call);
+                // The script does not read output that goes to the terminal.
+                SyscallResult::success(match (shown[0], looks) {
+                    (true, _) => "",
+                    (false, true) => said,
+                    (false, false) => "OK\n",
+                })
+            }
+            Syscall::Serve { argv, folder, background } => {
+                found.needs_shell = true;
+                let server = StartedServer { argv, folder, files: run.files().clone() };
+                if !background {
+                    found.last = Some(server);
+                    return found;
+                }
+                found.servers.push(server);
+                SyscallResult::Done(true)
+            }
+            Syscall::Sleep(span) => {
+                slept = Millis(slept.0.saturating_add(span.0)).min(MAX_SLEEP);
+                found.needs_shell |= slept == MAX_SLEEP;
+                SyscallResult::Done(true)
+            }
+            Syscall::Resolve(name) => {
+                found.needs_shell = true;
+                SyscallResult::Found(resolve(&name))
+            }
+            Syscall::Now => SyscallResult::At(Time(slept.micros())),
+            Syscall::Reach(_) | Syscall::Knock { .. } => {
+                (found.needs_shell, waited) = (true, true);
+                SyscallResult::Done(true)
+            }
+            Syscall::Unknown(name) => {
+                found.needs_shell = true;
+                if run
+                    .call()
+                    .argv
+                    .iter()
+                    .any(|word| DELETING.contains(&crate::shell::program(word)))
+                {
+                    found.deletion = Some(name.clone());
+                }
+                if !found.unknown.contains(&name) {
+                    found.unknown.push(name);
+                }
+                SyscallResult::success("")
+            }
+            Syscall::Forever => return found,
+        };
+        run.answer(answer);
+    }
+    found.exceeded_limit = true;
+    found
+}
+
+/// What is answered where `redis-cli` may change something.
+const CHANGES: &str = "";
+
+/// What a fresh server says to who only looks.
+fn guess(argv: &[String]) -> &'static str {
+    let Ok(options) = parse(argv) else { return "\n" };
+    if let Some(cluster) = &options.cluster {
+        return if matches!(cluster.name.as_str(), "check" | "info") { "\n" } else { CHANGES };
+    }
+    let words: Vec<String> = options.command.iter().map(|word| word.to_lowercase()).collect();
+    let words: Vec<&str> = words.iter().map(String::as_str).collect();
+    match words.as_slice() {
+        ["ping", ..] => "PONG\n",
+        ["cluster", "info"] => {
+            "cluster_state:fail\r\ncluster_slots_assigned:0\r\ncluster_known_nodes:1\r\ncluster_size:0\r\n"
+        }
+        ["cluster", "nodes" | "slots" | "shards" | "myid"]
+        | ["info" | "get" | "exists" | "keys", ..] => "\n",
+        ["dbsize"] => "0\n",
+        ["role"] => "master\n0\n\n",
+        _ => CHANGES,
+    }
+}
+
+/// Whether a call may change something, so that it must also run in the simulation.
+pub(super) fn may_change_state(call: &CliCall) -> bool {
+    guess(&call.argv) == CHANGES
+}

@@ -1,0 +1,62 @@
+//! The files that a server sees when its configuration says `include`.
+//!
+//! In Redis: `loadServerConfig` (config.c). A pattern may find nothing; a plain name has to be there.
+
+use super::paths;
+use super::paths::PathContents;
+use crate::compose::conf::IncludedFile;
+use crate::compose::model::{ComposeService, ConfigDef};
+use crate::shapes::files::Files;
+use crate::words::glob::matches;
+use crate::words::order::Arrange;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// The files that a server can read, and its working directory.
+pub(super) struct ServerFiles<'a> {
+    pub(super) files: &'a Files,
+    pub(super) configs: &'a [ConfigDef],
+    pub(super) service: &'a ComposeService,
+    pub(super) folder: Option<&'a str>,
+    /// What the container's scripts wrote, by path.
+    pub(super) written: &'a BTreeMap<String, Arc<str>>,
+    /// Somebody unknown may have written more.
+    pub(super) unclear: bool,
+}
+
+impl ServerFiles<'_> {
+    /// The files that match this name or pattern; `None` if a required file is missing, which stops the server.
+    pub(super) fn find(&self, name: &str) -> Option<Vec<IncludedFile>> {
+        let path = paths::absolute(self.service, self.folder, name);
+        if !name.contains(['*', '?', '[']) {
+            let found = self.at(&path).map(|found| vec![found]);
+            return found.or_else(|| self.unclear.then(Vec::new));
+        }
+        let mounted = paths::mounted(self.files, self.configs, self.service);
+        let depth = |path: &str| path.matches('/').count();
+        let fits = |other: &&String| {
+            depth(other) == depth(&path) && matches(path.as_bytes(), other.as_bytes())
+        };
+        let mut paths: Vec<&String> =
+            mounted.keys().chain(self.written.keys()).filter(fits).collect();
+        paths.arrange(Ord::cmp);
+        paths.dedup();
+        Some(paths.into_iter().filter_map(|path| self.at(path)).collect())
+    }
+
+    fn at(&self, path: &str) -> Option<IncludedFile> {
+        if let Some(text) = self.written.get(path) {
+            return Some(IncludedFile { text: text.to_string(), at: None });
+        }
+        match paths::look_up(self.files, self.configs, self.service, path) {
+            PathContents::File { text, at } => {
+                Some(IncludedFile { text: text.to_owned(), at: Some(at) })
+            }
+            // Reading a directory yields no lines.
+            PathContents::EmptyFolder { .. } => {
+                Some(IncludedFile { text: String::new(), at: None })
+            }
+            PathContents::Nothing => None,
+        }
+    }
+}

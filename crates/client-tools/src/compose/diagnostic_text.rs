@@ -1,0 +1,48 @@
+//! A diagnostic in words.
+
+use super::diagnostic::Diagnostic;
+use super::diagnostics::Remark;
+use crate::say::{Arg, Lang, text};
+
+/// The sentences of a diagnostic.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct DiagnosticText {
+    /// What is wrong.
+    pub says: String,
+    /// What it means for the cluster, and how to mend it.
+    pub more: Vec<String>,
+}
+
+impl Remark {
+    /// Formats the message, consequence and fix in this language.
+    pub fn localize(&self, lang: Lang) -> DiagnosticText {
+        Diagnostic::from_released(self).localize(lang)
+    }
+    #[doc(hidden)]
+    pub fn told(&self, lang: Lang) -> DiagnosticText {
+        self.localize(lang)
+    }
+}
+
+impl Diagnostic {
+    /// Its message, consequence and fix as one text.
+    pub fn sentences(&self, lang: Lang) -> String {
+        let DiagnosticText { says, more } = self.localize(lang);
+        // A message may end with quoted program output, which has no full stop.
+        let stop = if says.ends_with(char::is_alphanumeric) { "." } else { "" };
+        format!("{says}{stop} {}", more.join(" "))
+    }
+
+    /// Formats the message, consequence and fix in this language.
+    pub fn localize(&self, lang: Lang) -> DiagnosticText {
+        let args: Vec<(&str, Arg)> =
+            self.args.iter().map(|(name, value)| (*name, Arg::from(value.as_str()))).collect();
+        let id = format!("remark-{}", self.code.name());
+        let part = |part: &str| {
+            let id = format!("{id}.{part}");
+            Some(text(lang, &id, &args)).filter(|said| *said != id)
+        };
+        let more = [part("meaning"), part("mend")].into_iter().flatten().collect();
+        DiagnosticText { says: text(lang, &id, &args), more }
+    }
+}

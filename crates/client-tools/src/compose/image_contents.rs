@@ -1,0 +1,113 @@
+//! What is in an image: how it starts, its variables and its files.
+//!
+//! The official images, and those that are set up by variables, whose scripts are told in `images/` in words of
+//! ours. Of any other image nothing is known but what a project adds to it.
+
+use std::collections::BTreeMap;
+
+/// An image, as far as a container is started from it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct ImageContents {
+    /// The image's name, as it is written.
+    pub(super) name: String,
+    /// Whether Redis is in it.
+    pub(super) has_redis: bool,
+    pub(super) entrypoint: Vec<String>,
+    pub(super) command: Vec<String>,
+    pub(super) folder: String,
+    pub(super) variables: BTreeMap<String, String>,
+    /// Text files by their whole path.
+    pub(super) files: BTreeMap<String, String>,
+    /// Whether the image was modified in a way that is not modelled.
+    pub(super) has_unknown_changes: bool,
+}
+
+/// The path in the image of Slotlab's replacement startup script.
+const SETUP_SCRIPT_PATH: &str = "/usr/local/bin/image-setup.sh";
+
+/// Returns the contents of the image with this name.
+pub(super) fn of(name: &str) -> ImageContents {
+    let (path, _) = split(name);
+    let last = path.rsplit('/').next().unwrap_or(path);
+    let bitnami = path.contains("bitnami");
+    let script = match last {
+        "redis-cluster" | "valkey-cluster" if path.contains("grokzen") => {
+            include_str!("images/many.sh")
+        }
+        "redis-cluster" | "valkey-cluster" if bitnami => include_str!("images/cluster.sh"),
+        "redis" | "valkey" if bitnami => include_str!("images/single.sh"),
+        "redis-stack" | "redis-stack-server" => include_str!("images/stack.sh"),
+        "redis" | "valkey" | "keydb" => {
+            return ImageContents {
+                name: name.to_owned(),
+                has_redis: true,
+                entrypoint: vec!["docker-entrypoint.sh".into()],
+                command: vec!["redis-server".into()],
+                folder: "/data".into(),
+                ..ImageContents::default()
+            };
+        }
+        _ => {
+            let has_redis = matches!(last, "redis-sentinel" | "valkey-sentinel");
+            let command = if has_redis { vec!["redis-sentinel".to_owned()] } else { Vec::new() };
+            let folder = if has_redis { "/data" } else { "/" };
+            return ImageContents {
+                name: name.to_owned(),
+                has_redis,
+                command,
+                folder: folder.into(),
+                ..ImageContents::default()
+            };
+        }
+    };
+    let folder = if bitnami { "/bitnami/redis/data" } else { "/data" };
+    let mut files = BTreeMap::from([(SETUP_SCRIPT_PATH.to_owned(), script.to_owned())]);
+    let mut command = vec![SETUP_SCRIPT_PATH.to_owned()];
+    if last.starts_with("redis-stack") {
+        files.insert("/entrypoint.sh".to_owned(), script.to_owned());
+    }
+    if bitnami {
+        // By these names people call them in a command of their own.
+        for product in ["redis-cluster", "redis", "valkey-cluster", "valkey"] {
+            let folder = format!("/opt/bitnami/scripts/{product}");
+            files.insert(format!("{folder}/run.sh"), script.to_owned());
+            files.insert(format!("{folder}/entrypoint.sh"), "exec \"$@\"\n".to_owned());
+        }
+        command = vec![format!("/opt/bitnami/scripts/{last}/run.sh")];
+    }
+    ImageContents {
+        name: name.to_owned(),
+        has_redis: true,
+        command,
+        folder: folder.into(),
+        files,
+        ..ImageContents::default()
+    }
+}
+
+impl ImageContents {
+    /// For a scripted Valkey image, copies each `VALKEY_*` variable to its `REDIS_*` name unless that is set.
+    pub(super) fn alias_valkey_variables(&self, variables: &mut BTreeMap<String, String>) {
+        let renamed: Vec<(String, String)> = variables
+            .iter()
+            .filter_map(|(name, value)| {
+                let rest = name.strip_prefix("VALKEY_")?;
+                Some((format!("REDIS_{rest}"), value.clone()))
+            })
+            .collect();
+        if self.name.contains("valkey") && !self.files.is_empty() {
+            for (name, value) in renamed {
+                variables.entry(name).or_insert(value);
+            }
+        }
+    }
+}
+
+/// `registry:5000/path/name:tag@digest` as path and tag.
+pub(super) fn split(image: &str) -> (&str, &str) {
+    let image = image.split_once('@').map_or(image, |(image, _)| image);
+    match image.rsplit_once(':') {
+        Some((path, tag)) if !tag.contains('/') => (path, tag),
+        _ => (image, ""),
+    }
+}

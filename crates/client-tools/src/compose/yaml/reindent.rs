@@ -1,0 +1,144 @@
+//! Lines that libyaml takes, moved to where the parser takes them, too.
+//!
+//! Inside of brackets and quotes YAML asks for more indentation than the key has; libyaml, whose child reads
+//! compose files, does not care, and people write `]` at the column of the key. Such lines get spaces here, and
+//! places in them lose these again. A tab behind a colon becomes a space.
+
+/// The re-indented text, and the indentation that was added.
+pub(super) struct Reindented {
+    pub(super) text: String,
+    /// By line, from 0.
+    margins: Vec<usize>,
+}
+
+impl Reindented {
+    /// Maps a column of `line` (from 1) back to the original text.
+    pub(super) fn column(&self, line: usize, column: usize) -> usize {
+        let margin = line.checked_sub(1).and_then(|line| self.margins.get(line));
+        column.saturating_sub(margin.copied().unwrap_or(0))
+    }
+}
+
+/// Indents the lines that are too far to the left.
+pub(super) fn reindent(text: &str) -> Reindented {
+    let mut moved = Reindented { text: String::with_capacity(text.len()), margins: Vec::new() };
+    let mut open = OpenConstructs::default();
+    for line in text.split_inclusive('\n') {
+        let indent = line.len() - line.trim_start_matches(' ').len();
+        let blank = line.trim().is_empty();
+        let is_text = open.text.is_some_and(|text| blank || text < indent);
+        let wanted = open.quote.map(|(_, column)| column).or(open.brackets.last().copied());
+        let margin = match wanted {
+            Some(column) if !blank && !is_text => (column + 1).saturating_sub(indent),
+            _ => 0,
+        };
+        moved.margins.push(margin);
+        if is_text || blank {
+            moved.text += line;
+            continue;
+        }
+        open.text = None;
+        moved.text.extend(std::iter::repeat_n(' ', margin));
+        open.read(line, margin, &mut moved.text);
+    }
+    moved
+}
+
+/// What is open where a line ends.
+#[derive(Default)]
+struct OpenConstructs {
+    /// Columns of brackets.
+    brackets: Vec<usize>,
+    /// A quote and its column.
+    quote: Option<(char, usize)>,
+    /// A text that is taken as it is: all that stands further to the right than this.
+    text: Option<usize>,
+}
+
+impl OpenConstructs {
+    /// Copies a line to `out`, tracking the constructs that open and close in it.
+    fn read(&mut self, line: &str, margin: usize, out: &mut String) {
+        // Only where a value may begin do quotes and brackets mean anything.
+        let mut begins = true;
+        let (mut before, mut escaped, mut named) = (' ', false, false);
+        let (mut key, mut dash) = (None, None);
+        let mut letters = line.char_indices().enumerate().peekable();
+        while let Some((at, (start, letter))) = letters.next() {
+            let column = margin + at;
+            if let Some((quote, _)) = self.quote {
+                out.push(letter);
+                if escaped {
+                    escaped = false;
+                } else if letter == '\\' && quote == '"' {
+                    escaped = true;
+                } else if letter == quote {
+                    self.quote = None;
+                    (begins, before) = (false, quote);
+                }
+                continue;
+            }
+            if letter == '#' && before.is_whitespace() {
+                out.push_str(&line[start..]);
+                return;
+            }
+            if letter.is_whitespace() {
+                begins |= before == ':';
+                // An anchor or a tag is followed by its value.
+                begins |= std::mem::take(&mut named);
+                let first = out.ends_with('\n') || before == ' ' && key.is_none();
+                out.push(if letter == '\t' && begins && !first { ' ' } else { letter });
+                before = letter;
+                continue;
+            }
+            out.push(letter);
+            let flow = !self.brackets.is_empty();
+            let next = letters.peek().map_or('\n', |(_, (_, next))| *next);
+            let item = begins && letter == '-' && next.is_whitespace() && !flow;
+            match letter {
+                _ if item => dash = Some(column),
+                '"' | '\'' if begins => self.quote = Some((letter, column)),
+                '[' | '{' if begins => self.brackets.push(column),
+                ']' | '}' if flow => _ = self.brackets.pop(),
+                '&' | '!' if begins => named = true,
+                '|' | '>' if begins && !flow && is_header(&line[start..]) => {
+                    self.text = key.or(dash);
+                }
+                _ => {}
+            }
+            if !item && key.is_none() {
+                key = Some(column);
+            }
+            let opens = matches!(letter, '[' | '{') && self.brackets.last() == Some(&column);
+            begins = item || opens || flow && letter == ',';
+            before = letter;
+        }
+    }
+}
+
+/// `|`, `>-`, `|2+`: a text follows that is taken as it is.
+fn is_header(rest: &str) -> bool {
+    let rest = rest.split(" #").next().unwrap_or_default().trim_end();
+    rest[1..].chars().all(|sign| matches!(sign, '+' | '-' | '0'..='9'))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::reindent;
+
+    fn check(text: &str, wanted: &str) {
+        assert_eq!(reindent(text).text, wanted);
+    }
+
+    #[test]
+    fn brackets_may_close_at_the_column_of_their_key() {
+        check("a:\n  b: [\n    x,\n  ]\n  c: 1\n", "a:\n  b: [\n      x,\n      ]\n  c: 1\n");
+        check("a: {\n}\nb: \"x\ny\"\n", "a: {\n    }\nb: \"x\n    y\"\n");
+    }
+
+    #[test]
+    fn what_is_taken_as_it_is_stays_where_it_is() {
+        let text = "a:\n  - b: |\n      if [ 1\n      it's\n    c: \"x\"\n  - >-\n    {\n  - d\n";
+        check(text, text);
+        check("a: it's [ {\nb:\t1 # [\n", "a: it's [ {\nb: 1 # [\n");
+    }
+}

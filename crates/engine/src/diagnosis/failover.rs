@@ -1,0 +1,193 @@
+//! Whether each lost master can be replaced, and what prevents it.
+//!
+//! In Redis: the conditions of `markNodeAsFailingIfNeeded` and `clusterHandleSlaveFailover`.
+
+use super::links::admits_clients;
+use super::nodes::{FAILING, has_never_synced, listed, select};
+use super::replication::{can_sync, has_spare_replica, may_get_replica, needed_replicas};
+use super::{Cause, CheckResults, Survey, Waiting};
+use crate::internal::variables::ListedLink;
+use crate::shapes::message::{Flags, MessageKind};
+use crate::shapes::spec::ContainerIx;
+use crate::sim::{ContainerState, World};
+use crate::words::order::Arrange;
+use crate::words::{Slot, Time};
+
+/// More elections at once may split the votes until the replicas' data is too old.
+const MAX_CERTAIN_ELECTIONS: usize = 2;
+
+impl Survey<'_> {
+    /// Whether enough masters are left to mark one FAIL and to elect its replica.
+    pub fn has_majority(&self) -> bool {
+        self.masters.is_empty() || self.is_majority(self.masters.len() - self.lost_masters().len())
+    }
+
+    /// Whether a majority of the masters has only a shared loopback left. They keep their slots, and lack only clients.
+    pub fn is_majority_offline(&self, is_offline: &dyn Fn(ContainerIx) -> bool) -> bool {
+        self.is_majority(select(&self.masters, is_offline).len())
+    }
+
+    /// What keeps the replicas of a lost master from standing for election, the root cause first. Empty if one can.
+    pub fn obstacles(&self, master: ContainerIx) -> Vec<Cause> {
+        let all = self.available_replicas(master);
+        if all.is_empty() {
+            return vec![Cause::NoReplica { master, lost: self.lost_replicas(master) }];
+        }
+        if all.iter().any(|ix| self.is_candidate(*ix, 0)) {
+            return Vec::new();
+        }
+        let disabled = select(&all, &|ix| self.node(ix).config().replica_no_failover);
+        let old = select(&all, &|ix| self.is_stale(ix, 0));
+        let never = |ix| has_never_synced(self.world, ix);
+        let mut causes = self.sync_obstacles(master, &old);
+        causes.push(Cause::UnsyncedReplica { master, replicas: select(&old, &never) });
+        causes.push(Cause::StaleReplica { master, replicas: select(&old, &|ix| !never(ix)) });
+        // Every replica that does not take over becomes stale in the end.
+        let place = if disabled == all { 0 } else { causes.len() };
+        causes.insert(place, Cause::FailoverDisabled { master, replicas: disabled });
+        causes.retain(|cause| !cause.parts().1.is_empty());
+        causes
+    }
+
+    fn is_candidate(&self, replica: ContainerIx, in_ms: u64) -> bool {
+        !self.node(replica).config().replica_no_failover && !self.is_stale(replica, in_ms)
+    }
+
+    /// Whether a replica's data is too old after this much more time.
+    fn is_stale(&self, replica: ContainerIx, in_ms: u64) -> bool {
+        let (node, config) = (self.node(replica), self.node(replica).config());
+        let now = Time(self.world.now().0.saturating_add_signed(self.world.clock_error(replica)));
+        let age = node.replication().data_age_ms(now).saturating_add(in_ms);
+        config.replica_validity_factor != 0
+            && config.oldest_data().0 < age.saturating_sub(config.cluster_node_timeout.0)
+    }
+}
+
+pub(super) fn check(survey: &Survey<'_>, found: &mut CheckResults) {
+    let (world, lost) = (survey.world, survey.lost_masters());
+    if lost.is_empty() || survey.is_majority_offline(&|ix| world.has_lost_network(ix)) {
+        return;
+    }
+    let (has_majority, is_erratic) = (survey.has_majority(), survey.is_erratic());
+    if !has_majority {
+        let is_in_doubt = is_erratic && survey.is_majority(survey.voters().len())
+            || is_vote_in_flight(world)
+            || lost.iter().any(|ix| survey.is_disputed(*ix));
+        let cause = Cause::NoMajority { lost: lost.clone(), masters: survey.masters.len() };
+        found.add(cause, Waiting::No.unless(is_in_doubt));
+    }
+    for &master in &lost {
+        let obstacles = survey.obstacles(master);
+        // A shard that runs apart from the others has its master, and lacks only the majority.
+        if !has_majority && survey.runs(master) && survey.available_replicas(master).is_empty() {
+            continue;
+        }
+        if !obstacles.is_empty() {
+            let waiting = Waiting::No.unless(may_resolve_itself(survey, master, is_erratic));
+            let causes: Vec<Cause> = obstacles.into_iter().map(|it| as_listed(world, it)).collect();
+            // One replica that may yet be elected is enough.
+            let may_elect = causes.iter().any(|it| matches!(it, Cause::NotReplaced { .. }));
+            found.outages.extend(causes.into_iter().map(|it| (it, waiting.unless(may_elect))));
+        } else if has_majority {
+            check_election(survey, master, is_erratic || MAX_CERTAIN_ELECTIONS < lost.len(), found);
+        }
+    }
+    // What blocks a recovery matters more than a failover that succeeds.
+    found.outages.arrange_by(|(cause, _)| matches!(cause, Cause::FailingOver { .. }));
+    let nodes = select(&lost, &|ix| world.state(ix) == ContainerState::Paused);
+    if !nodes.is_empty() && found.waiting() == Some(Waiting::No) {
+        found.add(Cause::Frozen { nodes }, Waiting::No);
+    }
+}
+
+/// A master that fails now may have voted already.
+fn is_vote_in_flight(world: &World) -> bool {
+    let mut messages = world.packets().into_iter().filter_map(|(_, message)| message);
+    messages.any(|message| message.kind() == MessageKind::AuthAck)
+}
+
+/// Whether the obstacles to a failover might end by themselves, or the master return.
+fn may_resolve_itself(survey: &Survey<'_>, master: ContainerIx, is_erratic: bool) -> bool {
+    let may_stand = |&ix: &ContainerIx| {
+        let node = survey.node(ix);
+        // When a silent link times out, the age of the data starts again from zero.
+        let may_be_fresh = node.replication().link_is_up()
+            || node.replication().is_loading()
+            || can_sync(survey, ix, master);
+        node.cluster().manual_failover_is_on() || may_be_fresh && !node.config().replica_no_failover
+    };
+    let may_return =
+        |ix: &ContainerIx| is_erratic && survey.runs(*ix) || survey.starting.contains(ix);
+    survey.available_replicas(master).iter().any(may_stand)
+        || survey.lost_replicas(master).iter().chain([&master]).any(may_return)
+        || survey.is_disputed(master)
+        || may_get_replica(survey, master)
+}
+
+/// A pasted replica is simulated as unsynced if its listing does not show why it has not taken over.
+fn as_listed(world: &World, cause: Cause) -> Cause {
+    let is_unexplained = |ix: &ContainerIx| {
+        matches!(listed(world, *ix).and_then(|it| it.link), Some(ListedLink::Unexplained))
+    };
+    match cause {
+        Cause::UnsyncedReplica { master, replicas } if replicas.iter().any(is_unexplained) => {
+            Cause::NotReplaced { master, replicas }
+        }
+        cause => cause,
+    }
+}
+
+/// Given a majority and an eligible replica, checks whether the replica will win the election and then serve.
+fn check_election(
+    survey: &Survey<'_>,
+    master: ContainerIx,
+    is_erratic: bool,
+    found: &mut CheckResults,
+) {
+    let all = survey.available_replicas(master);
+    let replicas = select(&all, &|ix| survey.is_candidate(ix, 0));
+    let voters = survey.available_masters();
+    // A node does not ping a peer that has no address, and so never suspects it.
+    let may_report = |ix| {
+        let flags = survey.peer(ix, master).map(|peer| peer.flags());
+        flags.is_some_and(|flags| flags.has(FAILING) || !flags.has(Flags::NOADDR))
+    };
+    if !survey.is_majority(select(&voters, &may_report).len() + survey.starting.len()) {
+        let is_in_doubt =
+            is_erratic || survey.is_disputed(master) || voters.iter().any(|ix| may_report(*ix));
+        return found.add(Cause::NotDetected { master, replicas }, Waiting::No.unless(is_in_doubt));
+    }
+    let configs = voters.iter().chain(&replicas).map(|ix| survey.node(*ix).config());
+    let voting_ms = configs.map(|config| config.voting_time().0).max().unwrap_or(0);
+    // Detection takes up to one voting time, and a lost election is repeated after two.
+    let has_time = |ix: &ContainerIx| {
+        survey.is_candidate(*ix, voting_ms.saturating_mul(3).saturating_add(2000))
+    };
+    let would_serve = |&ix: &ContainerIx| {
+        let followers =
+            select(&all, &|other| other != ix && survey.sync_obstacles(ix, &[other]).is_empty());
+        admits_clients(survey.world, ix)
+            && survey.node(ix).cluster().assigned() == Slot::COUNT
+            && needed_replicas(survey.node(ix)) as usize <= followers.len()
+            && voters.iter().all(|voter| survey.peer(*voter, ix).is_some())
+    };
+    let is_certain = !is_erratic
+        && !survey.is_disputed(master)
+        && survey.former_id(master).is_none()
+        && replicas.iter().any(has_time)
+        && replicas.iter().all(would_serve);
+    found.add(Cause::FailingOver { master, replicas }, Waiting::Yes.unless(!is_certain));
+    if let [only] = all[..]
+        && let needed @ 1.. = needed_replicas(survey.node(only))
+    {
+        let is_in_doubt = is_erratic
+            || survey.runs(master)
+            || survey.is_disputed(master)
+            || has_spare_replica(survey);
+        let lost = [vec![master], survey.lost_replicas(master)].concat();
+        found.add(
+            Cause::TooFewReplicas { master: only, needed, lost },
+            Waiting::No.unless(is_in_doubt),
+        );
+    }
+}

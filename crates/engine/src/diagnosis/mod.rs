@@ -1,0 +1,141 @@
+//! Why a cluster is down: the causes, what the nodes say, and whether waiting helps.
+//!
+//! Causes come from the true state, so they are known before any node notices. Evidence is only what a node would
+//! answer now. Invariants: an outage has a finding, if only [`Cause::Unknown`]; [`Waiting::Yes`] and [`Waiting::No`]
+//! hold under any seed, if no user or script acts. Absent: remedies, which are tried on copies.
+
+mod cause;
+mod evidence;
+mod failover;
+mod links;
+mod network;
+mod nodes;
+mod recovery;
+mod replication;
+mod slots;
+mod survey;
+mod wording;
+
+pub use cause::Cause;
+pub use evidence::{Evidence, Statement};
+pub use nodes::{flagged_peers, is_served, master_of, replicas_of, running_node};
+pub use slots::broken_migrations;
+pub use survey::Survey;
+pub use wording::Wording;
+
+use crate::sim::World;
+use serde::{Deserialize, Serialize};
+
+/// What is wrong with a cluster. It holds no times, so it changes only with the cluster's state.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Diagnosis {
+    /// The root cause comes first, and faults that cause no outage last.
+    pub findings: Vec<Finding>,
+    /// Whether writes to some slot fail or wait now.
+    pub is_down: bool,
+    /// Whether all slots will be served. If no finding causes an outage, whether the findings go away.
+    pub waiting: Waiting,
+}
+
+/// One cause and its evidence.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Finding {
+    /// What is wrong.
+    pub cause: Cause,
+    /// Empty while no node has noticed.
+    pub evidence: Vec<Evidence>,
+    /// Whether it ends by itself.
+    pub waiting: Waiting,
+}
+
+/// Whether waiting helps. Of several findings, the greatest value holds.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
+pub enum Waiting {
+    /// The cluster recovers by itself.
+    Yes,
+    /// It depends on timing, or on something that the diagnosis does not follow.
+    Uncertain,
+    /// Somebody has to act.
+    No,
+}
+
+impl Waiting {
+    /// Its name in JSON.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Waiting::Yes => "yes",
+            Waiting::Uncertain => "uncertain",
+            Waiting::No => "no",
+        }
+    }
+
+    fn unless(self, is_in_doubt: bool) -> Waiting {
+        if is_in_doubt { Waiting::Uncertain } else { self }
+    }
+}
+
+/// What the checks have found so far.
+#[derive(Default)]
+struct CheckResults {
+    outages: Vec<(Cause, Waiting)>,
+    /// Faults that last, but keep no slot from being served.
+    warnings: Vec<Cause>,
+    is_down: bool,
+}
+
+impl CheckResults {
+    fn add(&mut self, cause: Cause, waiting: Waiting) {
+        self.outages.push((cause, waiting));
+    }
+
+    fn waiting(&self) -> Option<Waiting> {
+        self.outages.iter().map(|(_, waiting)| *waiting).max()
+    }
+}
+
+impl Diagnosis {
+    /// Diagnoses the present state, without simulating anything.
+    pub fn of(world: &World) -> Diagnosis {
+        let survey = Survey::of(world);
+        let found = check(&survey);
+        let otherwise = if found.warnings.is_empty() { Waiting::Yes } else { Waiting::No };
+        let waiting = found.waiting().unwrap_or(otherwise);
+        let warnings = found.warnings.into_iter().map(|cause| (cause, Waiting::No));
+        let finding =
+            |(cause, waiting)| Finding { evidence: evidence::of(&survey, &cause), cause, waiting };
+        let findings = found.outages.into_iter().chain(warnings).map(finding).collect();
+        Diagnosis { findings, is_down: found.is_down, waiting }
+    }
+
+    /// Whether nothing was found.
+    pub fn is_healthy(&self) -> bool {
+        self.findings.is_empty()
+    }
+
+    /// The findings without their evidence.
+    pub fn causes(&self) -> impl Iterator<Item = &Cause> {
+        self.findings.iter().map(|finding| &finding.cause)
+    }
+}
+
+fn check(survey: &Survey<'_>) -> CheckResults {
+    let world = survey.world;
+    if !world.spec().servers().any(|(_, server)| server.config.cluster_enabled) {
+        return CheckResults::default();
+    }
+    let is_down = !survey.service.spans.iter().all(|span| is_served(world, span));
+    let mut found = CheckResults { is_down, ..CheckResults::default() };
+    if is_down && slots::is_not_created(survey) {
+        let may_be_created =
+            world.is_job_running() || world.container_ixs().any(|ix| world.will_start(ix));
+        found.add(Cause::NotCreated, Waiting::No.unless(may_be_created));
+        return found;
+    }
+    failover::check(survey, &mut found);
+    network::check(survey, &mut found);
+    slots::check(survey, &mut found);
+    replication::check(survey, &mut found);
+    network::explain(survey, &mut found);
+    recovery::check(survey, &mut found);
+    found
+}

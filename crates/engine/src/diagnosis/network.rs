@@ -1,0 +1,145 @@
+//! Why running nodes cannot be reached: network rules, addresses and shared namespaces.
+
+use super::links::{admits_clients, has_address, passes, wrong_announcement};
+use super::nodes::{FAILING, flagged_peers, listed, select};
+use super::{Cause, CheckResults, Survey, Waiting};
+use crate::node::io::Port;
+use crate::shapes::action::Place;
+use crate::shapes::message::Flags;
+use crate::shapes::spec::ContainerIx;
+
+impl Survey<'_> {
+    /// Each available node, with each peer that it lists as `noaddr`.
+    pub fn missing_addresses(&self) -> Vec<(ContainerIx, ContainerIx)> {
+        let mut pairs = Vec::new();
+        for &ix in &self.available {
+            let peers = flagged_peers(self.world, self.node(ix), Flags::NOADDR);
+            pairs.extend(peers.into_iter().map(|peer| (ix, peer)));
+        }
+        pairs
+    }
+}
+
+/// Finds the masters that clients cannot reach, although no failover replaces them.
+pub(super) fn check(survey: &Survey<'_>, found: &mut CheckResults) {
+    let world = survey.world;
+    let masters = select(&survey.available_masters(), &|ix| !admits_clients(world, ix));
+    if !masters.is_empty() {
+        let is_in_doubt = masters.iter().all(|ix| survey.may_be_replaced(*ix));
+        found.add(Cause::ClientsCutOff { masters }, Waiting::No.unless(is_in_doubt));
+    }
+    let mut seen = Vec::new();
+    for (node, peer) in survey.missing_addresses() {
+        if survey.runs(peer) && survey.masters.contains(&peer) && !seen.contains(&peer) {
+            seen.push(peer);
+            // The peer's own PING brings its address back, and gossip that of a suspected peer.
+            let may_learn = has_address(world, peer, node)
+                || survey.links.suspected.contains(&peer)
+                || survey.has_flag(peer, node, FAILING);
+            let is_in_doubt = may_learn || !survey.starting.is_empty();
+            found.add(Cause::NoAddress { node, peer }, Waiting::No.unless(is_in_doubt));
+            // The node redirects clients to `:0`.
+            found.is_down = true;
+        }
+    }
+    for &node in survey.running.iter().rev() {
+        let Some((at, port)) = wrong_announcement(world, &survey.running, node) else { continue };
+        let cause = Cause::WrongAddress { node, announced: at.to_string() };
+        let misleads_clients = port == Port::Client && survey.masters.contains(&node);
+        found.is_down |= misleads_clients;
+        if misleads_clients {
+            let is_in_doubt = !survey.available_replicas(node).is_empty();
+            found.outages.insert(0, (cause, Waiting::No.unless(is_in_doubt)));
+        } else if found.is_down {
+            found.outages.insert(0, (cause, Waiting::Uncertain));
+        } else {
+            found.warnings.insert(0, cause);
+        }
+    }
+}
+
+/// Prepends the network or identity faults that explain why the nodes in the findings are lost. Nodes that are simply
+/// stopped or frozen need none.
+pub(super) fn explain(survey: &Survey<'_>, found: &mut CheckResults) {
+    if !found.is_down && found.outages.is_empty() {
+        return;
+    }
+    let world = survey.world;
+    let mut named = survey.lost_masters();
+    found.outages.iter().for_each(|(cause, _)| named.extend(cause.nodes()));
+    named.extend(select(&survey.masters, &|ix| is_failed_for_some(survey, ix)));
+    let mut causes = shared_networks(survey);
+    causes.extend([partition(survey, found), changed_addresses(survey)]);
+    causes.retain(|cause| cause.parts().1.iter().any(|ix| named.contains(ix)));
+    causes.extend(survey.former_ids.iter().map(|&(node, id)| Cause::IdentityLost { node, id }));
+    let stays_offline = |ix| world.has_lost_network(ix) && !world.will_start(ix);
+    let waiting = if survey.is_majority_offline(&stays_offline) {
+        Waiting::No
+    } else {
+        found.waiting().unwrap_or(Waiting::Uncertain)
+    };
+    for cause in causes.into_iter().rev() {
+        found.outages.insert(0, (cause, waiting));
+    }
+}
+
+fn shared_networks(survey: &Survey<'_>) -> Vec<Cause> {
+    let (world, spec) = (survey.world, survey.world.spec());
+    let offline: Vec<ContainerIx> =
+        world.nodes().map(|(ix, _)| ix).filter(|ix| world.has_lost_network(*ix)).collect();
+    let home = |ix| spec.container(ix).map(|container| container.namespace);
+    let owners = spec.namespaces.iter().filter_map(|namespace| namespace.owner);
+    owners
+        .map(|owner| Cause::SharedNetwork {
+            owner,
+            nodes: select(&offline, &|ix| home(ix) == home(owner)),
+        })
+        .collect()
+}
+
+/// The nodes that rules keep from the available ones, or from the master that waits for them.
+fn partition(survey: &Survey<'_>, found: &CheckResults) -> Cause {
+    let world = survey.world;
+    let is_awaited = |ix| {
+        let mut causes = found.outages.iter().map(|(cause, _)| cause);
+        causes.any(|it| matches!(it, Cause::TooFewReplicas { lost, .. } if lost.contains(&ix)))
+    };
+    let (mut nodes, mut is_one_way) = (Vec::new(), true);
+    for ix in select(&survey.running, &|ix| {
+        !survey.is_available(ix) || is_awaited(ix) || is_failed_for_some(survey, ix)
+    }) {
+        let port = if survey.is_available(ix) && is_awaited(ix) { Port::Client } else { Port::Bus };
+        if let Some(&other) = survey.available.iter().find(|it| !passes(world, ix, **it, port)) {
+            let (a, b) = (Place::Container(ix), Place::Container(other));
+            is_one_way &= world.delivers(a, b, port) || world.delivers(b, a, port);
+            nodes.push(ix);
+        }
+    }
+    Cause::Partition { nodes, is_one_way }
+}
+
+/// The nodes that no node of another group has a working address for, although no rule is in the way.
+fn changed_addresses(survey: &Survey<'_>) -> Cause {
+    let (world, running) = (survey.world, &survey.running);
+    let is_apart = |a, b| !survey.links.are_joined(a, b) && passes(world, a, b, Port::Bus);
+    let nodes = select(running, &|ix| {
+        running.iter().any(|other| is_apart(ix, *other))
+            && wrong_announcement(world, running, ix).is_none()
+    });
+    if nodes.iter().any(|ix| listed(world, *ix).is_some_and(|it| it.is_cut_off)) {
+        return Cause::Unreachable { nodes };
+    }
+    // A node that has left its network has working addresses for nobody, but the others have not moved.
+    let is_known = |ix| survey.available.iter().any(|it| *it != ix && has_address(world, *it, ix));
+    Cause::AddressesChanged { nodes: select(&nodes, &|ix| !is_known(ix)) }
+}
+
+/// Whether a master marks this one FAIL, and a rule keeps it from ever clearing that.
+fn is_failed_for_some(survey: &Survey<'_>, ix: ContainerIx) -> bool {
+    let is_stuck = |&other: &ContainerIx| {
+        survey.is_available(other)
+            && survey.has_flag(other, ix, Flags::FAIL)
+            && !passes(survey.world, other, ix, Port::Bus)
+    };
+    survey.links.is_partial && survey.masters.contains(&ix) && survey.masters.iter().any(is_stuck)
+}

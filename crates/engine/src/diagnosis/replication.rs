@@ -1,0 +1,110 @@
+//! Why replicas cannot synchronize, and which masters therefore refuse writes.
+
+use super::links::passes;
+use super::nodes::select;
+use super::{Cause, CheckResults, Survey, Waiting};
+use crate::node::Node;
+use crate::node::commands::accepts_replica;
+use crate::node::io::Port;
+use crate::shapes::action::Place;
+use crate::shapes::message::Flags;
+use crate::shapes::spec::ContainerIx;
+
+impl Survey<'_> {
+    /// Whether a running master refuses writes because of `min-replicas-to-write`.
+    pub fn lacks_good_replicas(&self, master: ContainerIx) -> bool {
+        let node = self.world.node(master);
+        node.is_some_and(|node| node.replication().good_replicas() < needed_replicas(node))
+    }
+
+    /// The settings that keep these replicas from a new synchronization. A stopped master is judged by its files.
+    pub(super) fn sync_obstacles(
+        &self,
+        master: ContainerIx,
+        replicas: &[ContainerIx],
+    ) -> Vec<Cause> {
+        let Some(source) = self.world.config_of(master) else { return Vec::new() };
+        let config = |ix| self.node(ix).config();
+        let rejected =
+            select(replicas, &|ix| !accepts_replica(self.world.node(master), source, config(ix)));
+        let older = select(replicas, &|ix| !config(ix).profile().can_load(source.profile()));
+        let causes = [
+            Cause::WrongCredentials { master, replicas: rejected },
+            Cause::SnapshotVersion { master, replicas: older },
+        ];
+        causes.into_iter().filter(|cause| !cause.parts().1.is_empty()).collect()
+    }
+}
+
+pub(super) fn check(survey: &Survey<'_>, found: &mut CheckResults) {
+    for master in survey.available_masters() {
+        let replicas = select(survey.replicas(master), &|ix| survey.runs(ix));
+        let unlinked = select(&replicas, &|ix| !survey.node(ix).replication().link_is_up());
+        let obstacles = survey.sync_obstacles(master, &unlinked);
+        let needed = needed_replicas(survey.node(master));
+        let usable = replicas.iter().filter(|ix| can_sync(survey, **ix, master));
+        let has_enough = usable.take(needed as usize).count() == needed as usize;
+        if has_enough && !survey.lacks_good_replicas(master) {
+            found.warnings.extend(obstacles);
+            continue;
+        }
+        let is_in_doubt = survey.is_erratic()
+            || survey.may_be_replaced(master)
+            || !has_enough && (survey.is_disputed(master) || may_get_replica(survey, master));
+        let waiting = if has_enough { Waiting::Yes } else { Waiting::No }.unless(is_in_doubt);
+        if has_enough {
+            found.warnings.extend(obstacles);
+        } else {
+            found.outages.extend(obstacles.into_iter().map(|cause| (cause, waiting)));
+        }
+        let mut lost = select(&survey.lost_replicas(master), &|ix| !survey.runs(ix));
+        lost.extend(select(&replicas, &|ix| !reaches(survey, ix, master)));
+        found.add(Cause::TooFewReplicas { master, needed, lost }, waiting);
+    }
+}
+
+/// `min-replicas-to-write`, if it is in effect.
+pub(super) fn needed_replicas(node: &Node) -> u32 {
+    if node.config().min_replicas_max_lag == 0 { 0 } else { node.config().min_replicas_to_write }
+}
+
+/// Whether a running replica gets its master's writes, or is going to.
+pub(super) fn can_sync(survey: &Survey<'_>, replica: ContainerIx, master: ContainerIx) -> bool {
+    reaches(survey, replica, master)
+        && (survey.node(replica).replication().link_is_up()
+            || survey.sync_obstacles(master, &[replica]).is_empty())
+}
+
+/// Whether the master is running and the replica can connect to its client port at the address that it has for it.
+fn reaches(survey: &Survey<'_>, replica: ContainerIx, master: ContainerIx) -> bool {
+    let world = survey.world;
+    let leads_there =
+        |at| world.listener_for(Place::Container(replica), at) == Some((master, Port::Client));
+    survey.runs(master)
+        && passes(world, replica, master, Port::Client)
+        && survey.node(replica).replication().master().is_none_or(leads_there)
+}
+
+/// Whether replica migration may bring a master a replica. In Redis: `clusterHandleSlaveMigration`.
+pub(super) fn may_get_replica(survey: &Survey<'_>, master: ContainerIx) -> bool {
+    let is_target = |ix| {
+        survey.has_flag(ix, master, Flags::MIGRATE_TO)
+            && (survey.is_available(master) || !survey.has_flag(ix, master, Flags::FAIL))
+    };
+    survey.available_replicas(master).is_empty()
+        && survey.available.iter().any(|ix| is_spare(survey, *ix) && is_target(*ix))
+}
+
+pub(super) fn has_spare_replica(survey: &Survey<'_>) -> bool {
+    survey.available.iter().any(|ix| is_spare(survey, *ix))
+}
+
+/// Whether a replica believes that its master can do without it.
+fn is_spare(survey: &Survey<'_>, ix: ContainerIx) -> bool {
+    let (view, config) = (survey.node(ix).cluster(), survey.node(ix).config());
+    let Some(master) = view.me().master().map(|master| view.peer(master)) else { return false };
+    let runs = |id| survey.world.had_id(id).is_some_and(|ix| survey.is_available(ix));
+    let siblings = master.replicas().map(|it| view.peer(it));
+    let working = siblings.filter(|it| !it.has_failed() || runs(it.id())).count();
+    config.allow_replica_migration && (config.migration_barrier.max(1) as usize) < working
+}

@@ -1,0 +1,126 @@
+//! Slots without an owner, and migrations that were left unfinished.
+
+use super::nodes::{holder, running_node, select};
+use super::{Cause, CheckResults, Survey, Waiting};
+use crate::shapes::spec::ContainerIx;
+use crate::sim::service::SlotAnswer;
+use crate::sim::{Service, World};
+use crate::words::{Slot, SlotSet};
+
+impl Survey<'_> {
+    /// A slot that a lost master had just taken over, which neither its source nor its promoted replica has learnt.
+    pub fn interrupted_import(&self, master: ContainerIx) -> Option<Slot> {
+        let migrating =
+            self.available.iter().flat_map(|ix| self.node(*ix).cluster().all_migrating());
+        migrating.map(|(slot, _)| slot).find(|slot| self.service.of(*slot).owner == Some(master))
+    }
+}
+
+/// The open slots whose moved keys clients cannot get: `ASK` leads to a lost node, or the new owner does not send it.
+pub fn broken_migrations(world: &World, service: &Service, gone: &[ContainerIx]) -> SlotSet {
+    let is_master = |ix: ContainerIx| {
+        !gone.contains(&ix)
+            && running_node(world, ix).is_some_and(|node| node.cluster().me().is_master())
+    };
+    let mut slots = SlotSet::EMPTY;
+    for (ix, node) in world.nodes() {
+        let view = node.cluster();
+        let owns = |slot| service.of(slot).owner == Some(ix);
+        let migrating = view.all_migrating().filter(|(slot, _)| owns(*slot));
+        for (slot, peer) in migrating.chain(view.all_importing().filter(|(slot, _)| !owns(*slot))) {
+            if is_master(ix) && !holder(world, view.peer(peer).id()).is_some_and(is_master) {
+                slots.insert(slot);
+            }
+        }
+    }
+    slots
+}
+
+/// Whether no slot is assigned, or a job is still introducing the masters to each other.
+pub(super) fn is_not_created(survey: &Survey<'_>) -> bool {
+    let (world, masters) = (survey.world, &survey.masters);
+    let is_new = |&ix: &ContainerIx| {
+        let knows_slots =
+            |other: &ContainerIx| survey.peer(ix, *other).is_some_and(|it| it.owns_slots());
+        survey.node(ix).cluster().known() == 1 || !masters.iter().all(knows_slots)
+    };
+    masters.is_empty() && world.nodes().all(|(_, node)| node.cluster().assigned() == 0)
+        || world.is_job_running()
+            && survey.lost_masters().is_empty()
+            && survey.available_masters().iter().any(is_new)
+}
+
+pub(super) fn check(survey: &Survey<'_>, found: &mut CheckResults) {
+    if found.is_down {
+        check_coverage(survey, found);
+    }
+    check_migrations(survey, found);
+}
+
+fn check_coverage(survey: &Survey<'_>, found: &mut CheckResults) {
+    let unowned = survey.service.spans.iter().filter(|span| span.answer == SlotAnswer::Unowned);
+    let ranges: Vec<(Slot, Slot)> = unowned.map(|span| (span.first, span.last)).collect();
+    let views = || survey.available.iter().map(|ix| survey.node(*ix).cluster());
+    if !ranges.is_empty() {
+        // DELSLOTS does not spread, so a replica that takes over claims the slots again.
+        let may_be_claimed = |&(slot, _): &(Slot, Slot)| {
+            let owner = views().find_map(|view| Some(view.peer(view.owner(slot)?).id()));
+            let owner = owner.and_then(|id| holder(survey.world, id));
+            owner.is_some_and(|ix| {
+                running_node(survey.world, ix).is_none()
+                    || survey.runs(ix) && !survey.is_available(ix)
+                    || survey.may_be_replaced(ix)
+            }) || views().any(|view| view.importing(slot).is_some())
+        };
+        let is_in_doubt = survey.world.is_job_running()
+            || !survey.starting.is_empty()
+            || ranges.iter().all(may_be_claimed);
+        return found.add(Cause::UncoveredSlots { ranges }, Waiting::No.unless(is_in_doubt));
+    }
+    let mut refusing = views().filter(|view| view.me().owns_slots() && !view.state_ok());
+    if let Some(view) = refusing.find(|view| view.assigned() < Slot::COUNT) {
+        let missing: SlotSet = Slot::all().filter(|slot| view.owner(*slot).is_none()).collect();
+        // The slots have owners, which this master may yet hear from.
+        found.add(Cause::UncoveredSlots { ranges: missing.ranges() }, Waiting::Uncertain);
+    }
+}
+
+fn check_migrations(survey: &Survey<'_>, found: &mut CheckResults) {
+    let world = survey.world;
+    let cut_off = select(&survey.running, &|ix| !survey.is_available(ix));
+    let broken = broken_migrations(world, &survey.service, &cut_off);
+    let mut seen = SlotSet::EMPTY;
+    for ix in select(&survey.available, &|ix| !survey.node(ix).cluster().is_replica()) {
+        let (view, rules) = (survey.node(ix).cluster(), survey.node(ix).config().profile().rules());
+        let other = |peer| holder(world, view.peer(peer).id());
+        let outgoing = view.all_migrating().map(|(slot, peer)| (slot, Some(ix), other(peer)));
+        let incoming = view.all_importing().map(|(slot, peer)| (slot, other(peer), Some(ix)));
+        for (slot, source, target) in outgoing.chain(incoming) {
+            let has_job = world.is_job_running();
+            if seen.contains(slot) || has_job && !broken.contains(slot) {
+                continue;
+            }
+            seen.insert(slot);
+            let cause = Cause::OpenSlot { slot, source, target };
+            if broken.contains(slot) || redirects_back(survey, slot) {
+                let may_follow = rules.replicated_setslot && broken.contains(slot);
+                let is_in_doubt =
+                    has_job || may_follow || survey.is_erratic() || survey.may_be_replaced(ix);
+                found.add(cause, Waiting::No.unless(is_in_doubt));
+                found.is_down = true;
+            } else {
+                found.warnings.push(cause);
+            }
+        }
+    }
+}
+
+/// Whether the owner answers `ASK` for a target that does not import the slot, and so answers `MOVED`.
+fn redirects_back(survey: &Survey<'_>, slot: Slot) -> bool {
+    let world = survey.world;
+    let target = survey.service.of(slot).owner.and_then(|owner| {
+        let view = world.node(owner)?.cluster();
+        world.node(holder(world, view.peer(view.migrating(slot)?).id())?)
+    });
+    target.is_some_and(|node| node.cluster().importing(slot).is_none())
+}

@@ -1,0 +1,125 @@
+//! What follows from the cluster's decisions for replication, clients and keys.
+//!
+//! In Redis: `replicationSetMaster`, `disconnectAllBlockedClients`, `emptyData`, `delKeysInSlot`.
+
+use crate::data::Keyspace;
+use crate::data::internal::KeyspaceExt;
+use crate::node::clients::{Blocked, Clients};
+use crate::node::cluster::{Consequence, DataSide};
+use crate::node::io::{ConnId, Outbox};
+use crate::node::replication::{Partners, Replication, SyncContext};
+use crate::node::step::StepContext;
+use crate::shapes::Fact;
+use crate::words::{HostPort, NodeId, Reply, Slot, SlotSet, Time};
+
+const ROLE_CHANGED: &str = "UNBLOCKED force unblock from blocking operation, instance state \
+    changed (master -> replica?)";
+
+/// The subsystems that the cluster code can affect while the cluster itself is mutably borrowed.
+pub(super) struct OtherSubsystems<'a> {
+    pub replication: &'a mut Replication,
+    pub clients: &'a mut Clients,
+    pub keyspace: &'a mut Keyspace,
+    /// Whatever follows for them ends their rest.
+    pub at_rest: &'a mut bool,
+}
+
+impl DataSide for OtherSubsystems<'_> {
+    fn offset(&self) -> u64 {
+        self.replication.bus_offset()
+    }
+
+    fn data_age_ms(&self, now: Time) -> u64 {
+        self.replication.data_age_ms(now)
+    }
+
+    fn is_replicating(&self) -> bool {
+        self.replication.master().is_some()
+    }
+
+    fn has_keys_in(&self, slot: Slot) -> bool {
+        self.keyspace.has_keys_in(slot)
+    }
+
+    fn require_full_sync(&mut self) {
+        self.replication.require_full_sync();
+    }
+
+    fn draw(&mut self, consequence: Consequence<'_>, cx: &mut StepContext<'_>) {
+        *self.at_rest = false;
+        match consequence {
+            Consequence::Follow { master, at } => self.follow(master, at, cx),
+            Consequence::Lead => {
+                self.in_replication(NodeId::ZERO, cx, Replication::stop_replicating)
+            }
+            Consequence::Flush => {
+                self.keyspace.replace_contents(Keyspace::default());
+                self.clients.touch_all();
+            }
+            Consequence::DropKeys(slots) => self.drop_keys(slots, cx.out),
+            Consequence::EndChannels(slot) => {
+                self.clients.end_shard_channels(slot, &mut cx.with(&*self.replication))
+            }
+            Consequence::Deliver { channel, message, shard } => {
+                self.clients.deliver_published(
+                    channel,
+                    message,
+                    shard,
+                    &mut cx.with(&*self.replication),
+                );
+            }
+        }
+    }
+}
+
+impl OtherSubsystems<'_> {
+    /// Runs `act` on replication, then removes the replicas that it dropped from the client table.
+    pub(super) fn in_replication<T>(
+        &mut self,
+        master: NodeId,
+        cx: &mut StepContext<'_>,
+        act: impl FnOnce(&mut Replication, &mut SyncContext<'_>) -> T,
+    ) -> T {
+        let mut cx = cx.with(Partners { master, dropped: Vec::new() });
+        let done = act(self.replication, &mut cx);
+        for conn in cx.beside.dropped {
+            self.clients.closed(conn);
+        }
+        done
+    }
+
+    pub(super) fn disconnect(&mut self, conn: ConnId, cx: &mut StepContext<'_>) {
+        if self.clients.has(conn) {
+            cx.out.close(conn);
+            self.replication.replica_closed(conn, cx);
+            self.clients.closed(conn);
+        }
+    }
+
+    fn follow(&mut self, master: NodeId, at: HostPort, cx: &mut StepContext<'_>) {
+        self.in_replication(master, cx, Replication::leave_master);
+        // Who waits for the end of a pause stays, and will be redirected.
+        for conn in self.clients.blocked(|blocked| !matches!(blocked, Blocked::Paused { .. })) {
+            self.clients.reply(conn, Reply::error(ROLE_CHANGED), &mut cx.with(&*self.replication));
+            self.disconnect(conn, cx);
+        }
+        self.in_replication(master, cx, |replication, cx| replication.set_master(at, cx));
+    }
+
+    /// In Redis 7.0, here and nowhere else. Who watches or kept one is not told.
+    fn drop_keys(&mut self, slots: &SlotSet, out: &mut Outbox) {
+        let mut count = 0;
+        for slot in slots.iter() {
+            for key in self.keyspace.slot_keys(slot) {
+                self.clients.signal(key);
+                if out.log.profile().rules().replicates_lost_slots {
+                    self.clients.effects.push(crate::words::Argv::new(["DEL".into(), key.clone()]));
+                }
+            }
+            count += self.keyspace.clear_slot(slot);
+        }
+        if 0 < count {
+            out.note(Fact::DirtyKeysDeleted { count });
+        }
+    }
+}

@@ -1,0 +1,110 @@
+//! Between the subsystems: each is given its turn here, and what one leaves is carried to the next.
+//!
+//! Invariant: a subsystem gets itself and a [`StepContext`], never the node. So whatever concerns two subsystems is in this folder,
+//! in the event loop or in a command, and the order in which they act can be read there.
+
+mod cluster_effects;
+mod connections;
+mod disk;
+mod stream;
+mod sync;
+
+use crate::data::Keyspace;
+use crate::node::Node;
+use crate::node::clients::{ClientContext, Clients};
+use crate::node::cluster::{BusContext, Cluster, Consequence, DataSide};
+use crate::node::io::Outbox;
+use crate::node::migrate::{Migrated, Migrations};
+use crate::node::persistence::{DiskContext, InMemory, Persistence};
+use crate::node::replication::{Replication, SyncContext};
+use crate::node::step::StepContext;
+use crate::words::{HostPort, NodeId, Time};
+use cluster_effects::OtherSubsystems;
+
+impl Node {
+    #[inline]
+    pub(super) fn in_cluster<T>(
+        &mut self,
+        now: Time,
+        out: &mut Outbox,
+        act: impl FnOnce(&mut Cluster, &mut BusContext<'_>) -> T,
+    ) -> T {
+        let (cluster, mut others, mut cx) = self.subsystems(now, out);
+        act(cluster, &mut cx.with(&mut others))
+    }
+
+    #[inline]
+    pub(super) fn in_replication<T>(
+        &mut self,
+        now: Time,
+        out: &mut Outbox,
+        act: impl FnOnce(&mut Replication, &mut SyncContext<'_>) -> T,
+    ) -> T {
+        let (cluster, mut others, mut cx) = self.subsystems(now, out);
+        others.in_replication(cluster.my_master().unwrap_or(NodeId::ZERO), &mut cx, act)
+    }
+
+    #[inline]
+    pub(super) fn in_persistence<T>(
+        &mut self,
+        now: Time,
+        out: &mut Outbox,
+        act: impl FnOnce(&mut Persistence, &mut DiskContext<'_>) -> T,
+    ) -> T {
+        let beside = InMemory { keys: &self.keyspace, history: self.replication.history() };
+        act(
+            &mut self.persistence,
+            &mut StepContext { now, config: &self.config, rng: &mut self.rng, out, beside },
+        )
+    }
+
+    #[inline]
+    pub(super) fn in_clients<T>(
+        &mut self,
+        now: Time,
+        out: &mut Outbox,
+        act: impl FnOnce(&mut Clients, &mut ClientContext<'_>) -> T,
+    ) -> T {
+        let beside = &self.replication;
+        act(
+            &mut self.clients,
+            &mut StepContext { now, config: &self.config, rng: &mut self.rng, out, beside },
+        )
+    }
+
+    /// A turn of MIGRATE, which may be its last.
+    pub(super) fn in_migrations(
+        &mut self,
+        now: Time,
+        out: &mut Outbox,
+        act: impl FnOnce(&mut Migrations, &mut StepContext<'_, &Keyspace>) -> Option<Migrated>,
+    ) {
+        let beside = &self.keyspace;
+        let mut cx = StepContext { now, config: &self.config, rng: &mut self.rng, out, beside };
+        if let Some(migrated) = act(&mut self.migrations, &mut cx) {
+            self.end_migration(now, migrated, out);
+        }
+    }
+
+    /// REPLICAOF, where there is no cluster to decide whom to follow.
+    pub(super) fn replicate(&mut self, now: Time, at: Option<HostPort>, out: &mut Outbox) {
+        let (cluster, mut others, mut cx) = self.subsystems(now, out);
+        let master = cluster.my_master().unwrap_or(NodeId::ZERO);
+        others.draw(at.map_or(Consequence::Lead, |at| Consequence::Follow { master, at }), &mut cx);
+    }
+
+    #[inline]
+    fn subsystems<'a>(
+        &'a mut self,
+        now: Time,
+        out: &'a mut Outbox,
+    ) -> (&'a mut Cluster, OtherSubsystems<'a>, StepContext<'a>) {
+        let Node { cluster, replication, clients, keyspace, config, rng, is_idle: at_rest, .. } =
+            self;
+        (
+            cluster,
+            OtherSubsystems { replication, clients, keyspace, at_rest },
+            StepContext { now, config, rng, out, beside: () },
+        )
+    }
+}

@@ -1,0 +1,143 @@
+//! The way of a dataset: from the keys of a master to those of its replica, and what else happens on their link.
+//!
+//! In Redis: `replicationCron`, `readSyncBulkPayload`, `startBgsaveForReplication`. Spec: replication 3 and 4.
+
+use crate::data::Keyspace;
+use crate::node::Node;
+use crate::node::commands::keys_of;
+use crate::node::dataset::Saved;
+use crate::node::io::{ConnId, Outbox};
+use crate::node::replication::{FromMaster, LoadMode, Replication};
+use crate::shapes::stream::ClientData;
+use crate::words::Time;
+use slotlab_context::internal::OutboxExt;
+
+impl Node {
+    /// Once a second, first at the start of the process.
+    pub(in crate::node) fn replication_cron(&mut self, now: Time, out: &mut Outbox) {
+        if self.in_replication(now, out, Replication::gives_up_on_master) {
+            self.drop_master_link(now, out);
+        }
+        self.in_replication(now, out, Replication::tend_master);
+        // A manual failover waits for equal offsets, which a PING would move.
+        let failing_over = self.cluster.manual_failover_is_on() && self.writes_are_paused(now);
+        if self.replication.ping_is_due(&self.config) && !failing_over {
+            self.append_control_command(now, "PING", out);
+        }
+        if self.in_replication(now, out, Replication::tend_replicas) {
+            self.fork_for_replicas(now, out);
+        }
+    }
+
+    /// A child takes the dataset as it is to all replicas that wait for one.
+    pub(in crate::node) fn fork_for_replicas(&mut self, now: Time, out: &mut Outbox) {
+        let (pid, keyspace) = (self.persistence.fork(), self.keyspace.clone());
+        self.in_replication(now, out, |replication, cx| replication.begin_fork(pid, &keyspace, cx));
+        self.persistence.time_children(now, true);
+        self.clients.stats.rdb_saves += u64::from(!self.config.repl_diskless_sync);
+    }
+
+    pub(in crate::node) fn master_link_data(
+        &mut self,
+        now: Time,
+        conn: ConnId,
+        data: ClientData,
+        out: &mut Outbox,
+    ) {
+        match self.in_replication(now, out, |replication, cx| replication.link_data(conn, data, cx))
+        {
+            None => {}
+            Some(FromMaster::Commands(commands)) => {
+                self.apply_master_stream(now, conn, &commands, out)
+            }
+            Some(FromMaster::Dataset(dataset)) => {
+                let to_memory = self.loads_from_socket();
+                self.in_replication(now, out, |replication, cx| {
+                    replication.dataset_arrived(dataset, to_memory, cx)
+                });
+                self.advance_sync(now, out);
+            }
+        }
+    }
+
+    /// Drops the connection and what was under way on it.
+    pub(in crate::node) fn drop_master_link(&mut self, now: Time, out: &mut Outbox) {
+        if let Some(conn) = self.replication.master_conn() {
+            out.close(conn);
+            self.master_link_closed(now, out);
+        }
+    }
+
+    /// Redis hears nothing while it loads: that a link is gone it notices afterwards. Here it loads the rest at once.
+    pub(in crate::node) fn master_link_closed(&mut self, now: Time, out: &mut Outbox) {
+        self.take_dataset(now, out);
+        self.in_replication(now, out, Replication::link_closed);
+    }
+
+    /// Whether a dataset is read as it comes, and no file is made of it. In Redis: `useDisklessLoad`.
+    fn loads_from_socket(&self) -> bool {
+        let way = self.config.get("repl-diskless-load");
+        way.as_deref() == Some("on-empty-db") && self.keyspace.is_empty()
+    }
+
+    /// Whether a dataset is still being read into memory. In Redis: `processEventsWhileBlocked`, which runs
+    /// neither `serverCron` nor `clusterBeforeSleep`.
+    pub(in crate::node) fn is_loading_from_master(&mut self, now: Time, out: &mut Outbox) -> bool {
+        if self.replication.is_loading() {
+            self.advance_sync(now, out);
+        }
+        self.replication.is_loading()
+    }
+
+    pub(super) fn advance_sync(&mut self, now: Time, out: &mut Outbox) {
+        if let Some(file) = self.replication.unreadable_file(now, &self.config) {
+            self.refuse_dataset(now, file, out);
+        } else if self.in_replication(now, out, Replication::advance_transfer) {
+            self.take_dataset(now, out);
+        }
+    }
+
+    /// A file has replaced `dump.rdb` by the time that it turns out to be unreadable.
+    #[inline(never)]
+    fn refuse_dataset(&mut self, now: Time, file: Saved, out: &mut Outbox) {
+        let format = file.format();
+        let mode = if self.config.get("repl-diskless-load").as_deref() == Some("swapdb") {
+            LoadMode::Swap
+        } else if self.loads_from_socket() {
+            LoadMode::Socket
+        } else {
+            self.persistence.replace_rdb(file);
+            LoadMode::Disk
+        };
+        if self
+            .in_replication(now, out, |replication, cx| replication.refuse_file(format, mode, cx))
+        {
+            self.replace_keyspace(now, Keyspace::default());
+            self.clients.touch_all();
+        }
+    }
+
+    /// The dataset that is being loaded, if any, replaces the own one.
+    fn take_dataset(&mut self, now: Time, out: &mut Outbox) {
+        let Some((file, history)) = self.replication.loading_file() else { return };
+        let snapshot = file.shared();
+        // A world reports each loss earlier, from its history of operations.
+        if !out.is_for_world() {
+            self.replication.note_lost_writes(&self.keyspace, &snapshot, keys_of, out);
+        }
+        // What no file has counts as a change.
+        if self.loads_from_socket() {
+            self.persistence.changed(1);
+        } else {
+            self.persistence.replace_rdb(file);
+        }
+        self.replace_keyspace(now, snapshot.keyspace.clone());
+        self.persistence.count_loaded(self.keyspace.len() as u64, 0);
+        self.clients.touch_all();
+        self.in_replication(now, out, |replication, cx| replication.attach(&snapshot, history, cx));
+        if self.config.appendonly {
+            self.in_persistence(now, out, |persistence, cx| persistence.restart_aof(cx));
+        }
+        self.in_replication(now, out, Replication::confirm_sync);
+    }
+}

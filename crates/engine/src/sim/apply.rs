@@ -1,0 +1,348 @@
+//! Actions: checked first, then carried out, then in the log whatever came of them.
+//!
+//! Invariant: an action that is refused changes nothing, not even the log.
+
+use super::World;
+use super::entry::kind::EntryExt;
+use super::entry::{Cause, Life, Log, Trace, What, Who};
+use super::ids::{ClientId, Done, EntryId, PacketId};
+use super::network::{FIRST_RETRANSMISSION_US, FIRST_SYN_RETRY_US};
+use super::runtime::{Mode, RuntimeState};
+use crate::client::WorkloadKind;
+use crate::internal::action::SimAction;
+use crate::shapes::action::{Action, Place, Refusal};
+use crate::shapes::spec::ContainerIx;
+use crate::words::order::Arrange;
+
+impl World {
+    /// Applies an action at the current time, and writes it and its immediate effects to `log`.
+    ///
+    /// Time does not advance. Call [`World::run_until`] to see how the cluster reacts.
+    ///
+    /// # Errors
+    /// Returns a [`Refusal`] if the action is not possible now, such as killing a server that is
+    /// not running. The world and the log are then unchanged.
+    pub fn apply(&mut self, action: &Action, log: &mut dyn Log) -> Result<Done, Refusal> {
+        let done = self.apply_because(action, None, log)?;
+        self.check_survival(log);
+        Ok(done)
+    }
+
+    /// The same for a script. Its actions are in no recording, and their entries have a cause.
+    pub(in crate::sim) fn apply_for_script(
+        &mut self,
+        action: &Action,
+        log: &mut dyn Log,
+    ) -> Result<Done, Refusal> {
+        self.apply_because(action, Some(Cause::Tick), log)
+    }
+
+    fn apply_because(
+        &mut self,
+        action: &Action,
+        cause: Option<Cause>,
+        log: &mut dyn Log,
+    ) -> Result<Done, Refusal> {
+        let logged = self.next_entry(Who::Person, What::Action(action.clone()), cause);
+        let action = logged.action().expect("it is the entry of an action");
+        self.check(action)?;
+        let entry = self.append(logged.clone(), log);
+        Ok(Done { entry, client: self.act(action, entry, log) })
+    }
+
+    /// Whether an action is possible now.
+    #[expect(clippy::too_many_lines, reason = "a table: what each action needs to be possible")]
+    fn check(&self, action: &SimAction) -> Result<(), Refusal> {
+        match action {
+            SimAction::Kill(ix)
+            | SimAction::Crash(ix)
+            | SimAction::KillProcess(ix)
+            | SimAction::Terminate(ix)
+            | SimAction::Stop(ix) => self.check_running(*ix),
+            SimAction::Restart(ix) => self.check_exists(*ix),
+            SimAction::Remove { node, .. } => match self.spec.container(*node) {
+                Some(_) if !matches!(self.runtime(*node).state, RuntimeState::Absent) => Ok(()),
+                Some(_) => Err(Refusal::NotRunning(*node)),
+                None => Err(Refusal::NoSuchContainer(*node)),
+            },
+            SimAction::Start(ix) => match self.check_running(*ix) {
+                Ok(()) => Err(Refusal::AlreadyRunning(*ix)),
+                Err(Refusal::NotRunning(_)) => Ok(()),
+                Err(other) => Err(other),
+            },
+            SimAction::Pause(ix) => {
+                self.check_frozen(*ix, false).map_err(|_| Refusal::AlreadyPaused(*ix))
+            }
+            SimAction::Resume(ix) => {
+                self.check_frozen(*ix, true).map_err(|_| Refusal::NotPaused(*ix))
+            }
+            SimAction::LoseDisk(ix) => match self.check_running(*ix) {
+                Ok(()) => Err(Refusal::DiskInUse(*ix)),
+                Err(Refusal::NotRunning(_)) if self.server(*ix).is_none() => {
+                    Err(Refusal::NotAServer(*ix))
+                }
+                Err(Refusal::NotRunning(_)) => Ok(()),
+                Err(other) => Err(other),
+            },
+            SimAction::LosePower(all) => {
+                let mut running = all.iter().map(|&ix| self.check_running(ix));
+                running.find(Result::is_ok).unwrap_or(match all.first() {
+                    Some(&ix) => Err(Refusal::NotRunning(ix)),
+                    None => Err(Refusal::NoSuchContainer(ContainerIx(u16::MAX))),
+                })
+            }
+            SimAction::Clock { node, .. } => self.check_exists(*node),
+            SimAction::AddServer { like } => self.check_addition(*like),
+            SimAction::Lift(rule) => {
+                if self.network.rules.contains(rule) {
+                    Ok(())
+                } else {
+                    Err(Refusal::NoSuchRule)
+                }
+            }
+            SimAction::Rule(_)
+            | SimAction::Heal
+            | SimAction::Latency(_)
+            | SimAction::CancelAddKeys
+            | SimAction::Pin(_)
+            | SimAction::Dial { .. }
+            | SimAction::Shell { .. } => Ok(()),
+            SimAction::DropPacket(id)
+            | SimAction::DelayPacket(id, _)
+            | SimAction::DeliverNow(id) => {
+                let there = self.network.packets.iter().any(|packet| packet.id == *id);
+                if there { Ok(()) } else { Err(Refusal::NoSuchPacket(*id)) }
+            }
+            SimAction::NewAddress(fault) => self.check_new_address(&fault.nodes),
+            SimAction::OpenClient { at, .. }
+            | SimAction::RunJob { at, .. }
+            | SimAction::Script { at, .. }
+            | SimAction::CopyFiles { at, .. }
+            | SimAction::InvalidScript { at }
+            | SimAction::StartWriter { at, .. } => self.check_place(*at),
+            SimAction::StartLoad { at, door, load } => {
+                self.check_workload(*at, &[*door], 0 < load.keys)
+            }
+            SimAction::StartApplication { at, spec } => {
+                let has_keys = !matches!(spec.workload, WorkloadKind::Lists { keys: 0, .. });
+                self.check_workload(*at, &spec.seeds, has_keys)
+            }
+            SimAction::AddKeys { at, spec } => {
+                self.check_workload(*at, &spec.access.seeds, spec.key_set().is_ok())
+            }
+            SimAction::SetTraffic { at, spec } => {
+                self.check_workload(*at, &spec.access.seeds, true)
+            }
+            SimAction::Type { client, .. }
+            | SimAction::Bytes { client, .. }
+            | SimAction::Took { client, .. }
+            | SimAction::Interrupt(client)
+            | SimAction::CloseClient(client) => {
+                if self.clients.is_open(*client) {
+                    Ok(())
+                } else {
+                    Err(Refusal::NoSuchClient(*client))
+                }
+            }
+            SimAction::Command { node, argv } => {
+                self.check_running(*node)?;
+                self.server(*node).ok_or(Refusal::NotAServer(*node))?;
+                if argv.is_empty() { Err(Refusal::EmptyCommand) } else { Ok(()) }
+            }
+        }
+    }
+
+    fn check_workload(
+        &self,
+        at: Place,
+        seeds: &[ContainerIx],
+        has_keys: bool,
+    ) -> Result<(), Refusal> {
+        seeds.first().ok_or(Refusal::NoSuchContainer(ContainerIx(u16::MAX)))?;
+        for &seed in seeds {
+            self.server(seed).ok_or(Refusal::NotAServer(seed))?;
+        }
+        if has_keys { self.check_place(at) } else { Err(Refusal::NoKeys) }
+    }
+
+    fn check_place(&self, at: Place) -> Result<(), Refusal> {
+        match at {
+            Place::Host => Ok(()),
+            Place::Container(ix) => self.check_running(ix),
+        }
+    }
+
+    fn check_exists(&self, ix: ContainerIx) -> Result<(), Refusal> {
+        self.spec.container(ix).map(|_| ()).ok_or(Refusal::NoSuchContainer(ix))
+    }
+
+    fn check_running(&self, ix: ContainerIx) -> Result<(), Refusal> {
+        self.check_exists(ix)?;
+        let starting = matches!(self.runtime(ix).state, RuntimeState::Starting);
+        if self.runtime(ix).is_up() || starting { Ok(()) } else { Err(Refusal::NotRunning(ix)) }
+    }
+
+    fn check_frozen(&self, ix: ContainerIx, wanted: bool) -> Result<(), Refusal> {
+        self.check_exists(ix)?;
+        let RuntimeState::Serving(process) = &self.runtime(ix).state else {
+            return Err(Refusal::NotRunning(ix));
+        };
+        let frozen = matches!(process.mode, Mode::Frozen { .. });
+        if frozen == wanted { Ok(()) } else { Err(Refusal::NotRunning(ix)) }
+    }
+
+    /// Carries out an action, and returns the client that it starts.
+    #[expect(clippy::too_many_lines, reason = "a table: what each action does")]
+    fn act(&mut self, action: &SimAction, entry: EntryId, log: &mut dyn Log) -> Option<ClientId> {
+        match action {
+            SimAction::Kill(ix) => self.kill(*ix, true, entry, log),
+            SimAction::Crash(ix) => self.kill(*ix, false, entry, log),
+            SimAction::KillProcess(ix) => self.kill_process(*ix, entry, log),
+            SimAction::Terminate(ix) => self.terminate(*ix, false, entry, log),
+            SimAction::Stop(ix) => self.terminate(*ix, true, entry, log),
+            SimAction::Start(ix) if self.needs_creation(*ix) => self.schedule_creation(*ix),
+            SimAction::Start(ix) => self.start(*ix, &mut Trace::after(entry, log)),
+            SimAction::Remove { node, volumes } => self.remove(*node, *volumes, entry, log),
+            SimAction::Restart(ix) => self.restart(*ix, entry, log),
+            SimAction::Pause(ix) => self.pause(*ix, entry, log),
+            SimAction::Resume(ix) => self.resume(*ix, entry, log),
+            SimAction::LoseDisk(ix) => self.lose_disk(*ix, entry, log),
+            SimAction::LosePower(all) => self.lose_power(all, entry, log),
+            SimAction::Clock { node, change } => self.change_clock(*node, *change),
+            SimAction::AddServer { like } => self.add_server(*like, entry, log),
+            SimAction::NewAddress(fault) => self.restart_at_new_address(fault, entry, log),
+            SimAction::Rule(rule) => self.network.rules.push_front(rule.clone()),
+            SimAction::Lift(rule) => {
+                let place = self.network.rules.iter().position(|other| other == rule);
+                place.and_then(|place| self.network.rules.remove(place));
+            }
+            SimAction::Heal => self.network.rules.clear(),
+            SimAction::Latency(latency) => self.network.latency = *latency,
+            SimAction::DropPacket(id) => self.drop_packet(*id),
+            SimAction::DelayPacket(id, span) => self.delay_packet(*id, span.micros()),
+            SimAction::DeliverNow(id) => self.hurry_packet(*id),
+            SimAction::Type { client, line } if self.is_script(*client) => {
+                self.type_to_script(*client, line, entry, log)
+            }
+            SimAction::Type { client, line } => self.type_line(*client, line, entry, log),
+            SimAction::Interrupt(client) if self.is_script(*client) => {
+                self.interrupt_script(*client, entry, log)
+            }
+            SimAction::Interrupt(client) => self.interrupt(*client, entry, log),
+            SimAction::CloseClient(client) => self.end_client(*client, log),
+            SimAction::Bytes { client, bytes } => {
+                self.send_external_bytes(*client, bytes.clone(), Some(entry), log);
+            }
+            SimAction::Took { client, bytes } => self.outside_took(*client, *bytes, log),
+            SimAction::CopyFiles { files, is_mounted, .. } => self.copy_files(files, *is_mounted),
+            SimAction::Pin(pins) => self.pins = Some(pins.clone()),
+            SimAction::Shell { .. } | SimAction::InvalidScript { .. } => {}
+            SimAction::Script { at, line, mode } => {
+                return self.start_script(*at, line, *mode, entry, log);
+            }
+            SimAction::OpenClient { at, argv } => {
+                return Some(self.open_terminal(*at, argv, Some(entry), log));
+            }
+            SimAction::RunJob { at, argv, stdin } => {
+                return Some(self.start_job(*at, argv, stdin.as_deref(), None, Some(entry), log));
+            }
+            SimAction::Command { node, argv } => {
+                return Some(self.send_command(*node, argv, entry, log));
+            }
+            SimAction::Dial { to } => return Some(self.dial_from_outside(*to, entry, log)),
+            SimAction::StartLoad { at, door, load } => {
+                return Some(self.start_load(*at, *door, load, entry, log));
+            }
+            SimAction::StartApplication { at, spec } => {
+                return Some(self.start_application(*at, (**spec).clone(), entry, log));
+            }
+            SimAction::AddKeys { at, spec } => {
+                return self.add_keys(*at, spec, &mut Trace::after(entry, log));
+            }
+            SimAction::CancelAddKeys => self.cancel_adding_keys(log),
+            SimAction::SetTraffic { at, spec } => {
+                return self.set_traffic(*at, spec, &mut Trace::after(entry, log));
+            }
+            SimAction::StartWriter { at, writer } => {
+                return Some(self.start_writer(*at, (**writer).clone(), entry, log));
+            }
+        }
+        None
+    }
+
+    pub(in crate::sim) fn lose_disk(&mut self, ix: ContainerIx, entry: EntryId, log: &mut dyn Log) {
+        if let Some(disk) = self.server(ix).map(|server| server.disk.clone()) {
+            self.disks.remove(&disk);
+        }
+        self.runtime_mut(ix).lost_its_id = true;
+        self.note(Who::Container(ix), What::Life(Life::DiskLost), &mut Trace::after(entry, log));
+    }
+
+    fn pause(&mut self, ix: ContainerIx, entry: EntryId, log: &mut dyn Log) {
+        if let RuntimeState::Serving(process) = &mut self.runtime_mut(ix).state {
+            process.mode = match process.mode {
+                Mode::Asleep { until, within } => Mode::Frozen { asleep: Some((until, within)) },
+                Mode::Live | Mode::Frozen { .. } => Mode::Frozen { asleep: None },
+            };
+        }
+        let what = What::Life(Life::Paused);
+        self.note(Who::Container(ix), what, &mut Trace::after(entry, log));
+    }
+
+    fn resume(&mut self, ix: ContainerIx, entry: EntryId, log: &mut dyn Log) {
+        let what = What::Life(Life::Resumed);
+        self.note(Who::Container(ix), what, &mut Trace::after(entry, log));
+        let pid = self.pid(ix);
+        let Some(process) = self.process_mut(pid) else { return };
+        if let Mode::Frozen { asleep: Some((until, within)) } = process.mode {
+            process.mode = Mode::Asleep { until, within };
+        } else {
+            self.run_again(pid, true, log);
+        }
+    }
+
+    /// The kernel notices the loss and sends it again; all behind it waits.
+    fn drop_packet(&mut self, id: PacketId) {
+        let Some(packet) = self.network.packets.iter().find(|packet| packet.id == id) else {
+            return;
+        };
+        let packet = packet.clone();
+        self.show_loss(&packet);
+        let again = if packet.payload.is_handshake() {
+            FIRST_SYN_RETRY_US
+        } else {
+            FIRST_RETRANSMISSION_US
+        };
+        self.delay_packet(id, again);
+    }
+
+    fn delay_packet(&mut self, id: PacketId, by_us: u64) {
+        let found = self.network.packets.iter().find(|packet| packet.id == id);
+        let Some((to, until)) = found.map(|p| (p.to, p.arrives_at.plus_micros(by_us))) else {
+            return;
+        };
+        for (_, packet) in self.network.packets.iter_mut() {
+            if packet.to == to && id <= packet.id {
+                packet.arrives_at = packet.arrives_at.max(until);
+            }
+        }
+        self.network.recent.of(to, self.now).in_order(to, until);
+    }
+
+    fn hurry_packet(&mut self, id: PacketId) {
+        let now = self.now;
+        let found = self.network.packets.iter().find(|packet| packet.id == id);
+        let Some(to) = found.map(|packet| packet.to) else { return };
+        let mut hurried = Vec::new();
+        for (slot, packet) in self.network.packets.iter_mut() {
+            if packet.to == to && packet.id <= id {
+                packet.arrives_at = now;
+                hurried.push((packet.id, slot));
+            }
+        }
+        hurried.arrange(Ord::cmp);
+        for (_, slot) in hurried {
+            self.agenda.add_arrival(now, slot);
+        }
+    }
+}

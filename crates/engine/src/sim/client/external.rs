@@ -1,0 +1,217 @@
+//! Connections of programs outside of the simulation: a real client on a real socket.
+//!
+//! They come from the host, as whatever runs beside the containers does, and say what they say in
+//! bytes. Each piece that a socket gave is an [`Action`](crate::sim::Action), so that a run with outside
+//! clients is told by its spec, seed and actions as any other. What they are answered goes to
+//! [`Log::answer`]: nobody inside keeps it.
+//!
+//! Invariants: their packets take no time and no randomness of the network's; the real ones took theirs
+//! already. Rules of the network hold for them as for all. What their sockets have not taken yet is no
+//! more than a kernel would hold, but for the end of an answer that began before: the node counts that as
+//! not written.
+//! Absent: sockets (the `serve` crate); the replication stream, which no program outside gets.
+
+use crate::node::io::{ConnId, Port};
+use crate::shapes::action::{Place, Verdict};
+use crate::shapes::spec::ContainerIx;
+use crate::shapes::stream::ClientData;
+use crate::sim::World;
+use crate::sim::client::{ClientEvent, ClientKind};
+use crate::sim::connection::End;
+use crate::sim::entry::{Log, OutsideReply, Trace};
+use crate::sim::ids::{ClientId, EntryId};
+use crate::sim::packet::Payload;
+use crate::sim::route::NetworkRoute;
+use crate::sim::socket_buffers::buffered_len;
+use crate::sim::transport::Dial;
+use bytes::Bytes;
+use std::net::SocketAddrV4;
+
+/// A connection of a program outside.
+#[derive(Clone, Debug)]
+pub(in crate::sim) struct ExternalClient {
+    pub(in crate::sim) conn: ConnId,
+    open: bool,
+    /// What it said before the connection was open.
+    waiting: Vec<Bytes>,
+    /// How many bytes of what it was answered its socket has not taken.
+    unread: u64,
+    /// Whether the answer that the node has to write again, since it did not fit, is on its way already.
+    begun: bool,
+    /// Whether the end of the connection will be a TCP reset.
+    is_reset: bool,
+}
+
+/// The number of unaccepted reply bytes above which the node must wait. The real kernel buffers some more.
+const SEND_BUFFER_BYTES: u64 = 64 * 1024;
+
+impl World {
+    /// Opens a connection from the host to `to`.
+    pub(in crate::sim) fn dial_from_outside(
+        &mut self,
+        to: SocketAddrV4,
+        because: EntryId,
+        log: &mut dyn Log,
+    ) -> ClientId {
+        let conn = self.connections.fresh();
+        let place = Place::Host;
+        let outside = ExternalClient {
+            conn,
+            open: false,
+            waiting: Vec::new(),
+            unread: 0,
+            begun: false,
+            is_reset: false,
+        };
+        let client = self.clients.add(place, ClientKind::Outside(outside));
+        let end = End::Client(client);
+        let because = Some(because);
+        self.dial(&Dial { conn, end, place, source: None, to, port: Port::Client }, because, log);
+        client
+    }
+
+    /// Sends an external client's bytes to its server, or queues them until the connection is open.
+    pub(in crate::sim) fn send_external_bytes(
+        &mut self,
+        client: ClientId,
+        bytes: Bytes,
+        because: Option<EntryId>,
+        log: &mut dyn Log,
+    ) {
+        let Some(outside) = self.outside_mut(client) else { return };
+        if !outside.open {
+            return outside.waiting.push(bytes);
+        }
+        let to = outside.conn.other();
+        self.transmit(to, Payload::from(ClientData::Bytes(bytes)), because, log);
+    }
+
+    /// Whether an address leads from the host to a listening server, ignoring network rules.
+    pub fn is_served(&self, at: SocketAddrV4) -> bool {
+        self.listener_for_host(at).is_some()
+    }
+
+    /// Whether a network rule refuses the host's connections to the server at an address.
+    pub fn rejects_host(&self, at: SocketAddrV4) -> bool {
+        let verdict = |ix| self.network.verdict(Place::Host, Place::Container(ix), Port::Client);
+        matches!(self.listener_for_host(at).map(verdict), Some(Verdict::Reject | Verdict::Reset))
+    }
+
+    fn listener_for_host(&self, at: SocketAddrV4) -> Option<ContainerIx> {
+        match self.route(self.namespace_ref(Place::Host), None, at) {
+            NetworkRoute::To { there, at, .. } => self.listener(there, at).map(|(ix, _)| ix),
+            NetworkRoute::Nowhere | NetworkRoute::Unreachable | NetworkRoute::Silence => None,
+        }
+    }
+
+    /// An external client or an application sees the end of this connection as a reset. Other clients cannot tell.
+    pub(in crate::sim) fn end_with_reset(&mut self, conn: ConnId) {
+        if let Some(outside) = self.outside_at(conn) {
+            outside.is_reset = true;
+        } else if let Some(End::Client(client)) = self.connections.get(conn).map(|it| it.ends[0]) {
+            self.reset_socket(client, conn);
+        }
+    }
+
+    /// Accounts for a reply to an external client, and returns whether to transmit it now.
+    pub(in crate::sim) fn accepts_external_reply(&mut self, to: ConnId, payload: &Payload) -> bool {
+        let refused = self.has_refused(to);
+        let Some(outside) = self.outside_at(to) else { return true };
+        let bytes = buffered_len(payload);
+        if refused || !outside.begun && SEND_BUFFER_BYTES <= outside.unread {
+            self.refuse(to, payload.clone(), 0);
+            return false;
+        }
+        let again = outside.begun;
+        outside.unread += if again { 0 } else { bytes };
+        let over = outside.unread.saturating_sub(SEND_BUFFER_BYTES);
+        outside.begun = over != 0;
+        if over != 0 {
+            self.refuse(to, payload.clone(), bytes.saturating_sub(over));
+        } else {
+            self.forget_waiting(to);
+        }
+        !again
+    }
+
+    /// The socket of a program outside took some of what it was answered.
+    pub(in crate::sim) fn outside_took(&mut self, client: ClientId, bytes: u64, log: &mut dyn Log) {
+        let Some(outside) = self.outside_mut(client) else { return };
+        outside.unread = outside.unread.saturating_sub(bytes);
+        let conn = outside.conn;
+        if self.has_blocked_sender(conn) {
+            self.notify_writable(conn, log);
+        }
+    }
+
+    /// For a connection that its process is closing: how many of the unaccepted replies (0 or 1) have already been
+    /// forwarded.
+    pub(in crate::sim) fn take_forwarded_count(&mut self, to: ConnId) -> usize {
+        if !self.has_refused(to) {
+            return 0;
+        }
+        let outside = self.outside_at(to);
+        usize::from(outside.is_some_and(|outside| std::mem::take(&mut outside.begun)))
+    }
+
+    fn outside_at(&mut self, to: ConnId) -> Option<&mut ExternalClient> {
+        match self.connections.get(to)?.ends[0] {
+            End::Client(client) => self.outside_mut(client),
+            End::Nobody | End::Process { .. } => None,
+        }
+    }
+
+    /// Whether a program outside holds this end.
+    pub(in crate::sim) fn is_outside(&self, end: End) -> bool {
+        let End::Client(client) = end else { return false };
+        self.clients.all.get(&client).is_some_and(|c| matches!(c.kind, ClientKind::Outside(_)))
+    }
+
+    fn outside_mut(&mut self, client: ClientId) -> Option<&mut ExternalClient> {
+        match &mut self.clients.all.get_mut(&client)?.kind {
+            ClientKind::Outside(outside) => Some(outside),
+            ClientKind::Plain(_)
+            | ClientKind::Program(_)
+            | ClientKind::Script(_)
+            | ClientKind::Application(_) => None,
+        }
+    }
+
+    pub(in crate::sim) fn handle_external_event(
+        &mut self,
+        client: ClientId,
+        heard: ClientEvent<'_>,
+        trace: &mut Trace<'_>,
+    ) {
+        match heard {
+            ClientEvent::Connected => {
+                let Some(outside) = self.outside_mut(client) else { return };
+                outside.open = true;
+                let because = trace.because();
+                for bytes in std::mem::take(&mut outside.waiting) {
+                    self.send_external_bytes(client, bytes, because, trace.log);
+                }
+            }
+            ClientEvent::Reply(reply, protocol) => {
+                self.answers += 1;
+                let (nth, at, after) = (self.answers, self.now, EntryId(self.entries));
+                trace.log.answer(OutsideReply {
+                    nth,
+                    at,
+                    after,
+                    to: client,
+                    reply: &reply,
+                    protocol,
+                });
+            }
+            ClientEvent::Failed(_) | ClientEvent::Closed | ClientEvent::Stream => {
+                if self.outside_mut(client).is_some_and(|it| it.is_reset || !it.open) {
+                    trace.log.connection_reset(client);
+                }
+                let cut = self.outside_mut(client).is_some_and(|outside| outside.begun);
+                trace.log.hung_up(client, cut);
+                self.end_client(client, trace.log);
+            }
+        }
+    }
+}

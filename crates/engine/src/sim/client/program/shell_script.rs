@@ -1,0 +1,258 @@
+//! A shell script in a container: `redis-cli` and time are real in it, the rest is [`crate::shell`]'s.
+//!
+//! Servers that it starts are containers of their own beside it (`Container::inside`), which run already; so a
+//! script that starts one goes on, or stays for ever if it would wait for it.
+
+use crate::cli::io::{
+    CliAnswer, CliEnv, CliStep, LinkId, Output, OutputStream, Request, StepOutcome,
+};
+use crate::cli::pins::CreatePins;
+use crate::internal::pins;
+use crate::manager::Process;
+use crate::shapes::Profile;
+use crate::shapes::action::Place;
+use crate::shapes::spec::{ContainerIx, Program as Runs};
+use crate::shapes::start::Start;
+use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult as Said};
+use crate::sim::World;
+use crate::sim::entry::Log;
+use crate::sim::ids::ClientId;
+use crate::words::{Millis, Time};
+use bytes::Bytes;
+
+/// The connection that a script uses to probe a host or port.
+const PROBE_LINK: LinkId = LinkId(u32::MAX);
+/// The port that simulates `ping`. Nothing listens on it, so a reachable host refuses the connection.
+const ECHO: i32 = 7;
+/// What a machine says whose port is closed.
+const REFUSED: &str = "Connection refused";
+/// What stays for ever looks up so seldom.
+const FOR_EVER: Millis = Millis(7 * 24 * 3_600_000);
+
+/// A running script.
+#[derive(Clone, Debug)]
+pub(super) struct ContainerScript {
+    run: ScriptRun,
+    /// The `redis-cli` that it runs now.
+    cli: Option<Cli>,
+    /// What it waits for, if that is not `redis-cli`.
+    asked: Option<Syscall>,
+    /// The version of its `redis-cli`.
+    profile: Profile,
+    pins: CreatePins,
+}
+
+/// A `redis-cli` inside of a script.
+#[derive(Clone, Debug)]
+struct Cli {
+    process: Process,
+    input: Bytes,
+    /// Whether its output is shown, and its errors; else they are kept.
+    shown: [bool; 2],
+    kept: [String; 2],
+}
+
+impl ContainerScript {
+    pub(super) fn new(start: Start, world: &World, at: Place) -> ContainerScript {
+        let profile = world.spec.tool_profile(at);
+        let pins = pins::for_cli(&world.spec, world.pins.as_ref(), &[]);
+        ContainerScript { run: ScriptRun::new(start), cli: None, asked: None, profile, pins }
+    }
+    /// The `redis-cli` that it runs now.
+    pub(super) fn cli(&self) -> Option<&Process> {
+        self.cli.as_ref().map(|cli| &cli.process)
+    }
+
+    pub(super) fn start(&mut self, now: Time) -> CliStep {
+        self.go_on(now, Vec::new())
+    }
+    pub(super) fn resume(&mut self, now: Time, answer: CliAnswer) -> CliStep {
+        if let Some(cli) = &mut self.cli {
+            let step = cli.process.resume(now, answer);
+            let mut printed = Vec::new();
+            return match self.follow(now, step, &mut printed) {
+                Some(then) => CliStep { printed, then },
+                None => self.go_on(now, printed),
+            };
+        }
+        let said = match answer {
+            CliAnswer::Resolved(address) => Said::Found(address),
+            // Who says no is there.
+            CliAnswer::NotConnected(why) if matches!(self.asked, Some(Syscall::Reach(_))) => {
+                Said::Done(why == REFUSED)
+            }
+            CliAnswer::NotConnected(_) => Said::Done(false),
+            _ => Said::Done(true),
+        };
+        if let Some(Syscall::Forever | Syscall::Serve { .. }) = self.asked {
+            return CliStep {
+                printed: Vec::new(),
+                then: StepOutcome::Ask(Request::Sleep(FOR_EVER)),
+            };
+        }
+        self.asked = None;
+        self.run.answer(said);
+        self.go_on(now, Vec::new())
+    }
+
+    /// The script runs until the world has to do something.
+    fn go_on(&mut self, now: Time, mut printed: Vec<Output>) -> CliStep {
+        loop {
+            let pause = self.run.resume();
+            printed.extend(self.run.take_printed().into_iter().map(|(error, text)| Output {
+                stream: if error { OutputStream::Stderr } else { OutputStream::Stdout },
+                bytes: text.into(),
+            }));
+            let ask = match pause {
+                Pause::Ask(ask) => ask,
+                Pause::Ended(code) => return CliStep { printed, then: StepOutcome::Exit(code) },
+                Pause::Spent => return CliStep { printed, then: StepOutcome::Exit(1) },
+            };
+            let request = match &ask {
+                Syscall::Cli { argv, input, password, shown } => {
+                    let process = Process::of_version(
+                        self.profile,
+                        &with_password(argv, password.as_deref()),
+                        CliEnv::default(),
+                    )
+                    .with_pins(|| self.pins.clone());
+                    let (input, kept) = (input.clone().into(), Default::default());
+                    let cli = self.cli.insert(Cli { process, input, shown: *shown, kept });
+                    let step = cli.process.start(now);
+                    match self.follow(now, step, &mut printed) {
+                        Some(then) => return CliStep { printed, then },
+                        None => continue,
+                    }
+                }
+                Syscall::Unknown(_) => {
+                    self.run.answer(Said::success(""));
+                    continue;
+                }
+                Syscall::Serve { background: true, .. } => {
+                    self.run.answer(Said::Done(true));
+                    continue;
+                }
+                Syscall::Serve { .. } | Syscall::Forever => Request::Sleep(FOR_EVER),
+                Syscall::Sleep(span) => Request::Sleep(*span),
+                Syscall::Resolve(host) => Request::Resolve { host: host.clone() },
+                Syscall::Now => {
+                    self.run.answer(Said::At(now));
+                    continue;
+                }
+                Syscall::Reach(host) => {
+                    Request::Connect { link: PROBE_LINK, host: host.clone(), port: ECHO }
+                }
+                Syscall::Knock { host, port } => Request::Connect {
+                    link: PROBE_LINK,
+                    host: host.clone(),
+                    port: i32::from(*port),
+                },
+            };
+            self.asked = Some(ask);
+            return CliStep { printed, then: StepOutcome::Ask(request) };
+        }
+    }
+
+    /// Runs `redis-cli` until it needs the world, and returns its request. `None` once it has exited, so that the
+    /// script can continue.
+    fn follow(
+        &mut self,
+        now: Time,
+        mut step: CliStep,
+        printed: &mut Vec<Output>,
+    ) -> Option<StepOutcome> {
+        loop {
+            let cli = self.cli.as_mut()?;
+            for output in step.printed {
+                let at = usize::from(output.stream == OutputStream::Stderr);
+                if cli.shown[at] {
+                    printed.push(output)
+                } else {
+                    cli.kept[at] += &String::from_utf8_lossy(&output.bytes)
+                }
+            }
+            let answer = match step.then {
+                StepOutcome::Exit(code) => {
+                    let [out, err] = std::mem::take(&mut cli.kept);
+                    self.cli = None;
+                    self.run.answer(Said::Ended { code, out, err });
+                    return None;
+                }
+                StepOutcome::Ask(Request::ReadLine { .. }) if !cli.input.is_empty() => {
+                    let end = cli.input.iter().position(|&byte| byte == b'\n');
+                    let line = cli.input.split_to(end.unwrap_or(cli.input.len()));
+                    _ = cli.input.split_to(cli.input.len().min(1));
+                    CliAnswer::Line(Some(line))
+                }
+                StepOutcome::Ask(Request::ReadBytes { most }) if !cli.input.is_empty() => {
+                    CliAnswer::Line(Some(cli.input.split_to(most.min(cli.input.len()))))
+                }
+                // The world handles all other requests, including reads past the end of the input.
+                StepOutcome::Ask(request) => return Some(StepOutcome::Ask(request)),
+            };
+            step = cli.process.resume(now, answer);
+        }
+    }
+}
+
+impl World {
+    /// Starts the shell of a container, which ends with it.
+    pub(in crate::sim) fn start_shell(
+        &mut self,
+        ix: ContainerIx,
+        start: Start,
+        log: &mut dyn Log,
+    ) -> ClientId {
+        let run = super::ProgramKind::Shell(Box::new(ContainerScript::new(
+            start,
+            self,
+            Place::Container(ix),
+        )));
+        let command = super::Command { run, stdin: Some(""), owner: Some(ix) };
+        self.start_program(Place::Container(ix), command, None, log)
+    }
+
+    /// The arguments of a `redis-cli` run at `at`, with the password from that container's `REDISCLI_AUTH`.
+    pub(super) fn cli_args_at(&self, at: Place, argv: &[String]) -> Vec<String> {
+        let Place::Container(ix) = at else { return argv.to_vec() };
+        let password = self.spec.container(ix).and_then(|own| own.variables.get("REDISCLI_AUTH"));
+        with_password(argv, password.map(String::as_str))
+    }
+
+    /// The environment of a command that the user runs in a container: directory, variables, addresses and files.
+    pub(in crate::sim) fn shell_start_in(
+        &self,
+        ix: ContainerIx,
+        argv: &[String],
+        stdin: Option<&str>,
+    ) -> Start {
+        let beside = self.spec.containers.iter().filter(|own| own.inside == Some(ix));
+        let own = self.spec.containers[usize::from(ix.0)].clone();
+        let start = std::iter::once(&own).chain(beside).find_map(|own| match &own.program {
+            Runs::Shell(start) => Some((**start).clone()),
+            _ => None,
+        });
+        let mut start = start.unwrap_or_else(|| Start {
+            folder: "/data".into(),
+            variables: own.variables,
+            ..Start::default()
+        });
+        let namespace = self.spec.namespaces.get(usize::from(own.namespace.0));
+        let addresses = namespace.iter().flat_map(|space| &space.addresses);
+        start.addresses = addresses.map(|(_, ip)| ip.to_string()).collect();
+        start.hostname = own.name;
+        start.variables.retain(|name, _| !crate::compose::gaps::is_hidden(name));
+        (start.argv, start.input) = (argv.to_vec(), stdin.unwrap_or_default().to_owned());
+        if let Some(conf) = self.node(ix).and_then(|node| node.disk().nodes_conf) {
+            start.files.insert(format!("{}/nodes.conf", start.folder), conf.to_string());
+        }
+        start
+    }
+}
+
+/// REDISCLI_AUTH is a password without the warning that one on the command line brings.
+pub(super) fn with_password(argv: &[String], password: Option<&str>) -> Vec<String> {
+    let own = argv.iter().any(|word| word == "-a" || word == "--pass");
+    let given = password.filter(|_| !own).map(|text| ["--no-auth-warning", "-a", text]);
+    given.into_iter().flatten().map(str::to_owned).chain(argv.iter().cloned()).collect()
+}

@@ -1,0 +1,158 @@
+//! Links that were there before the world began.
+//!
+//! A cluster of many nodes that somebody pasted goes on where its text stands; it does not begin with a restart of all
+//! its servers at once. A thousand that look for each other open a million connections, and each greets all others
+//! with a tenth of the cluster: that takes minutes, and teaches nothing. So servers that find a common `nodes.conf`
+//! ([`Spec::known`](crate::shapes::Spec::known)) come up in one moment, and have their links to each other then.
+//!
+//! The first makes the connections of all. Then each is an event of its own, which touches only its own tables, and
+//! those of servers that came up before it: whoever plays them in pieces can stop in between.
+//!
+//! Invariant: a link is there only if it could have been made: it takes the way that a connection attempt takes.
+//! Absent: whoever was down when the text was written, or is restarted later: it connects as always.
+
+use super::World;
+use super::connection::{Connection, End, Phase};
+use super::event_queue::Event;
+use super::ids::Pid;
+use super::runtime::RuntimeState;
+use crate::node::io::{ConnId, Port};
+use crate::shapes::spec::ContainerIx;
+use crate::words::NodeId;
+use std::collections::BTreeSet;
+use std::net::SocketAddr;
+
+/// How long Docker takes to start one of these servers, and the server to read its files, in microseconds: as long as
+/// others take on average.
+pub(in crate::sim) const STARTING_US: u64 = 300_000;
+pub(in crate::sim) const READING_US: u64 = 8000;
+
+/// How far they are with it.
+#[derive(Clone, Debug)]
+pub(in crate::sim) struct LinkRestore {
+    /// The first of the reserved connection numbers. There is one for each ordered pair of containers.
+    first: u32,
+    /// How many containers there were then: whoever is added later has no part in it.
+    count: u32,
+    /// Who has all links to those who were up then.
+    done: BTreeSet<ContainerIx>,
+}
+
+impl LinkRestore {
+    fn number(&self, from: ContainerIx, to: ContainerIx) -> ConnId {
+        ConnId((self.first + u32::from(from.0) * self.count + u32::from(to.0)) << 1)
+    }
+}
+
+/// A link of one server and that of another to it.
+struct Pair {
+    peer: NodeId,
+    out: Option<ConnId>,
+    inbound: Option<(ConnId, [SocketAddr; 2])>,
+}
+
+impl World {
+    /// Whether this is a server that was up, among others that were, before the world began.
+    pub(in crate::sim) fn was_up_before(&self, ix: ContainerIx) -> bool {
+        let is_known = |ix| self.server(ix).is_some_and(|server| server.node_id.is_some());
+        let is_first = self.runtime(ix).incarnation == 1 && self.spec.known.is_some();
+        is_first && is_known(ix) && self.spec.container(ix).is_some_and(|container| !container.down)
+    }
+
+    /// Schedules the restoration of a server's links for right after all servers that start at this instant.
+    pub(in crate::sim) fn schedule_link_restore(&mut self, ix: ContainerIx) {
+        if self.was_up_before(ix) && self.network.rules.is_empty() {
+            self.agenda.add(self.now, Event::RestoreLinks { ix });
+        }
+    }
+
+    /// Restores a server's links, and adds links to it on the servers that were restored earlier.
+    pub(in crate::sim) fn restore_links(&mut self, ix: ContainerIx) {
+        let is_up = |other: &ContainerIx| {
+            matches!(self.runtime(*other).state, RuntimeState::Serving(_))
+                && self.was_up_before(*other)
+        };
+        if !is_up(&ix) {
+            return;
+        }
+        let up: Vec<ContainerIx> = self.container_ixs().filter(is_up).collect();
+        let mut reunion = self.link_restore.take().unwrap_or_else(|| self.connect_all(&up));
+        let mut pairs = Vec::with_capacity(up.len());
+        for other in up.into_iter().filter(|other| *other != ix) {
+            let (out, back) = (reunion.number(ix, other), reunion.number(other, ix));
+            let known = self.connections.get(out).is_some() || self.connections.get(back).is_some();
+            if !known {
+                for (from, to, conn) in [(ix, other, out), (other, ix, back)] {
+                    if let Some(connection) = self.restored(from, to, conn) {
+                        self.connections.insert(conn, connection);
+                    }
+                }
+            }
+            pairs.extend(self.pair(other, out, back));
+            if !known && reunion.done.contains(&other) {
+                let theirs = self.pair(ix, back, out);
+                self.take_links(other, theirs);
+            }
+        }
+        self.take_links(ix, pairs);
+        reunion.done.insert(ix);
+        self.link_restore = Some(reunion);
+    }
+
+    /// Creates the connections between all servers in `up`. It goes opener by opener, so that each server's tables are
+    /// read once and each page of connections is written once.
+    fn connect_all(&mut self, up: &[ContainerIx]) -> LinkRestore {
+        let (first, count) = (self.connections.next, self.containers.len() as u32);
+        self.connections.next += count * count;
+        let reunion = LinkRestore { first, count, done: BTreeSet::new() };
+        for &from in up {
+            let opened = |&to: &ContainerIx| {
+                let conn = reunion.number(from, to);
+                Some((conn, self.restored(from, to, conn)?))
+            };
+            let row: Vec<_> = up.iter().filter(|to| **to != from).filter_map(opened).collect();
+            self.connections.insert_all(&row);
+        }
+        reunion
+    }
+
+    /// The connection of the bus that one server opened to another, if there is a way.
+    fn restored(&self, from: ContainerIx, to: ContainerIx, conn: ConnId) -> Option<Connection> {
+        let ends = [from, to].map(|ix| End::Process(self.pid(ix)));
+        let peer = self.runtime(to).node_id;
+        let at = peer.and_then(|peer| self.node(from)?.cluster().bus_address(&peer));
+        let first = Pid { ix: from, incarnation: 1 };
+        let dial = at.and_then(|at| self.dial_of(first, conn, &at, Port::Bus));
+        let Some((connection, None)) = dial.map(|dial| self.plan_connection(&dial)) else {
+            return None;
+        };
+        let listens =
+            self.listener(connection.namespaces[1], connection.at) == Some((to, Port::Bus));
+        listens.then_some(Connection { ends, phase: Phase::Open, ..connection })
+    }
+
+    /// What there is between a server and this one: `out` is what it opened, `back` what came from there.
+    fn pair(&self, with: ContainerIx, out: ConnId, back: ConnId) -> Option<Pair> {
+        let ends = |own: &Connection| [own.seen, own.at].map(SocketAddr::V4);
+        Some(Pair {
+            peer: self.runtime(with).node_id?,
+            out: self.connections.get(out).map(|_| out),
+            inbound: self.connections.get(back).map(|own| (back.other(), ends(own))),
+        })
+    }
+
+    fn take_links(&mut self, ix: ContainerIx, pairs: impl IntoIterator<Item = Pair>) {
+        let (now, pid) = (self.clock(ix), self.pid(ix));
+        if let Some((process, outbox)) = self.with_outbox(pid) {
+            let node = process.node_mut();
+            for Pair { peer, out, inbound } in pairs {
+                if let Some(conn) = out {
+                    node.restore_link(now, &peer, conn, &mut outbox.cards);
+                }
+                if let Some((conn, ends)) = inbound {
+                    node.restore_inbound(now, &peer, conn, ends);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,130 @@
+//! What kernels remember of the last packets on a connection, for as long as that can matter.
+//!
+//! It is apart from the connections, of which a thousand nodes have a million: those are only read while all is well,
+//! so snapshots go on sharing them, and the few that are in use at a time are here, in the fastest cache.
+//!
+//! Invariant: what is forgotten would have the same effect as what is found in its place, the default.
+
+use super::connection::side;
+use crate::node::conn_table::ConnTable;
+use crate::node::io::ConnId;
+use crate::words::{Millis, Time};
+
+/// How long a kernel waits for data to send an acknowledgement with.
+pub(in crate::sim) const DELAYED_ACK: Millis = Millis(40);
+/// The minimum number of entries that triggers a sweep.
+const MIN_SWEEP_SIZE: usize = 32;
+/// How long after growing beyond the minimum the table is swept and shrunk.
+const SHRINKS_AFTER: Millis = Millis(1000);
+
+/// The last packets of one connection. Packed, since a burst of pings has a hundred of them.
+#[derive(Clone, Copy, Debug, Default)]
+#[repr(Rust, packed(4))]
+pub(in crate::sim) struct ConnectionTiming {
+    /// When the latest packet to each end arrives.
+    last: [Time; 2],
+    /// When the last thing that the opener of a bus connection sent was to arrive.
+    pub(in crate::sim) written: Time,
+    /// Whether nothing came back for that.
+    pub(in crate::sim) is_unanswered: bool,
+    /// At the end of which round of a process that was sent.
+    pub(in crate::sim) round: u64,
+    /// Whether something waits behind it.
+    pub(in crate::sim) corked: bool,
+}
+
+impl ConnectionTiming {
+    /// Records and returns the arrival time of a packet for `to`: `soonest`, but never before an earlier packet.
+    #[inline]
+    pub(in crate::sim) fn in_order(&mut self, to: ConnId, soonest: Time) -> Time {
+        self.last[side(to)] = soonest.max(self.last[side(to)]);
+        self.last[side(to)]
+    }
+    /// When what nothing came back for was to arrive.
+    #[inline]
+    pub(in crate::sim) fn unanswered(&self) -> Option<Time> {
+        self.is_unanswered.then_some(self.written)
+    }
+    #[inline]
+    fn matters(&self, now: Time) -> bool {
+        let is_unacknowledged = self.unanswered().is_some_and(|at| now < at + DELAYED_ACK);
+        now < { self.last[0] }.max(self.last[1]) || is_unacknowledged || self.corked
+    }
+}
+
+/// The last packets of all connections.
+#[derive(Clone, Debug, Default)]
+pub(in crate::sim) struct ConnectionTimings {
+    by_opener: ConnTable<ConnectionTiming>,
+    /// Stale entries are swept when the table reaches this size, or at the time `until`.
+    sweep_size: usize,
+    until: Time,
+}
+
+impl ConnectionTimings {
+    /// The entry for the connection of the endpoint `end`, created if necessary.
+    #[inline(never)]
+    pub(in crate::sim) fn of(&mut self, end: ConnId, now: Time) -> &mut ConnectionTiming {
+        if self.sweep_size <= self.by_opener.len() || self.until <= now {
+            self.sweep(now);
+        }
+        self.by_opener.entry(opener(end))
+    }
+    /// Changes those of a connection, if there are any.
+    #[inline(always)]
+    pub(in crate::sim) fn change(
+        &mut self,
+        end: ConnId,
+        now: Time,
+        change: impl FnOnce(&mut ConnectionTiming),
+    ) {
+        self.by_opener.keep_if(opener(end), |lately| {
+            change(lately);
+            lately.matters(now)
+        });
+    }
+    /// The connection is gone.
+    pub(in crate::sim) fn forget(&mut self, end: ConnId) {
+        self.by_opener.remove(opener(end));
+    }
+
+    #[cold]
+    fn sweep(&mut self, now: Time) {
+        let kept: Vec<_> =
+            self.by_opener.iter().filter(|(_, lately)| lately.matters(now)).collect();
+        self.sweep_size = (kept.len() * 2).max(MIN_SWEEP_SIZE);
+        self.until =
+            if self.sweep_size == MIN_SWEEP_SIZE { Time(u64::MAX) } else { now + SHRINKS_AFTER };
+        self.by_opener = ConnTable::with_places(self.sweep_size * 4);
+        for (conn, lately) in kept {
+            self.by_opener.insert(conn, lately);
+        }
+    }
+}
+
+#[inline]
+fn opener(end: ConnId) -> ConnId {
+    ConnId(end.0 & !1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_is_on_its_way_or_not_acknowledged_outlasts_any_number_of_other_connections() {
+        let (mut recent, now) = (ConnectionTimings::default(), Time::from_unix_s(1000));
+        let (slow, unanswered, far) = (ConnId(1), ConnId(3), now + Millis(500));
+        recent.of(slow, now).in_order(slow, far);
+        recent.of(unanswered, now).written = now;
+        recent.of(unanswered, now).is_unanswered = true;
+        let later = now + Millis(39);
+        for other in (2..1000).map(|number| ConnId(number << 1)) {
+            recent.of(other, later).in_order(other, later);
+        }
+        assert!(recent.by_opener.len() <= MIN_SWEEP_SIZE, "what has arrived is forgotten");
+        assert_eq!(recent.of(slow, later).in_order(slow, later), far);
+        assert_eq!(recent.of(slow, later).in_order(slow.other(), later), later);
+        assert_eq!(recent.of(unanswered, later).unanswered(), Some(now));
+    }
+}

@@ -1,0 +1,71 @@
+//! What a failure costs: for how long slots had no service.
+
+use super::reader::EntryRef;
+use super::{ChapterKind, Outage, Story, StoryOutcome};
+use crate::sim::service::{Service, SlotAnswer, SlotSpan};
+use crate::words::Time;
+
+impl Story {
+    /// Updates the story's outages from a new sample of slot availability. `is_temporary` means that service now would
+    /// not last.
+    pub(super) fn serve(&mut self, service: &Service, is_temporary: bool, sign: EntryRef) {
+        if self.first(|kind| kind == ChapterKind::ServedAgain).is_some() {
+            return;
+        }
+        let is_mine = |span: &&SlotSpan| {
+            self.slots.iter().any(|(first, last)| *first <= span.last && span.first <= *last)
+        };
+        let (mine, others): (Vec<&SlotSpan>, Vec<&SlotSpan>) =
+            service.spans.iter().partition(is_mine);
+        let is_served = |span: &&SlotSpan| span.answer == SlotAnswer::Served;
+        let served = mine.iter().all(is_served);
+        let refuses = |span: &&SlotSpan| is_down(span.answer) && !service.is_off(span.owner);
+        // It begins when nobody is served any more, and is over when nobody refuses any more. Where no way leads
+        // to the others there is nobody to refuse, and nobody is served either.
+        let lasts = self.down.is_some_and(|down| down.to.is_none());
+        let nobody = !others.iter().any(is_served);
+        let refused = others.iter().any(refuses) && (lasts || nobody)
+            || !served && nobody && !others.is_empty();
+        let owner = mine.first().and_then(|span| span.owner);
+        let before = [self.outage, self.down];
+        follow(&mut self.outage, !served, sign.at);
+        follow(&mut self.down, refused, sign.at);
+        if before != [self.outage, self.down] {
+            self.outage_history.push((sign.at, [self.outage, self.down]));
+        }
+        // A master that returns just after it was marked FAIL is replaced all the same, or has to wait until that is cleared.
+        let is_flagged = self.strict
+            && self.down.is_none()
+            && self.outcome == StoryOutcome::Open
+            && others.iter().any(refuses);
+        if self.outage.is_some() && served && !refused && !is_flagged && !is_temporary {
+            self.add(ChapterKind::ServedAgain, owner.unwrap_or(self.of), sign);
+            // Who was replaced and has learnt it already is waited for no more.
+            self.over = match self.outcome {
+                StoryOutcome::TookOver { at, .. } => self
+                    .chapters
+                    .iter()
+                    .any(|chapter| chapter.kind == ChapterKind::Returned && at <= chapter.at),
+                _ => {
+                    self.set_outcome(StoryOutcome::CameBack { at: sign.at }, sign.at);
+                    true
+                }
+            };
+        }
+    }
+}
+
+/// Whether a master refuses because of the whole cluster, not for a reason of its own.
+fn is_down(answer: SlotAnswer) -> bool {
+    matches!(answer, SlotAnswer::Refused(error) if error.starts_with("CLUSTERDOWN"))
+}
+
+/// Opens or closes an outage. One that goes on after a moment was never over.
+fn follow(outage: &mut Option<Outage>, out: bool, at: Time) {
+    match outage {
+        None if out => *outage = Some(Outage { from: at, to: None }),
+        Some(outage) if out => outage.to = None,
+        Some(outage) => _ = outage.to.get_or_insert(at),
+        None => {}
+    }
+}

@@ -1,0 +1,155 @@
+//! What the log has said so far of each server: whether it runs, whom it copies, whether it has a copy.
+//!
+//! All of it is true of the moment up to which the log was read, whenever it is read.
+
+use super::election_order::{ElectionDelay, Rival};
+use crate::shapes::spec::ContainerIx;
+use crate::sim::{EntryId, World};
+use crate::words::order::Arrange;
+use crate::words::{Millis, NodeId, Time};
+use std::collections::BTreeMap;
+
+/// A server.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(super) struct StoryServer {
+    /// It serves.
+    pub(super) up: bool,
+    /// It is frozen.
+    pub(super) paused: bool,
+    /// Docker will start it again by itself.
+    pub(super) restarts: bool,
+    /// It moved together with all its peers, and has found none of them yet.
+    pub(super) has_stale_addresses: bool,
+    /// Its master, if it is a replica.
+    pub(super) master: Option<ContainerIx>,
+    /// Whether it has synchronized since it started or changed masters. Until then it may not be promoted.
+    pub(super) is_synced: bool,
+    /// When its link to its master went down.
+    pub(super) link_down_since: Option<Time>,
+    /// Whether it reported that its data is too old for a failover.
+    pub(super) too_old: bool,
+    /// The node that marked it FAIL, until that node clears the flag or ends.
+    pub(super) failed_by: Option<ContainerIx>,
+    /// The delay and rank of the last election that it scheduled.
+    pub(super) election_delay: Option<ElectionDelay>,
+    /// The epoch and the candidate of its last vote.
+    pub(super) voted: Option<(u64, ContainerIx)>,
+}
+
+/// Who was the first to miss a server, of those who still do.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) struct Suspicion {
+    pub(super) by: ContainerIx,
+    pub(super) at: Time,
+    pub(super) entry: EntryId,
+    /// After so long without an answer.
+    pub(super) timeout: Millis,
+}
+
+/// All servers.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(super) struct ServerStates {
+    servers: BTreeMap<ContainerIx, StoryServer>,
+    suspicions: BTreeMap<ContainerIx, Vec<Suspicion>>,
+    /// Whom masters reported as silent: to whom, and who did.
+    reports: BTreeMap<ContainerIx, Vec<(ContainerIx, ContainerIx)>>,
+    /// Replicas whose master had not started yet when they first tried to synchronize, with the master's node ID.
+    unresolved_masters: BTreeMap<ContainerIx, NodeId>,
+    /// The servers that network rules separate from a majority of the masters.
+    pub(super) cut_off: Vec<ContainerIx>,
+}
+
+impl ServerStates {
+    pub(super) fn get(&self, ix: ContainerIx) -> StoryServer {
+        self.servers.get(&ix).copied().unwrap_or_default()
+    }
+    pub(super) fn get_mut(&mut self, ix: ContainerIx) -> &mut StoryServer {
+        self.servers.entry(ix).or_default()
+    }
+    /// It copies the node with this id from now on, or nobody.
+    pub(super) fn follow(&mut self, world: &World, ix: ContainerIx, master: Option<NodeId>) {
+        let known = master.and_then(|id| world.had_id(id));
+        self.get_mut(ix).master = known;
+        self.unresolved_masters.remove(&ix);
+        self.unresolved_masters.extend(master.filter(|_| known.is_none()).map(|id| (ix, id)));
+    }
+    /// A replica forgets its master only in CLUSTER RESET, after which it is no replica.
+    pub(super) fn leave(&mut self, world: &World, ix: ContainerIx, forgotten: NodeId) {
+        let master = world.container_of(forgotten);
+        self.get_mut(ix).master.take_if(|it| Some(*it) == master);
+    }
+    /// Something was heard of a server: if it came before its master, that may be there by now.
+    pub(super) fn find_master(&mut self, world: &World, ix: ContainerIx) {
+        if let Some(&master) = self.unresolved_masters.get(&ix) {
+            self.follow(world, ix, Some(master));
+        }
+    }
+    /// Whether a server is running, not paused and not partitioned.
+    pub(super) fn is_active(&self, ix: ContainerIx) -> bool {
+        let server = self.get(ix);
+        server.up && !server.paused && !self.cut_off.contains(&ix)
+    }
+    /// Who copies it, in the order of the file.
+    pub(super) fn replicas(&self, of: ContainerIx) -> Vec<ContainerIx> {
+        let copies = self.servers.iter().filter(|(_, server)| server.master == Some(of));
+        copies.map(|(ix, _)| *ix).collect()
+    }
+    /// The other replicas of a candidate's master; whoever meant to ask since `began` has a turn.
+    pub(super) fn rivals(&self, candidate: ContainerIx, began: Time) -> Vec<Rival> {
+        let Some(master) = self.get(candidate).master else { return Vec::new() };
+        let others = self.replicas(master).into_iter().filter(|ix| *ix != candidate);
+        let rival = |who| Rival {
+            who,
+            turn: self.get(who).election_delay.filter(|turn| began <= turn.since),
+            away: !self.is_active(who),
+        };
+        others.map(rival).collect()
+    }
+    pub(super) fn suspects(&mut self, whom: ContainerIx, suspicion: Suspicion) {
+        self.suspicions.entry(whom).or_default().push(suspicion);
+    }
+    pub(super) fn clear_suspicion(&mut self, whom: ContainerIx, by: ContainerIx) {
+        if let Some(all) = self.suspicions.get_mut(&whom) {
+            all.retain(|suspicion| suspicion.by != by);
+        }
+        if let Some(all) = self.reports.get_mut(&whom) {
+            all.retain(|(_, reporter)| *reporter != by);
+        }
+    }
+    /// `to` was told by the master `by` that it does not hear `whom`.
+    pub(super) fn reported(&mut self, whom: ContainerIx, to: ContainerIx, by: ContainerIx) {
+        self.reports.entry(whom).or_default().push((to, by));
+    }
+    /// The `count` masters whose opinions made it a fact for `judge` that `whom` failed.
+    pub(super) fn agree_on(
+        &self,
+        whom: ContainerIx,
+        judge: ContainerIx,
+        count: u32,
+        may_report: &dyn Fn(ContainerIx) -> bool,
+    ) -> Vec<ContainerIx> {
+        let mut all = Vec::from_iter(may_report(judge).then_some(judge));
+        for (to, by) in self.reports.get(&whom).into_iter().flatten().rev() {
+            if *to == judge && !all.contains(by) {
+                all.push(*by);
+            }
+        }
+        // A report expires without a log entry when its sender no longer renews it.
+        all.arrange_by(|ix| *ix != judge && !(may_report(*ix) && self.is_active(*ix)));
+        all.truncate(count as usize);
+        all.arrange(Ord::cmp);
+        all
+    }
+    /// Discards the `FAIL` flags and failure reports of a server whose process has exited.
+    pub(super) fn note_exit(&mut self, gone: ContainerIx) {
+        for server in self.servers.values_mut() {
+            server.failed_by.take_if(|by| *by == gone);
+        }
+        for all in self.reports.values_mut() {
+            all.retain(|(to, by)| *to != gone && *by != gone);
+        }
+    }
+    pub(super) fn first_suspicion(&self, whom: ContainerIx) -> Option<Suspicion> {
+        self.suspicions.get(&whom)?.first().copied()
+    }
+}

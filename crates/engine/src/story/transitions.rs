@@ -1,0 +1,341 @@
+//! What begins a story and what turns it: faults, suspicion, agreement, returns.
+
+use super::reader::{EntryRef, Stories};
+use super::server_states::Suspicion;
+use super::{Chapter, ChapterKind, Fault, Hindrance, Outage, Story, StoryOutcome, Writes};
+use crate::shapes::Config;
+use crate::shapes::fact::ManualMode;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::Service;
+use crate::sim::service::{Silence, SlotAnswer};
+use crate::words::order::Arrange;
+use crate::words::{Millis, Slot, Time};
+use std::sync::Arc;
+
+/// An application that wrote within this many microseconds before a failure is assumed to keep writing during it.
+const RECENT_WRITE_US: u64 = 5_000_000;
+
+impl Stories {
+    /// The open story of a server.
+    pub(super) fn open_story(&mut self, ix: ContainerIx) -> Option<&mut Story> {
+        let open = self.list.iter_mut().rev().find(|story| story.of == ix && !story.over);
+        open.map(Arc::make_mut)
+    }
+
+    /// The open story of a replica's master.
+    pub(super) fn open_story_of_master(&mut self, ix: ContainerIx) -> Option<&mut Story> {
+        let master = self.servers.get(ix).master?;
+        self.open_story(master)
+    }
+
+    /// Starts a story for a server's fault, if it is a master with slots or a replica, and no story of it is in
+    /// progress.
+    pub(super) fn begin(&mut self, of: ContainerIx, fault: Fault, sign: EntryRef) {
+        let seen = self.last_sample.as_ref().map(|seen| &seen.1).or(self.first.as_deref());
+        let slots = seen.map(|seen| slots_of(seen, of)).unwrap_or_default();
+        let masters = seen.map_or(0, |seen| seen.owners().len() as u32);
+        let has_part = !slots.is_empty() || self.servers.get(of).master.is_some();
+        if !has_part
+            || self.open_story(of).is_some_and(|story| story.goes_on() && !story.was_back())
+        {
+            return;
+        }
+        if let Some(story) = self.open_story(of) {
+            story.ends_unserved(sign.at);
+            story.over = true;
+        }
+        let (with, beside) = self.link_simultaneous(of, &slots, fault, sign.at);
+        let kind =
+            if fault == Fault::Handover { ChapterKind::Handover } else { ChapterKind::Silence };
+        let writes = self.last_write.is_some_and(|at| sign.at.micros_since(at) < RECENT_WRITE_US);
+        self.list.push(Arc::new(Story {
+            of,
+            with,
+            beside,
+            fault,
+            began: sign.at,
+            known_since: sign.at,
+            outcome: if slots.is_empty() { StoryOutcome::Spare } else { StoryOutcome::Open },
+            outcome_history: slots
+                .is_empty()
+                .then_some((sign.at, StoryOutcome::Spare))
+                .into_iter()
+                .collect(),
+            slots,
+            masters,
+            chapters: vec![Chapter { kind, at: sign.at, entry: sign.entry, who: of }],
+            agreed: Vec::new(),
+            elections: Vec::new(),
+            outage: None,
+            down: None,
+            strict: false,
+            forced: false,
+            timeout: Millis(0),
+            writes: Writes { watched: writes.then_some(sign.at), ..Writes::default() },
+            over: false,
+            outage_history: Vec::new(),
+            recovered: Vec::new(),
+            first_late_loss: None,
+            is_partial: false,
+            all_moved: self.servers.get(of).has_stale_addresses,
+            request_timed_out: None,
+            has_empty_reporter: false,
+        }));
+    }
+
+    /// Links a new story with those of servers that had the same fault at the same time, as on one machine. Returns
+    /// those servers and their slots.
+    fn link_simultaneous(
+        &mut self,
+        of: ContainerIx,
+        slots: &[(Slot, Slot)],
+        fault: Fault,
+        at: Time,
+    ) -> (Vec<ContainerIx>, Vec<(Slot, Slot)>) {
+        let (mut with, mut beside) = (Vec::new(), Vec::new());
+        if let Fault::Handover | Fault::Unheard = fault {
+            return (with, beside);
+        }
+        let same = |story: &&mut Arc<Story>| (story.began, story.fault) == (at, fault);
+        for story in self.list.iter_mut().filter(same) {
+            let story = Arc::make_mut(story);
+            story.with.push(of);
+            story.beside.extend(slots);
+            with.push(story.of);
+            beside.extend(&story.slots);
+        }
+        with.arrange(Ord::cmp);
+        (with, beside)
+    }
+
+    /// Records that a failed server is responsive again.
+    pub(super) fn comes_back(&mut self, ix: ContainerIx, sign: EntryRef) {
+        let Some(story) = self.open_story(ix) else { return };
+        // A replaced master counts as back only once it has become a replica.
+        if !matches!(story.outcome, StoryOutcome::TookOver { .. }) && !story.is_back() {
+            story.add(ChapterKind::Returned, ix, sign);
+            story.over = story.slots.is_empty();
+        }
+    }
+
+    /// Records that a replaced master has become a replica.
+    pub(super) fn note_demotion(&mut self, ix: ContainerIx, sign: EntryRef) {
+        let Some(story) = self.open_story(ix) else { return };
+        if let StoryOutcome::TookOver { .. } = story.outcome {
+            story.add(ChapterKind::Returned, ix, sign);
+            story.over = story.is_served() && !story.is_down();
+        }
+    }
+
+    /// Records a replica's migration to a master that has no replica, because its replica failed or it was just
+    /// promoted itself.
+    pub(super) fn migrated(&mut self, ix: ContainerIx, to: ContainerIx, sign: EntryRef) {
+        let orphaned = |story: &&mut Arc<Story>| match story.outcome {
+            StoryOutcome::Spare => self.servers.get(story.of).master == Some(to),
+            StoryOutcome::TookOver { by, .. } => by == to,
+            _ => false,
+        };
+        if let Some(story) = self.list.iter_mut().filter(|story| !story.over).rfind(orphaned) {
+            Arc::make_mut(story).add(ChapterKind::Migrated(to), ix, sign);
+        }
+    }
+
+    pub(super) fn suspected(&mut self, whom: ContainerIx, suspicion: Suspicion) {
+        self.servers.suspects(whom, suspicion);
+        let Suspicion { by, at, entry, timeout } = suspicion;
+        if let Some(story) = self.open_story(whom)
+            && story.fault != Fault::Handover
+            && story.first(|kind| kind == ChapterKind::Suspected).is_none()
+        {
+            story.timeout = timeout;
+            story.add(ChapterKind::Suspected, by, EntryRef { at, entry });
+        }
+    }
+
+    /// `by`, which has this `config`, marks `whom` FAIL on the word of so many masters.
+    pub(super) fn agreed(
+        &mut self,
+        whom: ContainerIx,
+        by: ContainerIx,
+        reports: u32,
+        config: Option<&Config>,
+        sign: EntryRef,
+    ) {
+        if self.open_story(whom).is_none() {
+            // The log shows no fault for it, so it was slow or packets were lost.
+            let first = self.servers.first_suspicion(whom);
+            let since = first.map_or(sign, |first| EntryRef { at: first.at, entry: first.entry });
+            self.begin(whom, Fault::Unheard, since);
+            if let (Some(first), Some(story)) = (first, self.open_story(whom)) {
+                story.timeout = first.timeout;
+                story.add(ChapterKind::Suspected, first.by, since);
+                story.known_since = sign.at;
+            }
+        }
+        self.servers.get_mut(whom).failed_by.get_or_insert(by);
+        let strict = config.is_some_and(|it| it.require_full_coverage);
+        let needs_slots = config.is_some_and(|it| it.profile().rules().only_voters_report);
+        let owners = self.last_sample.as_ref().map(|seen| seen.1.owners()).unwrap_or_default();
+        let is_master = |ix| self.servers.get(ix).master.is_none();
+        let may_report = |ix| is_master(ix) && (!needs_slots || owners.contains(&ix));
+        let agreed = self.servers.agree_on(whom, by, reports, &may_report);
+        let has_empty =
+            !needs_slots && agreed.iter().any(|ix| is_master(*ix) && !owners.contains(ix));
+        if let Some(story) = self.open_story(whom)
+            && story.first(|kind| kind == ChapterKind::Agreed).is_none()
+        {
+            (story.agreed, story.strict, story.has_empty_reporter) = (agreed, strict, has_empty);
+            story.add(ChapterKind::Agreed, by, sign);
+        }
+    }
+
+    pub(super) fn asked_to_take_over(&mut self, ix: ContainerIx, mode: ManualMode, sign: EntryRef) {
+        let forced = mode != ManualMode::Default;
+        let Some(master) = self.servers.get(ix).master else { return };
+        if let Some(story) = self.open_story(master).filter(|story| story.goes_on()) {
+            (story.forced, story.request_timed_out) = (forced, None);
+            return story.add(ChapterKind::Handover, ix, sign);
+        }
+        // The master was already down before this run, so this is not an orderly handover.
+        if !self.servers.get(master).up {
+            return;
+        }
+        self.begin(master, Fault::Handover, sign);
+        if let Some(story) = self.open_story(master) {
+            (story.chapters[0].who, story.forced) = (ix, forced);
+        }
+    }
+
+    pub(super) fn note_manual_timeout(&mut self, ix: ContainerIx, sign: EntryRef) {
+        let of = self.servers.get(ix).master.unwrap_or(ix);
+        let Some(story) = self.open_story(of) else { return };
+        if story.fault == Fault::Handover {
+            story.set_outcome(
+                StoryOutcome::Stuck { why: Hindrance::TimedOut, since: sign.at },
+                sign.at,
+            );
+            story.over = true;
+        } else if ix != of && story.is_requested_at(sign.at) && story.settled().is_none() {
+            story.request_timed_out = Some(sign.at);
+        }
+    }
+
+    /// The network keeps servers from the others, or does so no more.
+    pub(super) fn note_cut_off(
+        &mut self,
+        service: &Service,
+        before: Option<&(Time, Service)>,
+        sign: EntryRef,
+    ) {
+        let ruled = self.last_rule_change.filter(|(at, _)| *at == sign.at);
+        let sign = EntryRef { entry: ruled.map_or(sign.entry, |(_, entry)| entry), ..sign };
+        self.servers.cut_off = service.cut_off.clone();
+        let was = before.map_or(&[][..], |(_, service)| &service.cut_off);
+        for &ix in service.cut_off.iter().filter(|ix| !was.contains(ix)) {
+            self.begin(ix, Fault::CutOff, sign);
+        }
+        for &ix in was.iter().filter(|ix| !service.cut_off.contains(ix)) {
+            if self.servers.is_active(ix) {
+                self.comes_back(ix, sign);
+            }
+        }
+    }
+
+    /// Whether a story waits for this server to answer in another one's place.
+    fn has_taken_over(&self, ix: ContainerIx) -> bool {
+        let waits = |story: &Story| {
+            matches!(story.outcome, StoryOutcome::TookOver { by, .. } if by == ix)
+                && !story.is_served()
+        };
+        self.list.iter().any(|story| waits(story))
+    }
+
+    /// A master that has just started without its files is another node: its slots have no owner, and it is not back.
+    fn note_lost_identity(&mut self, service: &Service, now: Time) {
+        for story in &mut self.list {
+            let last = story.chapters.last().map(|chapter| (chapter.kind, chapter.at));
+            if last == Some((ChapterKind::Returned, now))
+                && story.slots.first().is_some_and(|(slot, _)| service.of(*slot).owner.is_none())
+            {
+                Arc::make_mut(story).chapters.pop();
+            }
+        }
+    }
+
+    /// Owners that do not answer clients, though no entry has said why; and those that do again.
+    pub(super) fn note_silence(
+        &mut self,
+        service: &Service,
+        before: Option<&(Time, Service)>,
+        sign: EntryRef,
+    ) {
+        self.note_lost_identity(service, sign.at);
+        let Some((_, before)) = before else { return };
+        let [before, answers] = [before, service].map(Service::answers);
+        for of in service.owners() {
+            let [before, now] =
+                [&before, &answers].map(|all| all.get(usize::from(of.0)).copied().flatten());
+            if before == now {
+                continue;
+            }
+            match now {
+                // Who takes over out of reach is no news: the slots were without service before. Nor is who gets
+                // its first slots there: no client has ever reached it.
+                Some(SlotAnswer::Silent(Silence::Cut | Silence::NoPort))
+                    if !self.has_taken_over(of) && before.is_some() =>
+                {
+                    self.begin(of, Fault::Unreached, sign);
+                }
+                Some(SlotAnswer::Silent(Silence::Busy)) => self.begin(of, Fault::Unheard, sign),
+                Some(SlotAnswer::Served | SlotAnswer::Refused(_)) => {
+                    let quiet = [Fault::Unreached, Fault::Unheard];
+                    if self.open_story(of).is_some_and(|story| quiet.contains(&story.fault)) {
+                        self.comes_back(of, sign);
+                    }
+                }
+                Some(SlotAnswer::Silent(_) | SlotAnswer::Unowned) | None => {}
+            }
+        }
+    }
+}
+
+fn slots_of(service: &Service, of: ContainerIx) -> Vec<(Slot, Slot)> {
+    let mine = service.spans.iter().filter(|span| span.owner == Some(of));
+    mine.map(|span| (span.first, span.last)).collect()
+}
+
+impl Story {
+    pub(super) fn add(&mut self, kind: ChapterKind, who: ContainerIx, sign: EntryRef) {
+        self.chapters.push(Chapter { kind, at: sign.at, entry: sign.entry, who });
+    }
+    /// Whether a new fault of the same server still belongs to it.
+    fn goes_on(&self) -> bool {
+        let is_past = self.is_back() && self.is_served();
+        !self.over && !is_past
+    }
+    /// Whether the server was back with its slots: what happens to it now is another story.
+    fn was_back(&self) -> bool {
+        self.is_back() && !matches!(self.outcome, StoryOutcome::TookOver { .. })
+    }
+    /// Another story goes on from here, also where clients did not get anything in between.
+    fn ends_unserved(&mut self, at: Time) {
+        let close = |outage: &mut Outage| _ = outage.to.get_or_insert(at);
+        let before = [self.outage, self.down];
+        self.outage.iter_mut().chain(&mut self.down).for_each(close);
+        if before != [self.outage, self.down] {
+            self.outage_history.push((at, [self.outage, self.down]));
+        }
+    }
+    /// Whether the server has been back since.
+    fn is_back(&self) -> bool {
+        self.first(|kind| kind == ChapterKind::Returned).is_some()
+    }
+    /// Whether the whole cluster refuses because of it, as far as is known.
+    fn is_down(&self) -> bool {
+        self.down.is_some_and(|down| down.to.is_none())
+    }
+    /// Whether its slots are served, as far as is known.
+    fn is_served(&self) -> bool {
+        self.outage.is_none_or(|outage| outage.to.is_some())
+    }
+}

@@ -1,0 +1,74 @@
+//! A story as it was known at an earlier moment: who looks from there must not see how it goes on.
+
+use super::{ChapterKind, Story, StoryOutcome, ToldElection};
+use crate::words::{Millis, Time};
+
+impl Story {
+    /// What was known of it at `now`; None if nothing was.
+    pub fn until(&self, now: Time) -> Option<Story> {
+        if now < self.known_since {
+            return None;
+        }
+        let last = self.chapters.last().map_or(self.began, |chapter| chapter.at);
+        let outcome = self.outcome_history.iter().rev().find(|(at, _)| *at <= now);
+        let gaps = self.outage_history.iter().rev().find(|(at, _)| *at <= now);
+        let [outage, down] = gaps.map_or([None; 2], |(_, both)| *both);
+        let agreed =
+            self.first(|kind| kind == ChapterKind::Agreed).is_some_and(|own| own.at <= now);
+        let suspected =
+            self.first(|kind| kind == ChapterKind::Suspected).is_some_and(|own| own.at <= now);
+        let elections = self.elections.iter().filter(|election| election.at <= now);
+        Some(Story {
+            slots: self.slots.clone(),
+            with: self.with.clone(),
+            beside: self.beside.clone(),
+            chapters: self.chapters.iter().copied().filter(|chapter| chapter.at <= now).collect(),
+            agreed: if agreed { self.agreed.clone() } else { Vec::new() },
+            strict: self.strict && agreed,
+            timeout: if suspected { self.timeout } else { Millis(0) },
+            elections: elections.map(|election| cut_election(election, now)).collect(),
+            outcome: outcome.map_or(StoryOutcome::Open, |(_, outcome)| outcome.clone()),
+            outage,
+            down,
+            writes: self.writes.until(now, &self.recovered),
+            recovered: self.recovered.iter().filter(|(_, at)| *at <= now).copied().collect(),
+            first_late_loss: self.first_late_loss.filter(|at| *at <= now),
+            request_timed_out: self.request_timed_out.filter(|at| *at <= now),
+            has_empty_reporter: self.has_empty_reporter && agreed,
+            over: self.over && last <= now,
+            outcome_history: self
+                .outcome_history
+                .iter()
+                .filter(|(at, _)| *at <= now)
+                .cloned()
+                .collect(),
+            outage_history: self
+                .outage_history
+                .iter()
+                .filter(|(at, _)| *at <= now)
+                .copied()
+                .collect(),
+            ..*self
+        })
+    }
+
+    /// Whether it ever looked as if it would end so, also if that was taken back.
+    pub fn was(&self, is: impl Fn(&StoryOutcome) -> bool) -> bool {
+        self.outcome_history.iter().any(|(_, outcome)| is(outcome))
+    }
+
+    /// Records `outcome` as the story's outcome from `at` on.
+    pub(super) fn set_outcome(&mut self, outcome: StoryOutcome, at: Time) {
+        self.outcome_history.push((at, outcome.clone()));
+        self.outcome = outcome;
+    }
+}
+
+fn cut_election(election: &ToldElection, now: Time) -> ToldElection {
+    let mut election = election.clone();
+    election.ballots.retain(|ballot| ballot.at <= now);
+    for ballot in &mut election.ballots {
+        ballot.counted = ballot.counted.filter(|at| *at <= now);
+    }
+    election
+}

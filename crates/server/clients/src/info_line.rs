@@ -1,0 +1,166 @@
+//! A client in one line, as CLIENT LIST, ACL LOG and the log show it.
+//!
+//! What of a request has come in part is not shown. In Redis: `catClientInfoString`, `getClientType` (networking.c).
+
+use super::{Client, Clients, Tracking};
+use crate::context::io::ConnId;
+use crate::context::replica_links::ReplicaLinks;
+use crate::data::arguments::{is, text};
+use crate::data::memory::size_class;
+use crate::words::resp::Protocol;
+use crate::words::{Argv, Time};
+
+/// What a client is to this node.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ClientType {
+    /// None of the others.
+    Normal,
+    /// It asked PSYNC.
+    Replica,
+    /// It listens to a channel.
+    Pubsub,
+    /// This node's own link to its master.
+    Master,
+}
+
+impl ClientType {
+    /// What CLIENT KILL and CLIENT LIST mean by a word after TYPE.
+    pub fn named(word: &[u8]) -> Option<ClientType> {
+        const NAMES: [(&str, ClientType); 5] = [
+            ("normal", ClientType::Normal),
+            ("slave", ClientType::Replica),
+            ("replica", ClientType::Replica),
+            ("pubsub", ClientType::Pubsub),
+            ("master", ClientType::Master),
+        ];
+        NAMES.iter().find(|(name, _)| is(word, name)).map(|(_, of_type)| *of_type)
+    }
+}
+
+/// When a line is made, and in which request, if it is made in one.
+#[doc(hidden)]
+#[derive(Clone, Copy)]
+pub struct ClientLineContext<'a> {
+    /// The moment that its age and idle time are counted to.
+    pub now: Time,
+    /// Who asks for the line, and in which words.
+    pub request: Option<(ConnId, &'a Argv)>,
+    /// Which clients are replicas.
+    pub replicas: &'a dyn ReplicaLinks,
+}
+
+#[doc(hidden)]
+pub use self::ClientLineContext as Occasion;
+
+impl Clients {
+    /// What a client that came to this node is.
+    #[doc(hidden)]
+    pub fn type_of(&self, conn: ConnId, replicas: &dyn ReplicaLinks) -> ClientType {
+        if replicas.has(conn) {
+            ClientType::Replica
+        } else if self.is_subscriber(conn) {
+            ClientType::Pubsub
+        } else {
+            ClientType::Normal
+        }
+    }
+
+    /// The line of a client, without its end.
+    #[doc(hidden)]
+    pub fn describe(
+        &self,
+        occasion: ClientLineContext<'_>,
+        conn: ConnId,
+        client: &Client,
+    ) -> String {
+        let now = occasion.now;
+        let [channels, patterns, shard_channels] = self.subscriptions.counts(conn);
+        let queued = client.transaction.as_ref().map(|queue| queue.commands.len());
+        let queued = queued.or(client.executing_count).map_or(-1, |count| count as i64);
+        let seconds = |since: Time| now.unix_s().saturating_sub(since.unix_s());
+        format!(
+            "id={} addr={} laddr={} fd={} name={} age={} idle={} flags={} db=0 sub={channels} \
+         psub={patterns} ssub={shard_channels} multi={queued} {} events={} cmd={} user={} \
+         redir={} resp={}",
+            client.id,
+            client.peer,
+            client.local,
+            8 + client.id,
+            text(&client.name),
+            seconds(client.since),
+            seconds(client.asked),
+            self.flags(occasion, conn, client),
+            memory(occasion, conn, client),
+            if client.output.waits() { "rw" } else { "r" },
+            client.last_command,
+            text(&client.user),
+            client.tracking.as_ref().map_or(-1, |tracking| tracking.redirect() as i64),
+            if client.protocol == Protocol::Resp3 { 3 } else { 2 },
+        )
+    }
+
+    /// The `flags` field, with one letter per flag.
+    fn flags(&self, occasion: ClientLineContext<'_>, conn: ConnId, client: &Client) -> String {
+        let in_transaction = client.transaction.is_some() || client.executing_count.is_some();
+        let tracking = client.tracking.iter().flat_map(Tracking::letters);
+        let first = [
+            (self.is_monitor(conn), 'O'),
+            (occasion.replicas.has(conn), 'S'),
+            (self.is_subscriber(conn), 'P'),
+            (in_transaction, 'x'),
+            (client.blocked.is_some(), 'b'),
+        ];
+        let last = [
+            (client.watch_broken, 'd'),
+            (client.close_after_reply, 'c'),
+            (client.output.close_asap, 'A'),
+            (client.readonly, 'r'),
+            (client.never_evicted, 'e'),
+            (client.details.no_touch, 'T'),
+        ];
+        let those = |(is_so, letter): (bool, char)| is_so.then_some(letter);
+        let first = first.into_iter().filter_map(those);
+        let all: String = first.chain(tracking).chain(last.into_iter().filter_map(those)).collect();
+        if all.is_empty() { "N".to_owned() } else { all }
+    }
+}
+
+/// The memory fields, which cover the running request if it is this client's, and its pending replies.
+fn memory(occasion: ClientLineContext<'_>, conn: ConnId, client: &Client) -> String {
+    let own = occasion.request.filter(|(by, _)| *by == conn && client.executing_count.is_none());
+    let (qbuf, words, pointers) = own.map_or((0, 0, 0), |(_, argv)| {
+        let words = argv.iter().map(|word| word.len() as u64).sum::<u64>();
+        (argv.encoded_len(), words, 8 * argv.len() as u64)
+    });
+    let now = occasion.now;
+    let free = query_buffer_capacity(now, client).saturating_sub(qbuf);
+    let buffer = &client.output.buffer;
+    let (blocks, unsent) = occasion.replicas.unsent(conn);
+    let (list, omem) = (buffer.list_len() as u64 + blocks, buffer.memory() + unsent);
+    let (rbs, rbp, obl) = (buffer.usable, buffer.peak, buffer.filled);
+    let asks = size_class(qbuf + free + SDS_BYTES);
+    let total = CLIENT_BYTES + asks + words + pointers + rbs + omem;
+    format!(
+        "qbuf={qbuf} qbuf-free={free} argv-mem={words} multi-mem=0 rbs={rbs} rbp={rbp} obl={obl} \
+         oll={list} omem={omem} tot-mem={total}"
+    )
+}
+
+/// The client itself, in its size class.
+const CLIENT_BYTES: u64 = 768;
+
+/// What a string takes beside its bytes.
+const SDS_BYTES: u64 = 4;
+
+/// The capacity of the query buffer: room for one socket read, until the client has been idle for two seconds. In
+/// Redis: `clientsCronResizeQueryBuffer`.
+fn query_buffer_capacity(now: Time, client: &Client) -> u64 {
+    const PIECE: u64 = 20_474;
+    let idle = now.unix_s().saturating_sub(client.asked.unix_s());
+    match client.has_asked {
+        false => 4,
+        true if 2 < idle => 0,
+        true => PIECE,
+    }
+}

@@ -1,0 +1,226 @@
+//! Telling a client something, and finding those that have to go: too much waits for them, or they are idle.
+//!
+//! Who has to go is named, not closed: a client may be a replica, and that is the event loop's to settle.
+//! In Redis: `addReply`, `closeClientOnOutputBufferLimitReached` (networking.c), `clientsCron` (server.c).
+
+use super::{ClientContext, ClientLineContext, ClientType, Clients};
+use crate::context::io::{ConnId, Outbox};
+use crate::context::log::Level::Warning;
+use crate::shapes::config::ClientClass;
+use crate::shapes::stream::ClientData;
+use crate::shapes::{Config, Fact};
+use crate::words::{Reply, Time};
+
+/// How a client is to be closed.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum CloseMode {
+    /// Close it after its pending replies have been sent.
+    Orderly(ConnId),
+    /// What its kernel was not given yet is lost.
+    AtOnce(ConnId),
+}
+
+#[doc(hidden)]
+pub use self::CloseMode as Dismissal;
+
+impl Clients {
+    /// Answers a client, in its protocol.
+    #[doc(hidden)]
+    pub fn reply(&mut self, conn: ConnId, reply: Reply, cx: &mut ClientContext<'_>) {
+        let Some(client) = self.by_conn.get(&conn) else { return };
+        self.stats.count_error(&reply);
+        if client.is_told_nothing() && !matches!(reply, Reply::Push(_)) {
+            return;
+        }
+        match &mut self.execution {
+            Some(execution) if client.executing_count.is_some() => {
+                execution.push_reply(client.protocol, reply);
+            }
+            _ => self.send_reply(conn, reply, cx),
+        }
+    }
+
+    /// Sends what a client is told.
+    pub(super) fn send_reply(&mut self, conn: ConnId, reply: Reply, cx: &mut ClientContext<'_>) {
+        let Some(client) = self.by_conn.get_mut(&conn) else { return };
+        self.stats.says(reply.encoded_len(client.protocol));
+        let reply = match client.incomplete_array.take() {
+            None => reply,
+            Some(owed) => match owed.with(reply) {
+                Ok(whole) => whole,
+                Err(owed) => return client.incomplete_array = Some(owed),
+            },
+        };
+        self.buffer_reply(conn, reply, cx);
+    }
+
+    /// Whether a client is in `MONITOR` mode.
+    pub fn is_monitor(&self, conn: ConnId) -> bool {
+        self.monitors.contains(&conn)
+    }
+
+    /// Shows a line to all who monitor.
+    #[doc(hidden)]
+    pub fn show(&mut self, line: Option<Reply>, cx: &mut ClientContext<'_>) {
+        let Some(line) = line else { return };
+        for conn in self.monitors.clone() {
+            self.reply(conn, line.clone(), cx);
+        }
+    }
+
+    /// Buffers a reply, to be written at the end of this iteration or behind the output that is already waiting.
+    fn buffer_reply(&mut self, conn: ConnId, reply: Reply, cx: &mut ClientContext<'_>) {
+        let Some(client) = self.by_conn.get_mut(&conn) else { return };
+        if client.output.close_asap {
+            return;
+        }
+        let grew = client.output.buffer.add(&reply, client.protocol);
+        let data = ClientData::Reply { reply, protocol: client.protocol };
+        if client.output.waits() {
+            client.output.waiting.push_back(data);
+        } else {
+            if !std::mem::replace(&mut client.output.wrote_this_round, true) {
+                self.replied_this_round.push(conn);
+            }
+            cx.out.send_client(conn, data);
+        }
+        if grew {
+            self.check_output(conn, cx);
+        }
+    }
+
+    /// Closes a client soon if too much waits for it.
+    #[doc(hidden)]
+    pub fn check_output(&mut self, conn: ConnId, cx: &mut ClientContext<'_>) {
+        if self.is_over_limit(conn, cx) {
+            self.note_over_limit(conn, "scheduled to be closed ASAP", cx);
+            if let Some(client) = self.get_mut(conn) {
+                client.output.close_asap = true;
+            }
+            self.pending_close.push(conn);
+        }
+    }
+
+    #[inline]
+    fn is_over_limit(&mut self, conn: ConnId, cx: &ClientContext<'_>) -> bool {
+        let of_type = self.type_of(conn, cx.beside);
+
+        let class = match of_type {
+            ClientType::Normal | ClientType::Master => ClientClass::Normal,
+            ClientType::Replica => ClientClass::Replica,
+            ClientType::Pubsub => ClientClass::Pubsub,
+        };
+        let (bytes, least_hard) = match class {
+            ClientClass::Replica => (cx.beside.unsent(conn).1, cx.config.repl_backlog_size),
+            ClientClass::Normal | ClientClass::Pubsub => {
+                (self.get(conn).map_or(0, |client| client.output.buffer.memory()), 0)
+            }
+        };
+        let limit = cx.config.client_output_limits.of(class);
+        let Some(client) = self.get_mut(conn) else { return false };
+        let nothing = class != ClientClass::Replica && bytes == 0;
+        !(nothing || client.output.close_asap)
+            && client.output.is_over(bytes, limit, least_hard, cx.now)
+    }
+
+    fn note_over_limit(&mut self, conn: ConnId, what: &str, cx: &mut ClientContext<'_>) {
+        let Some(client) = self.get(conn) else { return };
+        let of_type = self.type_of(conn, cx.beside);
+        let (class, bytes) = match of_type {
+            ClientType::Normal | ClientType::Master => {
+                (ClientClass::Normal, client.output.buffer.memory())
+            }
+            ClientType::Replica => (ClientClass::Replica, cx.beside.unsent(conn).1),
+            ClientType::Pubsub => (ClientClass::Pubsub, client.output.buffer.memory()),
+        };
+        let address = client.peer.to_string();
+        let occasion = ClientLineContext { now: cx.now, request: None, replicas: cx.beside };
+        let line = self.describe(occasion, conn, client);
+        let text = format!("Client {line} {what} for overcoming of output buffer limits.");
+        cx.out.log.write(Warning, text);
+        self.stats.over_output_limit += 1;
+        cx.out.note(Fact::ClientOverLimit { class, address, bytes });
+    }
+
+    /// In Redis: `clientsCronHandleTimeout`.
+    fn is_idle_too_long(&self, conn: ConnId, cx: &ClientContext<'_>) -> bool {
+        let limit = cx.config.idle_timeout;
+        let Some(client) = self.get(conn).filter(|_| limit != 0) else { return false };
+        let exempt = client.blocked.is_some()
+            || self.is_monitor(conn)
+            || cx.beside.has(conn)
+            || self.is_subscriber(conn);
+        !exempt && limit < cx.now.unix_s().saturating_sub(client.asked.unix_s())
+    }
+
+    /// How many clients a tick looks after, so that each has its turn once a second.
+    #[doc(hidden)]
+    pub fn due_for_cron(&self, config: &Config) -> usize {
+        const AT_LEAST: usize = 5;
+        let all = self.cron_order.len();
+        (all / config.hz.max(1) as usize).max(AT_LEAST).min(all)
+    }
+
+    /// Looks after the next of them.
+    #[doc(hidden)]
+    pub fn cron_next_client(&mut self, cx: &mut ClientContext<'_>) -> Option<CloseMode> {
+        let conn = self.cron_order.pop_back()?;
+        self.cron_order.push_front(conn);
+        if self.is_idle_too_long(conn, cx) {
+            return Some(CloseMode::Orderly(conn));
+        }
+        let change = self.get_mut(conn)?.output.buffer.resize(cx.now);
+        self.stats.reply_buffer_shrinks += u64::from(change.is_lt());
+        self.stats.reply_buffer_expands += u64::from(change.is_gt());
+        if !self.is_over_limit(conn, cx) {
+            return None;
+        }
+        self.note_over_limit(conn, "closed", cx);
+        Some(CloseMode::AtOnce(conn))
+    }
+    #[doc(hidden)]
+    pub fn tend_next(&mut self, cx: &mut ClientContext<'_>) -> Option<CloseMode> {
+        self.cron_next_client(cx)
+    }
+
+    /// What clients were told in this round is the kernel's now, unless it comes back. Gives those who are over a limit.
+    #[doc(hidden)]
+    #[inline]
+    pub fn end_round(&mut self, now: Time) -> Vec<ConnId> {
+        self.stats.writes();
+        for conn in std::mem::take(&mut self.replied_this_round) {
+            let Some(client) = self.get_mut(conn) else { continue };
+            client.asked = now;
+            client.output.flush();
+        }
+        std::mem::take(&mut self.pending_close)
+    }
+    /// Whether [`Clients::end_round`] would do anything: not in the rounds of the bus, which are nearly all.
+    #[doc(hidden)]
+    #[inline]
+    pub fn ends_round_with_work(&self) -> bool {
+        self.stats.has_unwritten()
+            || !self.replied_this_round.is_empty()
+            || !self.pending_close.is_empty()
+    }
+
+    /// The kernel did not take so many bytes, which are the end of `unsent`.
+    #[doc(hidden)]
+    pub fn keep_unsent(&mut self, conn: ConnId, unsent: Vec<ClientData>, bytes: u64) {
+        if let Some(client) = self.get_mut(conn) {
+            client.output.keep(unsent, bytes);
+        }
+    }
+
+    /// The kernel has room: what waits is written, and what it does not take comes back.
+    #[doc(hidden)]
+    pub fn writable(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
+        let Some(client) = self.get_mut(conn) else { return };
+        client.asked = now;
+        for data in std::mem::take(&mut client.output.waiting) {
+            out.send_client(conn, data);
+        }
+        client.output.flush();
+    }
+}

@@ -1,0 +1,194 @@
+//! Which peers a tick may pass over.
+//!
+//! Ten times a second every node looks at every peer: with a thousand nodes, ten million looks a
+//! second that find nothing to do. So now and then it lists those who may be due before long, each with the
+//! moment before which nothing can be, and a tick reads only that list.
+//!
+//! Invariant: a moment may be too early, never too late. No list lasts longer than half a node timeout, so a ping that
+//! is sent meanwhile is in time for the next. Whatever else could make a peer due earlier has the list made anew: a new
+//! link, a new address, the end of a handshake, another node timeout, another order. After a clock was set back that is
+//! done at every tick, until it shows again what it showed before.
+//! In Redis: nothing; `clusterCron` looks at everybody.
+
+use super::directory::RawPeerIx;
+use super::peer_ix::PeerIx;
+use super::prefetch::prefetch;
+use super::roster::{Peer, Roster};
+use super::row_mask::RowMask;
+use super::stamp::Stamp;
+use crate::shapes::message::Flags;
+use crate::words::Millis;
+
+/// With fewer nodes than this, the list looks ahead a full half node timeout, which includes every peer.
+const SMALL_CLUSTER_NODES: usize = 32;
+/// With more nodes, the list looks ahead half a node timeout divided by this. Gossip refreshes the pong times of most
+/// other peers before they are due.
+const LOOKAHEAD_DIVISOR: u64 = 8;
+
+/// Who has one of these is neither pinged nor suspected.
+pub(super) const PASSIVE: Flags = Flags::MYSELF.with(Flags::NOADDR).with(Flags::HANDSHAKE);
+
+/// A peer, and when to look at it.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct PeerCheck {
+    pub(super) ix: PeerIx,
+    /// In Unix milliseconds.
+    due: u64,
+}
+
+/// When to look at whom.
+#[derive(Clone, Debug, Default)]
+pub(super) struct PeerCheckSchedule {
+    /// The peers that may be due before `until`, in hash order.
+    soon: Vec<PeerCheck>,
+    /// The earliest due time in `soon`, in Unix milliseconds.
+    earliest: u64,
+    /// Nobody else is due before this moment.
+    until: Stamp,
+    timeout: Millis,
+    /// The latest time that the clock showed before it was set. Until then the list is rebuilt at every tick.
+    clock_replay_until: Stamp,
+    /// Whether every peer has a link and none is in handshake or flagged `PFAIL`.
+    pub(super) settled: bool,
+}
+
+impl PeerCheckSchedule {
+    /// Takes the list of peers to check at this tick, or returns `None` if none is due. `hurried` is always due. The
+    /// caller must hand the list back to `end`.
+    #[inline]
+    pub(super) fn begin(
+        &mut self,
+        now: Stamp,
+        timeout: Millis,
+        roster: &Roster,
+        hurried: Option<PeerIx>,
+    ) -> Option<Vec<PeerCheck>> {
+        if self.until <= now
+            || now < self.clock_replay_until
+            || self.timeout != timeout
+            || hurried.is_some()
+        {
+            self.timeout = timeout;
+            self.list(now, roster, hurried);
+        }
+        (self.earliest <= now.ms()).then(|| std::mem::take(&mut self.soon))
+    }
+    /// The tick is over.
+    #[inline]
+    pub(super) fn end(&mut self, soon: Vec<PeerCheck>) {
+        self.earliest = soon.iter().map(|watch| watch.due).min().unwrap_or(u64::MAX);
+        self.soon = soon;
+    }
+    /// Makes the next tick rebuild the list.
+    pub(super) fn invalidate(&mut self) {
+        self.until = Stamp::NEVER;
+    }
+    /// The machine's clock was set; it has never shown a later moment than this.
+    pub(super) fn clock_was_set(&mut self, latest: Stamp) {
+        self.clock_replay_until = self.clock_replay_until.max(latest);
+        self.invalidate();
+    }
+
+    fn list(&mut self, now: Stamp, roster: &Roster, hurried: Option<PeerIx>) {
+        let half = self.timeout.0 / 2;
+        let ahead =
+            if roster.len() < SMALL_CLUSTER_NODES { half } else { half / LOOKAHEAD_DIVISOR };
+        self.until = Stamp::new(now.ms().saturating_add(ahead));
+        let lately = Stamp::new(now.ms().saturating_sub(half - ahead));
+        let lately = roster.bits_table().surely_since(lately);
+        self.soon.clear();
+        self.earliest = 0;
+        prefetch(roster.all_bits());
+        for seats in roster.directory().hash_order().chunks(RowMask::MAX) {
+            let is_listed = |&word: &u16| {
+                let index = RawPeerIx(word).index();
+                !roster.all_bits()[index].has_answered_since(lately)
+                    | (index == PeerIx::index_or_none(hurried))
+            };
+            for ix in RowMask::of(seats, is_listed).map(|at| RawPeerIx(seats[at]).ix()) {
+                let watch = PeerCheck::at(ix, roster.get(ix), self.timeout);
+                self.soon.push(if Some(ix) == hurried { PeerCheck { ix, due: 0 } } else { watch });
+            }
+        }
+    }
+}
+
+impl PeerCheck {
+    /// Schedules a peer's check for half a node timeout after its pending ping or, without one, its last pong.
+    #[inline]
+    pub(super) fn at(ix: PeerIx, peer: Peer<'_>, timeout: Millis) -> PeerCheck {
+        let silent_since = if peer.is_awaited() { peer.ping_sent() } else { peer.pong_received() };
+        let never = peer.flags().has(PASSIVE) || !(peer.is_awaited() || peer.is_linked());
+        PeerCheck { ix, due: if never { u64::MAX } else { silent_since.ms() + timeout.0 / 2 + 1 } }
+    }
+    #[inline]
+    pub(super) fn is_due(&self, now: Stamp) -> bool {
+        self.due <= now.ms()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::context::io::{ConnId, Outbox};
+    use crate::context::step::StepContext;
+    use crate::shapes::Config;
+    use crate::words::{Millis, NodeId, Rng, Seed, Slot, Time};
+    use crate::{Cluster, Consequence, DataSide};
+
+    /// A process without data.
+    struct Empty;
+
+    impl DataSide for Empty {
+        fn offset(&self) -> u64 {
+            0
+        }
+        fn data_age_ms(&self, _: Time) -> u64 {
+            0
+        }
+        fn is_replicating(&self) -> bool {
+            false
+        }
+        fn has_keys_in(&self, _: Slot) -> bool {
+            false
+        }
+        fn draw(&mut self, _: Consequence<'_>, _: &mut StepContext<'_>) {}
+    }
+
+    const NODES_CONF: &str = "\
+aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa 127.0.0.1:7000@17000 myself,master - 0 0 1 connected 0-8191
+bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb 127.0.0.1:7001@17001 master - 0 0 2 connected 8192-16383
+";
+
+    #[test]
+    fn a_link_stalls_in_time_though_gossip_told_of_a_pong_in_the_future() {
+        let config = Config {
+            cluster_enabled: true,
+            cluster_node_timeout: Millis(2000),
+            ..Config::default()
+        };
+        let now = Time::from_unix_s(1_700_000_000);
+        let (rng, out) = (&mut Rng::new(Seed(1), 0), &mut Outbox::default());
+        let mut cluster = Cluster::boot(now, &config, Some(NODES_CONF), None, None, rng, out);
+        let beside: &mut dyn DataSide = &mut Empty;
+        let cx = &mut StepContext { now, config: &config, rng, out, beside };
+        let other =
+            cluster.find(&"b".repeat(40).parse::<NodeId>().expect("an id")).expect("it is known");
+        cluster.cron(cx);
+        cluster.connected(ConnId(0), cx);
+
+        cx.now = now + Millis(5000);
+        cluster.roster.set_ping_sent(other, super::Stamp::NEVER);
+        cluster.roster.set_pong_received(other, (cx.now + Millis(500)).into());
+        cluster.rounds.invalidate();
+        cluster.cron(cx);
+        cluster.send_ping(other, cx);
+
+        let link = cluster.peer(other).link();
+        let ticks = (1..20).find(|_| {
+            cx.now += Millis(100);
+            cluster.cron(cx);
+            cluster.peer(other).link() != link
+        });
+        assert_eq!(ticks, Some(11), "half a timeout and a tick");
+    }
+}

@@ -1,0 +1,239 @@
+//! The connections of the bus: which end belongs to whom.
+//!
+//! A node opens one connection to every peer (its link) and accepts one from every peer. On its own
+//! link it sends whatever it begins; on the accepted one it only answers. Who is at the other end of
+//! an accepted connection is known with its first packet from a known node.
+//!
+//! Invariants: a peer's `link` and `inbound` are here, and every wire with a peer is one of the two.
+//! In Redis: `clusterLink`, `clusterAcceptHandler`, `freeClusterLink`. Spec: bus 2.
+//! Absent: what waits to be sent (`outgoing`).
+
+use super::outgoing::Outgoing;
+use super::peer_ix::PeerIx;
+use super::record::BusLink;
+use super::stamp::Stamp;
+use super::{BusContext, Cluster};
+use crate::context::conn_table::ConnTable;
+use crate::context::io::{ConnId, Outbox, Port};
+use crate::words::{Host, HostPort, Time};
+use std::collections::BTreeMap;
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::sync::Arc;
+
+/// What is known of one connection.
+#[derive(Clone, Copy, Default, Debug)]
+pub(super) struct BusConnection {
+    /// The peer at the other end; `None` until an inbound connection is identified.
+    pub(super) peer: Option<PeerIx>,
+    /// Whether this node opened it.
+    pub(super) outbound: bool,
+}
+
+/// The addresses of a connection that this node accepted, remote and local, and when. (Of those it
+/// opened nobody asks.) Fourteen bytes for nearly all.
+#[derive(Clone, Debug, Default)]
+struct Accepted {
+    v4: ConnTable<Ends<Ipv4Addr>>,
+    others: BTreeMap<ConnId, Ends<IpAddr>>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Ends<T> {
+    remote: T,
+    local: T,
+    since: Stamp,
+}
+
+impl Default for Ends<Ipv4Addr> {
+    fn default() -> Ends<Ipv4Addr> {
+        let nowhere = Ipv4Addr::UNSPECIFIED;
+        Ends { remote: nowhere, local: nowhere, since: Stamp::NEVER }
+    }
+}
+
+impl Accepted {
+    fn get(&self, conn: ConnId) -> Option<Ends<IpAddr>> {
+        let v4 = self.v4.get(conn).map(|Ends { remote, local, since }| Ends {
+            remote: IpAddr::V4(remote),
+            local: IpAddr::V4(local),
+            since,
+        });
+        v4.or_else(|| self.others.get(&conn).copied())
+    }
+    fn insert(&mut self, conn: ConnId, Ends { remote, local, since }: Ends<IpAddr>) {
+        match (remote, local) {
+            (IpAddr::V4(remote), IpAddr::V4(local)) => {
+                self.v4.insert(conn, Ends { remote, local, since });
+            }
+            (remote, local) => _ = self.others.insert(conn, Ends { remote, local, since }),
+        }
+    }
+    fn remove(&mut self, conn: ConnId) {
+        self.v4.remove(conn);
+        self.others.remove(&conn);
+    }
+}
+
+/// All connections of the bus that this node has.
+#[derive(Clone, Debug, Default)]
+pub(super) struct BusConnections {
+    /// Read for every packet off the fast path, so the addresses are kept separately in `ends` to keep it small.
+    /// Snapshots share both tables until a connection is added or removed.
+    by_conn: Arc<ConnTable<BusConnection>>,
+    ends: Arc<Accepted>,
+    /// The number of inbound connections that are not bound to a peer yet.
+    unbound: usize,
+    pub(super) outgoing: Outgoing,
+}
+
+impl BusConnections {
+    #[inline]
+    pub(super) fn get(&self, conn: ConnId) -> Option<BusConnection> {
+        self.by_conn.get(conn)
+    }
+    /// How many connections are with somebody known.
+    pub(super) fn known(&self) -> usize {
+        self.by_conn.len() - self.unbound
+    }
+    /// A tick has looked at the buffers of all connections but those with strangers.
+    pub(super) fn forget_written(&mut self) {
+        let BusConnections { by_conn, outgoing, unbound: strangers, .. } = self;
+        let is_strangers = |conn| by_conn.get(conn).is_some_and(|wire| wire.peer.is_none());
+        outgoing.forget_written((*strangers != 0).then_some(is_strangers));
+    }
+    /// The address at the other end of an accepted connection.
+    pub(super) fn remote(&self, conn: ConnId) -> Option<Host> {
+        self.ends.get(conn).map(|ends| ends.remote.into())
+    }
+    /// This node's address on an accepted connection.
+    pub(super) fn local(&self, conn: ConnId) -> Option<Host> {
+        self.ends.get(conn).map(|ends| ends.local.into())
+    }
+    /// The link that an accepted connection is: it exists from the moment it was accepted.
+    fn accepted_link(&self, conn: ConnId) -> Option<BusLink> {
+        self.ends.get(conn).map(|ends| BusLink { conn, up: true, created: ends.since })
+    }
+    pub(super) fn opened(&mut self, conn: ConnId, peer: PeerIx) {
+        let wire = BusConnection { peer: Some(peer), outbound: true };
+        Arc::make_mut(&mut self.by_conn).insert(conn, wire);
+    }
+    /// Somebody connected; `ends` are their address and this node's own.
+    pub(super) fn accept(&mut self, now: Time, conn: ConnId, [remote, local]: [SocketAddr; 2]) {
+        let ends = Ends { remote: remote.ip(), local: local.ip(), since: Stamp::from(now) };
+        let wire = BusConnection { peer: None, outbound: false };
+        Arc::make_mut(&mut self.by_conn).insert(conn, wire);
+        Arc::make_mut(&mut self.ends).insert(conn, ends);
+        self.unbound += 1;
+    }
+    fn bind(&mut self, conn: ConnId, peer: PeerIx) {
+        if let Some(wire) = Arc::make_mut(&mut self.by_conn).get_mut(conn) {
+            wire.peer = Some(peer);
+            self.unbound -= 1;
+        }
+    }
+    pub(super) fn forget(&mut self, conn: ConnId) {
+        let was = self.by_conn.get(conn);
+        self.unbound -= usize::from(was.is_some_and(|wire| wire.peer.is_none()));
+        Arc::make_mut(&mut self.by_conn).remove(conn);
+        Arc::make_mut(&mut self.ends).remove(conn);
+        self.outgoing.forget(conn);
+    }
+}
+
+#[doc(hidden)]
+impl Cluster {
+    /// Opens this node's link to a peer.
+    pub(super) fn open_link(&mut self, peer: PeerIx, ip: Host, now: Stamp, out: &mut Outbox) {
+        let conn = out.connect(HostPort::new(ip, self.peer(peer).bus_port()), Port::Bus);
+        self.roster.set_link(peer, Some(BusLink { conn, up: false, created: now }));
+        self.wires.opened(conn, peer);
+        self.rounds.invalidate();
+    }
+
+    /// Closes this node's link to a peer, if there is one; it is opened again at the next tick.
+    pub(super) fn free_link(&mut self, peer: PeerIx, out: &mut Outbox) {
+        if let Some(link) = self.peer(peer).link() {
+            self.roster.set_link(peer, None);
+            self.rounds.settled = false;
+            self.wires.forget(link.conn);
+            out.close(link.conn);
+        }
+    }
+
+    /// Closes the connection a peer opened, if there is one.
+    pub(super) fn free_inbound(&mut self, peer: PeerIx, out: &mut Outbox) {
+        if let Some(link) = self.roster.tie_mut(peer).inbound.take() {
+            self.wires.forget(link.conn);
+            out.close(link.conn);
+        }
+    }
+
+    /// It turns out that `peer` is at the other end of this connection. A newer one replaces an older.
+    pub(super) fn bind_inbound(&mut self, conn: ConnId, peer: PeerIx, out: &mut Outbox) {
+        self.free_inbound(peer, out);
+        self.take_inbound(conn, peer);
+    }
+
+    /// As [`Cluster::bind_inbound`], where there is no older one.
+    pub(super) fn take_inbound(&mut self, conn: ConnId, peer: PeerIx) {
+        let from_its_ip =
+            self.peer(peer).ip().is_some_and(|ip| self.wires.remote(conn) == Some(ip));
+        match self.wires.accepted_link(conn) {
+            Some(link) => self.roster.set_inbound(peer, link, from_its_ip),
+            None => self.roster.tie_mut(peer).inbound = None,
+        }
+        self.wires.bind(conn, peer);
+    }
+
+    /// The link that a connection is.
+    pub(super) fn link_of(&self, conn: ConnId) -> Option<BusLink> {
+        let wire = self.wires.get(conn)?;
+        match wire.peer {
+            Some(peer) if wire.outbound => self.peer(peer).link(),
+            Some(_) | None => self.wires.accepted_link(conn),
+        }
+    }
+
+    /// A peer is somewhere else than it was (or nobody knows where).
+    pub(super) fn address_changed(&mut self, peer: PeerIx) {
+        self.roster.set_comes_from_its_ip(peer, false);
+        self.rounds.invalidate();
+        self.rounds.settled = false;
+    }
+
+    /// The connection is gone, or never came to be. The failure clock does not move.
+    pub fn closed(&mut self, conn: ConnId) {
+        let Some(wire) = self.wires.get(conn) else { return };
+        self.wires.forget(conn);
+        if let Some(peer) = wire.peer {
+            if wire.outbound {
+                self.roster.set_link(peer, None)
+            } else {
+                self.roster.tie_mut(peer).inbound = None
+            }
+            self.rounds.settled &= !wire.outbound;
+        }
+    }
+
+    /// In Redis: `clusterLinkConnectHandler`. A packet is sent at once; a ping that was outstanding
+    /// keeps its clock, so that reconnecting does not hide a failure.
+    pub fn connected(&mut self, conn: ConnId, cx: &mut BusContext<'_>) {
+        let Some(peer) = self.wires.get(conn).and_then(|wire| wire.peer) else { return };
+        let waits = self.wires.outgoing.has_unsent(conn);
+        if waits {
+            self.send_first_packet(peer, cx);
+        }
+        let link = self.peer(peer).link().map(|link| BusLink { up: true, ..link });
+        self.roster.set_link(peer, link);
+        if waits {
+            self.wires.outgoing.write(conn, cx.out)
+        } else {
+            self.send_first_packet(peer, cx)
+        }
+    }
+
+    /// In Redis: `clusterAcceptHandler`. Strangers are welcome; they cannot do much.
+    pub fn accepted(&mut self, now: Time, conn: ConnId, peer: SocketAddr, local: SocketAddr) {
+        self.wires.accept(now, conn, [peer, local]);
+    }
+}

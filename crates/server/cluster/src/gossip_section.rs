@@ -1,0 +1,168 @@
+//! The gossip section of a packet: whom it names.
+//!
+//! A tenth of the cluster, drawn at random, and all whom its sender suspects.
+//!
+//! Invariant: no packet names its sender, nor a node in handshake, nor anybody twice.
+//! In Redis: `clusterSendPing`. Spec: bus 7. What is made of it: `gossip`.
+
+use super::bits::PeerBits;
+use super::directory::{CardIndex, RawPeerIx};
+use super::peer_ix::PeerIx;
+use super::prefetch::{needs_prefetch, prefetch};
+use super::roster::Roster;
+use super::{BusContext, Cluster};
+use crate::context::io::Outbox;
+use crate::context::scratch::IncludedPeers;
+use crate::shapes::message::{Flags, Gossip};
+use crate::shapes::{CardNo, Cards};
+use std::hint::select_unpredictable;
+
+/// The minimum number of random entries, so that failure reports also spread in a small cluster.
+const MIN_ENTRIES: usize = 3;
+/// The maximum number of random draws per wanted entry.
+const DRAWS_PER_ENTRY: usize = 3;
+/// Nodes excluded from the random entries: the header already describes the sender, and `PFAIL` nodes are appended
+/// separately.
+const NEVER_DRAWN: Flags = Flags::MYSELF.with(Flags::PFAIL);
+/// Nodes that are never gossiped about, because their real ID or their address is unknown.
+const NEVER_GOSSIPED: Flags = Flags::HANDSHAKE.with(Flags::NOADDR);
+/// A placeholder for an entry that is not filled in yet.
+const BLANK: Gossip =
+    Gossip { card: CardNo::FIRST, ping_sent_s: 0, pong_received_s: 0, flags: Flags(0) };
+
+impl Cluster {
+    /// Makes `section` that of the next packet, whatever it held.
+    #[inline(always)]
+    pub(super) fn build_gossip(&mut self, section: &mut Vec<Gossip>, cx: &mut BusContext<'_>) {
+        let (Outbox { scratch, cards, .. }, roster) = (&mut *cx.out, &mut self.roster);
+        // Each who is drawn in vain leaves one fewer to hope for.
+        let mut hoped_for = roster.len().saturating_sub(2);
+        let wanted = (roster.len() / 10).max(MIN_ENTRIES).min(hoped_for);
+        if section.len() != wanted {
+            section.resize(wanted, BLANK);
+        }
+        if needs_prefetch(roster.all_bits()) && scratch.switch_source_table(roster.all_bits()) {
+            roster.directory().prefetch_for_sending();
+            prefetch(roster.all_bits());
+        }
+        let (mut sample, drawn) = scratch.sample(roster.row_count());
+        let (mut filled, mut draws) = (0, wanted * DRAWS_PER_ENTRY);
+        while filled < wanted.min(hoped_for) && draws > 0 {
+            let drawn = &mut drawn[..(wanted - filled).min(draws)];
+            draws -= drawn.len();
+            roster.directory().sampler().draw_all(cx.rng, drawn);
+            let mut rest = &*drawn;
+            loop {
+                let room = wanted.min(hoped_for);
+                let left;
+                let open = &mut section[..room];
+                let directory = roster.directory();
+                (filled, left) = match directory.file_order_index() {
+                    Some(filed) => fill_entries(roster, filed, rest, &mut sample, open, filled),
+                    None => fill_entries(
+                        roster,
+                        directory.table_index(),
+                        rest,
+                        &mut sample,
+                        open,
+                        filled,
+                    ),
+                };
+                let ([seat, behind @ ..], true) = (&rest[rest.len() - left..], filled < room)
+                else {
+                    break;
+                };
+                let ix = RawPeerIx(*seat).ix();
+                rest = behind;
+                if !is_gossip_candidate(roster.bits(ix)) {
+                    hoped_for -= usize::from(!roster.bits(ix).flags().has(NEVER_DRAWN));
+                } else if sample.insert(ix.index()) {
+                    section[filled] = entry(roster, ix, cards);
+                    filled += 1;
+                }
+            }
+        }
+        section.truncate(filled);
+        if self.pfail_count != 0 {
+            self.append_suspects(section, cards);
+        }
+    }
+
+    /// Whoever is suspected is in every packet: that is how a majority forms.
+    #[inline(never)]
+    fn append_suspects(&mut self, section: &mut Vec<Gossip>, cards: &mut Cards) {
+        let suspects = self.roster.iter().filter(|(_, peer)| {
+            peer.flags().has(Flags::PFAIL) && !peer.flags().has(NEVER_GOSSIPED)
+        });
+        let suspects: Vec<PeerIx> = suspects.map(|(ix, _)| ix).take(self.pfail_count).collect();
+        section.extend(suspects.into_iter().map(|ix| entry(&mut self.roster, ix, cards)));
+    }
+}
+
+/// Calls the variant of `fill_entries_fast` that fits whether any ping is pending.
+#[inline(always)]
+fn fill_entries(
+    roster: &Roster,
+    cards: impl CardIndex,
+    drawn: &[u16],
+    sample: &mut IncludedPeers<'_>,
+    section: &mut [Gossip],
+    filled: usize,
+) -> (usize, usize) {
+    if roster.awaits_any() {
+        fill_entries_fast::<true>(roster, cards, drawn, sample, section, filled)
+    } else {
+        fill_entries_fast::<false>(roster, cards, drawn, sample, section, filled)
+    }
+}
+
+/// Names those who were drawn, behind the `filled` entries of a section, as long as they are linked, well, numbered and not
+/// long silent: nearly all are. Gives how many entries there are then, and how many of those drawn are left. It has no
+/// branch on who was named already or is awaited, which nobody can foretell. `AWAITS`: whether anybody may be.
+#[inline(never)]
+fn fill_entries_fast<const AWAITS: bool>(
+    roster: &Roster,
+    cards: impl CardIndex,
+    drawn: &[u16],
+    sample: &mut IncludedPeers<'_>,
+    section: &mut [Gossip],
+    mut filled: usize,
+) -> (usize, usize) {
+    let (all_bits, origin_s) = (roster.all_bits(), roster.bits_table().origin_s());
+    let (pulses, mut sample) =
+        (&roster.all_activities()[..all_bits.len()], sample.of(all_bits.len()));
+    let mut rest = drawn.iter();
+    while let Some(seat) = rest.next().copied().map(RawPeerIx) {
+        let bits = all_bits[seat.index()];
+        let second = bits.pong().second;
+        let is_usual = bits.is_linked_without(NEVER_DRAWN.with(NEVER_GOSSIPED)) && second != 0;
+        let (true, Some(card), Some(entry)) =
+            (is_usual, cards.number(seat), section.get_mut(filled))
+        else {
+            return (filled, rest.len() + 1);
+        };
+        let ping_sent_s = select_unpredictable(
+            AWAITS && bits.is_awaited(),
+            &pulses[seat.index()].ping_sent_s,
+            &0,
+        );
+        let pong_received_s = origin_s.wrapping_add(second);
+        *entry = Gossip { card, ping_sent_s: *ping_sent_s, pong_received_s, flags: bits.flags() };
+        filled += usize::from(sample.insert(seat.index()));
+    }
+    (filled, 0)
+}
+
+#[cold]
+fn entry(roster: &mut Roster, ix: PeerIx, cards: &mut Cards) -> Gossip {
+    Gossip {
+        card: roster.number(ix, cards),
+        ping_sent_s: roster.activity(ix).ping_sent_s,
+        pong_received_s: (roster.get(ix).pong_received().ms() / 1000) as u32,
+        flags: roster.bits(ix).flags(),
+    }
+}
+
+fn is_gossip_candidate(bits: PeerBits) -> bool {
+    !bits.flags().has(NEVER_DRAWN.with(NEVER_GOSSIPED)) && (bits.is_linked() || bits.owns_slots())
+}

@@ -1,0 +1,75 @@
+//! Reading rows ahead, or a table from its first row to its last, only so that they are in the cache.
+//!
+//! The tables of a thousand nodes are in no cache, and a packet reads a hundred rows of each at random: more than
+//! half of their lines, one miss after the other. In order, all lines come in less time than those. It changes nothing
+//! but the time: a packet of a thousand nodes takes two thirds of it.
+
+use super::Cluster;
+use super::activity::PeerActivity;
+use super::peer_ix::PeerIx;
+use super::relations::PeerRelations;
+use crate::shapes::Message;
+use std::hint::black_box;
+
+/// The size of a cache line, in bytes.
+const CACHE_LINE_BYTES: usize = 64;
+/// Tables with fewer rows than this are not prefetched.
+const MIN_PREFETCH_ROWS: usize = 200;
+
+/// The rows that a packet will be compared with when it comes.
+#[derive(Clone, Copy)]
+pub struct SenderRows<'a> {
+    ties: [&'a PeerRelations; 2],
+    pulse: &'a PeerActivity,
+}
+
+impl Cluster {
+    /// Reads what a ping to a peer will need.
+    #[inline]
+    pub(super) fn prefetch_rows_of(&self, ix: PeerIx) {
+        black_box(self.roster.tie(ix).master);
+        black_box(self.roster.activity(ix).offset);
+    }
+    /// The rows that a packet will be compared with, if it may be routine.
+    #[doc(hidden)]
+    #[inline]
+    pub fn rows_for(&self, Message { cards, .. }: &Message) -> Option<SenderRows<'_>> {
+        let roster = &self.roster;
+        let directory = roster.directory();
+        let (sender, owner) =
+            (directory.peer_by_card(cards.sender?)?, directory.peer_by_card(cards.owner?)?);
+        let ties = [roster.tie(sender), roster.tie(owner)];
+        Some(SenderRows { ties, pulse: roster.activity(sender) })
+    }
+}
+
+impl SenderRows<'_> {
+    #[inline]
+    pub fn warm(&self) {
+        black_box(self.ties[0].master);
+        black_box(self.ties[1].master);
+        black_box(self.pulse.offset);
+    }
+}
+
+/// Whether a table is too long to be in a cache.
+#[inline]
+pub(super) fn needs_prefetch<T>(table: &[T]) -> bool {
+    MIN_PREFETCH_ROWS <= table.len()
+}
+
+#[inline]
+pub(super) fn prefetch<T: Copy + Into<u32>>(table: &[T]) {
+    if needs_prefetch(table) {
+        read_through(table);
+    }
+}
+
+#[inline(never)]
+fn read_through<T: Copy + Into<u32>>(table: &[T]) {
+    let per_line = CACHE_LINE_BYTES / size_of::<T>();
+    let fours = table.chunks_exact(4 * per_line);
+    let rest = fours.remainder().iter().step_by(per_line).fold(0, |any, &row| any | row.into());
+    let firsts = |four: &[T]| (0..4).fold(0, |any, line| any | four[line * per_line].into());
+    black_box(fours.fold(rest, |any, four| any | firsts(four)));
+}

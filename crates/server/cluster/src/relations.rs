@@ -1,0 +1,47 @@
+//! What a packet of a peer is compared with: on which connections it may come, and for whose slots it speaks.
+//!
+//! It is apart from the `record`, so that what a hundred nodes need of each other for every packet fits into a cache.
+
+use super::peer_ix::PeerIx;
+use crate::context::io::ConnId;
+use crate::words::SlotSet;
+use std::sync::Arc;
+
+/// The connection this node opened to a peer.
+#[derive(Clone, Copy, Debug)]
+#[repr(Rust, packed(2))]
+pub(super) struct Outbound {
+    pub(super) conn: ConnId,
+    /// Whether it is established.
+    pub(super) up: bool,
+}
+
+/// The connection a peer opened to this node.
+#[derive(Clone, Copy, Debug)]
+#[repr(Rust, packed(2))]
+pub(super) struct Inbound {
+    pub(super) conn: ConnId,
+    /// Whether it is known to come from the address that the peer has here: then nobody needs to look.
+    pub(super) comes_from_its_ip: bool,
+}
+
+/// How a peer is tied to this node, to a master and to slots.
+#[derive(Clone, Debug)]
+pub(super) struct PeerRelations {
+    /// The slots it owns in this node's view.
+    pub(super) slots: Arc<SlotSet>,
+    pub(super) outbound: Option<Outbound>,
+    pub(super) inbound: Option<Inbound>,
+    /// Its master, if it is a replica of a known one.
+    pub(super) master: Option<PeerIx>,
+}
+
+/// The size matters: a cluster of a thousand nodes has a million of these rows.
+const _: () = assert!(size_of::<PeerRelations>() <= 24);
+
+impl PeerRelations {
+    /// The row of a new peer, without connections, master or slots. `nothing` is the shared empty slot set.
+    pub(super) fn empty(nothing: Arc<SlotSet>) -> PeerRelations {
+        PeerRelations { slots: nothing, outbound: None, inbound: None, master: None }
+    }
+}

@@ -1,0 +1,21 @@
+//! The messages of the Failures panel.
+
+pub use slotlab_common::internal::fault::FaultKind;
+
+use crate::shapes::action::{Action, Rule};
+use crate::shapes::spec::ContainerIx;
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub enum FailuresMessage {
+    /// Opens or closes the list of nodes, each of which opens its menu.
+    ListNodes(bool),
+    /// Cuts off a node. If it is a master, time pauses so that a key can still be written on it.
+    CutOff(ContainerIx),
+    /// Adds a network rule, unless it is active already.
+    AddRule(Rule),
+    /// Begins or cancels drawing a partition.
+    TogglePartition,
+    /// Applies the actions that end one or more faults.
+    Restore(Vec<Action>),
+}

@@ -1,0 +1,140 @@
+//! What the backend sends to the page: the parts of the view that changed, and effects.
+
+use crate::effect::Effect;
+use crate::wire_format::{WireFormat, crossing};
+use crate::{FrameCadence, Packed, UnloadUpdate, view};
+use serde::{Deserialize, Serialize};
+
+/// The answer to one request.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Update {
+    /// The parts that changed. The first update has all of them.
+    pub changes: ViewChanges,
+    /// What the browser has to do now.
+    pub effects: Vec<Effect>,
+    /// The effects to carry out when the page closes, if they have changed.
+    pub parting: Option<UnloadUpdate>,
+    /// An embed saves nothing. This is the link that would reopen its run, sent along with a whole `parting`.
+    pub embed_link: Option<String>,
+    /// Messages for the embedding article.
+    pub replies: Vec<String>,
+    /// When the backend needs the next frame.
+    pub cadence: FrameCadence,
+    /// Whether a link was opened that may need a newer release.
+    pub needs_update: bool,
+    /// Whether enough work is saved to request persistent storage.
+    pub needs_persistence: bool,
+}
+
+/// Calls a macro with every part of the view, so that backend and page are built from one list. The parts after the
+/// semicolon are computed separately, such as on every frame. `view` must be in scope. No part of the API.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! with_view_parts {
+    ($make:ident) => {
+        $make! {
+            outline: view::outline::Outline,
+            keymap: view::keymap::Keymap,
+            transport: view::transport::Transport,
+            top: view::top::Top,
+            stage: view::stage::Stage,
+            caption: view::caption::Caption,
+            steps: Option<view::steps::StepsView>,
+            advice: Option<view::actions::Advice>,
+            telling: Option<view::telling::Narration>,
+            card: Option<view::story_card::StoryCard>,
+            chapters: view::chapters::Chapters,
+            timeline: view::timeline::TimelineView,
+            inspector: Option<view::inspector::Inspector>,
+            nodes: Vec<view::inspector::ServerChoice>,
+            console: view::console::Console,
+            menu: Option<view::menu::Menu>,
+            shelf: view::lab_store::LabMenu,
+            partition: Option<view::partition::PartitionNote>,
+            class: Option<view::class::ClassView>,
+            map: Option<view::map::Map>,
+            drill: Option<view::drill::DrillView>,
+            offer: Option<view::exercise::ExerciseOffer>,
+            hand_in: Option<view::exercise::HandInView>,
+            desk: Option<view::classroom::ClassroomView>,
+            author: Option<view::author::AuthorView>,
+            undo: view::undo::Undo,
+            term: Option<view::terms::TermCard>,
+            deeds: Vec<view::help::HelpButton>,
+            hashing: Option<view::hashing::HashView>,
+            key_list: Option<view::hashing::KeyListView>,
+            navigation: view::navigation::NavigationView,
+            diagram: Option<view::diagram::Diagram>,
+            builder: Option<view::builder::BuildView>,
+            what_if: Option<view::what_if::WhatIfView>,
+            explanation: Option<view::explanation::Explanation>,
+            hints: view::hints::Hints,
+            notice: Option<String>,
+            share: Option<view::share::Share>,
+            embed: Option<view::embed::EmbedView>,
+            pasted: Option<view::paste::Paste>,
+            opening: Option<view::share::OpeningView>,
+            guest: Option<view::share::GuestCard>,
+            application: Option<view::application::ApplicationView>,
+            playground: Option<view::playground::PlaygroundView>,
+            lesson: view::lesson::LessonScreenView,
+            course: view::course::CourseView,
+            hand_out: view::classroom::HandOutView,
+            roster: view::roster::RosterView,
+            offers: view::application::ApplicationOffers,
+            feedback: view::feedback::FeedbackView,
+            replay: Option<view::replay::ReplayView>,
+            keys_panel: Option<$crate::internal::keys::KeysPanelView>,
+            pins: Option<$crate::internal::pins::PinsView>,
+            nodes_panel: Option<$crate::internal::nodes::NodesPanelView>,
+            main_card: Option<$crate::internal::card::Card>,
+            failures_panel: Option<$crate::internal::failures::FailuresPanelView>,
+            diagnosis: Option<$crate::internal::diagnosis::DiagnosisView>,
+            lesson_controls: Option<$crate::internal::lesson_controls::LessonControlsView>,
+            lesson_input: Option<$crate::internal::lesson_input::LessonInputView>,
+            learn: Option<$crate::internal::learn::LearnView>,
+            challenges: Option<$crate::internal::challenges::ChallengesView>,
+            design: Option<$crate::internal::design::DesignView>,
+            teacher: Option<$crate::internal::teacher::TeacherView>,
+            scorm: $crate::internal::scorm::ScormView,
+            presentation: Option<$crate::internal::presentation::PresentationView>,
+            classes: Option<$crate::internal::classes::ClassesView>,
+            screen: $crate::internal::screen::ScreenOptions,
+            bar: $crate::internal::bar::BarView,
+            data: $crate::internal::data::DataView,
+            action_marks: Vec<$crate::internal::action_marks::ActionMark>,
+            embed_tabs: Vec<$crate::internal::button::Button>,
+            partition_commands: Vec<String>,
+            node_drag: $crate::internal::nodes::NodeDragView,
+            node_menu: Option<$crate::internal::node_menu::NodeMenuView>,
+            flagged_writes: view::writes::FlaggedWrites;
+            rail: view::rail::FilesPanelView,
+            reel: Option<view::reel::PictureFrames>,
+            reel_data: Vec<$crate::internal::data::DataView>,
+            moment: view::moment::Moment,
+            packets: view::packets::Packets,
+            traffic: view::packets::Traffic
+        }
+    };
+}
+
+macro_rules! view_changes {
+    ($($($name:ident: $part:ty),*);*) => {
+        /// Each part of the view, if it changed.
+        #[derive(Debug, Default, Serialize, Deserialize)]
+        pub struct ViewChanges {
+            $($(pub $name: Packed<$part>,)*)*
+        }
+
+        crossing!(Update $($(, $part)*)*);
+
+        impl ViewChanges {
+            /// Removes the parts that equal those in `sent`, and stores the others there.
+            pub fn omit_sent(&mut self, sent: &mut ViewChanges) {
+                $($(self.$name.omit_if_sent(&mut sent.$name);)*)*
+            }
+        }
+    };
+}
+
+with_view_parts!(view_changes);

@@ -1,0 +1,144 @@
+//! The bar: Nodes, Keys and Failures.
+
+use serde::{Deserialize, Serialize};
+
+/// A tab of the bar.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub enum ControlTab {
+    Nodes,
+    #[default]
+    Keys,
+    Failures,
+}
+
+impl ControlTab {
+    /// From left to right.
+    pub const ALL: [ControlTab; 3] = [ControlTab::Nodes, ControlTab::Keys, ControlTab::Failures];
+
+    pub fn named(name: &str) -> Option<ControlTab> {
+        ControlTab::ALL.into_iter().find(|tab| tab.name().eq_ignore_ascii_case(name))
+    }
+
+    /// The id of its name in the locale files.
+    pub const fn label(self) -> &'static str {
+        match self {
+            ControlTab::Nodes => "bar-nodes",
+            ControlTab::Keys => "bar-keys",
+            ControlTab::Failures => "bar-failures",
+        }
+    }
+
+    /// Its name in addresses, in the browser's storage and in element ids.
+    pub const fn name(self) -> &'static str {
+        match self {
+            ControlTab::Nodes => "nodes",
+            ControlTab::Keys => "keys",
+            ControlTab::Failures => "failures",
+        }
+    }
+}
+
+/// A set of tabs. By default it is empty.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Tabs(u8);
+
+impl Tabs {
+    pub const fn has(self, tab: ControlTab) -> bool {
+        self.0 & (1 << tab as u8) != 0
+    }
+
+    pub const fn is_empty(self) -> bool {
+        self.0 == 0
+    }
+
+    /// With this tab if it lacks it, and otherwise without.
+    pub const fn toggled(self, tab: ControlTab) -> Tabs {
+        Tabs(self.0 ^ (1 << tab as u8))
+    }
+
+    /// From left to right.
+    pub fn iter(self) -> impl Iterator<Item = ControlTab> {
+        ControlTab::ALL.into_iter().filter(move |tab| self.has(*tab))
+    }
+}
+
+impl FromIterator<ControlTab> for Tabs {
+    fn from_iter<T: IntoIterator<Item = ControlTab>>(tabs: T) -> Tabs {
+        Tabs(tabs.into_iter().fold(0, |bits, tab| bits | (1 << tab as u8)))
+    }
+}
+
+/// A group of controls in a panel or in the node menu. A lesson's part offers only those that it needs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Section {
+    AddKeys,
+    Samples,
+    FindKey,
+    Traffic,
+    ReplicaReads,
+    KeepWriting,
+    /// The switch that adds `WAIT` to a pinned key's Write.
+    Wait,
+    /// The switch for the application's periodic refresh. Outside a lesson it is in the client settings.
+    TopologyRefresh,
+    /// Starts a server that is not yet in the cluster. It is offered where Add a master is not.
+    AddServer,
+    AddMaster,
+    AddReplica,
+    Rebalance,
+    MoveSlots,
+    MoveReplica,
+    RemoveNode,
+    Promote,
+    KeyCounts,
+    ModN,
+    FailNode,
+    CutNetwork,
+    Restore,
+    /// The buttons that lead to another topic. No lesson has them.
+    Links,
+}
+
+/// The sections that are shown. By default, all are.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Sections {
+    hidden: u32,
+}
+
+impl Sections {
+    pub const fn has(self, section: Section) -> bool {
+        self.hidden & (1 << section as u32) == 0
+    }
+}
+
+impl FromIterator<Section> for Sections {
+    fn from_iter<T: IntoIterator<Item = Section>>(shown: T) -> Sections {
+        Sections { hidden: !shown.into_iter().fold(0, |bits, it| bits | (1 << it as u32)) }
+    }
+}
+
+/// What the user does in the bar.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub enum BarMessage {
+    /// Shows this tab's panel in place of whatever the column shows.
+    Open(ControlTab),
+}
+
+/// Where the open tab's panel is.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub enum PanelPlacement {
+    #[default]
+    Column,
+    /// The picture has the whole frame, until a tab is pressed.
+    Collapsed,
+    /// The panel covers part of the picture, until its tab is pressed again.
+    Overlay,
+}
+
+/// The bar.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct BarView {
+    pub placement: PanelPlacement,
+    /// None while a topic or the client settings take the panel's place.
+    pub open: Option<ControlTab>,
+}

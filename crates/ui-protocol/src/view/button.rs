@@ -1,0 +1,25 @@
+//! A button that can send any message.
+
+use crate::msg::message::Message;
+use serde::{Deserialize, Serialize};
+
+/// A button of a panel or a menu.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Button {
+    pub label: String,
+    /// None while it is disabled.
+    pub message: Option<Message>,
+    /// Whether it is the chosen one of a group, or a switch that is on.
+    pub is_on: bool,
+    /// Why it is disabled; otherwise empty.
+    pub reason: String,
+    /// The real commands that it stands for.
+    pub commands: Vec<String>,
+}
+
+impl Button {
+    /// An enabled button without commands.
+    pub fn new(label: String, message: impl Into<Message>) -> Button {
+        Button { label, message: Some(message.into()), ..Button::default() }
+    }
+}

@@ -1,0 +1,159 @@
+//! The one card in the column.
+
+pub use crate::msg::card::CardMessage;
+
+use super::button::Button;
+use super::diagnosis::RemedyRow;
+use super::nodes_panel::Comparison;
+use crate::page::NarrationPace;
+use crate::view::narration::Voter;
+use crate::view::rich::Rich;
+use crate::view::story_card::StoryCard;
+use serde::{Deserialize, Serialize};
+
+/// The id of the card's element, which takes the focus when a pressed button disappears.
+pub const CARD_ID: &str = "card";
+
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Card {
+    pub kind: CardKind,
+    /// `Happening now`, `Last result` or `Step 2 of 3`.
+    pub label: String,
+    pub title: String,
+    /// At most two sentences.
+    pub text: Rich,
+    pub block: Option<Block>,
+    /// Warnings about the last command or the setup, such as what is not simulated.
+    pub notes: Vec<Rich>,
+    /// At most three.
+    pub actions: Vec<CardAction>,
+    /// Whether it belongs to a tour, which can be closed.
+    pub is_tour: bool,
+    pub placement: CardPlacement,
+    /// Whether the lesson's step that has the column links to Details.
+    pub has_details_link: bool,
+    /// Present while Details is open.
+    pub details: Option<Details>,
+    /// What a screen reader hears. It leaves out counts that keep changing.
+    pub announcement: String,
+    /// What the last press did outside the run, such as Undo or deleting a file. Only a screen reader hears it.
+    pub confirmation: String,
+}
+
+/// Where the card is shown.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub enum CardPlacement {
+    #[default]
+    Column,
+    /// A lesson's step has the column, and shows this card as its current event.
+    InStep,
+    /// A lesson's step has the column, and only its Details leads to this card.
+    BehindStep,
+}
+
+/// What the card is about.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub enum CardKind {
+    /// A form or a list that a control has opened. It has no Details.
+    Editor,
+    /// Why the last press had no effect. It has no Details.
+    Refusal,
+    TourStep,
+    Diagnosis,
+    /// A chapter of a failover or of a join.
+    Chapter,
+    /// The outcome of a failure or of a join.
+    Summary,
+    Move,
+    Partition,
+    LostWrites,
+    Keys,
+    Traffic,
+    /// Any other change that the user has made.
+    Change,
+    /// Nothing has happened yet.
+    #[default]
+    Start,
+}
+
+impl CardKind {
+    pub const fn has_details(self) -> bool {
+        !matches!(self, CardKind::Editor | CardKind::Refusal)
+    }
+
+    /// The class of the card's element.
+    pub const fn class(self) -> &'static str {
+        match self {
+            CardKind::Editor => "is-editor",
+            CardKind::Refusal => "is-refusal",
+            CardKind::TourStep => "is-step",
+            CardKind::Diagnosis => "is-diagnosis",
+            CardKind::Chapter => "is-chapter",
+            CardKind::Summary => "is-summary",
+            CardKind::Move => "is-move",
+            CardKind::Partition => "is-partition",
+            CardKind::LostWrites => "is-loss",
+            CardKind::Keys => "is-keys",
+            CardKind::Traffic => "is-traffic",
+            CardKind::Change => "is-change",
+            CardKind::Start => "is-start",
+        }
+    }
+}
+
+/// What stands between the text and the actions. A variant without data shows another part of the view.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub enum Block {
+    Paragraph(String),
+    /// Up to three labels with their durations.
+    Timings(Vec<(String, String)>),
+    Voters(Vec<Voter>),
+    Comparison(Comparison),
+    Remedy(RemedyRow),
+    /// Nodes or keys to choose from.
+    Choices(Vec<Button>),
+    ClientSide,
+    NodeList,
+    PartitionEditor,
+    MoveForm,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct CardAction {
+    pub button: Button,
+    pub style: ActionStyle,
+    /// A command that follows the label.
+    pub code: String,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum ActionStyle {
+    Main,
+    /// The main action, which causes a fault.
+    Danger,
+    Plain,
+    /// The way to the course.
+    Course,
+}
+
+impl ActionStyle {
+    pub const fn is_main(self) -> bool {
+        matches!(self, ActionStyle::Main | ActionStyle::Danger)
+    }
+}
+
+/// What the card leaves out.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Details {
+    /// Further sentences about the card's subject.
+    pub paragraphs: Vec<Rich>,
+    /// All figures of the failure or the operation.
+    pub figures: Option<StoryCard>,
+    pub actions: Vec<Button>,
+    /// The title and the text of each card that this one outranks.
+    pub outranked: Vec<(String, Rich)>,
+    /// Whether each fault is listed with a button that ends it.
+    pub has_faults: bool,
+    /// The narration's pace, where it can be chosen.
+    pub pace: Option<NarrationPace>,
+}

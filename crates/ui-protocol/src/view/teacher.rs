@@ -1,0 +1,36 @@
+//! What the teacher's dialog shows besides the released `ClassroomView`.
+
+pub use crate::msg::teacher_tab::TeacherTab;
+
+use super::button::Button;
+use serde::{Deserialize, Serialize};
+
+/// The open dialog.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct TeacherView {
+    pub tab: TeacherTab,
+    /// Empty while hand-ins are being graded, and on the other tabs.
+    pub prompts: Vec<Prompt>,
+    /// How the open assignment is scored, if it gives points.
+    pub scoring: Option<String>,
+    /// The exercises that an assignment can include: the teacher's own, then those of each chapter of the Learn page.
+    pub groups: Vec<ExerciseGroup>,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct ExerciseGroup {
+    pub title: String,
+    /// Each exercise's key, its title, and whether the open assignment has it.
+    pub exercises: Vec<(String, String, bool)>,
+}
+
+/// Something about the hand-ins that the teacher should decide or know.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Prompt {
+    pub text: String,
+    /// The label of a drop-down list of the choices. If it is empty, they are buttons.
+    pub select_label: String,
+    pub choices: Vec<Button>,
+    /// Whether the teacher has answered it. The answer can still be changed.
+    pub is_settled: bool,
+}

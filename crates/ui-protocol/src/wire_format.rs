@@ -1,0 +1,41 @@
+//! Values as the bytes that cross.
+
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+/// Serialization for the types that are sent often. It is implemented in this crate so that it is compiled once. The
+/// generic [`pack`] and [`unpack`] are compiled in the calling crate, again after every change to the engine or a
+/// component.
+pub trait WireFormat {
+    /// Serializes the value.
+    fn to_bytes(&self) -> Vec<u8>;
+    /// The value that has crossed. Panics on any other bytes.
+    fn from_bytes(bytes: &[u8]) -> Self;
+}
+
+#[doc(hidden)]
+pub use self::WireFormat as Crossing;
+
+macro_rules! crossing {
+    ($($type:ty),*) => {$(
+        impl WireFormat for $type {
+            fn to_bytes(&self) -> Vec<u8> {
+                $crate::pack(self)
+            }
+            fn from_bytes(bytes: &[u8]) -> Self {
+                $crate::unpack(bytes)
+            }
+        }
+    )*};
+}
+pub(crate) use crossing;
+
+/// Any value as it crosses.
+pub fn pack(value: &impl Serialize) -> Vec<u8> {
+    postcard::to_allocvec(value).expect("all that crosses has a known length")
+}
+
+/// The value that was [`pack`]ed. Panics on any other bytes.
+pub fn unpack<T: DeserializeOwned>(bytes: &[u8]) -> T {
+    postcard::from_bytes(bytes).expect("page and engine are of one build")
+}

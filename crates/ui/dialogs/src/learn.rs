@@ -1,0 +1,196 @@
+//! The Learn page. It covers the screen, and prints as a summary of the rules.
+
+mod chapter;
+pub(crate) mod practice;
+
+use crate::challenge_link::{ReceivedDialog, ShareChallengeDialog};
+use crate::choose::ChooseFiles;
+use crate::focus::{focus_element, trap_focus};
+use crate::icon::{Icon, IconView};
+use crate::input;
+use chapter::Chapter;
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::button::Button;
+use slotlab_protocol::internal::challenges::{ChallengesDialog, ChallengesMessage};
+use slotlab_protocol::internal::design::DesignMessage;
+use slotlab_protocol::internal::learn::{CourseEnding, LearnView};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::class::ClassMsg;
+use slotlab_protocol::msg::course::CourseMsg;
+use slotlab_protocol::msg::drill::DrillMsg;
+use slotlab_protocol::page::Dialog;
+use slotlab_protocol::say::{Lang, text, word};
+use slotlab_protocol::view::drill::DrillView;
+use slotlab_ui_kit::internal::{ActionButton, ManualPage, design, use_context_parts, use_dispatch};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct LearnPageProps {
+    /// The logo, which begins the header.
+    #[prop_or_default]
+    pub logo: Html,
+    /// The button for the other language.
+    #[prop_or_default]
+    pub languages: Html,
+    /// The practice question that takes the place of the chapters.
+    #[prop_or_default]
+    pub practice: Option<DrillView>,
+    pub lang: Lang,
+    pub on_msg: Callback<Msg>,
+}
+
+/// The page, or the dialog of a shared challenge in its place.
+#[component]
+pub fn LearnPage(props: &LearnPageProps) -> Html {
+    let LearnPageProps { lang, on_msg, .. } = props;
+    let (lang, parts, dispatch) = (*lang, use_context_parts(), use_dispatch(on_msg));
+    let (title, search) = (use_node_ref(), use_node_ref());
+    let dialog = parts.challenges.iter().find_map(|it| it.dialog.clone());
+    let part = (*parts.learn).as_ref().map(|it| (it.shows_challenges, it.ending.is_some()));
+    use_effect_with((title.clone(), part, props.practice.is_some(), dialog.is_some()), |it| {
+        focus_element(it.0.cast())
+    });
+    let view = match (dialog, &*parts.learn) {
+        (Some(ChallengesDialog::Share(view)), _) => {
+            return html! { <ShareChallengeDialog {view} {lang} {on_msg} /> };
+        }
+        (Some(ChallengesDialog::Received(view)), _) => {
+            return html! { <ReceivedDialog {view} {lang} {on_msg} /> };
+        }
+        (None, Some(view)) => view,
+        (None, None) => return Html::from(""),
+    };
+    let field = search.clone();
+    let onkeydown = move |event: KeyboardEvent| {
+        trap_focus(&event);
+        type_into(&field, &event);
+    };
+    html! {
+        <div class="dialog">
+            <div class="learn" role="dialog" aria-modal="true" aria-labelledby="learn-title" {onkeydown}>
+                { header(props) }
+                <div class="learn-body">
+                    { heading(props, view, &title, &search) }
+                    { content(props, view, &dispatch) }
+                    { footer(props, view) }
+                </div>
+            </div>
+        </div>
+    }
+}
+
+/// Typing or pasting an error message goes to the search, wherever the focus is.
+fn type_into(field: &NodeRef, event: &KeyboardEvent) {
+    let (key, is_shortcut) = (event.key(), event.ctrl_key() || event.meta_key());
+    if key == "v" || !is_shortcut && key.trim().chars().count() == 1 {
+        event.stop_propagation();
+        focus_element(field.cast());
+    }
+}
+
+fn button(
+    props: &LearnPageProps,
+    id: &str,
+    class: &'static str,
+    message: impl Into<Message>,
+) -> Html {
+    let button = Button::new(word(props.lang, id), message.into());
+    html! { <ActionButton {button} {class} on_msg={&props.on_msg} /> }
+}
+
+fn header(props: &LearnPageProps) -> Html {
+    let LearnPageProps { logo, languages, lang, on_msg, .. } = props;
+    html! {
+        <div class="learn-header">
+            { logo.clone() }<b>{ word(*lang, "brand") }</b>
+            { button(props, "learn-playground", "btn bare to-playground", Message::Challenges(ChallengesMessage::Leave)) }
+            { languages.clone() }
+            <button class="ib" aria-label={word(*lang, "close")} onclick={on_msg.reform(|_| Msg::Dialog(None))}><IconView icon={Icon::Cross} /></button>
+        </div>
+    }
+}
+
+fn heading(props: &LearnPageProps, view: &LearnView, title: &NodeRef, search: &NodeRef) -> Html {
+    let LearnPageProps { practice, lang, on_msg, .. } = props;
+    let id = match practice {
+        Some(_) => "drill-title",
+        None if view.shows_challenges => "challenges-title",
+        None => "learn-title",
+    };
+    let oninput =
+        on_msg.reform(|event: InputEvent| Msg::Class(ClassMsg::Search(input::value(&event))));
+    let label = word(*lang, "learn-search");
+    html! {
+        <div class="learn-top">
+            <h2 id="learn-title" tabindex="-1" ref={title}>{ word(*lang, id) }</h2>
+            <p class="learn-summary">if practice.is_none() { { &view.summary } }</p>
+            if practice.is_some() || view.shows_challenges {
+                { button(props, "learn-all", "btn to-chapters", Message::Challenges(ChallengesMessage::Outline)) }
+            } else {
+                <input id="learn-search" type="search" ref={search} value={view.search.clone()} {oninput} autocomplete="off" aria-label={label.clone()} placeholder={label} />
+                if let Some(button) = view.main.clone() { <ActionButton {button} class="btn pri" {on_msg} /> }
+            }
+            <p class="learn-status" role="status">{ &view.status }</p>
+            if view.can_retry { { button(props, "map-again", "btn learn-retry", Msg::Class(ClassMsg::Fetch)) } }
+        </div>
+    }
+}
+
+fn content(props: &LearnPageProps, view: &LearnView, dispatch: &Callback<Message>) -> Html {
+    let LearnPageProps { lang, on_msg, .. } = props;
+    if let Some(question) = &props.practice {
+        return html! { <div class="drill">{ practice::view(question, *lang, on_msg) }</div> };
+    }
+    if let Some(found) = &view.found {
+        return html! { <div class="learn-found">{ chapter::list(found, *lang, dispatch) }</div> };
+    }
+    let chapters = view
+        .chapters
+        .iter()
+        .enumerate()
+        .filter(|it| !view.shows_challenges || !it.1.challenges.is_empty());
+    html! {
+        <>
+            if let Some(it) = &view.ending { { ending(props, it) } }
+            <div class="learn-chapters">
+                for (index, it) in chapters {
+                    <Chapter key={index} {index} chapter={it.clone()} shows_challenges={view.shows_challenges} lang={*lang} {dispatch} />
+                }
+            </div>
+        </>
+    }
+}
+
+fn ending(props: &LearnPageProps, ending: &CourseEnding) -> Html {
+    html! {
+        <div class="course-ending">
+            <div>
+                <h3>{ &ending.title }</h3>
+                <p>{ &ending.text }</p>
+                if let Some(saved) = &ending.design { <p>{ text(props.lang, "ending-saved", &[("name", saved.name.as_str().into())]) }</p> }
+                <p class="row-of">
+                    <ActionButton button={ending.main.clone()} class="btn pri" on_msg={&props.on_msg} />
+                    if ending.design.is_some() { { button(props, "ending-export", "btn", Message::Design(DesignMessage::ExportSaved)) } }
+                </p>
+            </div>
+            if let Some(saved) = &ending.design { <div class="ending-design">{ design::picture(&saved.board) }</div> }
+        </div>
+    }
+}
+
+fn footer(props: &LearnPageProps, view: &LearnView) -> Html {
+    let LearnPageProps { practice, lang, on_msg, .. } = props;
+    html! {
+        <p class="row-of learn-footer">
+            if !view.shows_challenges { { button(props, "challenges-all", "btn to-challenges", Message::Course(CourseMsg::Challenges)) } }
+            if practice.is_none() { { button(props, "drill-open", "btn", Msg::Drill(DrillMsg::Begin(None))) } }
+            if practice.is_none() && !view.shows_challenges && view.found.is_none() {
+                <button class="btn" onclick={|_| _ = web_sys::window().map(|it| it.print())}>{ word(*lang, "learn-print") }</button>
+            }
+            { button(props, "map-save", "btn", Msg::Class(ClassMsg::SaveProgress)) }
+            <ChooseFiles label={word(*lang, "map-load")} accept=".json,application/json" {on_msg} />
+            { button(props, "desk-open", "btn", Msg::Dialog(Some(Dialog::Desk))) }
+            { ManualPage::Course.link(*lang) }
+        </p>
+    }
+}

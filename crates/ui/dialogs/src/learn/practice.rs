@@ -1,0 +1,57 @@
+//! A drill: a question, its answers, and the next one.
+
+use crate::icon::{Icon, IconView};
+use crate::term::RichText;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::drill::DrillMsg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::drill::{DrillChoice, DrillView};
+use yew::prelude::*;
+
+pub(crate) fn view(drill: &DrillView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let say = |id: &str| word(lang, id);
+    let send = |msg: &Msg| {
+        let msg = msg.clone();
+        on_msg.reform(move |_: MouseEvent| msg.clone())
+    };
+    html! {
+        <>
+            <p class="seg" role="group" aria-label={say("drill-topics")}>
+                { for drill.topics.iter().map(|(label, msg, on)| html! {
+                    <button aria-pressed={on.to_string()} onclick={send(msg)}>{ label }</button>
+                }) }
+            </p>
+            if !drill.shown.is_empty() { <pre class="drill-shown" tabindex="0">{ &drill.shown }</pre> }
+            <p class="drill-asks"><RichText text={drill.question.clone()} /></p>
+            <ul class="drill-choices">{ for drill.choices.iter().map(|choice| html! {
+                <li key={choice.text.clone()}>{ choice_view(choice, send(&choice.msg)) }</li>
+            }) }</ul>
+            <div role="status" id="drill-verdict">
+                if !drill.verdict.is_empty() {
+                    <p><b>{ &drill.verdict }</b>{ " " }<RichText text={drill.why.clone()} /></p>
+                }
+            </div>
+            <p class="row-of">
+                if !drill.verdict.is_empty() {
+                    <button class="btn pri" onclick={on_msg.reform(|_: MouseEvent| Msg::Drill(DrillMsg::Next))}>{ say("drill-next") }</button>
+                }
+                <span class="sec">{ &drill.score }</span>
+            </p>
+        </>
+    }
+}
+
+/// An answer; once one was given, what is so has a tick, and what was said wrongly a cross.
+fn choice_view(choice: &DrillChoice, onclick: Callback<MouseEvent>) -> Html {
+    let (class, icon) = match (choice.is_right, choice.is_chosen) {
+        (Some(true), _) => ("right", Some(Icon::Check)),
+        (Some(false), true) => ("wrong", Some(Icon::Cross)),
+        _ => ("", None),
+    };
+    let done = choice.is_right.is_some();
+    html! {
+        <button class={class} aria-disabled={done.to_string()} aria-describedby="drill-verdict" aria-pressed={choice.is_chosen.to_string()} {onclick}>
+            <span class="n">if let Some(icon) = icon { <IconView {icon} /> }</span><code>{ &choice.text }</code>
+        </button>
+    }
+}

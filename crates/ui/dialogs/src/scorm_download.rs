@@ -1,0 +1,58 @@
+//! An exercise or an assignment for places without this page: the whole page as one file, and a package for Moodle and Canvas.
+
+use crate::transfer;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_ui_kit::internal::use_context_parts;
+use yew::prelude::*;
+
+/// Properties of [`Packed`].
+#[derive(Properties, PartialEq)]
+pub struct ScormDownloadProps {
+    /// The exercise's title.
+    pub title: String,
+    /// What stands from the `#` on in its address.
+    pub run: String,
+    /// The language.
+    pub lang: Lang,
+}
+
+#[doc(hidden)]
+pub use self::{_ScormDownloadProps as _PackedProps, ScormDownloadProps as PackedProps};
+
+/// The download button and its options. The package is built from `slotlab.html`, which the development server does not
+/// have.
+#[component]
+pub fn ScormDownload(ScormDownloadProps { title, run, lang }: &ScormDownloadProps) -> Html {
+    let say = |id: &str| word(*lang, id);
+    let missing = use_state_eq(|| false);
+    let withholds = use_state_eq(|| true);
+    let withheld = use_context_parts().scorm.withheld_link.clone();
+    let toggle = {
+        let withholds = withholds.clone();
+        Callback::from(move |_: Event| withholds.set(!*withholds))
+    };
+    let pack = {
+        let run = withheld.as_ref().filter(|_| *withholds).unwrap_or(run);
+        let (title, run, missing) = (title.clone(), run.clone(), missing.clone());
+        Callback::from(move |_: MouseEvent| {
+            let missing = missing.clone();
+            let told = Callback::from(move |made: bool| missing.set(!made));
+            transfer::save_scorm(title.clone(), run.clone(), told);
+        })
+    };
+    html! {
+        <>
+            <p class="row-of"><button class="btn" onclick={pack}>{ say("desk-scorm") }</button></p>
+            if *missing { <p role="alert">{ say("desk-scorm-none") }</p> }
+            if withheld.is_some() {
+                <label class="desk-option"><input type="checkbox" checked={*withholds} onchange={toggle} />{ say("scorm-withhold") }</label>
+            }
+            <p class="sec">{ say("scorm-settings-moodle") }</p>
+            <p class="sec">{ say("scorm-settings-canvas") }</p>
+            <p class="sec">{ say("desk-scorm-says") }</p>
+        </>
+    }
+}
+
+#[doc(hidden)]
+pub use self::ScormDownload as Packed;

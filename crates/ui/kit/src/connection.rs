@@ -1,0 +1,199 @@
+//! The page's side of the seam: what was sent and is not answered yet, and when an answer may be shown.
+//!
+//! The engine answers later, and whoever types does not wait. Invariants: one frame at most is on its way; an
+//! answer never puts an older text into a field; keys that follow an act wait for what it brings (`www/ahead.js`).
+
+use crate::browser;
+use js_sys::Promise;
+use slotlab_protocol::internal::{Message, Request, Update};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::class::ClassMsg;
+use slotlab_protocol::{FrameCadence, Hello, WireFormat};
+use std::collections::VecDeque;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+use yew::Callback;
+
+#[wasm_bindgen(raw_module = "../www/wire.js")]
+extern "C" {
+    fn connect(answered: &JsValue, frame: &JsValue);
+    fn send(said: Vec<u8>);
+    #[wasm_bindgen(js_name = askForFrame)]
+    fn ask_for_frame(after_ms: u32, unseen_too: bool);
+    fn awaits(anything: bool, act: bool, cancellable: bool);
+}
+
+#[wasm_bindgen(raw_module = "../www/host.js")]
+extern "C" {
+    /// A text that is no part of the program: a language by its tag, `ledger` or `rehearsal`. Empty until it has arrived.
+    pub fn text(name: &str) -> String;
+    fn load(name: &str) -> Promise;
+    #[wasm_bindgen(js_name = loadSibling)]
+    fn load_sibling(path: &str) -> Promise;
+    #[wasm_bindgen(js_name = saveSibling)]
+    fn save_sibling(path: &str) -> Promise;
+    /// The address of a copy of `slotlab.html`, if that is what runs.
+    #[wasm_bindgen(js_name = singleFileUrl)]
+    pub fn single_file_url() -> Option<String>;
+}
+
+#[wasm_bindgen(raw_module = "../www/resume.js")]
+extern "C" {
+    /// Notes the link that reopens the run of an embed, in case its frame has to be reloaded.
+    #[wasm_bindgen(js_name = rememberRun)]
+    pub fn remember_run(link: &str);
+}
+
+/// Downloads a text of `www/host.js`, unless it is here. None if the user cancels.
+pub async fn download_text(name: &str) -> Option<String> {
+    JsFuture::from(load(name)).await.ok()?.as_string()
+}
+
+/// The same for a file beside `index.html`.
+pub(crate) async fn download_sibling(path: &str) -> Option<String> {
+    JsFuture::from(load_sibling(path)).await.ok()?.as_string()
+}
+
+/// Offers a file beside `index.html` as a download. Returns false if the site does not serve it.
+pub async fn offer_sibling(path: &str) -> bool {
+    JsFuture::from(save_sibling(path)).await.is_ok_and(|it| it.is_truthy())
+}
+
+/// The kind of a request that is waiting for its update.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum PendingRequest {
+    /// A frame message.
+    Frame,
+    /// The greeting, or a call of the embedding page.
+    Call,
+    /// The lessons were downloaded.
+    Lessons,
+    /// A change to the text of a field.
+    TextInput,
+    /// Any other action in a field, which may change its text.
+    FieldAction,
+    /// Any other user action.
+    Act,
+}
+
+/// The connection with the backend. `T` is the form in which updates are held back.
+#[derive(Debug)]
+pub struct Connection<T = Update> {
+    sent: VecDeque<PendingRequest>,
+    /// Updates that are held back because they are older than a field's text.
+    held: Vec<T>,
+    cadence: FrameCadence,
+    /// When the last frame was, in wall microseconds.
+    last_frame_at: Option<u64>,
+    /// Whether the page's size has been sent to the engine. Earlier views do not fit the page.
+    is_measured: bool,
+    /// How many of the learner's messages were answered.
+    pub acts: u64,
+}
+
+impl<T> Connection<T> {
+    /// Greets an engine that has just started.
+    pub fn open(
+        hello: &Hello,
+        answered: Callback<Box<Update>>,
+        frame: Callback<()>,
+    ) -> Connection<T> {
+        let answered = Closure::<dyn Fn(Vec<u8>)>::new(move |bytes: Vec<u8>| {
+            answered.emit(Box::new(Update::from_bytes(&bytes)))
+        });
+        let frame = Closure::<dyn Fn()>::new(move || frame.emit(()));
+        connect(&answered.into_js_value(), &frame.into_js_value());
+        send(hello.to_bytes());
+        let sent = [PendingRequest::Call].into();
+        Connection {
+            sent,
+            held: Vec::new(),
+            cadence: FrameCadence::Rests,
+            last_frame_at: None,
+            is_measured: false,
+            acts: 0,
+        }
+    }
+
+    /// Tells the engine.
+    pub fn send(&mut self, request: &Request) {
+        self.is_measured |=
+            matches!(request, Request::Message(Message::Basic(Msg::Resized { .. })));
+        self.sent.push_back(match request {
+            Request::Message(Message::Basic(Msg::Frame { .. })) => PendingRequest::Frame,
+            Request::Message(Message::Basic(Msg::Class(ClassMsg::Book(..)))) => {
+                PendingRequest::Lessons
+            }
+            Request::ConnectArticle | Request::Article(_) => PendingRequest::Call,
+            _ if browser::is_input() => PendingRequest::TextInput,
+            _ if browser::is_typing() => PendingRequest::FieldAction,
+            _ => PendingRequest::Act,
+        });
+        send(request.to_bytes());
+        self.report();
+    }
+
+    /// Tells it how much time has passed, unless it is still busy: it is asked again when it has answered.
+    pub fn frame(&mut self) {
+        if !self.sent.is_empty() {
+            return;
+        }
+        let now = browser::wall_clock_micros();
+        let elapsed = self.last_frame_at.zip(now).map_or(0, |(last, now)| now.saturating_sub(last));
+        self.last_frame_at = now;
+        self.send(&Request::Message(Message::Basic(Msg::Frame { elapsed })));
+    }
+
+    /// Takes an update, and returns the updates that can be shown now, in order.
+    pub fn receive(&mut self, cadence: FrameCadence, update: T) -> Vec<T> {
+        self.acts += u64::from(!matches!(
+            self.sent.pop_front(),
+            Some(PendingRequest::Frame | PendingRequest::Call)
+        ));
+        if self.cadence == FrameCadence::Rests && cadence != FrameCadence::Rests {
+            // Time spent paused must not count as elapsed time of the run.
+            self.last_frame_at = browser::wall_clock_micros();
+        }
+        self.cadence = cadence;
+        match cadence {
+            FrameCadence::Rests => ask_for_frame(90, false),
+            FrameCadence::Drifts => ask_for_frame(58, false),
+            FrameCadence::Plays => ask_for_frame(0, false),
+            FrameCadence::Works => ask_for_frame(1, true),
+        }
+        self.held.push(update);
+        self.report();
+        let typed_since = self.waits_for(&[PendingRequest::TextInput, PendingRequest::FieldAction]);
+        if typed_since { Vec::new() } else { std::mem::take(&mut self.held) }
+    }
+
+    /// Whether something that the user did has no answer yet.
+    pub fn is_waiting(&self) -> bool {
+        self.waits_for(&[
+            PendingRequest::TextInput,
+            PendingRequest::FieldAction,
+            PendingRequest::Act,
+            PendingRequest::Lessons,
+        ])
+    }
+
+    fn waits_for(&self, kinds: &[PendingRequest]) -> bool {
+        self.sent.iter().any(|sent| kinds.contains(sent))
+    }
+
+    fn report(&self) {
+        let act = self.waits_for(&[
+            PendingRequest::FieldAction,
+            PendingRequest::Act,
+            PendingRequest::Lessons,
+        ]);
+        // Cancel drops the oldest request, and nobody would send these again.
+        let cancellable = act
+            && !matches!(self.sent.front(), Some(PendingRequest::Call | PendingRequest::Lessons));
+        awaits(
+            act || !self.is_measured || self.waits_for(&[PendingRequest::TextInput]),
+            act,
+            cancellable,
+        );
+    }
+}

@@ -1,0 +1,29 @@
+//! Moves data into and out of the page: its URL, the clipboard, downloads and uploads.
+//!
+//! A browser may refuse any of these because of its age, a missing TLS connection or a policy. The text then stays in
+//! its field, so that it can be copied by hand.
+
+mod address;
+mod clipboard;
+mod download;
+mod fetch;
+mod upload;
+
+#[doc(hidden)]
+pub use address::asked;
+pub use address::{address, lab, link, query_parameters, show_query, visit};
+pub(crate) use address::{language, show_language};
+#[doc(hidden)]
+pub use clipboard::hand_over;
+pub use clipboard::{copy, copy_or_download, copy_text, pasted};
+#[doc(hidden)]
+pub use download::SINGLE;
+pub use download::{
+    SINGLE_FILE_NAME, save, save_bytes, save_lab, save_picture, save_scorm, save_view,
+};
+pub use fetch::fetch_lessons;
+#[doc(hidden)]
+pub use upload::take;
+#[doc(hidden)]
+pub use upload::take_dropped;
+pub use upload::{upload_chosen, upload_dropped};

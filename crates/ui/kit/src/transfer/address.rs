@@ -1,0 +1,116 @@
+//! The page's address and its entries in the browser's history.
+
+use js_sys::Array;
+use slotlab_protocol::effect::HistoryUpdate;
+use slotlab_protocol::internal::links::LINK_MARKS;
+use slotlab_protocol::say::Lang;
+use slotlab_protocol::view::navigation::{QUERY_NAMES, what_if_option};
+use wasm_bindgen::JsValue;
+use web_sys::{Location, Url, UrlSearchParams};
+
+fn location() -> Option<Location> {
+    Some(web_sys::window()?.location())
+}
+
+/// The page's own address, without what stands behind its `?` or `#`.
+pub fn address() -> String {
+    let href = location().and_then(|location| location.href().ok()).unwrap_or_default();
+    href.split(['?', '#']).next().unwrap_or_default().to_owned()
+}
+
+/// The query parameters of the page's URL.
+pub fn query_parameters() -> Vec<(String, String)> {
+    let query = location().and_then(|location| location.search().ok()).unwrap_or_default();
+    let Ok(pairs) = UrlSearchParams::new_with_str(&query) else { return Vec::new() };
+    let text = |pair: &Array, nth| pair.get(nth).as_string().unwrap_or_default();
+    Array::from(&pairs)
+        .iter()
+        .map(|pair| Array::from(&pair))
+        .map(|pair| (text(&pair, 0), text(&pair, 1)))
+        .collect()
+}
+
+#[doc(hidden)]
+pub use self::query_parameters as asked;
+
+/// The run, exercise, assignment, hand-in, feedback or challenge in the page's address, if there is one.
+pub fn link() -> Option<String> {
+    let is_ours = |hash: &String| {
+        LINK_MARKS
+            .iter()
+            .any(|own| hash.trim_start_matches('#').starts_with(own.trim_start_matches('#')))
+    };
+    location()?.hash().ok().filter(is_ours)
+}
+
+/// Records the open lab in the browser's history, so that Back and Forward lead to it.
+pub fn visit(visit: &HistoryUpdate, lab: u64) {
+    let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else { return };
+    let lab = JsValue::from_f64(lab as f64);
+    // In somebody else's page the steps of its history are not ours to make.
+    let framed =
+        web_sys::window().is_some_and(|window| window.parent().ok().flatten() != Some(window));
+    let address = || address() + &navigation_query();
+    // An address that stays opens the run again with the next load, no more.
+    let _ = match visit {
+        HistoryUpdate::Opened(text) if link().as_ref() == Some(text) => {
+            history.replace_state(&lab, "")
+        }
+        HistoryUpdate::Opened(_) | HistoryUpdate::Step if !framed => {
+            history.push_state_with_url(&lab, "", Some(&address()))
+        }
+        HistoryUpdate::Opened(_) | HistoryUpdate::Step | HistoryUpdate::Same => {
+            history.replace_state_with_url(&lab, "", Some(&address()))
+        }
+    };
+}
+
+/// The language that the address names, if Slotlab has it. `language` in www/loader.js must agree.
+pub(crate) fn language() -> Option<Lang> {
+    let (_, tag) = query_parameters().into_iter().find(|(name, _)| name == "lang")?;
+    let tag = tag.to_ascii_lowercase();
+    Lang::ALL.into_iter().find(|it| tag.split(['-', '_']).next() == Some(it.tag()))
+}
+
+/// Keeps an address that names a language in step with the visitor's choice, so that a reload does not undo that.
+pub(crate) fn show_language(lang: Lang) -> Option<()> {
+    language().filter(|it| *it != lang)?;
+    let url = Url::new(&location()?.href().ok()?).ok()?;
+    url.search_params().set("lang", lang.tag());
+    let history = web_sys::window()?.history().ok()?;
+    history.replace_state_with_url(&history.state().ok()?, "", Some(&url.href())).ok()
+}
+
+/// Replaces the URL's query, keeping the language parameter.
+pub fn show_query(query: &str) -> Option<()> {
+    let history = web_sys::window()?.history().ok()?;
+    let separator = if query.is_empty() { '?' } else { '&' };
+    let lang = language().map(|it| format!("{separator}lang={}", it.tag())).unwrap_or_default();
+    let url = address() + query + &lang + &location()?.hash().ok()?;
+    history.replace_state_with_url(&history.state().ok()?, "", Some(&url)).ok()
+}
+
+/// The part of the address's query that names the topic and the view, with its `?`.
+fn navigation_query() -> String {
+    let query = location().and_then(|location| location.search().ok()).unwrap_or_default();
+    // Elsewhere `keys` starts a new lab, which a reload must not do again.
+    let compares_keys = query.split(['?', '&']).any(|pair| pair == "topic=hash");
+    let is_ours = |pair: &&str| {
+        pair.split('=').next().is_some_and(|name| {
+            QUERY_NAMES.contains(&name)
+                || ["client", "client-option", "replay", "teachers", "present", "pin", "lang"]
+                    .contains(&name)
+                || ["course", "challenges", "lesson", "step", "create", "roles"].contains(&name)
+                || name == "keys" && compares_keys
+                || what_if_option(name).is_some()
+        })
+    };
+    let pairs: Vec<&str> = query.trim_start_matches('?').split('&').filter(is_ours).collect();
+    if pairs.is_empty() { String::new() } else { format!("?{}", pairs.join("&")) }
+}
+
+/// The lab that this step of the browser's history has open.
+pub fn lab() -> Option<u64> {
+    let state = web_sys::window()?.history().ok()?.state().ok()?;
+    state.as_f64().map(|lab| lab as u64)
+}

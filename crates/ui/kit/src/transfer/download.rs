@@ -1,0 +1,103 @@
+//! Files that the page gives to the user.
+
+use crate::connection::download_sibling;
+use crate::picture;
+use js_sys::{Array, Uint8Array};
+use slotlab_protocol::page::StageKind;
+use slotlab_protocol::scorm;
+use slotlab_protocol::shapes::files::{split_encoding, zip};
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
+use yew::Callback;
+
+/// The name of the single-file build of the page, which is published beside the site.
+pub const SINGLE_FILE_NAME: &str = "slotlab.html";
+
+#[doc(hidden)]
+pub use self::SINGLE_FILE_NAME as SINGLE;
+
+/// Downloads an exercise or an assignment as a SCORM package. `told` is called with whether that succeeded.
+pub fn save_scorm(title: String, run: String, told: Callback<bool>) {
+    spawn_local(async move {
+        let page = download_sibling(SINGLE_FILE_NAME).await;
+        told.emit(page.is_some());
+        if let Some(page) = page {
+            save_bytes(&package_name(&title), &zip(&scorm::package(&title, &run, page)));
+        }
+    });
+}
+
+/// `Week 2: slots` becomes `Week-2-slots-scorm.zip`.
+fn package_name(title: &str) -> String {
+    // File systems allow 255 bytes.
+    let title: String = title.chars().take(60).collect();
+    let words: Vec<&str> =
+        title.split(|c: char| !c.is_alphanumeric()).filter(|it| !it.is_empty()).collect();
+    format!("{}-scorm.zip", if words.is_empty() { "slotlab".into() } else { words.join("-") })
+}
+
+/// Gives the learner a file.
+pub fn save(name: &str, text: &str) {
+    // A browser that refuses says so itself.
+    let _ = try_save(name, &text.into(), media_type(name));
+}
+
+/// The media type of a text file with this name.
+fn media_type(name: &str) -> &'static str {
+    match name.rsplit_once('.').map(|(_, extension)| extension) {
+        Some("csv") => "text/csv;charset=utf-8",
+        Some("json") => "application/json",
+        Some("md") => "text/markdown;charset=utf-8",
+        Some("svg") => "image/svg+xml",
+        _ => "text/plain;charset=utf-8",
+    }
+}
+
+/// The same for a picture of this media type.
+pub fn save_picture(name: &str, bytes: &[u8], is: &str) {
+    let _ = try_save(name, &Uint8Array::from(bytes), is);
+}
+
+/// Gives the user the picture on the stage as SVG, if it shows one.
+pub fn save_view(view: StageKind) {
+    if let Some(svg) = picture::stage() {
+        save_picture(&format!("slotlab-{}.svg", view.name()), svg.as_bytes(), "image/svg+xml");
+    }
+}
+
+/// Gives the learner a lab as one file, with the stage as a picture.
+pub fn save_lab(name: String, files: Vec<(String, String)>) {
+    spawn_local(async move {
+        let mut files: Vec<(String, Vec<u8>)> =
+            files.into_iter().map(|(path, text)| (path, split_encoding(&text).1.into())).collect();
+        if let Some(drawn) = picture::stage() {
+            files.extend(picture::png(&drawn).await.map(|png| ("stage.png".into(), png)));
+            files.push(("stage.svg".into(), drawn.into_bytes()));
+        }
+        // Unpacked beside a project, it lies over nobody's files.
+        let folder = name.trim_end_matches(".zip");
+        files.iter_mut().for_each(|(path, _)| *path = format!("{folder}/{path}"));
+        save_bytes(&name, &zip(&files));
+    });
+}
+
+/// The same for a file that is no text.
+pub fn save_bytes(name: &str, bytes: &[u8]) {
+    let _ = try_save(name, &Uint8Array::from(bytes), "application/zip");
+}
+
+fn try_save(name: &str, content: &JsValue, is: &str) -> Result<(), JsValue> {
+    let kind = BlobPropertyBag::new();
+    kind.set_type(is);
+    // Whatever the parts are: text and bytes alike.
+    let blob = Blob::new_with_str_sequence_and_options(&Array::of1(content), &kind)?;
+    let url = Url::create_object_url_with_blob(&blob)?;
+    let document = web_sys::window().and_then(|window| window.document());
+    let anchor = document.ok_or(JsValue::NULL)?.create_element("a")?;
+    let anchor: HtmlAnchorElement = anchor.dyn_into()?;
+    anchor.set_href(&url);
+    anchor.set_download(name);
+    anchor.click();
+    Url::revoke_object_url(&url)
+}

@@ -1,0 +1,16 @@
+//! Fetches the lessons.
+
+use crate::connection::download_text;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::class::ClassMsg;
+use slotlab_protocol::say::Lang;
+use wasm_bindgen_futures::spawn_local;
+use yew::Callback;
+
+/// Fetches the lessons in a language.
+pub fn fetch_lessons(lang: Lang, on_msg: Callback<Msg>) {
+    spawn_local(async move {
+        let text = download_text(&format!("lessons-{}", lang.tag())).await;
+        on_msg.emit(Msg::Class(ClassMsg::Book(lang, text)));
+    });
+}

@@ -1,0 +1,84 @@
+//! The view in parts, each shared and kept until the engine sends another.
+
+use crate::shared::Shared;
+use slotlab_protocol::internal::{self, ViewChanges};
+use slotlab_protocol::{ExtraChanges, view};
+
+macro_rules! define_parts {
+    ($($($name:ident: $part:ty),*);*) => {
+        /// The parts.
+        #[derive(Clone, PartialEq, Debug)]
+        pub struct Parts {
+            $($(pub $name: Shared<$part>,)*)*
+        }
+
+        impl Parts {
+            /// Those of an engine's first answer; None if one is missing.
+            pub fn new(changes: &ViewChanges) -> Option<Parts> {
+                Some(Parts { $($($name: Shared::new(changes.$name.open()?),)*)* })
+            }
+            /// Takes over what is new; whether anything was.
+            pub fn renew(&mut self, changes: &ViewChanges) -> bool {
+                $($(self.$name.renew(changes.$name.open()))|*)|*
+            }
+        }
+    };
+}
+
+slotlab_protocol::with_view_parts!(define_parts);
+
+macro_rules! context_parts {
+    ($($name:ident: $part:ty),*) => {
+        context_parts! {
+            $($name: $part),*;
+            action_marks: Vec<internal::action_marks::ActionMark>,
+            node_menu: Option<internal::node_menu::NodeMenuView>,
+            embed_tabs: Vec<internal::button::Button>,
+            partition_commands: Vec<String>,
+            node_drag: internal::nodes::NodeDragView,
+            diagnosis: Option<internal::diagnosis::DiagnosisView>,
+            lesson_controls: Option<internal::lesson_controls::LessonControlsView>,
+            lesson_input: Option<internal::lesson_input::LessonInputView>,
+            learn: Option<internal::learn::LearnView>,
+            challenges: Option<internal::challenges::ChallengesView>,
+            design: Option<internal::design::DesignView>,
+            teacher: Option<internal::teacher::TeacherView>,
+            scorm: internal::scorm::ScormView,
+            classes: Option<internal::classes::ClassesView>,
+            pins: Option<internal::pins::PinsView>,
+            screen: internal::screen::ScreenOptions,
+            data: internal::data::DataView
+        }
+    };
+    ($($name:ident: $part:ty),*; $($working:ident: $other:ty),*) => {
+        /// The parts that released properties have no field for. See `use_context_parts`.
+        #[derive(Clone, PartialEq, Debug, Default)]
+        #[non_exhaustive]
+        pub struct ContextParts {
+            $(#[doc = "As in [`ExtraChanges`]."] pub $name: Shared<$part>,)*
+            $(#[doc(hidden)] pub $working: Shared<$other>,)*
+        }
+
+        impl ContextParts {
+            /// Takes over what is new; whether anything was.
+            pub fn renew(&mut self, changes: &ExtraChanges) -> bool {
+                $(self.$name.renew(changes.$name.open()))|*
+            }
+        }
+
+        impl Parts {
+            /// The context for released components.
+            pub fn context(&self) -> ContextParts {
+                ContextParts { $($name: self.$name.clone(),)* $($working: self.$working.clone(),)* }
+            }
+        }
+    };
+}
+
+slotlab_protocol::with_extra_parts!(context_parts);
+
+/// The parts from the context, or their defaults if nothing provides them.
+#[yew::hook]
+pub fn use_context_parts() -> ContextParts {
+    yew::use_context::<ContextParts>().unwrap_or_default()
+}

@@ -1,0 +1,97 @@
+//! A button that opens a few controls. They close after a press, with Escape, or when the focus leaves.
+
+use crate::browser;
+use slotlab_ui_kit::focus::{focus_element, on_left, step_among};
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::internal::{CommandPreviewState, place_popup};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, HtmlInputElement};
+use yew::prelude::*;
+
+/// Between the button and its controls, in pixels.
+const GAP: f64 = 4.0;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct DropdownProps {
+    pub(crate) label: Html,
+    pub(crate) class: &'static str,
+    #[prop_or_default]
+    pub(crate) id: Option<&'static str>,
+    /// Whether it always opens above the button. Otherwise it opens below if the window has room there.
+    #[prop_or_default]
+    pub(crate) opens_up: bool,
+    #[prop_or_default]
+    pub(crate) on_open: Callback<()>,
+    pub(crate) children: Html,
+}
+
+#[component]
+pub(crate) fn Dropdown(props: &DropdownProps) -> Html {
+    let (frame, button, popup) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let is_open = use_state_eq(|| false);
+    let previews = use_context::<CommandPreviewState>().is_some_and(|it| it.is_on());
+    use_effect_with(
+        (*is_open, button.clone(), popup.clone(), props.opens_up),
+        |(_, button, popup, opens_up)| {
+            _ = show(button, popup, *opens_up);
+        },
+    );
+    let set_open = {
+        let is_open = is_open.setter();
+        Callback::from(move |it| is_open.set(it))
+    };
+    let close = {
+        let button = button.clone();
+        set_open.reform(move |()| {
+            focus_element(button.cast());
+            false
+        })
+    };
+    let (was_open, on_open) = (*is_open, props.on_open.clone());
+    let toggle = set_open.reform(move |_| {
+        on_open.emit(());
+        !was_open
+    });
+    // With Show commands, the first tap only previews.
+    let onclick = close.filter_reform(move |event: MouseEvent| {
+        let pressed =
+            event.target_dyn_into::<Element>()?.closest("button:not([aria-disabled])").ok()?;
+        pressed.filter(|_| !(previews && browser::is_touch(&event))).map(drop)
+    });
+    let onkeydown = move |event: KeyboardEvent| {
+        // A field that has handled Enter prevents its default.
+        if was_open && (event.key() == "Escape" || event.default_prevented()) {
+            event.stop_propagation();
+            close.emit(());
+        }
+        step_among(&event, ".dropdown-items > button", false);
+    };
+    html! {
+        <div class={classes!("dropdown", props.class)} ref={&frame} {onkeydown} onfocusout={on_left(&frame, set_open.reform(|()| false))}>
+            <button type="button" class="btn" tabindex="0" id={props.id} ref={button} aria-expanded={was_open.to_string()} onclick={toggle}>
+                { props.label.clone() }<IconView icon={Icon::Down} />
+            </button>
+            if was_open {
+                <div class={classes!("dropdown-items", props.opens_up.then_some("up"))} tabindex="-1" ref={popup} onclick={move |event| _ = onclick.emit(event)}>
+                    { props.children.clone() }
+                </div>
+            }
+        </div>
+    }
+}
+
+/// Places the open controls, and gives the focus to the first.
+fn show(button: &NodeRef, popup: &NodeRef, opens_up: bool) -> Option<()> {
+    let popup = popup.cast::<HtmlElement>()?;
+    if !opens_up {
+        let anchor = button.cast::<Element>()?.get_bounding_client_rect();
+        let height = f64::from(popup.offset_height()) + GAP;
+        let window = f64::from(popup.owner_document()?.document_element()?.client_height());
+        let fits_below = anchor.bottom() + height < window;
+        let top = if fits_below { anchor.bottom() + GAP } else { anchor.top() - height };
+        place_popup(&popup, (anchor.right() - f64::from(popup.offset_width()), top));
+    }
+    let first = popup.first_element_child()?;
+    focus_element(first.clone().dyn_into().ok());
+    first.dyn_ref().map(HtmlInputElement::select)
+}

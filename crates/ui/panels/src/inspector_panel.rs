@@ -1,0 +1,183 @@
+//! The Node panel: what is known of the selected node.
+
+use super::node_keys;
+use crate::focus::{use_overlay_focus, use_refocus_on_change};
+use crate::icon::{Icon, IconView};
+use crate::shared::Shared;
+use crate::term::RichText;
+use crate::why::WhyButton;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::why::Question;
+use slotlab_protocol::page::{InspectorTab, Panel};
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::disc::Disc;
+use slotlab_protocol::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
+use yew::prelude::*;
+
+/// Properties of [`InspectorPanel`].
+#[derive(Properties, PartialEq)]
+pub struct InspectorPanelProps {
+    pub open: bool,
+    pub inspector: Shared<Option<Inspector>>,
+    /// The nodes to choose from while none is selected.
+    pub nodes: Shared<Vec<ServerChoice>>,
+    pub lang: Lang,
+    pub on_msg: Callback<Msg>,
+    /// What stands below the heading.
+    #[prop_or_default]
+    pub above_values: Html,
+    /// What stands at the top of the open tab.
+    #[prop_or_default]
+    pub above_tab: Html,
+}
+
+/// The panel.
+#[component]
+pub fn InspectorPanel(props: &InspectorPanelProps) -> Html {
+    let InspectorPanelProps { open, inspector, nodes, lang, on_msg, .. } = props;
+    let say = |id: &str| word(*lang, id);
+    let frame = use_node_ref();
+    use_overlay_focus(&frame, *open);
+    use_refocus_on_change(&frame, *open, inspector.as_ref().map(|node| node.title.clone()));
+    let close = html! {
+        <button class="ib" aria-label={say("close")} title={say("close")}
+            onclick={on_msg.reform(|_| Msg::Panel(Panel::Node))}><IconView icon={Icon::Cross} /></button>
+    };
+    let Some(inspector) = &**inspector else {
+        return html! {
+            <aside class="insp" tabindex="-1" aria-label={say("inspector")} ref={frame}>
+                <div class="insp-head"><p class="empty">{ say("inspector-none") }</p>{ close }</div>
+                <ul class="nodes">{ for nodes.iter().map(|node| entry(node, on_msg)) }</ul>
+            </aside>
+        };
+    };
+    html! {
+        <aside class="insp" tabindex="-1" aria-label={say("inspector")} ref={frame}>
+            <div class="insp-head">
+                { inspector.disc.as_ref().map(portrait).unwrap_or_default() }
+                <div><h2>{ &inspector.title }</h2><p>{ &inspector.sub }</p></div>
+                <button class="ib" aria-label={say("inspector-all")} title={say("inspector-all")}
+                    onclick={on_msg.reform(|_| Msg::Deselect)}><IconView icon={Icon::Menu} /></button>
+                { close }
+            </div>
+            { props.above_values.clone() }
+            if !inspector.whose.is_empty() { <p class="whose">{ &inspector.whose }</p> }
+            <dl class="values">
+                { for inspector.values.iter().map(|(name, value)| html! {
+                    <div><dt><RichText text={name.clone()} /></dt><dd>{ value }</dd></div>
+                }) }
+            </dl>
+            <div class="tabs" role="tablist" aria-label={say("inspector")}>
+                { tab(inspector, InspectorTab::Nodes, say("tab-nodes"), "", on_msg) }
+                { tab(inspector, InspectorTab::Keys, say("tab-keys"), &inspector.key_count, on_msg) }
+                { tab(inspector, InspectorTab::Log, say("tab-log"), "", on_msg) }
+            </div>
+            <div class="insp-body" role="tabpanel">{ props.above_tab.clone() }{ body(&inspector.body, *lang, on_msg) }</div>
+        </aside>
+    }
+}
+
+/// A node that one tap chooses.
+fn entry(node: &ServerChoice, on_msg: &Callback<Msg>) -> Html {
+    let ix = node.node;
+    html! {
+        <li key={ix.0}>
+            <button onclick={on_msg.reform(move |_: MouseEvent| Msg::Select(ix))}>
+                { node.disc.as_ref().map(portrait).unwrap_or_default() }
+                <b>{ &node.name }</b><span>{ &node.says }</span>
+            </button>
+        </li>
+    }
+}
+
+/// The node as it stands on the stage, small.
+fn portrait(disc: &Disc) -> Html {
+    html! {
+        <svg viewBox="-40 -40 80 80" aria-hidden="true">
+            <g class={disc.class.clone()}><circle class="disc" r={disc.radius.to_string()} /></g>
+        </svg>
+    }
+}
+
+fn tab(
+    inspector: &Inspector,
+    tab: InspectorTab,
+    label: String,
+    count: &str,
+    on_msg: &Callback<Msg>,
+) -> Html {
+    let selected = inspector.tab == tab;
+    let onclick = on_msg.reform(move |_: MouseEvent| Msg::Inspector(tab));
+    html! {
+        <button role="tab" aria-selected={selected.to_string()} {onclick}>
+            { label }
+            if !count.is_empty() { <span class="cnt">{ count }</span> }
+        </button>
+    }
+}
+
+fn body(body: &TabView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    match body {
+        TabView::Empty(why) => html! { <p class="empty">{ why }</p> },
+        TabView::Keys(keys) => node_keys::view(keys, lang, on_msg),
+        TabView::Log { lines, text } => {
+            html! { <>{ raw("log-raw", "raw tail", text, lang) }{ list(lines) }</> }
+        }
+        TabView::Nodes { rows, text } => {
+            html! { <>{ table(rows, lang) }{ raw("nodes-raw", "raw", text, lang) }</> }
+        }
+    }
+}
+
+/// Looked at from its end, as the console's log.
+fn list(lines: &[(String, String)]) -> Html {
+    html! {
+        <div class="from-end" tabindex="0"><ul class="lines">
+            { for lines.iter().map(|(left, right)| html! {
+                <li><code class="mut">{ left }</code><span>{ right }</span></li>
+            }) }
+        </ul></div>
+    }
+}
+
+/// What a program prints, for those who want to see that.
+fn raw(label: &'static str, class: &'static str, text: &str, lang: Lang) -> Html {
+    html! {
+        <details {class}>
+            <summary>{ word(lang, label) }</summary>
+            <div class="text" tabindex="0"><pre>{ text }</pre></div>
+        </details>
+    }
+}
+
+fn table(rows: &[BeliefRow], lang: Lang) -> Html {
+    html! {
+        <table class="grid">
+            <thead><tr>
+                <th scope="col">{ word(lang, "column-node") }</th>
+                <th scope="col">{ word(lang, "column-flags") }</th>
+                <th scope="col">{ word(lang, "column-of") }</th>
+                <th scope="col">{ word(lang, "column-epoch") }</th>
+                <th scope="col" class="num">{ word(lang, "column-slots") }</th>
+            </tr></thead>
+            <tbody>{ for rows.iter().map(row) }</tbody>
+        </table>
+    }
+}
+
+/// Words stand below each other where they do not fit beside each other; none is cut.
+fn row(row: &BeliefRow) -> Html {
+    let flags = if row.class == "me" { "" } else { row.class };
+    let words = |words: &[String]| -> Html {
+        words.iter().map(|word| html! { <><span>{ word }</span>{ " " }</> }).collect()
+    };
+    html! {
+        <tr class={(row.class == "me").then_some("me")}>
+            <th scope="row">{ &row.name }<WhyButton question={Question::Peer(row.name.clone())} /></th>
+            <td class={flags}>{ words(&row.flags) }</td>
+            <td>{ &row.of }</td>
+            <td>{ &row.epoch }</td>
+            <td class="num">{ words(&row.slots) }</td>
+        </tr>
+    }
+}

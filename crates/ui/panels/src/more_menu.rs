@@ -1,0 +1,131 @@
+//! The menu More: the open step, the lab's panels and settings, the rest of the site, help, theme and language.
+
+use crate::dialog::DialogFrame;
+use crate::focus::use_focus;
+use crate::icon::{Icon, IconView};
+use crate::more::{Languages, close_and_send, server, theme_switch};
+use crate::shared::Shared;
+use slotlab_protocol::internal::screen::ScreenOptions;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::course::CourseMsg;
+use slotlab_protocol::msg::speed::PlaybackSpeed;
+use slotlab_protocol::page::{ConsoleTab, Dialog, Panel, Theme, Topic};
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::navigation::NavigationView;
+use slotlab_protocol::view::partition::Choice;
+use slotlab_protocol::view::transport;
+use slotlab_ui_kit::choice::ChoiceSelect;
+use slotlab_ui_kit::internal::{ControlIcon, ShowCommands};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct MoreMenuProps {
+    pub options: ScreenOptions,
+    pub navigation: Option<Shared<NavigationView>>,
+    /// The chosen speed. Without it, no speeds are listed.
+    #[prop_or_default]
+    pub tempo: Option<PlaybackSpeed>,
+    pub lang: Lang,
+    pub theme: Theme,
+    pub on_msg: Callback<Msg>,
+    /// The entries of a lesson's step, which come first.
+    #[prop_or_default]
+    pub children: Html,
+}
+
+/// An entry, which closes the menu before it sends its message.
+pub fn more_entry(icon: Icon, label: &str, msg: Msg, on_msg: &Callback<Msg>) -> Html {
+    html! { <button class="btn" onclick={close_and_send(on_msg, msg)}><IconView {icon} />{ label }</button> }
+}
+
+/// The dialog. It takes the focus.
+#[component]
+pub fn MoreMenu(props: &MoreMenuProps) -> Html {
+    let MoreMenuProps { options, lang, theme, on_msg, children, .. } = props;
+    let close = use_node_ref();
+    use_focus(&close);
+    let (other, icon, id) = theme_switch(*theme);
+    let row = |icon: Icon, id: &str, msg: Msg| more_entry(icon, &word(*lang, id), msg, on_msg);
+    html! {
+        <DialogFrame name="more" title={word(*lang, "more-title")} lang={*lang} {close} {on_msg}>
+            { children.clone() }
+            <h3>{ word(*lang, "more-lab") }</h3>
+            { lab_entries(props) }
+            { site_entries(props) }
+            <div class="more-group">
+                { row(Icon::Help, "help-title", Msg::Dialog(Some(Dialog::Help))) }
+                { row(icon, id, Msg::Theme(other)) }
+                if options.has_site_links && options.follows_run { <ShowCommands lang={*lang} class="btn" /> }
+                <Languages lang={*lang} {on_msg} />
+            </div>
+        </DialogFrame>
+    }
+}
+
+fn lab_entries(props: &MoreMenuProps) -> Html {
+    let MoreMenuProps { options, navigation, tempo, lang, on_msg, .. } = props;
+    let row = |icon: Icon, id: &str, msg: Msg| more_entry(icon, &word(*lang, id), msg, on_msg);
+    let speed = |it: PlaybackSpeed| Choice {
+        label: transport::speed(*lang, it),
+        msg: Some(Msg::Tempo(it)),
+        on: Some(it) == *tempo,
+    };
+    html! {
+        <div class="more-group panels">
+            if options.has_files { { row(Icon::File, "files", Msg::Show(Panel::Files)) } }
+            if options.has_log {
+                { row(Icon::Layers, "console-log", Msg::Console(ConsoleTab::Log)) }
+                <button class="btn to-console" onclick={close_and_send(on_msg, Msg::Console(ConsoleTab::Cli))}><IconView icon={Icon::Play} />{ word(*lang, "more-console") }</button>
+                { row(Icon::Eye, "more-node", Msg::Panel(Panel::Node)) }
+            }
+            { dialog_entry(props, options.follows_run, Icon::Share, "share", Dialog::Share) }
+            if options.follows_run { { for navigation.iter().map(|it| server(&it.servers, *lang, on_msg)) } }
+            if options.has_timeline && tempo.is_some() {
+                <div class="all-speeds"><ChoiceSelect label={word(*lang, "speed")} choices={PlaybackSpeed::all().map(speed).collect::<Vec<_>>()} {on_msg} /></div>
+            }
+        </div>
+    }
+}
+
+fn site_entries(props: &MoreMenuProps) -> Html {
+    let MoreMenuProps { options, navigation, lang, on_msg, .. } = props;
+    let row = |icon: Icon, id: &str, msg: Msg| more_entry(icon, &word(*lang, id), msg, on_msg);
+    let topic = |icon: Icon, topic: Topic| row(icon, topic.label(), Msg::Topic(topic));
+    let (is_site, is_lab) = (options.has_site_links, options.follows_run);
+    html! {
+        if is_site || is_lab {
+            <h3>{ word(*lang, "more-explore") }</h3>
+            <div class="more-group">
+                if is_site && is_lab { { row(Icon::Play, "more-tour", Msg::Steps(true)) } }
+                // The tabs lead there too, but an embed that names a topic may lack them.
+                if !is_site && navigation.iter().any(|it| it.has_topics) {
+                    { topic(Icon::Lens, Topic::Hash) }
+                    { topic(Icon::Plus, Topic::Build) }
+                    { topic(Icon::Warning, Topic::WhatIf) }
+                }
+                { dialog_entry(props, true, Icon::Book, "lesson-title", Dialog::Lessons) }
+                if is_site {
+                    if is_lab {
+                        <button class="btn" onclick={close_and_send(on_msg, CourseMsg::Challenges.into())}>{ ControlIcon::Star.view() }{ word(*lang, "challenges-title") }</button>
+                    }
+                    { dialog_entry(props, false, Icon::Board, "desk-open", Dialog::Desk) }
+                }
+            </div>
+        }
+    }
+}
+
+/// The style sheet hides an entry that `is_in_header` where the header has room for its button.
+fn dialog_entry(
+    MoreMenuProps { lang, on_msg, .. }: &MoreMenuProps,
+    is_in_header: bool,
+    icon: Icon,
+    id: &str,
+    dialog: Dialog,
+) -> Html {
+    html! {
+        <button class={classes!("btn", is_in_header.then_some("in-header"))} onclick={close_and_send(on_msg, Msg::Dialog(Some(dialog)))}>
+            <IconView {icon} />{ word(*lang, id) }
+        </button>
+    }
+}

@@ -1,0 +1,131 @@
+//! The strip of pinned keys. It has the controls of both widths, and the style sheet shows those that fit.
+
+use super::dropdown::Dropdown;
+use super::keys_panel::on_enter;
+use crate::input::value;
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::button::Button;
+use slotlab_protocol::internal::pins::{
+    CopyNode, CopyRow, PinnedKeyView, PinsMessage, PinsView, SELECTED_KEY_ID,
+};
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_ui_kit::internal::{ActionButton, use_context_parts, use_dispatch};
+use yew::prelude::*;
+
+/// Properties of [`PinStrip`].
+#[derive(Properties, PartialEq)]
+pub struct PinStripProps {
+    pub lang: Lang,
+    pub on_msg: Callback<Msg>,
+}
+
+/// The strip, if a key is pinned.
+#[component]
+pub fn PinStrip(PinStripProps { lang, on_msg }: &PinStripProps) -> Html {
+    let (pins, dispatch) = (use_context_parts().pins, use_dispatch(on_msg));
+    let Some(view) = &*pins else { return Html::from("") };
+    let strip = Strip { view, lang: *lang, on_msg, dispatch };
+    html! {
+        <section class="pin-strip" aria-label={word(*lang, "pin-title")}>
+            <div>
+                <div class="pin-keys">{ for view.keys.iter().map(|it| strip.key(it)) }</div>
+                { strip.actions() }
+                <p class="pin-reply" role="status"><code>{ &view.command }</code>{ " " }<span title={view.reply.clone()}>{ &view.reply }</span></p>
+            </div>
+        </section>
+    }
+}
+
+struct Strip<'a> {
+    view: &'a PinsView,
+    lang: Lang,
+    on_msg: &'a Callback<Msg>,
+    dispatch: Callback<Message>,
+}
+
+impl Strip<'_> {
+    fn key(&self, key: &PinnedKeyView) -> Html {
+        let label = html! { <><b>{ &key.name }</b>{ " " }<small>{ &key.slot }</small></> };
+        let others = self.view.keys.iter().filter(|it| it.key != key.key);
+        let switch = |it: &PinnedKeyView| {
+            Button::new(it.name.clone(), Message::Pins(PinsMessage::Switch(it.key.clone())))
+        };
+        html! {
+            <div class={classes!("pin-key", key.is_selected.then_some("selected"))} role="group" aria-label={key.name.clone()}>
+                if key.menu.is_empty() && self.view.keys.len() == 1 {
+                    <div class="pin-name"><p>{ label }</p></div>
+                } else {
+                    <Dropdown class="pin-name" id={key.is_selected.then_some(SELECTED_KEY_ID)} {label} opens_up=true
+                        on_open={self.sender(PinsMessage::Select(key.key.clone(), None))}>
+                        { for others.map(|it| self.button(&switch(it), "pin-other")) }
+                        { for key.menu.iter().map(|it| self.button(it, "")) }
+                    </Dropdown>
+                }
+                <ul>{ for key.rows.iter().map(|it| self.row(key, it)) }</ul>
+            </div>
+        }
+    }
+
+    fn row(&self, key: &PinnedKeyView, row: &CopyRow) -> Html {
+        let node = |node: &CopyNode| {
+            let select = self
+                .sender(PinsMessage::Select(key.key.clone(), row.is_replica.then_some(node.ix)));
+            html! {
+                <span class={classes!("pin-node", node.tag.hue)}>
+                    <b>{ &node.tag.name }</b>
+                    <button type="button" aria-label={format!("{} {}", row.role, node.tag.name)}
+                        aria-pressed={node.is_selected.to_string()} onclick={select.reform(drop)} />
+                </span>
+            }
+        };
+        html! {
+            <li class={classes!(row.tone.class(), row.is_replica.then_some("pin-replica"))}>
+                { for row.nodes.iter().map(node) }
+                <code>{ &row.value }</code>
+                if !row.lost_value.is_empty() { <del>{ &row.lost_value }</del> }
+                if row.state.is_empty() { <small class="pin-role">{ &row.role }</small> } else { <small>{ &row.state }</small> }
+            </li>
+        }
+    }
+
+    fn actions(&self) -> Html {
+        let PinsView { write, read, read_choices, .. } = self.view;
+        let form = write.as_ref().map(|button| html! {
+            <>
+                <input class="panel-field" type="text" value={self.view.value.clone()} maxlength="1000" aria-label={word(self.lang, "keys-value")}
+                    autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="send" onkeydown={on_enter(&self.dispatch, button.message.clone())}
+                    oninput={self.dispatch.reform(|event: InputEvent| Message::Pins(PinsMessage::TypeValue(value(&event))))} />
+                { self.button(button, "btn") }
+            </>
+        });
+        html! {
+            <>
+                <div class="pin-actions pin-wide">
+                    { form.clone() }
+                    if let Some(button) = read { { self.button(button, "btn") } }
+                </div>
+                <div class="pin-actions pin-narrow">
+                    if let Some(button) = write {
+                        <Dropdown class="pin-write" label={Html::from(format!("{}…", button.label))} opens_up=true>{ form }</Dropdown>
+                    }
+                    if let Some(button) = read.as_ref().filter(|_| read_choices.len() == 1) {
+                        { self.button(button, "btn") }
+                    } else if let Some(button) = read {
+                        <Dropdown class="pin-read" label={Html::from(&button.label)} opens_up=true>
+                            { for read_choices.iter().map(|it| self.button(it, "")) }
+                        </Dropdown>
+                    }
+                </div>
+            </>
+        }
+    }
+
+    fn button(&self, button: &Button, class: &'static str) -> Html {
+        html! { <ActionButton button={button.clone()} {class} on_msg={self.on_msg} /> }
+    }
+
+    fn sender(&self, message: PinsMessage) -> Callback<()> {
+        self.dispatch.reform(move |()| Message::Pins(message.clone()))
+    }
+}

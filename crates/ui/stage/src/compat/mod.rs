@@ -1,0 +1,3 @@
+//! Components that the page does not use, kept because they are part of the released API.
+
+pub mod tools;

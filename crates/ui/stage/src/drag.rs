@@ -1,0 +1,366 @@
+//! Dragging on the ring: slots or a replica onto a master, or a boundary along the band. A press on an arc opens a card instead.
+
+use crate::boundary::use_boundaries;
+use crate::browser;
+use crate::focus::{on_left, use_temporary_focus};
+use crate::menu::step;
+use crate::place::use_place;
+use crate::shared::Shared;
+use slotlab_protocol::internal::Message;
+use slotlab_protocol::internal::data::Boundary;
+use slotlab_protocol::internal::nodes::NodesMessage;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::msg::hashing::HashMsg;
+use slotlab_protocol::msg::slot_selection::SlotsMsg;
+use slotlab_protocol::say::{Lang, text, word};
+use slotlab_protocol::shapes::spec::ContainerIx;
+use slotlab_protocol::view::curve::{Point, angle_of};
+use slotlab_protocol::view::slot_selection::{Grip, MoveCard};
+use slotlab_protocol::view::stage::Stage;
+use slotlab_ui_kit::internal::{use_context_parts, use_dispatch};
+use std::rc::Rc;
+use web_sys::{Element, KeyboardEvent, PointerEvent};
+use yew::prelude::*;
+
+/// The distance in pixels that a pointer must move for a press to become a drag.
+const MIN_DRAG: f64 = 8.0;
+/// The height of the drag label above the pointer, in pixels, so that a finger does not cover it.
+const LABEL_OFFSET: f64 = 26.0;
+/// A dragged boundary moves in steps of this many slots.
+const BOUNDARY_STEP: i16 = 50;
+
+/// What a pointer does on the ring.
+#[derive(Clone, PartialEq, Debug, Default)]
+enum DragState {
+    #[default]
+    Nothing,
+    /// It is pressed there.
+    Pressed(Point, Grip),
+    /// Dragging slots, with the node under the pointer if there is one.
+    DragsSlots(Option<ContainerIx>),
+    /// A drag has just ended, so the click event that follows it is ignored.
+    Dropped,
+    PressedReplica(Point, ContainerIx),
+    DragsReplica,
+    /// It is pressed on the boundary before this slot.
+    PressedBoundary(Point, u16),
+    /// It has moved that boundary by so many slots.
+    DragsBoundary(u16, i16),
+}
+
+/// The number of slots from `slot` to the angle of a point, clockwise. Of the two ways round, it is the one nearer to `last`.
+fn slots_to(stage: &Stage, slot: u16, at: Point, last: i16) -> i16 {
+    let (center, last) = (stage.ring.center, f64::from(last) * angle_of(1));
+    let angle = (at.x - center.x).atan2(center.y - at.y).to_degrees() - angle_of(slot);
+    ((last + (angle - last + 180.0).rem_euclid(360.0) - 180.0) / angle_of(1)) as i16
+}
+
+/// Whether a point of the band is on a boundary. The middle third of a short arc still drags that arc.
+fn is_on_boundary(stage: &Stage, boundary: &Boundary, at: Point) -> bool {
+    /// In pixels.
+    const REACH: f64 = 14.0;
+    let offset = slots_to(stage, boundary.slot, at, 0);
+    angle_of(offset.unsigned_abs()).to_radians() * stage.ring.radius < REACH
+        && (boundary.limits.0 / 3..=boundary.limits.1 / 3).contains(&offset)
+}
+
+impl DragState {
+    fn pressed(
+        stage: &Stage,
+        replicas: &[ContainerIx],
+        boundaries: &[Boundary],
+        at: Point,
+    ) -> DragState {
+        let replica =
+            stage.disc_at(at).filter(|it| it.count.is_none() && replicas.contains(&it.ix));
+        match (stage.grip_at(at), replica) {
+            (Some(grip), _) => match boundaries.iter().find(|it| is_on_boundary(stage, it, at)) {
+                Some(boundary) if grip.key.is_none() => {
+                    DragState::PressedBoundary(at, boundary.slot)
+                }
+                _ => DragState::Pressed(at, grip),
+            },
+            (None, Some(disc)) => DragState::PressedReplica(at, disc.ix),
+            (None, None) => DragState::Nothing,
+        }
+    }
+
+    fn is_dragging(&self) -> bool {
+        matches!(
+            self,
+            DragState::DragsSlots(_) | DragState::DragsReplica | DragState::DragsBoundary(..)
+        )
+    }
+
+    /// The pointer has moved. Returns the messages for that.
+    fn moved(&mut self, stage: &Stage, to: Point) -> Vec<Message> {
+        let mut messages = Vec::new();
+        match self.clone() {
+            DragState::Pressed(from, grip) if MIN_DRAG < from.distance(to) => {
+                messages.push(grip.take(true).into());
+                *self = DragState::DragsSlots(None);
+            }
+            DragState::PressedReplica(from, replica) if MIN_DRAG < from.distance(to) => {
+                messages
+                    .push(Message::Nodes(NodesMessage::HoldReplica { replica, is_dragged: true }));
+                *self = DragState::DragsReplica;
+            }
+            DragState::PressedBoundary(from, slot) if MIN_DRAG < from.distance(to) => {
+                messages.push(Grip { slot, key: None }.take(true).into());
+                *self = DragState::DragsBoundary(slot, 0);
+            }
+            _ => {}
+        }
+        if let DragState::DragsBoundary(slot, offset) = self {
+            *offset = slots_to(stage, *slot, to, *offset) / BOUNDARY_STEP * BOUNDARY_STEP;
+            messages.push(Message::Nodes(NodesMessage::ShiftBoundary(*offset)));
+        }
+        if let DragState::DragsSlots(over) = self
+            && *over != stage.drop_target_at(to)
+        {
+            *over = stage.drop_target_at(to);
+            messages.push(Msg::Slots(SlotsMsg::Over(*over)).into());
+        }
+        messages
+    }
+
+    /// The pointer was released at a point, or cancelled.
+    fn released(&mut self, stage: &Stage, at: Option<Point>) -> Option<Message> {
+        let message = match (&self, at) {
+            (DragState::DragsSlots(_) | DragState::DragsBoundary(..), Some(_)) => {
+                Some(Msg::Slots(SlotsMsg::Drop).into())
+            }
+            (DragState::DragsSlots(_) | DragState::DragsBoundary(..), None) => {
+                Some(Msg::Slots(SlotsMsg::Leave).into())
+            }
+            (DragState::DragsReplica, _) => Some(Message::Nodes(NodesMessage::DropReplica(
+                at.and_then(|at| stage.drop_target_at(at)),
+            ))),
+            _ => None,
+        };
+        *self = if message.is_some() { DragState::Dropped } else { DragState::Nothing };
+        message
+    }
+}
+
+/// The stage's pointer handlers for dragging, and the position of the drag.
+pub struct DragHandlers {
+    /// The `pointerdown` handler.
+    pub down: Callback<PointerEvent>,
+    /// moves,
+    pub moved: Callback<PointerEvent>,
+    /// goes up,
+    pub up: Callback<PointerEvent>,
+    /// or is taken away.
+    pub cancel: Callback<PointerEvent>,
+    /// A press on the ring: at a pointer's place if it has one, else on what has the focus.
+    pub press: Callback<(Option<MouseEvent>, Grip)>,
+    /// Where it carries slots, in pixels of the stage.
+    pub at: Point,
+}
+
+#[doc(hidden)]
+pub use self::DragHandlers as Hands;
+
+/// Returns the handlers that let a pointer drag slots, boundaries and replicas on the ring in `layer`.
+#[hook]
+pub fn use_ring_drag(
+    layer: &NodeRef,
+    stage: &Shared<Stage>,
+    on_msg: &Callback<Msg>,
+) -> DragHandlers {
+    let grasp = use_mut_ref(DragState::default);
+    let dispatch = use_dispatch(on_msg);
+    let (drag, boundaries) = (use_context_parts().node_drag, use_boundaries());
+    let at = use_state_eq(Point::default);
+    let place = {
+        let (layer, width) = (layer.clone(), stage.width);
+        Rc::new(move |x: i32, y: i32| browser::point_on(&layer, width, x, y))
+    };
+    let down = {
+        let (grasp, place, stage) = (grasp.clone(), place.clone(), stage.clone());
+        Callback::from(move |event: PointerEvent| {
+            let point = place(event.client_x(), event.client_y());
+            let free = event.is_primary() && event.button() == 0 && !stage.drawing;
+            let pressed = DragState::pressed(&stage, &drag.replicas, &boundaries, point);
+            *grasp.borrow_mut() = if free { pressed } else { DragState::Nothing };
+        })
+    };
+    let moved = {
+        let (grasp, place, stage) = (grasp.clone(), place.clone(), stage.clone());
+        let (layer, at, dispatch) = (layer.clone(), at.clone(), dispatch.clone());
+        Callback::from(move |event: PointerEvent| {
+            let point = place(event.client_x(), event.client_y());
+            let messages = grasp.borrow_mut().moved(&stage, point);
+            if let Some(element) = layer.cast::<Element>().filter(|_| grasp.borrow().is_dragging())
+            {
+                // Without it what is carried is lost at the stage's edge.
+                let _ = element.set_pointer_capture(event.pointer_id());
+                at.set(point);
+            }
+            messages.into_iter().for_each(|message| dispatch.emit(message));
+        })
+    };
+    let [up, cancel] = [true, false].map(|drops| {
+        let (grasp, place, stage) = (grasp.clone(), place.clone(), stage.clone());
+        let dispatch = dispatch.clone();
+        Callback::from(move |event: PointerEvent| {
+            let point = drops.then(|| place(event.client_x(), event.client_y()));
+            let message = grasp.borrow_mut().released(&stage, point);
+            message.into_iter().for_each(|message| dispatch.emit(message));
+        })
+    });
+    // One for as long as the stage is the same: what lies below the packets is not drawn with every frame.
+    let press = use_callback(
+        (stage.clone(), on_msg.clone()),
+        move |(event, grip): (Option<MouseEvent>, Grip), (stage, on_msg)| {
+            if std::mem::take(&mut *grasp.borrow_mut()) == DragState::Dropped {
+                return;
+            }
+            // A press that no pointer made has no place.
+            let event = event.filter(|event| event.detail() != 0);
+            let there = event.map(|event| place(event.client_x(), event.client_y()));
+            let grip = there.and_then(|point| stage.grip_at(point)).unwrap_or(grip);
+            on_msg.emit(grip.take(false));
+        },
+    );
+    DragHandlers { down, moved, up, cancel, press, at: *at }
+}
+
+#[doc(hidden)]
+pub use self::use_ring_drag as use_hands;
+
+/// Properties of [`Carried`].
+#[derive(Properties, PartialEq)]
+pub struct CarriedProps {
+    /// What it is, and where it goes.
+    pub says: String,
+    /// Where the pointer is, in pixels of the stage.
+    pub at: Point,
+    /// How wide the stage is, in pixels.
+    pub width: f64,
+}
+
+/// What a pointer carries: it goes along above it.
+#[component]
+pub fn Carried(CarriedProps { says, at, width }: &CarriedProps) -> Html {
+    /// Half of the label's maximum width, in pixels.
+    const HALF_WIDTH: f64 = 124.0;
+    let element = use_node_ref();
+    let x = at.x.min(width - HALF_WIDTH).max(HALF_WIDTH.min(width / 2.0));
+    use_place(&element, (x, (at.y - LABEL_OFFSET).max(48.0)));
+    html! { <div class="carried" role="status" ref={element}>{ says }</div> }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct ReplicaProps {
+    pub(crate) stage: Shared<Stage>,
+    /// The pointer, in pixels of the stage.
+    pub(crate) at: Point,
+}
+
+/// Marks the masters that a held replica can move to.
+#[component]
+pub(crate) fn ReplicaTargets(ReplicaProps { stage, at }: &ReplicaProps) -> Html {
+    let drag = use_context_parts().node_drag;
+    let Some(held) = &drag.held else { return Html::from("") };
+    let over = stage.drop_target_at(*at).filter(|_| held.is_dragged);
+    let targets =
+        stage.discs.iter().filter(|disc| held.targets.iter().any(|(ix, _)| *ix == disc.ix));
+    let dragged = stage.discs.iter().find(|disc| held.is_dragged && disc.ix == held.replica);
+    html! {
+        <g class="replica-targets">
+            { for targets.map(|disc| html! {
+                <circle class={(over == Some(disc.ix)).then_some("over")} transform={disc.at.translate()} r={(disc.radius + 9.0).to_string()} />
+            }) }
+            if let Some(disc) = dragged {
+                <path d={format!("M{:.0} {:.0}L{:.0} {:.0}", disc.at.x, disc.at.y, at.x, at.y)} />
+            }
+        </g>
+    }
+}
+
+/// Says where a held replica goes: above the pointer, or else in the middle of the ring.
+#[component]
+pub(crate) fn ReplicaHint(ReplicaProps { stage, at }: &ReplicaProps) -> Html {
+    let drag = use_context_parts().node_drag;
+    let Some(held) = &drag.held else { return Html::from("") };
+    let at = if held.is_dragged { *at } else { stage.ring.center };
+    let over = stage.drop_target_at(at);
+    let target = held.targets.iter().find(|(ix, _)| Some(*ix) == over);
+    let says = target.map_or(&held.hint, |(_, hint)| hint).clone();
+    html! { <Carried {says} {at} width={stage.width} /> }
+}
+
+/// Properties of [`SlotCard`].
+#[derive(Properties, PartialEq)]
+pub struct SlotCardProps {
+    /// What it says.
+    pub card: MoveCard,
+    /// The language.
+    pub lang: Lang,
+    /// Where it sends what the learner did.
+    pub on_msg: Callback<Msg>,
+}
+
+/// The card that asks where slots go. It has the focus as long as it is open.
+#[component]
+pub fn SlotCard(SlotCardProps { card, lang, on_msg }: &SlotCardProps) -> Html {
+    let frame = use_node_ref();
+    use_place(&frame, card.at);
+    use_temporary_focus(&frame);
+    let dispatch = use_dispatch(on_msg);
+    let is_key_by_key = use_context_parts().node_drag.is_key_by_key;
+    let give = |msg: &Msg| {
+        let (on_msg, msg) = (on_msg.clone(), msg.clone());
+        Callback::from(move |_: MouseEvent| {
+            on_msg.emit(Msg::Slots(SlotsMsg::Leave));
+            on_msg.emit(msg.clone());
+        })
+    };
+    html! {
+        <div class="menu slots" role="dialog" tabindex="-1" aria-labelledby="hand-title" ref={frame.clone()}
+            onkeydown={keys(&frame, on_msg)} onfocusout={on_left(&frame, on_msg.reform(|()| Msg::Slots(SlotsMsg::Leave)))}>
+            <header><h2 id="hand-title">{ &card.title }</h2><p>{ &card.sub }</p></header>
+            if !card.much.is_empty() {
+                <div class="seg" role="group" aria-label={card.title.clone()}>
+                    { for card.much.iter().map(|(label, on, msg)| {
+                        let msg = msg.clone();
+                        html! { <button aria-pressed={on.to_string()} onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>{ label }</button> }
+                    }) }
+                </div>
+            }
+            if let Some(key) = card.key.clone() {
+                <button class="btn" onclick={give(&Msg::Hash(HashMsg::Show(key)))}>{ word(*lang, "hash-this-key") }</button>
+            }
+            <p>{ &card.says }</p>
+            if !card.takers.is_empty() {
+                <div class="takers" role="group" aria-label={word(*lang, "hand-to")}>
+                    { for card.takers.iter().map(|(name, msg)| html! {
+                        <button class="btn" onclick={give(msg)}>{ text(*lang, "hand-to-whom", &[("name", name.as_str().into())]) }</button>
+                    }) }
+                </div>
+                if let Some(is_on) = is_key_by_key {
+                    <button class="switch" role="switch" aria-checked={is_on.to_string()}
+                        onclick={dispatch.reform(move |_| Message::Nodes(NodesMessage::SetKeyByKey(!is_on)))}>
+                        <span>{ word(*lang, "nodes-key-by-key") }</span><i />
+                    </button>
+                }
+            }
+        </div>
+    }
+}
+
+fn keys(frame: &NodeRef, on_msg: &Callback<Msg>) -> Callback<KeyboardEvent> {
+    let (frame, on_msg) = (frame.clone(), on_msg.clone());
+    Callback::from(move |event: KeyboardEvent| {
+        match event.key().as_str() {
+            "ArrowDown" | "ArrowRight" => step(&frame, 1),
+            "ArrowUp" | "ArrowLeft" => step(&frame, -1),
+            "Escape" => on_msg.emit(Msg::Slots(SlotsMsg::Leave)),
+            _ => return,
+        }
+        event.prevent_default();
+        event.stop_propagation();
+    })
+}

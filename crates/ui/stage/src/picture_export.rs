@@ -1,0 +1,103 @@
+//! A picture is made in the browser: the engine shoots a reel, and the page draws it shot by shot, with a breath
+//! between two, so that it goes on answering.
+
+use crate::shared::Shared;
+use crate::still::{self, PictureFormat, RenderedFrames, ShotView};
+use crate::{picture, transfer};
+use gloo_timers::callback::Timeout;
+use js_sys::Promise;
+use slotlab_protocol::internal::data::DataView;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::view::article::PICTURE;
+use slotlab_protocol::view::reel::PictureFrames;
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use yew::prelude::*;
+
+/// How far a picture is.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) enum ExportProgress {
+    Idle,
+    /// Progress in percent.
+    Busy(usize),
+    /// Under this name.
+    Saved(String),
+    Failed,
+}
+
+/// What asks for a picture (its format, and whether it moves), and how far the last one is.
+#[hook]
+pub(super) fn use_picture_export(
+    reel: &Shared<Option<PictureFrames>>,
+    on_msg: &Callback<Msg>,
+) -> (Callback<(PictureFormat, bool)>, ExportProgress) {
+    let state = use_state_eq(|| ExportProgress::Idle);
+    let data = use_context::<Shared<Vec<DataView>>>().unwrap_or_default();
+    let wanted = use_mut_ref(|| None::<PictureFormat>);
+    {
+        let (wanted, state) = (wanted.clone(), state.setter());
+        use_effect_with(reel.clone(), move |reel| {
+            let (Some(format), reel) = (wanted.take(), reel.clone()) else { return };
+            spawn_local(async move {
+                let tell = |done| state.set(ExportProgress::Busy(done));
+                let saved = save((*reel).as_ref(), &data, format, tell).await;
+                state.set(saved.map_or(ExportProgress::Failed, ExportProgress::Saved));
+            });
+        });
+    }
+    let (now, on_msg) = ((*state).clone(), on_msg.clone());
+    let ask = Callback::from(move |(format, moves)| {
+        if !matches!(*state, ExportProgress::Busy(_)) {
+            wanted.replace(Some(format));
+            state.set(ExportProgress::Busy(0));
+            on_msg.emit(Msg::Shoot { moves });
+        }
+    });
+    (ask, now)
+}
+
+/// The name of the file that the learner got.
+async fn save(
+    reel: Option<&PictureFrames>,
+    data: &[DataView],
+    format: PictureFormat,
+    tell: impl Fn(usize),
+) -> Option<String> {
+    let reel = reel?;
+    // Most of a GIF's time goes into its pixels.
+    let drawing = if format == PictureFormat::Gif { 20 } else { 100 };
+    let mut print = RenderedFrames::new(reel.look.theme);
+    let unseen = web_sys::window()?.document()?.create_element("div").ok()?;
+    for (nth, shot) in reel.shots.iter().enumerate() {
+        let props = still::props(reel, shot, data.get(nth));
+        let drawn = yew::Renderer::<ShotView>::with_root_and_props(unseen.clone(), props).render();
+        yield_to_browser().await;
+        print.add(shot, &unseen.inner_html());
+        drawn.destroy();
+        tell(drawing * nth / reel.shots.len());
+    }
+    let (bytes, extension, is) = match format {
+        PictureFormat::Svg => (print.svg().into_bytes(), "svg", "image/svg+xml"),
+        PictureFormat::Png => (picture::png(&print.svg()).await?, "png", "image/png"),
+        PictureFormat::Gif => {
+            let (mut gif, count) = (print.gif(), print.stills().len());
+            for (nth, (svg, lasts)) in print.stills().enumerate() {
+                gif.add(picture::pixels(&svg, still::SIZE).await?, lasts);
+                tell(drawing + (100 - drawing) * nth / count);
+            }
+            (gif.finish(), "gif", "image/gif")
+        }
+    };
+    let name = format!("{PICTURE}.{extension}");
+    transfer::save_picture(&name, &bytes, is);
+    Some(name)
+}
+
+/// Yields to the browser's event loop.
+async fn yield_to_browser() {
+    let later = Promise::new(&mut |go_on, _| {
+        Timeout::new(0, move || _ = go_on.call0(&JsValue::NULL)).forget();
+    });
+    // A timer does not fail.
+    let _ = JsFuture::from(later).await;
+}

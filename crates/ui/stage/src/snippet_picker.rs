@@ -1,0 +1,96 @@
+//! What puts a moment into an article: one chooses where one writes, and gets what that place lets in.
+
+use crate::still::PictureFormat;
+use slotlab_protocol::msg::Msg;
+use slotlab_protocol::say::{Lang, word};
+use slotlab_protocol::view::article::{Snippet, SnippetPreparation};
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+/// CodePen's endpoint for creating a prefilled pen.
+const CODEPEN_URL: &str = "https://codepen.io/pen/define";
+
+/// Properties of [`Ways`].
+#[derive(Properties, PartialEq)]
+pub struct SnippetPickerProps {
+    /// One snippet for each platform.
+    pub ways: Vec<Snippet>,
+    /// The language.
+    pub lang: Lang,
+    /// What asks for a picture: its format, and whether it moves.
+    pub on_picture: Callback<(PictureFormat, bool)>,
+    /// Where it sends what the learner did.
+    pub on_msg: Callback<Msg>,
+}
+
+#[doc(hidden)]
+pub use self::{_SnippetPickerProps as _WaysProps, SnippetPickerProps as WaysProps};
+
+/// The platform buttons, and the instructions and code for the selected platform.
+#[component]
+pub fn SnippetPicker(
+    SnippetPickerProps { ways, lang, on_picture, on_msg }: &SnippetPickerProps,
+) -> Html {
+    let say = |id: &str| word(*lang, id);
+    let chosen = use_state_eq(|| 0);
+    let copied = use_state_eq(String::new);
+    let choose = |nth: usize| {
+        let chosen = chosen.clone();
+        Callback::from(move |_: MouseEvent| chosen.set(nth))
+    };
+    let Some(way) = ways.get(*chosen) else { return Html::from("") };
+    let copy = {
+        let (code, copied) = (way.code.clone(), copied.setter());
+        on_msg.reform(move |_: MouseEvent| {
+            copied.set(code.clone());
+            Msg::Copy(code.clone())
+        })
+    };
+    html! {
+        <>
+            <h3>{ say("article-where") }</h3>
+            <div class="seg places" role="group" aria-label={say("article-where")}>
+                { for ways.iter().enumerate().map(|(nth, way)| html! {
+                    <button key={nth} aria-pressed={(nth == *chosen).to_string()} onclick={choose(nth)}>{ way.place }</button>
+                }) }
+            </div>
+            <p class="sec" role="status">{ &way.how }</p>
+            { preparation_button(&way.first, *lang, on_picture) }
+            <p class="row-of snippet">
+                <textarea class="field mono" rows="4" readonly=true value={way.code.clone()} aria-label={way.place} onfocus={Callback::from(select)} />
+                <button class="btn pri" aria-live="polite" onclick={copy}>
+                    { say(if *copied == way.code { "share-code-copied" } else { "share-code-copy" }) }
+                </button>
+            </p>
+        </>
+    }
+}
+
+#[doc(hidden)]
+pub use self::SnippetPicker as Ways;
+
+fn select(event: FocusEvent) {
+    event.target_dyn_into::<HtmlTextAreaElement>().inspect(|field| field.select());
+}
+
+/// The button for a step that must come before pasting: creating a CodePen or saving a picture.
+fn preparation_button(
+    first: &SnippetPreparation,
+    lang: Lang,
+    on_picture: &Callback<(PictureFormat, bool)>,
+) -> Html {
+    match first {
+        SnippetPreparation::Nothing => html! {},
+        // CodePen requires a form post. Nothing is sent until the button is pressed.
+        SnippetPreparation::Pen(pen) => html! {
+            <form class="row-of" action={CODEPEN_URL} method="POST" target="_blank">
+                <input type="hidden" name="data" value={pen.clone()} />
+                <button class="btn">{ word(lang, "article-pen") }</button>
+            </form>
+        },
+        &SnippetPreparation::Picture(moves) => {
+            let save = on_picture.reform(move |_: MouseEvent| (PictureFormat::Svg, moves));
+            html! { <p class="row-of"><button class="btn" onclick={save}>{ word(lang, "article-picture") }</button></p> }
+        }
+    }
+}

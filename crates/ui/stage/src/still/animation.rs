@@ -1,0 +1,109 @@
+//! Frames in one picture that moves by itself, where no script may run: each element is there once, and a rule says when
+//! it is seen.
+
+use super::markup::MarkupNode;
+use std::collections::BTreeSet;
+use std::fmt::Write;
+
+/// What is on the screen for a while.
+#[derive(Clone, Debug)]
+pub(super) struct Frame {
+    /// From below to above.
+    pub(super) items: Vec<MarkupNode>,
+    /// The frame's duration in milliseconds.
+    pub(super) duration_ms: u64,
+}
+
+/// An element, and the indices of the frames in which it is visible.
+struct AnimatedElement {
+    item: MarkupNode,
+    frames: BTreeSet<usize>,
+}
+
+/// Returns the markup of all elements and the CSS rules that animate them. With reduced motion, the last frame is
+/// shown.
+pub(super) fn animate(frames: &[Frame]) -> (String, String) {
+    let (mut drawn, mut rules) = (String::new(), String::new());
+    let mut patterns: Vec<BTreeSet<usize>> = Vec::new();
+    for AnimatedElement { item, frames: seen } in merged(frames) {
+        if seen.len() == frames.len() {
+            item.write(&mut drawn);
+            continue;
+        }
+        let pattern = patterns.iter().position(|known| *known == seen).unwrap_or_else(|| {
+            rules += &rule(patterns.len(), &seen, frames);
+            patterns.push(seen);
+            patterns.len() - 1
+        });
+        // Writing to a string cannot fail.
+        let _ = write!(drawn, "<g class=\"f{pattern}\">");
+        item.write(&mut drawn);
+        drawn += "</g>";
+    }
+    if !patterns.is_empty() {
+        rules += "@media (prefers-reduced-motion:reduce){*{animation:none!important}}\n";
+    }
+    (drawn, rules)
+}
+
+/// Merges the frames into one list, in which an element shared by several frames appears once.
+fn merged(frames: &[Frame]) -> Vec<AnimatedElement> {
+    let mut all: Vec<AnimatedElement> = Vec::new();
+    for (nth, frame) in frames.iter().enumerate() {
+        let mut from = 0;
+        for item in &frame.items {
+            let known = all[from..].iter().position(|seen| seen.item == *item);
+            let at = known.map_or(from, |place| from + place);
+            if known.is_none() {
+                all.insert(at, AnimatedElement { item: item.clone(), frames: BTreeSet::new() });
+            }
+            all[at].frames.insert(nth);
+            from = at + 1;
+        }
+    }
+    all
+}
+
+fn rule(pattern: usize, seen: &BTreeSet<usize>, frames: &[Frame]) -> String {
+    let whole: u64 = frames.iter().map(|frame| frame.duration_ms).sum();
+    let (mut steps, mut at, mut before) = (String::new(), 0, None);
+    for (nth, frame) in frames.iter().enumerate() {
+        let shown = seen.contains(&nth);
+        if before.replace(shown) != Some(shown) {
+            let share = 100.0 * at as f64 / whole.max(1) as f64;
+            let _ = write!(steps, "{share:.2}%{{visibility:{}}}", visibility_value(shown));
+        }
+        at += frame.duration_ms;
+    }
+    let last = visibility_value(seen.contains(&(frames.len() - 1)));
+    format!(
+        ".f{pattern}{{visibility:{last};animation:f{pattern} {whole}ms step-end infinite}}\
+         @keyframes f{pattern}{{{steps}}}\n"
+    )
+}
+
+const fn visibility_value(shown: bool) -> &'static str {
+    if shown { "visible" } else { "hidden" }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::markup::read;
+    use super::*;
+
+    #[test]
+    fn what_stays_is_drawn_once_and_what_changes_has_its_time() {
+        let frame = |markup: &str| Frame { items: read(markup), duration_ms: 500 };
+        let frames = [frame("<a/><b/><c/>"), frame("<a/><d/><c/>")];
+        let (drawn, rules) = animate(&frames);
+        assert_eq!(drawn, r#"<a/><g class="f0"><d/></g><g class="f1"><b/></g><c/>"#);
+        assert!(
+            rules.contains("@keyframes f0{0.00%{visibility:hidden}50.00%{visibility:visible}}"),
+            "{rules}"
+        );
+        assert!(
+            rules.contains(".f1{visibility:hidden;animation:f1 1000ms step-end infinite}"),
+            "{rules}"
+        );
+    }
+}

@@ -1,0 +1,250 @@
+//! What a command has sent to Redis, and how it has failed.
+//!
+//! Failures come from replies, exit statuses and the simulator's notes, and a few from standard error.
+//! Invariant: standard output only supplies the message of a known failure.
+
+use crate::app::simulation::console::failure::is_refused;
+use crate::app::simulation::console::shell::ShellReply;
+use crate::app::simulation::console::shell::notes::{Note, localize};
+use crate::app::simulation::console::view::plain;
+use crate::app::simulation::run::Run;
+use crate::article::compare::CommandInfo;
+use crate::cli::io::OutputStream;
+use crate::internal::procedure::script_errors;
+use crate::say::Lang;
+use crate::shell::NOTE_PREFIX;
+use crate::sim::history::{ClientKind, Operation, Response};
+use crate::sim::{Action, ClientId, Entry, What, Who};
+use crate::words::{Reply, Time};
+
+/// Success, and the statuses of programs that `timeout` or a signal has ended.
+const HARMLESS_STATUSES: [i32; 5] = [0, 124, 130, 137, 143];
+/// After these notes, a real program would have printed something that is not simulated.
+const SKIPPED_NOTES: [&str; 4] =
+    ["shell-note-skipped", "shell-note-built", "shell-note-editor", "shell-note-ls"];
+const FAILURE_NOTES: [&str; 5] = [
+    "shell-note-syntax",
+    "shell-note-limit",
+    "shell-note-data-file",
+    "shell-note-waiting",
+    "shell-note-containers",
+];
+/// `redis-cli --cluster` prints its errors to standard output, with these marks.
+const ERROR_MARKS: [&str; 3] = ["ERR", "[WARNING] The following", "*** "];
+/// Prefixes of error lines that need no failing exit status: redis-cli continues after them, or `&&` may have hidden
+/// the status.
+const STDERR_ERROR_PREFIXES: [&str; 3] = ["Could not connect", "AUTH failed", "Error response"];
+/// A line with one of these words may count or list any key.
+const KEY_LISTINGS: &str =
+    "dbsize,keys,scan,--scan,randomkey,keyspace,countkeysinslot,getkeysinslot";
+
+/// The part of a run that belongs to one command.
+pub(super) struct Activity<'a> {
+    pub(super) run: &'a Run,
+    pub(super) log: &'a [Entry],
+    /// The programs of earlier commands.
+    pub(super) background: &'a [ClientId],
+}
+
+impl<'a> Activity<'a> {
+    pub(super) fn source(&self, text: &str, printed: &[String], lang: Lang) -> CommandInfo {
+        let operations = self.operations(text.contains("--cluster call"));
+        let name = |operation: &&Operation| {
+            let words = operation.command.iter().take(2).map(|it| String::from_utf8_lossy(it));
+            words.collect::<Vec<_>>().join(" ").to_ascii_lowercase()
+        };
+        let mut source = CommandInfo {
+            text: text.to_owned(),
+            commands: operations.iter().map(name).collect(),
+            has_keys: operations.iter().any(|it| !it.keys().is_empty()),
+            errors: self.reply_errors(&operations),
+            ..CommandInfo::default()
+        };
+        if source.commands.is_empty() && source.has_word("--scan") {
+            source.commands.push("scan".to_owned());
+        }
+        for entry in self.log.iter().filter(|it| is_refused(self.run, it)) {
+            source.errors.extend(printed.first().cloned());
+            if matches!(self.run.reply(entry), Some(ShellReply::Unknown(_))) {
+                source.notes.extend(printed.iter().skip(1).cloned());
+            }
+        }
+        let output = self.output();
+        for (_, _, line) in &output {
+            match Note::decode(line) {
+                Some(Note::Message(id, _)) if !FAILURE_NOTES.contains(&id) => {
+                    source.is_skipped |= SKIPPED_NOTES.contains(&id);
+                }
+                Some(_) => source.errors.push(line.clone()),
+                None => {}
+            }
+        }
+        let statuses = self.status_errors(&source, &output);
+        source.errors.extend(statuses);
+        let is_tested = text.contains("||") || source.has_word("if,while,until");
+        if !is_tested && source.has_word("docker,redis-cli,valkey-cli") {
+            let stderr = output.iter().filter(|it| it.1 == OutputStream::Stderr).map(|it| &it.2);
+            let is_error =
+                |line: &&String| STDERR_ERROR_PREFIXES.iter().any(|it| line.starts_with(it));
+            source.errors.extend(stderr.filter(is_error).cloned());
+        }
+        for error in &mut source.errors {
+            *error =
+                crate::article::plain_line(&localize(lang, error).unwrap_or_else(|| error.clone()));
+        }
+        source
+    }
+
+    /// When the next key expires that the typed line reads. None if it has `failed` before it got to its keys.
+    pub(super) fn next_expiry(&self, text: &str, failed: bool) -> Option<Time> {
+        let operations = self.operations(false);
+        if failed
+            && !operations.iter().any(|it| matches!(it.error_code(), Some("WRONGTYPE" | "ERR")))
+        {
+            return None;
+        }
+        let keys: Vec<_> = operations.iter().flat_map(|it| it.keys()).collect();
+        let reads_all = CommandInfo { text: text.to_owned(), ..CommandInfo::default() }
+            .has_word(KEY_LISTINGS)
+            || text.contains("--cluster info");
+        let started = self.log.first()?.at;
+        let attempts = self.run.world().history().writes().flat_map(|it| &it.attempts);
+        let earlier = attempts.flat_map(|it| &it.applied).filter(|it| it.at < started);
+        let deadlines = earlier.flat_map(|it| &it.commands).filter_map(|words| {
+            let at = words.iter().position(|it| {
+                it.eq_ignore_ascii_case(b"PXAT") || it.eq_ignore_ascii_case(b"PEXPIREAT")
+            })?;
+            words.get(1).filter(|key| reads_all || keys.contains(key))?;
+            let ms: u64 = String::from_utf8_lossy(words.get(2.max(at + 1))?).parse().ok()?;
+            Some(Time(ms.saturating_mul(1000)))
+        });
+        deadlines.filter(|it| started <= *it).min()
+    }
+
+    /// Whether a program was typed for this command, unlike those of containers and earlier commands.
+    fn is_own(&self, client: ClientId) -> bool {
+        self.run.branch_data().terminals.get(client).is_some() && !self.background.contains(&client)
+    }
+
+    fn operations(&self, is_call: bool) -> Vec<&'a Operation> {
+        let Some(first) = self.log.first() else { return Vec::new() };
+        let recent =
+            self.run.world().history().operations().rev().take_while(|it| first.id <= it.after);
+        let own = recent.filter(|it| {
+            let is_typed = it.kind == ClientKind::RedisCli && !it.is_auxiliary
+                || it.kind == ClientKind::ClusterManager && is_call;
+            // A container's own program ends in the log, unlike one within a script.
+            let is_job =
+                self.run.index().ended(it.client, usize::MAX).is_some() && !self.is_own(it.client);
+            is_typed && !is_job && !self.background.contains(&it.client)
+        });
+        own.collect()
+    }
+
+    /// The errors of operations, which are given from the latest on. One that was retried with success has none.
+    fn reply_errors(&self, operations: &[&Operation]) -> Vec<String> {
+        let (mut errors, mut succeeded) = (Vec::new(), None::<&Operation>);
+        // Elsewhere the exit status tells of a failed connection, and a script may test it.
+        let is_at_prompt =
+            self.log.iter().any(|it| matches!(it.what, What::Action(Action::Type { .. })));
+        for &operation in operations {
+            let error = match operation.attempts.last().and_then(|it| it.response.as_ref()) {
+                Some((_, Response::Reply(Reply::Array(items)))) => {
+                    items.iter().find_map(Reply::as_error)
+                }
+                Some((_, Response::Reply(reply))) => reply.as_error(),
+                Some((_, Response::ConnectionFailed(why))) if is_at_prompt => Some(why.as_str()),
+                _ => None,
+            };
+            let Some(error) = error else {
+                succeeded = Some(operation);
+                continue;
+            };
+            let first_node = |it: &Operation| it.attempts.first().and_then(|attempt| attempt.node);
+            let is_retried = succeeded.is_some_and(|it| {
+                it.command == operation.command && first_node(it) == first_node(operation)
+            });
+            // `--cluster call` also asks the nodes that a command is not for.
+            let is_other_node = operation.kind == ClientKind::ClusterManager
+                && matches!(operation.error_code(), Some("MOVED" | "READONLY"));
+            if !is_retried && !is_other_node {
+                errors.push(error.to_owned());
+            }
+        }
+        errors.reverse();
+        errors
+    }
+
+    /// The programs that have ended with an error: those within a script, or else the typed line itself.
+    fn status_errors(
+        &self,
+        source: &CommandInfo,
+        output: &[(Time, OutputStream, String)],
+    ) -> Vec<String> {
+        let message = |until: Time| last_error(output, until);
+        let unexplained = |status: i32| format!("exit status {status}");
+        let inner = script_errors(self.run.world()).iter().filter(|it| {
+            self.log.first().is_some_and(|first| first.at <= it.at)
+                && self.is_own(it.client)
+                && !HARMLESS_STATUSES.contains(&it.status)
+        });
+        let inner = inner.map(|it| {
+            let own = it.message.clone().filter(|it| !is_advice(it));
+            own.or_else(|| message(it.at))
+                .or_else(|| it.message.clone())
+                .unwrap_or_else(|| unexplained(it.status))
+        });
+        let mut errors: Vec<String> = inner.collect();
+        for entry in self.log {
+            if let (Who::Client(client), &What::Ended(status)) = (entry.who, &entry.what)
+                && self.is_own(client)
+                && !HARMLESS_STATUSES.contains(&status)
+                && errors.is_empty()
+            {
+                // For these programs, 1 is an answer.
+                let is_answer =
+                    status == 1 && source.has_word("grep,egrep,pgrep,test,[,[[,diff,false");
+                let is_known = is_answer || !source.errors.is_empty();
+                errors
+                    .extend(message(entry.at).or_else(|| (!is_known).then(|| unexplained(status))));
+            }
+        }
+        errors
+    }
+
+    /// The lines that the command's programs have printed.
+    fn output(&self) -> Vec<(Time, OutputStream, String)> {
+        let mut lines = Vec::new();
+        for entry in self.log {
+            if let (Who::Client(client), What::Output(output)) = (entry.who, &entry.what)
+                && self.is_own(client)
+            {
+                let text = String::from_utf8_lossy(&output.bytes);
+                let texts = text
+                    .lines()
+                    .map(|it| if it.starts_with(NOTE_PREFIX) { it.to_owned() } else { plain(it) });
+                lines.extend(
+                    texts
+                        .filter(|it| !it.trim().is_empty())
+                        .map(|it| (entry.at, output.stream, it)),
+                );
+            }
+        }
+        lines
+    }
+}
+
+/// The first line of the last error message up to a moment.
+fn last_error(output: &[(Time, OutputStream, String)], until: Time) -> Option<String> {
+    let mut errors = output.iter().filter(|(at, stream, line)| {
+        let is_marked = ERROR_MARKS.iter().any(|it| line.contains(it));
+        *at <= until && (*stream == OutputStream::Stderr || is_marked) && !is_advice(line)
+    });
+    let last = errors.clone().next_back()?.0;
+    errors.find(|it| it.0 == last).map(|it| it.2.clone())
+}
+
+/// Whether a line only accompanies an error.
+fn is_advice(line: &str) -> bool {
+    [NOTE_PREFIX, "Warning: Using", "WARN[", "See '", "Run '"].iter().any(|it| line.starts_with(it))
+}

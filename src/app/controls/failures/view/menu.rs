@@ -1,0 +1,182 @@
+//! The node menu: at most six verbs, then More. A lesson or an embed leaves out what it does not allow.
+
+use crate::app::Session;
+use crate::app::controls::nodes::cluster::Blocker;
+use crate::app::controls::nodes::view::verbs::verbs;
+use crate::app::controls::view::node_actions::{
+    NodeActionBuilder, allows, is_offered, is_unlimited,
+};
+use crate::app::numbers::grouped;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};
+use crate::protocol::internal::bar::{ControlTab, Section};
+use crate::protocol::internal::button::Button;
+use crate::protocol::internal::failures::FaultKind;
+use crate::protocol::internal::node_menu::{MenuItem, NodeMenuView};
+use crate::protocol::msg::Msg;
+use crate::protocol::page::Panel;
+use crate::protocol::view::actions::NodeButton;
+use crate::protocol::view::menu::Menu;
+use crate::say::{text, word};
+use crate::teach::part_view::Control;
+
+const MAX_VERBS: usize = 6;
+
+/// The most common come first, because they fill a first page that has room.
+const OTHER_FAULTS: [FaultKind; 13] = [
+    FaultKind::CutReplication,
+    FaultKind::Restart,
+    FaultKind::LoseHost,
+    FaultKind::Crash,
+    FaultKind::SlowReplication,
+    FaultKind::StopContainer,
+    FaultKind::KillContainer,
+    FaultKind::WipeDisk,
+    FaultKind::ClockAhead,
+    FaultKind::ClockBack,
+    FaultKind::NewAddress,
+    FaultKind::NewAddressWithoutDisk,
+    FaultKind::NewAddressForAll,
+];
+
+/// Items, each with the section that allows it.
+type Items = Vec<(Section, MenuItem)>;
+
+pub(crate) fn draw(session: &Session, members: &Members, menu: &Menu) -> Option<NodeMenuView> {
+    let (lang, run, member) = (session.page.lang, session.run.as_ref()?, members.get(menu.node)?);
+    let node =
+        Node { session, run, member, at: NodeActionBuilder::new(lang, run, members, member) };
+    let mut view = NodeMenuView { items: node.items(&menu.deeds.join), ..NodeMenuView::from(menu) };
+    view.shortcuts.retain(|(_, msg)| is_offered(session, msg));
+    let slots = member.myself().map_or(0, |me| usize::from(me.slots.len()));
+    if 0 < slots && member.answers() && !run.world().service().is_off(Some(menu.node)) {
+        view.summary =
+            text(lang, "menu-slots", &[("count", slots.into()), ("slots", grouped(slots).into())]);
+    }
+    Some(view)
+}
+
+struct Node<'a> {
+    session: &'a Session,
+    run: &'a Run,
+    member: &'a Member<'a>,
+    at: NodeActionBuilder<'a>,
+}
+
+impl Node<'_> {
+    fn word(&self, id: &str) -> String {
+        word(self.session.page.lang, id)
+    }
+
+    fn items(&self, join: &[NodeButton]) -> Vec<MenuItem> {
+        let (mut first, mut more) = self.pages(join);
+        let mut footer = Vec::new();
+        if is_unlimited(self.session) {
+            more.push(
+                Button::new(self.word("act-terminal"), Msg::OpenTerminal(self.member.ix)).into(),
+            );
+            let details = Button::new(self.word("deeds-details"), Msg::Show(Panel::Node));
+            footer = vec![details.into(), MenuItem::ShowCommands];
+        }
+        // A lesson keeps the first page short.
+        if !self.session.screen().follows_run {
+            more.append(&mut footer);
+        }
+        if !more.is_empty() {
+            first.extend((!first.is_empty()).then_some(MenuItem::Separator));
+            first.push(MenuItem::Submenu(self.word("menu-more"), more));
+        } else if first.is_empty() {
+            first.push(Button { label: self.word("menu-empty"), ..Button::default() }.into());
+        }
+        [first, footer].concat()
+    }
+
+    /// The verbs of the first page, and those under More.
+    fn pages(&self, join: &[NodeButton]) -> (Vec<MenuItem>, Vec<MenuItem>) {
+        let groups = [self.layout(join), self.usual_faults(), self.others()];
+        let leading = self.leading_sections();
+        let (mut first, mut more) = ([Vec::new(), Vec::new()], Vec::new());
+        for (group, items) in groups.into_iter().enumerate() {
+            for (section, item) in items.into_iter().filter(|it| allows(self.session, it.0)) {
+                let is_usual = group < 2 || self.member.answers();
+                let leads = if leading.is_empty() { is_usual } else { leading.contains(&section) };
+                if leads && first[0].len() + first[1].len() < MAX_VERBS {
+                    first[group.min(1)].push(item);
+                } else {
+                    more.push(item);
+                }
+            }
+        }
+        let first: Vec<_> = first.into_iter().filter(|it| !it.is_empty()).collect();
+        (first.join(&MenuItem::Separator), more)
+    }
+
+    /// The sections to which a lesson limits the first page, if it does.
+    fn leading_sections(&self) -> &'static [Section] {
+        match self.session.class.part_view().filter(|_| is_unlimited(self.session)) {
+            Some(part) if part.offers(Control::Roles) => &[Section::Promote, Section::MoveReplica],
+            Some(part) if part.offers(Control::Replicate) => &[Section::MoveReplica],
+            _ => &[],
+        }
+    }
+
+    /// Without the Nodes tab, the menu itself lists a replica's other masters and a new node's next step.
+    fn layout(&self, join: &[NodeButton]) -> Items {
+        let mut items = Items::from_iter(self.at.promote().map(|it| (Section::Promote, it)));
+        if !self.session.has_tab(ControlTab::Nodes) {
+            items.extend(join.iter().map(|it| (Section::AddMaster, it.clone().into())));
+            let mut masters: Vec<_> =
+                self.at.other_masters().into_iter().map(MenuItem::from).collect();
+            if !masters.is_empty() && self.leading_sections().is_empty() {
+                masters = vec![MenuItem::Submenu(self.word("nodes-move-replica"), masters)];
+            }
+            items.extend(masters.into_iter().map(|it| (Section::MoveReplica, it)));
+        }
+        let waits = self.session.layout_blocker().is_some_and(Blocker::is_temporary);
+        for (section, mut verb) in verbs(self.session, self.run, self.member) {
+            if waits && verb.message.is_none() {
+                verb.reason = format!("{} {}", verb.reason, self.word("menu-pauses-time"));
+            }
+            items.push((section, verb.into()));
+        }
+        items
+    }
+
+    /// The usual faults, or what ends those that the node has.
+    fn usual_faults(&self) -> Items {
+        let fault = |kind| (Section::FailNode, self.at.fault_item(kind));
+        let restore = |button: NodeButton| (Section::Restore, MenuItem::from(button));
+        let mut items = match self.member.state {
+            ProcessState::Off => vec![restore(self.at.restart())],
+            ProcessState::Paused => vec![restore(self.at.pause()), fault(FaultKind::Kill)],
+            ProcessState::Up | ProcessState::Loading => {
+                vec![fault(FaultKind::Kill), fault(FaultKind::Freeze)]
+            }
+        };
+        let can_fail = allows(self.session, Section::FailNode);
+        let section = if can_fail { Section::FailNode } else { Section::CutNetwork };
+        items.push(if self.member.isolated {
+            restore(self.at.isolate())
+        } else if self.session.has_tab(ControlTab::Failures) {
+            (section, self.at.fault_item(FaultKind::CutOff))
+        } else {
+            (section, self.at.isolate().into())
+        });
+        items
+    }
+
+    fn others(&self) -> Items {
+        let hand_over = self.at.failover_to_replica().filter(|_| is_unlimited(self.session));
+        let mut items = Items::from_iter(hand_over.map(|it| (Section::Promote, it.into())));
+        if self.run.world().clock_error(self.member.ix) != 0 {
+            items.push((Section::Restore, self.at.correct_clock().into()));
+        }
+        // Only the Failures tab can end a fault of replication.
+        let has_replication = self.session.has_tab(ControlTab::Failures) && self.at.has_master();
+        let kinds = OTHER_FAULTS.into_iter().filter(|it| {
+            has_replication || !matches!(it, FaultKind::CutReplication | FaultKind::SlowReplication)
+        });
+        items.extend(kinds.map(|kind| (Section::FailNode, self.at.fault_item(kind))));
+        items
+    }
+}

@@ -1,0 +1,101 @@
+//! View data for the topic "Hash a key".
+
+mod key_list;
+mod ring_marks;
+mod steps;
+
+use super::Hashing;
+use crate::app::Session;
+use crate::app::numbers::grouped;
+use crate::app::simulation::run::view::server_state::Members;
+use crate::app::simulation::run::view::slot_owners;
+use crate::protocol::page::Topic;
+use crate::protocol::view::hashing::{HashView, KeyListView, MasterTag};
+use crate::protocol::view::stage::Stage;
+use crate::say::{Lang, word};
+use crate::sim::service::SlotSpan;
+use crate::words::Slot;
+
+/// The steps and, if it is open, the key list; nothing in another topic.
+pub(crate) fn draw(
+    session: &Session,
+    members: &Members,
+    stage: &Stage,
+) -> (Option<HashView>, Option<KeyListView>) {
+    if session.navigation.topic == Topic::Hash {
+        draw_topic(session, members, stage)
+    } else {
+        (None, None)
+    }
+}
+
+/// The fields' keys with their slots, which the ring names in this topic instead of the written keys.
+pub(crate) fn ring_keys(session: &Session) -> Option<Vec<(String, u16)>> {
+    (session.navigation.topic == Topic::Hash).then(|| with_slots(&session.hashing))
+}
+
+/// Not inlined, so that it stays out of the code that the first lab needs.
+#[inline(never)]
+fn draw_topic(
+    session: &Session,
+    members: &Members,
+    stage: &Stage,
+) -> (Option<HashView>, Option<KeyListView>) {
+    let (lang, state) = (session.page.lang, &session.hashing);
+    let owners = Owners::of(session, members);
+    let is_saved = session.screen().is_saved;
+    let list = session.shows_key_list().then(|| key_list::draw(lang, state, &owners, is_saved));
+    (Some(steps::draw(lang, state, &owners, stage)), list)
+}
+
+fn with_slots(state: &Hashing) -> Vec<(String, u16)> {
+    state.keys.iter().map(|key| (key.clone(), Slot::of(key.as_bytes()).number())).collect()
+}
+
+/// Who owns the slots, as clients see it.
+#[derive(Default)]
+pub(crate) struct Owners {
+    /// In the order of their first slots.
+    masters: Vec<MasterTag>,
+    /// Each range of slots, with its index in `masters`.
+    spans: Vec<(SlotSpan, Option<usize>)>,
+}
+
+impl Owners {
+    pub(crate) fn of(session: &Session, members: &Members) -> Owners {
+        let Some(run) = &session.run else { return Owners::default() };
+        let service = run.world().service();
+        let (ids, shards) = (service.owners(), slot_owners::shard_numbers(run, members, &service));
+        let tag = |ix| {
+            let place = members.0.iter().position(|member| member.ix == ix);
+            MasterTag {
+                name: run.name_of(ix),
+                hue: slot_owners::hue(place.and_then(|it| shards[it])),
+            }
+        };
+        let span = |span: &SlotSpan| (*span, ids.iter().position(|ix| Some(*ix) == span.owner));
+        Owners {
+            masters: ids.iter().copied().map(tag).collect(),
+            spans: service.spans.iter().map(span).collect(),
+        }
+    }
+
+    /// The range with this slot and its master, if it has one.
+    pub(crate) fn find(&self, slot: Slot) -> Option<(&SlotSpan, usize)> {
+        let (span, master) =
+            self.spans.get(self.spans.partition_point(|(span, _)| span.last < slot))?;
+        Some((span, (*master)?))
+    }
+
+    pub(crate) fn tag(&self, lang: Lang, master: Option<usize>) -> MasterTag {
+        let unassigned =
+            || MasterTag { name: word(lang, "hash-unassigned"), hue: slot_owners::hue(None) };
+        master.map_or_else(unassigned, |master| self.masters[master].clone())
+    }
+}
+
+/// How many keys of the key list each slot has, while its topic is open; None without a list.
+pub(crate) fn list_counts(session: &Session) -> Option<&[usize]> {
+    let list = (session.navigation.topic == Topic::Hash).then(|| session.hashing.list())?;
+    (0 < list.len()).then_some(&list.per_slot)
+}

@@ -1,0 +1,43 @@
+//! Finding keys: the way from a name to its master, and the keys in a part of the ring.
+
+use super::button;
+use crate::app::controls::hashing::view::Owners;
+use crate::app::numbers::grouped;
+use crate::app::simulation::requests::text::argument;
+use crate::app::simulation::run::Run;
+use crate::internal::key_census::KeyStatus;
+use crate::protocol::internal::button::Button;
+use crate::protocol::internal::keys::KeysMessage;
+use crate::protocol::view::hashing::MasterTag;
+use crate::say::{Lang, text};
+use crate::words::Slot;
+use crate::words::slot::{checksum, hash_tag};
+
+const MAX_LISTED: usize = 30;
+
+/// A key's checksum, slot and master.
+pub(crate) fn route(lang: Lang, name: &[u8], owners: &Owners) -> (String, String, MasterTag) {
+    let slot = Slot::of(name);
+    (
+        format!("CRC16 {}", checksum(hash_tag(name))),
+        text(lang, "find-key-slot", &[("slot", slot.to_string().into())]),
+        owners.tag(lang, owners.find(slot).map(|(_, master)| master)),
+    )
+}
+
+pub(super) fn sector(lang: Lang, run: &Run, first: Slot, last: Slot) -> (String, Vec<Button>) {
+    let count = run.key_census().range(first, last).total() as usize;
+    let args = [
+        ("first", first.to_string().into()),
+        ("last", last.to_string().into()),
+        ("number", grouped(count).into()),
+        ("listed", MAX_LISTED.into()),
+    ];
+    let id = if MAX_LISTED < count { "find-key-sector-part" } else { "find-key-sector" };
+    let choice =
+        |key: KeyStatus| button(argument(&key.name), KeysMessage::Select(key.name.to_vec()), None);
+    (
+        text(lang, id, &args),
+        run.list_keys(first, last, MAX_LISTED).into_iter().map(choice).collect(),
+    )
+}

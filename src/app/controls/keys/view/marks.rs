@@ -1,0 +1,74 @@
+//! The timeline's marks for added keys and changes of the traffic.
+
+use crate::app::Session;
+use crate::app::numbers::count_args;
+use crate::app::simulation::playback::view::time_format::seconds;
+use crate::app::view::text_width::{Typeface, width};
+use crate::internal::action::SimAction;
+use crate::internal::event::LogEvent;
+use crate::internal::sim::{EntryExt, EntryKind};
+use crate::say::{Lang, text, word};
+use crate::sim::Entry;
+use slotlab_protocol::internal::action_marks::ActionMark;
+use slotlab_protocol::view::timeline::TimelineView;
+
+/// The least distance between two marks, and between a label and a number of the axis, in pixels.
+const MIN_DISTANCE: f64 = 24.0;
+
+/// The marks in sight. Their labels replace the texts of `timeline` that they would cover.
+pub(crate) fn draw(session: &Session, timeline: &mut TimelineView) -> Vec<ActionMark> {
+    let Some(run) = &session.run else { return Vec::new() };
+    let lang = session.page.lang;
+    let log = if session.is_watching_prediction() { run.log() } else { run.timeline().whole_log() };
+    let entries = run.index().key_workloads().iter().filter_map(|place| log.get(*place));
+    let (mut marks, mut free_from) = (Vec::<ActionMark>::new(), 0.0);
+    let mut traffic_mark: Option<usize> = None;
+    for entry in entries {
+        if !timeline.shows(entry.at) {
+            continue;
+        }
+        let Some(mut label) = label(lang, entry) else { continue };
+        let (at, x) = (entry.at, timeline.x(entry.at));
+        let args = [("name", label.as_str().into()), ("at", seconds(run.zero(), at).into())];
+        let text = text(lang, "chapter-go", &args);
+        let is_traffic = matches!(entry.action(), Some(SimAction::SetTraffic { .. }));
+        // Only the latest setting is labelled, since there may be no space for the one that ended an earlier one.
+        if let Some(earlier) = traffic_mark.take_if(|_| is_traffic) {
+            marks[earlier].label.clear();
+        }
+        let chapters = timeline.marks.iter_mut().map(|it| (it.x, &mut it.text));
+        let mut others = chapters.chain(marks.last_mut().map(|it| (it.x, &mut it.text)));
+        if let Some((_, other)) = others.find(|(other, _)| (other - x).abs() < MIN_DISTANCE) {
+            *other = format!("{other}. {text}");
+            continue;
+        }
+        let end = x + width(&label, Typeface::Small);
+        if free_from <= x && end <= timeline.width {
+            let covered = x - MIN_DISTANCE..end + MIN_DISTANCE;
+            timeline.ticks.retain(|(tick, _)| !covered.contains(tick));
+            free_from = end + MIN_DISTANCE / 2.0;
+        } else {
+            label.clear();
+        }
+        traffic_mark = is_traffic.then_some(marks.len()).or(traffic_mark);
+        marks.push(ActionMark { x, at, label, text });
+    }
+    marks
+}
+
+fn label(lang: Lang, entry: &Entry) -> Option<String> {
+    match entry.kind() {
+        EntryKind::Event(LogEvent::KeysAdded { written, .. }) => {
+            Some(text(lang, "mark-keys-added", &count_args(*written)))
+        }
+        EntryKind::Action(SimAction::SetTraffic { spec, .. }) => {
+            let id = match &spec.traffic {
+                Some(traffic) if traffic.hot_key.is_some() => "mark-hot-key",
+                Some(_) => "mark-even-traffic",
+                None => "mark-traffic-off",
+            };
+            Some(word(lang, id))
+        }
+        _ => None,
+    }
+}

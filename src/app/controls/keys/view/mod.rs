@@ -1,0 +1,56 @@
+//! View data for the panel Keys.
+
+mod add;
+mod find;
+pub(crate) mod marks;
+mod traffic;
+
+pub(crate) use add::{preview_text, result_text};
+pub(crate) use find::route;
+pub(crate) use traffic::note as traffic_note;
+
+use crate::app::Session;
+use crate::app::controls::hashing::view::Owners;
+use crate::app::numbers::count_args;
+use crate::app::simulation::run::view::server_state::Members;
+use crate::protocol::internal::Message;
+use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::internal::button::Button;
+use crate::protocol::internal::card::{Card, CardKind};
+use crate::protocol::internal::keys::{KeysMessage, KeysPanelView};
+use crate::say::{Lang, text};
+
+pub(crate) fn draw(session: &Session, members: &Members) -> Option<KeysPanelView> {
+    let run = session.run.as_ref().filter(|_| session.shows_tab(ControlTab::Keys))?;
+    let (lang, panel) = (session.page.lang, &session.keys_panel);
+    let needs_owners = panel.selected.is_some() || !panel.preview.is_empty();
+    let owners = if needs_owners { Owners::of(session, members) } else { Owners::default() };
+    Some(KeysPanelView {
+        add: add::draw(session, run, &owners),
+        sector: panel.sector.map(|(first, last)| find::sector(lang, run, first, last)),
+        traffic: traffic::draw(session, run),
+    })
+}
+
+/// The field reports failed writes only while the card is about something else.
+pub(crate) fn omit_failures_on(card: &Card, panel: &mut KeysPanelView) {
+    if card.kind == CardKind::Keys {
+        panel.add.failures.clear();
+    }
+}
+
+fn button(
+    label: String,
+    message: KeysMessage,
+    commands: impl IntoIterator<Item = String>,
+) -> Button {
+    Button {
+        commands: commands.into_iter().collect(),
+        ..Button::new(label, Message::Keys(message))
+    }
+}
+
+/// A message with `$count` for its plural form and `$number` to print.
+fn counted(lang: Lang, id: &str, count: u32) -> String {
+    text(lang, id, &count_args(count))
+}

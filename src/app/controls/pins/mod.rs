@@ -1,0 +1,101 @@
+//! Pinned keys: which are pinned and selected. Their values are part of the run, and their names of the address.
+
+pub(crate) mod cut_off;
+pub(crate) mod request;
+pub(crate) mod view;
+
+use crate::app::address::query;
+use crate::app::simulation::ids::LabId;
+use crate::internal::key_set::display_name;
+use crate::shapes::spec::ContainerIx;
+use crate::teach::part_view::MAX_PINS;
+use std::mem::{replace, take};
+
+const DEFAULT_VALUE: &str = "paid";
+
+/// Each lab, and each part of a lesson, has its own pins.
+#[derive(PartialEq, Eq, Debug, Default)]
+pub(crate) struct Scope {
+    pub(crate) lab: Option<LabId>,
+    pub(crate) part: Option<usize>,
+    /// The keys that the lesson pins.
+    pub(crate) preset: Vec<Vec<u8>>,
+    /// The preset key that is selected initially.
+    pub(crate) first: Option<Vec<u8>>,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct Pins {
+    /// The oldest comes first. A key need not exist.
+    keys: Vec<Vec<u8>>,
+    selected: usize,
+    /// The replica that Read asks.
+    replica: Option<ContainerIx>,
+    /// The field "Value", once it is edited.
+    pub(crate) typed_value: Option<String>,
+    /// Whether Write also sends `WAIT`.
+    pub(crate) waits_for_replica: bool,
+    pub(crate) sent: Option<request::Sent>,
+    /// What the address asks for, until its run has opened.
+    pub(crate) requested: Option<Vec<Vec<u8>>>,
+    scope: Scope,
+    /// The pins of the scopes that were left in this visit.
+    earlier: Vec<(Scope, Vec<Vec<u8>>)>,
+}
+
+impl Pins {
+    pub(crate) fn selected(&self) -> Option<&[u8]> {
+        self.keys.get(self.selected).map(Vec::as_slice)
+    }
+
+    pub(crate) fn value(&self) -> &str {
+        self.typed_value.as_deref().unwrap_or(DEFAULT_VALUE)
+    }
+
+    /// Pins a key, if necessary in place of the oldest, and selects it.
+    pub(crate) fn pin(&mut self, key: &[u8]) {
+        if self.keys.iter().all(|it| it != key) {
+            self.keys.push(key.to_vec());
+            self.keys.drain(..self.keys.len().saturating_sub(MAX_PINS));
+        }
+        self.select(key, None);
+    }
+
+    pub(crate) fn select(&mut self, key: &[u8], replica: Option<ContainerIx>) {
+        if let Some(index) = self.keys.iter().position(|it| it == key) {
+            (self.selected, self.replica) = (index, replica);
+        }
+    }
+
+    pub(crate) fn unpin(&mut self, key: &[u8]) {
+        self.keys.retain(|it| it != key);
+        (self.selected, self.replica) = (0, None);
+    }
+
+    pub(crate) fn set(&mut self, keys: Vec<Vec<u8>>) {
+        (self.keys, self.selected, self.replica, self.sent) = (keys, 0, None, None);
+    }
+
+    pub(crate) fn enter(&mut self, scope: Scope) {
+        if scope == self.scope {
+            return;
+        }
+        let known = self.earlier.iter().position(|(it, _)| *it == scope);
+        let keys = known.map_or_else(|| scope.preset.clone(), |it| self.earlier.swap_remove(it).1);
+        self.earlier.push((replace(&mut self.scope, scope), take(&mut self.keys)));
+        self.set(keys);
+        self.scope.first.clone().into_iter().for_each(|key| self.select(&key, None));
+    }
+
+    /// The option `pin`, unless the page would open with these pins anyway.
+    pub(crate) fn address(&self) -> Option<(&'static str, String)> {
+        let keys = self.requested.as_ref().unwrap_or(&self.keys);
+        let names: Vec<_> = keys.iter().map(|it| display_name(it)).collect();
+        (*keys != self.scope.preset).then(|| ("pin", names.join(" ")))
+    }
+
+    /// The same as text, after a separator; empty without the option.
+    pub(crate) fn query(&self, separator: char) -> String {
+        self.address().map(|it| format!("{separator}{}", query(&[it]))).unwrap_or_default()
+    }
+}

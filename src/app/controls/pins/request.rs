@@ -1,0 +1,186 @@
+//! Writing, reading and deleting a pinned key with `redis-cli -c`, from the client's side of a partition.
+
+use crate::app::context::Context;
+use crate::app::controls::cluster_commands::{is_running, wait_until};
+use crate::app::controls::keys::{actions, requests};
+use crate::app::simulation::run::Run;
+use crate::internal::key_set::display_name;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::history::{ClientKind, Operation};
+use crate::sim::service::SlotAnswer;
+use crate::sim::{Action, ClientId, Place};
+use crate::teach::data_line::Words;
+use crate::words::quote::for_shell;
+use crate::words::{Millis, Reply, Slot, Time};
+
+/// A healthy replica has a write after this time, so a paused page does not show it as stale.
+const REPLICATION_TIME: Millis = Millis(5);
+/// The timeout of `WAIT`.
+const WAIT_TIMEOUT: Millis = Millis(500);
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Verb {
+    Write,
+    /// From this replica, or else from the master.
+    Read(Option<ContainerIx>),
+    Delete,
+}
+
+/// Where the client is.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Origin {
+    /// The node beside which it runs, if it is behind a partition.
+    pub(crate) beside: Option<ContainerIx>,
+    /// The node that the prompt leads to.
+    pub(crate) prompt: Option<ContainerIx>,
+}
+
+#[derive(Debug)]
+pub(crate) struct Request {
+    pub(super) key: Vec<u8>,
+    /// The node that the client connects to.
+    pub(super) node: ContainerIx,
+    pub(super) commands: Vec<Words>,
+    place: Place,
+    /// A cut-off master pauses time for a write, after which it goes on.
+    resumes_time: bool,
+    /// How long its reply is awaited before time runs.
+    timeout: Millis,
+}
+
+#[derive(Debug)]
+pub(crate) struct Sent {
+    pub(super) request: Request,
+    pub(super) client: ClientId,
+    action: (Time, Action),
+}
+
+impl Request {
+    /// The client connects to the prompt's node if that answers, and follows redirects from there.
+    pub(crate) fn new(
+        run: &Run,
+        origin: Origin,
+        key: &[u8],
+        verb: Verb,
+        value: &str,
+    ) -> Option<Request> {
+        let Origin { beside, prompt } = origin;
+        let (outside, access) = actions::access(run);
+        let answers = |ix: &ContainerIx| {
+            !matches!(run.world().answer_from(outside, *ix), SlotAnswer::Silent(_))
+                && run.world().node(*ix).is_some_and(|it| 1 < it.cluster().known())
+        };
+        let replica = if let Verb::Read(replica) = verb { replica } else { None };
+        let node = replica.or(beside).or(prompt.filter(answers));
+        let readonly = replica.filter(|_| access.is_cluster).map(|_| vec!["READONLY".into()]);
+        Some(Request {
+            key: key.to_vec(),
+            node: node.or(access.seeds.first().copied())?,
+            commands: readonly.into_iter().chain([command(run, key, verb, value)]).collect(),
+            place: beside.map_or(outside, Place::Container),
+            resumes_time: beside.is_some() && verb == Verb::Write,
+            timeout: requests::REPLY_TIMEOUT,
+        })
+    }
+
+    /// Appends a `WAIT` for one replica to the request.
+    pub(crate) fn waiting(mut self) -> Request {
+        self.commands.push(vec!["WAIT".into(), "1".into(), WAIT_TIMEOUT.0.to_string().into()]);
+        // Allow extra time, since a server only checks for timeouts ten times a second.
+        Request { timeout: Millis(2 * WAIT_TIMEOUT.0), ..self }
+    }
+
+    /// Keeps playback from resuming after the reply.
+    pub(crate) fn paused(self) -> Request {
+        Request { resumes_time: false, ..self }
+    }
+
+    /// The equivalent shell line.
+    pub(super) fn line(&self, run: &Run) -> Option<String> {
+        let line = |words: &Words| {
+            for_shell(&words.iter().map(|it| display_name(it)).collect::<Vec<_>>().join(" "))
+        };
+        let lines: Vec<_> = self.commands.iter().map(line).collect();
+        let cli = actions::cli(run, Some((self.place, self.node)))?;
+        Some(format!("printf '%s\\n' {} | {cli}", lines.join(" ")))
+    }
+
+    /// Waits briefly for the reply. If none comes, time runs.
+    pub(crate) fn send(self, cx: &mut Context<'_>) -> Option<Sent> {
+        let run = cx.run.as_ref()?;
+        let (at, job) =
+            (run.world().now(), requests::job(run, self.place, self.node, true, &self.commands));
+        let client = cx.act(job.clone())?.client?;
+        wait_until(cx, |world| {
+            let limit = if is_running(world, client) { self.timeout } else { REPLICATION_TIME };
+            at + limit <= world.now()
+        });
+        cx.playback.play_if(self.resumes_time || is_running(cx.run.as_ref()?.world(), client));
+        Some(Sent { request: self, client, action: (at, job) })
+    }
+}
+
+/// The node that a client with a slot map would ask. It begins with `seed`, and reloads its map after `CLUSTERDOWN`.
+pub(crate) fn mapped_master(
+    run: &Run,
+    slot: Slot,
+    seed: Option<ContainerIx>,
+) -> Option<ContainerIx> {
+    let (world, known) = (run.world(), last_master(run, slot).or(seed));
+    let is_down = known.and_then(|it| world.node(it)).is_some_and(|it| !it.cluster().state_ok());
+    is_down.then(|| world.service().of(slot).owner).flatten().or(known)
+}
+
+/// The master that answered last. `ASK` does not change a map, and neither does a read from a replica.
+fn last_master(run: &Run, slot: Slot) -> Option<ContainerIx> {
+    let all =
+        || run.world().history().operations().rev().filter(|it| it.kind == ClientKind::RedisCli);
+    let is_readonly = |client| {
+        all().any(|it| it.client == client && it.command[0].eq_ignore_ascii_case(b"readonly"))
+    };
+    let last = all().find(|it| it.slot() == Some(slot) && !is_readonly(it.client))?;
+    last.attempts.iter().find(|it| it.error_code() != Some("MOVED"))?.node
+}
+
+fn command(run: &Run, key: &[u8], verb: Verb, value: &str) -> Words {
+    let details = run.find_key(key);
+    let expires = details.as_ref().is_some_and(|it| it.expires.is_some());
+    let (name, arguments): (&str, &[&str]) = match (verb, details.and_then(|it| it.type_name)) {
+        (Verb::Write, _) if expires => ("SET", &[value, "KEEPTTL"]),
+        (Verb::Write, _) => ("SET", &[value]),
+        (Verb::Delete, _) => ("DEL", &[]),
+        (Verb::Read(_), Some("list")) => ("LRANGE", &["0", "9"]),
+        (Verb::Read(_), Some("set")) => ("SMEMBERS", &[]),
+        (Verb::Read(_), Some("hash")) => ("HGETALL", &[]),
+        (Verb::Read(_), Some("zset")) => ("ZRANGE", &["0", "9"]),
+        (Verb::Read(_), Some("stream")) => ("XRANGE", &["-", "+", "COUNT", "10"]),
+        (Verb::Read(_), _) => ("GET", &[]),
+    };
+    [name.into(), key.to_vec()].into_iter().chain(arguments.iter().map(|&it| it.into())).collect()
+}
+
+impl Sent {
+    /// False after an Undo or a rewind.
+    pub(super) fn has_happened(&self, run: &Run) -> bool {
+        run.timeline().actions_played().contains(&self.action)
+    }
+
+    /// How many replicas its `WAIT` has reported.
+    pub(super) fn confirmations(&self, run: &Run) -> Option<i64> {
+        let all = run.world().history().operations().rev();
+        let mut own = all
+            .take_while(|it| self.action.0 <= it.started_at)
+            .filter(|it| it.client == self.client);
+        match own.find(|it| it.command[0].eq_ignore_ascii_case(b"wait"))?.reply()? {
+            Reply::Int(count) => Some(*count),
+            _ => None,
+        }
+    }
+
+    /// The command on the key, once the client has begun it.
+    pub(super) fn operation<'a>(&self, run: &'a Run) -> Option<&'a Operation> {
+        let all = run.world().history().operations().rev();
+        all.take_while(|it| self.action.0 <= it.started_at)
+            .find(|it| it.client == self.client && it.slot().is_some())
+    }
+}

@@ -1,0 +1,148 @@
+//! View data for pinned keys: the strip, and their labels on the ring.
+
+mod copies;
+mod rows;
+mod wording;
+
+use super::request::Verb;
+use crate::app::Session;
+use crate::app::simulation::requests::text::argument;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::view::server_state::Members;
+use crate::protocol::internal::Message;
+use crate::protocol::internal::bar::Section;
+use crate::protocol::internal::button::Button;
+use crate::protocol::internal::pins::{CopyRow, PinnedKeyView, PinsMessage, PinsView, Tone};
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::hashing::HashMsg;
+use crate::protocol::page::Topic;
+use crate::say::{text, word};
+use crate::teach::part_view::{Control, Detail};
+use crate::words::Slot;
+use copies::{Copies, CopyState};
+
+/// A pinned key's name on the ring.
+pub(crate) struct RingLabel {
+    pub(crate) key: Vec<u8>,
+    pub(crate) is_selected: bool,
+    pub(crate) tone: Tone,
+    /// A second line, if only the master has the value.
+    pub(crate) detail: Option<String>,
+}
+
+fn shown(session: &Session) -> &[Vec<u8>] {
+    if session.navigation.topic == Topic::Failover { &session.pins.keys } else { &[] }
+}
+
+pub(crate) fn ring_labels(session: &Session, run: &Run, members: &Members) -> Vec<RingLabel> {
+    shown(session).iter().map(|key| ring_label(session, run, members, key)).collect()
+}
+
+#[inline(never)]
+fn ring_label(session: &Session, run: &Run, members: &Members, key: &[u8]) -> RingLabel {
+    let (lang, copies) = (session.page.lang, Copies::of(run, members, key).all);
+    let detail = copies.split_first().and_then(|(master, others)| {
+        let lag = others.iter().all(|it| matches!(it.state, CopyState::Stale | CopyState::Missing));
+        let value = wording::summary(lang, master.value.filter(|_| lag && !others.is_empty())?);
+        let args = [("value", value.into()), ("who", run.name_of(master.node).into())];
+        Some(text(lang, "pin-only-on", &args))
+    });
+    RingLabel {
+        key: key.to_vec(),
+        is_selected: session.pins.selected() == Some(key),
+        tone: copies.iter().map(|it| wording::state(it.state).1).max().unwrap_or_default(),
+        detail,
+    }
+}
+
+pub(crate) fn draw(session: &Session, members: &Members) -> Option<PinsView> {
+    let key = shown(session).get(session.pins.selected)?;
+    Some(strip(session, session.run.as_ref()?, members, key))
+}
+
+#[inline(never)]
+fn strip(session: &Session, run: &Run, members: &Members, selected: &[u8]) -> PinsView {
+    let (lang, pins) = (session.page.lang, &session.pins);
+    let hides_slot = session.class.part_view().is_some_and(|it| it.hides(Detail::Slots));
+    let key_view = |key: &Vec<u8>| PinnedKeyView {
+        key: key.clone(),
+        name: argument(key),
+        slot: if hides_slot {
+            String::new()
+        } else {
+            text(lang, "find-key-slot", &[("slot", Slot::of(key).to_string().into())])
+        },
+        is_selected: key == selected,
+        rows: rows::draw(session, run, members, key),
+        menu: menu(session, key),
+    };
+    let keys: Vec<_> = pins.keys.iter().map(key_view).collect();
+    let read_choices = read_choices(session, selected, &keys[pins.selected].rows);
+    let read = read_choices.iter().find(|it| it.is_on).or(read_choices.first());
+    let sent = pins.sent.as_ref().filter(|it| it.request.key == selected && it.has_happened(run));
+    PinsView {
+        keys,
+        value: pins.value().to_owned(),
+        write: session.can_write_pin().then(|| write_button(session, run, selected)),
+        read: read.map(|it| Button { label: word(lang, "pin-read"), ..it.clone() }),
+        read_choices,
+        command: sent.map(wording::commands).unwrap_or_default(),
+        reply: sent.map(|it| wording::reply(lang, run, it)).unwrap_or_default(),
+    }
+}
+
+fn request_button(session: &Session, label: String, key: &[u8], verb: Verb) -> Button {
+    let message = match verb {
+        Verb::Write => PinsMessage::Write,
+        Verb::Read(replica) => PinsMessage::Read(replica),
+        Verb::Delete => PinsMessage::Delete(key.to_vec()),
+    };
+    let line = session.pin_request(key, verb).and_then(|it| it.line(session.run.as_ref()?));
+    Button { commands: Vec::from_iter(line), ..Button::new(label, Message::Pins(message)) }
+}
+
+/// `SET` would replace a value of another type.
+fn write_button(session: &Session, run: &Run, key: &[u8]) -> Button {
+    let (lang, label) = (session.page.lang, word(session.page.lang, "pin-write"));
+    match run.find_key(key).and_then(|it| it.type_name) {
+        None | Some("string") => request_button(session, label, key, Verb::Write),
+        Some(name) => {
+            let reason = text(lang, "pin-other-type", &[("type", name.into())]);
+            Button { label, reason, ..Button::default() }
+        }
+    }
+}
+
+fn read_choices(session: &Session, key: &[u8], rows: &[CopyRow]) -> Vec<Button> {
+    if !session.can_send_to_pin() {
+        return Vec::new();
+    }
+    let lang = session.page.lang;
+    let master = request_button(session, word(lang, "pin-read-master"), key, Verb::Read(None));
+    let replicas = rows.iter().filter(|it| it.is_replica).flat_map(|it| &it.nodes).map(|node| {
+        let label = text(lang, "pin-read-replica", &[("who", node.tag.name.as_str().into())]);
+        Button {
+            is_on: node.is_selected,
+            ..request_button(session, label, key, Verb::Read(Some(node.ix)))
+        }
+    });
+    [master].into_iter().chain(replicas).collect()
+}
+
+fn menu(session: &Session, key: &[u8]) -> Vec<Button> {
+    let label = |id| word(session.page.lang, id);
+    let name = str::from_utf8(key).ok().filter(|it| !it.contains(char::is_control));
+    let button = |id, message| Button::new(label(id), Message::Pins(message));
+    let items = [
+        name.filter(|_| session.sections().has(Section::Links))
+            .map(|it| Button::new(label("topic-hash"), Msg::Hash(HashMsg::Show(it.into())))),
+        session
+            .class
+            .allows(Control::Slots)
+            .then(|| button("pin-move", PinsMessage::Move(key.to_vec()))),
+        (session.can_pin() || session.class.allows(Control::Prompt))
+            .then(|| request_button(session, label("keys-delete"), key, Verb::Delete)),
+        session.can_pin().then(|| button("pin-unpin", PinsMessage::Unpin(key.to_vec()))),
+    ];
+    items.into_iter().flatten().collect()
+}

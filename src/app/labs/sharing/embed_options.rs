@@ -1,0 +1,63 @@
+//! What an author chooses for the lab in their article. Absent: the lines that come of it (`sharing::view::embed_snippets`).
+
+#[doc(hidden)]
+pub use slotlab_protocol::msg::embedding::Pick;
+pub use slotlab_protocol::msg::embedding::{EmbedMsg, LoadWhen};
+
+use super::article_script::REPLAY;
+use crate::protocol::article::Article;
+use crate::say::Lang;
+use std::cell::OnceCell;
+
+/// The height of an embed that is as high as its content.
+pub(crate) const AUTO_HEIGHT: u32 = 0;
+
+/// All choices; they last for the visit.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Embedding {
+    /// What the frame will be asked for.
+    pub article: Article,
+    /// When it starts; None until somebody says.
+    pub launch: Option<LoadWhen>,
+    /// In pixels; 0 for the height of its content.
+    pub height: u32,
+    /// How a lesson or a replay looks at first, once a view has asked: it has to be played for that.
+    pub first_sketch: OnceCell<String>,
+}
+
+impl Embedding {
+    /// The first minute's `steps` would lead away from anything that the author did.
+    pub(crate) fn new(lang: Lang, steps: bool) -> Embedding {
+        let article = Article { lang: Some(lang), steps, ..Article::default() };
+        Embedding { article, launch: None, height: AUTO_HEIGHT, first_sketch: OnceCell::new() }
+    }
+
+    pub(crate) fn pick(&mut self, pick: EmbedMsg) {
+        if matches!(pick, EmbedMsg::Beginning | EmbedMsg::Lesson(_)) {
+            self.first_sketch.take();
+        }
+        let article = &mut self.article;
+        match pick {
+            EmbedMsg::Moment => (article.at, article.lesson) = (String::new(), String::new()),
+            EmbedMsg::Beginning => (article.at, article.lesson) = (REPLAY.into(), String::new()),
+            EmbedMsg::Lesson(name) => {
+                // A lesson needs more height for its text.
+                if article.lesson.is_empty() && self.height != AUTO_HEIGHT {
+                    self.height = 600;
+                }
+                (article.at, article.lesson) = (String::new(), name);
+            }
+            EmbedMsg::Launch(launch) => self.launch = Some(launch),
+            EmbedMsg::Control(control) if article.without.contains(&control) => {
+                article.without.retain(|other| *other != control);
+            }
+            EmbedMsg::Control(control) => article.without.push(control),
+            EmbedMsg::Story => article.ring_alone ^= true,
+            EmbedMsg::Steps => article.steps ^= true,
+            EmbedMsg::Task(task) => article.task = task,
+            EmbedMsg::Height(height) => self.height = height,
+            EmbedMsg::Lang(lang) => article.lang = lang,
+            EmbedMsg::Theme(theme) => article.theme = theme,
+        }
+    }
+}

@@ -1,0 +1,40 @@
+//! The moment that a window showed last, for its next load.
+//!
+//! To write down a run takes time, so while only its clock moves that is done seldom. This note is so small that each
+//! frame can have one. Invariant: it counts only for the run and the acts that it was made with, and only forwards;
+//! then the moment follows from what was kept, and from nothing else.
+
+use crate::app::effects::{BrowserState, Effect};
+use crate::app::labs::store::LabStore;
+use crate::app::simulation::ids::RunRef;
+use crate::app::simulation::run::Run;
+use crate::words::from_json;
+use serde::{Deserialize, Serialize};
+
+const KEY: &str = "shown";
+
+#[derive(Debug, Serialize, Deserialize)]
+struct ShownMoment {
+    spot: RunRef,
+    /// The number of user actions in the run.
+    acts: usize,
+    /// Virtual microseconds since its start.
+    at: u64,
+}
+
+/// The effect that stores the run's cursor time.
+pub(crate) fn note(run: &Run, spot: RunRef) -> Effect {
+    let at = run.world().now().micros_since(run.start());
+    let shown = ShownMoment { spot, acts: run.user_actions(), at };
+    Effect::Note { key: KEY.into(), value: serde_json::to_string(&shown).ok() }
+}
+
+/// Makes the saved run open at the noted time. Returns `None` if there is no valid note for it.
+pub(crate) fn restore(lab_store: &mut LabStore, kept: &BrowserState) -> Option<()> {
+    let ShownMoment { spot, acts, at } = from_json(kept.noted.get(KEY)?).ok()?;
+    let mut runs = lab_store.get_mut(spot.lab)?.runs.iter_mut();
+    let run = runs.find(|run| (run.nth, run.acts) == (spot.run, acts))?;
+    run.clock = run.clock.checked_add_unsigned(at.checked_sub(run.at)?)?;
+    run.at = at;
+    Some(())
+}

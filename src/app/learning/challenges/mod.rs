@@ -1,0 +1,46 @@
+//! The list of challenges, the course's end and shared challenges: which is open, and the link that was received.
+
+pub(crate) mod received;
+mod record;
+pub(crate) mod view;
+
+pub(crate) use record::{Revision, current_mistake};
+
+use crate::app::effects::BrowserState;
+use crate::app::lessons::course_progress::ChallengeScreen;
+use crate::app::simulation::ids::LabId;
+use crate::words::from_json;
+use received::Received;
+
+#[derive(Debug, Default)]
+pub(crate) struct Challenges {
+    /// What is shown in place of the dialog Lessons.
+    pub(crate) screen: Option<ChallengeScreen>,
+    /// Whether the link to share covers `screen`, or else the open challenge.
+    pub(crate) is_sharing: bool,
+    pub(crate) includes_solution: bool,
+    /// Whether the dialog Lessons was open after the previous message.
+    pub(crate) was_open: bool,
+    pub(crate) received: Option<Box<Received>>,
+    /// The state of the open part whose results were saved last.
+    pub(crate) recorded: Option<Revision>,
+}
+
+impl Challenges {
+    pub(crate) fn restore(kept: &BrowserState) -> Challenges {
+        let saved = kept.noted.get(received::STORAGE_KEY);
+        let received = saved.and_then(|it| from_json(it).ok().map(Received::new));
+        Challenges { received, ..Challenges::default() }
+    }
+
+    /// Whether this lab plays a shared solution.
+    pub(crate) fn is_watched(&self, lab: LabId) -> bool {
+        self.received.as_ref().is_some_and(|it| it.saved.watched == Some(lab))
+    }
+
+    /// Whether a shared solution needs frames to be scored.
+    pub(crate) fn is_replaying(&self) -> bool {
+        self.screen == Some(ChallengeScreen::Received)
+            && self.received.as_ref().is_some_and(|it| it.replay.is_some())
+    }
+}

@@ -1,0 +1,107 @@
+//! Saves the best score and the mistakes of the open part. Assigned work is left out: a class may share a browser.
+
+use crate::app::lessons::handler::LessonHandler;
+use crate::app::lessons::query::LessonState;
+use crate::app::lessons::saved_progress::results::{BestScore, SavedChallenge, SavedMistake};
+use crate::app::lessons::{Lessons, PartPhase, When};
+use crate::protocol::view::rich::Rich;
+use crate::say::{Arg, Lang, text};
+use crate::teach::{ParsedLesson, Task};
+
+/// Changes whenever there may be a new result.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) struct Revision {
+    run: u64,
+    part: usize,
+    phase: PartPhase,
+    score: Option<u64>,
+    hints: usize,
+    answers: usize,
+}
+
+impl Revision {
+    /// None outside of self-study.
+    pub(crate) fn of(state: LessonState<'_>) -> Option<Revision> {
+        state.visit.filter(|visit| visit.is_self_study())?;
+        let at = state.class.at.as_ref()?;
+        Some(Revision {
+            run: at.life,
+            part: at.part,
+            phase: at.stage,
+            score: state.best_score(),
+            hints: at.hints,
+            answers: at.answers.answers.len(),
+        })
+    }
+}
+
+impl Lessons {
+    /// The whole challenge whose scored part is open, also as a step of the course.
+    pub(crate) fn open_challenge(&self) -> Option<&ParsedLesson> {
+        let (lesson, at) = self.open_lesson().filter(|it| it.0.challenge.is_some())?;
+        self.named(lesson.source_id()).filter(|_| at.part == 0 && at.presented.is_none())
+    }
+}
+
+impl LessonState<'_> {
+    /// What the learner has reached in this visit of the open challenge, and that challenge's name.
+    pub(crate) fn challenge_result(self) -> Option<(String, SavedChallenge)> {
+        let (id, at) = (&self.class.open_challenge()?.id, self.class.at.as_ref()?);
+        let Task::Exercise(exercise) = &self.part()?.task else { return None };
+        let has_seen_solution = exercise.hints_before_solution() < at.hints
+            || self.class.results().challenges.get(id).is_some_and(|it| it.has_seen_solution);
+        let best = self.best_score().map(|score| BestScore {
+            score,
+            is_assisted: has_seen_solution,
+            solution: self.best_solution().map(|it| it.to_text()),
+        });
+        Some((id.clone(), SavedChallenge { best, has_seen_solution }))
+    }
+}
+
+/// A wrong prediction or answer in the open step of the course, or a `mistake` line that holds.
+pub(crate) fn current_mistake(state: LessonState<'_>, lang: Lang) -> Option<String> {
+    let filled = |it: &str| Rich::marked(&state.filled(lang, When::Now, it));
+    let (part, at) = (state.part()?, state.class.course_step().and(state.class.at.as_ref())?);
+    let quoted = |choice: &str| Arg::from(filled(choice.trim_end_matches('.')).to_text());
+    if let (Task::Predict(predict), PartPhase::Seen(seeing)) = (&part.task, at.stage)
+        && let Some((guess, _)) = seeing.guess.zip(seeing.happened).filter(|it| it.0 != it.1)
+    {
+        let guess = quoted(&predict.choices.get(guess)?.0);
+        return Some(text(lang, "ending-predicted", &[("answer", guess)]));
+    }
+    let why = part.follow_up().zip(at.why).filter(|(why, answer)| why.right != *answer);
+    let chosen = why.and_then(|(why, answer)| why.choices.get(answer)).map(|it| quoted(it));
+    let typed = state.questions().iter().filter(|it| !it.is_right).find_map(|it| it.answer);
+    Some(text(lang, "ending-answered", &[("answer", chosen.or(typed.map(Arg::from))?)]))
+}
+
+impl LessonHandler<'_> {
+    pub(crate) fn save_challenge(&mut self, id: String, result: SavedChallenge) {
+        if result != SavedChallenge::default()
+            && self.class.results_mut().challenges.entry(id).or_default().merge(result)
+        {
+            self.persist_progress();
+        }
+    }
+
+    /// Saves a mistake in the open step of the course. Without one, a right answer clears the saved mistake.
+    pub(crate) fn save_mistake(&mut self, text: Option<String>) -> Option<()> {
+        let step = self.class.course.name_of(self.class.course_step()?)?;
+        let (at, saved) = (self.class.at.as_ref()?, self.class.results().mistake(&step));
+        let is_answered = match at.stage {
+            PartPhase::Seen(seeing) => seeing.guess.is_some(),
+            phase => phase.is_over(),
+        };
+        let is_corrected = is_answered
+            && self.class.pending_follow_up().is_none()
+            && saved.is_some_and(|it| it.text.is_some());
+        if text.is_some() || is_corrected {
+            let date = self.date.max(saved.map_or(0, |it| it.date.saturating_add(1)));
+            let (lang, run) = (self.cx.page.lang.tag().into(), at.life);
+            self.class.results_mut().mistakes.insert(step, SavedMistake { text, lang, run, date });
+            self.persist_progress();
+        }
+        Some(())
+    }
+}

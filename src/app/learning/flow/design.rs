@@ -1,0 +1,293 @@
+//! The design editor's messages: edits a draft, builds it into the run, tests it, and saves the course's design.
+
+use crate::app::Session;
+use crate::app::controls::keys::address::KeysRequest;
+use crate::app::effects::Effect;
+use crate::app::labs::store::LabStoreMsg;
+use crate::app::lessons::PartPhase;
+use crate::app::lessons::design::playback::FailurePlayback;
+use crate::app::lessons::design::{DesignTask, Test, saved};
+use crate::app::lessons::handler::PART_START_GAP;
+use crate::app::simulation::ids::LabId;
+use crate::app::simulation::run::Run;
+use crate::app::tools::builder::ARCHIVE;
+use crate::app::tools::builder::design_edit;
+use crate::design::{Design, DesignSpec};
+use crate::protocol::internal::design::{DesignMessage, Item, Target};
+use crate::protocol::internal::keys::TrafficMode;
+use crate::protocol::page::{StageKind, Topic};
+use crate::timeline::BranchId;
+use crate::what_if::failure_test::FailureTest;
+
+/// An edit is drawn first, and quick edits are built once. In wall microseconds.
+const BUILD_DELAY_US: u64 = 300_000;
+/// The number of events that one frame simulates in a copy of the run. They take a few milliseconds.
+const EVENTS_PER_FRAME: u32 = 10_000;
+
+#[inline(never)]
+pub(crate) fn update(session: &mut Session, message: DesignMessage) -> Option<()> {
+    let is_builder = session.navigation.topic == Topic::Build;
+    match message {
+        DesignMessage::Select(port) if is_builder => session.builder.select(Item::Node(port)),
+        DesignMessage::Select(_) => {}
+        DesignMessage::Drop(item, target) if is_builder => {
+            let (builder, mut cx) = session.builder();
+            builder.drop_item(item, target, &mut cx);
+        }
+        DesignMessage::Drop(item, target) => {
+            if !spec(session)?.is_fixed
+                || matches!((item, target), (Item::Node(_), Target::Master(_)))
+            {
+                set_draft(session, design_edit::dropped(draft(session)?, item, target)?);
+            }
+        }
+        DesignMessage::Set(index, value) => {
+            let mut design = draft(session)?.clone();
+            design.set(spec(session)?.settings.get(index)?.0, value);
+            set_draft(session, design);
+        }
+        DesignMessage::Test => start_test(session)?,
+        DesignMessage::Play(index) => play(session, index)?,
+        DesignMessage::Step(step) => session.design.test_mut()?.playback.as_mut()?.pause_at(step),
+        DesignMessage::TogglePlay => session.design.test_mut()?.playback.as_mut()?.toggle(),
+        DesignMessage::Close => {
+            session.design.test_mut()?.playback = None;
+            session.effects.push(Effect::Focus("design-results"));
+        }
+        DesignMessage::OpenSaved => open_saved(session)?,
+        DesignMessage::ExportSaved => {
+            let files = session.class.results().design()?.files(session.page.lang);
+            let files = files.iter().map(|(path, text)| (path.to_owned(), text.to_owned()));
+            session.effects.push(Effect::Pack { name: ARCHIVE.into(), files: files.collect() });
+        }
+    }
+    Some(())
+}
+
+/// Runs after every message. Keeps the design task in step with the open lesson part.
+pub(crate) fn follow(session: &mut Session) {
+    if session.class.at.is_none() || session.class.is_headless || follow_task(session).is_none() {
+        session.design.task = None;
+    }
+}
+
+/// None if the open part has neither an editor nor failures.
+#[inline(never)]
+fn follow_task(session: &mut Session) -> Option<()> {
+    let part =
+        session.lesson_state().part().filter(|it| it.design.is_some() || it.failures.is_some())?;
+    let (run, at) = (session.run.as_ref()?, session.class.at.as_ref()?);
+    let (subject, position) = ((run.instance_id(), at.part), Some(position(run)));
+    let has_restarted = part.design.is_some() && at.design.is_none();
+    match session.design.task.as_ref().filter(|it| it.subject == subject && !has_restarted) {
+        Some(task) if task.position == position => {}
+        task => {
+            let is_changed = task.is_some();
+            session.design.task =
+                Some(Box::new(DesignTask { subject, position, ..DesignTask::default() }));
+            adopt_run(session, is_changed);
+        }
+    }
+    if draft(session).is_some() {
+        session.playback.pause();
+    }
+    Some(())
+}
+
+/// A part has opened, or else something other than the editor has changed its run.
+fn adopt_run(session: &mut Session, is_changed: bool) -> Option<()> {
+    if is_changed && session.lesson_state().part()?.failures.is_some() {
+        session.lessons().reopen();
+    }
+    let (run, at) = (session.run.as_ref()?, session.class.at.as_ref()?);
+    let (begin, is_solved) = (at.begin()?, at.stage == PartPhase::Solved);
+    if let Some(spec) = spec(session) {
+        let mut built = Design::of(run.world());
+        built.iter_mut().for_each(|it| it.hosts = it.hosts.max(spec.hosts));
+        let has_acted = run.acts_since(&begin.mark, begin.at).is_some_and(|it| !it.is_empty());
+        let known =
+            at.design.clone().filter(|_| !is_changed).or(built.clone().filter(|_| has_acted));
+        let design = known.unwrap_or_else(|| spec.first_draft(run.world()));
+        let is_outdated =
+            !is_solved && !is_changed && built.map_or(!design.nodes.is_empty(), |it| it != design);
+        session.design.task.as_mut()?.build_in_us = is_outdated.then_some(BUILD_DELAY_US);
+        session.class.at.as_mut()?.design = Some(design);
+    }
+    // Results are not stored, so a reload computes them again.
+    if is_solved { start_test(session) } else { None }
+}
+
+fn position(run: &Run) -> (BranchId, usize) {
+    (run.timeline().current_branch(), run.timeline().actions_played().len())
+}
+
+fn spec(session: &Session) -> Option<&DesignSpec> {
+    session.lesson_state().part()?.design.as_ref()
+}
+
+/// Whether the stage shows the editor or a tested failure, and not the step's run.
+pub(crate) fn shows_board(session: &Session) -> bool {
+    session.design.task.is_some() && (spec(session).is_some() || session.design.is_playing())
+}
+
+pub(crate) fn draft(session: &Session) -> Option<&Design> {
+    session.class.at.as_ref()?.design.as_ref()
+}
+
+/// Takes an edited draft, unless it exceeds the task's limits.
+#[inline(never)]
+pub(crate) fn set_draft(session: &mut Session, design: Design) -> Option<()> {
+    let error = spec(session)?.check_limits(&design).err();
+    let (task, at) = (session.design.task.as_mut()?, session.class.at.as_mut()?);
+    task.error = error;
+    if task.error.is_none() && at.design.as_ref() != Some(&design) {
+        (at.design, task.test, task.build_in_us) = (Some(design), None, Some(BUILD_DELAY_US));
+        session.lessons().reopen();
+        session.shelf.schedule_save();
+    }
+    Some(())
+}
+
+/// Replaces the work in the open part by the actions that build the draft.
+fn build(session: &mut Session) -> Option<()> {
+    let (design, keys) = (draft(session)?.clone(), spec(session)?.keys.clone());
+    let begin = session.class.at.as_ref()?.begin()?;
+    let (task, run) = (session.design.task.as_mut()?, session.run.as_mut()?);
+    let start = task.start.get_or_insert_with(|| {
+        run.rewind_to_mark(&begin.mark);
+        run.refresh_derived_state();
+        run.seek(begin.at + PART_START_GAP);
+        run.duplicate()
+    });
+    *run = start.duplicate();
+    // An incomplete draft is reported only when it is tested.
+    if design.validate().is_ok()
+        && let Err(error) = run.build_design(&design, keys.as_ref())
+    {
+        task.error = Some(error);
+    }
+    (task.position, task.build_in_us) = (Some(position(run)), None);
+    session.class.at.as_mut()?.looked = (BranchId(0), 0, 0);
+    session.design.has_replaced_run = true;
+    session.design.revision += 1;
+    session.past.done.clear();
+    session.past.undone.clear();
+    session.lessons().reopen();
+    session.playback_handler().follow_cursor();
+    session.shelf.schedule_save();
+    Some(())
+}
+
+fn start_test(session: &mut Session) -> Option<()> {
+    let task = session.design.task.as_mut()?;
+    if task.error.take().is_some() || task.build_in_us.is_some() {
+        build(session);
+    }
+    let (state, run) = (session.lesson_state(), session.run.as_ref()?);
+    let failures = FailureTest::new(run.world(), &run.hosts(), state.part()?.failures.as_ref()?);
+    let test = Test { failures, solution: state.candidate(), playback: None };
+    let checked = spec(session).zip(draft(session));
+    let error = checked
+        .and_then(|(spec, it)| spec.check(it).and_then(|()| spec.check_world(run.world())).err());
+    let task = session.design.task.as_mut()?;
+    task.error = task.error.take().or(error);
+    task.test = task.error.is_none().then_some(test);
+    Some(())
+}
+
+/// The lesson line `test`, which returns when the results are there.
+#[inline(never)]
+pub(crate) fn run_test(session: &mut Session) {
+    follow(session);
+    start_test(session);
+    while session.design.is_working() {
+        advance_frame(session, 0);
+    }
+}
+
+/// A frame: builds an edited draft, tests or simulates for one slice, or plays on.
+#[inline(never)]
+pub(crate) fn advance_frame(session: &mut Session, elapsed_us: u64) -> Option<()> {
+    if let Some(left) = &mut session.design.task.as_mut()?.build_in_us {
+        *left = left.saturating_sub(elapsed_us);
+        return if *left == 0 { build(session) } else { None };
+    }
+    let test = session.design.test_mut()?;
+    match &mut test.playback {
+        Some(playback) if !playback.is_ready() => {
+            playback.advance(EVENTS_PER_FRAME);
+            if session.page.still {
+                playback.pause_at(usize::MAX);
+            }
+        }
+        _ if !test.failures.is_done() => {
+            test.failures.advance(EVENTS_PER_FRAME);
+            if test.failures.is_done() {
+                finish_test(session);
+            }
+        }
+        Some(playback) => {
+            let has_stepped = playback.tick(elapsed_us);
+            session.design.revision += u64::from(has_stepped);
+        }
+        None => {}
+    }
+    Some(())
+}
+
+fn finish_test(session: &mut Session) -> Option<()> {
+    let test = session.design.test()?;
+    if let Some(index) = test.failures.first_failure() {
+        session.lessons().reject();
+        session.effects.push(Effect::See("design-played"));
+        return play(session, index);
+    }
+    let Some(solution) = test.solution.clone() else {
+        return session.lessons().record_passed_test();
+    };
+    session.lessons().accept(solution);
+    session.shelf.schedule_save();
+    if session.class.course_step().is_some() && !spec(session)?.is_fixed {
+        let (design, previous) = (draft(session)?.clone(), session.class.results().design());
+        let lab = saved::store(&mut session.shelf, &design, previous.as_ref(), session.page.lang);
+        session.persist_lab(lab);
+        session.class.results_mut().set_design(&design, session.shelf.date());
+        session.lessons().persist_progress();
+    }
+    Some(())
+}
+
+fn play(session: &mut Session, index: usize) -> Option<()> {
+    let test = session.design.test_mut()?;
+    let result = test.failures.results().get(index)?.1.as_ref()?;
+    test.playback = Some(FailurePlayback::new(index, result, test.failures.world()));
+    Some(())
+}
+
+fn saved_lab(session: &Session) -> Option<LabId> {
+    Some(saved::find(&session.shelf, &session.class.results().design()?, session.page.lang)?.0)
+}
+
+/// A project holds no data, so the course's design gets the sample keys while nothing was done in it.
+#[inline(never)]
+pub(crate) fn prepare_saved(session: &mut Session, lab: LabId) {
+    if saved_lab(session) != Some(lab) {
+        return;
+    }
+    // Whoever has built it is past the first tour.
+    session.steps.dismiss_first_tour(&mut session.effects);
+    if session.shelf.get(lab).is_some_and(|it| it.runs.iter().all(|run| run.acts == 0)) {
+        session.play_at_once();
+        session.keys_panel.requested = Some(KeysRequest { keys: None, traffic: TrafficMode::Off });
+    }
+}
+
+fn open_saved(session: &mut Session) -> Option<()> {
+    let lab = saved_lab(session)?;
+    session.leave_lesson();
+    session.play_at_once();
+    session.show_dialog(None);
+    session.on_lab_store_message(LabStoreMsg::Go(lab));
+    session.navigation.show_cluster(StageKind::Hosts);
+    Some(())
+}

@@ -1,0 +1,122 @@
+//! Runs a lesson's [`NodeLine`] with the commands of the Nodes panel, until its change is over.
+
+use crate::app::Session;
+use crate::app::context::Context;
+use crate::app::controls::cluster_commands::{self, is_running};
+use crate::app::controls::nodes::add::add;
+use crate::app::controls::nodes::cluster::{self, Blocker};
+use crate::app::controls::nodes::form::{FormError, MoveForm, error_text};
+use crate::app::controls::{drain, open_slots};
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::operations::sample::{Transfer, open_transfers};
+use crate::protocol::internal::nodes::Role;
+use crate::say::{text, word};
+use crate::shapes::spec::ContainerIx;
+use crate::sim::ClientId;
+use crate::teach::node_line::NodeLine;
+use crate::words::Millis;
+
+const POLL: Millis = Millis(100);
+/// Two simulated minutes.
+const MAX_POLLS: usize = 1_200;
+
+/// An error says in the page's language why the change was not made.
+#[inline(never)]
+pub(crate) fn perform(session: &mut Session, line: NodeLine) -> Result<(), String> {
+    settle(session, None);
+    let is_step = matches!(line, NodeLine::MoveNextKey | NodeLine::FinishMove);
+    match session.layout_blocker() {
+        // A replica can move while other nodes are down.
+        _ if matches!(line, NodeLine::Replicate { .. }) => {}
+        Some(Blocker::OpenSlots) if is_step => {}
+        Some(blocker) => return Err(blocker.text(session)),
+        None => {}
+    }
+    let done = match line {
+        NodeLine::AddMaster => program(session, |cx| add(cx, Role::Master)),
+        NodeLine::AddReplica { master } => {
+            let role = Role::Replica(Some(find(session, &master)?));
+            program(session, |cx| add(cx, role))
+        }
+        NodeLine::Rebalance => command(session, |run| cluster::rebalance_command(run.world())),
+        NodeLine::Remove { node } => {
+            let node = find(session, &node)?;
+            let has_slots = session.run.iter().any(|run| drain::has_slots(run.world(), node));
+            // The first call moves the node's slots away, or removes the node if it has none. Once its slots are gone,
+            // the second call removes it.
+            let first = program(session, |cx| drain::advance(cx, node));
+            if has_slots && session.run.iter().any(|run| drain::is_drained(run.world(), node)) {
+                program(session, |cx| drain::advance(cx, node))
+            } else {
+                first
+            }
+        }
+        NodeLine::Replicate { node, master } => {
+            let (node, master) = (find(session, &node)?, find(session, &master)?);
+            replicate(session, node, master)
+        }
+        NodeLine::MoveSlots { first, last, to, is_key_by_key } => {
+            let form = MoveForm::new(first.number(), last.number(), Some(find(session, &to)?));
+            let Some(run) = &session.run else { return Ok(()) };
+            match form.transfer(run) {
+                Ok(transfer) if is_key_by_key => {
+                    open_slots::open(&mut session.context(), &transfer)
+                }
+                Ok(transfer) => open_slots::finish(&mut session.context(), &transfer),
+                Err(FormError::SameMaster(_)) => Some(()),
+                Err(error) => return Err(error_text(session.page.lang, run, error)),
+            }
+        }
+        NodeLine::MoveNextKey => {
+            let moved = step(session, open_slots::move_next_key);
+            return moved.ok_or_else(|| word(session.page.lang, "nodes-no-key-left"));
+        }
+        NodeLine::FinishMove => step(session, open_slots::finish),
+    };
+    done.ok_or_else(|| word(session.page.lang, "nodes-failed"))
+}
+
+fn find(session: &Session, name: &str) -> Result<ContainerIx, String> {
+    let named = |run: &Run| run.shown_servers().iter().copied().find(|ix| run.name_of(*ix) == name);
+    let missing = || text(session.page.lang, "progress-no-node", &[("a", name.into())]);
+    session.run.as_ref().and_then(named).ok_or_else(missing)
+}
+
+fn step(session: &mut Session, act: fn(&mut Context<'_>, &Transfer) -> Option<()>) -> Option<()> {
+    let transfer = open_transfers(session.run.as_ref()?.world()).into_iter().next()?;
+    act(&mut session.context(), &transfer)
+}
+
+/// `redis-cli` exits with 0 after an error reply, so the result is read from the node.
+fn replicate(session: &mut Session, node: ContainerIx, master: ContainerIx) -> Option<()> {
+    command(session, |run| cluster_commands::replicate(run.world(), node, master))?;
+    drain::replicas(session.run.as_ref()?.world(), master).any(|it| it == node).then_some(())
+}
+
+fn command(session: &mut Session, line: impl FnOnce(&Run) -> Option<String>) -> Option<()> {
+    let line = line(session.run.as_ref()?)?;
+    program(session, |cx| cluster_commands::start(cx, line))
+}
+
+fn program(
+    session: &mut Session,
+    start: impl FnOnce(&mut Context<'_>) -> Option<ClientId>,
+) -> Option<()> {
+    let client = start(&mut session.context())?;
+    settle(session, Some(client));
+    let run = session.run.as_ref()?;
+    (run.index().ended(client, run.log().len()) == Some(0)).then_some(())
+}
+
+/// Lets time pass until the program has ended and the layout can change again.
+fn settle(session: &mut Session, program: Option<ClientId>) {
+    let Some(run) = &mut session.run else { return };
+    for _ in 0..MAX_POLLS {
+        let is_busy = program.is_some_and(|it| is_running(run.world(), it));
+        // The `false` says that no commands for moving a slot range are still waiting to be sent.
+        if !is_busy && !cluster::blocker(run, false).is_some_and(Blocker::is_temporary) {
+            return;
+        }
+        run.seek(run.world().now() + POLL);
+    }
+}

@@ -1,0 +1,77 @@
+//! Makes a practice question by opening its exercise in a hidden session.
+
+use crate::app::Session;
+use crate::app::labs::store::LabStore;
+use crate::app::lessons::StudentAttempt;
+use crate::app::lessons::drill::{DrillHandler, DrillMsg};
+use crate::app::lessons::output::matching_lines;
+use crate::protocol::page::{Dialog, Page};
+use crate::say::Lang;
+use crate::teach::drill::{Drill, PracticeFile, Topic, templates};
+use crate::teach::{HandIn, OWN, ParsedLesson, Piece};
+use crate::words::{Rng, Seed};
+
+impl Drill {
+    /// A question about a topic; another seed asks another one.
+    pub fn new(topic: Topic, seed: Seed) -> Drill {
+        question(topic, seed, Lang::En)
+    }
+}
+
+/// One part of a topic's exercise, as a student whose name is the seed gets it. The result is the same in every language;
+/// `lang` saves the page from loading another.
+#[inline(never)]
+pub(crate) fn question(topic: Topic, seed: Seed, lang: Lang) -> Drill {
+    let (exercise, file) = (&templates(lang)[topic as usize], PracticeFile::of(topic));
+    let (name, mut rng) = (seed.0.to_string(), Rng::new(seed, 0));
+    let part = rng.below(file.questions.len() as u64) as usize;
+    let session = open_hidden(exercise, &name, part, lang);
+    let (lesson, _) = session.class.open_lesson().expect("a practice exercise opens");
+    let mut choices = lesson.questions(part)[0].choices.clone();
+    let shift = rng.below(choices.len() as u64) as usize;
+    choices.rotate_left(shift);
+    let answer = &session.class.expected_answers()[0];
+    let right = choices.iter().position(|choice| answer.accepts(choice) == Some(true));
+    let shown = lesson.parts[part].before.iter().find_map(|piece| match piece {
+        Piece::Output(words) => Some(matching_lines(session.run.as_ref()?, words).join("\n")),
+        _ => None,
+    });
+    Drill {
+        topic,
+        asks: file.questions[part],
+        args: file
+            .value_names()
+            .zip(exercise.drawn_values(&name, "").into_iter().map(|it| it.1))
+            .collect(),
+        shown: shown.unwrap_or_default(),
+        choices,
+        right: right.expect("the answer is among the choices"),
+    }
+}
+
+fn open_hidden(exercise: &ParsedLesson, name: &str, part: usize, lang: Lang) -> Session {
+    let mut session = Session::empty(Page::default(), LabStore::default());
+    (session.page.lang, session.class.is_headless) = (lang, true);
+    session.class.custom_exercise = Some(exercise.to_own());
+    let hand = HandIn { name: name.into(), seed: exercise.seed_for(name), ..HandIn::default() };
+    session.start_lesson(
+        OWN,
+        Some(StudentAttempt { hand, part, ..StudentAttempt::default() }),
+        None,
+    );
+    session
+}
+
+impl Session {
+    /// Handles a message of the practice dialog.
+    pub(crate) fn practise(&mut self, step: DrillMsg) {
+        let begins = matches!(step, DrillMsg::Begin(_));
+        let (practice, drilled) = (&mut self.practice, &mut self.practice_count);
+        let question = &|topic, seed| question(topic, seed, self.page.lang);
+        DrillHandler { practice, question_count: drilled, date: self.shelf.date(), question }
+            .practise(step);
+        if begins {
+            self.show_dialog(Some(Dialog::Drill));
+        }
+    }
+}

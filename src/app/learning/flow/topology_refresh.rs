@@ -1,0 +1,40 @@
+//! A lesson's switch for the periodic refresh of the application's slot map.
+
+use crate::app::Session;
+use crate::app::lessons::handler::PART_START_GAP;
+use crate::app::simulation::application;
+use crate::client::OptionKind;
+use crate::internal::sim::EntryExt;
+use crate::sim::{Entry, What};
+use crate::teach::table::actions::injects_fault;
+use crate::words::Millis;
+
+const PERIOD: &str = "5s";
+/// The restarted application has loaded its map after this time.
+const START_TIME: Millis = Millis::from_s(1);
+
+/// Turns the periodic refresh on or off. A restarted application loads a new slot map anyway, so this restarts the part
+/// and repeats the learner's faults.
+#[inline(never)]
+pub(crate) fn set(session: &mut Session, is_on: bool) -> Option<()> {
+    let (begin, run) = (session.class.at.as_ref()?.begin()?, session.run.as_mut()?);
+    let mut config = run.world().applications().last()?.spec.config;
+    let mut options = config.preset().options.iter();
+    let option = options.find(|it| it.meaning == OptionKind::RefreshPeriod)?;
+    config.set(option.name, if is_on { PERIOD } else { "off" }).ok()?;
+    let fault = |entry: &Entry| match &entry.what {
+        What::Action(action) if entry.action().is_some_and(injects_fault) => Some(action.clone()),
+        _ => None,
+    };
+    let faults: Vec<_> = run.actions_since(&begin.mark).into_iter().filter_map(fault).collect();
+    run.rewind_to_mark(&begin.mark);
+    run.seek(begin.at + PART_START_GAP);
+    session.card.leave();
+    let mut cx = session.context();
+    application::restart(&mut cx, &config);
+    cx.run.iter_mut().for_each(|run| run.seek(run.world().now() + START_TIME));
+    faults.into_iter().for_each(|fault| _ = cx.act(fault));
+    session.playback_handler().follow_cursor();
+    session.playback.play();
+    Some(())
+}

@@ -1,0 +1,35 @@
+//! Builds the screen at the end of the course, which shows the learner's cluster design.
+
+use crate::app::Session;
+use crate::app::lessons::design;
+use crate::protocol::internal::Message;
+use crate::protocol::internal::button::Button;
+use crate::protocol::internal::challenges::ChallengesMessage;
+use crate::protocol::internal::design::DesignMessage;
+use crate::protocol::internal::learn::CourseEnding;
+use crate::protocol::msg::course::CourseMsg;
+use crate::say::{text, word};
+
+pub(super) fn draw(session: &Session) -> CourseEnding {
+    let (lang, class) = (session.page.lang, &session.class);
+    let design = design::view::saved(session);
+    let (label, message) = match (&design, class.design_step()) {
+        (Some(_), _) => ("ending-play", Message::Design(DesignMessage::OpenSaved)),
+        (None, Some(at)) => {
+            ("ending-design", Message::Course(CourseMsg::Step(at.chapter, at.step)))
+        }
+        (None, None) => ("course-to-playground", Message::Challenges(ChallengesMessage::Leave)),
+    };
+    let is_complete = class.course.steps().all(|at| class.progress.is_step_done(at));
+    let (title, text) = match &design {
+        Some(it) => ("ending-built", text(lang, "ending-survived", &[("nodes", it.nodes.into())])),
+        None if is_complete => ("course-complete", word(lang, "ending-no-design")),
+        None => ("ending-unfinished", word(lang, "ending-no-design")),
+    };
+    CourseEnding {
+        title: word(lang, title),
+        text,
+        design,
+        main: Button::new(word(lang, label), message),
+    }
+}

@@ -1,0 +1,107 @@
+//! The map of all lessons: chapters, what was done, and a search by what somebody pasted.
+
+use crate::app::lessons::Lessons;
+use crate::app::lessons::view::lesson_panel::chapter;
+use crate::say::{Lang, word};
+use crate::teach::course::CourseStep;
+use crate::teach::{ANSWERS, ParsedLesson, ParsedPart, Piece};
+use crate::words::order::Arrange;
+use std::collections::BTreeSet;
+
+/// So many lessons are offered to who looks for something.
+const MAX_FOUND: usize = 3;
+
+/// Whether the search asks for an introduction: apart from filler words, it has only the course's keywords.
+pub(crate) fn asks_for_course(lang: Lang, class: &Lessons) -> bool {
+    let wanted = class.wanted.to_lowercase();
+    let (keywords, fillers) = (word(lang, "course-keywords"), word(lang, "course-filler-words"));
+    // Endings and Korean particles follow a keyword.
+    let is_keyword = |it: &str| keywords.split_whitespace().any(|keyword| it.starts_with(keyword));
+    let is_filler =
+        |it: &str| it.is_empty() || fillers.split_whitespace().any(|filler| filler == it);
+    let mut words = wanted.split(|c: char| !c.is_alphanumeric());
+    let names_subject = words.clone().any(|it| is_keyword(it) || it == "redis");
+    !class.course.chapters.is_empty()
+        && names_subject
+        && words.all(|it| is_keyword(it) || is_filler(it))
+}
+
+/// The steps whose title or rule has every word of the search.
+pub(super) fn steps(class: &Lessons) -> Vec<CourseStep> {
+    let wanted = class.wanted.to_lowercase();
+    let fits = |at: &CourseStep| {
+        class.course.part(*at).is_some_and(|(lesson, part)| {
+            let ParsedPart { title, rule, .. } = &lesson.parts[part];
+            let text = format!("{title} {}", rule.as_deref().unwrap_or_default()).to_lowercase();
+            wanted.split_whitespace().all(|word| text.contains(word))
+        })
+    };
+    class.course.steps().filter(fits).take(MAX_FOUND).collect()
+}
+
+/// The text of all of a lesson's paragraphs.
+fn prose(lesson: &ParsedLesson) -> String {
+    let said = |part: &ParsedPart| {
+        let pieces = part.before.iter().chain(&part.after).filter_map(|piece| match piece {
+            Piece::Text(text) => Some(text.as_str()),
+            _ => None,
+        });
+        pieces.collect::<Vec<&str>>().join(" ")
+    };
+    lesson.parts.iter().map(said).collect::<Vec<String>>().join(" ")
+}
+
+/// How well a lesson's keywords fit. One within a longer text counts little: every stack trace names its library.
+fn keyword_score(lesson: &ParsedLesson, wanted: &str) -> usize {
+    let score = |keyword: String| match wanted.strip_prefix(&keyword) {
+        // At most a version follows.
+        Some(rest) if !rest.contains(char::is_alphabetic) => 100,
+        _ => 15 * usize::from(wanted.contains(&keyword)),
+    };
+    lesson.keywords.iter().map(|it| it.to_lowercase()).map(score).max().unwrap_or(0)
+}
+
+/// Finds the lessons that best match the search. A lesson whose error message appears in it ranks highest.
+pub(crate) fn lessons(lang: Lang, class: &Lessons) -> Vec<&ParsedLesson> {
+    let wanted = &class.wanted;
+    // A server error is recognised by its code, whichever slot and address follow.
+    let codes: Vec<&str> =
+        wanted.split_whitespace().filter(|word| ANSWERS.contains(word)).collect();
+    let wanted = wanted.trim().to_lowercase();
+    if wanted.is_empty() {
+        return Vec::new();
+    }
+    let words: BTreeSet<&str> = wanted
+        .split(|c: char| !c.is_alphanumeric())
+        .filter(|word| 2 < word.len() && !["the", "error", "redis", "err"].contains(word))
+        .collect();
+    let weigh = |lesson: &ParsedLesson| {
+        let whole = |symptom: &String| {
+            let has_code = symptom.split(' ').next().is_some_and(|it| codes.contains(&it));
+            let symptom = symptom.to_lowercase();
+            let fits = wanted.contains(&symptom) || symptom.contains(&wanted);
+            let score = 100 + symptom.len().min(wanted.len()) + 20 * usize::from(symptom == wanted);
+            if fits { score } else { 60 * usize::from(has_code) }
+        };
+        let whole = lesson.symptoms.iter().map(whole).max().unwrap_or(0);
+        let whole = whole.max(keyword_score(lesson, &wanted));
+        let parts = lesson.parts.iter().map(|part| part.title.as_str());
+        let own = [lesson.title.as_str(), &chapter(lang, lesson.chapter)];
+        let symptoms = lesson.symptoms.iter().map(String::as_str);
+        let all: Vec<&str> = own.into_iter().chain(symptoms).chain(parts).collect();
+        let (all, prose) = (all.join(" ").to_lowercase(), prose(lesson).to_lowercase());
+        let has = |text: &str| words.iter().filter(|word| text.contains(**word)).count();
+        let is_named = lesson.title.to_lowercase().contains(&wanted);
+        whole + 20 * usize::from(is_named) + 10 * has(&all) + 3 * has(&prose)
+    };
+    let mut found: Vec<(usize, &ParsedLesson)> = class
+        .searchable()
+        .map(|lesson| (weigh(lesson), lesson))
+        .filter(|(fits, _)| 0 < *fits)
+        .collect();
+    found.arrange_by(|(fits, _)| std::cmp::Reverse(*fits));
+    // Who has the message itself is not sent to lessons that share a word with it.
+    let best = found.first().map_or(0, |(fits, _)| *fits);
+    found.retain(|(fits, _)| best <= 2 * fits);
+    found.into_iter().map(|(_, lesson)| lesson).take(MAX_FOUND).collect()
+}

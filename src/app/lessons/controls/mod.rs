@@ -1,0 +1,13 @@
+//! The state of the playground's controls in a lesson.
+
+pub(crate) mod view;
+
+use crate::app::controls::keys::KeysPanel;
+use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::msg::speed::PlaybackSpeed;
+
+#[derive(Debug, Default)]
+pub(crate) struct LessonControls {
+    /// The playground's tab, key fields and speed, which return when the lesson is left.
+    pub(crate) playground: Option<(ControlTab, KeysPanel, PlaybackSpeed)>,
+}

@@ -1,0 +1,74 @@
+//! A challenge's heading, its score against par, and the explanation of a mistake.
+
+use crate::app::Session;
+use crate::app::lessons::ClassMsg;
+use crate::app::lessons::view::lesson_panel::filled;
+use crate::app::lessons::view::steps;
+use crate::app::numbers::grouped;
+use crate::protocol::internal::lesson_controls::{ChallengeHeading, ScoreView};
+use crate::protocol::msg::Msg;
+use crate::protocol::view::rich::Rich;
+use crate::say::{text, word};
+use crate::teach::score::Score;
+use crate::teach::{ParsedLesson, ParsedPart, Task};
+use std::cmp::Ordering;
+
+pub(super) fn heading(session: &Session, lesson: &ParsedLesson) -> Option<ChallengeHeading> {
+    let (lang, challenge) = (session.page.lang, lesson.challenge.as_ref()?);
+    let all = session.class.challenges();
+    let position = match all.iter().position(|it| it.id == lesson.source_id()) {
+        Some(index) => {
+            text(lang, "play-position", &[("nth", (index + 1).into()), ("of", all.len().into())])
+        }
+        None => word(lang, "play-challenge"),
+    };
+    let name = |id, key: &str| text(lang, id, &[("key", key.into())]);
+    let step = steps::position(session)
+        .map(|(nth, of)| text(lang, "lesson-step", &[("nth", nth.into()), ("of", of.into())]));
+    let kind = [name("play-kind", challenge.kind.key()), name("play-level", challenge.level.key())];
+    let mechanism = name("play-mechanism", challenge.mechanism.key());
+    Some(ChallengeHeading {
+        position,
+        mechanism,
+        kind: [step.as_slice(), &kind[..]].concat().join(" · "),
+    })
+}
+
+pub(super) fn score(session: &Session, score: &Score, part: usize) -> ScoreView {
+    let (lang, state) = (session.page.lang, session.lesson_state());
+    let counted = |id, n: u64| text(lang, id, &[("n", grouped(n as usize).into())]);
+    let solved = state.solved_score();
+    let value = solved.or_else(|| state.live_score());
+    let budget = score.budget.map(|it| format!(" · {}", counted("play-budget", it)));
+    let result = solved.map(|value| match value.cmp(&score.par) {
+        Ordering::Less => counted("play-under-par", score.par - value),
+        Ordering::Equal => word(lang, "play-at-par"),
+        Ordering::Greater => counted("play-over-par", value - score.par),
+    });
+    let is_in_unit = score.amount(2).to_lowercase().contains(&score.label.to_lowercase());
+    ScoreView {
+        label: if is_in_unit { word(lang, "play-lower-wins") } else { score.label.clone() },
+        value,
+        amount: value.map_or_else(|| word(lang, "play-no-score"), |it| score.amount(it)),
+        par: score.par,
+        budget: score.budget,
+        limits: counted("play-par", score.par) + &budget.unwrap_or_default(),
+        result: result.unwrap_or_default(),
+        retry: (Some(score.par) < solved).then_some(Msg::Class(ClassMsg::Part(part))),
+    }
+}
+
+/// The part's own explanation; otherwise the broken rule, or the exceeded budget.
+pub(super) fn mistake(session: &Session, part: &ParsedPart) -> Option<Rich> {
+    let (lang, state) = (session.page.lang, session.lesson_state());
+    let Task::Exercise(exercise) = &part.task else { return None };
+    if !state.has_mistake() {
+        return None;
+    }
+    let rule = || {
+        let index = state.checks()?.1.iter().position(|holds| !holds)?;
+        Some(text(lang, "play-broken-rule", &[("rule", exercise.rules[index].0.as_str().into())]))
+    };
+    let own = state.mistakes().first().map(|it| (*it).to_owned());
+    Some(filled(session, &own.or_else(rule).unwrap_or_else(|| word(lang, "play-over-budget"))))
+}

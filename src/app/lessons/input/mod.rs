@@ -1,0 +1,121 @@
+//! The state of a lesson's input form. The typed texts are in `Attended`, which is saved with the run.
+
+pub(crate) mod view;
+
+use crate::app::lessons::{ActiveLesson, Begin, Lessons, PartPhase};
+use crate::app::simulation::run::Run;
+use crate::internal::key_set::keys_per_slot;
+use crate::teach::LessonError;
+use crate::teach::input::{Field, FieldKind, FieldValue, InputForm};
+use crate::teach::part_view::{Detail, PartView};
+use crate::words::Slot;
+
+#[derive(Debug, Default)]
+pub(crate) struct LessonInput {
+    /// The part that the other fields belong to.
+    part: Option<(usize, Option<Begin>)>,
+    /// The text of each field, and its value.
+    values: Vec<(String, Result<FieldValue, LessonError>)>,
+    /// For each field, how many keys of its pattern each slot would get. Empty until one is edited.
+    previews: Vec<Vec<(Slot, u32)>>,
+    /// Their sum.
+    preview: Vec<(Slot, u32)>,
+    /// The key field that was edited last, or else the first.
+    key_field: Option<usize>,
+    /// Why the last press failed.
+    error: Option<String>,
+}
+
+/// The form of the open part.
+#[derive(Clone, Copy)]
+pub(crate) struct OpenForm<'a> {
+    pub(crate) form: &'a InputForm,
+    pub(crate) part_name: &'a str,
+    /// The learner's place in the open lesson, with the current part, its phase and the typed texts.
+    at: &'a ActiveLesson,
+    view: &'a PartView,
+    run: &'a Run,
+}
+
+impl<'a> OpenForm<'a> {
+    /// Returns the open part's form, if it has one and there is a run. `class` holds the state of all lessons.
+    pub(crate) fn of(class: &'a Lessons, run: &'a Option<Run>) -> Option<OpenForm<'a>> {
+        let (lesson, at) = class.open_lesson()?;
+        let part = lesson.parts.get(at.part)?;
+        let (form, view) = (part.input.as_ref()?, class.part_view()?);
+        Some(OpenForm { form, part_name: &part.name, at, view, run: run.as_ref()? })
+    }
+
+    /// A form would give away the answer of a prediction.
+    pub(crate) fn is_shown(self) -> bool {
+        !matches!(self.at.stage, PartPhase::Ask { .. } | PartPhase::Watch(_))
+    }
+
+    fn shows_slots(self) -> bool {
+        !self.view.hides(Detail::Slots) && !self.view.hides(Detail::Result)
+    }
+
+    fn nodes(self) -> Vec<String> {
+        let names = self.run.shown_servers().iter().map(|ix| self.run.name_of(*ix));
+        names.filter(|it| self.view.includes(it)).collect()
+    }
+
+    fn text(self, field: &Field) -> String {
+        match self.at.inputs.get(self.part_name).and_then(|it| it.get(&field.name)) {
+            Some(typed) => typed.clone(),
+            None if field.kind == FieldKind::Node && field.initial.is_empty() => {
+                self.nodes().into_iter().next().unwrap_or_default()
+            }
+            None => field.initial.clone(),
+        }
+    }
+
+    pub(crate) fn value(self, field: &Field) -> Result<FieldValue, LessonError> {
+        field.read(&self.text(field), &self.nodes())
+    }
+}
+
+impl LessonInput {
+    /// How many of the typed keys each slot would get, in the order of the slots.
+    pub(crate) fn preview(&self) -> &[(Slot, u32)] {
+        &self.preview
+    }
+
+    /// The key that is being typed.
+    pub(crate) fn key(&self) -> Option<&[u8]> {
+        let (_, Ok(FieldValue::Key(key))) = self.values.get(self.key_field?)? else { return None };
+        Some(key.as_bytes())
+    }
+
+    /// Reads the fields again if the part or a text has changed.
+    #[inline(never)]
+    pub(crate) fn sync(&mut self, open: OpenForm<'_>) {
+        let (part, fields) = (Some((open.at.part, open.at.begin())), &open.form.fields);
+        if self.part != part {
+            *self = LessonInput { part, ..LessonInput::default() };
+        }
+        if !fields.iter().map(|it| open.text(it)).eq(self.values.iter().map(|it| it.0.as_str())) {
+            self.values = fields.iter().map(|it| (open.text(it), open.value(it))).collect();
+        }
+        let mut keys = (0..fields.len()).filter(|it| fields[*it].kind == FieldKind::Key);
+        let edited = keys.clone().find(|it| open.at.key_field.as_ref() == Some(&fields[*it].name));
+        self.key_field = edited.or(keys.next()).filter(|_| open.shows_slots());
+    }
+
+    pub(crate) fn edited(&mut self, open: OpenForm<'_>, field: usize) {
+        self.sync(open);
+        self.error = None;
+        if open.form.fields[field].kind == FieldKind::Pattern && open.shows_slots() {
+            let sets = self.values.iter().map(|(_, value)| match value {
+                Ok(FieldValue::Keys(keys)) => Some(keys),
+                _ => None,
+            });
+            self.previews = sets.clone().map(keys_per_slot).collect();
+            self.preview = keys_per_slot(sets.flatten());
+        }
+    }
+
+    pub(crate) fn submitted(&mut self, error: Option<String>) {
+        (self.previews, self.preview, self.error) = (Vec::new(), Vec::new(), error);
+    }
+}

@@ -1,0 +1,51 @@
+//! The layout in the design editor.
+
+use super::form::error_text;
+use crate::app::Session;
+use crate::app::lessons::design::view::board;
+use crate::app::picture::diagrams::view::canvas::MAX_DETAILED_NODES;
+use crate::app::picture::diagrams::view::{frame, is_bar};
+use crate::design::project::host_address;
+use crate::protocol::internal::design::{Board, DesignView, Editing};
+use crate::protocol::page::StageKind;
+use crate::protocol::view::diagram::Diagram;
+use crate::say::word;
+
+/// None where the preview is shown instead: in other views, as a table, and for very many nodes.
+#[inline(never)]
+pub(crate) fn draw(session: &Session, preview: &Diagram) -> Option<DesignView> {
+    let (builder, frame) = (&session.builder, frame(session));
+    let (lang, design) = (frame.lang, builder.design());
+    // The builder has `steps` while it shows `--cluster create` step by step.
+    let shows_hosts = session.stage_kind() == StageKind::Hosts && builder.steps().is_none();
+    // `is_bar` means that the stage is too low for any view.
+    if !shows_hosts || frame.is_text || is_bar(session) || MAX_DETAILED_NODES < design.nodes.len() {
+        return None;
+    }
+    let mut board = Board { editing: Editing::Nodes, ..board::of(lang, &design) };
+    for (index, host) in board.hosts.iter_mut().enumerate() {
+        let zone = builder.layout().zone_of(index);
+        if !zone.is_empty() {
+            host.name += &format!(" · {zone}");
+        }
+        host.note = host_address(index);
+    }
+    for node in &mut board.nodes {
+        node.note = design
+            .slots(node.id)
+            .map(|(first, last)| format!("{first}–{last}"))
+            .unwrap_or_default();
+    }
+    // The width is in pixels. The `true` keeps the masters' slot ranges visible even on a narrow board.
+    board::arrange(&mut board, frame.width - 32.0, true);
+    let refusal = builder.error.as_ref().filter(|_| builder.selected.is_some());
+    Some(DesignView {
+        board: Some(board),
+        title: preview.title.clone(),
+        caption: refusal.map_or_else(|| preview.status.clone(), |it| error_text(lang, it)),
+        hint: word(lang, "board-hint"),
+        // The preview's only button resets the user's moves, and exists only if the layout was edited.
+        reset: preview.buttons.first().cloned(),
+        ..DesignView::default()
+    })
+}

@@ -1,0 +1,106 @@
+//! Chooses the diagram of the open run. The builder draws its preview with the same parts.
+
+mod beliefs;
+pub(crate) mod builder;
+pub(crate) mod canvas;
+mod events;
+mod failure_timeline;
+pub(crate) mod grid;
+mod hash_steps;
+mod host_picture;
+pub(crate) mod hosts;
+pub(crate) mod lesson;
+pub(crate) mod lesson_hosts;
+mod live;
+mod memory;
+mod migration_rows;
+mod requests;
+mod sequence;
+pub(crate) mod shown_nodes;
+pub(crate) mod slot_map;
+pub(crate) mod slot_ring;
+mod slots;
+
+use crate::app::Session;
+use crate::app::controls::hashing::view::list_counts;
+use crate::app::simulation::run::view::server_state::Members;
+use crate::app::tools::what_if::view::{declared_hosts, preview};
+use crate::protocol::page::{StageKind, Topic};
+use crate::protocol::view::diagram::Diagram;
+use crate::say::word;
+use crate::teach::part_view::PartView;
+use crate::words::Slot;
+use crate::words::order::Arrange;
+use canvas::Frame;
+use live::LiveCluster;
+
+/// A stage up to this height shows the slot bar, in pixels.
+const MAX_BAR_STAGE: f64 = 120.0;
+
+/// Whether the stage is too low for any view. A partition can only be drawn on the ring.
+pub(crate) fn is_bar(session: &Session) -> bool {
+    (1.0..=MAX_BAR_STAGE).contains(&session.page.stage.1) && session.drawing.is_none()
+}
+
+pub(crate) fn frame(session: &Session) -> Frame {
+    Frame::new(session.page.lang, session.page.stage, session.navigation.is_text)
+}
+
+/// None while the ring is drawn.
+pub(crate) fn draw(session: &Session, members: &Members) -> Option<Diagram> {
+    let is_text = session.navigation.is_text && session.drawing.is_none();
+    let is_wanted = session.stage_kind() != StageKind::Ring || is_text || is_bar(session);
+    let run = session.run.as_ref()?;
+    match lesson::part(session).filter(|_| !is_bar(session) && session.drawing.is_none()) {
+        Some(part) => {
+            (is_wanted || part.picture.is_some()).then(|| lesson::draw(session, run, members, part))
+        }
+        None => is_wanted.then(|| {
+            let all = PartView::default();
+            of_cluster(session, &LiveCluster::new(frame(session), session, run, members, &all))
+        }),
+    }
+}
+
+/// Not inlined, so that it stays out of the code that the first lab needs.
+#[inline(never)]
+fn of_cluster(session: &Session, cluster: &LiveCluster<'_>) -> Diagram {
+    let (frame, state, kind) = (cluster.frame, &session.navigation, session.stage_kind());
+    match kind {
+        _ if is_bar(session) => {
+            let mut nodes: Vec<usize> = (0..cluster.len()).collect();
+            nodes.arrange_by(|node| (cluster.shards[*node].is_none(), cluster.shards[*node]));
+            let marks: Vec<_> = nodes.into_iter().map(|node| cluster.mark(node)).collect();
+            slot_map::bar(frame, &cluster.ranges(), &marks)
+        }
+        StageKind::Hosts => hosts::draw(
+            cluster,
+            session.can_edit_hosts(),
+            declared_hosts(session),
+            preview(session),
+        ),
+        StageKind::Slots => {
+            let hashed = (state.topic == Topic::Hash).then(|| session.hashing.key());
+            let slot =
+                state.slot.unwrap_or_else(|| Slot::of(hashed.unwrap_or_default().as_bytes()));
+            slots::draw(cluster, slot, list_counts(session))
+        }
+        StageKind::Beliefs | StageKind::Sequence if !cluster.is_created() => {
+            not_created(frame, kind)
+        }
+        StageKind::Requests => requests::draw(cluster, &state.requests),
+        StageKind::Beliefs => beliefs::draw(cluster),
+        StageKind::Sequence => sequence::draw(cluster, state.event),
+        _ => {
+            let grid = hosts::grid(cluster, &cluster.run.hosts(), false);
+            let mut tables =
+                [slots::map(cluster, None).tables(frame).tables, grid.draw(frame).tables].concat();
+            tables.extend(cluster.key_table());
+            Diagram { title: word(frame.lang, kind.label()), tables, ..Diagram::default() }
+        }
+    }
+}
+
+pub(crate) fn not_created(frame: Frame, kind: StageKind) -> Diagram {
+    canvas::empty(word(frame.lang, kind.label()), word(frame.lang, "view-not-created"))
+}

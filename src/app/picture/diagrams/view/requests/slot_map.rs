@@ -1,0 +1,90 @@
+//! The client's cached slot map beside the true one.
+
+use super::scene::Scene;
+use super::shards::range;
+use crate::app::simulation::requests::index::is_typed;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::history::ClientKind;
+use crate::teach::part_view::Detail;
+use crate::words::Slot;
+use crate::words::order::Arrange;
+
+/// Slots that have one entry in both maps.
+pub(super) struct MapRow {
+    first: Slot,
+    pub(super) slots: String,
+    /// The cached node's name, or else its address.
+    pub(super) cached: String,
+    pub(super) owner: Option<ContainerIx>,
+    pub(super) is_stale: bool,
+    pub(super) is_followed: bool,
+}
+
+/// Empty if the client has no map.
+pub(super) fn rows(scene: &Scene) -> Vec<MapRow> {
+    let map = scene.client.as_ref().map_or(&[][..], |client| &client.map);
+    let mut rows = Vec::new();
+    let mut next = Slot::new(0).filter(|_| !map.is_empty() && !scene.hides(Detail::Slots));
+    while let Some(first) = next {
+        let span = scene.service.of(first);
+        let ahead = map.get(map.partition_point(|it| it.last < first));
+        let cached = ahead.filter(|it| it.first <= first);
+        let end = cached.map(|it| it.last).or_else(|| Slot::new(ahead?.first.number() - 1));
+        let last = end.map_or(span.last, |end| end.min(span.last));
+        let name =
+            cached.map(|it| it.node.map_or_else(|| it.address.to_string(), |ix| scene.name(ix)));
+        rows.push(MapRow {
+            first,
+            slots: range(first, last),
+            cached: name.unwrap_or_else(|| "–".into()),
+            owner: span.owner,
+            is_stale: cached.map(|it| it.node) != span.owner.map(Some),
+            is_followed: scene.slot.is_some_and(|slot| (first..=last).contains(&slot)),
+        });
+        next = Slot::new(last.number() + 1);
+    }
+    rows
+}
+
+/// Keeps `max` rows, the followed and the stale ones before the others. Returns a text that counts the rest.
+pub(super) fn fold(scene: &Scene, rows: &mut Vec<MapRow>, max: usize) -> Option<String> {
+    if rows.len() <= max {
+        return None;
+    }
+    rows.arrange_by(|row| (!row.is_followed, !row.is_stale, row.first));
+    let rest = rows.split_off(max);
+    let stale = rest.iter().filter(|row| row.is_stale).count();
+    Some(
+        scene
+            .text("requests-more-ranges", &[("count", rest.len().into()), ("stale", stale.into())]),
+    )
+}
+
+/// When the map was loaded and will be reloaded, or why none is shown and what that means.
+pub(super) fn notes(scene: &Scene) -> [String; 2] {
+    let id = match (&scene.client, scene.operation) {
+        _ if scene.hides(Detail::Slots) => return Default::default(),
+        // A lesson's text is about clients in general, which "No slot map" would contradict.
+        (None, _) if scene.cluster.frame.is_lesson && scene.operation.is_none_or(is_typed) => {
+            return Default::default();
+        }
+        (Some(client), _) if client.has_slot_map => {
+            let loaded = match client.loaded_at {
+                None => scene.word("requests-not-loaded"),
+                Some(_) if client.loads == 1 => scene.word("requests-loaded-once"),
+                Some(at) => scene.timed("requests-loaded", at),
+            };
+            if scene.state.is_question_open {
+                return [loaded, String::new()];
+            }
+            let next = client.next_reload.map(|at| scene.timed("requests-next-reload", at));
+            return [loaded, next.unwrap_or_else(|| scene.word("requests-no-reload"))];
+        }
+        (None, Some(it)) if matches!(it.kind, ClientKind::External | ClientKind::Load) => {
+            "requests-unknown-map"
+        }
+        (None, Some(it)) if !is_typed(it) => "requests-stopped",
+        _ => "requests-no-map",
+    };
+    [scene.word(id), scene.word(&format!("{id}.says"))]
+}

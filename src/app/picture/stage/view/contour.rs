@@ -1,0 +1,141 @@
+//! The line between two sides: where a field over the stage changes its sign.
+//!
+//! The field is looked at on a grid; where two neighbours differ, the line goes through between them.
+//! Absent: who stands where.
+
+use super::geometry::Point;
+use std::collections::BTreeMap;
+use std::fmt::Write;
+
+/// An edge of the grid: from the point in this column and row to the right, or down.
+type Edge = (i32, i32, bool);
+
+/// Where lines are looked for.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Grid {
+    /// Pixels from the origin, to the right and down.
+    pub size: (f64, f64),
+    /// So far beyond all four edges, too, in pixels.
+    pub beyond: f64,
+    /// A square's side, in pixels: what is finer is not seen.
+    pub square: f64,
+}
+
+/// Lines along which `field` is zero.
+pub(crate) fn lines(grid: Grid, field: &dyn Fn(Point) -> Option<f64>) -> Vec<Vec<Point>> {
+    let Grid { size, beyond, square } = grid;
+    let count = |size: f64| ((size + 2.0 * beyond) / square).ceil() as i32;
+    let (columns, rows) = (count(size.0), count(size.1));
+    let place = |nth: i32| f64::from(nth) * square - beyond;
+    let corner = |x: i32, y: i32| Point { x: place(x), y: place(y) };
+    let mut known: BTreeMap<(i32, i32), Option<f64>> = BTreeMap::new();
+    for y in 0..=rows {
+        for x in 0..=columns {
+            known.insert((x, y), field(corner(x, y)));
+        }
+    }
+    let at = |x: i32, y: i32| known.get(&(x, y)).copied().flatten();
+    // Where the line crosses an edge.
+    let cross = |edge: Edge| -> Option<Point> {
+        let (x, y, right) = edge;
+        let end = if right { (x + 1, y) } else { (x, y + 1) };
+        let (a, b) = (at(x, y)?, at(end.0, end.1)?);
+        ((a < 0.0) != (b < 0.0)).then(|| corner(x, y).toward(corner(end.0, end.1), a / (a - b)))
+    };
+    let mut next: BTreeMap<Edge, Vec<Edge>> = BTreeMap::new();
+    for y in 0..rows {
+        for x in 0..columns {
+            let around = [(x, y, true), (x + 1, y, false), (x, y + 1, true), (x, y, false)];
+            let crossed: Vec<Edge> =
+                around.into_iter().filter(|edge| cross(*edge).is_some()).collect();
+            for pair in crossed.chunks_exact(2) {
+                next.entry(pair[0]).or_default().push(pair[1]);
+                next.entry(pair[1]).or_default().push(pair[0]);
+            }
+        }
+    }
+    let walk = |edges: Vec<Edge>| edges.into_iter().filter_map(&cross).collect();
+    trace(next).into_iter().map(walk).collect()
+}
+
+/// The edges in the order in which lines go through them: first lines with ends, then loops.
+fn trace(mut next: BTreeMap<Edge, Vec<Edge>>) -> Vec<Vec<Edge>> {
+    let mut lines = Vec::new();
+    for ends in [true, false] {
+        while let Some(start) =
+            next.iter().find(|(_, to)| !ends || to.len() == 1).map(|(edge, _)| *edge)
+        {
+            let mut line = vec![start];
+            let mut here = start;
+            while let Some(to) = next.get_mut(&here).and_then(Vec::pop) {
+                if let Some(back) = next.get_mut(&to) {
+                    back.retain(|edge| *edge != here);
+                }
+                line.push(to);
+                here = to;
+            }
+            next.retain(|_, to| !to.is_empty());
+            lines.push(line);
+        }
+    }
+    lines
+}
+
+/// A path through the points with its corners rounded; one that closes has no end.
+pub(crate) fn smooth(points: &[Point]) -> String {
+    let [first, second, .., last] = points else { return String::new() };
+    let closes = first == last;
+    let begin = if closes { first.toward(*second, 0.5) } else { *first };
+    let mut path = format!("M{}", begin.svg());
+    for pair in points[1..].windows(2) {
+        let _ = write!(path, "Q{} {}", pair[0].svg(), pair[0].toward(pair[1], 0.5).svg());
+    }
+    let _ = if closes {
+        write!(path, "Q{} {}Z", last.svg(), begin.svg())
+    } else {
+        write!(path, "L{}", last.svg())
+    };
+    path
+}
+
+/// Smooths the points by moving each towards the midpoint of its neighbours, in `times` passes.
+pub(crate) fn smooth_points(points: &[Point], times: usize) -> Vec<Point> {
+    let mut points = points.to_vec();
+    // What closes goes on over its end, so that no corner stays there.
+    let closes = points.first() == points.last() && 2 * times + 1 < points.len();
+    if closes {
+        points.extend_from_within(1..=2 * times);
+    }
+    for _ in 0..times {
+        let before = points.clone();
+        for (nth, three) in before.windows(3).enumerate() {
+            points[nth + 1] = three[1].toward(three[0].toward(three[2], 0.5), 0.5);
+        }
+    }
+    if closes { points[times..points.len() - times].to_vec() } else { points }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const fn grid(width: f64, height: f64) -> Grid {
+        Grid { size: (width, height), beyond: 0.0, square: 14.0 }
+    }
+
+    #[test]
+    fn the_line_runs_where_the_field_changes_its_sign() {
+        let found = lines(grid(200.0, 100.0), &|at| Some(at.x - 75.0));
+        assert_eq!(found.len(), 1);
+        assert!(found[0].iter().all(|at| (at.x - 75.0).abs() < 0.1), "{found:?}");
+        assert!(found[0].len() > 6);
+    }
+
+    #[test]
+    fn an_enclosed_side_has_a_line_that_closes() {
+        let center = Point { x: 100.0, y: 100.0 };
+        let found = lines(grid(200.0, 200.0), &|at| Some(at.distance(center) - 50.0));
+        assert_eq!(found.len(), 1);
+        assert_eq!(found[0].first(), found[0].last());
+    }
+}

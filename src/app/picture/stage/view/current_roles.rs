@@ -1,0 +1,48 @@
+//! The roles by which nodes are placed: each master on its arc, each replica beside its master.
+
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::forecast::FutureRole;
+use crate::app::simulation::run::view::server_state::Members;
+use crate::app::simulation::run::view::slot_owners::{self, OwnedSlots};
+use crate::sim::Service;
+
+/// A role for each member. While slots have no owner, as during create, the forecast keeps the nodes in place.
+pub(crate) fn of(
+    run: &Run,
+    members: &Members,
+    service: &Service,
+    shards: &[Option<usize>],
+) -> Vec<FutureRole> {
+    let forecast = &run.shown_seats().parts()[..members.0.len()];
+    let spans = slot_owners::runs(members, service);
+    if !run.shown_seats().are_settled() || spans.iter().any(|span| span.owner.is_none()) {
+        return forecast.to_vec();
+    }
+    let mut largest: Vec<Option<OwnedSlots>> = vec![None; forecast.len()];
+    for (owner, span) in spans.iter().filter_map(|span| Some((span.owner?, *span))) {
+        if largest[owner].is_none_or(|best| best.len() < span.len()) {
+            largest[owner] = Some(span);
+        }
+    }
+    // A new master's largest range changes with every slot that it receives.
+    let is_filling = |node: usize| {
+        forecast[node] == FutureRole::Joined && run.busy().is_some() && {
+            !(0..forecast.len()).any(|other| other != node && shards[other] == shards[node])
+        }
+    };
+    let role = |node: usize| {
+        let is_master = |other: &usize| largest[*other].is_some() && shards[*other] == shards[node];
+        let has_left = members.0[node].is_alone() && 0 < service.served();
+        match (largest[node], (0..forecast.len()).find(is_master)) {
+            (Some(OwnedSlots { first, last, .. }), _) if !is_filling(node) => {
+                FutureRole::Master { first, last }
+            }
+            (None, Some(master)) if !has_left && shards[node].is_some() => {
+                FutureRole::ReplicaOf(master)
+            }
+            _ if forecast[node] == FutureRole::Alone => FutureRole::Alone,
+            _ => FutureRole::Joined,
+        }
+    };
+    (0..forecast.len()).map(role).collect()
+}

@@ -1,0 +1,228 @@
+//! Text inside the ring: the pinned, hot and typed keys, the names of a few keys, spikes and the scale of bars.
+
+use super::columns::Columns;
+use super::source::{Source, slot};
+use super::wording::counted;
+use crate::app::numbers::grouped;
+use crate::app::picture::diagrams::view::canvas::{at, label, line, pill};
+use crate::app::picture::stage::view::geometry::Point;
+use crate::app::picture::stage::view::label_layout::{
+    Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords,
+};
+use crate::app::picture::stage::view::node_angles::angle_of;
+use crate::app::picture::stage::view::ring::{KeyTick, across};
+use crate::app::simulation::requests::text::argument;
+use crate::app::view::text_width::{Typeface, fit, width};
+use crate::protocol::internal::data::{Column, DataRing, KeyMark, KeyScale};
+use crate::say::{text, word};
+use crate::words::Slot;
+use crate::words::order::Arrange;
+use crate::words::slot::hash_tag;
+
+const BADGE_HEIGHT: f64 = 24.0;
+/// The radius of the circle around a selected key.
+const SELECTION: f64 = 7.0;
+
+/// Writes the number of keys at the end of each spike, or farther along it where two would overlap.
+pub(super) fn number_spikes(columns: &Columns, ring: &mut DataRing, layout: &mut LabelLayout) {
+    for (bin, spike) in columns.spikes.iter().zip(ring.columns.iter().filter(|it| it.is_spike)) {
+        let number = match (spike.keys.total() as usize, bin.count(KeyMark::Preview) as usize) {
+            (0, typed) => format!("+{}", grouped(typed)),
+            (keys, _) => grouped(keys),
+        };
+        let (width, height) =
+            ((width(&number, Typeface::SmallBold) + 8.0).max(BADGE_HEIGHT), BADGE_HEIGHT);
+        let areas = [0.0, -28.0, -56.0, 28.0].map(|shift| {
+            let center = spike.tip.step_to(ring.center, shift);
+            Area { x: center.x - width / 2.0, y: center.y - height / 2.0, width, height }
+        });
+        let Some(area) = areas.into_iter().find(|area| layout.is_free(area)) else { continue };
+        layout.keep(area);
+        let (center, state) = (area.middle(), if spike.keys.served == 0 { "" } else { "served" });
+        ring.foreground.extend([
+            pill(&format!("spike-badge {state} {}", spike.hue), center, width, height),
+            label(&format!("spike-count {state} b mid"), at(center.x, center.y + 4.5), number),
+        ]);
+    }
+}
+
+/// The selected key's exact slot on the band, from where it can be dragged to another master.
+pub(super) fn selected_tick(source: &Source<'_>) -> Option<KeyTick> {
+    let pinned = source.pins.iter().find(|it| it.is_selected).map(|it| &it.key[..]);
+    let key = source.run.find_key(source.selected.or(pinned)?)?.status;
+    let (name, slot, ring) =
+        (str::from_utf8(&key.name).ok()?, key.slot.number(), source.scene.layout.ring);
+    let (angle, half) = (angle_of(slot), ring.band / 2.0);
+    let args = [("key", argument(&key.name).into()), ("slot", u64::from(slot).into())];
+    Some(KeyTick {
+        name: name.into(),
+        slot,
+        path: across(&ring, angle, 2.0 - half, half),
+        says: text(source.lang, "key-says", &args),
+        tip_at: source.scene.tip_at(ring.center.polar(angle, ring.radius), half),
+    })
+}
+
+/// The spike with the most keys.
+pub(super) fn fullest_spike(ring: &DataRing) -> Option<&Column> {
+    ring.columns
+        .iter()
+        .filter(|it| it.is_spike && 1 < it.keys.served)
+        .max_by_key(|it| it.keys.served)
+}
+
+pub(super) fn draw(
+    source: &Source<'_>,
+    ring: &mut DataRing,
+    layout: &mut LabelLayout,
+) -> Vec<Label> {
+    if ring.scale == KeyScale::Named {
+        // Names may stand between so few dots.
+        let geometry = source.scene.layout.ring;
+        layout.avoid_ring(ring.center, ring.radii.1, geometry.radius + geometry.band / 2.0);
+        ring.dots.iter().for_each(|dot| layout.keep(square(dot.at, 5.0)));
+    }
+    let mut callouts = Callouts { source, ring, layout, labels: Vec::new() };
+    let mut marked = Vec::new();
+    for key in source.pins.iter().map(|it| &it.key[..]).chain(source.hot_key).chain(source.selected)
+    {
+        if !marked.contains(&key) {
+            callouts.marked_key(key);
+            marked.push(key);
+        }
+    }
+    match callouts.ring.scale {
+        KeyScale::Named => {
+            for dot in callouts
+                .ring
+                .dots
+                .clone()
+                .iter()
+                .filter(|it| !marked.contains(&&it.key[..]) && !source.is_named(&it.key))
+            {
+                callouts.place(dot.at, 6.0, vec![callouts.name(&dot.key, "")], true);
+            }
+        }
+        KeyScale::Stacks => {}
+        KeyScale::Bars(full) => {
+            let scale =
+                LabelLine::new(counted(source.lang, "data-scale", full), Typeface::Small, "sec");
+            let DataRing { center, radii: (inner, _), .. } = *callouts.ring;
+            let has_room = callouts.layout.is_free(&square(center.polar(180.0, inner - 18.0), 8.0));
+            callouts.place(
+                center.polar(if has_room { 180.0 } else { 0.0 }, inner),
+                0.0,
+                vec![scale],
+                true,
+            );
+        }
+    }
+    callouts.spike();
+    callouts.labels
+}
+
+fn square(center: Point, half: f64) -> Area {
+    Area { x: center.x, y: center.y, width: 0.0, height: 0.0 }.grown(half)
+}
+
+struct Callouts<'a> {
+    source: &'a Source<'a>,
+    ring: &'a mut DataRing,
+    layout: &'a mut LabelLayout,
+    labels: Vec<Label>,
+}
+
+impl Callouts<'_> {
+    fn name(&self, key: &[u8], tone: &'static str) -> LabelLine {
+        let (face, most) = if self.source.is_small() {
+            (Typeface::MonoSmall, 96.0)
+        } else {
+            (Typeface::MonoBold, 150.0)
+        };
+        LabelLine::new(fit(&argument(key), face, most), face, tone)
+    }
+
+    fn marked_key(&mut self, key: &[u8]) {
+        let pin = self.source.pins.iter().find(|it| it.key == key);
+        let exists = self.source.run.find_key(key).is_some();
+        if !exists && pin.is_none() {
+            return;
+        }
+        let (number, tone) = (Slot::of(key).number(), pin.map_or("", |it| it.tone.class()));
+        let dot = self.ring.dots.iter().find(|dot| dot.key == key).map(|dot| dot.at);
+        let column =
+            self.ring.columns.iter().rfind(|it| exists && (it.first..=it.last).contains(&number));
+        let at_slot = self.ring.center.polar(angle_of(number), self.ring.radii.1);
+        let target = dot.or(column.map(|it| it.tip)).unwrap_or(at_slot);
+        let is_spike = column.is_some_and(|it| it.is_spike);
+        if !is_spike {
+            self.layout.keep(square(target, SELECTION));
+            let size = 2.0 * SELECTION;
+            self.ring.foreground.push(pill(&format!("key-selection {tone}"), target, size, size));
+        }
+        // A single key gets all requests.
+        let gets_half =
+            self.source.hot_key == Some(key) && 1 < self.source.census.total().existing();
+        let id = if gets_half { "data-hot-key" } else { "hash-slot-number" };
+        let detail = match pin {
+            // A small ring has room for three names, but not for their details.
+            Some(_) if self.source.is_small() && 1 < self.source.pins.len() => None,
+            Some(pin) if !gets_half => pin.detail.clone().map(|it| (it, tone)),
+            _ => Some((text(self.source.lang, id, &[("slot", u64::from(number).into())]), "sec")),
+        };
+        let mut lines = vec![self.name(key, tone)];
+        lines.extend(detail.map(|(text, tone)| LabelLine::new(text, Typeface::Small, tone)));
+        self.place(target, if is_spike { BADGE_HEIGHT / 2.0 } else { SELECTION }, lines, true);
+    }
+
+    fn spike(&mut self) {
+        let Some(Column { first, tip, .. }) = fullest_spike(self.ring).cloned() else { return };
+        let (lang, sample) =
+            (self.source.lang, self.source.run.list_keys(slot(first), slot(first), 20));
+        let tagged = sample.iter().rfind(|key| hash_tag(&key.name).len() < key.name.len());
+        let tag = tagged.map(|key| self.name(&[b"{", hash_tag(&key.name), b"}"].concat(), ""));
+        let lines = tag.into_iter().chain([
+            LabelLine::new(
+                text(lang, "data-spike", &[("slot", u64::from(first).into())]),
+                Typeface::Small,
+                "",
+            ),
+            LabelLine::new(word(lang, "data-spike.note"), Typeface::Small, "sec"),
+        ]);
+        self.place(tip, BADGE_HEIGHT / 2.0 + 1.0, lines.collect(), false);
+    }
+
+    /// A grid around the free point that is nearest to `target`, sorted by distance.
+    fn spots_near(&self, target: Point) -> Vec<LabelSpot> {
+        let center = self.ring.center;
+        let edge = center.step_to(target, (self.ring.radii.0 - 8.0).min(center.distance(target)));
+        let mut steps: Vec<(i32, i32)> =
+            (-9..=9).flat_map(|x| (-9..=9).map(move |y| (x, y))).collect();
+        steps.arrange_by(|(x, y)| x * x + y * y);
+        let points = steps
+            .into_iter()
+            .map(|(x, y)| at(edge.x + 12.0 * f64::from(x), edge.y + 7.0 * f64::from(y)));
+        let inside = points.filter(|it| it.distance(center) < self.ring.radii.1);
+        inside.map(|at| LabelSpot { at, anchor: Anchor::Middle, down: 0.5 }).collect()
+    }
+
+    /// Places text near `target`, with a line that ends `gap` before it. Required text may cover keys.
+    /// Other text keeps two lines, because a tag alone would read as a part of the total beside it.
+    fn place(&mut self, target: Point, gap: f64, lines: Vec<LabelLine>, is_required: bool) {
+        let spots = self.spots_near(target);
+        let class = format!("key-callout {}", lines[0].tone);
+        let variants = std::iter::successors(Some(LabelWords::new(lines)), LabelWords::shorter);
+        let variants: Vec<_> = variants.filter(|it| is_required || 1 < it.lines().len()).collect();
+        let covering = variants.last().filter(|_| is_required).cloned();
+        let mut attempts = variants.iter().map(LabelWords::off_ring).chain(covering);
+        let Some(placed) = attempts.find_map(|words| self.layout.place(&words, &spots)) else {
+            return;
+        };
+        let end = placed.area.grown(1.0).nearest(target);
+        if gap + 3.0 < end.distance(target) {
+            self.ring.foreground.push(line(&class, target.step_to(end, gap), end));
+            self.layout.avoid(target, end);
+        }
+        self.labels.push(placed);
+    }
+}

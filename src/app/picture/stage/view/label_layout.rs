@@ -1,0 +1,337 @@
+//! Labels that avoid things: the one place where it is decided where words stand on the stage.
+//!
+//! Words are placed one after the other, the most important first. Each has some places where it could
+//! stand, the best first, and takes the one that covers the least. Invariants: no text covers a node or
+//! another text, and none is cut by the stage's edge; what has no such place is left out, for its words
+//! are in a tip and spoken, too.
+
+pub use slotlab_protocol::view::labels::{Anchor, Area, Label, LabelLine};
+
+use super::geometry::Point;
+use crate::app::view::text_width::{Typeface, width};
+
+/// What must not be covered.
+#[derive(Clone, Copy, PartialEq, Debug)]
+enum Obstacle {
+    Disc(Point, f64),
+    Text(Area),
+}
+
+/// The stage while words get their places.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct LabelLayout {
+    size: (f64, f64),
+    things: Vec<Obstacle>,
+    lines: Vec<(Point, Point)>,
+    /// The ring: its middle, its inner and outer edge.
+    ring: (Point, f64, f64),
+}
+
+/// The cost of covering the ring. Crossing one line costs 1.
+const RING_COST: u32 = 3;
+/// The margin around a label, in pixels.
+const LABEL_MARGIN: f64 = 3.0;
+/// The horizontal and vertical padding of a pill, in pixels.
+const PILL: (f64, f64) = (10.0, 4.0);
+
+impl LabelLayout {
+    /// A stage of this size.
+    pub fn new(width: f64, height: f64) -> LabelLayout {
+        LabelLayout { size: (width, height), ..LabelLayout::default() }
+    }
+    /// A disc that no words may cover.
+    pub fn keep_disc(&mut self, at: Point, radius: f64) {
+        self.things.push(Obstacle::Disc(at, radius));
+    }
+    /// An area that no words may cover.
+    pub fn keep(&mut self, area: Area) {
+        self.things.push(Obstacle::Text(area));
+    }
+    /// A line that words cover only where nothing else is free.
+    pub fn avoid(&mut self, from: Point, to: Point) {
+        self.lines.push((from, to));
+    }
+    /// A ring that words cover only where nothing else is free.
+    pub fn avoid_ring(&mut self, center: Point, inner: f64, outer: f64) {
+        self.ring = (center, inner, outer);
+    }
+    /// Whether words there cover no node and no other words, and are not cut.
+    pub fn is_free(&self, area: &Area) -> bool {
+        let air = area.grown(LABEL_MARGIN);
+        let inside = 0.0 <= air.x
+            && 0.0 <= air.y
+            && air.x + air.width <= self.size.0
+            && air.y + air.height <= self.size.1;
+        inside
+            && !self.things.iter().any(|thing| match thing {
+                Obstacle::Disc(at, radius) => area.is_nearer(*at, radius + LABEL_MARGIN),
+                Obstacle::Text(other) => air.meets(other),
+            })
+    }
+    /// Whether words there are nearer to the disc with this middle than to any other: their nearest point, and their
+    /// middle, too, for long ones reach from one disc to the next.
+    fn is_beside(&self, area: &Area, own: Point) -> bool {
+        /// So much nearer another disc may be to their middle, in pixels.
+        const SLACK: f64 = 12.0;
+        let away = |thing: &Obstacle| match thing {
+            Obstacle::Disc(at, radius) => {
+                Some((*at, [area.distance(*at) - radius, area.middle().distance(*at) - radius]))
+            }
+            Obstacle::Text(_) => None,
+        };
+        let discs = || self.things.iter().filter_map(away);
+        let Some((_, mine)) = discs().find(|(at, _)| at.distance(own) < 1.0) else { return true };
+        let nearer = |other: [f64; 2]| mine[0] < other[0] && mine[1] < other[1] + SLACK;
+        discs().all(|(at, other)| at.distance(own) < 1.0 || nearer(other))
+    }
+    /// The way from words to the disc with this middle, if it is long enough to be seen.
+    fn tail(&self, area: &Area, own: Point) -> Option<(Point, Point)> {
+        /// In pixels.
+        const SEEN: f64 = 7.0;
+        let radius = self.things.iter().find_map(|thing| match thing {
+            Obstacle::Disc(at, radius) if at.distance(own) < 1.0 => Some(*radius),
+            _ => None,
+        })?;
+        let near = area.nearest(own);
+        let away = near.distance(own);
+        (radius + SEEN < away).then(|| (near, own.toward(near, radius / away)))
+    }
+    /// Whether nothing at all lies there.
+    pub fn is_clear(&self, area: &Area) -> bool {
+        self.is_free(area) && self.cost(area) == 0
+    }
+    /// How much that may be covered is.
+    fn cost(&self, area: &Area) -> u32 {
+        let (center, inner, outer) = self.ring;
+        let on_ring = area.distance(center) < outer && inner < area.reach(center);
+        let crossed = self.lines.iter().filter(|line| area.is_crossed(**line)).count() as u32;
+        crossed + if on_ring { RING_COST } else { 0 }
+    }
+    /// Gives `words` the best of these places; None if none is free.
+    pub fn place(&mut self, words: &LabelWords, spots: &[LabelSpot]) -> Option<Label> {
+        self.place_where(words, spots, &|_| true)
+    }
+    /// Like `place`, among the areas that `fits` accepts.
+    pub(super) fn place_where(
+        &mut self,
+        words: &LabelWords,
+        spots: &[LabelSpot],
+        fits: &dyn Fn(&Area) -> bool,
+    ) -> Option<Label> {
+        let size = words.size();
+        let areas = spots.iter().map(|spot| (spot, words.area(size, spot)));
+        let free = areas.filter(|(_, area)| {
+            self.is_free(area) && fits(area) && words.of.is_none_or(|own| self.is_beside(area, own))
+        });
+        let mut cheapest = None;
+        for (spot, area) in free {
+            let cost = self.cost(&area);
+            if cheapest.is_none_or(|(least, _, _)| cost < least) {
+                cheapest = Some((cost, spot, area));
+            }
+            if cost == 0 {
+                break;
+            }
+        }
+        let (cost, spot, area) = cheapest?;
+        if words.max_cost < cost {
+            return None;
+        }
+        let tail = words.of.filter(|_| words.is_pill()).and_then(|own| self.tail(&area, own));
+        self.keep(area);
+        Some(Label { tail, ..words.at(area, spot.anchor) })
+    }
+}
+
+/// Where words could stand.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct LabelSpot {
+    /// A point of their area,
+    pub at: Point,
+    /// and which: start, middle or end of the lines,
+    pub anchor: Anchor,
+    /// 0: the upper edge, 0.5: the middle, 1: the lower edge.
+    pub down: f64,
+}
+
+/// The eight places around a disc, first to the side that looks away from `center`.
+pub fn around(disc: Point, radius: f64, center: Point) -> Vec<LabelSpot> {
+    let (right, below) = (center.x <= disc.x + 1.0, center.y <= disc.y);
+    let side = |right: bool, rise: f64| {
+        let (way, anchor) = if right { (1.0, Anchor::Start) } else { (-1.0, Anchor::End) };
+        let (x, y) = (radius * (1.0 - rise.abs() * 0.3) + 9.0, rise * radius);
+        LabelSpot {
+            at: Point { x: disc.x + way * x, y: disc.y + y },
+            anchor,
+            down: 0.5 - rise * 0.5,
+        }
+    };
+    let over = |below: bool| {
+        let (way, down) = if below { (1.0, 0.0) } else { (-1.0, 1.0) };
+        let at = Point { x: disc.x, y: disc.y + way * (radius + 5.0) };
+        LabelSpot { at, anchor: Anchor::Middle, down }
+    };
+    let away = if below { 1.0 } else { -1.0 };
+    vec![
+        side(right, 0.0),
+        over(below),
+        side(right, away),
+        side(!right, 0.0),
+        side(right, -away),
+        over(!below),
+        side(!right, away),
+        side(!right, -away),
+    ]
+}
+
+/// Words that look for a place.
+#[derive(Clone, PartialEq, Debug)]
+pub struct LabelWords {
+    lines: Vec<LabelLine>,
+    pill: Option<&'static str>,
+    /// The highest acceptable cost. Important labels may cover lines; others are omitted instead.
+    max_cost: u32,
+    /// The centre of the disc that the label describes. The label must be nearer to it than to any other disc.
+    of: Option<Point>,
+    /// What is left of a line that has no room.
+    brief: Option<&'static str>,
+    /// The size of the stage, if the text is shifted to stay inside it.
+    bounds: Option<(f64, f64)>,
+}
+
+impl LabelWords {
+    /// These lines; they may lie on rails and on the ring if there is no other room.
+    pub fn new(lines: Vec<LabelLine>) -> LabelWords {
+        LabelWords { lines, pill: None, max_cost: u32::MAX, of: None, brief: None, bounds: None }
+    }
+    /// A word in a pill.
+    pub fn pill(text: String, class: &'static str, tone: &'static str) -> LabelWords {
+        LabelWords {
+            pill: Some(class),
+            ..LabelWords::new(vec![LabelLine::new(text, Typeface::SmallBold, tone)])
+        }
+    }
+    /// Whether it is a word in a pill.
+    pub fn is_pill(&self) -> bool {
+        self.pill.is_some()
+    }
+    /// Rather left out than on a rail or on the ring.
+    #[must_use]
+    pub fn without_overlap(self) -> LabelWords {
+        LabelWords { max_cost: 0, ..self }
+    }
+    #[doc(hidden)]
+    pub fn only_where_nothing_is(self) -> LabelWords {
+        self.without_overlap()
+    }
+    /// Not on the ring.
+    #[must_use]
+    pub fn off_ring(&self) -> LabelWords {
+        LabelWords { max_cost: self.max_cost.min(RING_COST - 1), ..self.clone() }
+    }
+    /// They speak of the disc with this middle.
+    #[must_use]
+    pub fn beside(self, disc: Point) -> LabelWords {
+        LabelWords { of: Some(disc), ..self }
+    }
+    /// Where there is no room for them, this word.
+    #[must_use]
+    pub fn or_only(self, word: &'static str) -> LabelWords {
+        LabelWords { brief: Some(word), ..self }
+    }
+    /// Without the last line, if there are two; the one word that may stand for them.
+    pub fn shorter(&self) -> Option<LabelWords> {
+        if let (Some(word), Some(line)) = (self.brief, self.lines.first()) {
+            let line = LabelLine { text: word.to_owned(), ..line.clone() };
+            return Some(LabelWords { lines: vec![line], brief: None, ..self.clone() });
+        }
+        let (_, rest) = self.lines.split_last()?;
+        (!rest.is_empty()).then(|| LabelWords { lines: rest.to_vec(), ..self.clone() })
+    }
+
+    pub(crate) fn lines(&self) -> &[LabelLine] {
+        &self.lines
+    }
+    /// Shifted where the edge of a stage of this size would cut it.
+    pub(crate) fn inside(self, size: (f64, f64)) -> LabelWords {
+        LabelWords { bounds: Some(size), ..self }
+    }
+
+    fn around(&self) -> (f64, f64) {
+        if self.pill.is_some() { PILL } else { (0.0, 0.0) }
+    }
+    fn size(&self) -> (f64, f64) {
+        let (side, top) = self.around();
+        let wide = self.lines.iter().map(|line| width(&line.text, line.face)).fold(0.0, f64::max);
+        (
+            wide + 2.0 * side,
+            self.lines.iter().map(|line| line.face.height()).sum::<f64>() + 2.0 * top,
+        )
+    }
+    fn area(&self, (wide, high): (f64, f64), spot: &LabelSpot) -> Area {
+        let x = match spot.anchor {
+            Anchor::Start => spot.at.x,
+            Anchor::Middle => spot.at.x - wide / 2.0,
+            Anchor::End => spot.at.x - wide,
+        };
+        let y = spot.at.y - high * spot.down;
+        let within = |at: f64, room: f64| at.min(room - LABEL_MARGIN - 0.5).max(LABEL_MARGIN + 0.5);
+        let (x, y) =
+            self.bounds.map_or((x, y), |it| (within(x, it.0 - wide), within(y, it.1 - high)));
+        Area { x, y, width: wide, height: high }
+    }
+    fn at(&self, area: Area, anchor: Anchor) -> Label {
+        let (side, top) = self.around();
+        // What stands in a pill stands in its middle.
+        let anchor = if self.pill.is_some() { Anchor::Middle } else { anchor };
+        let x = match anchor {
+            Anchor::Start => area.x + side,
+            Anchor::Middle => area.x + area.width / 2.0,
+            Anchor::End => area.x + area.width - side,
+        };
+        let mut y = area.y + top;
+        let mut lines = self.lines.clone();
+        for line in &mut lines {
+            line.at = Point { x, y: y + line.face.ascent() };
+            y += line.face.height();
+        }
+        Label { area, lines, anchor, pill: self.pill, tail: None }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn words(text: &str) -> LabelWords {
+        LabelWords::new(vec![LabelLine::new(text, Typeface::Small, "sec")])
+    }
+
+    #[test]
+    fn words_go_to_the_next_place_when_the_best_is_taken() {
+        let (disc, center) = (Point { x: 100.0, y: 100.0 }, Point { x: 0.0, y: 100.0 });
+        let mut taken = LabelLayout::new(300.0, 200.0);
+        taken.keep_disc(disc, 20.0);
+        let spots = around(disc, 20.0, center);
+        let first = taken.place(&words("first"), &spots).expect("there is room");
+        let second = taken.place(&words("second"), &spots).expect("there is more room");
+        assert!(!first.area.meets(&second.area), "{first:?} {second:?}");
+        assert!(disc.x < first.area.x, "the best place looks away from the middle");
+    }
+
+    #[test]
+    fn words_without_a_free_place_are_left_out() {
+        let mut taken = LabelLayout::new(60.0, 20.0);
+        let spots = around(Point { x: 30.0, y: 10.0 }, 8.0, Point::default());
+        assert_eq!(taken.place(&words("far too long for this"), &spots), None);
+    }
+
+    #[test]
+    fn words_lie_on_a_rail_only_if_nothing_else_is_free() {
+        let (disc, center) = (Point { x: 100.0, y: 100.0 }, Point { x: 0.0, y: 100.0 });
+        let mut taken = LabelLayout::new(300.0, 200.0);
+        taken.avoid(Point { x: 120.0, y: 100.0 }, Point { x: 300.0, y: 100.0 });
+        let label = taken.place(&words("beside"), &around(disc, 20.0, center)).expect("room");
+        assert!(label.area.distance(Point { x: 150.0, y: 100.0 }) > 0.0, "{label:?}");
+    }
+}

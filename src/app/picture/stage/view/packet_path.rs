@@ -1,0 +1,134 @@
+//! What packets travel along: a bent line, or a trail of many points where something is in the way.
+
+use super::contour::smooth;
+use super::geometry::{Chord, Point};
+
+/// From one node to another.
+#[derive(Clone, PartialEq, Debug)]
+pub enum PacketPath {
+    /// A simple curve, when nothing is in the way.
+    Bent(Chord),
+    /// A polyline around an obstacle.
+    Led(Polyline),
+}
+
+#[doc(hidden)]
+pub use self::PacketPath as Way;
+
+/// A polyline.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Polyline {
+    points: Vec<Point>,
+}
+
+#[doc(hidden)]
+pub use self::Polyline as Trail;
+
+impl PacketPath {
+    /// The path shortened at both ends by these distances in pixels, to leave out the parts under the nodes' discs.
+    #[must_use]
+    pub fn trimmed(self, at_start: f64, at_end: f64) -> PacketPath {
+        match self {
+            PacketPath::Bent(chord) => PacketPath::Bent(chord.trimmed(at_start, at_end)),
+            PacketPath::Led(trail) => PacketPath::Led(trail.trimmed(at_start, at_end)),
+        }
+    }
+    /// Where a packet is that has done this share of the way.
+    pub fn at(&self, share: f64) -> Point {
+        match self {
+            PacketPath::Bent(chord) => chord.at(share),
+            PacketPath::Led(trail) => trail.place(share).0,
+        }
+    }
+    /// Which way a packet goes there, in degrees clockwise from the right.
+    pub fn turn(&self, share: f64) -> f64 {
+        match self {
+            PacketPath::Bent(chord) => chord.turn(share),
+            PacketPath::Led(trail) => trail.turn(share),
+        }
+    }
+    /// The whole line.
+    pub fn path(&self) -> String {
+        match self {
+            PacketPath::Bent(chord) => chord.path(),
+            PacketPath::Led(trail) => line(&trail.points),
+        }
+    }
+    /// The part behind a packet and the part ahead of it.
+    pub fn split(&self, share: f64) -> (String, String) {
+        match self {
+            PacketPath::Bent(chord) => chord.split(share),
+            PacketPath::Led(trail) => {
+                let (here, next) = trail.place(share);
+                let (behind, ahead) = trail.points.split_at(next);
+                (line(&[behind, &[here]].concat()), line(&[&[here], ahead].concat()))
+            }
+        }
+    }
+}
+
+impl Polyline {
+    /// A polyline through these points, of which there must be at least two.
+    pub fn new(points: Vec<Point>) -> Polyline {
+        debug_assert!(2 <= points.len(), "a way has two ends");
+        Polyline { points }
+    }
+
+    fn length(&self) -> f64 {
+        self.points.windows(2).map(|pair| pair[0].distance(pair[1])).sum()
+    }
+
+    /// The point there, and the number of the first one after it.
+    fn place(&self, share: f64) -> (Point, usize) {
+        let mut left = share.clamp(0.0, 1.0) * self.length();
+        for (nth, pair) in self.points.windows(2).enumerate() {
+            let part = pair[0].distance(pair[1]);
+            if left <= part {
+                return (pair[0].step_to(pair[1], left), nth + 1);
+            }
+            left -= part;
+        }
+        let last = self.points.len() - 1;
+        (self.points[last], last)
+    }
+
+    fn turn(&self, share: f64) -> f64 {
+        let next = self.place(share).1;
+        let (a, b) = (self.points[next - 1], self.points[next]);
+        (b.y - a.y).atan2(b.x - a.x).to_degrees()
+    }
+
+    fn trimmed(self, at_start: f64, at_end: f64) -> Polyline {
+        let length = self.length().max(f64::MIN_POSITIVE);
+        // Discs that touch leave the middle.
+        let (start, end) = (at_start / length, 1.0 - at_end / length);
+        let (start, end) = if start < end { (start, end) } else { (0.5, 0.5) };
+        let ((first, next), (last, after)) = (self.place(start), self.place(end));
+        let between = self.points.get(next..after).unwrap_or_default();
+        Polyline { points: [&[first], between, &[last]].concat() }
+    }
+}
+
+fn line(points: &[Point]) -> String {
+    match points {
+        [from, to] => format!("M{}L{}", from.svg(), to.svg()),
+        _ => smooth(points),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_trail_is_walked_evenly_and_parted_where_one_stands() {
+        let at = |x, y| Point { x, y };
+        let way =
+            PacketPath::Led(Polyline::new(vec![at(0.0, 0.0), at(100.0, 0.0), at(100.0, 100.0)]));
+        assert_eq!(way.at(0.25), at(50.0, 0.0));
+        assert_eq!((way.at(0.75), way.turn(0.75)), (at(100.0, 50.0), 90.0));
+        assert_eq!(way.split(0.25).0, "M0.0 0.0L50.0 0.0");
+        let trimmed = way.trimmed(10.0, 20.0);
+        assert_eq!((trimmed.at(0.0), trimmed.at(1.0)), (at(10.0, 0.0), at(100.0, 80.0)));
+    }
+}

@@ -1,0 +1,61 @@
+//! Which packets the ring shows. Except in a narrated lesson, it leaves routine messages to the view Sequence.
+
+use crate::app::Session;
+use crate::app::simulation::run::story_steps::Pace;
+use crate::app::simulation::run::{GHOST_US, Run};
+use crate::internal::traffic;
+use crate::shapes::message::MessageKind;
+use crate::sim::{PacketKind, PacketNote, Place};
+use crate::teach::part_view;
+
+/// The most requests that are drawn one by one.
+const MAX_REQUESTS: usize = 12;
+
+pub(crate) struct PacketFilter<'a> {
+    run: &'a Run,
+    shows_all: bool,
+    /// Whether the narration is following single packets, such as the PONG that announces a new master.
+    is_narrated: bool,
+    /// Traffic, bulk writes and a rebalance are shown by the keys, which their packets would cover.
+    is_busy: bool,
+}
+
+impl<'a> PacketFilter<'a> {
+    pub(crate) fn new(session: &Session, run: &'a Run) -> PacketFilter<'a> {
+        let director = &session.playback.director;
+        let recent =
+            run.arrived().rev().take_while(|(at, _)| session.playback.wall < at + GHOST_US);
+        let mut requests =
+            recent.filter(|(_, it)| it.kind == PacketKind::Request && !is_between_servers(run, it));
+        PacketFilter {
+            run,
+            shows_all: session.class.part_view().is_some_and(|part| !part.has_data)
+                && session.class.pace() == Some(part_view::Pace::Slow),
+            is_narrated: !director.is_done()
+                && director.beat().is_some_and(|it| it.pace == Pace::Packets),
+            is_busy: traffic::traffic(run.world()).is_some()
+                || requests.nth(MAX_REQUESTS).is_some(),
+        }
+    }
+
+    pub(crate) fn shows(&self, note: &PacketNote) -> bool {
+        match note.kind {
+            _ if self.shows_all || note.lost_at.is_some() => true,
+            PacketKind::Bus(MessageKind::Ping | MessageKind::Pong) => self.is_narrated,
+            PacketKind::Bus(MessageKind::Update) => self.is_narrated || !self.is_busy,
+            PacketKind::Bus(_) => true,
+            PacketKind::Stream | PacketKind::Syn | PacketKind::SynAck | PacketKind::Fin => {
+                self.is_narrated
+            }
+            PacketKind::Request | PacketKind::Reply => {
+                !self.is_busy && !is_between_servers(self.run, note)
+            }
+        }
+    }
+}
+
+fn is_between_servers(run: &Run, note: &PacketNote) -> bool {
+    [note.from, note.to]
+        .iter()
+        .all(|it| matches!(it, Place::Container(ix) if run.shown_servers().contains(ix)))
+}

@@ -1,0 +1,263 @@
+//! Packets on the stage: in flight between two nodes, or a ghost where they arrived.
+//!
+//! Invariant: a packet is in flight or a ghost, never both: one moment decides. Places are a function
+//! of virtual time alone, never eased.
+
+pub mod captions;
+pub(crate) mod filter;
+
+pub use slotlab_protocol::view::packets::{Flight, Ghost, Glyph, Packets, Traffic};
+
+use super::geometry::Point;
+use super::packet_path::PacketPath;
+use super::packet_routes::PacketRouter;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::Place;
+use crate::words::order::Arrange;
+use captions::Speech;
+
+/// What is known of a packet that is to be drawn.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct VisiblePacket {
+    /// Its number.
+    pub id: u64,
+    /// Its shape.
+    pub glyph: Glyph,
+    /// Who sent it, and who gets it.
+    pub ends: (Place, Place),
+    /// Whom it is about, if it is about somebody.
+    pub about: Option<ContainerIx>,
+    /// Where it was sent, and the radius of the disc there.
+    pub from: (Point, f64),
+    /// Where it goes.
+    pub to: (Point, f64),
+    /// How much of its way is done, 0 to 1.
+    pub done: f64,
+    /// It carries an error.
+    pub bad: bool,
+    /// The network lost it: so far it came.
+    pub held: bool,
+    /// When its way ended, or will, in microseconds.
+    pub ended: u64,
+}
+
+#[doc(hidden)]
+pub use self::VisiblePacket as PacketSight;
+
+/// The maximum number of packets drawn in flight. More would be unreadable.
+const MAX_IN_FLIGHT: usize = 64;
+/// The maximum number of ghosts. At high speeds gossip would otherwise cover the ring.
+const MAX_GHOSTS: usize = 28;
+
+/// Draws what is in flight and what arrived. `still`: nothing may move, so that what flies is an arrow
+/// from the one to the other, with its shape halfway. Words avoid what the ground has already.
+pub fn draw(
+    mut flying: Vec<VisiblePacket>,
+    mut arrived: Vec<VisiblePacket>,
+    ground: PacketRouter<'_>,
+    still: bool,
+    speech: &dyn Speech,
+) -> Packets {
+    for (sights, most) in [(&mut flying, MAX_IN_FLIGHT), (&mut arrived, MAX_GHOSTS)] {
+        sights.arrange_by(|sight| (sight.glyph.rank(), std::cmp::Reverse(sight.id)));
+        sights.truncate(most);
+    }
+    let mut flights: Vec<Flight> = flying
+        .iter()
+        .map(|sight| if still { arrow(sight, ground) } else { flight(sight, ground) })
+        .collect();
+    let mut ghosts: Vec<Ghost> = arrived.iter().map(|sight| ghost(sight, ground)).collect();
+    for (flight, sight) in flights.iter_mut().zip(&flying) {
+        flight.title = speech.title(sight);
+        flight.means = speech.means(sight);
+    }
+    for (ghost, sight) in ghosts.iter_mut().zip(&arrived) {
+        ghost.title = speech.title(sight);
+    }
+    let said = captions::place_captions((&flying, &arrived), ground, speech);
+    Packets { flights, ghosts, said, resting: false }
+}
+
+/// The path of a packet, from the edge of one disc to the other.
+pub(crate) fn way(sight: &VisiblePacket, ground: PacketRouter<'_>) -> PacketPath {
+    let clear = if sight.glyph.is_routine() { 5.0 } else { 12.0 };
+    ground.way(sight.from.0, sight.to.0).trimmed(sight.from.1 + clear, sight.to.1 + clear)
+}
+
+fn turn(glyph: Glyph, way: &PacketPath, share: f64) -> f64 {
+    if glyph.points() { way.turn(share) } else { 0.0 }
+}
+
+fn flight(sight: &VisiblePacket, ground: PacketRouter<'_>) -> Flight {
+    let way = way(sight, ground);
+    let at = way.at(sight.done);
+    let (behind, ahead) = way.split(sight.done);
+    Flight {
+        id: sight.id,
+        glyph: sight.glyph,
+        at,
+        turn: turn(sight.glyph, &way, sight.done),
+        behind,
+        ahead,
+        tip: None,
+        title: String::new(),
+        means: String::new(),
+        acts: Vec::new(),
+        menu_at: (0.0, 0.0),
+    }
+}
+
+fn arrow(sight: &VisiblePacket, ground: PacketRouter<'_>) -> Flight {
+    let way = way(sight, ground);
+    let tip = format!("{} rotate({:.0})", way.at(1.0).translate(), way.turn(1.0));
+    let at = way.at(0.5);
+    Flight {
+        id: sight.id,
+        glyph: sight.glyph,
+        at,
+        turn: turn(sight.glyph, &way, 0.5),
+        behind: way.path(),
+        ahead: String::new(),
+        tip: Some(tip),
+        title: String::new(),
+        means: String::new(),
+        acts: Vec::new(),
+        menu_at: (0.0, 0.0),
+    }
+}
+
+fn ghost(sight: &VisiblePacket, ground: PacketRouter<'_>) -> Ghost {
+    let way = way(sight, ground);
+    // What a wall stopped died there.
+    let share = if sight.held { ground.stop(&way).unwrap_or(sight.done) } else { 1.0 };
+    let at = way.at(share);
+    Ghost {
+        key: (sight.id, sight.ended),
+        glyph: sight.glyph,
+        at,
+        turn: turn(sight.glyph, &way, share),
+        trail: if sight.held { way.split(share).0 } else { way.path() },
+        held: sight.held,
+        trail_class: match (sight.glyph.is_important(), sight.bad) {
+            (true, _) => "trail loud",
+            (false, true) => "trail error",
+            (false, false) => "trail",
+        },
+        title: String::new(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::app::picture::stage::view::label_layout::LabelLayout;
+
+    const HERE: (Place, Place) = (Place::Host, Place::Host);
+
+    /// Packets that say what they are.
+    struct Plain;
+
+    impl Speech for Plain {
+        fn title(&self, _: &VisiblePacket) -> String {
+            String::new()
+        }
+        fn means(&self, _: &VisiblePacket) -> String {
+            String::new()
+        }
+        fn words(&self, sight: &VisiblePacket, _: bool) -> Option<[String; 2]> {
+            sight.glyph.words().map(|[says, more, _]| [says.to_owned(), more.to_owned()])
+        }
+    }
+
+    fn desk() -> LabelLayout {
+        LabelLayout::new(600.0, 600.0)
+    }
+
+    #[test]
+    fn votes_outrank_gossip_when_there_is_no_room() {
+        let at = |x| (Point { x, y: 0.0 }, 10.0);
+        let sight = |id, glyph| VisiblePacket {
+            id,
+            glyph,
+            ends: HERE,
+            about: None,
+            from: at(0.0),
+            to: at(100.0),
+            done: 0.5,
+            bad: false,
+            held: false,
+            ended: 0,
+        };
+        let mut flying: Vec<VisiblePacket> = (0..100).map(|id| sight(id, Glyph::Ping)).collect();
+        flying.push(sight(100, Glyph::AuthAck));
+        let center = Point { x: 50.0, y: 50.0 };
+        let drawn = draw(
+            flying,
+            Vec::new(),
+            PacketRouter { center, walls: &[], desk: &desk() },
+            false,
+            &Plain,
+        );
+        assert_eq!(drawn.flights.len(), MAX_IN_FLIGHT);
+        assert_eq!(drawn.flights[0].glyph, Glyph::AuthAck);
+    }
+
+    #[test]
+    fn where_nothing_may_move_a_packet_is_an_arrow_that_stands() {
+        let at = |x| (Point { x, y: 0.0 }, 10.0);
+        let sight = |done| VisiblePacket {
+            id: 1,
+            glyph: Glyph::AuthAck,
+            ends: HERE,
+            about: None,
+            from: at(0.0),
+            to: at(100.0),
+            done,
+            bad: false,
+            held: false,
+            ended: 0,
+        };
+        let center = Point { x: 50.0, y: 50.0 };
+        let stand = |done| {
+            draw(
+                vec![sight(done)],
+                Vec::new(),
+                PacketRouter { center, walls: &[], desk: &desk() },
+                true,
+                &Plain,
+            )
+        };
+        let early = stand(0.1);
+        assert_eq!(early, stand(0.9));
+        assert!(early.flights[0].tip.is_some());
+    }
+
+    #[test]
+    fn a_message_to_many_has_its_words_once_beside_its_sender() {
+        let sender = (Point { x: 300.0, y: 200.0 }, 24.0);
+        let request = |id: u64| VisiblePacket {
+            id,
+            glyph: Glyph::AuthRequest,
+            ends: HERE,
+            about: None,
+            from: sender,
+            to: (Point { x: 100.0 * id as f64, y: 500.0 }, 30.0),
+            done: 0.5,
+            bad: false,
+            held: false,
+            ended: 0,
+        };
+        let center = Point { x: 300.0, y: 350.0 };
+        let (flying, arrived) = ((0..3).map(request).collect(), (3..6).map(request).collect());
+        let drawn = draw(
+            flying,
+            arrived,
+            PacketRouter { center, walls: &[], desk: &desk() },
+            false,
+            &Plain,
+        );
+        assert_eq!(drawn.said.len(), 1, "{:?}", drawn.said);
+        assert!(drawn.said[0].label.area.distance(sender.0) < 50.0);
+        assert!(!drawn.said[0].past, "some have not heard it yet");
+    }
+}

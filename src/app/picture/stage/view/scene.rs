@@ -1,0 +1,86 @@
+//! All that the stage and each thing on it are drawn from.
+
+pub use slotlab_protocol::view::stage::Seated;
+
+use super::client_sign::ClientSign;
+use super::geometry::Point;
+use super::layout::Layout;
+use crate::app::controls::partition_draft::PartitionDraft;
+use crate::app::controls::slot_selection::SlotSelection;
+use crate::app::simulation::run::forecast::FutureRole;
+use crate::app::simulation::run::view::blocked_links::BlockedLinks;
+use crate::app::simulation::run::view::observers::Observers;
+use crate::app::simulation::run::view::server_state::{Members, Opinions};
+use crate::app::simulation::run::view::slot_owners::MigratingRange;
+use crate::say::Lang;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::service::Service;
+
+/// What the stage is drawn from.
+#[derive(Clone, Copy, Debug)]
+pub struct Scene<'a> {
+    /// The servers.
+    pub members: &'a Members<'a>,
+    /// What each of them is, by its place.
+    pub parts: &'a [FutureRole],
+    /// Where they stand.
+    pub layout: &'a Layout,
+    /// Each one's shard, which is its hue.
+    pub shards: &'a [Option<usize>],
+    /// What clients get.
+    pub service: &'a Service,
+    /// The links that network rules block.
+    pub cuts: &'a BlockedLinks,
+    /// The stage's width and height, in pixels.
+    pub size: (f64, f64),
+    /// What is marked.
+    pub selected: Option<ContainerIx>,
+    /// The names of keys pinned to the ring, and their slots.
+    pub keys: &'a [(String, u16)],
+    /// Where commands come from.
+    pub client: &'a ClientSign,
+    /// The line between nodes that is being drawn.
+    pub drawing: Option<&'a PartitionDraft>,
+    /// The slots that the user has picked up from the ring, to move them to another master.
+    pub hand: Option<&'a SlotSelection>,
+    /// Slots on their way to another master.
+    pub trips: &'a [MigratingRange],
+    /// Whether an application keeps writing.
+    pub writing: bool,
+    /// In which language.
+    pub lang: Lang,
+}
+
+impl Scene<'_> {
+    /// Whether rules of the network part two servers, in one direction at least.
+    pub fn is_cut(&self, one: usize, other: usize) -> bool {
+        self.cuts.blocks(one, other) || self.cuts.blocks(other, one)
+    }
+    /// Whether network rules cut a server off from the majority of the masters.
+    pub fn is_cut_off(&self, place: usize) -> bool {
+        self.service.cut_off.contains(&self.members.0[place].ix)
+    }
+    #[doc(hidden)]
+    pub fn is_off(&self, place: usize) -> bool {
+        self.is_cut_off(place)
+    }
+    /// The PFAIL and FAIL flags for a server. Observers that are cut off are ignored, and so are flags for a running
+    /// server that is only cut off by a partition.
+    pub fn opinions(&self, about: usize) -> Opinions {
+        self.observers().opinions(about)
+    }
+    pub(crate) fn observers(&self) -> Observers<'_> {
+        Observers { members: self.members, service: self.service }
+    }
+    /// Where the upper edge of a tip has its middle: below what it speaks of, or above it where there is
+    /// no room below; never over the edge.
+    pub fn tip_at(&self, at: Point, radius: f64) -> (f64, f64) {
+        /// Half of the widest tip, and its height, in pixels.
+        const HALF: f64 = 140.0;
+        const TALL: f64 = 64.0;
+        let (width, height) = self.size;
+        let below = at.y + radius + 12.0;
+        let y = if below + TALL <= height { below } else { at.y - radius - 12.0 - TALL };
+        (at.x.min(width - HALF).max(HALF.min(width / 2.0)), y.max(0.0))
+    }
+}

@@ -1,0 +1,67 @@
+//! The votes of an election as arrows that stay on the ring, so that a lesson's result shows who decided.
+
+use super::drawing::Stage;
+use super::label_layout::{Anchor, LabelLayout, LabelSpot, LabelWords};
+use super::replication_links::Stem;
+use crate::app::picture::diagrams::view::canvas::arrow_path;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::log_index::until;
+use crate::say::{Lang, text, word};
+use crate::shapes::Fact;
+use crate::shapes::spec::ContainerIx;
+
+/// So many of a node's latest log entries are searched for votes.
+const RECENT_ENTRIES: usize = 4096;
+
+pub(super) struct Election {
+    candidate: ContainerIx,
+    voters: Vec<ContainerIx>,
+}
+
+/// The last election in which a vote arrived after the log had `since` entries.
+pub(super) fn last(run: &Run, since: usize) -> Option<Election> {
+    let log = run.log();
+    let of = |&candidate: &ContainerIx| {
+        let entries = until(run.index().of(candidate), log.len()).iter().rev().take(RECENT_ENTRIES);
+        let is_later = |index: &&usize| {
+            since <= **index && !matches!(log[**index].fact(), Some(Fact::ElectionStarted { .. }))
+        };
+        let vote = |index: &usize| match log[*index].fact()? {
+            Fact::VoteReceived { from, .. } => Some((*index, run.world().had_id(*from)?)),
+            _ => None,
+        };
+        let (indexes, voters): (Vec<usize>, _) =
+            entries.take_while(is_later).filter_map(vote).unzip();
+        Some((*indexes.first()?, Election { candidate, voters }))
+    };
+    run.shown_servers().iter().filter_map(of).max_by_key(|(index, _)| *index).map(|(_, it)| it)
+}
+
+impl Election {
+    pub(super) fn draw(&self, lang: Lang, run: &Run, stage: &mut Stage, layout: &mut LabelLayout) {
+        let seat = |ix| stage.seats.iter().find(|seat| seat.0 == ix).copied();
+        let Some((_, to, radius)) = seat(self.candidate) else { return };
+        for (voter, from, from_radius) in self.voters.iter().filter_map(|ix| seat(*ix)) {
+            // They cross the ring at the candidate's angle, where its failed master is not in the way.
+            let bend = stage.ring.center.toward(to, 0.25);
+            let (start, tip) =
+                (from.step_to(bend, from_radius + 6.0), to.step_to(bend, radius + 10.0));
+            let at = |share| start.toward(bend, share).toward(bend.toward(tip, share), share);
+            let head = arrow_path(tip.step_to(bend, 8.0), tip);
+            let path = format!("M{}Q{} {}{head}", start.svg(), bend.svg(), tip.svg());
+            stage.stems.push(Stem { hue: "vote-arrow", path, ends: (from, to) });
+            let args = [
+                ("voter", run.name_of(voter).into()),
+                ("candidate", run.name_of(self.candidate).into()),
+            ];
+            stage.spoken += &format!(" {}.", text(lang, "picture-voted", &args));
+            let spots = [0.25, 0.35, 0.15, 0.45, 0.55].map(|it| LabelSpot {
+                at: at(it),
+                anchor: Anchor::Middle,
+                down: 0.5,
+            });
+            let words = LabelWords::pill(word(lang, "picture-vote"), "plain", "");
+            stage.labels.extend(layout.place(&words, &spots));
+        }
+    }
+}

@@ -1,7 +1,0 @@
-//! View data for the timeline, its buttons and each frame.
-
-pub mod buttons;
-pub(crate) mod frame;
-pub mod magnifier;
-pub mod time_format;
-pub(crate) mod timeline;

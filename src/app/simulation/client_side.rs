@@ -1,0 +1,83 @@
+//! On which side of a partition the client is. Behind it, the prompt and the application run in a cut-off container.
+
+use super::partition::{Cut, PartitionEffect, Scope};
+use crate::app::context::Context;
+use crate::app::simulation::application::setup;
+use crate::app::simulation::console::terminal::Foreground;
+use crate::app::simulation::run::Run;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::{Action, ClientId, Place};
+use crate::words::Time;
+
+/// The applications that write now.
+pub(crate) fn applications(run: &Run) -> Vec<ClientId> {
+    run.world().clients().filter(|client| client.writes).map(|client| client.id).collect()
+}
+
+/// The latest partition, if it has two sides between which nothing passes.
+pub(crate) fn partition(run: &Run) -> Option<Cut> {
+    let is_split =
+        |cut: &Cut| cut.scope == Scope::Others && cut.harm == Some(PartitionEffect::Stop);
+    Cut::latest(run.world().rules()).filter(is_split)
+}
+
+/// When the user made this partition.
+pub(crate) fn cut_since(run: &Run, cut: &Cut) -> Option<Time> {
+    let mut actions = run.timeline().actions_played().iter().rev();
+    let is_cut =
+        |action: &Action| matches!(action, Action::Rule(it) if Cut::of(it).as_ref() == Some(cut));
+    actions.find(|(_, action)| is_cut(action)).map(|(at, _)| *at)
+}
+
+/// The node that a client on one side talks to: a master if there is one.
+pub(crate) fn entry_node(run: &Run, cut: &Cut, is_behind: bool) -> Option<ContainerIx> {
+    let side = run.world().nodes().filter(|(ix, _)| cut.behind.contains(ix) == is_behind);
+    side.min_by_key(|(_, node)| node.cluster().me().slots().is_empty()).map(|(ix, _)| ix)
+}
+
+/// Whether the program that has the keyboard runs behind the partition.
+pub(crate) fn is_behind(run: &Run, cut: &Cut, front: Option<Foreground>) -> bool {
+    let place = match front {
+        Some(Foreground::Cli(client)) => run.places.get(&client).copied(),
+        Some(Foreground::Shell(place)) => Some(place),
+        Some(Foreground::Fresh(_)) | None => None,
+    };
+    matches!(place, Some(Place::Container(ix)) if cut.behind.contains(&ix))
+}
+
+/// The node beside which the client runs, if it is behind the partition.
+pub(crate) fn node_beside(run: &Run, front: Option<Foreground>) -> Option<ContainerIx> {
+    entry_node(run, &partition(run).filter(|cut| is_behind(run, cut, front))?, true)
+}
+
+/// Moves a running application, and opens a prompt if the side is behind the partition. Returns the node there.
+pub(crate) fn move_client(cx: &mut Context<'_>, is_behind: bool) -> Option<ContainerIx> {
+    let run = cx.run.as_ref()?;
+    let node = entry_node(run, &partition(run)?, is_behind)?;
+    let at = if is_behind { Place::Container(node) } else { Place::Host };
+    let running = applications(run);
+    let start = setup::restarted_at(run, node).start(at);
+    for &client in &running {
+        cx.act(Action::CloseClient(client));
+    }
+    if !running.is_empty() {
+        cx.act(start);
+    }
+    if is_behind {
+        open_prompt_behind(cx);
+    }
+    Some(node)
+}
+
+pub(crate) fn open_prompt_behind(cx: &mut Context<'_>) -> Option<ClientId> {
+    let run = cx.run.as_ref()?;
+    let node = entry_node(run, &partition(run)?, true)?;
+    let address = run.world().front_door(node);
+    let mut argv = ["-c", "-h", &address.ip().to_string(), "-p", &address.port().to_string()]
+        .map(str::to_owned)
+        .to_vec();
+    if let Some(password) = run.given_password(node) {
+        argv.extend(["--no-auth-warning", "-a", password].map(str::to_owned));
+    }
+    cx.act(Action::OpenClient { at: Place::Container(node), argv })?.client
+}

@@ -1,0 +1,460 @@
+//! The console: a line that is typed, and what comes of it.
+//!
+//! Who gets the line is [`Foreground`]'s business, what a shell makes of it `shell`'s. While time stands still a
+//! command takes the time that its answer takes. Absent: what it looks like.
+
+#[doc(hidden)]
+pub use slotlab_protocol::msg::console::Press;
+pub use slotlab_protocol::msg::console::{HEIGHT, PromptKey};
+
+use super::shell;
+use super::shell::command::is_for_a_shell;
+use super::shell::suggest::Suggestion;
+use super::shell::{LineEffect, ShellReply, complete, suggest};
+use super::terminal::Foreground;
+use crate::app::Notice;
+use crate::app::context::Context;
+use crate::app::effects::Effect;
+use crate::app::simulation::console::fallback_node::FallbackNode;
+use crate::app::simulation::console::line_editor::LineEditor;
+use crate::app::simulation::console::prompt::Prompt;
+use crate::app::simulation::console::queue::CommandQueue;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::log_index::until;
+use crate::compose::Files;
+use crate::internal::action::SimAction;
+use crate::protocol::msg::Msg;
+use crate::protocol::page::{ConsoleTab, Panel};
+use crate::shapes::spec::ContainerIx;
+use crate::sim::{Action, ClientId, EntryId, Place, What};
+use crate::words::{Millis, Time};
+
+/// The number of lines that fit above the prompt, including the typed one.
+pub const LINES_ABOVE_PROMPT: usize = 3;
+
+#[doc(hidden)]
+pub use self::LINES_ABOVE_PROMPT as ROOM;
+/// The smallest window width and height, in pixels, at which the panel opens automatically.
+const MIN_WINDOW_FOR_PANEL: (f64, f64) = (900.0, 700.0);
+
+/// Whether a long reply opens the console panel automatically.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum PanelAutoOpen {
+    /// No reply is awaited. A button's command does not open the panel, because the user is watching the stage.
+    #[default]
+    Rests,
+    /// That of the line which was typed now does.
+    May,
+    /// It did.
+    Did,
+    /// The learner closed it again: it stays as they left it.
+    Never,
+}
+
+#[doc(hidden)]
+pub use self::PanelAutoOpen as Unfold;
+
+/// The most simulated time that a command may take while playback is paused.
+const WAIT_TIMEOUT: Millis = Millis(100);
+
+/// Handles what is typed and pressed in the console.
+pub(crate) struct ConsoleHandler<'a> {
+    pub(crate) asked: &'a mut Option<ContainerIx>,
+    pub(crate) follow: bool,
+    pub(crate) detour: &'a mut FallbackNode,
+    pub(crate) typing: &'a mut LineEditor,
+    pub(crate) queue: &'a mut CommandQueue,
+    /// The project as the editor has it.
+    pub(crate) files: &'a Files,
+    pub(crate) open_panel_for_long_reply: &'a mut PanelAutoOpen,
+    pub(crate) wiped: &'a mut Option<EntryId>,
+    pub(crate) in_lesson: bool,
+    pub(crate) cx: Context<'a>,
+}
+
+impl ConsoleHandler<'_> {
+    pub(super) fn prompt(&self) -> Prompt<'_> {
+        Prompt {
+            run: self.cx.run,
+            page: self.cx.page,
+            asked: *self.asked,
+            follow: self.follow,
+            detour: *self.detour,
+            typing: self.typing,
+            in_lesson: self.in_lesson,
+        }
+    }
+
+    pub(crate) fn press(&mut self, press: PromptKey) {
+        match press {
+            PromptKey::Offer => self.accept_suggestion(),
+            PromptKey::Older => self.typing.older(),
+            PromptKey::Newer => self.typing.newer(),
+            PromptKey::Complete => self.complete(),
+            PromptKey::Interrupt => self.interrupt(),
+            PromptKey::EndOfInput => self.end_of_input(),
+            PromptKey::Clear => self.clear_screen(),
+            PromptKey::Search => self.typing.search(),
+            PromptKey::Take => self.typing.end_search(true),
+            PromptKey::Forget => self.typing.end_search(false),
+        }
+    }
+
+    /// Enter. An empty line runs nothing: what is suggested there, nobody has typed. But it looks typed to some, so
+    /// the first Enter types it, and the second one runs it. To a question nobody says yes by accident.
+    ///
+    /// A line runs at the moment that is on the screen, however one came there.
+    pub(crate) fn submit(&mut self) {
+        let blank = self.typing.line.trim().is_empty() && !self.typing.is_searching();
+        let (line, was_pasted) = (self.typing.take(), std::mem::take(&mut self.queue.was_pasted));
+        if !blank || self.queue.unfinished.is_some() {
+            self.enqueue(&line);
+        } else if let Some(Suggestion::Line(line)) =
+            self.prompt().offer().filter(|_| !was_pasted && self.prompt().is_at_command())
+        {
+            if self.cx.run.as_ref().is_some_and(suggest::was_connection_closed) {
+                // The user typed this line and it was lost with the connection, so run it at once.
+                self.run_line(&line);
+            } else {
+                self.typing.set(line);
+            }
+        }
+    }
+
+    /// Accepts the suggestion: fills in a suggested line without running it, or switches to the fallback node.
+    fn accept_suggestion(&mut self) {
+        match self.prompt().offer() {
+            Some(Suggestion::Line(line)) => self.typing.set(line),
+            Some(Suggestion::GoOn { to, line, .. }) => self.switch_to_fallback(to, line),
+            None => {}
+        }
+    }
+
+    /// Types and submits a line on behalf of a button. If the prompt's node is down, a node that answers gets it.
+    pub(crate) fn run_line(&mut self, line: &str) {
+        if let Some(Suggestion::GoOn { to, .. }) = self.prompt().offer() {
+            self.stop_waiting();
+            *self.asked = Some(to);
+        } else if self.prompt().is_busy() {
+            // Leave the busy program running, and use another redis-cli.
+            *self.asked = self.cx.run.as_ref().and_then(suggest::default_server);
+        } else if let Some(sound) = self.prompt().healthy_alternative() {
+            *self.asked = Some(sound);
+        }
+        self.typing.set(String::new());
+        self.typing.remember(line);
+        self.send_to_foreground(line.to_owned());
+        self.await_answer(PanelAutoOpen::Rests);
+    }
+
+    /// Sends a line to the foreground program, or to the shell if it is a shell command.
+    pub(super) fn send_to_foreground(&mut self, line: String) {
+        let Some(front) = self.prompt().foreground() else { return };
+        let client = match front {
+            Foreground::Cli(client) if self.takes_any_line(client, &line) => Some(client),
+            _ if is_for_a_shell(&line) => return self.send_to_shell(front, line),
+            Foreground::Shell(_) => return self.send_to_shell(front, line),
+            Foreground::Cli(client) => Some(client),
+            Foreground::Fresh(node) => self.connect(node),
+        };
+        let Some(client) = client else { return };
+        *self.asked = None;
+        self.cx.act(Action::Type { client, line });
+        self.wait_for_prompt(client);
+    }
+
+    /// Whether a program gets a line although it looks like a shell's: it is a shell itself, or has asked for "yes".
+    fn takes_any_line(&self, client: ClientId, line: &str) -> bool {
+        let view = self
+            .cx
+            .run
+            .as_ref()
+            .and_then(|run| run.world().clients().find(|view| view.id == client));
+        let is_shell = self.cx.run.as_ref().is_some_and(|run| run.world().is_script(client));
+        view.is_some_and(|view| match view.prompt {
+            Some(prompt) => {
+                line.trim() == "yes" || is_shell && view.address.is_none() && !prompt.is_empty()
+            }
+            None => false,
+        })
+    }
+
+    /// Runs a shell line: records it in the run, then applies the actions that it results in.
+    pub(super) fn send_to_shell(&mut self, front: Foreground, line: String) {
+        self.copy_changed_configs(&line);
+        self.copy_image_tags(&line);
+        let Some(run) = &self.cx.run else { return };
+        let at = shell::place(run, front, &line);
+        let LineEffect::Act(actions) = shell::answer(run, &line, at).then else {
+            *self.asked = None;
+            self.cx.act(Action::Shell { at, line });
+            return;
+        };
+        let is_script =
+            actions.iter().any(|it| matches!(SimAction::decode(it), SimAction::Script { .. }));
+        let mut all =
+            if is_script { run.world().file_updates(self.files, &line, at) } else { Vec::new() };
+        all.push(Action::Shell { at, line });
+        *self.asked = None;
+        for action in all.into_iter().chain(actions) {
+            if let Some(client) = self.cx.act(action).and_then(|done| done.client) {
+                self.wait_for_prompt(client);
+            }
+        }
+    }
+
+    /// Lets a `redis-cli` that was just started connect.
+    pub(crate) fn await_prompt(&mut self) {
+        if let Some(Foreground::Cli(client)) = self.prompt().foreground() {
+            self.wait_for_prompt(client);
+        }
+    }
+
+    fn wait_for_prompt(&mut self, client: ClientId) {
+        if self.cx.playback.playing {
+            return;
+        }
+        let wall = self.cx.playback.wall;
+        let Some(run) = &mut self.cx.run else { return };
+        let end = run.world().now() + WAIT_TIMEOUT;
+        while run.world().now() < end && !run.is_at_prompt(client) {
+            run.advance(run.world().now().plus_micros(100), wall);
+        }
+        // In so short a time a vote can be over: what is told is what is there.
+        self.cx.playback.follow_reply(run, self.cx.page.lang);
+    }
+
+    /// Opens the panel if the last reply does not fit above the prompt.
+    pub(crate) fn open_panel_for_long_reply(&mut self) {
+        let window = self.cx.page.window;
+        let roomy = MIN_WINDOW_FOR_PANEL.0 <= window.0 && MIN_WINDOW_FOR_PANEL.1 <= window.1;
+        let Some(run) = self.cx.run.as_ref().filter(|_| roomy && !self.cx.page.open.console) else {
+            return;
+        };
+        // In a lesson the panel would cover the text and the questions.
+        if *self.open_panel_for_long_reply == PanelAutoOpen::May
+            && !self.in_lesson
+            && has_long_answer(run)
+        {
+            *self.open_panel_for_long_reply = PanelAutoOpen::Did;
+            self.cx.page.update(Msg::Console(ConsoleTab::Cli));
+        }
+    }
+
+    pub(super) fn await_answer(&mut self, unfold: PanelAutoOpen) {
+        if *self.open_panel_for_long_reply != PanelAutoOpen::Never {
+            *self.open_panel_for_long_reply = unfold;
+        }
+    }
+
+    /// Opens or closes the panel at the learner's request.
+    pub(crate) fn toggle_panel(&mut self) {
+        if self.cx.page.open.console && *self.open_panel_for_long_reply == PanelAutoOpen::Did {
+            *self.open_panel_for_long_reply = PanelAutoOpen::Never;
+        }
+        self.cx.page.update(Msg::Panel(Panel::Console));
+    }
+
+    /// Starts `redis-cli` against a node; in a container that is down Docker says so.
+    fn connect(&mut self, node: ContainerIx) -> Option<ClientId> {
+        let run = self.cx.run.as_ref()?;
+        let (at, mut argv) = run.cli_invocation(node, self.follow);
+        let bound = run.world().node(node).map_or(&[][..], |it| &it.config().bind[..]);
+        if at != Place::Host
+            && let [ip] = bound
+            && !ip.is_loopback()
+            && !ip.is_unspecified()
+        {
+            argv.extend(["-h".to_owned(), ip.to_string()]);
+        }
+        if let Some(password) = run.given_password(node) {
+            argv.extend(["--no-auth-warning", "-a", password].map(str::to_owned));
+        }
+        if at != Place::Host && run.world().node(node).is_none() {
+            let name = run.container_name(node);
+            let line = format!("docker exec -it {name} redis-cli {}", argv.join(" "));
+            self.send_to_shell(Foreground::Shell(Place::Host), line);
+            return None;
+        }
+        self.cx.act(Action::OpenClient { at, argv })?.client
+    }
+
+    pub(crate) fn open(&mut self, node: ContainerIx) {
+        if let Some(client) = self.connect(node) {
+            *self.asked = None;
+            self.wait_for_prompt(client);
+        }
+    }
+
+    /// Ctrl-C: forgets the line; if there is none, ends what runs.
+    fn interrupt(&mut self) {
+        if !self.typing.line.is_empty() || self.typing.is_searching() {
+            return self.typing.end_search(false);
+        }
+        if std::mem::take(self.queue).unfinished.is_some() {
+            return;
+        }
+        let question = match self.prompt().foreground() {
+            Some(Foreground::Cli(client)) => Some(client),
+            Some(Foreground::Fresh(_) | Foreground::Shell(_)) | None => None,
+        };
+        let Some(run) = &self.cx.run else { return };
+        let question = question.filter(|&client| !run.is_at_command(client));
+        if let Some(client) = question.or_else(|| run.busy()) {
+            self.end_with_ctrl_c(client);
+        } else if self.is_following() {
+            // It also ends `docker compose logs -f`.
+            let (at, line) = (Place::Host, shell::INTERRUPT.to_owned());
+            self.cx.act(Action::Shell { at, line });
+        }
+    }
+
+    fn end_with_ctrl_c(&mut self, client: ClientId) {
+        let before = self.prompt().asked();
+        self.cx.act(Action::Interrupt(client));
+        self.wait_for_prompt(client);
+        // redis-cli has ended, and the next one is started where the prompt was: it may have followed a
+        // redirection since it was started, and one that was used before talks to another node.
+        if !matches!(self.prompt().foreground(), Some(Foreground::Shell(_))) {
+            *self.asked = before;
+        }
+    }
+
+    fn is_following(&self) -> bool {
+        self.cx.run.as_ref().is_some_and(shell::is_following)
+    }
+
+    /// Ctrl-D on an empty line: the program ends, and what is below it has the keyboard.
+    fn end_of_input(&mut self) {
+        match self.prompt().foreground().filter(|_| self.typing.line.is_empty()) {
+            Some(Foreground::Cli(_) | Foreground::Shell(Place::Container(_))) => {
+                self.send_to_foreground("exit".into())
+            }
+            // There is nothing below; but a shell is what was wanted.
+            Some(Foreground::Fresh(node)) => {
+                self.open(node);
+                self.send_to_foreground("exit".into());
+            }
+            Some(Foreground::Shell(Place::Host)) | None => {}
+        }
+    }
+
+    /// The Tab key.
+    fn complete(&mut self) {
+        if let (true, Some(Suggestion::Line(line))) =
+            (self.typing.line.is_empty(), self.prompt().offer())
+        {
+            return self.typing.set(line);
+        }
+        let redis = self.prompt().types_to_redis();
+        let Some(run) = &self.cx.run else { return };
+        self.typing.complete(|line| complete::lines(run, line, redis));
+    }
+
+    /// Ctrl-L: the screen begins anew.
+    fn clear_screen(&mut self) {
+        *self.wiped = self.cx.run.as_ref().and_then(|run| run.log().last()).map(|entry| entry.id);
+    }
+
+    /// To the first moment, and on from there.
+    pub(crate) fn watch_boot(&mut self) {
+        self.cx.page.update(Msg::Console(ConsoleTab::Compose));
+        if let Some(run) = &mut self.cx.run {
+            run.seek(run.start());
+            self.cx.playback.play();
+        }
+    }
+
+    /// Opens a tab of the panel; in the console's own one types, unless that would bring up a phone's
+    /// keyboard over it.
+    pub(crate) fn show_tab(&mut self, tab: ConsoleTab) {
+        self.cx.page.update(Msg::Console(tab));
+        if tab == ConsoleTab::Cli && MIN_WINDOW_FOR_PANEL.0 <= self.cx.page.window.0 {
+            self.cx.effects.push(Effect::Focus("cli"));
+        }
+    }
+
+    /// Somebody wants to talk to a node.
+    pub(crate) fn talk_to(&mut self, node: ContainerIx) {
+        *self.asked = Some(node);
+        self.cx.effects.push(Effect::Focus("cli"));
+    }
+
+    /// Updates the remembered fallback node. Frames without a new log entry are skipped, because no node can have
+    /// stopped answering.
+    pub(crate) fn update_fallback_node(&mut self, is_frame: bool) {
+        let heard = self.cx.run.as_ref().map_or(0, |run| run.log().len());
+        if is_frame && heard == self.detour.log_len {
+            return;
+        }
+        // In the past others had the slots.
+        let at = self.cx.run.as_ref().map_or(Time::default(), |run| run.world().now());
+        if at < self.detour.at {
+            *self.detour = FallbackNode::default();
+        }
+        let way = match self.prompt().offer() {
+            Some(Suggestion::GoOn { silent, to, .. }) => Some((silent, to)),
+            Some(Suggestion::Line(_)) | None => None,
+        };
+        *self.detour = FallbackNode { nodes: way, log_len: heard, at };
+    }
+
+    /// Switches the prompt to the fallback node `to`, with the unanswered line filled in.
+    fn switch_to_fallback(&mut self, to: ContainerIx, line: Option<String>) {
+        self.stop_waiting();
+        *self.asked = Some(to);
+        self.typing.set(line.unwrap_or_default());
+        // Some type it anew without a look.
+        self.cx.effects.push(Effect::Select("cli"));
+    }
+
+    /// Ctrl-C for whoever waits in vain: one keyboard is one program's.
+    fn stop_waiting(&mut self) {
+        if let (Some(Foreground::Cli(client)), true) =
+            (self.prompt().foreground(), self.prompt().is_busy())
+        {
+            self.cx.act(Action::Interrupt(client));
+        }
+    }
+
+    /// Pauses a run that has reached its size limit and interrupts programs that print endlessly, with a notice.
+    /// `sought` is true after a seek.
+    pub(crate) fn enforce_limits(&mut self, sought: bool) {
+        let moved = sought || self.cx.playback.playing;
+        if moved && self.cx.run.as_ref().is_some_and(Run::is_full) {
+            self.cx.playback.pause();
+            *self.cx.notice = Some(Notice::Full);
+        }
+        for client in self.cx.run.as_ref().map(Run::flooding_terminals).unwrap_or_default() {
+            self.end_with_ctrl_c(client);
+            *self.cx.notice = Some(Notice::Flood);
+        }
+    }
+}
+
+/// Whether what came of the line that was typed last has no room above the prompt.
+fn has_long_answer(run: &Run) -> bool {
+    let log = run.log();
+    let Some(&typed) = until(run.index().typed(), log.len()).last() else { return false };
+    let said = run.reply(&log[typed]).map_or(0, |reply| match reply {
+        ShellReply::Text(text) => text.lines().count(),
+        ShellReply::Plan(plan) => plan.steps.len() + 1,
+        ShellReply::Logs(..) | ShellReply::Help => LINES_ABOVE_PROMPT,
+        ShellReply::Program(_)
+        | ShellReply::Clear
+        | ShellReply::Unknown(_)
+        | ShellReply::NoDocker => 0,
+    });
+    let shown = until(run.index().terminals(), log.len());
+    let after = &shown[shown.partition_point(|&place| place <= typed)..];
+    let mut lines = 1 + said;
+    for &place in after {
+        if let What::Output(output) = &log[place].what {
+            lines += output.bytes.iter().filter(|&&byte| byte == b'\n').count();
+        }
+        if LINES_ABOVE_PROMPT < lines {
+            break;
+        }
+    }
+    LINES_ABOVE_PROMPT < lines
+}

@@ -1,0 +1,144 @@
+//! What the learner types: the line, the lines before it, Tab, and the search in them.
+//!
+//! Pure text; it lasts for the visit, whatever runs. Absent: where the cursor stands, which the browser
+//! knows; [`edit`] has the keys of a terminal that a browser's field lacks.
+
+pub use slotlab_protocol::msg::console::edit;
+
+/// The line, and the lines before it.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct LineEditor {
+    /// The current input, or the search text during a history search.
+    pub line: String,
+    history: Vec<String>,
+    /// How far back in the history; 0 is the line itself.
+    back: usize,
+    draft: String,
+    /// What was typed before Tab, and which of its completions the line is.
+    tab: Option<(String, usize)>,
+    /// Which of the lines that fit is shown, the last first, if one searches.
+    search: Option<usize>,
+}
+
+#[doc(hidden)]
+pub use self::LineEditor as Typing;
+
+/// The maximum number of lines in the history.
+const MAX_LINES: usize = 1000;
+
+impl LineEditor {
+    pub(crate) fn set(&mut self, line: String) {
+        self.line = line;
+        self.back = 0;
+        self.tab = None;
+        self.search = self.search.map(|_| 0);
+    }
+    pub(crate) fn take(&mut self) -> String {
+        let line = self.found().map(str::to_owned).unwrap_or_else(|| self.line.clone());
+        self.remember(&line);
+        self.set(String::new());
+        self.search = None;
+        line
+    }
+    /// Keeps a line for the arrow keys.
+    pub(crate) fn remember(&mut self, line: &str) {
+        if !line.trim().is_empty() && self.history.last().is_none_or(|last| last != line) {
+            self.history.push(line.to_owned());
+            let extra = self.history.len().saturating_sub(MAX_LINES);
+            self.history.drain(..extra);
+        }
+    }
+    pub(crate) fn older(&mut self) {
+        if self.back == 0 {
+            self.draft = self.line.clone();
+        }
+        if self.back < self.history.len() {
+            self.back += 1;
+            self.line = self.history[self.history.len() - self.back].clone();
+        }
+        self.tab = None;
+    }
+    pub(crate) fn newer(&mut self) {
+        self.back = self.back.saturating_sub(1);
+        self.line = match self.back {
+            0 => self.draft.clone(),
+            back => self.history[self.history.len() - back].clone(),
+        };
+        self.tab = None;
+    }
+    /// Completes the line; the next way with every further call. `ways`: what a line may become.
+    pub(crate) fn complete(&mut self, ways: impl Fn(&str) -> Vec<String>) {
+        let (stem, nth) = match self.tab.take() {
+            Some((stem, nth)) => (stem, nth + 1),
+            None => (self.line.clone(), 0),
+        };
+        let ways = ways(&stem);
+        if let Some(way) = ways.get(nth % ways.len().max(1)) {
+            self.line = way.clone();
+            // The only way is gone on, not gone over again.
+            self.tab = (1 < ways.len()).then_some((stem, nth));
+        }
+    }
+
+    /// Begins to look for an earlier line; again: for one before the one that was found.
+    pub(crate) fn search(&mut self) {
+        self.search = Some(match self.search {
+            None => 0,
+            Some(nth) if nth + 1 < self.fitting().count() => nth + 1,
+            Some(nth) => nth,
+        });
+    }
+    /// Ends the search; `take`: the line that was found is the line now.
+    pub(crate) fn end_search(&mut self, take: bool) {
+        let found = self.found().filter(|_| take).map(str::to_owned);
+        self.set(found.unwrap_or_default());
+        self.search = None;
+    }
+    /// Whether a history search is active.
+    pub fn is_searching(&self) -> bool {
+        self.search.is_some()
+    }
+    #[doc(hidden)]
+    pub fn searches(&self) -> bool {
+        self.is_searching()
+    }
+    /// The line that the search has found.
+    pub fn found(&self) -> Option<&str> {
+        self.fitting().nth(self.search?)
+    }
+    fn fitting(&self) -> impl Iterator<Item = &str> {
+        let fits = |line: &&String| !self.line.is_empty() && line.contains(&self.line);
+        self.history.iter().rev().filter(fits).map(String::as_str)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{LineEditor, edit};
+
+    #[test]
+    fn the_keys_of_a_terminal_edit_the_line() {
+        let edit = |cursor, key| edit("set score 42", cursor, key);
+        assert_eq!(edit(4, 'a'), Some(("set score 42".into(), 0)));
+        assert_eq!(edit(4, 'e'), Some(("set score 42".into(), 12)));
+        assert_eq!(edit(4, 'u'), Some(("score 42".into(), 0)));
+        assert_eq!(edit(4, 'k'), Some(("set ".into(), 4)));
+        assert_eq!(edit(10, 'w'), Some(("set 42".into(), 4)));
+        assert_eq!(edit(4, 'x'), None);
+    }
+
+    #[test]
+    fn a_search_finds_the_last_line_that_has_the_letters_and_then_the_one_before() {
+        let mut typing = LineEditor::default();
+        for line in ["set a 1", "get b", "set c 3"] {
+            typing.remember(line);
+        }
+        typing.search();
+        typing.set("set".into());
+        assert_eq!(typing.found(), Some("set c 3"));
+        typing.search();
+        assert_eq!(typing.found(), Some("set a 1"));
+        typing.end_search(true);
+        assert_eq!(typing.line, "set a 1");
+    }
+}

@@ -1,0 +1,75 @@
+//! Whether the server that the learner talks to will answer; if not, why, and since when.
+//!
+//! It is the truth about the way there, not what `redis-cli` knows: behind a cut that one just waits.
+//! Absent: a server that answers late (CLIENT PAUSE, DEBUG SLEEP), for waiting is right there.
+
+use super::address;
+use crate::app::simulation::console::terminal::command;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::log_index::until;
+use crate::node::io::Port;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::service::{Silence, SlotAnswer};
+use crate::sim::{Action, ClientId, Life, Place, Verdict, What};
+use crate::words::Time;
+
+/// The reason why a client in `at` gets no answer from a server, and will get none unless something changes.
+pub fn silence_reason(run: &Run, at: Place, node: ContainerIx) -> Option<Silence> {
+    match run.world().answer_from(at, node) {
+        SlotAnswer::Silent(Silence::Held | Silence::Busy) => None,
+        SlotAnswer::Silent(why) => Some(why),
+        SlotAnswer::Served | SlotAnswer::Refused(_) | SlotAnswer::Unowned => None,
+    }
+}
+
+#[doc(hidden)]
+pub use self::silence_reason as why;
+
+/// The reason why a newly started `redis-cli` would get no answer from this server.
+pub fn silence_reason_for_new_cli(run: &Run, node: ContainerIx) -> Option<Silence> {
+    silence_reason(run, command(run.world().spec(), node, false).0, node)
+}
+
+#[doc(hidden)]
+pub use self::silence_reason_for_new_cli as why_fresh;
+
+/// The server that a program is waiting for, if that server will not answer.
+pub fn awaited(run: &Run, client: ClientId) -> Option<ContainerIx> {
+    let view = run.world().clients().find(|view| view.id == client)?;
+    let node = connected_server(run, client).filter(|_| view.prompt.is_none())?;
+    silence_reason(run, view.place, node).map(|_| node)
+}
+
+/// Since when it is so: when the server ended or froze, or when the rule was made that cuts the way.
+pub fn since(run: &Run, at: Place, node: ContainerIx, why: Silence) -> Time {
+    let log = run.log();
+    let is = |what: &What| match (why, what) {
+        (Silence::Gone | Silence::Loading, What::Life(Life::Exited(_)))
+        | (Silence::Paused, What::Life(Life::Paused)) => true,
+        (Silence::Cut, What::Action(Action::Rule(rule))) => {
+            let there = Place::Container(node);
+            let meets = |from, to| rule.matches(from, to, Port::Client);
+            let stops = matches!(rule.verdict, Verdict::Drop | Verdict::Reject | Verdict::Reset);
+            stops && (meets(at, there) || meets(there, at))
+        }
+        (Silence::NoPort, What::Life(Life::LostItsNetwork | Life::Exited(_))) => true,
+        _ => false,
+    };
+    let about = match why {
+        Silence::Gone | Silence::Loading | Silence::Paused => run.index().of(node),
+        _ => run.index().at_least(crate::app::simulation::run::log_importance::Weight::Major),
+    };
+    let mut last = until(about, log.len()).iter().rev().map(|&place| &log[place]);
+    last.find(|entry| is(&entry.what)).map_or(run.start(), |entry| entry.at)
+}
+
+/// The server that a `redis-cli` is connected to, or was.
+pub fn connected_server(run: &Run, client: ClientId) -> Option<ContainerIx> {
+    let world = run.world();
+    let view = world.clients().find(|view| view.id == client)?;
+    let (host, port) = view.address?;
+    address::server_at(world.spec(), view.place, host, u16::try_from(port).ok()?)
+}
+
+#[doc(hidden)]
+pub use self::connected_server as asks;

@@ -1,0 +1,120 @@
+//! What the Tab key makes of a line: commands, their options, and the names that a command takes.
+//!
+//! Pure. Absent: files, and options of Docker.
+
+use super::address;
+use super::usage::TABLE;
+use crate::app::simulation::run::Run;
+use crate::cli::help;
+use crate::shapes::Spec;
+use crate::shapes::spec::Container;
+use crate::words::order::Gather;
+use std::collections::BTreeSet;
+
+/// The lines that `line` may become, in the order of the key; `redis`: whether it is for `redis-cli`'s own
+/// prompt.
+pub fn lines(run: &Run, line: &str, redis: bool) -> Vec<String> {
+    let start = line.rfind(char::is_whitespace).map_or(0, |at| at + 1);
+    let (before, stem) = line.split_at(start);
+    let whole = |word: String| format!("{before}{word}");
+    if redis {
+        let names = commands(line);
+        return if names.is_empty() {
+            keys(run, stem).into_iter().map(whole).collect()
+        } else {
+            names
+        };
+    }
+    let words: Vec<&str> = before.split_whitespace().collect();
+    let fits = |word: &String| word.starts_with(stem) && word != stem;
+    let found: Vec<String> = next(run, &words).into_iter().filter(fits).collect();
+    let found = if found.is_empty() { shown(run, &words, stem) } else { found };
+    found.into_iter().map(whole).collect()
+}
+
+/// What Docker calls the servers whose names on the ring begin so: 7001 is `redis-master-1` there.
+fn shown(run: &Run, words: &[&str], stem: &str) -> Vec<String> {
+    let spec = run.world().spec();
+    let name: fn(&Container) -> &String = match words {
+        ["docker", "compose", _, ..] | ["docker-compose", _, ..] => |own| &own.service,
+        ["docker", verb, ..] if *verb != "compose" => |own| &own.name,
+        _ => return Vec::new(),
+    };
+    let meant = run
+        .shown_servers()
+        .iter()
+        .filter(|&&ix| !stem.is_empty() && run.name_of(ix).starts_with(stem));
+    meant.map(|ix| name(&spec.containers[usize::from(ix.0)]).clone()).collect()
+}
+
+/// Commands of Redis that begin so, in the letters that were typed.
+fn commands(line: &str) -> Vec<String> {
+    let small = !line.contains(char::is_uppercase);
+    let names = if line.trim().is_empty() { Vec::new() } else { help::complete(line) };
+    let cased = |name: String| if small { name.to_lowercase() } else { name };
+    names.into_iter().map(cased).collect()
+}
+
+/// Keys that the nodes have, as far as there are few.
+fn keys(run: &Run, stem: &str) -> Vec<String> {
+    const MAX: usize = 64;
+    let nodes = run.world().nodes();
+    let entries = nodes.flat_map(|(_, node)| node.keyspace().by_age());
+    let names = entries.map(|(name, _)| String::from_utf8_lossy(name).into_owned());
+    let all: BTreeSet<String> = names.filter(|name| name.starts_with(stem)).take(MAX).collect();
+    all.into_iter().collect()
+}
+
+/// The words that may stand after these.
+fn next(run: &Run, words: &[&str]) -> Vec<String> {
+    let spec = run.world().spec();
+    let owned = |words: &[&str]| words.iter().map(|word| (*word).to_owned()).collect::<Vec<_>>();
+    match words {
+        [.., "-p"] => ports(spec),
+        [.., "-h"] => names(spec, |own| &own.service),
+        ["redis-cli", rest @ ..] => match rest {
+            [.., "--cluster"] => {
+                let known =
+                    TABLE.iter().filter_map(|own| own.name.strip_prefix("redis-cli --cluster "));
+                known.map(str::to_owned).collect()
+            }
+            _ if rest.contains(&"--cluster") => {
+                let options = ["--cluster-replicas", "--cluster-yes", "--cluster-slave"];
+                address::for_a_cluster(spec).into_iter().chain(owned(&options)).collect()
+            }
+            _ => {
+                owned(&["-c", "-h", "-p", "-a", "-n", "-r", "-i", "--raw", "--no-raw", "--cluster"])
+            }
+        },
+        ["docker", "compose", _, ..] | ["docker-compose", _, ..] => names(spec, |own| &own.service),
+        ["docker", verb, ..] if *verb != "compose" => names(spec, |own| &own.name),
+        _ => subcommands(words),
+    }
+}
+
+/// The next word of every command that begins with these.
+fn subcommands(words: &[&str]) -> Vec<String> {
+    let after = |own: &'static str| {
+        let mut name = own.split(' ');
+        words.iter().all(|word| name.next() == Some(word)).then(|| name.next())?
+    };
+    let mut found: Vec<String> = Vec::new();
+    for word in TABLE.iter().filter_map(|own| after(own.name)) {
+        if found.iter().all(|known| known != word) {
+            found.push(word.to_owned());
+        }
+    }
+    found
+}
+
+fn names(spec: &Spec, name: fn(&Container) -> &String) -> Vec<String> {
+    spec.containers.iter().map(|own| name(own).clone()).collect()
+}
+
+fn ports(spec: &Spec) -> Vec<String> {
+    let ports: BTreeSet<u16> = spec
+        .servers()
+        .filter_map(|(ix, _)| address::published(spec, ix).or_else(|| address::port(spec, ix)))
+        .gather();
+    ports.into_iter().map(|port| port.to_string()).collect()
+}

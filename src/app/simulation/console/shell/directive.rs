@@ -1,0 +1,20 @@
+//! `SLOTLAB KILL 7001`: the faults of `slotlab serve`, typed into the console.
+
+use super::command::directive_of;
+use super::{LineEffect, LineResult, ShellReply, says};
+use crate::app::simulation::run::Run;
+use crate::script::ScriptRequest;
+use crate::shell::not_simulated;
+
+/// The actions of a fault. Other directives show or wait for something, which the page does with its views.
+pub(super) fn answer(run: &Run, line: &str) -> Option<LineResult> {
+    Some(match run.directive(&directive_of(line)?) {
+        Ok(ScriptRequest::Act(actions)) => {
+            LineResult { reply: ShellReply::Text(String::new()), then: LineEffect::Act(actions) }
+        }
+        Ok(ScriptRequest::Catch(_) | ScriptRequest::Said(_)) => {
+            says(ShellReply::Text(not_simulated(line.trim())))
+        }
+        Err(error) => says(ShellReply::Text(format!("(error) ERR {}\n", error.trim_end()))),
+    })
+}

@@ -1,0 +1,317 @@
+//! What the prompt suggests while nothing is typed: the next thing that one may want to do.
+//!
+//! Pure: it follows from what was typed, and from who runs. Absent: doing it, which is the learner's business.
+
+use super::availability::connected_server;
+use super::{address, availability};
+use crate::app::simulation::console::terminal::{Foreground, announces_container_name, command};
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::forecast::FutureRole;
+use crate::app::simulation::run::log_index::until;
+use crate::shapes::spec::{ContainerIx, Program};
+use crate::sim::service::{Silence, SlotAnswer};
+use crate::sim::{Action, ClientId, ContainerState, Place, What, Who};
+use crate::words::quote::for_shell;
+use crate::words::{Slot, Time};
+
+/// What is suggested while nothing is typed.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Suggestion {
+    /// This line.
+    Line(String),
+    /// The node does not answer to which the prompt leads: another one can be asked.
+    GoOn {
+        /// Which it is,
+        silent: ContainerIx,
+        /// why it does not,
+        why: Silence,
+        /// and since when.
+        since: Time,
+        /// Who can be asked instead.
+        to: ContainerIx,
+        /// What nobody answered.
+        line: Option<String>,
+    },
+}
+
+/// The key that a first visit writes.
+const FIRST: &str = "set score 42";
+/// The number of servers from which every master can have a replica.
+const MIN_SERVERS_FOR_REPLICAS: usize = 6;
+/// The minimum number of masters in a cluster.
+const MIN_MASTERS: usize = 3;
+
+/// What is suggested to whoever has the keyboard.
+pub fn offer(run: &Run, front: Foreground, follow: bool) -> Option<Suggestion> {
+    if let Some(create) = create(run).filter(|_| may_type(run, front)) {
+        return Some(Suggestion::Line(create));
+    }
+    if let Some(line) = reconnect_line(run, follow).filter(|_| may_type(run, front)) {
+        return Some(Suggestion::Line(line));
+    }
+    match front {
+        Foreground::Cli(client) if may_type(run, front) => {
+            let at = place_of(run, client);
+            let on = connected_server(run, client).and_then(|node| suggest_fallback(run, at, node));
+            on.or_else(|| next(run).map(Suggestion::Line))
+        }
+        Foreground::Cli(client) => {
+            if is_asked(run, client) {
+                Some(Suggestion::Line("yes".to_owned()))
+            } else {
+                suggest_fallback(run, place_of(run, client), availability::awaited(run, client)?)
+            }
+        }
+        Foreground::Fresh(node) => {
+            let at = command(run.world().spec(), node, false).0;
+            suggest_fallback(run, at, node).or_else(|| next(run).map(Suggestion::Line))
+        }
+        Foreground::Shell(at) => {
+            let node = match at {
+                Place::Container(ix) => ix,
+                Place::Host => default_server(run)?,
+            };
+            Some(Suggestion::Line(format!(
+                "redis-cli {}",
+                command(run.world().spec(), node, follow).1.join(" ")
+            )))
+        }
+    }
+}
+
+/// Whether a new line would be a command, not an answer to a question.
+fn may_type(run: &Run, front: Foreground) -> bool {
+    let Foreground::Cli(client) = front else { return true };
+    let mut clients = run.world().clients();
+    clients
+        .any(|view| view.id == client && view.prompt.is_some_and(|prompt| prompt.ends_with("> ")))
+}
+
+/// Whether a program waits for somebody to agree.
+fn is_asked(run: &Run, client: ClientId) -> bool {
+    let log = run.log();
+    let last = until(run.index().terminals(), log.len()).last().map(|&place| &log[place]);
+    last.is_some_and(|entry| match &entry.what {
+        What::Output(output) => {
+            entry.who == Who::Client(client) && output.bytes.ends_with(b"(type 'yes' to accept): ")
+        }
+        _ => false,
+    })
+}
+
+/// The default server for the console: the first that answers, or else the first.
+pub fn default_server(run: &Run) -> Option<ContainerIx> {
+    let answers = |ix: &&ContainerIx| availability::silence_reason_for_new_cli(run, **ix).is_none();
+    run.shown_servers().iter().find(answers).or(run.shown_servers().first()).copied()
+}
+
+#[doc(hidden)]
+pub use self::default_server as home;
+
+/// The `--cluster create` command for this lab's servers, if they form no cluster and nothing will create one.
+pub fn create(run: &Run) -> Option<String> {
+    let world = run.world();
+    let made = |ix: &ContainerIx| world.node(*ix).is_some_and(|node| 0 < node.cluster().assigned());
+    let alone = run.shown_seats().parts().iter().all(|part| *part == FutureRole::Alone);
+    if !alone || run.shown_servers().iter().any(made) || run.shown_servers().len() < MIN_MASTERS {
+        return None;
+    }
+    let clustered = run.shown_servers().iter().all(|&ix| match world.spec().container(ix) {
+        Some(own) => {
+            matches!(&own.program, Program::Server(server) if server.config.cluster_enabled)
+        }
+        None => false,
+    });
+    let servers = address::for_a_cluster(world.spec()).join(" ");
+    let replicas = if run.shown_servers().len() < MIN_SERVERS_FOR_REPLICAS { 0 } else { 1 };
+    clustered.then(|| format!("redis-cli --cluster create {servers} --cluster-replicas {replicas}"))
+}
+
+/// Where a `redis-cli` runs: inside a container no rule of the network is in its way.
+fn place_of(run: &Run, client: ClientId) -> Place {
+    let mut clients = run.world().clients();
+    clients.find(|view| view.id == client).map_or(Place::Host, |view| view.place)
+}
+
+/// Suggests a fallback node, if `silent` does not answer a prompt in `at` but another node does.
+fn suggest_fallback(run: &Run, at: Place, silent: ContainerIx) -> Option<Suggestion> {
+    let why = availability::silence_reason(run, at, silent)?;
+    let served = |ix: &&ContainerIx| run.world().answer_of(**ix) == SlotAnswer::Served;
+    let to = run.shown_servers().iter().find(served).copied().or_else(|| default_server(run))?;
+    let since = availability::since(run, at, silent, why);
+    let line = last_typed(run).filter(|(line, failed)| *failed && !leads_back(run, line, silent));
+    let line = line.map(|(line, _)| line.to_owned());
+    availability::silence_reason_for_new_cli(run, to).is_none().then_some(Suggestion::GoOn {
+        silent,
+        why,
+        since,
+        to,
+        line,
+    })
+}
+
+/// The `docker exec` line for a server that is unreachable from outside but answers inside its container.
+pub fn exec_line_for_unreachable(run: &Run, node: ContainerIx, follow: bool) -> Option<String> {
+    let (world, spec) = (run.world(), run.world().spec());
+    let outside = availability::silence_reason(run, command(spec, node, follow).0, node);
+    let shut = matches!(outside, Some(Silence::Cut | Silence::NoPort)) && !spec.is_plain();
+    let answers = !matches!(world.answer_beside(node), SlotAnswer::Silent(_));
+    let port = address::port(spec, node).filter(|_| shut && answers)?;
+    let cluster = if follow { "-c " } else { "" };
+    Some(format!("docker exec -it {} redis-cli {cluster}-p {port}", run.container_name(node)))
+}
+
+#[doc(hidden)]
+pub use self::exec_line_for_unreachable as way_in;
+
+/// The line for reconnecting after a missing password, or a redirection to a name that only containers can resolve.
+pub fn reconnect_line(run: &Run, follow: bool) -> Option<String> {
+    let (log, spec) = (run.log(), run.world().spec());
+    let &typed = until(run.index().typed(), log.len()).last()?;
+    let &shown = until(run.index().terminals(), log.len()).last().filter(|at| typed < **at)?;
+    let (What::Action(Action::Type { .. }), What::Output(output)) =
+        (&log[typed].what, &log[shown].what)
+    else {
+        return None;
+    };
+    let said = String::from_utf8_lossy(&output.bytes);
+    let is_lost = said.contains("Name or service not known") && !spec.is_plain();
+    if !is_lost && !said.starts_with("(error) NOAUTH") {
+        return None;
+    }
+    let node = default_server(run)?;
+    let config = run.world().node(node)?.config();
+    let password = config
+        .requirepass
+        .as_ref()
+        .map(|own| format!(" -a {}", for_shell(own)))
+        .unwrap_or_default();
+    Some(match command(spec, node, follow) {
+        (Place::Host, argv) if !is_lost && !announces_container_name(spec, node) => {
+            format!("redis-cli {}{password}", argv.join(" "))
+        }
+        _ => format!(
+            "docker exec -it {} redis-cli -c -p {}{password}",
+            run.container_name(node),
+            config.port
+        ),
+    })
+}
+
+/// The master that serves the key of the last GET or SET, which is where the user expects to be sent.
+pub fn last_key_owner(run: &Run) -> Option<ContainerIx> {
+    let mut words = last_typed(run)?.0.split_whitespace();
+    let name = words.next()?.to_lowercase();
+    let key = words.next().filter(|_| ["get", "set"].contains(&name.as_str()))?;
+    let owner = run.world().service().of(Slot::of(key.as_bytes())).owner;
+    owner.filter(|ix| run.world().answer_of(*ix) == SlotAnswer::Served)
+}
+
+#[doc(hidden)]
+pub use self::last_key_owner as keeper;
+
+/// Whether the last line failed for a key that `silent` still owns, so that no other node can answer it yet.
+pub fn last_key_is_still_on(run: &Run, silent: ContainerIx) -> bool {
+    let in_vain = last_typed(run).filter(|(_, failed)| *failed || was_connection_closed(run));
+    let slot = in_vain.and_then(|(line, _)| slot_of(line));
+    slot.is_some_and(|slot| run.world().service().of(slot).owner == Some(silent))
+}
+
+#[doc(hidden)]
+pub use self::last_key_is_still_on as was_for;
+
+fn slot_of(line: &str) -> Option<Slot> {
+    line.split_whitespace().nth(1).map(|key| Slot::of(key.as_bytes()))
+}
+
+/// Whether any other node would send this line on to the one that keeps it waiting.
+fn leads_back(run: &Run, line: &str, silent: ContainerIx) -> bool {
+    let Some(slot) = slot_of(line) else { return false };
+    let service = run.world().service();
+    let span = service.of(slot);
+    let waits = matches!(span.answer, SlotAnswer::Silent(Silence::Cut | Silence::Paused));
+    span.owner == Some(silent) && waits && 0 < service.served()
+}
+
+/// The last line that was typed to a node, and whether nobody could be asked.
+fn last_typed(run: &Run) -> Option<(&str, bool)> {
+    let log = run.log();
+    let &place = until(run.index().typed(), log.len()).last()?;
+    let What::Action(Action::Type { line, .. }) = &log[place].what else { return None };
+    let after = until(run.index().terminals(), log.len()).iter().rev();
+    let said = || after.clone().take_while(|&&at| place < at).map(|&at| &log[at].what);
+    let begins = |what: &What, with: &[u8]| match what {
+        What::Output(output) => output.bytes.starts_with(with),
+        _ => false,
+    };
+    // Where it was sent on, the answer is still to come.
+    let failed = said().any(|what| begins(what, b"Could not connect"))
+        || said().all(|what| begins(what, b"-> Redirected"));
+    Some((line, failed))
+}
+
+/// Whether the last line failed because the server had closed the prompt's connection.
+pub fn was_connection_closed(run: &Run) -> bool {
+    let log = run.log();
+    let shown = until(run.index().terminals(), log.len());
+    shown.last().is_some_and(|&place| match &log[place].what {
+        What::Output(output) => output.bytes.starts_with(b"Error: Server closed the connection"),
+        _ => false,
+    })
+}
+
+#[doc(hidden)]
+pub use self::was_connection_closed as found_it_closed;
+
+/// Suggests `--cluster check` and then `--cluster fix` if some slots have no owner, or one that failed before the run.
+pub fn fix(run: &Run) -> Option<String> {
+    let world = run.world();
+    let entry = default_server(run)?;
+    let (_, service) = run.timeline().services().last()?;
+    let lost = service.count(|answer| answer == SlotAnswer::Unowned);
+    let never_ran = |ix| world.state(ix) == ContainerState::Created;
+    let is_whole = lost == 0 && !service.owners().into_iter().any(never_ran);
+    if is_whole || world.node(entry)?.cluster().size() < 2 {
+        return None;
+    }
+    let place = world.spec().servers().position(|(ix, _)| ix == entry)?;
+    let address = address::for_a_cluster(world.spec()).into_iter().nth(place)?;
+    let log = run.log();
+    let last = until(run.index().typed(), log.len()).last().map(|&place| &log[place].what);
+    let action = match last {
+        // What it refuses it says itself, and what it would cost to insist.
+        Some(What::Action(Action::Shell { line, .. })) if line.contains("--cluster fix") => {
+            return None;
+        }
+        Some(What::Action(Action::Shell { line, .. })) if line.contains("--cluster check") => "fix",
+        _ => "check",
+    };
+    Some(format!("redis-cli --cluster {action} {address}"))
+}
+
+/// After a key was written one reads it; before that, one writes it.
+fn next(run: &Run) -> Option<String> {
+    let log = run.log();
+    let typed = until(run.index().typed(), log.len());
+    if typed.is_empty() {
+        return Some(FIRST.to_owned());
+    }
+    let mut lines = typed.iter().rev().filter_map(|&place| match &log[place].what {
+        What::Action(Action::Type { line, .. }) => Some((place, line.as_str())),
+        _ => None,
+    });
+    let (place, line) = lines.next()?;
+    // redis-cli only notices a restarted server when a line fails. Repeating the line reconnects.
+    if was_connection_closed(run) {
+        return Some(line.to_owned());
+    }
+    let mut words = line.split_whitespace();
+    let (name, key) = (words.next()?.to_lowercase(), words.next()?);
+    // Suggest reading a key again once something important has happened.
+    let since = run.index().at_least(crate::app::simulation::run::log_importance::Weight::Major);
+    let stirred = until(since, log.len()).last().is_some_and(|&last| place < last);
+    (name == "set" || (name == "get" && stirred)).then(|| format!("get {key}"))
+}
+
+#[doc(hidden)]
+pub use self::fix as mend;

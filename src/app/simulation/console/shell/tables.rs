@@ -1,0 +1,12 @@
+//! `docker ps` at a run's cursor.
+
+pub use crate::sim::terminal::docker::id;
+
+use super::command::ContainerTable;
+use crate::app::simulation::run::Run;
+use crate::sim::terminal::docker::tables;
+
+/// The table.
+pub fn list(run: &Run, list: &ContainerTable) -> String {
+    tables::list(run.world(), list)
+}

@@ -1,0 +1,222 @@
+//! Who has the keyboard: a `redis-cli` that runs, one that the next line starts, or a shell.
+//!
+//! The console is one screen. Programs lie on each other as in a terminal: whoever was started or typed to
+//! last is on top, and when it ends, the one below has the keyboard again. All of it follows from the
+//! run's own log, so that another moment, another branch and a shared link have the right prompt.
+//! Invariant: what was opened after the cursor does not exist at the cursor.
+
+use super::shell::address;
+use crate::shapes::Spec;
+use crate::shapes::spec::{Container, ContainerIx, Program};
+use crate::sim::{ClientId, EntryId, Place, World};
+use std::collections::BTreeMap;
+
+/// A `redis-cli` that the learner started.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Terminal {
+    /// Its client.
+    pub client: ClientId,
+    /// Against which node.
+    pub node: ContainerIx,
+    /// Whether it follows redirections.
+    pub follow: bool,
+    /// Whether it reads commands, rather than carrying out one.
+    pub reads: bool,
+}
+
+/// Who has the keyboard.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Foreground {
+    /// This program.
+    Cli(ClientId),
+    /// A `redis-cli` against this server, which the first line starts.
+    Fresh(ContainerIx),
+    /// A shell, on the host or in a container.
+    Shell(Place),
+}
+
+/// What happened at the keyboard.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum TerminalEvent {
+    Opened(Terminal),
+    /// A script that ends with `&`: it prints, and does not get the keyboard.
+    Background(Terminal),
+    Typed(ClientId),
+    /// `docker exec -it NODE sh`
+    Entered(ContainerIx),
+    /// `exit` in that shell.
+    Left,
+}
+
+/// All that happened at the keyboard of a branch, by the entry that tells of it.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Terminals(BTreeMap<EntryId, TerminalEvent>);
+
+impl Terminals {
+    /// The last terminal against `node` that exists at the cursor. One whose server was gone meanwhile would answer
+    /// the next line with that news: whoever turns to a node gets a fresh one.
+    pub fn find(&self, world: &World, node: ContainerIx, follow: bool) -> Option<&Terminal> {
+        let is_sound = |client| world.clients().any(|view| view.id == client && !view.cut);
+        self.opened().rev().find(|own| {
+            own.node == node
+                && own.follow == follow
+                && own.reads
+                && is_sound(own.client)
+                && !is_stale(world, own)
+        })
+    }
+    /// The terminal with this client.
+    pub fn get(&self, client: ClientId) -> Option<&Terminal> {
+        self.opened().rev().find(|terminal| terminal.client == client)
+    }
+    /// Who has the keyboard after the entry `last`; None if nobody had it yet. `left`: whether a program
+    /// ended because somebody wanted it to.
+    pub fn foreground(
+        &self,
+        world: &World,
+        last: EntryId,
+        left: impl Fn(ClientId) -> bool,
+    ) -> Option<Foreground> {
+        let mut stack: Vec<Foreground> = Vec::new();
+        let mut reader = None;
+        for turn in self.0.range(..=last).map(|(_, turn)| turn) {
+            match *turn {
+                TerminalEvent::Opened(terminal) => {
+                    reader = Some(terminal).filter(|own| own.reads).or(reader);
+                    stack.push(Foreground::Cli(terminal.client));
+                }
+                TerminalEvent::Typed(client) => {
+                    stack.retain(|who| *who != Foreground::Cli(client));
+                    stack.push(Foreground::Cli(client));
+                }
+                TerminalEvent::Background(_) => {}
+                TerminalEvent::Entered(ix) => stack.push(Foreground::Shell(Place::Container(ix))),
+                TerminalEvent::Left => {
+                    let shell = |who: &Foreground| matches!(who, Foreground::Shell(_));
+                    if let Some(at) = stack.iter().rposition(shell) {
+                        stack.remove(at);
+                    }
+                }
+            }
+        }
+        stack.retain(|who| match who {
+            Foreground::Cli(client) => {
+                is_open(world, *client)
+                    && !self.get(*client).is_some_and(|own| is_stale(world, own))
+            }
+            Foreground::Shell(Place::Container(ix)) => is_up(world, *ix),
+            Foreground::Shell(Place::Host) | Foreground::Fresh(_) => true,
+        });
+        let below = reader.map(|own| {
+            if left(own.client) {
+                Foreground::Shell(Place::Host)
+            } else {
+                Foreground::Fresh(own.node)
+            }
+        });
+        stack.pop().or(below)
+    }
+
+    /// The first client that one of these entries opened or typed to.
+    pub(crate) fn client_in(&self, entries: std::ops::RangeInclusive<EntryId>) -> Option<ClientId> {
+        self.0.range(entries).find_map(|(_, turn)| match *turn {
+            TerminalEvent::Opened(terminal) | TerminalEvent::Background(terminal) => {
+                Some(terminal.client)
+            }
+            TerminalEvent::Typed(client) => Some(client),
+            TerminalEvent::Entered(_) | TerminalEvent::Left => None,
+        })
+    }
+
+    fn opened(&self) -> impl DoubleEndedIterator<Item = &Terminal> {
+        self.0.values().filter_map(|turn| match turn {
+            TerminalEvent::Opened(terminal) | TerminalEvent::Background(terminal) => Some(terminal),
+            TerminalEvent::Typed(_) | TerminalEvent::Entered(_) | TerminalEvent::Left => None,
+        })
+    }
+    pub(crate) fn open(&mut self, at: EntryId, terminal: Terminal) {
+        self.0.insert(at, TerminalEvent::Opened(terminal));
+    }
+    pub(crate) fn open_script(&mut self, at: EntryId, client: ClientId, is_background: bool) {
+        // It reads no commands of Redis, so its node is never asked for.
+        let terminal = Terminal { client, node: ContainerIx(0), follow: false, reads: false };
+        self.0.insert(
+            at,
+            if is_background {
+                TerminalEvent::Background(terminal)
+            } else {
+                TerminalEvent::Opened(terminal)
+            },
+        );
+    }
+
+    pub(crate) fn typed(&mut self, at: EntryId, client: ClientId) {
+        self.0.insert(at, TerminalEvent::Typed(client));
+    }
+    pub(crate) fn enter(&mut self, at: EntryId, ix: ContainerIx) {
+        self.0.insert(at, TerminalEvent::Entered(ix));
+    }
+    pub(crate) fn leave(&mut self, at: EntryId) {
+        self.0.insert(at, TerminalEvent::Left);
+    }
+    pub(crate) fn forget_from(&mut self, entry: EntryId) {
+        self.0.split_off(&entry);
+    }
+}
+
+/// Its server is back in another network, which its connection does not reach: the prompt needs a new session.
+fn is_stale(world: &World, terminal: &Terminal) -> bool {
+    world.has_dead_connection(terminal.client)
+        && world.node(terminal.node).is_some()
+        && !world.has_lost_network(terminal.node)
+}
+
+fn is_open(world: &World, client: ClientId) -> bool {
+    world.clients().any(|view| view.id == client)
+}
+
+fn is_up(world: &World, ix: ContainerIx) -> bool {
+    use crate::sim::ContainerState as S;
+    !matches!(world.state(ix), S::Absent | S::Created | S::Starting | S::Exited(_))
+}
+
+/// How `redis-cli` is started against a node: from the host through a published port if there is one,
+/// otherwise in the node's container.
+pub fn command(spec: &Spec, node: ContainerIx, follow: bool) -> (Place, Vec<String>) {
+    let port = match spec.container(node).map(|own| &own.program) {
+        Some(Program::Server(server)) => server.config.port,
+        Some(Program::Cli { .. } | Program::Shell(_) | Program::Other { .. }) | None => 6379,
+    };
+    let (place, port) = match address::published(spec, node) {
+        Some(port) => (Place::Host, port),
+        None => (Place::Container(node), port),
+    };
+    let mut argv: Vec<String> = Vec::new();
+    if follow {
+        argv.push("-c".into());
+    }
+    argv.extend(["-p".into(), port.to_string()]);
+    (place, argv)
+}
+
+/// Whether the node's redirections use container names, which the host cannot resolve.
+pub(crate) fn announces_container_name(spec: &Spec, node: ContainerIx) -> bool {
+    let Some(Container { program: Program::Server(server), namespace, .. }) = spec.container(node)
+    else {
+        return false;
+    };
+    let name = server.config.endpoint_name();
+    name.zip(spec.namespaces.get(usize::from(namespace.0)))
+        .is_some_and(|(name, own)| own.names.contains(name))
+}
+
+/// Whether these arguments run a command of `--cluster`.
+pub fn is_manager(argv: &[String]) -> bool {
+    argv.iter().any(|word| word == "--cluster")
+}
+
+/// What a terminal that is yet to be opened will show.
+pub fn fresh_prompt(argv: &[String]) -> String {
+    let port = argv.last().map(String::as_str).unwrap_or("6379");
+    format!("127.0.0.1:{port}> ")
+}

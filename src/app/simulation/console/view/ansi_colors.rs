@@ -1,0 +1,90 @@
+//! The colours of a terminal: what `\\x1b[...m` says, as parts of one colour.
+//!
+//! redis-cli colours the lines of `--cluster` by how loud they are, and resets the colour at the start of
+//! the next line. Whatever else a terminal is told (to move, to clear) is left out. Absent: how a
+//! colour looks (`www/css`).
+
+#[doc(hidden)]
+pub use slotlab_protocol::view::console::Ink;
+#[doc(hidden)]
+pub use slotlab_protocol::view::console::InkSpan;
+pub use slotlab_protocol::view::console::{StyledSpan, TextStyle};
+
+/// Appends text to a line, extending the last span if it has the same colour.
+pub(super) fn push(spans: &mut Vec<StyledSpan>, text: &str, ink: TextStyle) {
+    match spans.last_mut() {
+        _ if text.is_empty() => {}
+        Some(last) if last.ink == ink => last.text.push_str(text),
+        _ => spans.push(StyledSpan { text: text.to_owned(), ink }),
+    }
+}
+
+/// The colour in which a terminal writes on.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct AnsiParser(TextStyle);
+
+impl AnsiParser {
+    /// Splits output into spans of one colour, and drops carriage returns.
+    pub(super) fn read(&mut self, text: &str) -> Vec<StyledSpan> {
+        let mut spans = Vec::new();
+        let mut pieces = text.split('\u{1b}');
+        push(&mut spans, &printable(pieces.next().unwrap_or_default()), self.0);
+        for piece in pieces {
+            let end = piece.find(|c: char| c.is_ascii_alphabetic());
+            let (order, rest) = piece.split_at(end.map_or(piece.len(), |end| end + 1));
+            if let Some(codes) = order.strip_prefix('[').and_then(|order| order.strip_suffix('m')) {
+                codes.split(';').for_each(|code| self.take(code));
+            }
+            push(&mut spans, &printable(rest), self.0);
+        }
+        spans
+    }
+
+    fn take(&mut self, code: &str) {
+        self.0 = match (code, self.0) {
+            ("" | "0", _) => TextStyle::Plain,
+            ("31", _) => TextStyle::Red,
+            ("32", _) => TextStyle::Green,
+            ("33", _) => TextStyle::Yellow,
+            ("1", TextStyle::Plain) => TextStyle::Bold,
+            (_, ink) => ink,
+        };
+    }
+}
+
+/// What a terminal prints, without its colours.
+pub(crate) fn plain(text: &str) -> String {
+    AnsiParser::default().read(text).into_iter().map(|span| span.text).collect()
+}
+
+fn printable(text: &str) -> String {
+    text.replace('\r', "")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{AnsiParser, TextStyle, plain};
+
+    #[test]
+    fn a_colour_holds_until_it_is_reset_be_it_in_another_output() {
+        let mut pen = AnsiParser::default();
+        let mut read = |text: &str| -> Vec<(String, TextStyle)> {
+            pen.read(text).into_iter().map(|span| (span.text, span.ink)).collect()
+        };
+        assert_eq!(
+            read("a\u{1b}[33;1mb"),
+            [("a".into(), TextStyle::Plain), ("b".into(), TextStyle::Yellow)]
+        );
+        assert_eq!(
+            read("c\n\u{1b}[0md"),
+            [("c\n".into(), TextStyle::Yellow), ("d".into(), TextStyle::Plain)]
+        );
+        assert_eq!(read("\u{1b}[29;1m>>>"), [(">>>".into(), TextStyle::Bold)]);
+    }
+
+    #[test]
+    fn orders_that_are_no_colours_and_broken_ones_print_nothing() {
+        assert_eq!(plain("a\u{1b}[2Jb\u{1b}[999mc\r\n"), "abc\n");
+        assert_eq!(plain("a\u{1b}["), "a");
+    }
+}

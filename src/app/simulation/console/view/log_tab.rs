@@ -1,0 +1,29 @@
+//! The log: one plain sentence for each fact that matters.
+
+use super::{ConsoleLine, first_of_last, line};
+use crate::app::simulation::application::view::outcomes;
+use crate::app::simulation::narration::view::log_sentence;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::log_importance::Weight;
+use crate::app::simulation::run::log_index::until;
+use crate::say::Lang;
+use crate::words::order::Arrange;
+
+/// Each sentence is made anew with every look: as many as one reads.
+const MAX_SENTENCES: usize = 500;
+
+/// The last lines.
+pub(super) fn lines(lang: Lang, run: &Run) -> Vec<ConsoleLine> {
+    let log = run.log();
+    let places = until(run.index().at_least(Weight::Plain), log.len());
+    let said = |&place: &usize| {
+        let entry = &log[place];
+        Some(line(run, entry.at, log_sentence::of(lang, run, entry)?, "say"))
+    };
+    let mut lines: Vec<ConsoleLine> =
+        places[first_of_last(places.len(), MAX_SENTENCES)..].iter().filter_map(said).collect();
+    let calls = outcomes::log_lines(lang, run, MAX_SENTENCES);
+    lines.extend(calls.into_iter().map(|(at, text)| line(run, at, text, "say")));
+    lines.arrange_by(|line| line.at);
+    lines.split_off(first_of_last(lines.len(), MAX_SENTENCES))
+}

@@ -1,0 +1,252 @@
+//! The console's own tab: what was typed, at the prompt that stood there, and what came of it.
+
+use super::ansi_colors::{AnsiParser, TextStyle, push};
+use super::external_clients::OutsideRequests;
+use super::{
+    ConsoleLine, MAX_LINES, container_names, container_progress, first_of_last, line, shell_output,
+};
+use crate::app::Session;
+use crate::app::simulation::console::shell::ShellReply;
+use crate::app::simulation::console::shell::notes::localize;
+use crate::app::simulation::console::shell::pipe_filters::Filter;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::log_index::until;
+use crate::cli::args::ReplyFormat;
+use crate::cli::format::{as_received, format};
+use crate::internal::action::SimAction;
+use crate::internal::sim::{EntryExt, EntryKind};
+use crate::protocol::page::Page;
+use crate::sim::{Action, ClientId, Entry, EntryId, What, Who};
+use crate::timeline::Answered;
+
+/// Entries that are looked at: a line may be of many, as the dots of a reshard.
+const MAX_ENTRIES: usize = 3 * MAX_LINES;
+
+/// The last lines.
+pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
+    let places = on_screen(session, run);
+    read(&session.page, run, &places[first_of_last(places.len(), MAX_ENTRIES)..]).lines
+}
+
+/// The last line that was typed, and what came of it.
+pub(super) fn last(session: &Session, run: &Run) -> Screen {
+    last_without(session, run, &[], MAX_ENTRIES)
+}
+
+/// The same without the output of some programs, from at most so many entries.
+pub(super) fn last_without(
+    session: &Session,
+    run: &Run,
+    programs: &[ClientId],
+    max_entries: usize,
+) -> Screen {
+    let places = on_screen(session, run);
+    let typed = until(run.index().typed(), run.log().len()).last().copied().unwrap_or_default();
+    let first = places.partition_point(|&place| place < typed);
+    let first = first.max(places.len().saturating_sub(max_entries));
+    let mut places = places[first..].to_vec();
+    places.retain(|&place| programs.iter().all(|&it| run.log()[place].who != Who::Client(it)));
+    read(&session.page, run, &places)
+}
+
+/// Where the log has what is on the screen: nothing that was wiped off.
+fn on_screen<'a>(session: &Session, run: &'a Run) -> &'a [usize] {
+    let log = run.log();
+    let places = until(run.index().terminals(), log.len());
+    let wiped = session.wiped.unwrap_or(EntryId(0));
+    &places[places.partition_point(|&place| log[place].id <= wiped)..]
+}
+
+fn read(page: &Page, run: &Run, places: &[usize]) -> Screen {
+    let log = run.log();
+    let mut screen = Screen::default();
+    let since = places.first().map(|&place| log[place].id);
+    let answers = run.timeline().answers();
+    let mut answers = answers.iter().skip_while(|answer| Some(answer.after) < since).peekable();
+    for &place in places {
+        while let Some(answer) = answers.next_if(|answer| answer.after < log[place].id) {
+            screen.show_answer(run, answer);
+        }
+        screen.show(page, run, place);
+    }
+    answers.for_each(|answer| screen.show_answer(run, answer));
+    screen.end_pipe();
+    screen
+}
+
+/// What a terminal shows.
+#[derive(Default)]
+pub(super) struct Screen {
+    pub(super) lines: Vec<ConsoleLine>,
+    /// Whether its last line has not ended: a question, or something that goes on.
+    pub(super) open: bool,
+    /// The colour that was set last. It applies until it is reset, even lines later.
+    pen: AnsiParser,
+    outside: OutsideRequests,
+    /// Whose line or answer stands last, of those that read commands.
+    front: Option<ClientId>,
+    /// What the lines from here on go through before they are seen.
+    pub(super) pipe: Option<(usize, Vec<Filter>)>,
+    /// Whether nothing is ever wiped off, as on paper.
+    pub(super) keeps: bool,
+}
+
+impl Screen {
+    pub(super) fn show(&mut self, page: &Page, run: &Run, place: usize) {
+        let entry = &run.log()[place];
+        match entry.kind() {
+            EntryKind::Action(SimAction::Type { line: typed, client }) => {
+                self.end_pipe();
+                self.front = Some(*client);
+                let asked = self.lines.pop_if(|_| self.open).map(|question| question.text());
+                let prompt = asked.unwrap_or_else(|| run.prompt(entry).to_owned());
+                self.typed(run, entry, prompt, typed);
+            }
+            EntryKind::Action(SimAction::Shell { line: typed, .. }) => {
+                self.end_pipe();
+                self.typed(run, entry, run.prompt(entry).to_owned(), &typed.replace('\u{3}', "^C"));
+                self.reply(page, run, place);
+            }
+            EntryKind::Action(SimAction::OpenClient { argv, .. }) => {
+                self.typed(run, entry, "$ ".to_owned(), &format!("redis-cli {}", argv.join(" ")));
+            }
+            EntryKind::Output(output) => {
+                self.name_question(run, place);
+                let text = String::from_utf8_lossy(&output.bytes);
+                // What `clear` prints.
+                if text.contains("\u{1b}[2J") && !self.keeps {
+                    self.lines.clear();
+                }
+                for piece in text.split_inclusive('\n') {
+                    if let Some(says) = localize(page.lang, piece) {
+                        self.lines.push(line(run, entry.at, says, "say"));
+                        self.open = false;
+                        continue;
+                    }
+                    for part in self.pen.read(piece) {
+                        self.print(run, entry, &part.text, part.ink);
+                    }
+                }
+            }
+            EntryKind::Action(SimAction::Bytes { client, bytes }) => {
+                let to = run.dialed(*client).map(|to| to.to_string()).unwrap_or_default();
+                for said in self.outside.feed(*client, bytes) {
+                    self.typed(run, entry, format!("{to} #{}> ", client.0), &said);
+                }
+            }
+            EntryKind::Action(_)
+            | EntryKind::Event(_)
+            | EntryKind::Fact(_)
+            | EntryKind::Logged(_)
+            | EntryKind::Life(_)
+            | EntryKind::Reply(_)
+            | EntryKind::NoReply(_)
+            | EntryKind::Ended(_)
+            | EntryKind::Load(_)
+            | EntryKind::Write(_) => {}
+        }
+    }
+
+    /// An answer that comes after another terminal was typed to stands below its own question again.
+    fn name_question(&mut self, run: &Run, place: usize) {
+        let (log, Who::Client(client)) = (run.log(), run.log()[place].who) else { return };
+        if self.front == Some(client) {
+            return;
+        }
+        let typed = until(run.index().typed(), place);
+        let asked = typed.iter().rev().map(|&at| &log[at]).find_map(|entry| match &entry.what {
+            What::Action(Action::Type { client: own, line }) if *own == client => {
+                Some((entry, line))
+            }
+            _ => None,
+        });
+        let Some((asked, line)) = asked else { return };
+        self.front = Some(client);
+        if typed.last().is_some_and(|&last| log[last].id != asked.id) {
+            self.typed(run, &log[place], run.prompt(asked).to_owned(), line);
+        }
+    }
+
+    pub(super) fn typed(&mut self, run: &Run, entry: &Entry, prompt: String, typed: &str) {
+        // A command of several lines has the shell's second prompt before the later ones.
+        let prompts = std::iter::once(prompt).chain(std::iter::repeat("> ".to_owned()));
+        let lines = typed.split('\n').zip(prompts);
+        self.lines.extend(
+            lines
+                .map(|(typed, prompt)| ConsoleLine { prompt, ..line(run, entry.at, typed, "cmd") }),
+        );
+        self.open = false;
+    }
+
+    /// What a shell answers.
+    fn reply(&mut self, page: &Page, run: &Run, place: usize) {
+        let entry = &run.log()[place];
+        let (lang, from) = (page.lang, self.lines.len());
+        match run.reply(entry) {
+            None => {}
+            Some(ShellReply::Program(filters)) if filters.is_empty() => {}
+            Some(ShellReply::Program(filters)) => {
+                self.pipe = Some((self.lines.len(), filters.clone()));
+            }
+            Some(ShellReply::Text(text)) => {
+                let lines = text.lines().map(|text| line(run, entry.at, text, class(text)));
+                self.lines.extend(lines);
+            }
+            Some(ShellReply::Clear) if self.keeps => {}
+            Some(ShellReply::Clear) => self.lines.clear(),
+            Some(ShellReply::Plan(plan)) => {
+                self.lines.extend(container_progress::lines(page, run, place, plan))
+            }
+            Some(ShellReply::Logs(logs, filters)) => {
+                self.lines.extend(shell_output::logs(run, place, logs, filters));
+            }
+            Some(reply @ (ShellReply::Help | ShellReply::Unknown(_) | ShellReply::NoDocker)) => {
+                let says = shell_output::translated_lines(lang, run, reply).into_iter();
+                self.lines.extend(says.map(|text| line(run, entry.at, text, "out")));
+            }
+        }
+        let called = container_names::names(lang, run, self.lines.get(from..).unwrap_or_default());
+        self.lines.extend(called.map(|text| line(run, entry.at, text, "say")));
+    }
+
+    pub(super) fn show_answer(&mut self, run: &Run, answer: &Answered) {
+        let reply = as_received(answer.reply.clone(), answer.protocol);
+        let text = format(&reply, ReplyFormat::Standard, false);
+        for text in String::from_utf8_lossy(&text).lines().take(MAX_LINES) {
+            let prompt = format!("#{} ", answer.to.0);
+            self.lines.push(ConsoleLine { prompt, ..line(run, answer.at, text, class(text)) });
+        }
+        self.open = false;
+    }
+
+    /// Prints a text of one colour.
+    fn print(&mut self, run: &Run, entry: &Entry, text: &str, ink: TextStyle) {
+        for part in text.split_inclusive('\n') {
+            if !self.open {
+                let empty = line(run, entry.at, "", class(part));
+                self.lines.push(ConsoleLine { time: String::new(), spans: Vec::new(), ..empty });
+            }
+            if let Some(last) = self.lines.last_mut() {
+                push(&mut last.spans, part.trim_end_matches('\n'), ink);
+            }
+            self.open = !part.ends_with('\n');
+        }
+    }
+
+    /// What a program printed so far goes through its pipe.
+    pub(super) fn end_pipe(&mut self) {
+        let Some((from, filters)) = self.pipe.take() else { return };
+        let Some(first) = self.lines.get(from).cloned() else { return };
+        let texts = self.lines.drain(from..).map(|line| line.text()).collect();
+        let left = filters.iter().fold(texts, |texts: Vec<String>, filter| filter.pass(texts));
+        self.lines.extend(left.into_iter().map(|text| first.with(text)));
+        self.open = false;
+    }
+}
+
+/// How a line looks that a program printed.
+pub(super) fn class(text: &str) -> &'static str {
+    const BAD: [&str; 6] =
+        ["(error)", "Error:", "Could not connect", "[ERR]", "Error response", "no such service"];
+    if BAD.iter().any(|start| text.starts_with(start)) { "bad" } else { "out" }
+}

@@ -1,0 +1,181 @@
+//! A run as text, for an issue or a mail: what was typed and answered, what was done with buttons, and what came of it.
+//!
+//! It reads like the console and the log in one, from the first moment to the cursor, and nothing is wiped off. It
+//! stands between fences, so that what shows Markdown leaves it as it is.
+
+use super::terminal_tab::Screen;
+use super::{ConsoleLine, line};
+use crate::app::simulation::narration::view::log_sentence;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::log_importance::{Weight, weight};
+use crate::app::simulation::run::log_index::until;
+use crate::cli::args::ReplyFormat;
+use crate::cli::format::format;
+use crate::internal::action::SimAction;
+use crate::internal::sim::{EntryExt, EntryKind};
+use crate::protocol::page::Page;
+use crate::say::{Lang, text, word};
+use crate::sim::{ClientId, Entry, Who};
+use crate::words::{Reply, Time};
+use std::collections::BTreeSet;
+use std::fmt::Write;
+
+/// So many lines of what is piped into a program are told.
+const MAX_PIPED: usize = 20;
+/// What stands before a sentence of ours, so that nobody takes it for an answer.
+const OURS: &str = "· ";
+
+/// The run up to the cursor.
+pub fn transcript(lang: Lang, run: &Run) -> String {
+    let mut paper = TranscriptWriter::default();
+    paper.screen.keeps = true;
+    let page = Page { lang, ..Page::default() };
+    let log = run.log();
+    let mut terminals = until(run.index().terminals(), log.len()).iter().peekable();
+    let mut answers = run.timeline().answers().iter().peekable();
+    for (place, entry) in log.iter().enumerate() {
+        while let Some(answer) = answers.next_if(|answer| answer.after < entry.id) {
+            paper.screen.show_answer(run, answer);
+        }
+        match terminals.next_if(|own| **own == place) {
+            Some(_) => paper.screen.show(&page, run, place),
+            None => paper.beside(run, entry),
+        }
+        paper.note(lang, run, entry);
+    }
+    answers.for_each(|answer| paper.screen.show_answer(run, answer));
+    paper.screen.end_pipe();
+    paper.screen.lines.append(&mut paper.notes);
+    let versions: Vec<String> =
+        run.world().spec().profiles().iter().map(ToString::to_string).collect();
+    let title = text(
+        lang,
+        "transcript-title",
+        &[("count", run.shown_servers().len().into()), ("version", versions.join(", ").into())],
+    );
+    let told = if paper.screen.lines.is_empty() {
+        word(lang, "transcript-none") + "\n"
+    } else {
+        fenced(&paper.screen.lines)
+    };
+    format!("{title}\n\n{told}")
+}
+
+/// What is written from top to bottom.
+#[derive(Default)]
+struct TranscriptWriter {
+    screen: Screen,
+    /// When a line was last typed into a shell: what is done at that moment, it did.
+    typed: Option<Time>,
+    /// Clients that were heard of, and of those the ones that a button started.
+    known: BTreeSet<ClientId>,
+    pressed: BTreeSet<ClientId>,
+    /// Whether the next one that is heard of is such a one.
+    expects: bool,
+    /// What became true while a program was in the middle of a line.
+    notes: Vec<ConsoleLine>,
+}
+
+impl TranscriptWriter {
+    /// Adds what the terminal does not show: commands that were not typed, and their replies.
+    fn beside(&mut self, run: &Run, entry: &Entry) {
+        if let Who::Client(client) = entry.who
+            && self.known.insert(client)
+            && std::mem::take(&mut self.expects)
+        {
+            self.pressed.insert(client);
+        }
+        let mut says = |text: &str, class| {
+            let lines = text.lines().map(|text| line(run, entry.at, text, class));
+            self.screen.lines.extend(lines);
+        };
+        match (entry.kind(), entry.who) {
+            (EntryKind::Action(SimAction::Script { line, .. }), _)
+                if self.typed != Some(entry.at) =>
+            {
+                self.expects = true;
+                says(&format!("$ {line}"), "cmd");
+            }
+            (EntryKind::Action(SimAction::RunJob { argv, stdin, .. }), _)
+                if self.typed != Some(entry.at) =>
+            {
+                self.expects = true;
+                says(&piped(argv, stdin.as_deref()), "cmd");
+            }
+            (EntryKind::Action(SimAction::Command { node, argv }), _) => {
+                says(&format!("{}> {}", run.name_of(*node), argv.join(" ")), "cmd");
+            }
+            (EntryKind::Output(output), Who::Client(client)) if self.pressed.contains(&client) => {
+                says(&String::from_utf8_lossy(&output.bytes), "out");
+            }
+            (EntryKind::Reply(reply), _) => says(&answered(reply), "out"),
+            (EntryKind::NoReply(why), _) => says(why, "out"),
+            (EntryKind::Ended(_), Who::Client(client))
+                if run.index().ended(client, run.log().len()).is_some() =>
+            {
+                self.screen.end_pipe();
+            }
+            // `Screen::show` prints what was typed, and `note` the important events.
+            (EntryKind::Action(_) | EntryKind::Output(_) | EntryKind::Ended(_), _)
+            | (EntryKind::Event(_) | EntryKind::Fact(_) | EntryKind::Life(_), _)
+            | (EntryKind::Logged(_) | EntryKind::Load(_) | EntryKind::Write(_), _) => {}
+        }
+    }
+
+    /// What became true, where it breaks no line.
+    fn note(&mut self, lang: Lang, run: &Run, entry: &Entry) {
+        let follows = match entry.kind() {
+            EntryKind::Action(SimAction::Shell { .. }) => {
+                self.typed = Some(entry.at);
+                true
+            }
+            EntryKind::Action(_) => self.typed == Some(entry.at),
+            _ => false,
+        };
+        let matters = Weight::Major <= weight(entry) && !follows;
+        if let Some(says) = matters.then(|| log_sentence::of(lang, run, entry)).flatten() {
+            self.notes
+                .push(ConsoleLine { prompt: OURS.into(), ..line(run, entry.at, says, "say") });
+        }
+        if !self.screen.open && self.screen.pipe.is_none() {
+            self.screen.lines.append(&mut self.notes);
+        }
+    }
+}
+
+fn answered(reply: &Reply) -> String {
+    String::from_utf8_lossy(&format(reply, ReplyFormat::Standard, false)).into_owned()
+}
+
+/// A program as one would type it, with what is piped into it.
+fn piped(argv: &[String], stdin: Option<&str>) -> String {
+    let mut typed = format!("$ redis-cli {}", argv.join(" "));
+    let Some(stdin) = stdin else { return typed };
+    typed += " <<END";
+    for line in stdin.lines().take(MAX_PIPED) {
+        let _infallible = write!(typed, "\n{line}");
+    }
+    let more = stdin.lines().count().saturating_sub(MAX_PIPED);
+    if more != 0 {
+        let _infallible = write!(typed, "\n… {more}");
+    }
+    typed + "\nEND"
+}
+
+/// Lines with their moments, between fences that are longer than any in them.
+fn fenced(lines: &[ConsoleLine]) -> String {
+    let width = lines.iter().map(|line| line.time.len()).max().unwrap_or_default();
+    let (mut text, mut before) = (String::new(), "");
+    for line in lines {
+        let time = if line.time == before { "" } else { line.time.as_str() };
+        if !line.time.is_empty() {
+            before = &line.time;
+        }
+        let row = format!("{time:>width$}  {}{}", line.prompt, line.text());
+        text += row.trim_end();
+        text.push('\n');
+    }
+    let ticks = text.split(|letter| letter != '`').map(str::len).max().unwrap_or_default();
+    let fence = "`".repeat(3.max(ticks + 1));
+    format!("{fence}text\n{text}{fence}\n")
+}

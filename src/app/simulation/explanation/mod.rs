@@ -1,0 +1,27 @@
+//! "Why?" beside a cluster error, a line of `--cluster create` or a line of `CLUSTER NODES`.
+
+pub(crate) mod view;
+
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::log_index::until;
+use crate::protocol::msg::why::is_create_line;
+use crate::sim::{Action, Entry, What};
+use crate::words::Time;
+
+/// The last line that was typed up to a moment, with its entry.
+pub(crate) fn command_before(run: &Run, at: Time) -> Option<(&Entry, &str)> {
+    let log = run.log();
+    let typed = until(run.index().typed(), log.len()).iter().rev().map(|place| &log[*place]);
+    typed.filter(|entry| entry.at <= at).find_map(|entry| match &entry.what {
+        What::Action(Action::Type { line, .. } | Action::Shell { line, .. }) => {
+            Some((entry, line.as_str()))
+        }
+        _ => None,
+    })
+}
+
+/// Whether a printed line comes from a create. Other `--cluster` commands print some of the same lines.
+pub(crate) fn is_of_create(run: Option<&Run>, line: &str, at: Time) -> bool {
+    let command = run.and_then(|run| command_before(run, at)).map_or("", |(_, line)| line);
+    is_create_line(line) && (!command.contains("--cluster") || command.contains("create"))
+}

@@ -1,0 +1,45 @@
+//! The answer to "Why?", with the values of the open cluster.
+
+mod errors;
+mod node_fields;
+
+use crate::app::Session;
+use crate::app::simulation::run::Run;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::class::ClassMsg;
+use crate::protocol::msg::why::{Question, error_of, node_line};
+use crate::protocol::view::explanation::Explanation;
+use crate::protocol::view::partition::Choice;
+use crate::say::text;
+
+pub(crate) fn draw(session: &Session) -> Option<Explanation> {
+    answer(session, session.run.as_ref()?, session.question.as_ref()?)
+}
+
+/// Not inlined, so that it stays out of the code that the first lab needs.
+#[inline(never)]
+fn answer(session: &Session, run: &Run, question: &Question) -> Option<Explanation> {
+    let lang = session.page.lang;
+    let (mut explanation, lesson) = match question {
+        Question::Line(line, at) => match node_line(line) {
+            Some(node) => (node_fields::draw(lang, run, &node, *at), "memory"),
+            None => errors::draw(lang, run, line, error_of(line), *at),
+        },
+        Question::Peer(name) => {
+            let nodes = run.world().node(session.selected?)?.cluster().topology().nodes;
+            let node = nodes.iter().find(|node| run.node_name(node.id) == *name)?;
+            (node_fields::draw(lang, run, node, run.world().now()), "memory")
+        }
+        _ => return None,
+    };
+    explanation.links.extend(lesson_link(session, lesson));
+    Some(explanation)
+}
+
+/// A button that opens a lesson. None until the lessons are loaded, and while one is open: it would end that one.
+pub(crate) fn lesson_link(session: &Session, id: &str) -> Option<Choice> {
+    let lesson = session.class.named(id).filter(|_| session.screen().follows_run)?;
+    let label =
+        text(session.page.lang, "explain-lesson", &[("title", lesson.title.as_str().into())]);
+    Some(Choice { label, msg: Some(Msg::Class(ClassMsg::Enter(id.into()))), on: false })
+}

@@ -1,0 +1,14 @@
+//! A running simulation and what observes it: the run, playback, narration, the console and the application.
+
+pub(crate) mod application;
+pub(crate) mod client_side;
+pub(crate) mod console;
+pub(crate) mod explanation;
+pub mod ids;
+pub(crate) mod narration;
+pub mod partition;
+pub(crate) mod playback;
+pub(crate) mod replay;
+pub(crate) mod requests;
+pub(crate) mod run;
+pub(crate) mod server_version;

@@ -1,0 +1,52 @@
+//! The acknowledged writes that were lost recently.
+
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::log_importance::Weight;
+use crate::app::simulation::run::log_index::until;
+use crate::sim::history::{ClientKind, Loss, Operation};
+use crate::sim::{Action, What};
+use crate::words::order::Arrange;
+
+/// The writes that were lost since the last fault, and those that a replaced master still has.
+pub(crate) struct LostWrites<'a> {
+    /// The user's own come first. There is at least one.
+    pub(crate) writes: Vec<&'a Operation>,
+    /// The loss of the run's last lost write.
+    pub(crate) last: Loss,
+    /// Whether all were lost because one node took over from another.
+    pub(crate) is_takeover: bool,
+    /// Whether the node that acknowledged the first write still has it.
+    pub(crate) is_held: bool,
+}
+
+impl LostWrites<'_> {
+    pub(crate) fn recent(run: &Run) -> Option<LostWrites<'_>> {
+        let world = run.world();
+        let last = world.history().lost_writes().next_back()?.loss()?;
+        let major = until(run.index().at_least(Weight::Major), run.log().len()).iter().rev();
+        let last_fault = major.map(|index| &run.log()[*index]).find(|entry| is_fault(&entry.what));
+        let is_held =
+            |write: &Operation| write.node().is_some_and(|ix| world.node_has_write(ix, write));
+        let is_recent = |write: &Operation| last_fault.map(|entry| entry.at) <= write.lost_at();
+        let mut writes: Vec<&Operation> =
+            world.history().lost_writes().filter(|it| is_recent(it) || is_held(it)).collect();
+        writes.arrange_by(|write| (write.kind == ClientKind::Application, write.id));
+        let has_one_cause = writes.iter().all(|write| {
+            write.node() == Some(last.node)
+                && write.loss().is_some_and(|it| (it.node, it.owner) == (last.node, last.owner))
+        });
+        let (is_takeover, is_held) =
+            (has_one_cause && last.node != last.owner, is_held(writes.first()?));
+        Some(LostWrites { writes, last, is_takeover, is_held })
+    }
+}
+
+/// Whether a major entry of the log is an action other than a repair.
+pub(crate) fn is_fault(what: &What) -> bool {
+    match what {
+        What::Action(Action::Heal | Action::Lift(_) | Action::Start(_) | Action::Resume(_)) => {
+            false
+        }
+        what => matches!(what, What::Action(_)),
+    }
+}

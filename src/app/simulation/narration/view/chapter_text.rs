@@ -1,0 +1,130 @@
+//! What the director says beside the stage: the chapter on the screen, what it means, and who has voted.
+
+#[doc(hidden)]
+pub use slotlab_protocol::view::narration::Help;
+#[doc(hidden)]
+pub use slotlab_protocol::view::narration::Telling;
+pub use slotlab_protocol::view::narration::{Narration, RecoveryButton, Vote, Voter};
+
+use super::chapter_row::Chapters;
+use super::narrator::with_teller;
+use super::{chapter_row, operation, outage};
+use crate::app::Session;
+use crate::app::simulation::narration::current_story::{NarrationItem, goes_on};
+use crate::app::simulation::narration::operation_text;
+use crate::app::simulation::run::Run;
+use crate::internal::diagnosis::Waiting;
+use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::msg::Msg;
+use crate::protocol::view::rich::Rich;
+use crate::say::{Arg, text};
+use crate::shapes::spec::ContainerIx;
+use crate::sim::{Action, ContainerState};
+use crate::story::tell::Teller;
+use crate::story::{Chapter, ChapterKind, Story, StoryOutcome, ToldElection};
+
+/// The button that helps with a failure: a tested remedy or, without the Failures tab, the one that brings back a
+/// replaced master.
+pub(crate) fn help(session: &Session, run: &Run, story: &Story) -> Option<RecoveryButton> {
+    if session.has_tab(ControlTab::Failures)
+        || run.diagnosis().waiting != Waiting::Yes
+        || !matches!(story.outcome, StoryOutcome::TookOver { .. })
+    {
+        return outage::remedy(session, run);
+    }
+    let (id, action) = match run.world().state(story.of) {
+        ContainerState::Exited(_) => ("card-start", Action::Start(story.of)),
+        ContainerState::Paused => ("card-resume", Action::Resume(story.of)),
+        // What is cut off is healed on the stage.
+        _ => return None,
+    };
+    let who = [("who", run.name_of(story.of).into())];
+    Some(RecoveryButton { label: text(session.page.lang, id, &who), msg: Msg::Act(action) })
+}
+
+/// How far a story has come at the cursor.
+pub(crate) enum StoryProgress {
+    /// The story as far as it is known, and its latest chapter.
+    Chapter(Story, Chapter),
+    /// To its end.
+    Whole(Story),
+}
+
+/// How far a story has come at the cursor; None before anything was known of it.
+pub(crate) fn reach(run: &Run, place: usize) -> Option<StoryProgress> {
+    let (now, story) = (run.world().now(), run.stories().all().nth(place)?);
+    let known = story.until(now)?;
+    match known.chapters.last() {
+        Some(&last) if goes_on(story, now) => Some(StoryProgress::Chapter(known, last)),
+        _ => Some(StoryProgress::Whole(known)),
+    }
+}
+
+/// Builds the narration, if a chapter is on the screen.
+pub fn draw(session: &Session) -> Option<Narration> {
+    let NarrationItem::Chapter(place, nth) = session.side_card()? else { return None };
+    let run = session.run.as_ref()?;
+    if let Some(it) = run.operations().get(place) {
+        let (lang, phase) = (session.page.lang, it.chapters.get(nth)?.1);
+        let [title, says] = operation_text::chapter(lang, run, it, phase);
+        let warning = phase.is_last().then(|| operation::warning(lang, run, it)).flatten();
+        let (stuck, help) = (warning.unwrap_or_default(), outage::remedy(session, run));
+        let place = place_of(session, &chapter_row::draw(session));
+        let says = paragraph(session, &says);
+        return Some(Narration { place, title, says, stuck, help, voters: Vec::new() });
+    }
+    let story = run.stories().all().nth(place)?.until(run.world().now())?;
+    let chapter = *story.chapters.get(nth)?;
+    with_teller(session, run, |teller| {
+        let told = teller.chapter(&story, &chapter);
+        Some(Narration {
+            place: place_of(session, &chapter_row::draw(session)),
+            title: told.title,
+            says: paragraph(session, &told.says),
+            stuck: outage::cause(teller.lang, run)
+                .unwrap_or_else(|| outage::aborted(teller, &story)),
+            help: help(session, run, &story),
+            voters: voters_in(teller, &story, chapter.kind),
+        })
+    })
+}
+
+/// Empty while a repeated chapter passes, which is too short to read. Pausing shows it.
+fn paragraph(session: &Session, text: &str) -> Rich {
+    let is_brisk = session.playback.playing && session.playback.director.is_brisk();
+    Rich::of_narration(session.page.lang, if is_brisk { "" } else { text })
+}
+
+fn place_of(session: &Session, chapters: &Chapters) -> String {
+    let Some(here) = chapters.boxes.iter().position(|one| one.is_current) else {
+        return String::new();
+    };
+    let nth = ("nth", Arg::from(here + 1));
+    match chapters.usual {
+        Some(of) if here < of => text(session.page.lang, "chapter-of", &[nth, ("of", of.into())]),
+        _ => text(session.page.lang, "chapter-nth", &[nth]),
+    }
+}
+
+/// Who has voted; empty unless a chapter of this kind is part of an election.
+pub(crate) fn voters_in(teller: &Teller<'_>, story: &Story, kind: ChapterKind) -> Vec<Voter> {
+    use ChapterKind::{Asks, Promoted, Refusal, Vote};
+    let election =
+        story.elections.last().filter(|_| matches!(kind, Asks | Vote | Refusal(_) | Promoted));
+    election.map(|election| voters(teller, election)).unwrap_or_default()
+}
+
+fn voters(teller: &Teller<'_>, election: &ToldElection) -> Vec<Voter> {
+    let said = teller.ballots(election).into_iter().zip(&election.masters);
+    said.map(|((name, says), ix)| Voter { name, says, vote: vote(election, *ix) }).collect()
+}
+
+fn vote(election: &ToldElection, master: ContainerIx) -> Vote {
+    let ballot = election.ballots.iter().rev().find(|ballot| ballot.by == master);
+    match ballot {
+        _ if election.away.contains(&master) => Vote::Away,
+        None => Vote::Asked,
+        Some(ballot) if ballot.denial.is_some() => Vote::No,
+        Some(_) => Vote::Yes,
+    }
+}

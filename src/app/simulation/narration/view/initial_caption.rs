@@ -1,0 +1,30 @@
+//! What is there when nothing has been done yet, in one sentence.
+
+use crate::app::Session;
+use crate::app::simulation::run::Run;
+use crate::say::{Arg, Lang, text};
+
+/// The sentence at the run's zero, where time waits for the learner: what runs, and whether it is a cluster.
+pub fn says(session: &Session) -> Option<String> {
+    let run = session.run.as_ref().filter(|_| session.waits)?;
+    (run.world().now() == run.zero()).then(|| describe_cluster(session.page.lang, run))
+}
+
+pub(crate) fn describe_cluster(lang: Lang, run: &Run) -> String {
+    let nodes = || run.shown_servers().iter().filter_map(|&ix| run.world().node(ix));
+    let whole = 0 < nodes().count() && nodes().all(|node| node.cluster().state_ok());
+    let replicas = nodes().filter(|node| node.cluster().me().is_replica()).count();
+    let (up, all) = (nodes().count(), run.shown_servers().len());
+    let some_down = run.world().spec().containers.iter().any(|container| container.down);
+    let (id, masters) = match (whole, up) {
+        _ if some_down => ("begins-down", up),
+        (_, 0) => ("begins-empty", 0),
+        (true, _) => ("begins-whole", up - replicas),
+        (false, _) => ("begins-apart", up),
+    };
+    text(
+        lang,
+        id,
+        &[("masters", Arg::from(masters)), ("replicas", replicas.into()), ("all", all.into())],
+    )
+}

@@ -1,0 +1,17 @@
+//! Who puts a session's stories into words.
+
+use crate::app::Session;
+use crate::app::simulation::run::Run;
+use crate::shapes::spec::ContainerIx;
+use crate::story::tell::Teller;
+
+/// Calls `tell` with whoever tells a session's stories, from the moment of its cursor.
+pub(crate) fn with_teller<T>(
+    session: &Session,
+    run: &Run,
+    tell: impl FnOnce(&Teller<'_>) -> T,
+) -> T {
+    let name = |ix: ContainerIx| run.name_of(ix);
+    let (lang, zero, now) = (session.page.lang, run.zero(), run.world().now());
+    tell(&Teller { lang, zero, now, name: &name })
+}

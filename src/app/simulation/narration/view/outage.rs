@@ -1,0 +1,79 @@
+//! The diagnosis and its tried remedies in short, for chapters, summaries, lessons and What if.
+
+use crate::app::Session;
+use crate::app::simulation::run::Run;
+use crate::internal::diagnosis::{Cause, Diagnosis, Waiting, Wording};
+use crate::internal::story::{events, has_failure, still_down};
+use crate::protocol::msg::Msg;
+use crate::protocol::view::actions::{Advice, NodeButton};
+use crate::protocol::view::narration::RecoveryButton;
+use crate::say::Lang;
+use crate::story::tell::Teller;
+use crate::story::{Fault, Story};
+use crate::words::Millis;
+
+const MAX_CAUSES: usize = 3;
+
+/// Why the cluster is down at the cursor. None if it is up, or recovers by itself.
+pub(crate) fn cause(lang: Lang, run: &Run) -> Option<String> {
+    let diagnosis = run.diagnosis();
+    (diagnosis.is_down && lasts(run, &diagnosis)).then(|| sentences(lang, run, &diagnosis))
+}
+
+fn lasts(run: &Run, diagnosis: &Diagnosis) -> bool {
+    diagnosis.waiting != Waiting::Yes && has_failure(run.stories(), diagnosis, run.world().now())
+}
+
+#[inline(never)]
+pub(crate) fn sentences(lang: Lang, run: &Run, diagnosis: &Diagnosis) -> String {
+    let wording = Wording { lang, name: &|ix| run.name_of(ix) };
+    let causes = diagnosis.causes().take(MAX_CAUSES).map(|it| wording.cause(it));
+    // A start takes a moment, after which the diagnosis can tell.
+    let is_starting = diagnosis.causes().all(|it| matches!(it, Cause::Restarting { .. }));
+    causes
+        .chain((!is_starting).then(|| wording.waiting(diagnosis.waiting)))
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+/// Says that the cluster is still down, since when and why. This can be so even after the current story has ended.
+pub(crate) fn status(teller: &Teller<'_>, run: &Run) -> Option<String> {
+    let cause = cause(teller.lang, run)?;
+    let since = still_down(teller, run.stories(), run.world());
+    Some(since.map_or(String::new(), |it| it + " ") + &cause)
+}
+
+/// The sentence that a manual failover was aborted. Empty for any other story.
+pub(crate) fn aborted(teller: &Teller<'_>, story: &Story) -> String {
+    if story.fault == Fault::Handover { teller.stuck(story) } else { String::new() }
+}
+
+/// Formats a story as text, followed by the [`status`] if the teller's time is the cursor's.
+pub(crate) fn summary(teller: &Teller<'_>, run: &Run, story: &Story) -> String {
+    let status = status(teller, run).filter(|_| teller.now == run.world().now());
+    events(teller, story) + &status.map_or(String::new(), |it| format!(" {it}"))
+}
+
+/// The button for the best remedy that worked on copies without data loss. It must be a single action, since a [`Msg`]
+/// carries only one.
+pub(crate) fn remedy(session: &Session, run: &Run) -> Option<RecoveryButton> {
+    session.remedies()?.list().iter().filter(|it| it.works()).find_map(|remedy| {
+        let [(Millis(0), action)] = remedy.actions() else { return None };
+        let label = remedy.title(session.page.lang, &|ix| run.name_of(ix));
+        Some(RecoveryButton { label, msg: Msg::Act(action.clone()) })
+    })
+}
+
+/// What the released view, which has no diagnosis card, shows in its place.
+pub(crate) fn advice(session: &Session) -> Option<Advice> {
+    let run = session.run.as_ref().filter(|_| session.screen().follows_run)?;
+    let diagnosis = Some(run.diagnosis()).filter(|it| lasts(run, it))?;
+    let button = remedy(session, run).map(|RecoveryButton { label, msg }| {
+        let (says, command) = Default::default();
+        NodeButton { key: "", label, says, msg: Some(msg), command, danger: false }
+    });
+    Some(Advice {
+        says: sentences(session.page.lang, run, &diagnosis),
+        deeds: Vec::from_iter(button),
+    })
+}

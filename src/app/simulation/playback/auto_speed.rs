@@ -1,0 +1,343 @@
+//! The director: where virtual time is a frame later, while the speed is "Auto".
+//!
+//! A failure is told in beats. Each stands on the screen for its time, however short it was: while
+//! packets decide, their microseconds last seconds; dead time between two beats passes quickly. A beat
+//! that came too early (two at one moment, or a command that had to be answered first) waits its turn,
+//! and time stands still until it is told.
+//!
+//! Invariants: no beat is left out, and none makes room for the next before it stood its time, unless a
+//! person begins something new; time never runs backwards; how it moves within a beat depends on the
+//! wall clock alone, not on the length of frames.
+//! Absent: what a beat is (`run::story_steps`), how the next one is known (`lookahead`), and every word.
+
+use crate::app::simulation::run::story_steps::{Beat, Pace};
+use crate::words::Time;
+
+/// What is known of the next beat.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Next {
+    /// It comes at this moment.
+    At(Time),
+    /// None is in sight.
+    Far,
+    /// One is waited for, but nobody looks ahead: this world is too large for a copy.
+    Hidden,
+}
+
+/// The virtual microseconds after a packet beat that are shown in slow motion. A packet takes 30 to 90.
+const SLOW_MOTION_SPAN_US: u64 = 120;
+/// The virtual microseconds after sending at which a packet is certain to be in flight.
+const IN_FLIGHT_AFTER_US: u64 = 20;
+/// The wall microseconds that one virtual microsecond lasts in slow motion.
+const SLOW_MOTION_FACTOR: u64 = 20_000;
+/// The maximum wall time for passing the idle time between two beats, in microseconds.
+const MAX_IDLE_WALL_US: u64 = 3_000_000;
+/// The maximum wall time of a segment once the user has asked for the next beat, in microseconds.
+const HURRIED_US: u64 = 200_000;
+/// How long a way lasts during a brisk beat, unless the beat stays longer. In wall microseconds.
+const BRISK_WAY_US: u64 = 400_000;
+/// The wall time for accelerating or decelerating, in microseconds.
+const RAMP_US: u64 = 240_000;
+/// The multiple of real time used between two beats when the time of the next one is unknown.
+const SPEED_WITHOUT_LOOKAHEAD: u64 = 4;
+/// How long the reply to a typed command takes priority over the narration, in wall microseconds.
+const ANSWER_US: u64 = 600_000;
+/// a virtual microsecond lasts no longer than this many wall microseconds.
+const ANSWER_LASTS_US: u64 = 1_000;
+
+/// A way from one moment to another, and the wall time it takes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+struct Segment {
+    from: Time,
+    to: Time,
+    began: u64,
+    lasts: u64,
+    /// Whether the segment eases in and out. Packets in flight move at a constant speed.
+    is_eased: bool,
+    /// The timing of the next beat as it was known when the segment was planned.
+    next: Next,
+}
+
+impl Segment {
+    /// The virtual time at the wall time `clock`. With reduced motion (`still`) it jumps to a point partway, then to
+    /// the end.
+    fn at(&self, clock: u64, still: bool) -> Time {
+        let way = self.to.micros_since(self.from);
+        let done = clock.saturating_sub(self.began);
+        let gone = match (self.lasts <= done, still, self.is_eased) {
+            (true, ..) => way,
+            (false, true, true) => way / 2,
+            (false, true, false) => (way / 2).min(IN_FLIGHT_AFTER_US),
+            (false, false, true) => eased(way, self.lasts, done),
+            (false, false, false) => share(way, done, self.lasts),
+        };
+        self.from.plus_micros(gone)
+    }
+}
+
+/// `way * part / whole`, without overflow.
+fn share(way: u64, part: u64, whole: u64) -> u64 {
+    (u128::from(way) * u128::from(part) / u128::from(whole.max(1))) as u64
+}
+
+/// How far one is who starts and stops softly and is even between.
+fn eased(way: u64, lasts: u64, done: u64) -> u64 {
+    let turn = RAMP_US.min(lasts / 2).max(1);
+    let even = lasts - turn;
+    // At full speed the way would take `even`; a turn covers half of what it would at full speed.
+    let ramp = |time: u64| share(share(way, time, even), time, 2 * turn);
+    match done {
+        _ if done < turn => ramp(done),
+        _ if lasts - turn < done => way - ramp(lasts - done),
+        _ => share(way, 2 * done - turn, 2 * even),
+    }
+}
+
+/// The wall time for passing `way` microseconds of idle time. 5 s take 1.5 s, and 20 s twice as long.
+fn idle_wall_time(way: u64) -> u64 {
+    (way.isqrt() * 670).min(MAX_IDLE_WALL_US)
+}
+
+/// Who decides how time passes.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Director {
+    /// Wall time while time runs, in microseconds.
+    clock: u64,
+    /// How many beats of this run were told.
+    told: usize,
+    /// The one that is on the screen,
+    beat: Option<Beat>,
+    /// and since when.
+    since: u64,
+    leg: Option<Segment>,
+    /// The value of `clock` until which the reply to a command has priority.
+    answer: u64,
+    /// A person did something: what begins with it does not wait for what was told before.
+    begun: bool,
+    /// How long the beat on the screen stays instead of its own time, in wall microseconds.
+    duration: Option<u64>,
+    /// Whether the user asked for the next beat while time ran.
+    is_hurried: bool,
+    /// Whether the beat on the screen passes without slow motion.
+    is_brisk: bool,
+}
+
+impl Director {
+    /// How many beats were told.
+    pub fn told(&self) -> usize {
+        self.told
+    }
+    /// The beat on the screen.
+    pub fn beat(&self) -> Option<&Beat> {
+        self.beat.as_ref()
+    }
+    /// Whether the beat on the screen has stood its time.
+    pub fn has_stood(&self) -> bool {
+        self.since + self.min_duration() <= self.clock
+    }
+    /// Whether nothing is known to follow the beat on the screen.
+    pub fn is_done(&self) -> bool {
+        self.leg.is_none() && self.has_stood()
+    }
+    /// Whether the beat on the screen has stood its time for so long already, and none is known to follow.
+    pub fn rests_since(&self, long: u64) -> bool {
+        self.leg.is_none() && self.since + self.min_duration() + long <= self.clock
+    }
+    /// How much of the time of the beat on the screen is over, and how much it has, in wall
+    /// microseconds; None if it stays until something happens.
+    pub fn bar(&self) -> Option<(u64, u64)> {
+        self.beat?;
+        let leg = self.leg?;
+        let Next::At(next) = leg.next else { return None };
+        let rest = if leg.to < next { idle_wall_time(next.micros_since(leg.to)) } else { 0 };
+        let whole =
+            (leg.began + leg.lasts + rest).saturating_sub(self.since).max(self.min_duration());
+        Some(((self.clock - self.since).min(whole), whole))
+    }
+    /// How long a virtual microsecond lasts where packets are seen flying, in wall microseconds.
+    pub fn magnified(&self) -> Option<u64> {
+        let leg = self.leg.filter(|leg| !leg.is_eased && self.clock < leg.began + leg.lasts)?;
+        Some(leg.lasts / leg.to.micros_since(leg.from).max(1))
+    }
+
+    /// Marks the first `told` of `beats` as shown and puts the last of them on the screen, after the cursor has jumped.
+    pub(crate) fn jump_to_beat(&mut self, beats: &[Beat], told: usize) {
+        self.told = told.min(beats.len());
+        self.beat = self.told.checked_sub(1).map(|place| beats[place]);
+        self.restart();
+    }
+    /// Another beat is on the screen.
+    fn restart(&mut self) {
+        (self.since, self.leg, self.duration, self.is_hurried) = (self.clock, None, None, false);
+        self.is_brisk = false;
+    }
+    /// The minimum time of the beat on the screen, in wall microseconds.
+    fn min_duration(&self) -> u64 {
+        self.beat.map_or(0, |beat| self.duration.unwrap_or(beat.stands))
+    }
+    /// The beat on the screen stays at least so long, in wall microseconds.
+    pub(crate) fn hold_for(&mut self, duration: u64) {
+        (self.duration, self.leg) = (Some(duration.max(self.min_duration())), None);
+    }
+    /// The beat on the screen stays only so long, in wall microseconds.
+    pub(crate) fn play_briskly(&mut self, duration: u64) {
+        (self.duration, self.leg, self.is_brisk) = (Some(duration), None, true);
+    }
+    pub(crate) fn is_brisk(&self) -> bool {
+        self.is_brisk
+    }
+    /// The beat on the screen was read. If `is_hurried`, the way to the next one is cut short too.
+    pub(crate) fn release(&mut self, is_hurried: bool) {
+        (self.duration, self.leg, self.is_hurried) = (Some(0), None, is_hurried);
+    }
+    /// Somebody took something back, or went to another run: what is on the screen may never have happened.
+    pub(crate) fn check(&mut self, beats: &[Beat]) {
+        let here = self.told.checked_sub(1).and_then(|place| beats.get(place));
+        if here != self.beat.as_ref() {
+            let known = beats.iter().position(|beat| Some(beat) == self.beat.as_ref());
+            match known {
+                Some(place) => self.told = place + 1,
+                None => self.jump_to_beat(beats, beats.len()),
+            }
+        }
+    }
+    /// Time passes without a director, or was put somewhere: all beats up to now are told.
+    pub(crate) fn follow(&mut self, elapsed: u64, beats: &[Beat]) {
+        self.clock += elapsed;
+        if self.told != beats.len() || self.beat != beats.last().copied() {
+            self.jump_to_beat(beats, beats.len());
+        }
+    }
+    /// Somebody typed a line and waits for the answer.
+    pub(crate) fn answer_first(&mut self) {
+        self.answer = self.clock + ANSWER_US;
+    }
+    /// The line has begun a story: its answer comes when that is told.
+    pub(crate) fn answer_in_turn(&mut self) {
+        self.answer = 0;
+    }
+    /// Somebody did something to the cluster.
+    pub(crate) fn begin(&mut self) {
+        self.begun = true;
+    }
+    /// Whether somebody waits for an answer: then time does not stop for a beat.
+    fn is_answering(&self) -> bool {
+        self.clock < self.answer
+    }
+
+    /// Where time shall be after a frame that took `elapsed`. `beats` are those up to `now`.
+    pub(crate) fn frame(
+        &mut self,
+        elapsed: u64,
+        now: Time,
+        beats: &[Beat],
+        next: Next,
+        still: bool,
+    ) -> Time {
+        self.clock += elapsed;
+        self.show_next_beat(beats);
+        let there = self.target_time(elapsed, now, beats, next, still);
+        let answered = now.plus_micros(elapsed / ANSWER_LASTS_US);
+        if self.is_answering() && there < answered {
+            self.leg = None;
+            return answered;
+        }
+        there
+    }
+
+    fn target_time(
+        &mut self,
+        elapsed: u64,
+        now: Time,
+        beats: &[Beat],
+        next: Next,
+        still: bool,
+    ) -> Time {
+        if self.told < beats.len() {
+            return now;
+        }
+        if self.leg.is_none_or(|leg| leg.next != next || leg.to <= now) {
+            self.leg = self.plan(now, next);
+        }
+        match (self.leg, next) {
+            (Some(leg), _) => leg.at(self.clock, still).max(now),
+            (None, Next::Hidden) => now.plus_micros(elapsed * SPEED_WITHOUT_LOOKAHEAD),
+            (None, _) => now.plus_micros(elapsed),
+        }
+    }
+
+    /// Puts the next beat on the screen once the current one has had its minimum time. A beat that the user started
+    /// appears at once.
+    fn show_next_beat(&mut self, beats: &[Beat]) {
+        self.told = self.told.min(beats.len());
+        let last = self.told.checked_sub(1).map(|last| beats[last].of);
+        if let Some(beat) = self.beat.filter(|beat| Some(beat.of) != last) {
+            // What was done since in the same moment stands before it, or in its place.
+            let known = beats.iter().position(|other| other.of == beat.of);
+            self.told = match known {
+                Some(place) => place + 1,
+                None => beats.partition_point(|other| other.at < beat.at),
+            };
+        }
+        let waiting = &beats[self.told..];
+        let begun = std::mem::take(&mut self.begun);
+        let begun = waiting.iter().rposition(|beat| beat.begins).filter(|_| begun);
+        let over = self.has_stood();
+        let place = match begun {
+            Some(place) => place,
+            None if over && !waiting.is_empty() => 0,
+            None => return,
+        };
+        self.beat = Some(waiting[place]);
+        self.told += place + 1;
+        self.restart();
+    }
+
+    /// Plans the next segment from `now`: first the slow motion while packets are in flight, then the idle time.
+    fn plan(&self, now: Time, next: Next) -> Option<Segment> {
+        let landed = self.beat.map_or(now, |beat| beat.at.plus_micros(SLOW_MOTION_SPAN_US));
+        let longest = match (self.is_hurried, self.is_brisk) {
+            (true, _) => HURRIED_US,
+            (false, true) => BRISK_WAY_US.max(self.min_duration()),
+            (false, false) => u64::MAX,
+        };
+        let leg = |to, lasts: u64, soft| Segment {
+            from: now,
+            to,
+            began: self.clock,
+            lasts: lasts.min(longest),
+            is_eased: soft,
+            next,
+        };
+        let left = self.min_duration().saturating_sub(self.clock - self.since);
+        let flies = self.beat.is_some_and(|beat| beat.pace == Pace::Packets) && now < landed;
+        match next {
+            Next::At(at) if flies && at <= landed => {
+                Some(leg(at, left.max(at.micros_since(now) * SLOW_MOTION_FACTOR), false))
+            }
+            _ if flies => Some(leg(landed, landed.micros_since(now) * SLOW_MOTION_FACTOR, false)),
+            Next::At(at) => Some(leg(at, left.max(idle_wall_time(at.micros_since(now))), true)),
+            Next::Far | Next::Hidden => None,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_soft_way_starts_and_ends_where_it_should_and_never_turns_back() {
+        for (way, lasts) in [(5_000_000, 1_500_000), (700_000, 560_000), (3, 1_200_000), (9, 100)] {
+            let steps: Vec<u64> = (0..=100).map(|n| eased(way, lasts, lasts * n / 100)).collect();
+            assert_eq!((steps[0], steps[100]), (0, way));
+            assert!(steps.is_sorted(), "{steps:?}");
+        }
+    }
+
+    #[test]
+    fn five_seconds_of_silence_pass_in_one_and_a_half() {
+        assert_eq!(idle_wall_time(5_000_000) / 100_000, 14);
+        assert_eq!(idle_wall_time(3_600_000_000), MAX_IDLE_WALL_US);
+    }
+}

@@ -1,0 +1,356 @@
+//! Advancing the run with each frame, and going to chapters and moments.
+//!
+//! Whoever goes to a moment stays there: time stands still until it is played again.
+
+use crate::app::Notice;
+use crate::app::context::Context;
+use crate::app::simulation::narration::current_story::NarrationState;
+use crate::app::simulation::playback::auto_speed::Next;
+use crate::app::simulation::playback::lookahead::Lookahead;
+use crate::app::simulation::playback::state::Playback;
+use crate::app::simulation::playback::zoom::TimelineZoom;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::incident::{Downtime, Incident, RECOVERY_LIMIT};
+use crate::app::simulation::run::log_importance::Weight;
+use crate::app::simulation::run::story_steps::{Beat, view_of};
+use crate::client::Library;
+use crate::internal::action::{ActionCategory, SimAction};
+use crate::internal::traffic::is_adding_keys;
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::speed::{FIXED_SPEEDS, PlaybackSpeed};
+use crate::protocol::page::NarrationPace;
+use crate::sim::Action;
+use crate::words::{Millis, Time};
+
+/// A seek goes so far beyond what was seen and no farther.
+const HORIZON: Millis = Millis::from_s(120);
+
+/// At 1× so much time that was lost to work is made up for, in microseconds: nodes that began together ping in waves,
+/// and between two of them the engine has time to spare. After a longer frame nobody was looking.
+const MAX_BEHIND_US: u64 = 4_000_000;
+
+/// At the speed Auto, time passes this much faster while only the application is still down.
+const CLIENT_WAIT_SPEED: u64 = 20;
+
+/// A frame may handle this many events while keys are added, so that drawing does not take most of the time.
+const ADDING_BUDGET: u64 = 6_000;
+
+/// Handles the messages about time.
+pub(crate) struct PlaybackHandler<'a> {
+    pub(crate) lens: &'a mut TimelineZoom,
+    pub(crate) card: &'a mut NarrationState,
+    pub(crate) cx: Context<'a>,
+}
+
+impl PlaybackHandler<'_> {
+    /// A frame of the screen: virtual time advances, but never for so long that the page freezes.
+    /// `can_wait`: a chapter may wait for the Next button.
+    pub(crate) fn frame(&mut self, really: u64, can_wait: bool) {
+        let playback = &mut *self.cx.playback;
+        let (elapsed, behind) =
+            (playback.record_frame(really), std::mem::take(&mut playback.behind));
+        playback.seen.is_enabled = can_wait;
+        let Some(run) = &mut self.cx.run else { return };
+        run.expire_arrived_packets(playback.wall);
+        if !playback.playing {
+            return;
+        }
+        match playback.tempo {
+            PlaybackSpeed::Auto => {
+                let before = playback.director.beat().copied();
+                advance_at_auto_speed(run, playback, elapsed, self.cx.page.still);
+                if playback.director.beat().map(|it| it.of) != before.map(|it| it.of) {
+                    playback.pace_beat(run, self.cx.page.lang, before, can_wait);
+                }
+            }
+            PlaybackSpeed::Fixed(rung) => {
+                let (step, carry) = FIXED_SPEEDS[rung].advance(elapsed, playback.carry);
+                playback.carry = carry;
+                let from = run.world().now();
+                // Never more than twice as fast.
+                let target = from.plus_micros(step + behind.min(step));
+                advance_within(run, target, playback.wall, playback.budget);
+                if step == elapsed && really < MAX_BEHIND_US {
+                    let done = run.world().now().micros_since(from);
+                    playback.behind = (behind + really).saturating_sub(done).min(MAX_BEHIND_US);
+                }
+                playback.director.follow(elapsed, run.beats());
+            }
+        }
+        self.lens.follow(run.world().now());
+        self.card.update(run, playback);
+        playback.seen.store(self.cx.effects);
+    }
+
+    /// Notes whether the present is paused, for when the learner returns to it.
+    fn note_pause(&mut self) {
+        if self.cx.run.as_ref().is_none_or(|run| run.world().now() == run.timeline().horizon()) {
+            self.cx.playback.was_paused_at_end = !self.cx.playback.playing;
+        }
+    }
+
+    pub(crate) fn handle(&mut self, msg: Msg) {
+        self.note_pause();
+        match msg {
+            Msg::Next => self.next_chapter_or_notice(),
+            Msg::Continue => self.cx.playback.go_on(),
+            Msg::Pace(pace) => {
+                self.cx.playback.set_pace(pace, self.cx.effects);
+                match pace {
+                    NarrationPace::Quick => self.cx.playback.go_on(),
+                    _ => self.cx.playback.play(),
+                }
+            }
+            Msg::Back => self.previous_chapter(),
+            Msg::Chapter(story, chapter) => self.go_to_chapter(story, chapter),
+            Msg::Now => self.go_to_now(),
+            Msg::Event(true) => self.next_event(),
+            Msg::Event(false) => self.previous_event(),
+            Msg::Watch(story) => self.watch(story),
+            Msg::Hold(held) => self.cx.playback.held = held,
+            Msg::Zoom(zoom) => self.cx.run.iter().for_each(|run| self.lens.zoom(run, zoom)),
+            Msg::Start => self.back_to_start(),
+            Msg::Seek(to) => self.seek(to),
+            Msg::Nudge(micros) => self.nudge(micros),
+            Msg::Tempo(tempo) => self.set_tempo(tempo),
+            Msg::Faster(faster) => self.set_tempo(self.cx.playback.tempo.step(faster)),
+            _ => {}
+        }
+    }
+
+    fn back_to_start(&mut self) {
+        if let Some(run) = &self.cx.run {
+            self.seek(run.zero());
+        }
+    }
+
+    /// Sets the speed and saves it for the next visit.
+    fn set_tempo(&mut self, tempo: PlaybackSpeed) {
+        (self.cx.playback.tempo, self.cx.playback.carry, self.cx.playback.behind) = (tempo, 0, 0);
+        self.cx.effects.persist("speed", tempo.to_stored());
+    }
+
+    /// To the next chapter, or one second on if none is in sight.
+    pub(crate) fn step_forward(&mut self) {
+        const STEP_US: i64 = 1_000_000;
+        self.note_pause();
+        if !self.next_chapter() {
+            self.handle(Msg::Nudge(STEP_US));
+        }
+    }
+
+    fn next_chapter_or_notice(&mut self) {
+        if self.next_chapter() {
+            return;
+        }
+        match &self.cx.run {
+            // Not every recovery has a chapter.
+            Some(run) if run.may_recover() => self.cx.playback.play(),
+            Some(_) => *self.cx.notice = Some(Notice::NothingAhead),
+            None => {}
+        }
+    }
+
+    /// Pauses at the next chapter. Returns false, and leaves time where it is, if none is in sight.
+    fn next_chapter(&mut self) -> bool {
+        self.cx.playback.pause();
+        let wall = self.cx.playback.wall;
+        let Some(run) = &mut self.cx.run else { return false };
+        let place = self.cx.playback.director.told().min(run.beats().len());
+        if run.all_beats().len() <= place {
+            // Nothing comes in what was seen: first to where that ends, and only from there into the new.
+            let horizon = run.timeline().horizon();
+            if run.world().now() < horizon {
+                self.seek(horizon);
+                return true;
+            }
+            let Some(at) = Lookahead::search(run) else { return false };
+            run.advance(at, wall);
+        }
+        self.go_to_beat(place);
+        true
+    }
+
+    /// To where what was seen ends, and on from there.
+    /// Time goes on there, unless the learner had stopped it before they looked back.
+    fn go_to_now(&mut self) {
+        let horizon = self.cx.run.as_ref().map(|run| run.timeline().horizon());
+        if let Some(horizon) = horizon {
+            self.seek(horizon);
+            self.cx.playback.set_playing(!self.cx.playback.was_paused_at_end);
+        }
+    }
+
+    /// Goes to the beginning of the current chapter, from there to the previous one, and finally to the run's zero.
+    fn previous_chapter(&mut self) {
+        self.cx.playback.pause();
+        let Some(run) = &mut self.cx.run else { return };
+        let (beats, now) = (run.all_beats(), run.world().now());
+        let told = self.cx.playback.director.told().min(run.beats().len());
+        let place = match told.checked_sub(1) {
+            Some(current) if view_of(beats, current) < now => Some(current),
+            Some(current) => current.checked_sub(1),
+            None => None,
+        };
+        match place {
+            Some(place) => self.go_to_beat(place),
+            None => self.seek(self.cx.run.as_ref().map(Run::zero).unwrap_or_default()),
+        }
+    }
+
+    /// To a chapter of a story, if it was seen.
+    fn go_to_chapter(&mut self, story: usize, chapter: usize) {
+        let Some(run) = &self.cx.run else { return };
+        let place = run.all_beats().iter().rposition(|b| b.of.0 == story && b.of.1 <= chapter);
+        if let Some(place) = place {
+            self.go_to_beat(place);
+        }
+    }
+
+    fn go_to_beat(&mut self, place: usize) {
+        let wall = self.cx.playback.wall;
+        let Some(run) = &mut self.cx.run else { return };
+        if run.all_beats().len() <= place {
+            return;
+        }
+        self.cx.playback.pause();
+        let to = view_of(run.all_beats(), place);
+        if run.world().now() <= to {
+            run.advance(to, wall)
+        } else {
+            run.seek(to)
+        }
+        self.cx.playback.director.jump_to_beat(run.all_beats(), place + 1);
+        self.lens.follow(run.world().now());
+        self.card.read();
+    }
+
+    /// Plays the whole of a story again, at Auto.
+    fn watch(&mut self, story: usize) {
+        self.go_to_chapter(story, 0);
+        self.card.again();
+        self.cx.playback.tempo = PlaybackSpeed::Auto;
+        self.cx.playback.play();
+        if let Some(run) = &self.cx.run {
+            self.cx.playback.pace_beat(run, self.cx.page.lang, None, false);
+        }
+    }
+
+    /// To the next entry of the log.
+    fn next_event(&mut self) {
+        self.cx.playback.pause();
+        let wall = self.cx.playback.wall;
+        if let Some(run) = &mut self.cx.run {
+            run.next_event(wall, Weight::Plain);
+            self.cx.playback.director.follow(0, run.beats());
+        }
+    }
+
+    /// Goes to the previous log entry, or to the start if there is none.
+    fn previous_event(&mut self) {
+        self.cx.playback.pause();
+        if let Some(run) = &mut self.cx.run {
+            run.previous_event(Weight::Plain);
+            self.cx.playback.director.follow(0, run.beats());
+        }
+    }
+
+    /// Goes to a moment, and stays there.
+    pub(crate) fn seek(&mut self, to: Time) {
+        self.cx.playback.pause();
+        if let Some(run) = &mut self.cx.run {
+            let latest = run.world().now().max(run.timeline().horizon());
+            run.seek_before_flood(to.min(latest + HORIZON));
+            self.cx.playback.director.follow(0, run.beats());
+            self.card.leave();
+        }
+    }
+
+    fn nudge(&mut self, micros: i64) {
+        self.cx.playback.pause();
+        let wall = self.cx.playback.wall;
+        let Some(run) = &mut self.cx.run else { return };
+        let now = run.world().now();
+        match u64::try_from(micros) {
+            Ok(forward) => run.advance(now.plus_micros(forward), wall),
+            Err(_) => run.seek(Time(now.0.saturating_sub(micros.unsigned_abs()))),
+        }
+        self.cx.playback.director.follow(0, run.beats());
+    }
+
+    /// Brings the narration and the timeline's zoom to the cursor, after a jump.
+    pub(crate) fn follow_cursor(&mut self) {
+        if let Some(run) = &self.cx.run {
+            self.cx.playback.director.follow(0, run.beats());
+            self.lens.follow(run.world().now());
+        }
+    }
+
+    /// A run is on the page again, at the moment at which it was left: so is the story that was told there.
+    pub(crate) fn recall(&mut self) {
+        self.cx.run.iter().for_each(|run| self.card.restore(run, self.cx.playback));
+    }
+
+    pub(crate) fn open_card(&mut self, story: usize) {
+        self.cx.run.iter().for_each(|run| self.card.open_card(run, self.cx.playback, story));
+    }
+}
+
+/// Advances the run for one frame at the Auto speed, stopping exactly at the next beat if it is reached.
+fn advance_at_auto_speed(run: &mut Run, playback: &mut Playback, elapsed: u64, still: bool) {
+    // Keys arrive in real time, also during a chapter. Looking ahead would write them all a second time.
+    let is_adding = is_adding_keys(run.world());
+    let next = if is_adding { Next::Far } else { Lookahead::ask(&mut playback.scout, run) };
+    let director = &mut playback.director;
+    let done = run.timeline().actions_played();
+    match done.last().filter(|_| playback.done < done.len()) {
+        Some((_, action)) if is_asked(action) => director.answer_first(),
+        Some(_) => director.begin(),
+        None => {}
+    }
+    playback.done = done.len();
+    // CLUSTER FAILOVER is over sooner than an answer is waited for: the stage would be ahead of what is told.
+    let since = |beat: &&Beat| done.last().is_some_and(|(at, _)| *at < beat.at);
+    if run.beats().iter().rev().take_while(since).any(|beat| beat.begins) {
+        director.answer_in_turn();
+    }
+    let now = run.world().now();
+    let mut target = director.frame(elapsed, now, run.beats(), next, still);
+    if next == Next::Far
+        && now < target
+        && director.is_done()
+        && let Some(limit) = client_wait_limit(run)
+    {
+        target = target.max(now.plus_micros(elapsed * CLIENT_WAIT_SPEED).min(limit));
+    }
+    let mut budget = playback.budget;
+    if is_adding {
+        target = target.max(now.plus_micros(elapsed));
+        budget = budget.max(ADDING_BUDGET);
+    }
+    run.advance_to_beat(target, playback.wall, budget)
+}
+
+/// While the cluster has recovered and a client library has not: until when that is waited for.
+fn client_wait_limit(run: &Run) -> Option<Time> {
+    let incident = Incident::latest(run)?;
+    let limit = Some(incident.at + RECOVERY_LIMIT).filter(|limit| run.world().now() < *limit)?;
+    incident.application(run).filter(|it| it.spec.config.preset().library != Library::Slotlab)?;
+    incident.story(run)?.settled()?;
+    matches!(incident.impact(run)?.downtime, Downtime::Ongoing(_)).then_some(limit)
+}
+
+/// Whether somebody waits for an answer to it.
+fn is_asked(action: &Action) -> bool {
+    SimAction::decode(action).category() == ActionCategory::Command
+}
+
+/// Runs towards `target` in slices until it is reached or so many events were handled.
+fn advance_within(run: &mut Run, target: Time, wall: u64, budget: u64) {
+    const SLICE_US: u64 = 20_000;
+    let handled = run.world().events_handled();
+    while run.world().now() < target && run.world().events_handled() < handled + budget {
+        let stop = run.world().now().plus_micros(SLICE_US).min(target);
+        run.advance(stop, wall);
+    }
+}

@@ -1,0 +1,127 @@
+//! Whether and how fast simulated time runs. Only [`Playback`] starts and stops it.
+
+use super::auto_speed::Director;
+use super::lookahead::Lookahead;
+use crate::app::simulation::narration::seen::SeenChapters;
+use crate::protocol::msg::speed::PlaybackSpeed;
+use crate::protocol::page::NarrationPace;
+use crate::teach::part_view::Pace;
+
+/// A frame longer than this (a hidden tab) counts as this, in wall microseconds.
+const LONGEST_FRAME_US: u64 = 100_000;
+/// A frame that took longer makes the next one do less; in wall microseconds.
+const SLOW_FRAME_US: u64 = 40_000;
+/// Bounds of the events that one frame may handle. Frames are also slow for reasons that fewer events do not mend (a
+/// busy machine, much to draw): with a lower bound of 200 it took minutes to move a thousand slots, at any speed.
+const BUDGET: std::ops::RangeInclusive<u64> = 1_000..=40_000;
+/// Whether and how fast time runs.
+#[derive(Debug)]
+pub struct Playback {
+    /// Whether it runs.
+    pub playing: bool,
+    /// The playback speed.
+    pub tempo: PlaybackSpeed,
+    /// Wall time since the page was opened, in microseconds.
+    pub wall: u64,
+    /// Who decides while the speed is Auto.
+    pub director: Director,
+    /// How long a chapter stays at the speed Auto.
+    pub(crate) pace: NarrationPace,
+    /// The pace of the open lesson's part, which comes before the user's.
+    pub(crate) lesson_pace: Option<Pace>,
+    pub(crate) seen: SeenChapters,
+    /// Whether the last beat that was paced repeated a chapter that was seen before.
+    pub(super) is_repeat: bool,
+    /// Something is being read that holds time: an explained word, the menu of speeds.
+    pub(crate) held: bool,
+    /// Whether a panel covers the chapters' text, which then needs no reading time.
+    pub(crate) hides_chapters: bool,
+    /// Whether playback was paused when the learner left the end of the timeline.
+    pub(super) was_paused_at_end: bool,
+    pub(super) scout: Option<Lookahead>,
+    /// How many actions had been done when the last frame was drawn.
+    pub(super) done: usize,
+    pub(super) carry: u64,
+    /// By how much real time is ahead at 1×, in microseconds.
+    pub(super) behind: u64,
+    pub(super) budget: u64,
+    /// For each [`Interaction`], whether time ran when it began.
+    resumes: [bool; 3],
+}
+
+/// Something that stops time while it lasts.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Interaction {
+    Menu,
+    SlotSelection,
+    PartitionDraft,
+}
+
+impl Playback {
+    pub(crate) fn new(tempo: PlaybackSpeed) -> Playback {
+        Playback {
+            playing: true,
+            tempo,
+            wall: 0,
+            director: Director::default(),
+            pace: NarrationPace::default(),
+            lesson_pace: None,
+            seen: SeenChapters::default(),
+            is_repeat: false,
+            held: false,
+            hides_chapters: false,
+            was_paused_at_end: false,
+            scout: None,
+            done: 0,
+            carry: 0,
+            behind: 0,
+            budget: *BUDGET.end(),
+            resumes: [false; 3],
+        }
+    }
+    /// Another run is on the page, and stands still; the wall's clock goes on.
+    pub(crate) fn renew(&mut self) {
+        *self = Playback {
+            playing: false,
+            wall: self.wall,
+            pace: self.pace,
+            seen: std::mem::take(&mut self.seen),
+            ..Playback::new(self.tempo)
+        };
+    }
+    pub(crate) fn play(&mut self) {
+        self.playing = true;
+    }
+    pub(crate) fn pause(&mut self) {
+        self.playing = false;
+    }
+    pub(crate) fn set_playing(&mut self, playing: bool) {
+        self.playing = playing;
+    }
+    /// Plays if the condition holds; never pauses.
+    pub(crate) fn play_if(&mut self, condition: bool) {
+        self.playing |= condition;
+    }
+    /// Pauses until [`Playback::resume`] is called for the same interaction.
+    pub(crate) fn suspend(&mut self, interaction: Interaction) {
+        self.resumes[interaction as usize] = std::mem::take(&mut self.playing);
+    }
+    /// Plays again if time ran when the interaction began.
+    pub(crate) fn resume(&mut self, interaction: Interaction) {
+        self.playing |= std::mem::take(&mut self.resumes[interaction as usize]);
+    }
+    /// Adds a frame's duration to the wall clock and adapts the event budget to it. Returns the duration, capped at
+    /// `LONGEST_FRAME_US`.
+    pub(super) fn record_frame(&mut self, elapsed: u64) -> u64 {
+        let elapsed = elapsed.min(LONGEST_FRAME_US);
+        self.wall += elapsed;
+        self.budget = match elapsed {
+            // While time stands still frames are rare, not slow.
+            _ if !self.playing => self.budget,
+            SLOW_FRAME_US.. => self.budget / 2,
+            _ => self.budget + self.budget / 8,
+        }
+        .clamp(*BUDGET.start(), *BUDGET.end());
+        elapsed
+    }
+}

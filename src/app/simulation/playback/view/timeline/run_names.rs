@@ -1,0 +1,67 @@
+//! What the runs of a lab are called: `Run 2: You killed 7001`. It is the same name from wherever one looks.
+
+use std::collections::BTreeMap;
+
+use crate::app::simulation::narration::view::log_sentence;
+use crate::app::simulation::playback::view::time_format::seconds;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::log_importance::{Weight, weight};
+use crate::say::{Arg, Lang, text};
+use crate::sim::{Entry, What, Who};
+use crate::timeline::{BranchId, BranchView};
+use crate::words::Time;
+use crate::words::order::Gather;
+
+/// The names of all runs, since one may depend on the others.
+pub(super) struct Names<'a> {
+    lang: Lang,
+    run: &'a Run,
+    /// What each is named after, and when that was done.
+    actions: BTreeMap<BranchId, (String, Time)>,
+}
+
+impl<'a> Names<'a> {
+    pub(super) fn new(lang: Lang, run: &'a Run) -> Names<'a> {
+        let actions =
+            run.branch_views().filter_map(|branch| Some((branch.id, action(lang, run, &branch)?)));
+        Names { lang, run, actions: actions.gather() }
+    }
+
+    /// Where the same was done in two runs, the moment tells them apart.
+    pub(super) fn of_branch(&self, branch: BranchId) -> String {
+        let number = ("number", Arg::from(self.run.number_of(branch)));
+        let Some((action, at)) = self.actions.get(&branch) else {
+            return text(self.lang, "run-number", &[number]);
+        };
+        let has_twin = self.actions.values().any(|(other, when)| other == action && when != at);
+        let id = if has_twin { "run-began-at" } else { "run-began" };
+        let at = ("at", seconds(self.run.zero(), *at).into());
+        text(self.lang, id, &[number, at, ("text", action.as_str().into())])
+    }
+}
+
+/// The first action that changed much, or else the first one: of a branch's own, if it has any.
+fn action(lang: Lang, run: &Run, branch: &BranchView) -> Option<(String, Time)> {
+    let log = run.timeline().log_of(branch.id);
+    let is_user_action =
+        |entry: &&Entry| entry.who == Who::Person && matches!(entry.what, What::Action(_));
+    let mut actions = [&log[shared(run, branch)..], log].into_iter().flat_map(|entries| {
+        let all = entries.iter().filter(is_user_action);
+        all.clone().filter(|entry| Weight::Major <= weight(entry)).chain(all)
+    });
+    actions.find_map(|entry| Some((log_sentence::of(lang, run, entry)?, entry.at)))
+}
+
+/// How many entries of its log are not a branch's own. The first run's own begin where another one left it first.
+fn shared(run: &Run, branch: &BranchView) -> usize {
+    let log = run.timeline().log_of(branch.id);
+    let until = |at| log.partition_point(|entry| entry.at < at);
+    let Some((from, at)) = branch.parted else {
+        let left = run
+            .branch_views()
+            .find_map(|other| other.parted.filter(|(from, _)| *from == branch.id));
+        return left.map_or(0, |(_, at)| until(at));
+    };
+    let (before, place) = (run.timeline().log_of(from), until(at));
+    place + (place..log.len()).take_while(|&place| log.get(place) == before.get(place)).count()
+}

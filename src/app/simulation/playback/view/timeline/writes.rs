@@ -1,0 +1,93 @@
+//! The lane below the track: each write of any client at the moment it was sent, and what came of it.
+//!
+//! Invariant: where writes lie close the worst is seen. The lane appears once an application writes.
+
+#[doc(hidden)]
+pub use slotlab_protocol::view::writes::Fate;
+pub use slotlab_protocol::view::writes::{WriteResult, WritesRow};
+
+use super::TimelineView;
+use crate::app::Session;
+use crate::app::simulation::application::view::wording;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::incident::{count_flags, has_flag};
+use crate::app::simulation::run::log_index::until;
+use crate::internal::sim::lacks_writes;
+use crate::protocol::view::writes::FlaggedWrites;
+use crate::say::{Arg, Lang, text};
+use crate::sim::history::{Operation, Outcome};
+
+/// The outcome of a write. `None` while the client waits, or if it was stopped before sending.
+fn fate_of(write: &Operation) -> Option<WriteResult> {
+    Some(match write.outcome {
+        Outcome::Acknowledged if write.lost_at().is_some() => WriteResult::Lost,
+        Outcome::Acknowledged if write.was_redirected() => WriteResult::Redirected,
+        Outcome::Acknowledged => WriteResult::Fine,
+        Outcome::Rejected => WriteResult::Refused,
+        Outcome::Unknown => WriteResult::Unanswered,
+        _ => return None,
+    })
+}
+
+/// Writes closer than this are one tick, in pixels.
+const MIN_TICK_DISTANCE: f64 = 6.0;
+
+/// The writes of a run up to its cursor.
+pub(super) fn draw(view: &TimelineView, session: &Session, run: &Run) -> WritesRow {
+    if until(run.index().writes(), run.log().len()).is_empty()
+        && count_flags(&run.application_calls(), run.world().now()).is_empty()
+    {
+        return WritesRow::default();
+    }
+    let history = run.world().history();
+    let mut ticks: Vec<(f64, WriteResult)> = Vec::new();
+    let mut counts = [0u64; WriteResult::ALL.len()];
+    for write in history.writes() {
+        let Some(fate) = fate_of(write) else { continue };
+        counts[fate as usize] += 1;
+        if view.shows(write.started_at) {
+            add(&mut ticks, view.x(write.started_at), fate);
+        }
+    }
+    let mut legend = legend(session.page.lang, counts);
+    if lacks_writes(history) {
+        legend.iter_mut().for_each(|(_, count)| count.insert_str(0, "≥ "));
+    }
+    WritesRow { ticks, legend }
+}
+
+/// The applications' writes that are waiting, were applied twice, or failed but were applied.
+pub(crate) fn flagged(view: &TimelineView, lang: Lang, run: &Run) -> FlaggedWrites {
+    let (calls, now) = (run.application_calls(), run.world().now());
+    let bound = if 0 < run.world().history().dropped() { "≥ " } else { "" };
+    let mut flagged = FlaggedWrites::default();
+    for (flag, count) in count_flags(&calls, now) {
+        let shown = calls.clone().filter(|it| has_flag(it, flag, now) && view.shows(it.started_at));
+        flagged.ticks.extend(shown.map(|call| (view.x(call.started_at), flag)));
+        let count = wording::flag(lang, "application-flag-count", (flag, count));
+        flagged.legend.push((flag, format!("{bound}{count}")));
+    }
+    flagged.ticks.dedup_by(|next, kept| next.1 == kept.1 && next.0 - kept.0 < MIN_TICK_DISTANCE);
+    flagged
+}
+
+fn add(ticks: &mut Vec<(f64, WriteResult)>, x: f64, fate: WriteResult) {
+    let mut near = ticks.iter_mut().rev().take(64);
+    match near.find(|(other, _)| (x - *other).abs() < MIN_TICK_DISTANCE) {
+        Some((_, known)) => *known = fate.max(*known),
+        None => ticks.push((x, fate)),
+    }
+}
+
+/// Builds the legend. Redirected and unanswered writes are listed only if there were some. The others are always
+/// listed, so that the layout does not shift.
+fn legend(lang: Lang, counts: [u64; WriteResult::ALL.len()]) -> Vec<(WriteResult, String)> {
+    let told = WriteResult::ALL.into_iter().zip(counts);
+    let is_rare = |fate| matches!(fate, WriteResult::Redirected | WriteResult::Unanswered);
+    let told = told.filter(|(fate, count)| !is_rare(*fate) || 0 < *count);
+    told.map(|(fate, count)| (fate, text(lang, fate.id(), &[("count", Arg::from(count))])))
+        .collect()
+}
+
+#[doc(hidden)]
+pub use self::WritesRow as WritesLane;

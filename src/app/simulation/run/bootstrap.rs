@@ -1,0 +1,164 @@
+//! Where a visit begins: at the first moment at which the cluster is whole.
+//!
+//! Whoever kills a master before its replica has a copy sees no failover, and learns something false. So the
+//! clock's zero is when every server sees the cluster as ok and every replica follows its master. What was
+//! before can be looked at. Absent: waiting for the learner, which is the session's business.
+
+use super::Run;
+use super::forecast::{self, FutureRole};
+use crate::internal::pins::Pins;
+use crate::shapes::Spec;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::{Refusal, World};
+use crate::words::{Millis, Seed, Time};
+
+/// For so long a cluster may take to form.
+const WAIT_TIMEOUT: Millis = Millis::from_s(20);
+/// Masters that come back serve nothing for two seconds.
+const SETTLED: Millis = Millis(3000);
+/// The interval between checks of whether the cluster has formed.
+const CHECK_INTERVAL: Millis = Millis(100);
+
+impl Run {
+    /// A run of `spec` that has come to its beginning: its cluster is whole, or, if it never is, its servers
+    /// are up and have the slots that they get.
+    pub fn whole(spec: &Spec, seed: Seed, warnings: Vec<String>) -> Run {
+        let mut run = Run::new(spec, seed, warnings);
+        run.go_to_beginning();
+        run
+    }
+    /// The same with pins, and with the actions of `old` up to its cursor.
+    pub(crate) fn pinned(spec: &Spec, pins: &Pins, old: &Run) -> Result<Run, Refusal> {
+        let origin = World::new(spec, old.world().seed());
+        let mut ahead = origin.clone();
+        ahead.apply(&pins.action(), &mut ())?;
+        let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
+        let mut run =
+            Run::with_roles(origin, forecast::parts(&ahead, &servers), old.warnings.clone());
+        run.replay_action(&pins.action())?;
+        run.go_to_beginning();
+        let zero = run.zero();
+        let shifted = |at: Time| zero.plus_micros(at.0.saturating_sub(old.zero().0));
+        for (at, action) in old.timeline.actions_played() {
+            run.seek(shifted(*at));
+            run.replay_action(action)?;
+        }
+        run.seek(shifted(old.world().now()));
+        run.user_action_count = old.user_action_count;
+        Ok(run)
+    }
+    fn go_to_beginning(&mut self) {
+        let mut search = BeginningSearch::new(self);
+        let zero = loop {
+            if let Some(zero) = search.advance() {
+                break zero;
+            }
+        };
+        self.seek(Time(zero.0.saturating_sub(1)));
+        self.timeline.anchor(zero);
+        self.seek(zero);
+        self.set_clock_zero(zero);
+    }
+    /// Like `whole`, for a run that is not displayed. It skips the role forecast, which only the layout needs.
+    pub(crate) fn formed_headless(spec: &Spec, seed: Seed) -> Run {
+        let origin = World::new(spec, seed);
+        let parts = vec![FutureRole::Alone; spec.servers().count()];
+        let mut run = Run::headless(origin, parts, Vec::new());
+        let servers = run.shown_servers().to_vec();
+        let mut find = FormationSearch::new(run.world());
+        while let Some(next) = find.next(run.world(), &servers) {
+            // The last step is not known in advance. Anchoring every tenth one leaves an anchor close enough to it.
+            match next.micros_since(find.start) % (10 * CHECK_INTERVAL.micros()) {
+                0 => run.timeline.anchor(next),
+                _ => run.timeline.seek(next),
+            }
+        }
+        run.seek(find.formed_at);
+        run.set_clock_zero(find.formed_at);
+        run
+    }
+}
+
+/// Looks ahead in a copy of the world, which is thrown away.
+#[derive(Debug)]
+pub(crate) struct BeginningSearch {
+    world: World,
+    servers: Vec<ContainerIx>,
+    find: FormationSearch,
+}
+
+impl BeginningSearch {
+    pub(crate) fn new(run: &Run) -> BeginningSearch {
+        let mut world = run.world().clone();
+        world.watch_packets(false);
+        BeginningSearch {
+            find: FormationSearch::new(&world),
+            servers: run.shown_servers().to_vec(),
+            world,
+        }
+    }
+    /// Simulates one step; the beginning once it is known.
+    pub(crate) fn advance(&mut self) -> Option<Time> {
+        let Some(next) = self.find.next(&self.world, &self.servers) else {
+            return Some(self.find.formed_at);
+        };
+        self.world.run_until(next, &mut ());
+        None
+    }
+}
+
+/// The beginning, as far as it is known.
+#[derive(Debug)]
+struct FormationSearch {
+    /// The best starting time found so far.
+    formed_at: Time,
+    /// The highest counts seen of running servers and slot owners.
+    max_progress: (usize, usize),
+    start: Time,
+    /// If some servers start out down: the time from which the others serve requests.
+    serving_from: Option<Time>,
+    /// The time at which the search gives up.
+    end: Time,
+}
+
+impl FormationSearch {
+    fn new(origin: &World) -> FormationSearch {
+        let start = origin.now();
+        let end = start + World::made_within(origin.spec()) + WAIT_TIMEOUT;
+        FormationSearch { formed_at: start, max_progress: (0, 0), start, serving_from: None, end }
+    }
+    /// When to look again; None once it is found.
+    fn next(&mut self, world: &World, servers: &[ContainerIx]) -> Option<Time> {
+        let now = world.now();
+        if self.start < now {
+            // Where some were down before, what follows from that is to be seen.
+            let is_down = |ix| world.spec().container(ix).is_some_and(|container| container.down);
+            let is_there = |&ix: &ContainerIx| is_down(ix) || world.node(ix).is_some();
+            if servers.iter().any(|&ix| is_down(ix)) && servers.iter().all(is_there) {
+                let serves = *self.serving_from.get_or_insert(now + SETTLED);
+                self.formed_at = now.max(serves);
+                return (now < self.end && world.is_copying()).then_some(now + CHECK_INTERVAL);
+            }
+            // One that waits for ever to be joined is as far as it comes once its slots are handed out.
+            let running = servers.iter().filter(|&&ix| world.node(ix).is_some()).count();
+            let all = (running, world.service().owners().len());
+            if self.max_progress < all {
+                (self.formed_at, self.max_progress) = (now, all);
+            }
+            if world.is_whole(servers) && !awaits_first_ping(world) {
+                self.formed_at = now;
+                return None;
+            }
+        }
+        (now < self.end).then_some(now + CHECK_INTERVAL)
+    }
+}
+
+/// Whether a replica still has offset 0, for which its version would delay an election. That lasts less than a second.
+fn awaits_first_ping(world: &World) -> bool {
+    world.nodes().any(|(_, node)| {
+        node.config().profile().rules().pings_first_replica
+            && node.cluster().is_replica()
+            && node.replication().offset() == 0
+    })
+}

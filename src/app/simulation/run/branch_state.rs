@@ -1,0 +1,111 @@
+//! What is known of a branch beside its history: what happened at the keyboard in it, what its shells said,
+//! and an index of its log.
+//!
+//! Branches part where the learner acts in the past. The new one keeps what was before; its log is read
+//! anew, since another future may follow there.
+
+use super::log_index::{Index, KnownClients};
+use super::operations::Operations;
+use super::placement::ServerPlacement;
+use super::story_steps::{Beat, beats};
+use crate::app::simulation::console::shell::reply::ShellReply;
+use crate::app::simulation::console::terminal::Terminals;
+use crate::shapes::Spec;
+use crate::sim::{ClientId, EntryId, Place};
+use crate::story::Stories;
+use crate::timeline::Timeline;
+use std::collections::BTreeMap;
+
+/// The book of a branch.
+#[derive(Clone, Debug)]
+pub(crate) struct BranchData {
+    pub(crate) terminals: Terminals,
+    pub(crate) index: Index,
+    /// What happened to its servers,
+    pub(crate) stories: Stories,
+    /// in beats.
+    pub(crate) beats: Vec<Beat>,
+    pub(crate) operations: Operations,
+    pub(crate) seats: ServerPlacement,
+    /// The client that each action started, by the index of the action.
+    pub(crate) started_clients: Vec<Option<ClientId>>,
+    /// The prompts at which lines were typed, by the entry of the line.
+    prompts: BTreeMap<EntryId, (Option<ClientId>, String)>,
+    /// What a shell answered, by the entry of the line: it follows from the line and its moment.
+    replies: BTreeMap<EntryId, ShellReply>,
+}
+
+/// Where clients run or ran.
+pub(crate) type ClientPlaces = BTreeMap<ClientId, Place>;
+
+impl BranchData {
+    /// `spec` is the spec that the run was built from, because Compose does not manage servers that are added later.
+    pub(crate) fn new(spec: &Spec, seats: ServerPlacement) -> BranchData {
+        BranchData {
+            terminals: Terminals::default(),
+            index: Index::new(spec),
+            seats,
+            stories: Stories::default(),
+            operations: Operations::default(),
+            beats: Vec::new(),
+            started_clients: Vec::new(),
+            prompts: BTreeMap::new(),
+            replies: BTreeMap::new(),
+        }
+    }
+    /// The state for a branch that forks from this one at `entry`. Terminal input from `entry` on is dropped.
+    pub(crate) fn fork(&self, spec: &Spec, seats: ServerPlacement, entry: EntryId) -> BranchData {
+        let mut book = BranchData {
+            terminals: self.terminals.clone(),
+            prompts: self.prompts.clone(),
+            started_clients: self.started_clients.clone(),
+            replies: self.replies.clone(),
+            operations: self.operations.for_new_branch(),
+            ..BranchData::new(spec, seats)
+        };
+        book.terminals.forget_from(entry);
+        book.prompts.split_off(&entry);
+        book.replies.split_off(&entry);
+        book
+    }
+    /// Reads what the log has more than before.
+    pub(crate) fn read(&mut self, timeline: &Timeline, places: &ClientPlaces) {
+        let known = Known { terminals: &self.terminals, places };
+        self.index.read(timeline.whole_log(), timeline.world().spec(), &known);
+        self.stories.read_branch(timeline);
+        self.beats = beats(&self.stories, &self.operations);
+    }
+    pub(crate) fn typed_at(&mut self, line: EntryId, client: Option<ClientId>, prompt: String) {
+        self.prompts.insert(line, (client, prompt));
+    }
+    pub(crate) fn replied(&mut self, line: EntryId, reply: ShellReply) {
+        self.replies.insert(line, reply);
+    }
+    /// The prompt at which a line was typed.
+    pub(crate) fn prompt(&self, line: EntryId) -> &str {
+        self.prompts.get(&line).map_or("", |(_, prompt)| prompt)
+    }
+    /// What a shell answered to a line.
+    pub(crate) fn reply(&self, line: EntryId) -> Option<&ShellReply> {
+        self.replies.get(&line)
+    }
+    /// The prompt at which a terminal's last line was typed.
+    pub(crate) fn last_prompt(&self, client: ClientId) -> Option<&str> {
+        let mut typed = self.prompts.values().rev();
+        typed.find(|(of, _)| *of == Some(client)).map(|(_, prompt)| prompt.as_str())
+    }
+}
+
+struct Known<'a> {
+    terminals: &'a Terminals,
+    places: &'a ClientPlaces,
+}
+
+impl KnownClients for Known<'_> {
+    fn is_terminal(&self, client: ClientId) -> bool {
+        self.terminals.get(client).is_some()
+    }
+    fn place(&self, client: ClientId) -> Option<Place> {
+        self.places.get(&client).copied()
+    }
+}

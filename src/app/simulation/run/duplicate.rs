@@ -1,0 +1,31 @@
+//! A copy of a run, for work that should leave no branch behind.
+
+use super::Run;
+
+impl Run {
+    /// Branches that are still being restored are not copied.
+    pub(crate) fn duplicate(&self) -> Run {
+        Run {
+            timeline: self.timeline.clone(),
+            built: self.built.clone(),
+            warnings: self.warnings.clone(),
+            servers: self.servers.clone(),
+            names: self.names.clone(),
+            removed: self.removed.clone(),
+            ids: self.ids.clone(),
+            places: self.places.clone(),
+            dialed: self.dialed.clone(),
+            all_branch_data: self.all_branch_data.clone(),
+            arrived: self.arrived.clone(),
+            undone_branches: self.undone_branches.clone(),
+            last_cursors: self.last_cursors.clone(),
+            numbers: self.numbers.clone(),
+            declared_hosts: self.declared_hosts.clone(),
+            pending_branches: Default::default(),
+            survival: Default::default(),
+            census: Default::default(),
+            diagnosis: Default::default(),
+            ..*self
+        }
+    }
+}

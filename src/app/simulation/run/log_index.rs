@@ -1,0 +1,301 @@
+//! An index of a run's log: where what the page shows stands in it.
+//!
+//! It is kept as the log grows, so that a refresh costs what is shown, however long the run is. It knows
+//! the whole log of one branch; who looks from a cursor cuts it there ([`until`]). A new branch reads its
+//! log anew.
+//! Absent: the entries themselves, and every word about them.
+
+use super::log_importance::{Weight, weight};
+use crate::app::simulation::console::terminal::is_manager;
+use crate::internal::action::{ScriptMode, SimAction};
+use crate::internal::event::LogEvent;
+use crate::internal::sim::{EntryExt, EntryKind};
+use crate::shapes::spec::ContainerIx;
+use crate::shapes::{Fact, Spec};
+use crate::sim::docker::{ComposeUp, refusal};
+use crate::sim::entry::Cause;
+use crate::sim::{Action, ClientId, Entry, Life, Place, What, Who};
+use std::collections::BTreeMap;
+
+/// A line that Docker shows after `docker compose up -d`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct DockerLine {
+    /// The log position of the entry that completed the line.
+    pub place: usize,
+    /// Whose line it is.
+    pub of: ContainerIx,
+    /// The content of the line.
+    pub says: DockerOutput,
+}
+
+#[doc(hidden)]
+pub use self::DockerLine as Printed;
+
+/// The content of a line of Docker's output.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum DockerOutput {
+    /// A line that the container printed.
+    Line(String),
+    /// It ended with this code.
+    Exited(i32),
+    /// Docker cannot start it, and says why.
+    Refused(String),
+}
+
+#[doc(hidden)]
+pub use self::DockerOutput as Says;
+
+/// Information about clients that the log does not contain.
+pub(crate) trait KnownClients {
+    /// Whether it is one of the learner's terminals.
+    fn is_terminal(&self, client: ClientId) -> bool;
+    /// Where it runs or ran.
+    fn place(&self, client: ClientId) -> Option<Place>;
+}
+
+/// The index. Places count entries of the log from 0 and go up in each list.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Index {
+    /// How many entries were read.
+    read: usize,
+    by_weight: [Vec<usize>; 2],
+    by_container: Vec<Vec<usize>>,
+    logged: Vec<Vec<usize>>,
+    terminals: Vec<usize>,
+    typed: Vec<usize>,
+    up: ComposeUp,
+    up_steps: Vec<usize>,
+    printed: Vec<DockerLine>,
+    /// The log position and exit code of each of the learner's programs that has ended.
+    ended: BTreeMap<ClientId, (usize, i32)>,
+    /// The unterminated last line of each job's output.
+    partial_lines: BTreeMap<ClientId, String>,
+    writes: Vec<usize>,
+    key_workloads: Vec<usize>,
+    membership: Vec<usize>,
+}
+
+/// The part of a list of places that lies before `end`.
+pub fn until(places: &[usize], end: usize) -> &[usize] {
+    &places[..places.partition_point(|&place| place < end)]
+}
+
+impl Index {
+    pub(crate) fn new(spec: &Spec) -> Index {
+        Index {
+            read: 0,
+            by_weight: [Vec::new(), Vec::new()],
+            by_container: vec![Vec::new(); spec.containers.len()],
+            logged: vec![Vec::new(); spec.containers.len()],
+            terminals: Vec::new(),
+            typed: Vec::new(),
+            up: ComposeUp::new(spec),
+            up_steps: Vec::new(),
+            printed: Vec::new(),
+            ended: BTreeMap::new(),
+            partial_lines: BTreeMap::new(),
+            writes: Vec::new(),
+            key_workloads: Vec::new(),
+            membership: Vec::new(),
+        }
+    }
+    /// Entries of at least this weight, which is not the least of all.
+    pub fn at_least(&self, weight: Weight) -> &[usize] {
+        match weight {
+            Weight::Quiet | Weight::Plain => &self.by_weight[0],
+            Weight::Major => &self.by_weight[1],
+        }
+    }
+    /// Lines that a container's server wrote into its own log.
+    pub fn logged(&self, ix: ContainerIx) -> &[usize] {
+        self.logged.get(usize::from(ix.0)).map_or(&[], Vec::as_slice)
+    }
+    /// Entries about a container, its server's own log left out.
+    pub fn of(&self, ix: ContainerIx) -> &[usize] {
+        self.by_container.get(usize::from(ix.0)).map_or(&[], Vec::as_slice)
+    }
+    /// Lines that the learner typed, what their terminals printed, and what programs outside said.
+    pub fn terminals(&self) -> &[usize] {
+        &self.terminals
+    }
+    /// Lines that the learner typed, or had the page pipe into `redis-cli`.
+    pub fn typed(&self) -> &[usize] {
+        &self.typed
+    }
+    /// What `docker compose up -d` did.
+    pub fn up_steps(&self) -> &[usize] {
+        &self.up_steps
+    }
+    /// The container output that Docker showed afterwards.
+    pub fn printed(&self) -> &[DockerLine] {
+        &self.printed
+    }
+    /// Writes of applications.
+    pub fn writes(&self) -> &[usize] {
+        &self.writes
+    }
+    /// The results of adding keys, and the changes of the traffic.
+    pub(crate) fn key_workloads(&self) -> &[usize] {
+        &self.key_workloads
+    }
+    /// Where a node forgot or met another, from the first time that one was forgotten.
+    pub(super) fn membership(&self) -> &[usize] {
+        &self.membership
+    }
+    /// With which code one of the learner's programs has ended in a log of so many entries.
+    pub fn ended(&self, client: ClientId, end: usize) -> Option<i32> {
+        self.ended.get(&client).filter(|(place, _)| *place < end).map(|(_, code)| *code)
+    }
+
+    /// Reads what the log has more than before.
+    pub(crate) fn read(&mut self, log: &[Entry], spec: &Spec, clients: &impl KnownClients) {
+        for (place, entry) in log.iter().enumerate().skip(self.read) {
+            self.index_entry(place, entry, log, spec, clients);
+        }
+        self.read = log.len();
+    }
+
+    fn index_entry(
+        &mut self,
+        place: usize,
+        entry: &Entry,
+        log: &[Entry],
+        spec: &Spec,
+        clients: &impl KnownClients,
+    ) {
+        let weight = weight(entry);
+        if Weight::Plain <= weight {
+            self.by_weight[0].push(place);
+        }
+        if Weight::Major <= weight {
+            self.by_weight[1].push(place);
+        }
+        if matches!(entry.what, What::Write(_)) {
+            self.writes.push(place);
+        }
+        if let EntryKind::Event(LogEvent::KeysAdded { .. })
+        | EntryKind::Action(SimAction::SetTraffic { .. }) = entry.kind()
+        {
+            self.key_workloads.push(place);
+        }
+        match entry.fact() {
+            Some(Fact::NodeJoined { .. }) if self.membership.is_empty() => {}
+            Some(Fact::NodeJoined { .. } | Fact::Forgotten { .. }) => self.membership.push(place),
+            _ => {}
+        }
+        if self.up.handle_entry(spec, entry) {
+            self.up_steps.push(place);
+        }
+        match entry.who {
+            Who::Person => self.index_user_entry(place, entry, log),
+            Who::Client(client) => self.index_client_entry(place, entry, client, clients),
+            Who::Container(ix) => self.index_container_entry(place, entry, ix, log),
+        }
+    }
+
+    fn index_user_entry(&mut self, place: usize, entry: &Entry, log: &[Entry]) {
+        let before = place.checked_sub(1).and_then(|before| log[before].action());
+        let typed = matches!(before, Some(SimAction::Shell { .. }));
+        match entry.kind() {
+            EntryKind::Action(SimAction::Type { .. } | SimAction::Shell { .. }) => {
+                self.terminals.push(place);
+                self.typed.push(place);
+            }
+            EntryKind::Action(
+                SimAction::RunJob { stdin: Some(_), .. }
+                | SimAction::Script { mode: ScriptMode::Procedure, .. },
+            ) => self.typed.push(place),
+            // In a run of somebody who had no shell: the command line is the only sign of it.
+            EntryKind::Action(SimAction::OpenClient { argv, .. }) if is_manager(argv) && !typed => {
+                self.terminals.push(place);
+            }
+            EntryKind::Action(SimAction::Bytes { .. } | SimAction::Interrupt(_)) => {
+                self.terminals.push(place);
+            }
+            _ => {}
+        }
+    }
+
+    fn index_client_entry(
+        &mut self,
+        place: usize,
+        entry: &Entry,
+        client: ClientId,
+        clients: &impl KnownClients,
+    ) {
+        let terminal = clients.is_terminal(client);
+        match (&entry.what, clients.place(client)) {
+            (What::Output(_), _) if terminal => self.terminals.push(place),
+            (What::Ended(code), _) if terminal => {
+                self.ended.insert(client, (place, *code));
+            }
+            (What::Output(output), Some(Place::Container(of))) => {
+                let mut text = self.partial_lines.remove(&client).unwrap_or_default();
+                text.push_str(&String::from_utf8_lossy(&output.bytes));
+                let (lines, rest) =
+                    text.rsplit_once('\n').map_or((None, &*text), |(l, r)| (Some(l), r));
+                for line in lines.iter().flat_map(|lines| lines.split('\n')) {
+                    self.printed.push(DockerLine {
+                        place,
+                        of,
+                        says: DockerOutput::Line(line.to_owned()),
+                    });
+                }
+                if !rest.is_empty() {
+                    self.partial_lines.insert(client, rest.to_owned());
+                }
+            }
+            (What::Ended(_), Some(Place::Container(of))) => {
+                if let Some(line) = self.partial_lines.remove(&client) {
+                    self.printed.push(DockerLine { place, of, says: DockerOutput::Line(line) });
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn index_container_entry(
+        &mut self,
+        place: usize,
+        entry: &Entry,
+        of: ContainerIx,
+        log: &[Entry],
+    ) {
+        let lists =
+            if entry.logged().is_some() { &mut self.logged } else { &mut self.by_container };
+        // It may have been added to the running lab.
+        let nth = usize::from(of.0);
+        lists.resize(lists.len().max(nth + 1), Vec::new());
+        lists[nth].push(place);
+        let says = match &entry.what {
+            What::Logged(line) => {
+                for line in line.shown(entry.at).trim_end().split('\n') {
+                    self.printed.push(DockerLine {
+                        place,
+                        of,
+                        says: DockerOutput::Line(line.to_owned()),
+                    });
+                }
+                return;
+            }
+            // Docker watches the first process of a container, and that one is still there.
+            What::Life(Life::Exited(_)) if killed_inside(entry, log) => return,
+            What::Life(Life::Exited(code)) => DockerOutput::Exited(*code),
+            What::Life(life) => match refusal(*life) {
+                Some(why) => DockerOutput::Refused(why),
+                None => return,
+            },
+            _ => return,
+        };
+        if self.up.over().is_some_and(|over| over < entry.at) {
+            self.printed.push(DockerLine { place, of, says });
+        }
+    }
+}
+
+/// Whether a person ended the server alone, in a container that stays.
+fn killed_inside(exited: &Entry, log: &[Entry]) -> bool {
+    let Some(Cause::Entry(because)) = exited.cause else { return false };
+    let found = log.binary_search_by_key(&because, |entry| entry.id);
+    found.is_ok_and(|place| matches!(log[place].what, What::Action(Action::KillProcess(_))))
+}

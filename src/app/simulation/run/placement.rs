@@ -1,0 +1,254 @@
+//! Where the servers of a branch belong on the stage, and of which shard they are.
+//!
+//! Places are settled once: by a look ahead when the lab builds its cluster by itself, else when the
+//! cluster that somebody creates has formed. Whoever joins later gets a place of its own, and
+//! nobody moves but who comes to another shard. A shard keeps its number for life: a replica that takes over goes on with that of
+//! its master. Both hold for every moment of the branch, also for those before it was settled.
+//! Absent: pixels and hues.
+
+use super::forecast;
+use super::forecast::FutureRole;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::World;
+use crate::words::order::{Arrange, Gather};
+use crate::words::{Millis, NodeId, SlotSet, Time};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// A cluster that serves all slots is taken as it is after so long, though a master has none.
+const WAIT_TIMEOUT: Millis = Millis::from_s(5);
+
+/// The seats of a branch.
+#[derive(Clone, PartialEq, Debug)]
+pub struct ServerPlacement {
+    /// The role of each server.
+    parts: Vec<FutureRole>,
+    /// Of which shard a server is since when, one list a server.
+    shards: Vec<Vec<(Time, usize)>>,
+    settled: Settled,
+}
+
+#[doc(hidden)]
+pub use self::ServerPlacement as Seats;
+
+/// Whether and since when the roles are fixed.
+#[derive(Clone, Copy, PartialEq, Debug)]
+enum Settled {
+    /// There was no cluster yet; one that serves all slots is there since then.
+    No { served_since: Option<Time> },
+    /// From the first moment on.
+    Always,
+    /// By what was seen then.
+    At(Time),
+}
+
+/// What a server is now.
+enum Role {
+    /// It does not run, or has no slots and no master.
+    None,
+    /// Master of these.
+    Master(Arc<SlotSet>),
+    /// Of the server with this place in the list.
+    ReplicaOf(usize),
+}
+
+impl ServerPlacement {
+    /// Creates the placement for servers with the predicted roles `parts`.
+    pub(crate) fn new(parts: Vec<FutureRole>) -> ServerPlacement {
+        let known = parts.iter().any(|part| matches!(part, FutureRole::Master { .. }));
+        let settled = if known { Settled::Always } else { Settled::No { served_since: None } };
+        let mut seats = ServerPlacement { shards: vec![Vec::new(); parts.len()], parts, settled };
+        seats.number_shards();
+        seats
+    }
+    /// What each server is, or will be when the cluster has formed.
+    pub fn parts(&self) -> &[FutureRole] {
+        &self.parts
+    }
+    /// The number of a server's shard at a moment; None if it is of none.
+    pub fn shard(&self, place: usize, now: Time) -> Option<usize> {
+        let since = self.shards.get(place)?;
+        since[..since.partition_point(|(at, _)| *at <= now)].last().map(|&(_, shard)| shard)
+    }
+    /// If a server is of another shard than it began in: the one with which that shard began.
+    pub fn moved_to(&self, place: usize, now: Time) -> Option<usize> {
+        let shard = self.shard(place, now)?;
+        if self.shards[place].first() == Some(&(Time::default(), shard)) {
+            return None;
+        }
+        let since = |(other, shards): (usize, &Vec<(Time, usize)>)| {
+            let (at, _) = shards.iter().find(|(_, own)| *own == shard)?;
+            Some((*at, !matches!(self.parts[other], FutureRole::Master { .. }), other))
+        };
+        let (.., first) = self.shards.iter().enumerate().filter_map(since).min()?;
+        (first != place).then_some(first)
+    }
+    /// Whether a cluster is there by which places were given.
+    pub fn are_settled(&self) -> bool {
+        !matches!(self.settled, Settled::No { .. })
+    }
+
+    /// The placement of only the servers at these indexes. A replica that stayed in its shard inherits a missing
+    /// master's role.
+    pub(super) fn only(&self, places: &[usize], now: Time) -> ServerPlacement {
+        let role = |(index, &place): (usize, &usize)| {
+            let FutureRole::ReplicaOf(master) = self.parts[place] else { return self.parts[place] };
+            let is_heir = |other: &usize| {
+                self.parts[*other] == self.parts[place] && self.moved_to(*other, now).is_none()
+            };
+            match places.binary_search(&master).ok().or_else(|| places.iter().position(is_heir)) {
+                Some(heir) if heir == index => self.parts[master],
+                Some(master) => FutureRole::ReplicaOf(master),
+                None => FutureRole::Joined,
+            }
+        };
+        ServerPlacement {
+            parts: places.iter().enumerate().map(role).collect(),
+            shards: places.iter().map(|place| self.shards[*place].clone()).collect(),
+            settled: self.settled,
+        }
+    }
+
+    /// The placement for a branch that forks from this one at `now`.
+    pub(crate) fn fork(&self, now: Time) -> ServerPlacement {
+        if let Settled::At(at) = self.settled
+            && now < at
+        {
+            return ServerPlacement::new(vec![FutureRole::Alone; self.parts.len()]);
+        }
+        let mut seats = self.clone();
+        for since in &mut seats.shards {
+            since.retain(|(at, _)| *at <= now);
+        }
+        seats
+    }
+    /// Updates the placement from the world: new servers, a newly formed cluster, and failovers.
+    pub(crate) fn update(&mut self, world: &World, servers: &[ContainerIx]) {
+        // Before a server was added the list is shorter, but the server's position stays reserved.
+        let count = self.parts.len().max(servers.len());
+        self.parts.resize(count, FutureRole::Joined);
+        self.shards.resize(count, Vec::new());
+        if !self.are_settled() && self.has_formed(world, servers) {
+            let late = self.parts.split_off(servers.len());
+            self.parts = forecast::observed_roles(world, servers);
+            self.parts.extend(late);
+            self.settled = Settled::At(world.now());
+            self.number_shards();
+        }
+        if self.are_settled() {
+            self.update_shards(world, servers);
+        }
+    }
+
+    fn has_formed(&mut self, world: &World, servers: &[ContainerIx]) -> bool {
+        let members = || {
+            let nodes = servers.iter().filter_map(|&ix| world.node(ix));
+            nodes.filter(|node| 1 < node.cluster().peers().count())
+        };
+        let Settled::No { served_since } = &mut self.settled else { return false };
+        if members().next().is_none() || !members().all(|node| node.cluster().state_ok()) {
+            *served_since = None;
+            return false;
+        }
+        let since = *served_since.get_or_insert(world.now());
+        let has_part = |node: &crate::node::Node| {
+            let me = node.cluster().me();
+            me.is_replica() || !me.slots().is_empty()
+        };
+        members().all(has_part) || since + WAIT_TIMEOUT <= world.now()
+    }
+
+    /// Shards are numbered in the order of their slots.
+    fn number_shards(&mut self) {
+        let first = |(place, part): (usize, &FutureRole)| match part {
+            FutureRole::Master { first, .. } => Some((*first, place)),
+            FutureRole::ReplicaOf(_) | FutureRole::Alone | FutureRole::Joined => None,
+        };
+        let mut masters: Vec<(u16, usize)> =
+            self.parts.iter().enumerate().filter_map(first).collect();
+        masters.arrange(Ord::cmp);
+        let number = |place| masters.iter().position(|&(_, master)| master == place);
+        for (place, part) in self.parts.iter().enumerate() {
+            let shard = match *part {
+                FutureRole::Master { .. } => number(place),
+                FutureRole::ReplicaOf(master) => number(master),
+                FutureRole::Alone | FutureRole::Joined => None,
+            };
+            self.shards[place] = shard.map(|shard| (Time::default(), shard)).into_iter().collect();
+        }
+    }
+
+    fn update_shards(&mut self, world: &World, servers: &[ContainerIx]) {
+        let now = world.now();
+        let roles = roles(world, servers);
+        // Nearly always a shard has one master, and nobody needs to be compared with it.
+        let mut masters = vec![0_usize; self.next_shard()];
+        let is_master = |place: &usize| matches!(roles[*place], Role::Master(_));
+        let led = (0..roles.len()).filter(is_master).filter_map(|place| self.shard(place, now));
+        led.for_each(|shard| masters[shard] += 1);
+        for (place, role) in roles.iter().enumerate() {
+            let known = self.shard(place, now);
+            let shard = match role {
+                Role::None => known,
+                Role::ReplicaOf(master) => self.shard(*master, now).or(known),
+                Role::Master(slots) => match known {
+                    Some(shard) if masters[shard] == 1 => known,
+                    Some(shard)
+                        if !self.belongs_to_other_master(shard, place, slots, &roles, now) =>
+                    {
+                        known
+                    }
+                    _ => Some(self.next_shard()),
+                },
+            };
+            if let Some(shard) = shard.filter(|_| shard != known) {
+                let since = &mut self.shards[place];
+                let at = since.partition_point(|(at, _)| *at <= now);
+                since.insert(at, (now, shard));
+            }
+        }
+    }
+    /// Whether the shard belongs to another master, which was in it earlier and has different slots.
+    fn belongs_to_other_master(
+        &self,
+        shard: usize,
+        place: usize,
+        slots: &SlotSet,
+        roles: &[Role],
+        now: Time,
+    ) -> bool {
+        let since = |place: usize| {
+            let list = &self.shards[place];
+            let at = list[..list.partition_point(|(at, _)| *at <= now)].last().map(|(at, _)| *at);
+            (at, !matches!(self.parts[place], FutureRole::Master { .. }), place)
+        };
+        roles.iter().enumerate().any(|(other, role)| match role {
+            Role::Master(theirs) => {
+                other != place
+                    && self.shard(other, now) == Some(shard)
+                    && since(other) < since(place)
+                    && !theirs.ranges().iter().any(|(first, _)| slots.contains(*first))
+                    && !slots.ranges().iter().any(|(first, _)| theirs.contains(*first))
+            }
+            Role::None | Role::ReplicaOf(_) => false,
+        })
+    }
+    fn next_shard(&self) -> usize {
+        self.shards.iter().flatten().map(|(_, shard)| shard + 1).max().unwrap_or(0)
+    }
+}
+
+fn roles(world: &World, servers: &[ContainerIx]) -> Vec<Role> {
+    let id = |(place, &ix)| Some((world.node(ix)?.cluster().myself(), place));
+    let places: BTreeMap<NodeId, usize> = servers.iter().enumerate().rev().filter_map(id).gather();
+    let role = |&ix: &ContainerIx| {
+        let Some(node) = world.node(ix) else { return Role::None };
+        let me = node.cluster().me();
+        if let Some(master) = me.master() {
+            let place = places.get(&node.cluster().peer(master).id());
+            return place.copied().map_or(Role::None, Role::ReplicaOf);
+        }
+        if me.slots().is_empty() { Role::None } else { Role::Master(me.slots().clone()) }
+    };
+    servers.iter().map(role).collect()
+}

@@ -1,0 +1,93 @@
+//! Who cannot reach whom, by the rules of the network. Absent: the drawing (`stage::view::network_rules`).
+
+use super::server_state::{Members, ProcessState};
+use crate::app::simulation::partition::Cut;
+use crate::app::simulation::run::Run;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::{Place, Rule, Verdict};
+
+/// Who cannot reach whom.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct BlockedLinks {
+    /// The rules in order of evaluation: the first match wins.
+    pub(crate) rules: Vec<Rule>,
+    pub(crate) servers: Vec<ContainerIx>,
+}
+
+#[doc(hidden)]
+pub use self::BlockedLinks as Cuts;
+
+impl BlockedLinks {
+    /// The rules and shown servers of a run at its cursor.
+    pub fn of(run: &Run) -> BlockedLinks {
+        BlockedLinks::new(run.world().rules().cloned().collect(), run.shown_servers().to_vec())
+    }
+    /// Combines a list of rules with a list of servers.
+    pub fn new(rules: Vec<Rule>, servers: Vec<ContainerIx>) -> BlockedLinks {
+        BlockedLinks { rules, servers }
+    }
+    /// The line that can be healed, if one is there.
+    pub fn line(&self) -> Option<Cut> {
+        Cut::latest(self.rules.iter())
+    }
+    /// Whether no write can get from a master to its replica, even if neither has noticed yet.
+    pub(crate) fn stops_replication(
+        &self,
+        members: &Members,
+        replica: usize,
+        master: usize,
+    ) -> bool {
+        let is_down =
+            |at: usize| matches!(members.0[at].state, ProcessState::Off | ProcessState::Paused);
+        is_down(replica)
+            || is_down(master)
+            || self.blocks(replica, master)
+            || self.blocks(master, replica)
+    }
+    /// Whether nothing gets from one server to another.
+    pub fn blocks(&self, from: usize, to: usize) -> bool {
+        if self.rules.is_empty() {
+            return false;
+        }
+        let place = |at: usize| self.servers.get(at).map(|&ix| Place::Container(ix));
+        let (Some(from), Some(to)) = (place(from), place(to)) else { return false };
+        let matches = |rule: &&Rule| {
+            let there = rule.from.has(from) && rule.to.has(to);
+            let back = rule.both_ways && rule.from.has(to) && rule.to.has(from);
+            rule.port.is_none() && (there || back)
+        };
+        let first = self.rules.iter().find(matches);
+        matches!(first.and_then(rule_effect), Some(WallKind::Stops))
+    }
+}
+
+/// What a rule does to what it matches.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum WallKind {
+    /// Nothing gets through.
+    Stops,
+    /// It takes so many more milliseconds.
+    Slows(u64),
+    /// So many in a thousand are lost.
+    Loses(u16),
+}
+
+impl WallKind {
+    /// The delay in milliseconds, or the loss in percent.
+    pub(crate) fn amount(self) -> u64 {
+        match self {
+            WallKind::Stops => 0,
+            WallKind::Slows(millis) => millis,
+            WallKind::Loses(per_mille) => u64::from(per_mille) / 10,
+        }
+    }
+}
+
+pub(crate) fn rule_effect(rule: &Rule) -> Option<WallKind> {
+    match rule.verdict {
+        Verdict::Drop | Verdict::Reject | Verdict::Reset => Some(WallKind::Stops),
+        Verdict::Slow(micros) => Some(WallKind::Slows(micros / 1000)),
+        Verdict::Lossy(per_mille) => Some(WallKind::Loses(per_mille)),
+        Verdict::Pass => None,
+    }
+}

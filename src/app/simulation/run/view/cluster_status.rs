@@ -1,0 +1,155 @@
+//! The state of the cluster in a few words: what clients get, and nothing else.
+//!
+//! `Cluster ok, all slots served`; `5461 slots silent, 7001 does not answer`; `Cluster down, no slot served`.
+//! What a node believes of its cluster does not matter here: an isolated replica may say that all is lost.
+
+use crate::app::simulation::run::Run;
+use crate::say::{Arg, Lang, text, word};
+use crate::shapes::spec::{Container, ContainerIx, Program};
+use crate::sim::service::{Service, SlotAnswer};
+use crate::sim::{ContainerState, World};
+use crate::words::Slot;
+use crate::words::order::Arrange;
+
+/// What the pill shows.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct PillState {
+    /// `pill`, `pill weak` (all is served, but not all run), `pill held` (writes wait), `pill idle`, `pill down`,
+    /// `pill warn`.
+    pub tone: &'static str,
+    /// `Cluster ok`
+    pub title: String,
+    /// `all slots served`
+    pub detail: String,
+}
+
+/// The state at the cursor of a run.
+pub fn of(lang: Lang, run: &Run) -> PillState {
+    let name = |ix: ContainerIx| run.name_of(ix);
+    let service = run.world().service();
+    if is_forming(run, &service) {
+        let detail = running(lang, run.world(), run.shown_servers());
+        return PillState { tone: "pill idle", title: word(lang, "state-forming"), detail };
+    }
+    describe(lang, run.world(), &service, run.shown_servers(), &name)
+}
+
+/// Whether a new cluster's slots have owners that still wait for each other.
+fn is_forming(run: &Run, service: &Service) -> bool {
+    run.world().spec().is_fresh()
+        && !service.owners().is_empty()
+        && run.timeline().services().iter().all(|(_, service)| service.served() == 0)
+}
+
+/// Whether there is a cluster: it has formed, and a slot has an owner.
+pub(crate) fn has_cluster(run: &Run) -> bool {
+    let service = run.world().service();
+    0 < service.count(|answer| answer != SlotAnswer::Unowned) && !is_forming(run, &service)
+}
+
+/// Whether the cluster has slots that cannot be written.
+pub(crate) fn has_outage(run: &Run) -> bool {
+    has_cluster(run) && run.world().service().up() < u32::from(Slot::COUNT)
+}
+
+fn describe(
+    lang: Lang,
+    world: &World,
+    service: &Service,
+    servers: &[ContainerIx],
+    name: &dyn Fn(ContainerIx) -> String,
+) -> PillState {
+    let state = |tone, title: String, detail: String| PillState { tone, title, detail };
+    let count = |id: &str, count: u32| text(lang, id, &[("count", u64::from(count).into())]);
+    let (served, held) = (service.up(), service.up() - service.served());
+    let silent = service.count(|answer| matches!(answer, SlotAnswer::Silent(_))) - held;
+    let refused = service.count(|answer| matches!(answer, SlotAnswer::Refused(_)));
+    let unowned = service.count(|answer| answer == SlotAnswer::Unowned);
+    let all = u32::from(Slot::COUNT);
+    if unowned == all {
+        let detail = match pending_job(world) {
+            Some(job) => text(lang, "state-job-pending", &[("who", world.name(job).into())]),
+            None => running(lang, world, servers),
+        };
+        return state("pill idle", word(lang, "state-no-cluster"), detail);
+    }
+    let lacks = |answer: SlotAnswer| !answer.is_up();
+    if served < all && service.count(SlotAnswer::is_read_only) == all - served {
+        return state(
+            "pill warn",
+            count("state-read-only", refused),
+            describe_owners(lang, service, lacks, name),
+        );
+    }
+    if served == 0 {
+        return state("pill down", word(lang, "state-down"), word(lang, "state-none-served"));
+    }
+    if served == all && 0 < held {
+        let who = describe_owners(lang, service, |answer| answer == SlotAnswer::HELD, name);
+        return state("pill held", word(lang, "state-held"), who);
+    }
+    if served == all {
+        let down = servers.iter().filter(|ix| is_down(world, **ix)).count();
+        let detail = match (service.cut_off.len(), down) {
+            (0, 0) => return state("pill", word(lang, "state-ok"), word(lang, "state-all-served")),
+            (0, down) => count("state-nodes-down", down as u32),
+            (away, 0) => count("state-cut-off", away as u32),
+            (away, down) => count("state-nodes-away", (away + down) as u32),
+        };
+        return state("pill weak", word(lang, "state-ok"), detail);
+    }
+    let title = match (silent, refused, unowned) {
+        (0, 0, _) => count("state-unowned", unowned),
+        (0, _, 0) => count("state-refused", refused),
+        (_, 0, 0) => count("state-silent", silent),
+        // Not one kind of trouble: the number of all says more than that of one.
+        _ => count("state-not-served", all - served),
+    };
+    state("pill warn", title, describe_owners(lang, service, lacks, name))
+}
+
+/// A container whose `redis-cli` or script is not through yet: it may be what makes the cluster.
+fn pending_job(world: &World) -> Option<ContainerIx> {
+    let is_job = |own: &Container| matches!(own.program, Program::Cli { .. } | Program::Shell(_));
+    world.container_ixs().find(|&ix| {
+        world.spec().container(ix).is_some_and(is_job)
+            && !matches!(world.state(ix), ContainerState::Absent | ContainerState::Exited(_))
+    })
+}
+
+/// Whether it ran, and does not any more.
+fn is_down(world: &World, ix: ContainerIx) -> bool {
+    match world.state(ix) {
+        ContainerState::Exited(_) => true,
+        ContainerState::Starting => world.node_id(ix).is_some(),
+        // It had failed before it was pasted.
+        ContainerState::Created => world.spec().container(ix).is_some_and(|own| own.down),
+        _ => false,
+    }
+}
+
+/// Names the owner of the slots whose answer matches `is`, or gives the number of owners if there are several.
+fn describe_owners(
+    lang: Lang,
+    service: &Service,
+    is: fn(SlotAnswer) -> bool,
+    name: &dyn Fn(ContainerIx) -> String,
+) -> String {
+    let spans = service.spans.iter().filter(|span| is(span.answer));
+    let mut owners: Vec<ContainerIx> = spans.filter_map(|span| span.owner).collect();
+    owners.arrange(Ord::cmp);
+    owners.dedup();
+    match owners[..] {
+        [] => String::new(),
+        [one] => text(lang, "state-of-one", &[("who", name(one).into())]),
+        _ => text(lang, "state-of-many", &[("count", owners.len().into())]),
+    }
+}
+
+/// `6 servers`, or `5 of 6 servers run`.
+fn running(lang: Lang, world: &World, servers: &[ContainerIx]) -> String {
+    let up = |ix: &&ContainerIx| world.state(**ix) == ContainerState::Running;
+    let up = servers.iter().filter(up).count();
+    let args = [("up", Arg::from(up)), ("all", servers.len().into())];
+    text(lang, if up == servers.len() { "state-servers" } else { "state-some-servers" }, &args)
+}

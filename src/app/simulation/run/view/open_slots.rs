@@ -1,0 +1,31 @@
+//! Why `redis-cli --cluster fix` would not close an open slot.
+//!
+//! In Redis: `unreachable_masters` in `clusterManagerFixOpenSlot`. A master counts even after a failover has
+//! taken its slots.
+
+use crate::app::simulation::run::Run;
+use crate::say::{Lang, text};
+use crate::shapes::message::Flags;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::Place;
+use crate::sim::service::{Silence, SlotAnswer};
+
+/// What has to be done before `--cluster fix` can run on the host with the address of `entry`.
+#[inline(never)]
+pub(crate) fn why_not_fixable(lang: Lang, run: &Run, entry: ContainerIx) -> Option<String> {
+    let world = run.world();
+    let cluster = world.node(entry)?.cluster();
+    let is_silent = |ix| {
+        let answer = world.answer_from(Place::Host, ix);
+        matches!(answer, SlotAnswer::Silent(why) if why != Silence::Held)
+    };
+    let peers = cluster.peers().map(|(_, peer)| peer);
+    let needed = peers.filter(|it| it.flags().has(Flags::MASTER) || it.id() == cluster.myself());
+    let unreachable = needed.filter(|peer| {
+        peer.flags().has(Flags::NOADDR.with(Flags::FAIL))
+            || world.container_of(peer.id()).is_none_or(is_silent)
+    });
+    let names: Vec<String> = unreachable.map(|peer| run.node_name(peer.id())).collect();
+    (!names.is_empty())
+        .then(|| text(lang, "move-fix-unreachable", &[("who", names.join(", ").into())]))
+}

@@ -1,0 +1,145 @@
+//! What clients get for each slot, as runs of the ring, and of which shard each server is.
+
+use super::server_state::Members;
+use crate::app;
+use crate::node::Node;
+use crate::sim::service::{Service, SlotAnswer};
+use crate::words::order::Arrange;
+
+/// A run of slots with one owner.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct OwnedSlots {
+    /// First slot.
+    pub first: u16,
+    /// Last slot.
+    pub last: u16,
+    /// The owner's place among the members; None if nobody owns them.
+    pub owner: Option<usize>,
+    /// What a client is answered.
+    pub answer: SlotAnswer,
+}
+
+impl OwnedSlots {
+    /// How many slots.
+    pub fn len(&self) -> u32 {
+        u32::from(self.last - self.first) + 1
+    }
+    /// Never: a run has a slot.
+    pub fn is_empty(&self) -> bool {
+        false
+    }
+}
+
+/// The ring, run by run, from slot 0 on.
+pub fn runs(members: &Members, service: &Service) -> Vec<OwnedSlots> {
+    let place = |ix| members.0.iter().position(|member| member.ix == ix);
+    let run = |span: &crate::sim::service::SlotSpan| OwnedSlots {
+        first: span.first.number(),
+        last: span.last.number(),
+        owner: span.owner.and_then(place),
+        answer: span.answer,
+    };
+    service.spans.iter().map(run).collect()
+}
+
+/// Slots that their owner lets go of, and another master takes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct MigratingRange {
+    /// First slot.
+    pub first: u16,
+    /// Last slot.
+    pub last: u16,
+    /// The place of the one among the members,
+    pub from: usize,
+    /// and of the other.
+    pub to: usize,
+}
+
+#[doc(hidden)]
+pub use self::MigratingRange as Trip;
+
+/// All slots that are being migrated, with adjacent slots merged into ranges.
+pub fn migrating_ranges(run: &app::simulation::run::Run, members: &Members) -> Vec<MigratingRange> {
+    let mut trips: Vec<MigratingRange> = Vec::new();
+    for (from, member) in members.0.iter().enumerate() {
+        let Some(cluster) = run.world().node(member.ix).map(Node::cluster) else { continue };
+        for (slot, to) in cluster.all_migrating() {
+            let Some(to) = members.place(cluster.peer(to).id()) else { continue };
+            let slot = slot.number();
+            match trips.last_mut() {
+                Some(last) if (last.from, last.to, last.last + 1) == (from, to, slot) => {
+                    last.last = slot;
+                }
+                _ => trips.push(MigratingRange { first: slot, last: slot, from, to }),
+            }
+        }
+    }
+    let place = |ix| members.0.iter().position(|member| member.ix == ix);
+    for migration in super::atomic_migrations::all(run).iter().filter(|it| it.ended().is_none()) {
+        let Some((from, to)) = place(migration.source).zip(place(migration.target)) else {
+            continue;
+        };
+        trips.extend(migration.job.slots.ranges().into_iter().map(|(first, last)| {
+            MigratingRange { first: first.number(), last: last.number(), from, to }
+        }));
+    }
+    trips
+}
+
+#[doc(hidden)]
+pub use self::migrating_ranges as trips;
+
+/// Each member's shard number. It is stable once a cluster has formed, and follows the current owners before that.
+pub fn shard_numbers(
+    run: &app::simulation::run::Run,
+    members: &Members,
+    service: &Service,
+) -> Vec<Option<usize>> {
+    let (seats, now) = (run.shown_seats(), run.world().now());
+    if seats.are_settled() {
+        (0..members.0.len()).map(|place| seats.shard(place, now)).collect()
+    } else {
+        shards(members, &runs(members, service))
+    }
+}
+
+#[doc(hidden)]
+pub use self::shard_numbers as of_shards;
+
+/// Each member's shard number, from 0. Shards are ordered by the start of their largest range, and a replica is in its
+/// master's shard.
+fn shards(members: &Members, runs: &[OwnedSlots]) -> Vec<Option<usize>> {
+    let mut largest: Vec<Option<OwnedSlots>> = vec![None; members.0.len()];
+    for run in runs {
+        if let Some(place) = run.owner
+            && largest[place].is_none_or(|best| best.len() < run.len())
+        {
+            largest[place] = Some(*run);
+        }
+    }
+    let mut masters: Vec<(u16, usize)> = largest
+        .iter()
+        .enumerate()
+        .filter_map(|(place, run)| Some((run.as_ref()?.first, place)))
+        .collect();
+    masters.arrange(Ord::cmp);
+    let mut shard = vec![None; members.0.len()];
+    for (number, &(_, place)) in masters.iter().enumerate() {
+        shard[place] = Some(number);
+    }
+    for (place, member) in members.0.iter().enumerate() {
+        if shard[place].is_none() {
+            let master = members.master_of(member);
+            shard[place] = master
+                .filter(|&master| largest[master].is_some())
+                .and_then(|m| masters.iter().position(|&(_, p)| p == m));
+        }
+    }
+    shard
+}
+
+/// The class of a shard's hue; from the ninth on hues come again.
+pub fn hue(shard: Option<usize>) -> &'static str {
+    const HUES: [&str; 8] = ["sh-a", "sh-b", "sh-c", "sh-d", "sh-e", "sh-f", "sh-g", "sh-h"];
+    shard.map_or("sh-none", |shard| HUES[shard % HUES.len()])
+}

@@ -1,0 +1,106 @@
+//! A recorded run for a picture: its last moment, or its last failure from beginning to end.
+//!
+//! It is played in a session that nobody sees, and the director says how long each chapter stands. Absent: the
+//! drawing (`ui::still`).
+
+pub(crate) use slotlab_protocol::view::reel::{PictureFrame, PictureFrames, PictureOptions, STAGE};
+
+use crate::app::effects::BrowserState;
+use crate::app::{Session, view};
+use crate::protocol::article::Article;
+use crate::protocol::internal::data::DataView;
+use crate::protocol::msg::Msg;
+use crate::protocol::page::Page;
+/// From one frame to the next, in wall microseconds. The session takes a longer frame for a page that hung.
+const STEP: u64 = 100_000;
+/// How long the last frame is shown, in milliseconds.
+const LAST_FRAME_MS: u64 = 3_000;
+/// The maximum number of frames in an animation.
+const MAX_FRAMES: usize = 300;
+
+/// Plays a recording, given as a link or the text of a file. Returns the frames and the key data of each.
+pub(crate) fn with_data(
+    recording: &str,
+    look: PictureOptions,
+) -> Result<(PictureFrames, Vec<DataView>), String> {
+    let mut session = open(recording, look)?;
+    let shots = if look.moves { failure(&mut session)? } else { vec![shot(&session)] };
+    let (shots, data) = shots.into_iter().unzip();
+    Ok((PictureFrames { look, shots }, data))
+}
+
+/// Like `with_data`, for the session's current moment, in the language and theme chosen for the embed.
+pub(crate) fn session_with_data(
+    session: &Session,
+    moves: bool,
+) -> Option<(PictureFrames, Vec<DataView>)> {
+    let page = session.embedding.as_ref()?.article.apply_to_page(session.page.clone());
+    let look = PictureOptions { lang: page.lang, theme: page.theme, moves };
+    with_data(&session.recording()?.to_json(), look).ok()
+}
+
+/// Opens the recording at its last moment in embed mode, which saves nothing and shows no greeting.
+fn open(recording: &str, look: PictureOptions) -> Result<Session, String> {
+    let article = Article { lang: Some(look.lang), theme: Some(look.theme), ..Article::default() };
+    let page = Page { stage: STAGE, ..article.apply_to_page(Page::default()) };
+    let kept = BrowserState {
+        link: Some(recording.to_owned()),
+        article: Some(article),
+        ..BrowserState::default()
+    };
+    let mut session = Session::start(&kept, page);
+    while session.is_opening() {
+        session.update(Msg::Frame { elapsed: 0 });
+    }
+    if let Some(trouble) = view::of(&session).opening {
+        return Err(format!("{} {}", trouble.says, trouble.mend));
+    }
+    if let Some(at) = session.guest.as_ref().map(|guest| guest.at) {
+        session.update(Msg::Seek(at));
+    }
+    Ok(session)
+}
+
+/// The frames of the last failure, paced by the playback director.
+fn failure(session: &mut Session) -> Result<Vec<(PictureFrame, DataView)>, String> {
+    let first = view::of(session).chapters.boxes.first().and_then(|chapter| chapter.of);
+    let (story, chapter) =
+        first.ok_or("nothing failed in this run, so there is nothing that moves")?;
+    session.update(Msg::Chapter(story, chapter));
+    // First what there is to lose.
+    session.update(Msg::Nudge(-1_000));
+    let title = view::of(session).top.state;
+    let (before, data) = shot(session);
+    let mut frames = vec![(
+        PictureFrame { title, says: String::new(), lasts: LAST_FRAME_MS / 2, ..before },
+        data,
+    )];
+    session.update(Msg::Chapter(story, chapter));
+    if !session.playback.playing {
+        session.update(Msg::TogglePlay);
+    }
+    while frames.len() < MAX_FRAMES {
+        frames.push(shot(session));
+        if session.playback.director.is_done() {
+            break;
+        }
+        session.update(Msg::Frame { elapsed: STEP });
+    }
+    if let Some((last, _)) = frames.last_mut() {
+        last.lasts = LAST_FRAME_MS;
+    }
+    Ok(frames)
+}
+
+fn shot(session: &Session) -> (PictureFrame, DataView) {
+    let mut view = view::of(session);
+    view.data.ring.iter_mut().for_each(|ring| ring.boundaries.clear());
+    let packets =
+        crate::app::view::frame::draw(session, &view.stage, &view.taken, &view.timeline).packets;
+    let (title, says) = match (view.telling, view.card) {
+        (Some(telling), _) => (telling.title, telling.says.to_text()),
+        (None, Some(card)) => (card.title, card.reason),
+        (None, None) => (view.top.state, view.caption.text),
+    };
+    (PictureFrame { stage: view.stage, packets, title, says, lasts: STEP / 1000 }, view.data)
+}

@@ -1,0 +1,217 @@
+//! Ranks what there is to say about the displayed moment: running changes first, then everything else, newest first.
+
+use crate::app::controls::keys::actions;
+use crate::app::simulation::client_side;
+use crate::app::simulation::narration::lost_writes::{LostWrites, is_fault};
+use crate::app::simulation::partition::Cut;
+use crate::app::simulation::playback::auto_speed::Director;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::log_importance::Weight;
+use crate::app::simulation::run::log_index::until;
+use crate::app::simulation::run::removed::REMOVAL_DURATION;
+use crate::app::simulation::run::story_steps::Beat;
+use crate::internal::action::SimAction;
+use crate::internal::sim::EntryExt;
+use crate::shapes::spec::ContainerIx;
+use crate::story::{ChapterKind, Fault, Story, StoryOutcome};
+use crate::words::Time;
+use crate::words::order::Arrange;
+use std::cmp::Reverse;
+
+/// The number of the latest failures and operations that are ranked.
+const MAX_STORIES: usize = 8;
+
+/// Stories, operations and their chapters are given by their indexes in the run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Subject {
+    Chapter {
+        story: usize,
+        chapter: usize,
+    },
+    /// How a failure has ended, or why it cannot.
+    Outcome {
+        story: usize,
+    },
+    Operation {
+        story: usize,
+        chapter: usize,
+    },
+    LostWrites,
+    Removal(ContainerIx),
+    Partition,
+    Keys,
+    Traffic,
+    /// The action at this index of the log.
+    Action(usize),
+    Start,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Status {
+    /// It ends by itself, and outranks the others until then.
+    Running,
+    /// It is still so, but gives way to newer results.
+    Lasting,
+    Ended,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct Candidate {
+    pub(crate) subject: Subject,
+    pub(crate) status: Status,
+    /// The time of its latest news.
+    pub(crate) at: Time,
+}
+
+/// The list is never empty: its last entry is [`Subject::Start`].
+pub(crate) fn ranked(run: &Run, director: &Director) -> Vec<Candidate> {
+    // Of two with the same time, the one that is listed first wins.
+    let mut all = stories(run, director);
+    all.extend(removal(run));
+    all.extend(workloads(run));
+    all.extend(partition(run));
+    all.extend(last_action(run));
+    if let Some(candidate) = lost_writes(run, &all) {
+        all.insert(0, candidate);
+    }
+    let mut all: Vec<_> = all.into_iter().enumerate().collect();
+    all.arrange_by(|(index, it)| (it.status != Status::Running, Reverse(it.at), *index));
+    let start = Candidate { subject: Subject::Start, status: Status::Lasting, at: run.zero() };
+    all.into_iter().map(|(_, it)| it).chain([start]).collect()
+}
+
+/// The beats that have been on the screen. At the speed Auto, several beats of one instant come one after the other.
+fn shown_beats<'a>(run: &'a Run, director: &Director) -> &'a [Beat] {
+    let beats = run.beats();
+    let begins_failure = |it: &Beat| it.begins && run.operations().get(it.of.0).is_none();
+    // A new fault does not wait for the next frame, which never comes while time is paused.
+    let latest_fault = beats.iter().rposition(begins_failure).map_or(0, |it| it + 1);
+    &beats[..director.told().max(latest_fault).min(beats.len())]
+}
+
+/// The latest chapter of each story, newest first.
+fn stories(run: &Run, director: &Director) -> Vec<Candidate> {
+    let mut latest: Vec<Beat> = Vec::new();
+    for beat in shown_beats(run, director).iter().rev() {
+        if latest.len() < MAX_STORIES && latest.iter().all(|it| it.of.0 != beat.of.0) {
+            latest.push(*beat);
+        }
+    }
+    latest
+        .into_iter()
+        .filter_map(|beat| operation(run, beat).or_else(|| failure(run, beat)))
+        .collect()
+}
+
+fn operation(run: &Run, Beat { at, of: (story, chapter), .. }: Beat) -> Option<Candidate> {
+    let operation = run.operations().get(story).filter(|it| !run.is_removed(it.node))?;
+    let has_ended = operation.chapters.get(chapter)?.1.is_last();
+    let status = if has_ended { Status::Ended } else { Status::Running };
+    let is_outdated = has_ended && run.has_failure_since(at);
+    (!is_outdated).then_some(Candidate {
+        subject: Subject::Operation { story, chapter },
+        status,
+        at,
+    })
+}
+
+fn failure(run: &Run, Beat { at, of: (story, chapter), .. }: Beat) -> Option<Candidate> {
+    let known = known_story(run, story).filter(|it| !run.is_removed(it.of))?;
+    let (shown, later) = known.chapters.get(chapter..)?.split_first()?;
+    let (as_chapter, as_outcome) =
+        (Subject::Chapter { story, chapter }, Subject::Outcome { story });
+    let (subject, status) = match known.outcome {
+        StoryOutcome::Stuck { .. } if known.fault == Fault::Handover => (as_outcome, Status::Ended),
+        StoryOutcome::Stuck { .. } => (as_outcome, Status::Lasting),
+        StoryOutcome::Spare
+            if matches!(shown.kind, ChapterKind::Silence | ChapterKind::Suspected) =>
+        {
+            (as_chapter, Status::Lasting)
+        }
+        StoryOutcome::Spare => (as_chapter, Status::Ended),
+        StoryOutcome::Open if known.fault == Fault::Unreached => (as_chapter, Status::Lasting),
+        _ if !known.is_told() || later.iter().any(|it| !it.kind.is_afterword()) => {
+            (as_chapter, Status::Running)
+        }
+        // The other masters reject commands until they have heard of the promotion.
+        _ if shown.kind == ChapterKind::Promoted
+            && known.down.is_some_and(|it| it.to.is_none()) =>
+        {
+            (as_chapter, Status::Running)
+        }
+        // The old master of a manual failover steps down as part of it. After a fault, its return is news.
+        _ if shown.kind.is_afterword() && known.fault != Fault::Handover => {
+            (as_chapter, Status::Ended)
+        }
+        _ => (as_outcome, Status::Ended),
+    };
+    Some(Candidate { subject, status, at })
+}
+
+/// What is known of a failure at the displayed moment.
+pub(crate) fn known_story(run: &Run, story: usize) -> Option<Story> {
+    run.stories().all().nth(story)?.until(run.world().now())
+}
+
+/// The failover that has lost writes and the repairs after it are less important than the loss.
+fn lost_writes(run: &Run, others: &[Candidate]) -> Option<Candidate> {
+    let lost = LostWrites::recent(run)?;
+    let is_related = |it: &&Candidate| match it.subject {
+        Subject::Chapter { story, .. } | Subject::Outcome { story } => {
+            run.stories().all().nth(story).is_some_and(|it| it.of == lost.last.node)
+        }
+        Subject::Action(index) => !is_fault(&run.log()[index].what),
+        _ => false,
+    };
+    let at = others.iter().filter(is_related).map(|it| it.at).fold(lost.last.at, Time::max);
+    Some(Candidate { subject: Subject::LostWrites, status: Status::Ended, at })
+}
+
+/// It outranks the actions that it consists of.
+fn removal(run: &Run) -> Option<Candidate> {
+    let (at, node) = run.last_removed()?;
+    Some(Candidate {
+        subject: Subject::Removal(node),
+        status: Status::Ended,
+        at: at + REMOVAL_DURATION,
+    })
+}
+
+/// The last keys that were added, and the last change of the traffic.
+fn workloads(run: &Run) -> Vec<Candidate> {
+    let log = run.log();
+    let last = |of_traffic: bool| {
+        let mut entries =
+            until(run.index().key_workloads(), log.len()).iter().rev().map(|it| &log[*it]);
+        let entry = entries
+            .find(|it| matches!(it.action(), Some(SimAction::SetTraffic { .. })) == of_traffic);
+        entry.map(|it| it.at)
+    };
+    let traffic = last(true).map(|at| {
+        let status = if actions::traffic(run).is_some() { Status::Lasting } else { Status::Ended };
+        Candidate { subject: Subject::Traffic, status, at }
+    });
+    let keys = actions::progress(run).zip(last(false)).map(|(progress, at)| {
+        let status = if progress.is_running() { Status::Lasting } else { Status::Ended };
+        Candidate { subject: Subject::Keys, status, at }
+    });
+    traffic.into_iter().chain(keys).collect()
+}
+
+fn partition(run: &Run) -> Option<Candidate> {
+    let at = client_side::cut_since(run, &Cut::latest(run.world().rules())?).unwrap_or(run.start());
+    Some(Candidate { subject: Subject::Partition, status: Status::Lasting, at })
+}
+
+/// The last change to a server or to the network.
+fn last_action(run: &Run) -> Option<Candidate> {
+    let log = run.log();
+    let major = until(run.index().at_least(Weight::Major), log.len()).iter().rev();
+    let mut since_setup = major.take_while(|it| run.zero() <= log[**it].at);
+    let index = *since_setup.find(|it| log[**it].action().is_some())?;
+    (0 < run.user_actions()).then_some(Candidate {
+        subject: Subject::Action(index),
+        status: Status::Ended,
+        at: log[index].at,
+    })
+}

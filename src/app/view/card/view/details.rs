@@ -1,0 +1,59 @@
+//! What the card's Details holds about the run. The page adds the open tab's lists.
+
+use super::source::{Draft, Source};
+use crate::app::view::summary_card;
+use crate::protocol::internal::Message;
+use crate::protocol::internal::bar::{ControlTab, Section};
+use crate::protocol::internal::button::Button;
+use crate::protocol::internal::card::{CardKind, Details};
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::application::ApplicationMsg;
+use crate::protocol::view::rich;
+use crate::protocol::view::story_card::StoryCard;
+use crate::say::word;
+
+#[inline(never)]
+pub(super) fn draw(
+    source: &Source<'_>,
+    shown: &Draft,
+    others: impl Iterator<Item = Draft>,
+) -> Details {
+    let Source { session, view, lang, .. } = *source;
+    let mut details = Details { paragraphs: shown.paragraphs.clone(), ..Details::default() };
+    let mut story = shown.story;
+    for Draft { card, story: other, .. } in others {
+        story = story.or(other.filter(|_| shown.card.kind == CardKind::Diagnosis));
+        // The diagnosis and the partition have their own sections.
+        let has_section = matches!(card.kind, CardKind::Diagnosis | CardKind::Partition);
+        let is_empty = card.kind == CardKind::Start && card.actions.is_empty()
+            || card.title == shown.card.title
+            || details.outranked.iter().any(|it| it.0 == card.title);
+        if !has_section && !is_empty {
+            details.outranked.push((card.title, card.text));
+        }
+    }
+    if view.hints.sides.last().is_some_and(|it| it.on) {
+        details.paragraphs.push(rich::text(lang, "hint-other-side", &[]));
+    }
+    details.figures = story.and_then(|it| summary_card::of(session, it));
+    details.actions.extend(details.figures.iter().flat_map(|it| actions(source, it)));
+    let screen = session.screen();
+    details.has_faults = screen.sections.has(Section::Restore);
+    details.pace =
+        view.navigation.pace.filter(|_| story.is_some() && screen.is_saved && screen.follows_run);
+    details
+}
+
+fn actions(source: &Source<'_>, figures: &StoryCard) -> Vec<Button> {
+    let (screen, mut actions) = (source.session.screen(), Vec::new());
+    if screen.follows_run || screen.has_timeline {
+        actions.push(source.button("card-again", Msg::Watch(figures.story)));
+    }
+    actions.push(source.button("card-copy", Msg::Copy(figures.plain.clone())));
+    let is_failure = source.run.operations().get(figures.story).is_none();
+    if is_failure && screen.offers(ControlTab::Keys, Section::Links) {
+        let message = Message::Application(ApplicationMsg::Show(true));
+        actions.push(Button::new(word(source.lang, "card-client"), message));
+    }
+    actions
+}

@@ -1,0 +1,256 @@
+//! The cards of a failure: its chapters, its outcome, a partition and lost writes.
+
+use super::sentences::join;
+use super::source::{Draft, Source, button_of};
+use crate::app::numbers::{count_args, grouped};
+use crate::app::simulation::application::view::panel::replay_button;
+use crate::app::simulation::client_side;
+use crate::app::simulation::narration::lost_writes::LostWrites;
+use crate::app::simulation::narration::view::narrator::with_teller;
+use crate::app::simulation::narration::view::{chapter_text, lost_writes};
+use crate::app::view::card::subject::{Status, known_story};
+use crate::app::view::playground::next_message;
+use crate::protocol::internal::bar::{ControlTab, Section};
+use crate::protocol::internal::button::Button;
+use crate::protocol::internal::card::{ActionStyle, Block, CardKind};
+use crate::protocol::msg::Msg;
+use crate::protocol::msg::partition::PartitionMsg;
+use crate::protocol::view::rich::{self, Rich, RichPiece};
+use crate::say::{text, word};
+use crate::shapes::spec::ContainerIx;
+use crate::sim::ContainerState;
+use crate::sim::history::{ClientKind, Outcome};
+use crate::story::tell::Teller;
+use crate::story::{ChapterKind, Fault, Measure, Story, StoryOutcome};
+
+pub(super) fn chapter(
+    source: &Source<'_>,
+    index: usize,
+    nth: usize,
+    status: Status,
+) -> Option<Draft> {
+    let mut story = known_story(source.run, index)?;
+    if story.chapters.get(nth)?.kind == ChapterKind::Silence {
+        story.fault = present_fault(source, &story);
+    }
+    let chapter = story.chapters.get(nth)?;
+    let mut draft = with_teller(source.session, source.run, |teller| {
+        let told = teller.chapter(&story, chapter);
+        let mut draft =
+            Draft::new(CardKind::Chapter, told.title, Rich::of_narration(source.lang, &told.says));
+        let voters = chapter_text::voters_in(teller, &story, chapter.kind);
+        draft.card.block = (!voters.is_empty()).then_some(Block::Voters(voters));
+        draft
+    });
+    if status != Status::Ended && story.fault != Fault::Unreached {
+        draft.add(source.button("pace-next", next_message(source.session)), ActionStyle::Main);
+    } else if story.outcome != StoryOutcome::Spare {
+        add_replay(source, &mut draft);
+    }
+    if chapter.kind == ChapterKind::Silence {
+        describe_unaware_master(source, &story, &mut draft);
+    }
+    describe_restart(source, &story, chapter.kind, &mut draft);
+    draft.story = Some(index);
+    add_partition_controls(source, &mut draft);
+    Some(draft)
+}
+
+/// A node that is silent already can still be frozen or killed, which begins no new story.
+fn present_fault(source: &Source<'_>, story: &Story) -> Fault {
+    match (story.fault, source.run.world().state(story.of)) {
+        (Fault::Died | Fault::Stopped | Fault::Handover, _) => story.fault,
+        (_, ContainerState::Paused) => Fault::Paused,
+        (_, ContainerState::Exited(0)) => Fault::Stopped,
+        (_, ContainerState::Exited(_)) => Fault::Died,
+        _ => story.fault,
+    }
+}
+
+/// A process may run again before it serves. Without its files it is a new node, and the old one stays missing.
+fn describe_restart(source: &Source<'_>, story: &Story, kind: ChapterKind, draft: &mut Draft) {
+    let (world, is_first) = (source.run.world(), kind == ChapterKind::Silence);
+    let is_awaited = is_first || matches!(kind, ChapterKind::Suspected | ChapterKind::Agreed);
+    let id = match world.node(story.of).map(|it| it.cluster()) {
+        _ if !matches!(story.fault, Fault::Died | Fault::Stopped) => return,
+        None if is_awaited && world.state(story.of) == ContainerState::Starting => "card-starting",
+        Some(it) if is_first && it.known() == 1 && it.me().slots().is_empty() => {
+            "card-restarted-empty"
+        }
+        Some(_) if is_first => "card-restarted",
+        _ => return,
+    };
+    let args = [("of", source.run.name_of(story.of).into())];
+    draft.card.title = text(source.lang, id, &args);
+    draft.card.text = rich::text(source.lang, &format!("{id}.says"), &args);
+}
+
+/// A master that is cut off from its replicas with the client accepts writes until its node timeout ends.
+fn describe_unaware_master(source: &Source<'_>, story: &Story, draft: &mut Draft) -> Option<()> {
+    let (run, lang) = (source.run, source.lang);
+    let cut = client_side::partition(run).filter(|it| it.behind == [story.of])?;
+    let (master, replica) = (run.world().node(story.of)?, run.replica_of(story.of)?);
+    let accepts_writes = master.cluster().state_ok() && master.config().min_replicas_to_write == 0;
+    if story.fault != Fault::CutOff || story.slots.is_empty() || !accepts_writes {
+        return None;
+    }
+    let recent =
+        run.world().history().operations().rev().take_while(|it| story.began <= it.started_at);
+    let confirmed: Vec<_> = recent
+        .filter(|it| it.node() == Some(story.of) && it.outcome == Outcome::Acknowledged)
+        .filter(|it| 0 < it.times_applied())
+        .collect();
+    let own = confirmed.iter().find(|it| it.kind != ClientKind::Application);
+    let is_behind = client_side::is_behind(run, &cut, source.session.foreground());
+    let id = match own {
+        Some(_) => "card-still-writes.written",
+        None if is_behind && confirmed.is_empty() => "card-still-writes.says",
+        None => "card-still-writes.others",
+    };
+    let args = [
+        ("of", run.name_of(story.of).into()),
+        ("replica", run.name_of(replica).into()),
+        ("write", own.map(|it| lost_writes::command(it)).unwrap_or_default().into()),
+    ];
+    draft.card.title = text(lang, "card-still-writes", &args);
+    draft.paragraphs.push(std::mem::replace(&mut draft.card.text, rich::text(lang, id, &args)));
+    Some(())
+}
+
+#[inline(never)]
+pub(super) fn outcome(source: &Source<'_>, index: usize) -> Option<Draft> {
+    let story = known_story(source.run, index)?;
+    let mut draft = with_teller(source.session, source.run, |teller| match story.outcome {
+        StoryOutcome::TookOver { by, .. } => took_over(source, teller, &story, by),
+        _ => {
+            let returned = teller.returned(&story).into_iter().map(|it| it.text).collect();
+            let says = join([teller.stuck(&story), returned]);
+            Draft::new(
+                CardKind::Summary,
+                teller.title(&story),
+                Rich::of_narration(source.lang, &says),
+            )
+        }
+    });
+    // In a lesson, finding the remedy may be the task.
+    let offers_help = source.session.screen().follows_run;
+    if let Some(help) =
+        chapter_text::help(source.session, source.run, &story).filter(|_| offers_help)
+    {
+        draft.add(Button::new(help.label, help.msg), ActionStyle::Plain);
+    }
+    add_replay(source, &mut draft);
+    draft.story = Some(index);
+    add_partition_controls(source, &mut draft);
+    Some(draft)
+}
+
+fn took_over(source: &Source<'_>, teller: &Teller<'_>, story: &Story, by: ContainerIx) -> Draft {
+    let (run, lang) = (source.run, source.lang);
+    let mut args = teller.parts(story);
+    let duration = story.settled().unwrap_or(teller.now).micros_since(story.began);
+    args.push(("span", teller.span(duration).into()));
+    let census = run.key_census();
+    let ranges = story.slots.iter().map(|(first, last)| census.range(*first, *last));
+    let [served, unavailable, lost] = ranges
+        .fold([0; 3], |sum, it| [sum[0] + it.served, sum[1] + it.unavailable, sum[2] + it.lost]);
+    let keys = match (served, unavailable + lost) {
+        (0, 0) => text(lang, "card-slots-served", &args),
+        (_, 0) => text(lang, "card-keys-served", &count_args(served)),
+        _ => {
+            let counts = [("served", served), ("unavailable", unavailable), ("lost", lost)];
+            text(
+                lang,
+                "card-keys-counted",
+                &counts.map(|(name, it)| (name, grouped(it as usize).into())),
+            )
+        }
+    };
+    let is_alone = run.replica_of(by).is_none() && story.fault != Fault::Handover;
+    let says = join([keys].into_iter().chain(is_alone.then(|| word(lang, "card-no-replica"))));
+    let mut draft = Draft::new(
+        CardKind::Summary,
+        text(lang, "card-replaced", &args),
+        Rich::of_narration(lang, &says),
+    );
+    let mut timings: Vec<(String, String)> = Vec::new();
+    for number in story.numbers(teller.now) {
+        let id = match number.measure {
+            Measure::Noticed if 0 < number.value => "card-time-noticed",
+            Measure::Agreed => "card-agreed",
+            Measure::Elected if story.voters().is_empty() => "card-took-over",
+            Measure::Elected => "card-time-voted",
+            _ => continue,
+        };
+        let sign = if timings.is_empty() { "" } else { "+" };
+        timings.push((text(lang, id, &args), format!("{sign}{}", teller.span(number.value))));
+    }
+    draft.card.block = Some(Block::Timings(timings));
+    draft
+}
+
+#[inline(never)]
+pub(super) fn lost_writes(source: &Source<'_>) -> Option<Draft> {
+    /// The card names the first writes, and Details more of them.
+    const MAX_NAMED: usize = 2;
+    let (run, lang, lost) = (source.run, source.lang, LostWrites::recent(source.run)?);
+    let args = lost_writes::args(run, &lost, MAX_NAMED);
+    let id = if lost.is_takeover { "card-write-lost.takeover" } else { "card-write-lost.other" };
+    let mut says = rich::text(lang, id, &args);
+    let is_replica = run.world().node(lost.last.node).is_some_and(|it| it.cluster().is_replica());
+    if lost.is_takeover && is_replica && !lost.is_held {
+        says.0.push(RichPiece::Text(format!(" {}", text(lang, "card-write-lost.dropped", &args))));
+    }
+    let mut draft = Draft::new(CardKind::LostWrites, text(lang, "card-write-lost", &args), says);
+    if MAX_NAMED < lost.writes.len() {
+        draft.paragraphs.extend(source.view.hints.lost_writes.clone());
+    }
+    let is_cause = |it: &Story| it.of == lost.last.node && it.began <= lost.last.at;
+    draft.story =
+        run.stories().all().enumerate().filter(|(_, it)| is_cause(it)).map(|it| it.0).next_back();
+    if draft.story.is_some() {
+        add_replay(source, &mut draft);
+    }
+    add_partition_controls(source, &mut draft);
+    Some(draft)
+}
+
+#[inline(never)]
+pub(super) fn partition(source: &Source<'_>) -> Option<Draft> {
+    let note = source.view.partition.as_ref()?;
+    let mut draft = Draft::new(
+        CardKind::Partition,
+        note.title.clone(),
+        Rich::of_narration(source.lang, &note.text),
+    );
+    add_partition_controls(source, &mut draft);
+    Some(draft)
+}
+
+fn add_replay(source: &Source<'_>, draft: &mut Draft) {
+    let is_offered = source.session.screen().offers(ControlTab::Keys, Section::Links);
+    if let Some(choice) = replay_button(source.session).filter(|_| is_offered) {
+        draft.add(button_of(&choice), ActionStyle::Plain);
+    }
+}
+
+/// While the network is split, the client's side matters more than votes and timings.
+fn add_partition_controls(source: &Source<'_>, draft: &mut Draft) {
+    let hints = &source.view.hints;
+    if !hints.sides.is_empty() {
+        draft.card.block = Some(Block::ClientSide);
+    }
+    if !source.session.screen().follows_run {
+        return;
+    }
+    if let Some(write) = &hints.write {
+        draft.add(button_of(write), ActionStyle::Plain);
+    }
+    // The Failures tab has Restore all for this.
+    if source.view.partition.is_some() && !source.session.has_tab(ControlTab::Failures) {
+        draft.add(
+            source.button("line-heal", Msg::Partition(PartitionMsg::Heal)),
+            ActionStyle::Plain,
+        );
+    }
+}

@@ -1,0 +1,177 @@
+//! The cards of added keys, traffic and other changes, and the one before anything has happened.
+
+use super::sentences::{join, split_off};
+use super::source::{Draft, Source};
+use crate::app::controls::keys::view::result_text;
+use crate::app::controls::keys::{DEFAULT_PATTERN, actions};
+use crate::app::session::screen::panel_placement;
+use crate::app::simulation::narration::view::initial_caption::describe_cluster;
+use crate::app::simulation::narration::view::log_sentence;
+use crate::app::view::View;
+use crate::app::{Notice, Session};
+use crate::internal::key_set::KeySet;
+use crate::protocol::internal::Message;
+use crate::protocol::internal::bar::{ControlTab, PanelPlacement, Section};
+use crate::protocol::internal::button::Button;
+use crate::protocol::internal::card::{ActionStyle, CardKind};
+use crate::protocol::internal::keys::KeysMessage;
+use crate::protocol::msg::Msg;
+use crate::protocol::page::Panels;
+use crate::protocol::view::actions::Advice;
+use crate::protocol::view::rich::{self, Rich};
+use crate::say::{text, word};
+use crate::shapes::spec::ContainerIx;
+
+/// The most important fact about the keys, in two sentences.
+fn headline(source: &Source<'_>) -> [String; 2] {
+    let headline = source.view.data.headline.clone();
+    headline.map(|it| [it.lead, it.rest]).unwrap_or_default()
+}
+
+pub(super) fn keys(source: &Source<'_>) -> Option<Draft> {
+    let (lang, progress) = (source.lang, actions::progress(source.run)?);
+    let mut title = Rich::of(&result_text(lang, progress));
+    let mut sentences = Vec::new();
+    let existing = split_off(&mut title, 1).to_text();
+    if !progress.is_running() {
+        sentences.extend(actions::failure_texts(lang, progress).into_iter().chain([existing]));
+        sentences.extend(headline(source).into_iter().filter(|_| progress.failed.is_empty()));
+    }
+    Some(Draft::new(CardKind::Keys, title.to_text(), Rich::of(&join(sentences))))
+}
+
+#[inline(never)]
+pub(super) fn traffic(source: &Source<'_>) -> Draft {
+    let [lead, rest] = headline(source);
+    if actions::traffic(source.run).is_none() {
+        let title = word(source.lang, "card-traffic-off");
+        return Draft::new(CardKind::Traffic, title, Rich::of(&join([lead, rest])));
+    }
+    let mut draft = Draft::new(CardKind::Traffic, lead, Rich::of(&rest));
+    draft
+        .paragraphs
+        .push(Rich::of(&crate::app::controls::keys::view::traffic_note(source.lang, source.run)));
+    Draft { has_live_counts: true, ..draft }
+}
+
+#[inline(never)]
+pub(super) fn removal(source: &Source<'_>, node: ContainerIx) -> Draft {
+    let args = [("who", source.run.name_of(node).into())];
+    let says = rich::text(source.lang, "nodes-removed", &args);
+    Draft::new(CardKind::Change, text(source.lang, "nodes-you-removed", &args), says)
+}
+
+pub(super) fn action(source: &Source<'_>, index: usize) -> Option<Draft> {
+    let title = log_sentence::of(source.lang, source.run, &source.run.log()[index])?;
+    let state = match source.run.key_census().total().total() {
+        0 => describe_cluster(source.lang, source.run),
+        _ => join(headline(source)),
+    };
+    let draft = Draft::new(CardKind::Change, title, Rich::of(&state));
+    Some(Draft { has_live_counts: true, ..draft })
+}
+
+pub(super) fn start(source: &Source<'_>) -> Draft {
+    let Source { session, run, view, lang, .. } = *source;
+    let [lead, rest] = headline(source);
+    let is_serving = 0 < run.world().service().served();
+    if !is_serving || lead.is_empty() {
+        return Draft::new(
+            CardKind::Start,
+            view.top.state.clone(),
+            Rich::of(&describe_cluster(lang, run)),
+        );
+    }
+    let mut draft = Draft::new(CardKind::Start, lead, Rich::of(&rest));
+    let can_add = session.screen().offers(ControlTab::Keys, Section::AddKeys);
+    if can_add
+        && run.key_census().total().total() == 0
+        && let Some(button) = add_keys_button(source)
+    {
+        draft.add(button, ActionStyle::Main);
+    }
+    add_course_offer(source, &mut draft);
+    draft
+}
+
+pub(super) fn add_keys_button(source: &Source<'_>) -> Option<Button> {
+    let keys = KeySet::parse(DEFAULT_PATTERN).ok()?;
+    let label = text(source.lang, "step-add-button", &[("count", u64::from(keys.count()).into())]);
+    let message = Message::Keys(KeysMessage::AddPattern(DEFAULT_PATTERN.into()));
+    Some(Button {
+        commands: actions::add_commands(source.run, &keys),
+        ..Button::new(label, message)
+    })
+}
+
+pub(super) fn add_course_offer(source: &Source<'_>, draft: &mut Draft) {
+    if let Some(offer) = &source.view.course.offer {
+        let button = Button::new(offer.button.label.clone(), offer.button.msg.clone());
+        draft.add(button, ActionStyle::Course);
+    }
+}
+
+/// Why the last press had no effect. Where the card is covered, the notice says it.
+pub(super) fn refusal(source: &Source<'_>) -> Option<Draft> {
+    let session = source.session;
+    let is_refusal = session.notice.iter().any(Notice::is_refusal);
+    let is_covered = panel_placement(session) != PanelPlacement::Column
+        || session.page.dialog.is_some()
+        || session.page.open != Panels::default()
+        || session.drawing.is_some();
+    let text = source.view.notice.as_ref().filter(|_| is_refusal && !is_covered)?;
+    let mut draft =
+        Draft::new(CardKind::Refusal, word(source.lang, "card-refusal"), Rich::of(text));
+    draft.add(source.button("card-back", Msg::Dismiss), ActionStyle::Plain);
+    Some(draft)
+}
+
+/// The card of a lab whose files have not started.
+#[inline(never)]
+pub(super) fn without_run(session: &Session, view: &View) -> Draft {
+    let lang = session.page.lang;
+    let title = word(lang, "card-set-up");
+    match &view.advice {
+        Some(advice) => of_advice(title, advice),
+        None => Draft::new(CardKind::Start, title, Rich::of(&word(lang, "notice-nothing-to-run"))),
+    }
+}
+
+/// Advice on an unfinished setup replaces a card that says less. Returns the card, and what it outranks.
+pub(super) fn or_advice(source: &Source<'_>, mut latest: Draft) -> (Draft, Option<Draft>) {
+    let Some(advice) = &source.view.advice else { return (latest, None) };
+    let has_cluster = 0 < source.run.world().service().served();
+    let title = word(source.lang, if has_cluster { "card-new-server" } else { "card-set-up" });
+    let mut advice = of_advice(title, advice);
+    let is_operation = latest.story.is_some_and(|it| source.run.operations().get(it).is_some());
+    match latest.card.kind {
+        CardKind::Start | CardKind::Change => (advice, None),
+        _ if !has_cluster => (advice, Some(latest)),
+        CardKind::Summary if is_operation => {
+            latest.card.actions.append(&mut advice.card.actions);
+            (latest, None)
+        }
+        _ => (latest, Some(advice)),
+    }
+}
+
+#[inline(never)]
+fn of_advice(title: String, advice: &Advice) -> Draft {
+    let mut draft = Draft::new(CardKind::Start, title, Rich::of(&advice.says));
+    for (index, it) in advice.deeds.iter().enumerate() {
+        let button = Button {
+            label: it.label.clone(),
+            message: it.msg.clone().map(Into::into),
+            reason: if it.msg.is_none() { it.says.clone() } else { String::new() },
+            commands: Vec::from_iter(Some(it.command.clone()).filter(|it| !it.is_empty())),
+            ..Button::default()
+        };
+        draft.add(button, if index == 0 { ActionStyle::Main } else { ActionStyle::Plain });
+        let explanation = Rich::marked(&join([
+            if it.command.is_empty() { String::new() } else { format!("`{}`", it.command) },
+            it.says.clone(),
+        ]));
+        draft.paragraphs.extend(Some(explanation).filter(|it| !it.0.is_empty()));
+    }
+    draft
+}

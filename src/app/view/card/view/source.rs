@@ -1,0 +1,84 @@
+//! What the cards are made from, and a card before it is finished.
+
+use super::sentences;
+use crate::app::Session;
+use crate::app::simulation::run::Run;
+use crate::app::simulation::run::view::server_state::Members;
+use crate::app::view::View;
+use crate::app::view::card::subject::Status;
+use crate::protocol::internal::Message;
+use crate::protocol::internal::button::Button;
+use crate::protocol::internal::card::{ActionStyle, Card, CardAction, CardKind};
+use crate::protocol::view::partition::Choice;
+use crate::protocol::view::rich::Rich;
+use crate::say::{Lang, word};
+
+pub(super) struct Source<'a> {
+    pub(super) session: &'a Session,
+    pub(super) run: &'a Run,
+    pub(super) members: &'a Members<'a>,
+    /// The other parts of the view.
+    pub(super) view: &'a View,
+    pub(super) lang: Lang,
+}
+
+impl Source<'_> {
+    pub(super) fn button(&self, id: &str, message: impl Into<Message>) -> Button {
+        Button::new(word(self.lang, id), message)
+    }
+}
+
+#[derive(Clone)]
+pub(super) struct Draft {
+    pub(super) card: Card,
+    pub(super) status: Status,
+    /// The failure or operation whose figures are in Details.
+    pub(super) story: Option<usize>,
+    /// Further text for Details.
+    pub(super) paragraphs: Vec<Rich>,
+    /// Whether the text has counts that change while time runs.
+    pub(super) has_live_counts: bool,
+}
+
+impl Default for Draft {
+    fn default() -> Draft {
+        Draft::new(CardKind::Start, String::new(), Rich::default())
+    }
+}
+
+impl Draft {
+    pub(super) fn new(kind: CardKind, title: String, text: Rich) -> Draft {
+        let title = title.trim_end_matches('.').to_owned();
+        Draft {
+            card: Card { kind, title, text, ..Card::default() },
+            status: Status::Lasting,
+            story: None,
+            paragraphs: Vec::new(),
+            has_live_counts: false,
+        }
+    }
+
+    pub(super) fn add(&mut self, button: Button, style: ActionStyle) {
+        self.card.actions.push(action(button, style));
+    }
+
+    /// Moves the sentences after the second into Details.
+    pub(super) fn shorten(&mut self) {
+        let rest = sentences::split_off(&mut self.card.text, 2);
+        if !rest.0.is_empty() {
+            self.paragraphs.insert(0, rest);
+        }
+    }
+}
+
+pub(super) fn action(button: Button, style: ActionStyle) -> CardAction {
+    CardAction { button, style, code: String::new() }
+}
+
+pub(super) fn button_of(choice: &Choice) -> Button {
+    Button {
+        label: choice.label.clone(),
+        message: choice.msg.clone().map(Into::into),
+        ..Button::default()
+    }
+}

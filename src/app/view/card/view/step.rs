@@ -1,0 +1,102 @@
+//! The run's card beside a lesson's step: its current event, or what its Details opens.
+
+use super::source::{Draft, Source};
+use super::{describe, details, diagnosis};
+use crate::app::controls::view::node_actions::allows;
+use crate::app::learning::flow::design::shows_board;
+use crate::app::lessons::PartPhase;
+use crate::app::simulation::narration::current_story::NarrationItem;
+use crate::app::view::card::subject::{Candidate, Subject};
+use crate::protocol::internal::bar::Section;
+use crate::protocol::internal::card::{ActionStyle, Block, CardKind, CardPlacement};
+use crate::protocol::msg::Msg;
+use crate::protocol::view::rich::Rich;
+use crate::teach::part_view::{Control, Pace};
+
+/// None where any word about the run would give away an answer.
+#[inline(never)]
+pub(super) fn draw(source: &Source<'_>, candidates: &[Candidate]) -> Option<Draft> {
+    let (session, class) = (source.session, &source.session.class);
+    let mut news = candidates.iter().filter(|it| is_event(source, it));
+    let event = news.find_map(|it| describe(source, *it));
+    let is_exercise =
+        class.at.iter().any(|at| matches!(at.stage, PartPhase::Work | PartPhase::Solved));
+    let has_details = is_exercise && !class.withholds_explanations();
+    if has_details && (session.card_state.shows_details || session.diagnosis.is_requested) {
+        let start = || Some(super::results::start(source));
+        let mut draft = diagnosis::draw(source).or(event).or_else(start)?;
+        draft.card.actions.clear();
+        draft.card.details = Some(details::draw(source, &draft, [].into_iter()));
+        return Some(draft);
+    }
+    // A solved step's own result takes the place of the event, unless that has a comparison.
+    let has_result = session.lesson_state().part().is_some_and(|it| it.rule.is_some())
+        && class.at.iter().any(|at| at.stage == PartPhase::Solved);
+    let compares = |it: &Draft| {
+        matches!(it.card.block, Some(Block::Comparison(_))) && session.sections().has(Section::ModN)
+    };
+    let mut draft = match event.filter(|it| !has_result || compares(it)) {
+        Some(event) => shortened(source, event),
+        None if has_details => Draft::default(),
+        None => return None,
+    };
+    let is_shown = draft.card.kind != CardKind::Start;
+    draft.card.placement = if is_shown { CardPlacement::InStep } else { CardPlacement::BehindStep };
+    draft.card.has_details_link = has_details && !shows_board(session);
+    Some(draft)
+}
+
+/// Whether the step may report this subject. Its own setup is no news, except for a partition that still exists.
+fn is_event(source: &Source<'_>, candidate: &Candidate) -> bool {
+    let class = &source.session.class;
+    let Some(at) = &class.at else { return false };
+    let is_acting = matches!(at.stage, PartPhase::Watch(_) | PartPhase::Work | PartPhase::Solved);
+    let is_new = at.begin().is_some_and(|begin| begin.at < candidate.at);
+    let is_watching = matches!(at.stage, PartPhase::Watch(_));
+    let is_reported = match candidate.subject {
+        Subject::Partition => return is_acting && source.session.screen().has_node_menu,
+        Subject::Chapter { .. } => !class.hides_replicas(),
+        // A summary has the figures that a graded question may ask for.
+        _ if class.has_graded_questions() => false,
+        Subject::Outcome { .. } | Subject::LostWrites => !class.hides_replicas(),
+        Subject::Operation { .. } => !class.ignores_operations(),
+        // A form and the prompt show their own replies.
+        Subject::Keys => source.session.sections().has(Section::AddKeys),
+        Subject::Traffic => source.session.sections().has(Section::Traffic),
+        Subject::Removal(_) | Subject::Action(_) => {
+            let screen = source.session.screen();
+            !is_watching && (screen.has_bar() || screen.has_node_menu) && !class.hides_replicas()
+        }
+        Subject::Start => false,
+    };
+    is_acting && is_new && is_reported && !class.is_asking() && !shows_board(source.session)
+}
+
+/// The step's own text comes first, so the event keeps only what its pace narrates and what the task needs.
+fn shortened(source: &Source<'_>, mut draft: Draft) -> Draft {
+    let (session, pace) = (source.session, source.session.class.pace());
+    draft.shorten();
+    let card = &mut draft.card;
+    let is_told = match card.kind {
+        CardKind::Chapter | CardKind::Summary => pace.is_none_or(Pace::is_narrated),
+        CardKind::Change | CardKind::Partition => false,
+        _ => true,
+    };
+    if !is_told {
+        card.text = Rich::default();
+    }
+    card.block.take_if(|block| match block {
+        Block::Voters(_) => !is_told,
+        Block::Comparison(_) => !session.sections().has(Section::ModN),
+        Block::ClientSide if session.class.allows(Control::Pins) => true,
+        Block::ClientSide => {
+            !allows(session, Section::CutNetwork) || !session.screen().has_node_menu
+        }
+        _ => true,
+    });
+    card.actions.retain(|it| !it.style.is_main());
+    if pace == Some(Pace::Step) && matches!(session.side_card(), Some(NarrationItem::Chapter(..))) {
+        draft.add(source.button("lesson-skip-ahead", Msg::Continue), ActionStyle::Main);
+    }
+    draft
+}

@@ -1,0 +1,128 @@
+//! The card of a tour. It gives way when the user does something that the tour did not ask for.
+
+use super::results::{add_course_offer, add_keys_button};
+use super::source::{Draft, Source, action};
+use crate::app::controls::keys::actions;
+use crate::app::lessons::first_steps::TourStep;
+use crate::app::view::card::subject::Status;
+use crate::app::view::playground::next_message;
+use crate::protocol::internal::button::Button;
+use crate::protocol::internal::card::{ActionStyle, Block, CardAction, CardKind};
+use crate::protocol::msg::Msg;
+use crate::protocol::page::Dialog;
+use crate::protocol::view::steps::{Step, StepButton, StepStatus, StepsView};
+use crate::say::word;
+
+/// `latest` is the card without the tour.
+pub(super) fn draw(source: &Source<'_>, latest: &Draft) -> Option<Draft> {
+    let session = source.session;
+    let tour = source.view.steps.as_ref()?;
+    if !session.screen().has_text || session.what_if.watching.is_some() {
+        return None;
+    }
+    let current = tour.steps.iter().find(|it| it.stands == StepStatus::Current);
+    let mut draft = match session.lab_tour() {
+        Some(_) => of_lab(source, tour, current, latest),
+        None => first_tour(source, tour, current, latest),
+    }
+    .or_else(|| session.card_state.is_tour_requested.then(|| step(source, tour, current)))?;
+    draft.card.is_tour = true;
+    if !tour.done {
+        draft.card.label.clone_from(&tour.nth);
+        // Offer the course here, because a learner who left the tour for the course comes back to this card.
+        let has_offer = draft.card.actions.iter().any(|it| it.style == ActionStyle::Course);
+        if !has_offer && session.class.progress.course_position().is_some() {
+            add_course_offer(source, &mut draft);
+        }
+        return Some(draft);
+    }
+    // The last chapter is still being read.
+    if draft.card.kind == CardKind::Chapter {
+        return Some(draft);
+    }
+    if draft.card.kind != CardKind::TourStep {
+        draft.card.label = word(source.lang, "steps-finished");
+    }
+    if session.screen().has_site_links {
+        let course = source.button("steps-course", Msg::Dialog(Some(Dialog::Lessons)));
+        draft.card.actions.insert(0, action(course, ActionStyle::Main));
+    }
+    Some(draft)
+}
+
+/// Add keys, kill a master, and watch. Nobody has started it in a run that another person shared.
+fn first_tour(
+    source: &Source<'_>,
+    tour: &StepsView,
+    current: Option<&Step>,
+    latest: &Draft,
+) -> Option<Draft> {
+    let run = Some(source.run).filter(|_| source.session.guest.is_none())?;
+    let is_failure = latest.story.is_some_and(|it| run.operations().get(it).is_none());
+    let has_failed_writes = actions::progress(run).is_some_and(|it| !it.failed.is_empty());
+    match (TourStep::of(run)?, latest.card.kind) {
+        (TourStep::Watch(_), CardKind::Chapter)
+        | (TourStep::Done { .. }, CardKind::Chapter | CardKind::Summary) => {
+            Some(latest.clone()).filter(|_| is_failure)
+        }
+        // The new master serves, but some of the others have yet to hear of it.
+        (TourStep::Watch(_), CardKind::Summary) if is_failure => {
+            let next = source.button("pace-next", next_message(source.session));
+            let mut draft = latest.clone();
+            draft.card.actions.insert(0, action(next, ActionStyle::Main));
+            Some(draft)
+        }
+        (TourStep::Watch(_) | TourStep::Done { .. }, _) => None,
+        (_, CardKind::Start) => Some(step(source, tour, current)),
+        (_, CardKind::Keys) if !has_failed_writes => {
+            let mut draft = step(source, tour, current);
+            draft.card.title.clone_from(&latest.card.title);
+            draft.paragraphs.push(latest.card.text.clone());
+            Some(draft)
+        }
+        _ => None,
+    }
+}
+
+/// The steps of a built-in lab, which go on through failures and outages.
+#[inline(never)]
+fn of_lab(
+    source: &Source<'_>,
+    tour: &StepsView,
+    current: Option<&Step>,
+    latest: &Draft,
+) -> Option<Draft> {
+    let is_failure = latest.story.is_some_and(|it| source.run.operations().get(it).is_none());
+    let is_expected = match latest.card.kind {
+        CardKind::Start => true,
+        CardKind::Change => tour.goes_on,
+        CardKind::Summary if tour.done => latest.status != Status::Ended,
+        CardKind::Chapter | CardKind::Summary => tour.goes_on && is_failure,
+        _ => false,
+    };
+    if latest.status == Status::Running {
+        return Some(latest.clone()).filter(|_| is_expected && !tour.done);
+    }
+    is_expected.then(|| Draft { story: latest.story, ..step(source, tour, current) })
+}
+
+fn step(source: &Source<'_>, tour: &StepsView, current: Option<&Step>) -> Draft {
+    let title = current.map_or_else(|| word(source.lang, "steps-finished"), |it| it.title.clone());
+    let mut draft = Draft::new(CardKind::TourStep, title, tour.says.clone());
+    let Some(current) = current else { return draft };
+    draft.card.block = (!current.says.is_empty()).then(|| Block::Paragraph(current.says.clone()));
+    if source.session.lab_tour().is_none() && TourStep::of(source.run) == Some(TourStep::AddKeys) {
+        add_keys_button(source).into_iter().for_each(|it| draft.add(it, ActionStyle::Main));
+    } else {
+        draft.card.actions.extend(current.button.clone().map(step_action));
+    }
+    if !tour.news {
+        add_course_offer(source, &mut draft);
+    }
+    draft
+}
+
+fn step_action(StepButton { label, code, msg, danger }: StepButton) -> CardAction {
+    let style = if danger { ActionStyle::Danger } else { ActionStyle::Main };
+    CardAction { button: Button::new(label, msg), style, code }
+}

@@ -1,0 +1,141 @@
+//! The dialog in which a moment goes into an article: what can be chosen, how it will look, what to paste.
+
+pub use slotlab_protocol::view::embed::EmbedView;
+
+use super::embed_snippets;
+use super::embed_snippets::Embedded;
+use crate::app::Session;
+use crate::app::labs::sharing::embed_options::{AUTO_HEIGHT, EmbedMsg, Embedding, LoadWhen};
+use crate::app::links;
+use crate::protocol::article::{Article, Control};
+use crate::protocol::internal::Message;
+use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::internal::button::Button;
+use crate::protocol::msg::Msg;
+use crate::protocol::page::{Dialog, Theme, Topic};
+use crate::protocol::view::partition::Choice;
+use crate::protocol::view::stage::Stage;
+use crate::say::{Lang, word};
+
+/// The dialog, if it is open.
+pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
+    let (lang, address) = (session.page.lang, &session.page.address);
+    let chosen =
+        session.embedding.as_ref().filter(|_| session.page.dialog == Some(Dialog::Embed))?;
+    let (link, wanted) = (&session.share.as_ref()?.link, &chosen.article);
+    let embedded = Embedded::new(session, chosen, link, stage);
+    let free = wanted.lesson.is_empty();
+    let topic = embed_snippets::topic(session, wanted);
+    let too_long = if topic == Topic::Build && session.builder.shared_address().is_none() {
+        Some("embed-output-too-long")
+    } else {
+        (free && !session.share_fits_in_link()).then_some("embed-too-long")
+    };
+    let fits = too_long.is_none();
+    let lessons = session.class.library().iter().filter(|_| !free);
+    let one_file = links::is_file(&session.page) || address.ends_with("slotlab.html");
+    let only_here = links::is_local_address(address).then_some("embed-only-here");
+    Some(EmbedView {
+        preview: (fits && !one_file).then(|| embedded.preview()),
+        height: embedded.height,
+        rows: rows(session, chosen, embedded.launch),
+        shows: shows(lang, wanted, topic),
+        lessons: lessons
+            .map(|own| (own.id.clone(), own.title.clone(), own.id == wanted.lesson))
+            .collect(),
+        task: free.then(|| wanted.task.clone()),
+        ways: if fits {
+            embed_snippets::platform_snippets(session, &embedded, link)
+        } else {
+            Vec::new()
+        },
+        warning: too_long.or(only_here).map(|id| word(lang, id)),
+        moves: session.has_failure_to_animate(),
+    })
+}
+
+/// A switch for each tab, while the embed has the bar. The last tab cannot be left out.
+pub(crate) fn tabs(session: &Session) -> Vec<Button> {
+    let chosen = session.embedding.as_ref().filter(|_| session.page.dialog == Some(Dialog::Embed));
+    let shown = chosen.map(|it| embed_snippets::tabs(session, &it.article)).unwrap_or_default();
+    let switch = |tab: ControlTab| {
+        let (lang, is_last) = (session.page.lang, shown == [tab]);
+        Button {
+            label: word(lang, tab.label()),
+            message: (!is_last).then_some(Message::ToggleEmbedTab(tab)),
+            is_on: shown.contains(&tab),
+            reason: if is_last { word(lang, "embed-last-tab") } else { String::new() },
+            ..Button::default()
+        }
+    };
+    ControlTab::ALL.into_iter().filter(|_| !shown.is_empty()).map(switch).collect()
+}
+
+fn choice(label: String, pick: EmbedMsg, on: bool) -> Choice {
+    Choice { label, msg: Some(Msg::Embed(pick)), on }
+}
+
+fn rows(session: &Session, chosen: &Embedding, launch: LoadWhen) -> Vec<(String, Vec<Choice>)> {
+    let say = |id: &str| word(session.page.lang, id);
+    let Article { at, lesson, lang, theme, .. } = &chosen.article;
+    let class = &session.class;
+    let offered = class.at.as_ref().and_then(|at| class.library().iter().find(|it| it.id == at.id));
+    let offered = class.named(lesson).or(offered).or(class.library().first());
+    let mut begins = vec![
+        choice(say("embed-moment"), EmbedMsg::Moment, at.is_empty() && lesson.is_empty()),
+        choice(say("embed-beginning"), EmbedMsg::Beginning, !at.is_empty()),
+    ];
+    begins.extend(offered.map(|own| {
+        choice(say("embed-lesson"), EmbedMsg::Lesson(own.id.clone()), !lesson.is_empty())
+    }));
+    let launches = [
+        ("embed-click", LoadWhen::Click),
+        ("embed-seen", LoadWhen::Seen),
+        ("embed-now", LoadWhen::Now),
+    ]
+    .map(|(id, own)| choice(say(id), EmbedMsg::Launch(own), own == launch));
+    let heights = [AUTO_HEIGHT, 300, 360, 420, 480, 600].map(|own| {
+        let label = if own == AUTO_HEIGHT { say("embed-height-auto") } else { own.to_string() };
+        choice(label, EmbedMsg::Height(own), own == chosen.height)
+    });
+    let langs = [
+        ("embed-readers", None),
+        ("embed-english", Some(Lang::En)),
+        ("embed-korean", Some(Lang::Ko)),
+    ]
+    .map(|(id, own)| choice(say(id), EmbedMsg::Lang(own), own == *lang));
+    let themes = [
+        ("embed-readers", None),
+        ("embed-light", Some(Theme::Light)),
+        ("embed-dark", Some(Theme::Dark)),
+    ]
+    .map(|(id, own)| choice(say(id), EmbedMsg::Theme(own), own == *theme));
+    vec![
+        (say("embed-begins"), begins),
+        (say("embed-starts"), launches.into()),
+        (say("embed-height"), heights.into()),
+        (say("embed-language"), langs.into()),
+        (say("embed-theme"), themes.into()),
+    ]
+}
+
+fn shows(lang: Lang, wanted: &Article, topic: Topic) -> Vec<Choice> {
+    let control = |control| {
+        let id = match control {
+            Control::Bar => "embed-bar",
+            Control::Tools => "embed-tools",
+            Control::Time => "embed-time",
+            Control::Prompt => "embed-prompt",
+        };
+        choice(word(lang, id), EmbedMsg::Control(control), !wanted.without.contains(&control))
+    };
+    let mut all: Vec<Choice> = Control::ALL.map(control).into();
+    if wanted.lesson.is_empty() && topic == Topic::Failover {
+        all.push(choice(word(lang, "embed-story"), EmbedMsg::Story, !wanted.ring_alone));
+        all.extend(
+            (!wanted.ring_alone && wanted.at.is_empty())
+                .then(|| choice(word(lang, "embed-steps"), EmbedMsg::Steps, wanted.steps)),
+        );
+    }
+    all
+}

@@ -1,0 +1,291 @@
+//! Ways into an article: what its author pastes, by the place where they write. Each place lets in something else, so
+//! each has its own way, and a sentence that says which.
+
+#[doc(hidden)]
+pub use slotlab_protocol::view::article::First;
+pub use slotlab_protocol::view::article::{PICTURE, Snippet, SnippetPreparation};
+
+use crate::app::Session;
+use crate::app::address::{Audience, RING_WITH_TEXT};
+use crate::app::labs::editor::SEED;
+use crate::app::labs::sharing::embed_options::{AUTO_HEIGHT, Embedding, LoadWhen};
+use crate::app::labs::sharing::view::poster;
+use crate::compose::labs;
+use crate::protocol::article::{Article, Control};
+use crate::protocol::internal::bar::ControlTab;
+use crate::protocol::page::{StageKind, Topic};
+use crate::protocol::view::reel::STAGE;
+use crate::protocol::view::stage::Stage;
+use crate::say::word;
+
+/// What a place lets in.
+#[derive(Clone, Copy, Debug)]
+enum EmbedMethod {
+    /// HTML with a script.
+    Element,
+    /// A frame.
+    Frame,
+    /// An address, which it frames itself.
+    Address,
+    /// A pen of CodePen, written like this. Pens may hold frames.
+    Pen(&'static str),
+    /// Pictures with a link.
+    Picture,
+}
+
+/// The platforms: name, message ID of the instructions, and accepted content.
+const PLATFORMS: [(&str, &str, EmbedMethod); 12] = [
+    ("HTML", "article-html", EmbedMethod::Element),
+    ("Hugo", "article-hugo", EmbedMethod::Element),
+    ("Docusaurus", "article-markdown", EmbedMethod::Element),
+    ("MkDocs", "article-markdown", EmbedMethod::Element),
+    ("Jekyll", "article-markdown", EmbedMethod::Element),
+    ("iframe", "article-frame", EmbedMethod::Frame),
+    ("Notion", "article-notion", EmbedMethod::Address),
+    (
+        "Velog",
+        "article-velog",
+        EmbedMethod::Pen("<iframe src=\"https://codepen.io/YOU/embed/PEN\"></iframe>"),
+    ),
+    ("Tistory", "article-tistory", EmbedMethod::Element),
+    ("Medium", "article-medium", EmbedMethod::Pen("https://codepen.io/YOU/pen/PEN")),
+    ("DEV", "article-dev", EmbedMethod::Pen("{% codepen https://codepen.io/YOU/pen/PEN %}")),
+    ("GitHub", "article-github", EmbedMethod::Picture),
+];
+
+/// The tabs of the embed. It has none without the controls, and a lesson chooses its own.
+pub(crate) fn tabs(session: &Session, article: &Article) -> Vec<ControlTab> {
+    let has_bar = article.lesson.is_empty() && !article.without.contains(&Control::Tools);
+    ControlTab::ALL
+        .into_iter()
+        .filter(|it| has_bar && !session.omitted_embed_tabs.has(*it))
+        .collect()
+}
+
+/// What is embedded, as both an element and an address say it.
+pub(crate) struct Embedded<'a> {
+    /// Where Slotlab is, without a slash at its end.
+    home: &'a str,
+    /// The run from the `#` on, unless a name says as much.
+    run: &'a str,
+    options: Vec<(&'static str, String)>,
+    pub(crate) launch: LoadWhen,
+    /// In pixels. A plain frame needs one even if the element sizes itself.
+    pub(crate) height: u32,
+    sizes_itself: bool,
+}
+
+impl<'a> Embedded<'a> {
+    /// The moment with this link. A lab in which nothing was done is named; anything else is in its link.
+    pub(crate) fn new(
+        session: &'a Session,
+        chosen: &Embedding,
+        link: &'a str,
+        stage: &Stage,
+    ) -> Embedded<'a> {
+        let article = &chosen.article;
+        let free = article.lesson.is_empty();
+        let untouched = free && session.run.as_ref().is_some_and(|run| run.user_actions() == 0);
+        let ready = labs::find_unmodified(session.bench.files())
+            .filter(|_| untouched)
+            .map(|ready| ready.name);
+        let shown = Control::ALL.into_iter().filter(|control| !article.without.contains(control));
+        let shown = shown.map(Control::name).collect::<Vec<_>>().join(",");
+        let controls = if shown.is_empty() { "none" } else { &shown };
+        let first = || {
+            let reader = session.for_reader(article, free.then_some(link), STAGE);
+            reader
+                .map(|reader| poster::of(&crate::app::view::of(&reader).stage))
+                .unwrap_or_default()
+        };
+        let seed = ready.and(session.run.as_ref()).map(|run| run.world().seed().0);
+        let seed = seed.filter(|seed| *seed != SEED).map(|seed| seed.to_string());
+        let screen = screen(session, article);
+        let sketch = match ready.filter(|_| seed.is_none()) {
+            Some(_) => String::new(),
+            None if !shows_ring(&screen) => String::new(),
+            None if free && article.at.is_empty() => poster::of(stage),
+            None => chosen.first_sketch.get_or_init(first).clone(),
+        };
+        let has_picture = shows_ring(&screen) && (ready.is_some() || !sketch.is_empty());
+        let content: [(_, Option<&str>); 4] = [
+            ("lab", ready),
+            ("seed", seed.as_deref()),
+            ("lesson", Some(&article.lesson)),
+            ("at", ready.is_none().then_some(&article.at)),
+        ];
+        let tabs: Vec<&str> = tabs(session, article).into_iter().map(ControlTab::name).collect();
+        let tabs = (tabs.len() < ControlTab::ALL.len()).then(|| tabs.join(","));
+        let look: [(_, Option<&str>); 7] = [
+            ("controls", (!article.without.is_empty()).then_some(controls)),
+            ("tabs", tabs.as_deref()),
+            ("steps", (free && !article.steps).then_some("no")),
+            ("task", free.then_some(article.task.trim())),
+            ("lang", article.lang.map(|lang| lang.tag())),
+            ("theme", article.theme.map(|theme| theme.name())),
+            ("sketch", Some(&sketch)),
+        ];
+        Embedded {
+            home: session.page.address.rsplit_once('/').map_or("", |(home, _)| home),
+            run: if free && ready.is_none() { link } else { "" },
+            options: [non_empty_options(&content), screen, non_empty_options(&look)].concat(),
+            launch: chosen.launch.unwrap_or(if has_picture {
+                LoadWhen::Click
+            } else {
+                LoadWhen::Seen
+            }),
+            height: frame_height(session, chosen),
+            sizes_itself: chosen.height == AUTO_HEIGHT,
+        }
+    }
+
+    fn start(&self) -> &'static str {
+        match self.launch {
+            LoadWhen::Click => "click",
+            LoadWhen::Seen => "seen",
+            LoadWhen::Now => "now",
+        }
+    }
+
+    /// The address of a frame that shows it at once.
+    pub(crate) fn preview(&self) -> String {
+        // A sketch follows the size of the window, and a preview shall not start anew for that.
+        let options = self.options.iter().filter(|(name, _)| *name != "sketch").cloned();
+        let height = self.sizes_itself.then(|| ("height", "auto".to_owned()));
+        Embedded { options: options.chain(height).collect(), ..*self }.address("now")
+    }
+
+    /// The address of its frame, which starts like this.
+    fn address(&self, start: &str) -> String {
+        let options =
+            self.options.iter().map(|(name, value)| format!("&{name}={}", url_encode(value)));
+        format!("{}/?embed{}&start={start}{}", self.home, options.collect::<String>(), self.run)
+    }
+
+    fn element(&self) -> String {
+        let (Embedded { home, run, height, .. }, start) = (self, self.start());
+        let run = (!run.is_empty()).then(|| ("run", (*run).to_owned()));
+        let height =
+            if self.sizes_itself { String::new() } else { format!(" height=\"{height}\"") };
+        let options = self.options.iter().chain(&run);
+        let options: String = options
+            .map(|(name, value)| format!(" {}=\"{}\"", attribute(name), escape_html(value)))
+            .collect();
+        format!(
+            "<script src=\"{home}/embed.js\" async></script>\
+             <slotlab-lab home=\"{home}/\"{height} start=\"{start}\"{options}></slotlab-lab>"
+        )
+    }
+}
+
+/// The options that have a value.
+fn non_empty_options(options: &[(&'static str, Option<&str>)]) -> Vec<(&'static str, String)> {
+    let all = options.iter().map(|(name, value)| (*name, value.unwrap_or_default().to_owned()));
+    all.filter(|(_, value)| !value.is_empty()).collect()
+}
+
+/// The topic that the reader starts in. A replay and a lesson show the cluster.
+pub(crate) fn topic(session: &Session, article: &Article) -> Topic {
+    let is_this_moment = article.lesson.is_empty() && article.at.is_empty();
+    if is_this_moment { session.navigation.topic } else { Topic::Failover }
+}
+
+/// The options that open the author's screen.
+fn screen(session: &Session, article: &Article) -> Vec<(&'static str, String)> {
+    let (topic, ring) = (topic(session, article), ("view", StageKind::Ring.name().to_owned()));
+    if !article.lesson.is_empty() {
+        return Vec::new();
+    }
+    if topic == Topic::Failover && article.ring_alone {
+        return vec![ring];
+    }
+    let mut pairs = session.address_pairs(Audience::Others);
+    if !article.at.is_empty() {
+        pairs.retain(|(name, _)| *name == "view" && topic == session.navigation.topic);
+    }
+    if let Some((_, view)) = pairs.iter_mut().find(|pair| **pair == ring) {
+        *view = RING_WITH_TEXT.into();
+    }
+    pairs
+}
+
+/// Whether these options open the cluster's ring, the only screen that a sketch can show.
+fn shows_ring(screen: &[(&str, String)]) -> bool {
+    screen.iter().all(|(name, value)| match *name {
+        "topic" => false,
+        "view" => [StageKind::Ring.name(), RING_WITH_TEXT].contains(&value.as_str()),
+        _ => true,
+    })
+}
+
+fn frame_height(session: &Session, chosen: &Embedding) -> u32 {
+    match chosen.height {
+        AUTO_HEIGHT if !chosen.article.lesson.is_empty() => 600,
+        AUTO_HEIGHT if topic(session, &chosen.article) == Topic::Failover => 520,
+        AUTO_HEIGHT => 900,
+        height => height,
+    }
+}
+
+/// The element's attribute for an option. Vue and React reserve `key`, and `timeout` is that of the API's requests.
+fn attribute(option: &str) -> &str {
+    match option {
+        "key" => "data-key",
+        "timeout" => "node-timeout",
+        _ => option,
+    }
+}
+
+fn url_encode(text: &str) -> String {
+    let written = |byte: u8| match byte {
+        b' ' => "+".to_owned(),
+        _ if byte.is_ascii_alphanumeric() || b"-.,_".contains(&byte) => char::from(byte).into(),
+        _ => format!("%{byte:02X}"),
+    };
+    text.bytes().map(written).collect()
+}
+
+fn escape_html(text: &str) -> String {
+    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('\n', "&#10;")
+}
+
+/// The snippet for each platform. A picture links to `link`.
+pub(crate) fn platform_snippets(
+    session: &Session,
+    embedded: &Embedded<'_>,
+    link: &str,
+) -> Vec<Snippet> {
+    let (home, framed) = (embedded.home, embedded.address(embedded.start()));
+    // Some sites reset every frame's height in their CSS, and others remove `style`.
+    let frame = |height: &str, unit: &str| {
+        let address = escape_html(&framed);
+        format!(
+            "<iframe width=\"100%\" height=\"{height}\" style=\"height: {height}{unit}\" loading=\"lazy\" title=\"Redis Cluster\" src=\"{address}\"></iframe>"
+        )
+    };
+    let way = |(place, how, takes): (&'static str, &str, EmbedMethod)| {
+        let (code, first) = match takes {
+            EmbedMethod::Element => (embedded.element(), SnippetPreparation::Nothing),
+            EmbedMethod::Frame => {
+                (frame(&embedded.height.to_string(), "px"), SnippetPreparation::Nothing)
+            }
+            EmbedMethod::Address => (framed.clone(), SnippetPreparation::Nothing),
+            EmbedMethod::Pen(code) => {
+                (code.to_owned(), SnippetPreparation::Pen(pen(&frame("100%", ""))))
+            }
+            EmbedMethod::Picture => {
+                let code = format!("[![Redis Cluster]({PICTURE}.svg)]({home}/{link})");
+                (code, SnippetPreparation::Picture(session.has_failure_to_animate()))
+            }
+        };
+        Snippet { place, how: word(session.page.lang, how), code, first }
+    };
+    PLATFORMS.map(way).into()
+}
+
+/// What CodePen is told to open: the frame alone, as large as the pen.
+fn pen(frame: &str) -> String {
+    let css = "html, body { height: 100%; margin: 0 } iframe { display: block; border: 0 }";
+    serde_json::json!({ "title": "Redis Cluster", "html": frame, "css": css, "editors": "100" })
+        .to_string()
+}

@@ -1,0 +1,51 @@
+//! The open topic and view, the page's address, and which parts of the page are visible.
+
+use crate::app::Session;
+use crate::app::address::TEACHERS;
+use crate::app::lessons::PartPhase;
+use crate::app::picture::navigation::panel_layout;
+use crate::protocol::msg::speed::PlaybackSpeed;
+use crate::protocol::page::{Dialog, Topic};
+use crate::protocol::view::navigation::NavigationView;
+
+pub(crate) fn draw(session: &Session) -> NavigationView {
+    let (state, screen) = (&session.navigation, session.screen());
+    let (tabs, front) = session.side_tabs();
+    let is_untouched =
+        session.run.as_ref().is_none_or(|run| run.timeline().horizon() <= run.zero());
+    let reads_lesson = session.class.at.as_ref().is_some_and(|at| at.stage != PartPhase::Work);
+    NavigationView {
+        topic: state.topic,
+        view: session.stage_kind(),
+        is_text: state.is_text,
+        has_topics: screen.has_site_links || state.was_requested,
+        has_views: screen.has_views,
+        hides_time: match state.topic {
+            Topic::Failover => false,
+            Topic::Build => true,
+            // The timeline is only needed to bring back a cluster that is down.
+            Topic::WhatIf => !session.what_if.lacks_cluster(),
+            _ => is_untouched && !session.playback.playing,
+        },
+        hides_tools: reads_lesson && session.page.is_tight(),
+        query: query(session),
+        pace: (session.playback.tempo == PlaybackSpeed::Auto).then_some(session.playback.pace),
+        panel_layout: panel_layout(&session.page, &session.side_panels()),
+        tabs,
+        front,
+        servers: crate::app::view::server_control::draw(session),
+    }
+}
+
+/// A lesson or a topic keeps its address behind the teacher's dialog.
+fn query(session: &Session) -> String {
+    let query = crate::app::lessons::view::steps::address(session)
+        .map_or_else(|| session.page_address(), |it| it + &session.pins.query('&'));
+    let edits_feedback = session.desk.feedback.is_editing();
+    if query == session.pins.query('?')
+        && (edits_feedback || session.page.dialog == Some(Dialog::Desk))
+    {
+        return format!("?{TEACHERS}{}", session.pins.query('&'));
+    }
+    query
+}

@@ -1,0 +1,39 @@
+//! The nearest right word to a wrong one.
+
+/// The word that is fewest changes of a letter away, if these are few.
+pub(super) fn nearest<'a>(
+    found: &str,
+    known: impl IntoIterator<Item = &'a str>,
+) -> Option<&'a str> {
+    let far = |word: &str| edit_distance(&found.to_lowercase(), &word.to_lowercase());
+    let best = known.into_iter().map(|word| (far(word), word)).min_by_key(|(far, _)| *far)?;
+    (best.0 <= found.chars().count().div_ceil(3).max(1)).then_some(best.1)
+}
+
+/// The Levenshtein distance between two words.
+fn edit_distance(from: &str, to: &str) -> usize {
+    let to: Vec<char> = to.chars().collect();
+    let mut row: Vec<usize> = (0..=to.len()).collect();
+    for (nth, letter) in from.chars().enumerate() {
+        let mut corner = std::mem::replace(&mut row[0], nth + 1);
+        for at in 0..to.len() {
+            let replaced = corner + usize::from(letter != to[at]);
+            corner = row[at + 1];
+            row[at + 1] = replaced.min(corner + 1).min(row[at] + 1);
+        }
+    }
+    row[to.len()]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::nearest;
+
+    #[test]
+    fn a_slip_finds_its_word_and_another_word_finds_none() {
+        let known = ["serves", "slots_served", "master_of"];
+        assert_eq!(nearest("serve", known), Some("serves"));
+        assert_eq!(nearest("masterof", known), Some("master_of"));
+        assert_eq!(nearest("weather", known), None);
+    }
+}

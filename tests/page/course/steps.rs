@@ -1,0 +1,211 @@
+//! Tests the course's steps with the playground's controls: a solved step keeps its result, and the learner's pace does
+//! not affect it.
+
+use super::{Tab, steps};
+use crate::tab::assert_has;
+use slotlab::internal::page;
+use slotlab::protocol::internal::Message;
+use slotlab::protocol::internal::failures::FailuresMessage;
+use slotlab::protocol::internal::keys::KeysMessage;
+use slotlab::protocol::internal::lesson_controls::LessonControlsView;
+use slotlab::protocol::internal::nodes::{NodesMessage, Role};
+use slotlab::protocol::internal::pins::PinsMessage;
+use slotlab::protocol::msg::course::CourseMsg;
+use slotlab::session::Msg;
+use slotlab::session::class::{ClassMsg, PartPhase};
+use slotlab::shapes::spec::ContainerIx;
+use slotlab::sim::Action;
+use slotlab::teach::loose_line;
+use slotlab::view;
+use slotlab::view::class::TaskView;
+
+impl Tab {
+    pub(super) fn controls(&self) -> LessonControlsView {
+        page::view(&self.session).lesson_controls.expect("a step is open")
+    }
+    pub(super) fn run(&mut self, lines: &[&str]) {
+        lines.iter().for_each(|line| self.class(ClassMsg::Do(loose_line(line))));
+    }
+    fn server(&self, name: &str) -> ContainerIx {
+        let run = self.session.run.as_ref().expect("it runs");
+        *run.servers().iter().find(|ix| run.name_of(**ix) == name).expect(name)
+    }
+    fn kill(&mut self, name: &str) {
+        self.send(Msg::Act(Action::KillProcess(self.server(name))));
+    }
+    /// Lets seconds of wall time pass.
+    fn idle(&mut self, seconds: u64) {
+        self.browser.wait(&mut self.session, seconds);
+    }
+    /// Presses Write or Read, and returns the reply.
+    fn pin(&mut self, message: PinsMessage) -> String {
+        self.dispatch(Message::Pins(message));
+        page::view(&self.session).pins.expect("keys are pinned").reply
+    }
+    /// The phase, the result and the rule.
+    fn result(&self) -> String {
+        let after = view::of(&self.session).class.expect("a step is open").after;
+        format!("{:?} {after:?} {:?}", self.phase().eq(&PartPhase::Solved), self.controls().summary)
+    }
+}
+
+#[test]
+fn every_step_has_a_rule_and_a_command_and_keeps_its_result() {
+    let mut forms = 0;
+    for step in steps() {
+        let mut tab = Tab::at(&step);
+        forms += usize::from(page::view(&tab.session).lesson_input.is_some());
+        assert!(tab.controls().summary.is_none() && tab.controls().score.is_none(), "{step}");
+        if let Some(TaskView::Work { goals, .. }) = view::of(&tab.session).class.map(|it| it.body) {
+            assert!(goals.iter().all(|it| it.miss.is_empty()), "{step}");
+        }
+        tab.answer();
+        assert!(tab.controls().summary.is_some() && !tab.controls().commands.is_empty(), "{step}");
+        let result = tab.result();
+        assert!(!result.contains('?'), "{step}: {result}");
+        tab.class(ClassMsg::Next);
+        if tab.session.page.dialog.is_none() {
+            tab.send(view::of(&tab.session).class.and_then(|it| it.back).expect("Previous").msg);
+            assert_eq!(tab.result(), result, "{step}: after Previous");
+        }
+        tab.send(Msg::Leave);
+        let tab = Tab::open(tab.browser.window(), &step);
+        assert_eq!(tab.result(), result, "{step}: in a new tab");
+    }
+    assert_eq!(forms, 3);
+}
+
+#[test]
+fn further_play_changes_no_figure_of_a_result_and_a_restart_removes_it() {
+    let mut tab = Tab::at("course=shop-slots.divide");
+    tab.answer();
+    let result = tab.result();
+    assert_has(&result, "8192 slots now, and with them 151 of the 303 keys");
+    tab.run(&["move-slots 0-99 to 7003"]);
+    assert_eq!(tab.result(), result);
+    tab.class(ClassMsg::Part(0));
+    assert_eq!((tab.phase(), tab.controls().summary), (PartPhase::Work, None));
+}
+
+#[test]
+fn the_last_step_breaks_the_learners_own_design_however_slowly_they_press() {
+    let mut tab = Tab::at("course=shop-design.bad-day");
+    tab.run(&["design 7001 7005>7002 | 7002 7006>7003 | 7003 7004>7001 7007>7001", "test"]);
+    tab.finish_test();
+    tab.class(ClassMsg::Next);
+    assert_eq!(tab.session.run.as_ref().expect("it runs").servers().len(), 7);
+    tab.kill("7001");
+    tab.idle(30);
+    assert!(tab.controls().awaits_play);
+    tab.kill("7002");
+    tab.send(Msg::TogglePlay);
+    tab.idle(30);
+    assert_eq!(tab.phase(), PartPhase::Solved);
+}
+
+#[test]
+fn a_fault_right_after_adding_the_spare_waits_until_it_has_joined() {
+    let mut tab = Tab::at("course=shop-replicas.migrate");
+    let role = Role::Replica(Some(tab.server("7001")));
+    tab.dispatch(Message::Nodes(NodesMessage::Add(role)));
+    tab.kill("7005");
+    tab.idle(40);
+    assert_eq!(tab.phase(), PartPhase::Solved);
+}
+
+#[test]
+fn a_drained_master_is_removed_although_the_rebalance_goes_on_and_fails() {
+    let mut tab = Tab::at("course=shop-slots.one-too-many");
+    tab.send(Msg::Drain(tab.server("7004")));
+    tab.idle(40);
+    assert_eq!(tab.phase(), PartPhase::Solved);
+}
+
+#[test]
+fn the_client_learns_from_moved_but_not_from_ask() {
+    let mut tab = Tab::at("course=shop-redirects.stale-map");
+    assert_eq!(tab.pin(PinsMessage::Read(None)), "7002 replied unpaid");
+    tab.dispatch(Message::Pins(PinsMessage::Move(b"order:hat".into())));
+    tab.dispatch(Message::Nodes(NodesMessage::SubmitForm));
+    assert_eq!(tab.pin(PinsMessage::Read(None)), "7002 MOVED → 7003 replied unpaid");
+    assert_eq!(tab.phase(), PartPhase::Solved);
+    assert_eq!(tab.pin(PinsMessage::Read(None)), "7003 replied unpaid");
+    tab.send(CourseMsg::Step(3, 2));
+    tab.run(&["send to 7002 migrate 127.0.0.1 7003 order:hat 0 5000"]);
+    for _ in 0..2 {
+        assert_eq!(tab.pin(PinsMessage::Read(None)), "7002 ASK → 7003 replied unpaid");
+    }
+}
+
+#[test]
+fn a_read_right_after_restore_all_finds_the_payment_lost() {
+    let mut tab = Tab::at("course=shop-writes.broken-promise");
+    tab.dispatch(Message::Failures(FailuresMessage::CutOff(tab.server("7001"))));
+    tab.pin(PinsMessage::Write);
+    tab.run(&["wait 12 s", "heal"]);
+    assert_eq!(tab.pin(PinsMessage::Read(None)), "7004 replied unpaid");
+    tab.run(&["wait 5 s"]);
+    assert_eq!(tab.phase(), PartPhase::Solved);
+}
+
+#[test]
+fn wait_reports_an_uncopied_payment_while_time_waits_for_play() {
+    let mut tab = Tab::at("course=shop-writes.remedies");
+    tab.dispatch(Message::Keys(KeysMessage::Wait(true)));
+    let mut tab = tab.reloaded();
+    assert_eq!(tab.pin(PinsMessage::Write), "7001 replied OK · WAIT: 1");
+    tab.dispatch(Message::Pins(PinsMessage::TypeValue("refunded".into())));
+    tab.dispatch(Message::Failures(FailuresMessage::CutOff(tab.server("7001"))));
+    tab.idle(30);
+    assert_eq!(tab.pin(PinsMessage::Write), "7001 replied OK · WAIT: 0");
+    tab.idle(30);
+    assert!(tab.controls().awaits_play && tab.phase() == PartPhase::Work);
+    tab.send(Msg::TogglePlay);
+    tab.idle(30);
+    assert_eq!(tab.phase(), PartPhase::Solved);
+}
+
+#[test]
+fn topology_refresh_repeats_the_failure_instead_of_restarting_the_client_after_it() {
+    let mut tab = Tab::at("course=shop-writes.defaults");
+    tab.kill("7002");
+    for is_on in [false, true] {
+        tab.run(&["wait 30 s"]);
+        assert_eq!(tab.phase(), PartPhase::Work);
+        tab.dispatch(Message::Keys(KeysMessage::TopologyRefresh(is_on)));
+    }
+    tab.run(&["wait 15 s"]);
+    assert_eq!(tab.phase(), PartPhase::Solved);
+}
+
+#[test]
+fn a_step_is_not_solved_by_what_only_resembles_its_rule() {
+    let uncopied = ["partition 7001 | 7004", "send set order:pen paid ; wait 1 500", "wait 1 s"];
+    let same_name =
+        |it| format!("submit write receipt={{order:pen}}:{it} address={{order:pen}}:{it}");
+    for (step, lines) in [
+        ("shop-writes.remedies", [&uncopied[..], &["kill 7002", "wait 15 s"]].concat()),
+        ("shop-slots.grow", vec!["add-master", "move-slots 0-5460 to 7004", "wait 5 s"]),
+        ("shop-hashing.tag", vec![&same_name("a"), "wait 1 s", &same_name("b"), "wait 1 s"]),
+    ] {
+        let mut tab = Tab::at(&format!("course={step}"));
+        tab.run(&lines);
+        assert_eq!(tab.phase(), PartPhase::Work, "{step}");
+    }
+}
+
+#[test]
+fn a_tour_that_was_left_for_the_course_offers_to_continue_it() {
+    let mut tab = Tab::at("");
+    tab.dispatch(Message::Keys(KeysMessage::AddPattern("user:1..300".into())));
+    tab.kill("7001");
+    tab.idle(2);
+    tab.send(CourseMsg::Step(1, 1));
+    tab.class(ClassMsg::Leave);
+    let card = page::view(&tab.reopen().session).main_card.expect("a card");
+    let labels: Vec<_> = card.actions.iter().map(|it| it.button.label.as_str()).collect();
+    assert!(
+        card.is_tour && labels.iter().any(|it| it.starts_with("Continue chapter")),
+        "{labels:?}"
+    );
+}
