@@ -1,14 +1,14 @@
-//! How fast it is: natively with `cargo bench`, and the same work in wasm, in Node, with
-//! `cargo bench --bench everywhere --target wasm32-unknown-unknown`.
+//! The benchmark runner. Run it natively with `cargo bench`, or in wasm under Node with `cargo bench --bench everywhere
+//! --target wasm32-unknown-unknown`.
 //!
-//! Each figure is the best of some runs, so that other work on the machine disturbs it least.
+//! Most figures are the best of several runs, to reduce the effect of other load on the machine.
 
 #[cfg(target_arch = "wasm32")]
 #[path = "../tests/support/node.rs"]
 mod node;
 mod work;
 
-/// Seconds on a clock that only benchmarks read.
+/// The wall clock in seconds. Only benchmarks read it.
 #[cfg(not(target_arch = "wasm32"))]
 fn seconds() -> f64 {
     use std::time::{SystemTime, UNIX_EPOCH};
@@ -33,7 +33,7 @@ fn memory_mib() -> Option<f64> {
     Some(core::arch::wasm32::memory_size(0) as f64 * 64.0 / 1024.0)
 }
 
-/// Does the work that has one of these words in its name; all of it without any.
+/// Runs the benchmarks whose names contain one of the arguments, or all if there are none.
 fn measure(arguments: impl Iterator<Item = String>, print: fn(&str)) {
     let wanted: Vec<String> = arguments.filter(|word| !word.starts_with('-')).collect();
     for (name, work) in work::ALL {

@@ -1,7 +1,8 @@
-//! The engine's side of the seam: it owns the session, and decides how much of the view is made anew.
+//! The engine's end of the page protocol: owns the session, handles the page's requests, and decides how much of the
+//! view to rebuild.
 //!
-//! A frame makes a new moment (clock, playhead, packets); the rest is made only when something was done or became
-//! true.
+//! A frame rebuilds only the moment (clock, playhead, packets). The rest is rebuilt after a user action or a new event
+//! in the run, and periodically while the simulation plays.
 
 #[doc(hidden)]
 pub(crate) mod session_access;
@@ -28,16 +29,16 @@ use crate::timeline::RecordingError;
 use crate::what_if::{Job, Output};
 use std::mem::take;
 
-/// What only the machine knows. It decides how work is portioned, never what happens in a run.
+/// Readings of the host machine. They affect how work is divided into frames, never what happens in a run.
 #[derive(Clone, Copy, Debug)]
 pub struct Gauges {
-    /// A clock that goes on, in microseconds.
+    /// A monotonic wall clock, in microseconds.
     pub wall: fn() -> u64,
-    /// The memory that is taken, in bytes.
+    /// The memory in use, in bytes.
     pub memory: fn() -> u64,
 }
 
-/// What a frame can bring that the whole view has to tell.
+/// The session state that can change during a frame. Any difference requires a full rebuild of the view.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct ViewInputs {
     entries: usize,
@@ -46,17 +47,17 @@ struct ViewInputs {
     pending_branches: usize,
     /// Whether the classroom has an exercise and has finished grading. A few submissions take less than a frame.
     graded: bool,
-    /// The hop that the view Requests shows, which may be playing.
+    /// The hop that the Requests view shows, and whether it is playing.
     hop: Option<(usize, bool)>,
     /// The step of `--cluster create` on the screen, which may be playing.
     create_step: Option<Step>,
-    /// The results of the topic "What if", which other workers bring.
+    /// The revision of the "What if" results, which other workers deliver.
     what_if: u64,
     design: u64,
     is_program_partial: bool,
 }
 
-/// The session, and what the page knows of it.
+/// The session, and the record of what was last sent to the page.
 #[derive(Debug)]
 pub struct Backend {
     session: Session,
@@ -67,7 +68,7 @@ pub struct Backend {
     drawn: Option<(View, ViewInputs, u64)>,
     /// The time that building the last view took, in wall-clock microseconds.
     drawing_took: u64,
-    /// For which state of the files, in which language, the rail was drawn.
+    /// The file revision and the language for which the files panel was last built.
     edited: Option<(u64, Lang)>,
     sent: ViewChanges,
     /// The session's wall-clock time until which every animation frame is requested.
@@ -77,34 +78,36 @@ pub struct Backend {
     /// The earliest wall-clock times, in microseconds, for the next unload snapshot: after an action, and when only
     /// time has passed.
     farewell: (u64, u64),
-    /// See [`Update::embed_link`]. It shares the time limit of the farewell.
+    /// See [`Update::embed_link`]. It is refreshed together with the unload snapshot.
     embed_link: Option<String>,
 }
 
-/// What has happened since the last farewell.
+/// The most significant change since the last unload snapshot, which is what the page saves when it closes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum UnsavedChange {
     Nothing,
     /// Time has passed.
     Time,
-    /// Somebody did something, or time has stopped.
+    /// The user acted, or the simulation stopped.
     Act,
 }
 
-/// While time runs a view that is soon made is made anew so often, in wall microseconds: offsets and ages
-/// change without a fact.
+/// The shortest interval between view rebuilds during playback, in wall-clock microseconds. Offsets and ages change
+/// without any event.
 const REFRESH_US: u64 = 150_000;
-/// Where nothing on the screen may move, it changes in steps this far apart, in wall microseconds.
+/// The interval between view rebuilds with reduced motion, in wall-clock microseconds.
 const STEP_US: u64 = 1_000_000;
-/// For so long a frame plays a recording or grades, in wall microseconds: a press waits no longer.
+/// The time that one frame may spend replaying a recording or grading, in wall-clock microseconds. It bounds the input
+/// delay.
 const WORK_US: u64 = 80_000;
-/// For so long a frame tries remedies while time runs, in wall microseconds: for missing results, and to refresh them.
+/// The time that one frame may spend trying remedies during playback, in wall-clock microseconds: for missing results,
+/// and for refreshing them.
 const TRIAL_US: (u64, u64) = (28_000, 3_000);
 /// How long every frame is requested after something moved, in wall-clock microseconds.
 const ANIMATION_LINGER_US: u64 = 500_000;
 /// The most events that a small cluster's gossip causes in one frame.
 const FEW_EVENTS: u64 = 120;
-/// Among more servers there is always gossip on its way.
+/// With more servers than this, some gossip is always in flight.
 const FEW_SERVERS: usize = 40;
 /// Optional work, such as refreshing the view or the unload snapshot, gets at most `1 / SPARE` of the time.
 const OPTIONAL_WORK_DIVISOR: u64 = 25;
@@ -114,7 +117,7 @@ const MAX_MEMORY: u64 = 1 << 30;
 const QUICK_SNAPSHOT_US: u64 = 50_000;
 
 impl Backend {
-    /// Starts a session; the answer has all parts of its view.
+    /// Starts a session. The returned update has all parts of the view.
     pub fn new(session: Session, gauges: Gauges) -> (Backend, Update) {
         let mut backend = Backend {
             session,
@@ -133,17 +136,17 @@ impl Backend {
         (backend, update)
     }
 
-    /// The session as it is.
+    /// The session.
     pub fn session(&self) -> &Session {
         &self.session
     }
 
-    /// The teacher's desk, for other threads that help with its hand-ins.
+    /// The classroom, for other threads that help to grade its submissions.
     pub fn classroom(&mut self) -> &mut Classroom {
         &mut self.session.desk
     }
 
-    /// Tells whether other workers run the jobs of the topic "What if". Returns whether there are jobs for them.
+    /// Sets whether a worker pool runs the "What if" jobs. Returns whether there are jobs for it.
     pub fn set_pool(&mut self, has_pool: bool) -> bool {
         self.session.what_if.set_pool(has_pool);
         self.session.what_if.is_running()
@@ -160,12 +163,12 @@ impl Backend {
         self.session.what_if.lend()
     }
 
-    /// Takes the output of the job with this id.
+    /// Accepts the output of the job with this id.
     pub fn accept_output(&mut self, id: u64, output: Output) {
         self.session.what_if.accept(id, output);
     }
 
-    /// Does what the page says.
+    /// Handles a request from the page and returns the resulting update.
     pub fn handle(&mut self, request: Request) -> Update {
         match request {
             Request::Message(Message::Basic(Msg::Frame { elapsed })) => {
@@ -185,7 +188,7 @@ impl Backend {
                 let (reel, data) = animation::session_with_data(&self.session, moves).unzip();
                 update.changes.reel = Packed::of(&reel);
                 update.changes.reel_data = Packed::of(&data.unwrap_or_default());
-                // The next view takes it away.
+                // Forget that the reel was sent, so that the next view clears it.
                 (self.sent.reel, self.sent.reel_data) = Default::default();
                 return update;
             }
@@ -212,7 +215,7 @@ impl Backend {
         self.build_update(true)
     }
 
-    /// Lets time pass; whether more than the moment may look different.
+    /// Advances the session by one frame. Returns whether more than the moment may have changed.
     fn frame(&mut self, elapsed: u64) -> bool {
         // Also rebuild the view in the frame in which background work ends, when playback stops however short it was,
         // and when a toast expires during a pause.
@@ -227,7 +230,7 @@ impl Backend {
             }
         }
         let Session { playback, past, page, .. } = &self.session;
-        // A table of two hundred rows takes as long to draw as some of them take to play.
+        // Refresh less often while grading: drawing a table of 200 rows takes as long as replaying several submissions.
         let grades = self.session.desk.is_busy();
         let least = if page.still || grades { STEP_US } else { REFRESH_US };
         let every = (OPTIONAL_WORK_DIVISOR * self.drawing_took).clamp(least, STEP_US);
@@ -240,7 +243,8 @@ impl Backend {
             || self.drawn.as_ref().is_none_or(stale)
     }
 
-    /// Gives the remedies the rest of the frame that began then, and at least one slice. Returns whether their list has changed.
+    /// Tries remedies for the rest of the frame that started at `began`, and for at least one slice. Returns whether
+    /// their list has changed.
     fn try_remedies(&mut self, began: u64) -> bool {
         let budget = match self.session.remedies() {
             _ if !self.is_playing() => WORK_US / 2,

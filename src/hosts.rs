@@ -1,8 +1,8 @@
-//! Which servers share a machine, and which machines a zone.
+//! Groups servers into hosts, the machines that fail together, and hosts into zones.
 //!
 //! `lab.json` declares them. A server that it does not list is on the host that its container's `SLOTLAB_HOST` names,
-//! or else shares one with those that have or announce the same address.
-//! Only a lab without `hosts` falls back to [`Spec::machine_of`].
+//! or else shares a host with the servers that have or announce the same address. Only a lab without `hosts` falls back
+//! to [`Spec::machine_of`].
 
 mod declare;
 
@@ -40,7 +40,7 @@ impl Host {
         Host { name, zone: String::new(), servers, placement: Placement::Known, supervised: false }
     }
 
-    /// The variables that put a container on this host.
+    /// The environment variables that put a container on this host.
     pub(crate) fn variables(&self) -> Variables<'_> {
         Variables {
             host: Some(&self.name),
@@ -62,7 +62,7 @@ pub(crate) fn namespace(spec: &Spec, ix: ContainerIx) -> Option<NamespaceIx> {
     spec.container(ix).map(|container| container.namespace)
 }
 
-/// The container whose network this one uses; None for that of the user's own machine.
+/// The container whose network namespace this one uses, or `None` for the user's own machine.
 pub(crate) fn network_owner(spec: &Spec, ix: ContainerIx) -> Option<ContainerIx> {
     spec.namespaces.get(usize::from(namespace(spec, ix)?.0))?.owner
 }
@@ -196,7 +196,8 @@ pub(crate) fn is_placed_by_network(spec: &Spec, ix: ContainerIx) -> bool {
     !is_labelled && listed_host(spec, ix).is_none() && announcing_alike(spec, ix).len() < 2
 }
 
-/// Pasted labs that were saved without `placement` declare each address as a host, also where that is a guess.
+/// Whether this is a pasted lab saved without `placement`. Those declare each address as a host, even where that is a
+/// guess.
 fn is_older_listing(spec: &Spec, hosts: &[Host]) -> bool {
     let is_bare_address = |host: &Host| {
         matches!(host.servers[..], [ix] if listed_host(spec, ix).is_none())

@@ -70,13 +70,14 @@ pub use facade::{Cluster, ClusterBuilder, Error, ErrorKind, Plan, Shard};
 #[doc(inline)]
 pub use slotlab_engine::words::{Reply, Slot};
 
-// The cluster itself is a crate of its own, which cannot know what is here. Its modules keep the names that
-// they have there.
+// The simulation is a separate crate that does not depend on this one. Its modules are re-exported under their own
+// names.
 #[doc(hidden)]
 pub use slotlab_engine::{cli, export, manager, paste, say, shell, story, timeline};
 pub use slotlab_engine::{client, compose, node, script, shapes, sim, words};
 
-// So is all that the page knows of it. Its messages and views are also named where they are handled and made.
+// The protocol between page and engine is a separate crate too. Its messages and views are also re-exported where they
+// are handled and built.
 #[doc(hidden)]
 pub use slotlab_protocol as protocol;
 

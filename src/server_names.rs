@@ -1,9 +1,8 @@
-//! What servers are called on the page: as short as can be, and still different.
+//! Chooses the shortest distinct display names for a lab's servers.
 //!
-//! Ports where they tell servers apart, or the addresses of a pasted cluster.
-//! Else the containers' names without what all of them begin and
-//! end with, in whole words: `three-hosts-host-1a-1` is `host-1a`. A name begins with a letter, for a
-//! number alone reads as a port.
+//! It uses the ports if they are distinct, or else the addresses of a pasted cluster. Otherwise it uses the container
+//! names without the words that all of them start and end with: `three-hosts-host-1a-1` becomes `host-1a`. Such a name
+//! starts with a letter, because a bare number would look like a port.
 
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Program};

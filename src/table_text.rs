@@ -1,13 +1,13 @@
-//! Tables as text: in columns for a terminal, and as CSV.
+//! Formats tables as text: aligned columns for a terminal, or CSV.
 
 use crate::export::cell;
 
-/// The cells of a terminal that a text takes. Hangul and Chinese characters take two.
+/// The width of a text in terminal cells. Hangul and Chinese characters take two.
 pub(crate) fn width(text: &str) -> usize {
     text.chars().map(|c| if matches!(c, '\u{2e80}'..='\u{d7a3}') { 2 } else { 1 }).sum()
 }
 
-/// Lines of equally many cells, in columns.
+/// Formats rows of equal length as aligned columns.
 pub(crate) fn aligned(lines: &[Vec<String>]) -> String {
     let widest = |nth: usize| lines.iter().map(|line| width(&line[nth])).max().unwrap_or(0);
     let widths: Vec<usize> = (0..lines.first().map_or(0, Vec::len)).map(widest).collect();
@@ -18,7 +18,7 @@ pub(crate) fn aligned(lines: &[Vec<String>]) -> String {
     lines.iter().map(line).collect()
 }
 
-/// With a byte order mark, or else Excel reads Korean wrongly.
+/// Formats rows as CSV. It starts with a byte order mark, without which Excel misreads Korean.
 pub(crate) fn csv_of(lines: &[Vec<String>]) -> String {
     let line = |cells: &Vec<String>| {
         cells.iter().map(|text| cell(text)).collect::<Vec<_>>().join(",") + "\r\n"

@@ -1,7 +1,7 @@
-//! The same conversations, word for word, in WebAssembly; on this machine `crates/conformance` plays them.
+//! Replays the transcripts in WebAssembly, where they must give the same output as natively in `crates/conformance`.
 //!
-//! The transcripts are compiled in, since there are no files in wasm; most end with `hash`, which
-//! tells worlds apart that only look alike.
+//! The transcripts are compiled in, since wasm has no files. Most end with `hash`, which detects differences in state
+//! that the output does not show.
 
 #[path = "support/node.rs"]
 mod node;
@@ -34,7 +34,7 @@ fn play_all(folder: &Dir<'_>, played: &mut Vec<Result<(), String>>) {
     }
 }
 
-/// The first line that is not what was recorded.
+/// Replays a transcript. The error names the first line that differs from the recording.
 fn play(name: &str, recorded: &str) -> Result<(), String> {
     let mut runner = Runner::default();
     let replayed = rewritten(recorded, |input| runner.run(input));

@@ -1,4 +1,4 @@
-//! What the fuzzers begin with and all that they have found, played without them: see fuzz/README.md.
+//! Runs the fuzzers' seeds and committed findings as ordinary tests, without libFuzzer. See `fuzz/README.md`.
 
 #[path = "../fuzz/src/targets/mod.rs"]
 #[expect(unreachable_pub, reason = "it is public where the fuzzers have it")]
@@ -15,9 +15,9 @@ use std::time::Duration;
 use std::{panic, thread};
 use targets::{Inputs, TARGETS, Target};
 
-/// Nothing that is bounded takes so long, however busy the machine.
+/// A timeout that no terminating input reaches, even on a busy machine.
 const WAIT_TIMEOUT: Duration = Duration::from_secs(120);
-/// What the page has.
+/// The stack size that the code has in the web page.
 const STACK: usize = 1 << 20;
 
 fn check(target: Target, inputs: Inputs) {
@@ -97,7 +97,7 @@ fn after_a_second(mut world: World) -> World {
     world
 }
 
-/// One server that finds so many nodes in its file.
+/// A world with one server whose `nodes.conf` lists `nodes` nodes.
 fn knowing(nodes: usize) -> World {
     let mut spec = Spec::loopback(Time::LATEST_START, &clustered(), &[(Ipv4Addr::LOCALHOST, 7001)]);
     let Program::Server(server) = &mut spec.containers[0].program else { unreachable!() };

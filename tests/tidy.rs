@@ -1,7 +1,7 @@
-//! Rules that the compiler does not know, each with its reason.
+//! Checks the project's source rules that the compiler cannot enforce, such as layering and file length.
 //!
-//! They read the source as text: a rule that needs more than that belongs into clippy or a type. Every
-//! failure lists all offences at once, as `file:line: what is wrong`.
+//! The checks read the source as text; a rule that needs more belongs in clippy or in a type. Each failure lists all
+//! violations at once, as `file:line: what is wrong`.
 
 #[path = "tidy/actions.rs"]
 mod actions;
@@ -64,13 +64,13 @@ const SUBSYSTEMS: [&str; 6] = [
     "crates/server/replication/src",
 ];
 
-/// The layers that decide what happens; what they say is a fact, never a sentence.
+/// The layers that decide what happens. They report structured facts, never user-facing text.
 const ENGINE: [&str; 7] = ["node", "cli", "manager", "workload", "recording", "sim", "timeline"];
 
-/// Where the layers are: what all speak of, what needs no learner, and what needs no browser.
+/// The source folders that contain the layers.
 const LAYERED: [&str; 4] =
     ["crates/common/src", "crates/client-tools/src", "crates/engine/src", "src"];
-/// The same, and what crosses to the page: no browser, no clock, no randomness.
+/// The source folders that may use no browser API, clock or randomness.
 const PURE: [&str; 7] = [
     "crates/common/src",
     "crates/keyspace/src",
@@ -90,7 +90,7 @@ const PAGE: [&str; 6] = [
     "crates/ui/src",
 ];
 
-/// All code of ours.
+/// The folders with all of the project's Rust code.
 const CODE: [&str; 7] = ["crates", "src", "tests", "benches", "examples", "xtask/src", "fuzz/src"];
 
 const LONGEST_FILE: usize = 500;
@@ -299,7 +299,7 @@ fn a_missing_folder_fails_the_rules() {
     files(&["no-such-folder"]);
 }
 
-/// A file of the project, by its path from the top.
+/// A source file, with its path relative to the repository's root.
 struct File {
     path: String,
     text: String,
@@ -343,13 +343,13 @@ impl File {
     }
 }
 
-/// What is shipped, package by package.
+/// The source folders of the shipped packages.
 fn product() -> Vec<&'static str> {
     let packages = PURE.into_iter().filter(|folder| *folder != "crates/server");
     packages.chain(SUBSYSTEMS).chain(PAGE).chain(["crates/cli/src"]).collect()
 }
 
-/// Those of our packages that these depend on, and that have none of the allowed parts in their name.
+/// The workspace dependencies of `packages` whose names contain none of the `allowed` parts.
 fn built_on_more_than(packages: &[&str], allowed: &[&str]) -> Vec<String> {
     let mut offences = Vec::new();
     for package in packages {
@@ -366,7 +366,7 @@ fn rank(layer: &str) -> Option<usize> {
     LAYERS.iter().position(|names| names.contains(&layer))
 }
 
-/// Whether it stands in the line by itself: Redis's `CLUSTER_TODO_SAVE_CONFIG` is no note to us.
+/// Whether `word` occurs as a whole word, so that Redis's `CLUSTER_TODO_SAVE_CONFIG` does not match.
 fn has_word(line: &str, word: &str) -> bool {
     let part = |letter: char| letter.is_alphanumeric() || letter == '_';
     line.match_indices(word).any(|(start, _)| {
@@ -374,7 +374,7 @@ fn has_word(line: &str, word: &str) -> bool {
     })
 }
 
-/// What a rule says about each line of code; comments are free.
+/// Applies `rule` to every line that is not a comment, and collects the violations.
 fn each_line(folders: &[&str], rule: impl Fn(&File, &str) -> Option<String>) -> Vec<String> {
     let mut offences = Vec::new();
     for file in files(folders) {

@@ -1,4 +1,4 @@
-//! The work that is measured, and how its figure reads.
+//! The list of all benchmarks, their shared helpers, and the benchmarks of the simulation engine.
 
 mod page;
 mod what_if;
@@ -45,7 +45,7 @@ fn config(node_timeout: u64) -> Config {
     }
 }
 
-/// The best of `runs`, in seconds.
+/// The shortest time of `runs` calls of `work`, in seconds.
 fn best(runs: usize, mut work: impl FnMut()) -> f64 {
     let mut best = f64::INFINITY;
     for _ in 0..runs {
@@ -78,7 +78,7 @@ fn hashing() -> String {
     format!("{ours:.1} ns (the bare crc16 crate: {bare:.1} ns)")
 }
 
-/// A cluster that is settled.
+/// A cluster that has run long enough for every node to report `cluster_state:ok`.
 fn settled(masters: u16, replicas: u16, node_timeout: u64) -> World {
     let mut world = World::ready(START, masters, replicas, &config(node_timeout), Seed(7));
     world.run_until(START + Millis(12_000 + node_timeout), &mut ());

@@ -1,4 +1,4 @@
-//! What the page costs: a refresh after an hour in which a learner was busy.
+//! Benchmarks of the web page: building the view after an hour of use, and opening pasted `CLUSTER NODES` output.
 
 use super::best;
 use crate::{memory_mib, seconds};
@@ -10,7 +10,7 @@ use slotlab::sim::Action;
 use slotlab::view;
 use std::hint::black_box;
 
-/// The tutorial for an hour, with a command every second and a server that dies every ten minutes.
+/// A tutorial session after one simulated hour, with a command every second and a killed server every ten minutes.
 fn an_hour() -> Session {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     let run = session.run.as_ref().expect("the tutorial boots");
@@ -48,7 +48,7 @@ pub(crate) fn refresh() -> String {
     )
 }
 
-/// What one of so many nodes tells: half of them masters, each with a replica.
+/// `CLUSTER NODES` output for `count` nodes: half are masters, each with one replica.
 fn nodes(count: usize) -> String {
     let masters = count / 2;
     let share = |nth: usize| 16384 * nth / masters;
@@ -64,7 +64,7 @@ fn nodes(count: usize) -> String {
     (0..count).map(line).collect()
 }
 
-/// From a text to a cluster that waits for the learner, and how fast it goes on there.
+/// Measures parsing and opening a pasted cluster of `count` nodes, then its simulation speed and the cost of a refresh.
 pub(crate) fn pasted(count: usize) -> String {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     let began = seconds();

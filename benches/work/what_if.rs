@@ -1,4 +1,5 @@
-//! The resilience report, beside a loop that simulates a fixed time and beside unshared runs; and rehearsals.
+//! Benchmarks of the what-if analyses: script rehearsals, design tests, and the resilience report, which is compared
+//! with a naive fixed-time loop and with runs that share no work.
 
 use super::{START, best, config, settled};
 use slotlab::compose::{self, Files};
@@ -39,7 +40,7 @@ fn naive_run(seed: u64) {
     black_box(world);
 }
 
-/// Runs a second.
+/// The report's throughput, in simulated runs per second.
 fn rate(cluster: &Cluster, run: fn(&mut Report)) -> f64 {
     let mut runs = 0;
     let took = best(5, || {

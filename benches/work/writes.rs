@@ -1,4 +1,4 @@
-//! Writes of simulated and of external clients.
+//! Benchmarks of the cost of one write, from a simulated application and from an external client.
 
 use super::{best, settled};
 use bytes::Bytes;
@@ -7,7 +7,7 @@ use slotlab::sim::{Action, Application, Place};
 use slotlab::words::Millis;
 
 const MASTER: ContainerIx = ContainerIx(0);
-/// An application ends after this many.
+/// The number of writes after which an application stops.
 const WRITES: u32 = 50_000;
 
 fn per_write(seconds: f64) -> String {
@@ -27,7 +27,7 @@ pub(super) fn application() -> String {
     }))
 }
 
-/// As `slotlab serve` passes them on, without its sockets.
+/// Sends writes as `slotlab serve` does for an external client, but without sockets.
 pub(super) fn external() -> String {
     let mut world = settled(3, 3, 2000);
     let dial = Action::Dial { to: world.door_from(Place::Host, MASTER) };

@@ -1,4 +1,4 @@
-//! What joins a target to libFuzzer. What is tried is in `targets`, which `tests/fuzzed.rs` shares.
+//! Connects the fuzz targets to libFuzzer. The targets themselves are in `targets`, which `tests/fuzzed.rs` also uses.
 
 mod mutate;
 mod targets;
@@ -11,10 +11,10 @@ use std::sync::{Mutex, OnceLock};
 use std::{env, fs, panic};
 
 static TARGET: OnceLock<Target> = OnceLock::new();
-/// Where the last panic was, as a file may be called, and its words.
+/// The location of the last panic, in a form usable as a file name, and its message.
 static PANIC: Mutex<(String, String)> = Mutex::new((String::new(), String::new()));
 
-/// The program that fuzzes the target of this name.
+/// Defines the fuzzer for the target with this name.
 #[macro_export]
 macro_rules! target {
     ($name:literal) => {
@@ -26,7 +26,7 @@ macro_rules! target {
     };
 }
 
-/// Puts a target's seeds into its corpus.
+/// Initializes the fuzzer for a target, and writes its seed inputs to the corpus.
 pub fn begin(target: Target) {
     _ = TARGET.set(target);
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
@@ -38,7 +38,7 @@ pub fn begin(target: Target) {
     for (nth, seed) in seeds.iter().chain(&target.kept(&root)).enumerate() {
         fs::write(corpus.join(format!("seed-{nth}")), seed).expect("the corpus can be written");
     }
-    // libFuzzer's own hook ends the run, and so the easiest defect would hide all others.
+    // libFuzzer's own panic hook ends the run, so the easiest bug to reach would hide all others.
     if env::var_os("FUZZ_GO_ON").is_some() {
         panic::set_hook(Box::new(|panic| {
             let place = panic.location().map(ToString::to_string).unwrap_or_default();
@@ -48,7 +48,7 @@ pub fn begin(target: Target) {
     }
 }
 
-/// Plays an input. Of those that panic at one place the shortest is kept.
+/// Runs one input. For each panic location, the shortest input that reaches it is saved.
 pub fn play(input: &[u8]) {
     let target = TARGET.get().expect("it has begun");
     if panic::catch_unwind(|| (target.play)(input)).is_ok() {

@@ -1,5 +1,5 @@
-//! Changes that a text's reader fears, and that flipping bytes hardly ever comes to: a number at the edge of its
-//! type, a letter of several bytes, the same thing many times.
+//! Mutations for text parsers that flipping bytes rarely produces: boundary values of numeric types, multi-byte
+//! characters, and repeated fragments.
 
 use slotlab::words::{Rng, Seed};
 use std::collections::BTreeSet;
@@ -9,14 +9,15 @@ use std::sync::{Arc, Mutex};
 const EDGES: &str = "0 1 -1 32 33 255 256 16383 16384 55536 65535 65536 2147483647 -2147483648 4294967295 \
     4294967296 253402300800000 9223372036854775 18446744073709551 4611686018427387904 9223372036854775807 \
     -9223372036854775807 -9223372036854775808 18446744073709551615 18446744073709551616 1e308 inf nan";
-/// Among them a space, a digit, and one that is longer in lower case.
+/// Multi-byte characters, including a space, a digit, and one whose lowercase form is longer.
 const LETTERS: [&str; 6] = ["é", "€", "😀", "\u{a0}", "²", "İ"];
 
-/// A seed, a number in it, and what is to stand there.
+/// A seed input, the position of a number in it, and the boundary value to put there.
 type Swap = (Arc<[u8]>, Range<usize>, &'static str);
 static PLANNED: Mutex<Vec<Swap>> = Mutex::new(Vec::new());
 
-/// One thing is not left to chance: each number of the seeds becomes each edge, once for all that follow the same words.
+/// Queues inputs in which each number in the seeds is replaced by each boundary value. Numbers that follow the same
+/// text count once.
 pub(crate) fn begin_with_edges(seeds: &[Vec<u8>]) {
     let (mut planned, mut seen) = (PLANNED.lock().expect("one thread"), BTreeSet::new());
     for seed in seeds {
@@ -35,7 +36,7 @@ pub(crate) fn begin_with_edges(seeds: &[Vec<u8>]) {
     eprintln!("{} edges are planned", planned.len());
 }
 
-/// Changes the first `size` bytes of `input`, and says how many there are now.
+/// Mutates the first `size` bytes of `input`, and returns the new size.
 pub fn mutate(input: &mut [u8], size: usize, most: usize, seed: u32) -> usize {
     if let Some((text, number, edge)) = PLANNED.lock().expect("one thread").pop() {
         let text = [&text[..number.start], edge.as_bytes(), &text[number.end..]].concat();
@@ -54,7 +55,7 @@ pub fn mutate(input: &mut [u8], size: usize, most: usize, seed: u32) -> usize {
     }
 }
 
-/// What goes, and what comes in its place; none if it is libFuzzer's turn.
+/// Chooses a range of `text` and its replacement. `None` leaves the mutation to libFuzzer.
 fn change(text: &[u8], below: &mut dyn FnMut(usize) -> usize) -> Option<(Range<usize>, Vec<u8>)> {
     let at = below(text.len() + 1);
     match below(16) {
@@ -72,7 +73,7 @@ fn change(text: &[u8], below: &mut dyn FnMut(usize) -> usize) -> Option<(Range<u
     }
 }
 
-/// The bytes of a kind that stand together at `from`, or next after it.
+/// The run of bytes that satisfy `is` at `from`, or the next one after it.
 fn run(text: &[u8], from: usize, is: fn(&u8) -> bool) -> Option<Range<usize>> {
     let at = from + text[from..].iter().position(is)?;
     let before = text[..at].iter().rev().take_while(|byte| is(byte)).count();

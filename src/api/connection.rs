@@ -1,7 +1,8 @@
-//! The door: takes requests, does them one after the other, and has ready what is to be told.
+//! The page's end of the embed API: queues an article's requests, runs them in order, and collects the replies and
+//! events to send.
 //!
-//! A line in the console is answered when its prompt is back, which takes frames; what was asked meanwhile
-//! waits its turn, so that an article's lines are typed in their order.
+//! A console command is answered when its prompt returns, which takes several frames. Later requests wait, so that an
+//! article's commands run in the order in which they were sent.
 
 pub(crate) mod article;
 pub(crate) mod block;
@@ -29,16 +30,17 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
-/// So many requests wait at most.
+/// The maximum length of the request queue.
 const MAX_WAITING: usize = 100;
 /// The furthest that a seek may go into the future, because everything up to then is simulated at once.
 const MAX_SEEK_AHEAD: Millis = Millis::from_s(600);
 /// After this many wall-clock microseconds, a running command is answered with its output so far.
 const TIMEOUT_US: u64 = 10_000_000;
-/// The request for a code block's command includes the article's output, and `resume` two hand-ins.
+/// The size limit of a request. It is large because a code block's command includes the article's output, and `resume`
+/// has two submissions.
 const MAX_REQUEST_BYTES: usize = 1 << 20;
 
-/// The page's side of the talk with an article.
+/// The page's end of the connection to an embedding article.
 #[derive(Debug, Default)]
 pub struct ArticleConnection {
     waiting: VecDeque<(u64, Order)>,
@@ -54,7 +56,7 @@ pub struct ArticleConnection {
     reported_status: Option<ClusterStatus>,
     /// The number of completed tour steps already reported.
     steps: usize,
-    /// and how much of an exercise.
+    /// The solved and total task counts last reported.
     work: Option<(usize, usize)>,
     /// The state of the work that the last `save` event reported.
     saved: Option<WorkRevision>,
@@ -375,7 +377,7 @@ fn execute_order(order: ApiCommand, session: &mut Session) -> Result<ApiOutcome,
     Ok(ApiOutcome::Done {})
 }
 
-/// So many seconds after the run's beginning; not before its first moment, and not long after what was seen.
+/// The time `seconds` after the run's zero, clamped between its start and `MAX_SEEK_AHEAD` past the current time.
 fn moment(session: &Session, seconds: f64) -> Option<Time> {
     let run = session.run.as_ref()?;
     let millis = Millis((seconds.abs().min(1e9) * 1000.0) as u64);

@@ -1,9 +1,9 @@
-//! How an article talks with the page in its frame.
+//! The JSON API through which an article controls the page that it embeds in an iframe.
 //!
-//! The article's script (`embed/embed.js`) and the page hold the two ends of a channel. What is asked and told
-//! is JSON: [`ApiRequest`] comes in, [`ApiAnswer`] and [`ApiEvent`] go out. Invariants: a text from outside is read,
-//! never run; what cannot be understood or done is answered with why; how much waits is bounded. Absent: what a
-//! frame may keep (`app::article`).
+//! The article's script (`embed/embed.js`) and the page hold the two ends of a message channel. [`ApiRequest`] comes
+//! in; [`ApiAnswer`] and [`ApiEvent`] go out. Text from the article is parsed and never executed as code, a request
+//! that is invalid or fails gets the reason in its reply, and the request queue is bounded. `app::article` decides what
+//! an embed may store.
 
 pub(crate) mod connection;
 mod help;
@@ -24,101 +24,101 @@ pub use state::{ClusterStatus, NodeStatus};
 
 use serde::Serialize;
 
-/// What came of a request.
+/// The reply to a request.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 pub struct ApiAnswer {
-    /// The request's number; 0 if it had none that could be read.
+    /// The request's id, or 0 if it had no readable one.
     pub id: u64,
-    /// What came of it.
+    /// The result.
     #[serde(flatten)]
     pub outcome: ApiOutcome,
 }
 
-/// What came of a request.
+/// The result of a request.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(untagged)]
 pub enum ApiOutcome {
-    /// It was done.
+    /// The request succeeded and has no output.
     Done {},
-    /// What was printed.
+    /// The output of a command.
     Printed {
-        /// Line by line.
+        /// The output lines.
         lines: Vec<String>,
-        /// Whether there may be more: what was typed goes on, as `monitor` does.
+        /// Whether the command is still running and may print more, as `monitor` does.
         open: bool,
     },
-    /// How the cluster is.
+    /// The reply to a state request.
     State {
-        /// All that is known.
+        /// The cluster's current state.
         state: ClusterStatus,
     },
-    /// Where this moment is.
+    /// The reply to a share request.
     Link {
-        /// An address.
+        /// A URL that opens the run at this moment.
         link: String,
     },
-    /// Why it was not done.
+    /// The request failed.
     Error {
-        /// In a sentence.
+        /// The reason, as a sentence.
         error: String,
     },
 }
 
-/// What an article is told without asking.
+/// An event that the page sends to the article without a request.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(tag = "event", rename_all = "lowercase")]
 pub enum ApiEvent {
-    /// The cluster is there.
+    /// The cluster is ready.
     Ready {
-        /// Of these messages.
+        /// The version of this API.
         version: u32,
-        /// How it is.
+        /// The cluster's initial state.
         state: ClusterStatus,
     },
-    /// Something about it is different.
+    /// The cluster's state changed in more than its time.
     Change {
-        /// How it is now.
+        /// The new state.
         state: ClusterStatus,
     },
-    /// The reader has done one of the steps.
+    /// The reader completed a step of the tour.
     Step {
-        /// Which, from 1 on.
+        /// The step's number, from 1.
         nth: usize,
-        /// What it says.
+        /// The step's title.
         title: String,
     },
-    /// The reader has seen what came of a lesson's prediction.
+    /// The reader has seen the outcome of a lesson's prediction.
     Predicted {
         /// The lesson's name.
         lesson: String,
-        /// Which of its parts, from 1 on.
+        /// The number of the lesson's part, from 1.
         part: usize,
-        /// Which choice they guessed, from 1 on, if any,
+        /// The number of the choice that the reader guessed, from 1, if any.
         guess: Option<usize>,
-        /// and which one happened.
+        /// The number of the choice that happened, from 1, if any.
         happened: Option<usize>,
     },
-    /// They have solved an exercise.
+    /// The reader solved an exercise.
     Passed {
         /// The lesson's name.
         lesson: String,
-        /// Which of its parts, from 1 on.
+        /// The number of the lesson's part, from 1.
         part: usize,
-        /// How many hints they opened.
+        /// The number of hints that the reader opened.
         hints: usize,
     },
-    /// Something did not work that no request asked for: an option, the link, an act of the reader's.
+    /// An error that belongs to no request: in an option, the link or a reader's action.
     Error {
-        /// What the page says of it.
+        /// The error message that the page shows.
         message: String,
     },
-    /// The reader has begun an exercise that was handed out, or solved a part of it.
+    /// The reader started an assigned exercise, or solved a part of it.
     Work {
-        /// So many of its tasks are solved,
+        /// The number of solved tasks.
         solved: usize,
-        /// of so many.
+        /// The number of tasks.
         of: usize,
-        /// What was done, to be played again: it holds no result.
+        /// The student's actions, to be replayed for grading. It contains no score.
         #[serde(rename = "handIn")]
         hand_in: String,
     },
@@ -128,7 +128,7 @@ pub enum ApiEvent {
         solved: usize,
         /// The number of tasks.
         of: usize,
-        /// The work so far, for [`ApiOrder::Resume`] and for grading.
+        /// The work so far, for [`ApiCommand::Resume`] and for grading.
         #[serde(rename = "handIn")]
         hand_in: String,
     },

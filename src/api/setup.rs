@@ -1,4 +1,4 @@
-//! Requests that set up the frame: `theme` and `load`. They do not wait in the queue of other requests.
+//! Handles the embed API's setup requests, `theme` and `load`. They bypass the queue of other requests.
 
 use super::source::{LoadError, LoadRequest, MAX_REQUEST_BYTES};
 use crate::app::Session;

@@ -29,9 +29,9 @@ const MAX_TOTAL_MB: usize = 4;
 /// Room for the files in base64, and their paths.
 pub(super) const MAX_REQUEST_BYTES: usize = (2 * MAX_TOTAL_MB) << 20;
 
-/// The name under which the project holds a Compose file that has another one.
+/// The name given to a Compose file whose own name is not a standard one.
 const COMPOSE_FILE: &str = "docker-compose.yml";
-/// Compose reads it if it exists, without being told to.
+/// Compose reads this file automatically if it exists.
 const ENV_FILE: &str = ".env";
 
 #[derive(Deserialize)]
@@ -148,7 +148,7 @@ fn gather(lang: Lang, name: &str, compose: &str, others: &[Download]) -> Result<
         }
     }
     let is_new = |path: &str| others.iter().all(|other| other.path != path);
-    // First, because the paths of other files may contain its variables.
+    // Request `.env` first, because the paths of other files may contain its variables.
     if compose.replace("$$", "").contains('$') && is_new(ENV_FILE) {
         return Err(LoadError::NeedsFiles(vec![ENV_FILE.to_owned()]));
     }

@@ -1,4 +1,4 @@
-//! How the cluster is, in the field's words, for a script.
+//! A snapshot of the cluster in Redis's own terms, which the embed API sends to an article's script.
 
 use crate::app::Session;
 use crate::app::simulation::run::Run;
@@ -8,33 +8,33 @@ use crate::shapes::message::Flags;
 use crate::words::Slot;
 use serde::Serialize;
 
-/// How the cluster is.
+/// The state of the cluster.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 pub struct ClusterStatus {
-    /// Seconds since the run's beginning.
+    /// The simulated seconds since the start of the run.
     pub at: f64,
-    /// Whether time passes.
+    /// Whether the simulation is playing.
     pub playing: bool,
-    /// What clients get: `ok`, `part`, `down`, or `none` before there is a cluster.
+    /// The availability for clients: `ok`, `part` (some slots are served), `down`, or `none` before there is a cluster.
     pub cluster: &'static str,
-    /// The same in a sentence, in the page's language.
+    /// The availability as a sentence in the page's language.
     pub says: String,
     /// Its nodes.
     pub nodes: Vec<NodeStatus>,
 }
 
-/// A node.
+/// The state of one node.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct NodeStatus {
-    /// `7001`
+    /// The node's display name, such as `7001`.
     pub name: String,
-    /// `master` or `replica`, as it sees itself, or did last.
+    /// `master` or `replica`, in the node's own view, or its last one if it is down.
     pub role: &'static str,
-    /// Whether its process answers.
+    /// Whether its process responds.
     pub up: bool,
-    /// Its master's name.
+    /// The name of its master, if it is a replica.
     pub of: Option<String>,
-    /// `0-5460`
+    /// Its slot ranges, such as `0-5460`.
     pub slots: String,
 }
 
@@ -64,7 +64,7 @@ impl ClusterStatus {
     }
 }
 
-/// With three decimals, as everywhere on the page.
+/// The run's time in seconds with three decimals, as everywhere on the page.
 fn seconds(run: &Run) -> f64 {
     let micros = run.world().now().0 as i64 - run.zero().0 as i64;
     (micros / 1000) as f64 / 1000.0

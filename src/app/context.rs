@@ -1,4 +1,4 @@
-//! What every feature may use besides its own state.
+//! The shared state that every feature may use besides its own: the run, playback, the page and effects.
 
 use crate::app::Notice;
 use crate::app::effects::Effects;
@@ -9,7 +9,7 @@ use crate::protocol::page::Page;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Done, Place};
 
-/// The open run, playback, the page's layout, and the ways to report something.
+/// Borrows of the open run, playback, the page's layout, the notice and the effect queue.
 pub(crate) struct Context<'a> {
     pub(crate) run: &'a mut Option<Run>,
     pub(crate) playback: &'a mut Playback,
@@ -26,7 +26,7 @@ impl Context<'_> {
         done.ok()
     }
 
-    /// `redis-cli -c ... < lines`, on the host.
+    /// Runs `redis-cli -c` on the host against `node`, with `lines` as its standard input.
     pub(crate) fn pipe(&mut self, node: ContainerIx, lines: String) -> Option<ClientId> {
         let world = self.run.as_ref()?.world();
         let at = world.door_from(Place::Host, node);

@@ -1,4 +1,4 @@
-//! Effects: what the browser is asked to do, as data ([`Effect`]).
+//! The queue of [`Effect`]s: requests to the browser, such as saving or moving the focus, represented as data.
 
 #[doc(hidden)]
 pub use slotlab_protocol::effect::Kept;

@@ -1,4 +1,7 @@
-//! The application: the state of the page ([`Session`]), grouped by feature.
+//! The application: the state of the page ([`Session`]), grouped into subjects and, within them, into features.
+//!
+//! Read the subjects in this order, since each imports only earlier ones: `simulation`, `controls`, `tools`, `labs`,
+//! `lessons`, `picture`, `classroom`, `learning`, and last `session` and `view`.
 //!
 //! Each feature's folder holds its state and logic, and in `view/` the data that the page shows of it. A feature's
 //! logic receives its own state and a [`Context`](context::Context). `session/` routes messages to the features and
@@ -63,47 +66,47 @@ use simulation::run::Run;
 use simulation::{application, console, ids, replay};
 use tools::{builder, what_if};
 
-/// Why something did not work; shown until it is dismissed.
+/// A message that explains why something did not work. It is shown until the user dismisses it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Notice {
-    /// The world refused an action.
+    /// The simulation rejected an action.
     Refused(Refusal),
-    /// The files describe nothing that can run.
+    /// The project's files describe no cluster that can be started.
     NothingToRun,
-    /// The browser keeps nothing: it has no more room, or is not allowed to.
+    /// The browser cannot save anything, because its storage is full or blocked.
     NotKept {
-        /// Whether it has no more room.
+        /// True if the storage is full, false if it is blocked.
         full: bool,
     },
-    /// The page stopped in the run that was open last; it is in the lab store.
+    /// The page crashed or hung in the run that was open last. The run is still in the lab store.
     Stopped,
-    /// No chapter of a story is in sight to go to.
+    /// There is no further chapter of the narration to skip to.
     NothingAhead,
-    /// A terminal printed without end, and was interrupted.
+    /// A terminal was interrupted because it printed output endlessly.
     Flood,
-    /// The run is as long as the page can keep.
+    /// The run has reached the maximum length that the page can hold.
     Full,
-    /// The article asks for a lab that there is not.
+    /// The embedding article asks for a lab with this name, which does not exist.
     NoSuchLab(String),
-    /// What it wants played first does not work: why, in a sentence.
+    /// A translated message, such as the error in an address option or in an embed's script.
     Miscued(String),
 }
 
 impl Notice {
-    /// Whether it only answers the last press, so that the next one ends it.
+    /// Whether the notice only concerns the last button press, so that the next press dismisses it.
     pub(crate) fn is_refusal(&self) -> bool {
         matches!(self, Notice::Refused(_) | Notice::NothingAhead)
     }
 }
 
-/// All that the page knows.
+/// The complete state of the page. Messages update it, and views are computed from it.
 #[derive(Debug)]
 pub struct Session {
-    /// The files and what is to be said of them.
+    /// The project's files in the editor, with their diagnostics.
     pub bench: Workbench,
-    /// What runs, if anything does.
+    /// The simulation run on the stage, if any.
     pub run: Option<Run>,
-    /// Time.
+    /// The playback state: whether simulated time advances, and how fast.
     pub playback: Playback,
     /// The time range of the run that the timeline shows.
     pub lens: TimelineZoom,
@@ -111,7 +114,7 @@ pub struct Session {
     pub card: NarrationState,
     /// The selected server.
     pub selected: Option<ContainerIx>,
-    /// The server that was chosen for the console.
+    /// The server that the user chose to send console commands to.
     pub asked: Option<ContainerIx>,
     /// Whether the console follows redirections.
     pub follow: bool,
@@ -125,7 +128,7 @@ pub struct Session {
     pub unfold: PanelAutoOpen,
     /// The last log entry that was cleared from the console's screen.
     pub wiped: Option<EntryId>,
-    /// What of the page is open, its language and theme.
+    /// The page's open panels and dialog, its language and its theme.
     pub page: Page,
     pub(crate) navigation: navigation::Navigation,
     playground: playground::Playground,
@@ -146,33 +149,33 @@ pub struct Session {
     pub(crate) what_if: what_if::WhatIf,
     application: application::ApplicationPanel,
     pub(crate) replays: replay::Replays,
-    /// The "Why?" that is open.
+    /// The open "Why?" explanation, if any.
     question: Option<Question>,
     /// The loaded lessons, the open lesson and the learner's progress.
     pub class: Lessons,
     /// The state of the teacher's dialog, including the students' hand-ins.
     pub desk: Classroom,
-    /// An exercise that is being made.
+    /// The exercise that a teacher is authoring, if any.
     pub draft: Option<ExerciseDraft>,
-    /// The first minute's steps.
+    /// The steps of the introductory tour.
     pub steps: Steps,
-    /// The menu that is open.
+    /// The open node menu, if any.
     pub menu: Option<OpenMenu>,
-    /// The line between nodes that is being drawn.
+    /// The network partition that the user is drawing as a line between nodes.
     pub drawing: Option<partition_draft::PartitionDraft>,
-    /// What did not work.
+    /// The notice that explains why something did not work.
     pub notice: Option<Notice>,
-    /// The moment that is shared.
+    /// The moment of the run that the Share dialog offers as a link.
     pub share: Option<SharedMoment>,
-    /// The cluster that is being pasted.
+    /// The draft in the dialog for pasting an existing cluster.
     pub pasted: Option<pasted_cluster::PasteDraft>,
     /// Files that were uploaded without a compose file. They are added to the project if one is uploaded later.
     loose_files: Files,
     /// Warnings that stay until they are dismissed.
     pub(crate) warnings: warnings::Warnings,
-    /// The recording that is being opened.
+    /// The recording that is being replayed in order to open it, or the error from that.
     pub opening: Option<Opening>,
-    /// Whose run this is, if not the learner's own.
+    /// The origin of the run, if it is not the learner's own, such as a shared link.
     pub guest: Option<Guest>,
     /// The `guest` of the run that was open before a reload, held until that run has been replayed.
     restored_guest: Option<(ids::RunRef, Guest)>,
@@ -182,13 +185,13 @@ pub struct Session {
     pending_article: Option<Article>,
     /// The options chosen in the dialog for embedding the page in one's own article.
     pub embedding: Option<embed_options::Embedding>,
-    /// The tabs that such an article leaves out.
+    /// The tabs that the user has chosen to leave out of that embed.
     pub(crate) omitted_embed_tabs: Tabs,
-    /// My labs,
+    /// The user's saved labs.
     pub shelf: LabStore,
-    /// and those that were deleted.
+    /// The deleted labs.
     pub bin: Trash,
-    /// What is saved in the browser.
+    /// The state of the browser's storage.
     pub(crate) storage: storage::Storage,
     /// The form that writes keys.
     pub keys: key_form::KeysForm,

@@ -1,4 +1,4 @@
-//! Numbers as the page writes them.
+//! Formats numbers for display.
 
 use crate::say::Arg;
 
@@ -7,7 +7,7 @@ pub(crate) fn count_args(count: u32) -> [(&'static str, Arg); 2] {
     [("count", u64::from(count).into()), ("number", grouped(count as usize).into())]
 }
 
-/// `16,384`
+/// Formats a number with thousands separators, such as `16,384`.
 pub(crate) fn grouped(number: usize) -> String {
     match number / 1000 {
         0 => number.to_string(),

@@ -1,15 +1,15 @@
-//! Warnings that stay until they are dismissed. A `Notice` is cleared when another run or part opens.
+//! Warnings that stay until they are dismissed, unlike a `Notice`, which is cleared when another run or part opens.
 
 use crate::shapes::files::UploadError;
 
-/// The state of these warnings.
+/// The state of the warnings about skipped uploads and unsaved exercises.
 #[derive(Debug, Default)]
 pub(crate) struct Warnings {
     /// The files of the last upload that were not opened, by path. Empty if it had no files at all.
     pub(crate) skipped: Option<Vec<(String, SkipReason)>>,
-    /// Whether the page around the frame saves the exercise, or the student has been told that nobody does.
+    /// Whether to hide the warning that the exercise is not saved: the host page saves it, or the student dismissed it.
     pub(crate) hides_unsaved: bool,
-    /// Whether that page has also named the student, who then cannot start again under another name.
+    /// Whether the host page has also named the student, who then cannot start again under another name.
     pub(crate) is_hosted: bool,
 }
 

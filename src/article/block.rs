@@ -1,4 +1,4 @@
-//! One live code block: commands, a file, or the output of a command.
+//! Parses one live code block of an article, which holds commands, a file, or the output of a command.
 
 use super::commands::{self, Command, SHELL};
 use super::file_block::{PrintedFile, expand};
@@ -6,42 +6,42 @@ use super::header::{BlockOptions, Header};
 use super::wait::{PendingWait, WaitComment, final_comments, mark_comments};
 use super::{ReadError, plain_line};
 
-/// Also in `embed/blocks.js`.
+/// The maximum number of live blocks in an article. `embed/blocks.js` has the same limit.
 const MAX_BLOCKS: usize = 500;
 
-/// A block that has been read.
+/// A parsed block.
 #[derive(Clone, Debug)]
 pub struct Block {
     /// The index of its first line that is not empty.
     pub line: usize,
     /// The options in that line, except those that give its kind.
     pub options: BlockOptions,
-    /// What its other lines are.
+    /// The kind of its content.
     pub kind: BlockKind,
-    /// The last one has the lines of an output block that follows.
+    /// Its commands. The last one also gets the lines of a following output block.
     pub commands: Vec<Command>,
     /// Likely mistakes, each with the index of its line.
     pub warnings: Vec<(usize, String)>,
     pub(super) files: Vec<PrintedFile>,
     pub(super) bytes: usize,
-    /// The wait with which the blocks before it end.
+    /// The wait left pending by the preceding blocks.
     earlier_wait: PendingWait,
-    /// The comments on time after its last command.
+    /// The comments about waiting after its last command.
     final_waits: Vec<WaitComment>,
 }
 
-/// What a block holds.
+/// The kind of a block's content.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum BlockKind {
     /// Commands, with or without their output.
     Commands,
     /// A file of the project, with its text.
     File(String),
-    /// The output of the previous block's last command, or of one in the first line.
+    /// The output of the previous block's last command, or of the command that the block's first line names.
     Output,
 }
 
-/// Reads the block that follows `blocks`. Its first line has the index `offset`.
+/// Parses a block and appends it to `blocks`. `offset` is the index of its first line in the article.
 #[inline(never)]
 pub fn push_block(blocks: &mut Vec<Block>, text: &str, offset: usize) -> Result<(), ReadError> {
     if blocks.len() == MAX_BLOCKS {
@@ -115,7 +115,7 @@ pub(super) fn link_waits(blocks: &mut [Block]) {
 }
 
 impl Block {
-    /// What a reader can edit: the file, or the commands with their answers.
+    /// The text that a reader can edit: the file, or the commands with their answers.
     pub(crate) fn editable(&self) -> String {
         if let BlockKind::File(text) = &self.kind {
             return text.clone();
@@ -123,7 +123,8 @@ impl Block {
         self.commands.iter().map(Command::editable).collect::<Vec<_>>().join("\n")
     }
 
-    /// The commands of an edit. Those that are unchanged keep their output, which says what to wait for.
+    /// Parses a reader's edit. Unchanged commands keep the article's output, which determines how long to wait before
+    /// them.
     pub(crate) fn edited_commands(&self, text: &str) -> Result<Vec<Command>, ReadError> {
         let mut originals: Vec<_> = self.commands.iter().map(|it| (it.editable(), it)).collect();
         let mut edited = commands::read_edited(text)?;
@@ -139,7 +140,7 @@ impl Block {
         Ok(edited)
     }
 
-    /// Whether its options say what its cluster starts from.
+    /// Whether its options name the lab that its cluster starts from.
     pub(super) fn names_lab(&self) -> bool {
         ["lab", "src", "run"].iter().any(|name| self.options.contains_key(*name))
     }

@@ -1,6 +1,6 @@
-//! Splits the lines of a block into commands, their output, and comments.
+//! Splits the lines of an article's code block into commands, their output, and comments.
 //!
-//! A prompt always begins a command. A line without one is judged by its first word and by the command above it.
+//! A prompt always begins a command. A line without one is classified by its first word and by the command above it.
 
 use super::compare::{ANY_TEXT, is_inspection, is_omission, is_prose};
 use super::header::split_word;
@@ -17,15 +17,15 @@ pub(super) const MAX_COMMANDS: usize = 2000;
 /// Bounds the search for the end of a command, which reads all of it again for each line.
 const MAX_CONTINUATION_LINES: usize = 200;
 
-/// `# ` is a prompt in a block that has such a line, and no other shell command.
+/// A command after a root prompt. `# ` counts as a prompt in a block that has such a line and no other shell command.
 static ROOT_COMMAND: Pattern = Pattern::new(
     r"^\s*# +(?:(?:\S*/)?(?:redis|valkey)-(?:cli(?: +-| +ping$| +cluster \w+$|$)|server +(?:--|\S+\.conf))|docker(?:[ -]compose)? [a-z]+(?: +-| +\S+$|$))",
 );
-/// Never a command.
+/// A line that is a reply, and never a command.
 static REPLY: Pattern = Pattern::new(
     r"^\s*(?:(?:OK|PONG|QUEUED|\.+|…)$|\((?:integer|nil|error|empty|double)\b|\([\d.]+s\)|\d+[)#] |-> |>>> |\[(?:OK|ERR|WARNING|\+|\.\.)\])",
 );
-/// What follows a reply is probably a command, although Redis may not know it.
+/// The shape of a Redis command. After a reply, such a line is probably a command even if Redis does not know it.
 static REQUEST: Pattern = Pattern::new(r"^(?:\d+ )?(?:[a-z][a-z.]+|[A-Z][A-Z.]+) [^ ]");
 /// A shell command even in the midst of a program's output.
 static TOOL_CALL: Pattern = Pattern::new(
@@ -59,21 +59,21 @@ const PRINTERS: &str =
 pub struct Command {
     /// The index of its first line.
     pub line: usize,
-    /// What stands before it in that line.
+    /// The prompt before it in that line.
     pub prompt: String,
     /// The command, with continued lines joined.
     pub text: String,
-    /// What its prompt names: `shell`, a node's `host:port` or port, or nothing.
+    /// The target that its prompt names: `shell`, a node's `host:port` or port, or nothing.
     pub target: String,
-    /// The lines that the article shows.
+    /// The output lines that the article shows.
     pub output: Vec<String>,
-    /// The index of the first of them.
+    /// The index of the first output line.
     pub output_line: usize,
-    /// False if it has neither a prompt nor output.
+    /// Whether its output is checked. False if it has neither a prompt nor output.
     pub is_compared: bool,
     /// A line of the block that holds the output, without the margin of a list or quotation.
     pub source: String,
-    /// The index of that line.
+    /// The index of the `source` line.
     pub source_line: usize,
     /// Whether lines may be missing before and after the output.
     pub is_excerpt: bool,
@@ -81,21 +81,21 @@ pub struct Command {
     pub has_split_output: bool,
     /// Whether the next command is only an answer, as in `> yes`.
     pub is_answered_next: bool,
-    /// The lines below `vi FILE`, which are that file and no output.
+    /// The lines below `vi FILE`, which are the file's content and not output.
     pub typed_lines: Vec<String>,
     /// The id of the message that says why it is not run.
     pub skip_reason: Option<&'static str>,
-    /// When it runs.
+    /// The rule for how long to wait before it.
     pub timing: Timing,
     /// Whether a comment before it resembles a wait, although none is stated.
     pub has_unclear_wait: bool,
     /// Whether the host in its prompt cannot be the author's machine. It may still be a container.
     pub(crate) is_other_host: bool,
-    /// The comments on time right above it, such as `# After 10 seconds`.
+    /// The comments about waiting right above it, such as `# After 10 seconds`.
     pub(super) wait_comments: Vec<WaitComment>,
-    /// Such a comment at the end of its line.
+    /// A comment about waiting at the end of its line.
     pub(super) wait_remark: Option<WaitComment>,
-    /// Whether a redis-cli that is started for its prompt has no `-c`.
+    /// Whether it is typed into an interactive redis-cli that was started without `-c`.
     pub ignores_redirects: bool,
 }
 
@@ -279,7 +279,8 @@ fn split(
     Ok(commands)
 }
 
-/// The warning for a command whose only reply is a comment. That may also describe another case, so it cannot fail.
+/// The warning for a command whose only reply is in a comment. It is not an error, because the comment may describe
+/// another case.
 fn commented_reply(command: &Command) -> Option<(usize, String)> {
     let mut lines = std::iter::once((command.line, &command.source))
         .chain((command.output_line..).zip(&command.output));
@@ -341,7 +342,7 @@ pub(super) fn file_command(text: &str) -> Option<(&str, &str)> {
     (is_plain && ["vi", "vim", "nano", "cat"].contains(&program)).then_some((program, name))
 }
 
-/// Bounds the work of a comparison.
+/// Rejects overlong output, to bound the work of a comparison.
 pub(super) fn check_output_limit(command: &Command) -> Result<(), ReadError> {
     const MAX_OUTPUT_LINES: usize = 6000;
     if MAX_OUTPUT_LINES < command.output.len() {
@@ -371,7 +372,7 @@ fn prompt_of(line: &str, is_root: bool) -> Option<(&str, &str)> {
 
 fn is_reply(line: &str) -> bool {
     let text = line.trim_start();
-    // A value may be too long for a pattern.
+    // Quoted values are checked without a pattern, because they may be too long for one.
     text.starts_with('"') && text.ends_with('"') && !text.replace("\\\"", "").contains("\" ")
         || REPLY.is_match(text)
 }
@@ -391,7 +392,7 @@ fn is_command(text: &str) -> bool {
         || OTHER_COMMAND.is_match(text)
 }
 
-/// Adds the lines that continue a shell command, and counts them. A command that never ends gets none.
+/// Appends the continuation lines of a shell command, and returns their number. A command that never ends gets none.
 fn join_lines(command: &mut Command, following: &[String]) -> Result<usize, ReadError> {
     let (mut text, mut taken) = (command.text.clone(), 0);
     loop {

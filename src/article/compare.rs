@@ -1,10 +1,11 @@
-//! Compares the output that an article shows with what its command has printed, by meaning.
+//! Compares the output that an article shows with what its command printed in the simulation, ignoring what varies
+//! between real runs.
 //!
-//! Each line is reduced to what two real runs have in common (`line`). Lists without a fixed order are sorted as the
-//! article has them (`order`). Then the lines are aligned (`align`), allowing for remarks and omissions (`notation`).
-//! A log may be an excerpt, so the order of its events is checked apart (`log_order`).
+//! Each line is normalised (`line`). Lists without a fixed order are sorted as in the article (`order`). Then the lines
+//! are aligned (`align`), allowing for the author's remarks and omissions (`notation`). A log may be an excerpt, so the
+//! order of its events is checked separately (`log_order`).
 //!
-//! Invariant: what may vary depends on the command, so a stored value is literal whatever it looks like.
+//! Invariant: what may vary depends on the command, so a stored value is compared literally whatever it looks like.
 
 mod align;
 mod info;
@@ -30,9 +31,9 @@ use line::{Line, LineNormalizer, Presence};
 /// One line of a diff. An index is that of a line of the article's output.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Edit {
-    /// The line is true, or is no output.
+    /// The line matches, or is not output.
     Keep(usize),
-    /// The line may be true of a real server, but the simulation does not confirm it.
+    /// A real server might print the line, but the simulation does not confirm it.
     Unchecked(usize),
     /// The line was not printed.
     Remove(usize),
@@ -50,11 +51,11 @@ impl Edit {
 /// How an article's output differs from the printed one.
 #[derive(Debug, Default)]
 pub struct Comparison {
-    /// Empty if the article shows no output.
+    /// The diff. Empty if the article shows no output.
     pub edits: Vec<Edit>,
     /// The command's errors that the article does not show.
     pub unshown_errors: Vec<String>,
-    /// Errors that the command line filters on purpose, while the article shows all that it prints.
+    /// Errors that the command line deliberately filters out, in an article that shows all of the remaining output.
     pub discarded_errors: Vec<String>,
     /// Whether nothing was compared, because the output depends on the author's machine or tools.
     pub is_unchecked: bool,
@@ -65,19 +66,19 @@ pub struct Comparison {
 }
 
 impl Comparison {
-    /// The number of unshown errors, and that of changed lines.
+    /// The number of unshown errors and the number of changed lines.
     pub(crate) fn distance(&self) -> (usize, usize) {
         (self.unshown_errors.len(), self.edits.iter().filter(|it| it.is_change()).count())
     }
 
-    /// Whether the article is true.
+    /// Whether the article's output matches.
     pub fn is_match(&self) -> bool {
         self.distance() == (0, 0)
     }
 }
 
-/// Compares the lines of an article with those that `source` has printed. `judged` has the results for lines that come
-/// from elsewhere, by their index.
+/// Compares the article's lines, `shown`, with the `printed` output of `source`. `judged` has the verdicts for lines
+/// that were checked elsewhere, by their index.
 #[inline(never)]
 pub(crate) fn compare(
     source: &CommandInfo,
@@ -182,7 +183,7 @@ fn compare_lines(source: &CommandInfo, shown: &[String], printed: &[String]) -> 
         );
         steps = steps_to(&ours);
     }
-    // An excerpt of which nothing is true gets the whole output.
+    // If no line of an excerpt matches, suggest the whole output.
     if !steps.is_empty() && steps.iter().all(|it| matches!(it, Step::Remove(_))) {
         steps.extend((0..ours.len()).map(Step::Insert));
     }

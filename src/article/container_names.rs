@@ -1,6 +1,7 @@
-//! Translates the names that Compose gave the author's containers.
+//! Translates the Compose container names in an article into those of the simulation.
 //!
-//! Version 1 joins their parts with `_`. The first part is the author's folder, which an article rarely states.
+//! Compose version 1 joins a name's parts with `_`. The first part is the author's folder, which an article rarely
+//! states.
 
 use super::Command;
 use super::project::{Project, is_empty_lab};
@@ -8,7 +9,8 @@ use crate::shapes::Spec;
 
 const DEFAULT_PROJECT: &str = "slotlab";
 
-/// A name that no container has, but that has the service of one.
+/// A container name in the article that does not exist in the simulation, but contains the service name of one that
+/// does.
 struct Alias<'a> {
     project: &'a str,
     own_project: &'a str,

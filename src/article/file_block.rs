@@ -1,4 +1,5 @@
-//! The files of a block with `file=`. With braces, as in `{7000..7005}/redis.conf`, one block gives several.
+//! Turns an article's code block with `file=` into files. With braces, as in `{7000..7005}/redis.conf`, one block gives
+//! several.
 
 use super::commands::file_command;
 use super::header::split_word;
@@ -7,7 +8,8 @@ use crate::internal::shell::{is_comment, split_prompt};
 use crate::shapes::files::clean;
 use crate::shapes::history::MAX_FILES;
 
-/// A shorter value, such as `1`, also occurs where it does not name the node.
+/// The shortest brace value that is also replaced in the file's text. A shorter one, such as `1`, occurs in unrelated
+/// places.
 const MIN_REPLACED_LENGTH: usize = 3;
 const MAX_EXPANDED_BYTES: usize = 1 << 20;
 

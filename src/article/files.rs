@@ -1,4 +1,4 @@
-//! Puts an article's file blocks among the lab's files.
+//! Writes an article's file blocks into the lab's files.
 //!
 //! Articles print a file before or after the `cd` into its folder, and before or after its first use. So a file is
 //! written at its own block, and also wherever a command may need it and the working directory lacks it.
@@ -73,7 +73,7 @@ pub(crate) fn name_project(session: &mut Session, project: &Project) -> Option<(
     if texts.chain(files.iter().map(|it| it.1)).any(has_default_name) {
         return None;
     }
-    // Opening the project chooses its version again.
+    // Remove the lab's settings: opening the project chooses its server version again.
     files.remove(LAB_FILE);
     let has_own_settings = project.options.get("files").is_some_and(|it| it.contains(LAB_FILE));
     let files = Some(with_project_name(files, Some(folder)))
@@ -87,7 +87,8 @@ pub(crate) fn name_project(session: &mut Session, project: &Project) -> Option<(
     Some(())
 }
 
-/// A block's path from the working directory. After `cd 7000`, `7000/redis.conf` still starts above that folder.
+/// Resolves a file block's path against the working directory. After `cd 7000`, `7000/redis.conf` is still relative to
+/// the parent folder.
 fn resolve(session: &Session, blocks: &[Block], path: &str) -> String {
     if path.starts_with('/') || !path.contains('/') {
         return shell_path(session, path);
@@ -101,7 +102,7 @@ fn resolve(session: &Session, blocks: &[Block], path: &str) -> String {
     folder.split('/').take_while(|it| !is_named(it)).chain([path]).collect::<Vec<_>>().join("/")
 }
 
-/// Whether the shell or the lab has the file. The lab keeps one that the article has removed.
+/// Whether the shell or the lab has the file. The lab keeps files that the article's commands have removed.
 fn exists(session: &Session, path: &str) -> bool {
     let root = session.run.as_ref().map(|run| run.world().project_folder() + "/");
     let name = stored_path(root.and_then(|it| path.strip_prefix(&it)).unwrap_or(path));

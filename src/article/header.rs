@@ -1,6 +1,6 @@
-//! The line that marks a code block as live: `# redis-cluster`, alone or before options.
+//! Parses the line that marks an article's code block as live: `# redis-cluster`, alone or followed by options.
 //!
-//! The article's script finds it with the patterns of `embed/parts/block-grammar.js`.
+//! The article's script finds this line with the patterns in `embed/parts/block-grammar.js`.
 
 use crate::internal::shell::Pattern;
 use std::collections::BTreeMap;
@@ -15,14 +15,14 @@ pub type BlockOptions = BTreeMap<String, String>;
 /// The first line of a live block.
 #[derive(Default, Debug)]
 pub struct Header {
-    /// The word `output` is an option with an empty value.
+    /// The options. The bare word `output` is stored with an empty value.
     pub options: BlockOptions,
     /// The first word that belongs to no option.
     pub stray_word: Option<String>,
 }
 
 impl Header {
-    /// None if the line is no marker.
+    /// Parses the line, or returns `None` if it is not a marker.
     pub fn read(line: &str) -> Option<Header> {
         let (_, rest) = line.split_once("redis-cluster").filter(|_| MARKER.is_match(line))?;
         let (mut header, mut rest) = (Header::default(), rest.trim_start_matches(':').trim_start());

@@ -1,4 +1,5 @@
-//! Reads what an article's commands and output say about its author's machine.
+//! Infers the address and process ids of the author's machine from an article's commands and output, so that the
+//! simulation can use the same.
 
 use super::Command;
 use super::block::Block;
@@ -11,7 +12,7 @@ use std::net::{Ipv4Addr, SocketAddrV4};
 /// Without one of these in the article, its servers are in protected mode and answer only on loopback.
 const REMOTE_ACCESS: [&str; 5] = ["protected-mode", "bind", "requirepass", "docker", "image"];
 
-/// None if the article starts no servers in a terminal of its own, so that its run needs no record of the machine.
+/// The author's machine, or `None` if the article starts no servers in its own terminal and so does not need it.
 pub(super) fn read(commands: &[&Command], is_empty_lab: bool) -> Option<ArticleHost> {
     let starts = |it: &&Command| {
         it.text.contains("redis-server")
@@ -71,7 +72,7 @@ fn address(commands: &[&Command]) -> Option<Ipv4Addr> {
 fn process(line: &str) -> Option<(u16, u32)> {
     let (columns, title) = line.split_once("-server ")?;
     let port = title.split_whitespace().next()?.rsplit_once(':')?.1.parse().ok()?;
-    // The id follows the user, who may be a number too, or else is the first column.
+    // The pid follows the user name, which may also be a number, or else is the first column.
     let pid = columns.split_whitespace().take(2).filter_map(|it| it.parse().ok()).last()?;
     Some((port, pid))
 }

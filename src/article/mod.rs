@@ -1,6 +1,7 @@
-//! The live code blocks of an article, for the page and for `slotlab test`: what they contain, and what they must print.
+//! Parses an article's live code blocks and compares their output with the simulation's, for the page and for `slotlab
+//! test`.
 //!
-//! Finding the blocks is left to the article's script and to the command line. `api::door` runs them.
+//! The article's script and the command line find the blocks, and `api::door` runs them.
 
 pub(crate) mod block;
 pub(crate) mod commands;
@@ -17,7 +18,7 @@ pub(crate) mod wait;
 
 pub use commands::Command;
 
-/// Why an article is refused.
+/// An error in an article's code blocks.
 #[derive(Debug)]
 pub struct ReadError {
     /// The index of the line.

@@ -1,4 +1,5 @@
-//! Takes node ids, pairs and other random outcomes from an article's output, and makes its cluster repeat them.
+//! Extracts node ids, replica assignments and other random outcomes from an article's output, and pins them so that the
+//! simulation repeats them.
 //!
 //! Nothing is verified here. The engine ignores an impossible pin, and the output then differs from the article's.
 
@@ -19,7 +20,7 @@ use listing::{ListedNode, Role};
 use std::collections::{BTreeMap, BTreeSet};
 use step::{Step, is_same_server};
 
-/// Pins what the output of a cluster's commands shows. Call it before the first of them runs.
+/// Pins the outcomes that the commands' output shows. Call it before the first command runs.
 #[inline(never)]
 pub(crate) fn apply(session: &mut Session, commands: &[&Command]) -> Result<(), String> {
     let Some(world) = session.run.as_ref().map(|run| run.world()) else { return Ok(()) };
@@ -35,7 +36,7 @@ pub(crate) fn apply(session: &mut Session, commands: &[&Command]) -> Result<(), 
     if ids.shown.is_empty() {
         pins.ids.clear();
     }
-    // Output with the seed's own ids was copied from this very run.
+    // If all ids are those that this seed generates, the output was copied from this very run.
     let is_own = |id: NodeId| world.had_id(id).is_some();
     let has_own_ids = pins.ids.iter().filter_map(|it| it.1.id()).all(is_own);
     let is_preset = CreatePins::of(world.spec()).is_pinned();
@@ -48,7 +49,8 @@ pub(crate) fn apply(session: &mut Session, commands: &[&Command]) -> Result<(), 
     if pins == Pins::default() { Ok(()) } else { article_pins::restart(session, &pins) }
 }
 
-/// Each id where it first appears, under one name, so that no second server can take it.
+/// The events that assign each node id, where it first appears. An id gets one server name, so that no second server
+/// can take it.
 fn id_events(
     steps: &[Step],
     listings: &[Vec<ListedNode>],
@@ -72,7 +74,7 @@ fn id_events(
     let mut event: fn(NodeId) -> IdEvent = IdEvent::Shown;
     let mut has_started = world.nodes().next().is_some();
     for (step, listing) in steps.iter().zip(listings) {
-        // Before that, a removal only cleans up after an earlier attempt.
+        // Before the cluster has started, a removal only cleans up after an earlier attempt.
         if has_started {
             events.extend(removals(step));
         }
@@ -106,7 +108,7 @@ fn removals(step: &Step) -> Vec<(ServerName, IdEvent)> {
     lost.into_iter().map(|it| (it, IdEvent::FilesRemoved)).chain(removed).collect()
 }
 
-/// Adds the pairs that no `CLUSTER REPLICATE` has made, and the promotions.
+/// Pins the replica assignments that `CLUSTER REPLICATE` did not make, and the promotions.
 fn add_roles(pins: &mut Pins, steps: &[Step], listings: &[Vec<ListedNode>]) {
     let (mut masters, mut paired, mut moved) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
     let ids_of = |server: &ServerName| {

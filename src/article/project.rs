@@ -1,4 +1,5 @@
-//! The blocks that share a cluster, and the limits on them.
+//! Groups an article's code blocks into projects, each of which shares one simulated cluster, and enforces their size
+//! limits.
 
 use super::ReadError;
 use super::block::{Block, BlockKind, link_waits, unprinted_command};
@@ -11,7 +12,7 @@ use crate::protocol::msg::lab::EMPTY_LAB;
 use crate::shapes::history::MAX_FILES;
 use crate::words::quote::for_shell;
 
-/// Also in `embed/blocks.js`.
+/// The maximum number of clusters in an article. `embed/blocks.js` has the same limit.
 const MAX_CLUSTERS: usize = 50;
 const MAX_TEXT_MB: usize = 1;
 
@@ -28,13 +29,13 @@ static SERVER_START: Pattern = Pattern::new(
 /// The blocks of one cluster.
 #[derive(Clone, Debug)]
 pub struct Project {
-    /// What the cluster starts with.
+    /// The options that the cluster starts with.
     pub options: BlockOptions,
-    /// In the article's order. There is at least one.
+    /// The blocks in the article's order. There is at least one.
     pub blocks: Vec<Block>,
 }
 
-/// Sorts an article's blocks into clusters, as `embed/parts/block-clusters.js` does before there is a frame.
+/// Groups an article's blocks by cluster, as `embed/parts/block-clusters.js` does before an iframe exists.
 pub fn group(blocks: &[Block], default_name: Option<&str>) -> Result<Vec<Project>, ReadError> {
     let mut clusters: Vec<(&str, Vec<Block>)> = Vec::new();
     let (mut previous, mut continued) = (None, None);
@@ -118,7 +119,7 @@ impl Project {
             })
     }
 
-    /// Many articles print a Compose file, and say only in prose that it is to be started.
+    /// Inserts `docker compose up -d` if needed: many articles print a Compose file and say only in prose to start it.
     fn add_implied_start(&mut self) -> Option<()> {
         let files = || self.blocks.iter().flat_map(|block| &block.files);
         let path = &files().find(|file| is_compose(&file.text))?.path;

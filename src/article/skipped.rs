@@ -1,4 +1,5 @@
-//! Finds the commands that an article prints but that are not to be run.
+//! Finds the commands that an article prints but that must not run, such as installing Redis or a command with
+//! placeholders.
 
 use super::Command;
 use super::block::Block;
@@ -21,7 +22,7 @@ pub(super) fn mark(blocks: &mut [Block], is_empty_lab: bool) {
     let texts: Vec<&String> =
         files.chain(texts).chain(commands.iter().map(|it| &it.text)).collect();
     let has = |part: &str| texts.iter().any(|it| it.contains(part));
-    // Only the first network can get the subnet that the article shows.
+    // Skip unused networks, because only the first network can get the subnet that the article shows.
     let needs_subnet = is_empty_lab
         && has("compose")
         && (has("172.") || has("192.168."))

@@ -22,15 +22,16 @@ const CHANGES: &str = "stop,kill,pkill,killall,pause,unpause,start,restart,up,do
     redis-server,valkey-server,make,iptables,yes,shutdown,failover,debug,config,meet,replicate,replicaof,slaveof,\
     forget,reset,addslots,addslotsrange,delslots,delslotsrange,flushslots,setslot,migrateslots,migration,bumpepoch,\
     create,add-node,del-node,reshard,rebalance,fix,bgsave,bgrewriteaof";
-/// So does a command with one of these, but only for a key.
+/// A command with one of these words also starts something that takes time: a key's expiry.
 const EXPIRIES: &str = "ex,px,setex,psetex,expire,pexpire";
 /// A comment such as "wait 5 seconds for a reply" describes a command with one of these words.
 const BLOCKING: &str = "wait,waitaof,blpop,brpop,blmove,blmpop,bzpopmin,bzpopmax,block,until,while";
 /// The words after one of these are only data, as in `grep Up`.
 const READERS: &str = "get,mget,hget,hgetall,exists,ttl,keyslot,grep,egrep";
-/// The longest wait that can pass at once.
+/// The maximum length of a single wait, in seconds.
 pub(crate) const MAX_WAIT_S: u64 = 600;
-/// How long a changed cluster settles after a lower bound. It covers a failover at the default node timeout of 15 s.
+/// The extra time for a changed cluster to settle when the stated wait is only a lower bound. It covers a failover at
+/// the default node timeout of 15 s.
 const SETTLING_TIME: Millis = Millis::from_s(30);
 
 /// What redis-cli prints after a slow reply.
@@ -41,9 +42,9 @@ static ELAPSED_TIME: Pattern = Pattern::new(r"^\(\d+\.\d+s\)$");
 pub enum Timing {
     /// It runs after this wait, whatever output the article shows.
     Stated(Millis),
-    /// It runs once its output is true.
+    /// It runs as soon as its output would match the article's.
     Searched {
-        /// Keys may expire during so much of the search.
+        /// The part of the search during which keys are allowed to expire.
         expiry_limit: Millis,
     },
 }
@@ -54,11 +55,11 @@ impl Default for Timing {
     }
 }
 
-/// What the article has said about time since its last command other than `sleep`.
+/// The waits that the article has stated or mentioned since its last command other than `sleep`.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct PendingWait {
     stated: Option<Millis>,
-    /// The part of it that `sleep` commands take, so that a comment on them does not double it.
+    /// The part of `stated` that `sleep` commands take, so that a comment about them does not double it.
     slept: Millis,
     mentioned: Option<Millis>,
     is_lower_bound: bool,
@@ -67,7 +68,7 @@ pub(super) struct PendingWait {
     history: History,
 }
 
-/// What a wait depends on from before the last command.
+/// The state that carries over from earlier commands.
 #[derive(Clone, Copy, Debug, Default)]
 struct History {
     /// The last time in a comment such as `t+30s`.
@@ -123,7 +124,7 @@ impl PendingWait {
         }
     }
 
-    /// Adds the comments on the time before a command, and puts those on the time after it into `later`.
+    /// Adds the comments about the wait before a command, and puts those about the wait after it into `later`.
     fn add_comments(&mut self, command: &Command, later: &mut Vec<WaitComment>) {
         let text = without_comment(&command.text);
         let is_sleep = sleep_us(text).is_some();
@@ -131,7 +132,7 @@ impl PendingWait {
         let follows = |comment: &WaitComment| {
             comment.earlier_commands.is_some_and(|it| has_word(text, it)) && is_change(text)
         };
-        // "Stop both and wait" may stand above several commands.
+        // A comment such as "Stop both and wait" may precede several commands.
         if !(later.iter().all(follows)
             && command.wait_comments.is_empty()
             && command.wait_remark.is_none())
@@ -157,7 +158,7 @@ impl PendingWait {
     /// Sets [`Command::timing`] for the commands of a block.
     #[inline(never)]
     pub(super) fn schedule(&mut self, commands: &mut [Command]) {
-        // The commands for which the last stated wait has held.
+        // The commands that the last stated wait has applied to.
         let mut timed: Vec<String> = Vec::new();
         let mut later = Vec::new();
         for command in commands {
@@ -206,7 +207,7 @@ fn describes_argument(comment: &WaitComment, text: &str) -> bool {
         && numbers.any(|it| 0 < it && [it, it.saturating_mul(1000)].contains(&comment.length.0))
 }
 
-/// The comments on time among the remarks with which `lines` end.
+/// The comments about waiting among the remarks at the end of `lines`.
 pub(super) fn final_comments(lines: &[String]) -> Vec<WaitComment> {
     let mut comments = Vec::new();
     for line in lines.iter().rev() {
@@ -231,7 +232,7 @@ fn wait_beside_output(line: &str) -> Option<WaitComment> {
     .then_some(comment)
 }
 
-/// Makes comments of lines such as `(wait 30 seconds)` and `... 30 seconds later ...`, unless a command prints them.
+/// Turns lines such as `(wait 30 seconds)` and `... 30 seconds later ...` into comments, unless a command prints them.
 pub(super) fn mark_comments(lines: &mut [String]) {
     for at in 0..lines.len() {
         let text = lines[at].trim();
@@ -256,7 +257,7 @@ fn is_enclosed_wait(text: &str) -> bool {
             .is_some_and(|it| it.resembles_wait && it.meaning != Meaning::Unrelated)
 }
 
-/// Whether a part of a shell's line runs `sleep`, for whatever time.
+/// Whether a part of a shell command line runs `sleep`, for any duration.
 fn is_sleep_call(part: &str) -> bool {
     let mut words = part.split_whitespace().skip_while(|it| ["do", "then", "else"].contains(it));
     words.next().map(without_bin_folder) == Some("sleep")
@@ -266,7 +267,7 @@ fn without_bin_folder(text: &str) -> &str {
     ["/bin/", "/usr/bin/"].iter().find_map(|it| text.strip_prefix(it)).unwrap_or(text)
 }
 
-/// Whether a command starts something that takes time. A script may.
+/// Whether a command starts something that takes time. Any script is assumed to.
 pub(crate) fn is_change(text: &str) -> bool {
     let name = text.split_whitespace().next().unwrap_or_default();
     // What `echo` prints into a pipe may be a command.

@@ -1,4 +1,4 @@
-//! The backend, with the released protocol types.
+//! The released `Backstage`: a wrapper around the backend that uses the released protocol types.
 
 pub use crate::backend::Gauges;
 
@@ -11,7 +11,7 @@ use crate::protocol::{Changes, Down, ExtraChanges, Hello, Packed, Response, Up};
 use crate::what_if::{Job, Output};
 use std::cell::LazyCell;
 
-/// A session, and what the page knows of it.
+/// A session, and the record of what was last sent to the page.
 #[derive(Debug)]
 pub struct Backstage {
     backend: Backend,
@@ -24,7 +24,7 @@ pub struct Backstage {
 }
 
 impl Backstage {
-    /// Starts a session; the answer has all parts of its view.
+    /// Starts a session. The returned update has all parts of the view.
     pub fn start(Hello { kept, page }: Hello, gauges: Gauges) -> (Backstage, Up) {
         Backstage::with_session(Session::start(&kept, page), gauges)
     }
@@ -58,7 +58,7 @@ impl Backstage {
     pub fn session(&self) -> &Session {
         self.backend.session()
     }
-    /// The teacher's state, for other threads that grade hand-ins.
+    /// The classroom, for other threads that grade submissions.
     pub fn desk(&mut self) -> &mut Classroom {
         self.backend.classroom()
     }

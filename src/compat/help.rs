@@ -11,11 +11,11 @@ use crate::protocol::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::protocol::page::{Dialog, InspectorTab, Panel};
 use crate::say::word;
 
-/// Makes a cluster of the servers of the lab that has none yet.
+/// The command that creates a cluster from the servers of the `by-hand` lab.
 const CREATE: &str = "redis-cli --cluster create 127.0.0.1:7001 127.0.0.1:7002 127.0.0.1:7003 \
     127.0.0.1:7004 127.0.0.1:7005 127.0.0.1:7006 --cluster-replicas 1";
 
-/// The form that writes many keys at once.
+/// The messages that open the form for writing many keys at once.
 fn many_keys(session: &Session) -> Vec<Msg> {
     // The form is a tab of a running node.
     let world = session.run.as_ref().map(|run| run.world());
@@ -29,7 +29,7 @@ fn many_keys(session: &Session) -> Vec<Msg> {
     node.map(Msg::Select).into_iter().chain(show).collect()
 }
 
-/// What can be done here; nothing while the help is closed.
+/// The Help dialog's buttons; empty while it is closed.
 pub fn actions(session: &Session) -> Vec<HelpButton> {
     if session.page.dialog != Some(Dialog::Help) {
         return Vec::new();

@@ -1,4 +1,4 @@
-//! The released listing of a server's keys, with the form that the page no longer has.
+//! The released listing of a server's keys, including the form for writing keys, which the page does not use.
 
 use crate::app::Session;
 use crate::app::controls::key_form::{KeySpread, KeysForm};
@@ -12,7 +12,7 @@ use crate::shapes::message::Flags;
 use crate::words::Slot;
 use std::collections::BTreeMap;
 
-/// The tab of keys of a server; None while it does not run.
+/// A server's Keys tab, or `None` while the server is not running.
 pub fn draw(
     session: &Session,
     run: &Run,
@@ -30,7 +30,7 @@ pub(super) fn fill(session: &Session, inspector: Option<&mut Inspector>) {
     }
 }
 
-/// The master that holds a slot, as the newest claim says, and whether it answers.
+/// The master with the newest claim to a slot.
 fn owner<'a>(members: &'a Members<'a>, slot: Slot) -> Option<&'a Member<'a>> {
     let claims = members.0.iter().filter_map(|member| {
         let line = members.line(member)?;
@@ -63,7 +63,7 @@ fn form(lang: Lang, form: &KeysForm, members: &Members) -> FormView {
     }
 }
 
-/// Into which slot and to which master each would go.
+/// Describes the slot and the master that the keys would go to.
 fn goes(lang: Lang, members: &Members, names: &[String]) -> String {
     let slot_of = |name: &String| Slot::of(name.as_bytes());
     let Some(first) = names.first() else { return word(lang, "keys-no-name") };

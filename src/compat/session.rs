@@ -1,4 +1,4 @@
-//! The state of the page, and the messages that change it.
+//! Re-exports the session state, and the messages that change it, under their released paths.
 
 pub use crate::app::controls::handler::OpenMenu;
 pub use crate::app::{Notice, Session};

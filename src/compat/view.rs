@@ -1,4 +1,4 @@
-//! What the page shows, as data: texts, geometry and buttons.
+//! Re-exports the page's view data (texts, geometry and buttons) under its released paths.
 
 pub use super::help;
 pub use super::whole_view::{View, extra, of};
@@ -90,7 +90,7 @@ pub mod grades {
     pub fn bars(exercise: &Lesson, marks: &ClassMarks) -> Vec<PredictionBars> {
         results::bars(&exercise.to_parsed(), marks)
     }
-    /// The title, and how many solved it.
+    /// The exercise's title, and the number of students who solved it.
     pub fn headline(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
         results::headline(lang, &exercise.to_parsed(), marks)
     }

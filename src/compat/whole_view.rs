@@ -1,4 +1,4 @@
-//! The released `View` and `ExtraView`: two selections from the working view.
+//! Builds the released `View` and `ExtraView`, each a subset of the fields of the view that the page uses.
 
 use crate::app::picture::stage::view::label_layout::LabelLayout;
 use crate::app::simulation::narration::view::outage;
@@ -8,7 +8,7 @@ use crate::protocol::{ExtraView, view};
 
 macro_rules! released_view {
     ($($name:ident: $part:ty),*; $($separate:ident: $other:ty),*) => {
-        /// The page, except what changes with every frame (`Moment`) or only with an edit (`Rail`).
+        /// The page, except what changes with every frame (`Moment`) or only with an edit (`FilesPanelView`).
         #[derive(Clone, PartialEq, Debug)]
         pub struct View {
             $(#[doc = "See its type."] pub $name: $part,)*
@@ -16,7 +16,7 @@ macro_rules! released_view {
             pub taken: LabelLayout,
         }
 
-        /// What the page shows for `session`.
+        /// Builds the view of `session`.
         pub fn of(session: &Session) -> View {
             let mut all = app::view::of(session);
             super::key_form::fill(session, all.inspector.as_mut());
@@ -48,7 +48,7 @@ macro_rules! released_extra {
 
 crate::protocol::with_extra_parts!(released_extra);
 
-/// This frame of a session.
+/// The parts of the view that change on every frame.
 pub fn moment(session: &Session, view: &View) -> Moment {
     frame::draw(session, &view.stage, &view.taken, &view.timeline)
 }

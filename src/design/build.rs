@@ -1,4 +1,4 @@
-//! Makes a design the cluster of a world. It uses only actions, so a recording replays it.
+//! Builds a learner's design as a cluster in a simulated world. It uses only actions, so a recording can replay it.
 
 use super::{Design, DesignError, Role, Setting, application_wait, container};
 use crate::client::{ApplicationSpec, ClientConfig};
@@ -11,18 +11,19 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Place, World};
 use crate::words::Millis;
 
-/// How often progress is checked. A master streams to a new replica once that has acknowledged, within this time.
+/// The interval between progress checks. A master starts streaming to a new replica once that has acknowledged, which
+/// happens within this time.
 const STEP: Millis = Millis(1100);
 /// Enough for gossip to spread at the longest node timeout.
 const MAX_STEPS: usize = 120;
 
-/// A world, or a run that records what is done to one.
+/// The simulation that a design is built in: a world, or a run that records the actions.
 pub trait BuildTarget {
     /// The present state.
     fn state(&self) -> &World;
     /// Applies an action; false if it is refused.
     fn perform(&mut self, action: Action) -> bool;
-    /// Lets time pass.
+    /// Advances the simulated time.
     fn wait(&mut self, span: Millis);
 }
 
@@ -71,7 +72,7 @@ impl Design {
         actions
     }
 
-    /// None if commands cannot turn the world's cluster into this one.
+    /// The commands that turn the world's cluster into this design, or `None` if commands cannot.
     fn changes(&self, world: &World) -> Option<Vec<Action>> {
         let present = Design::of(world).filter(|it| it.has_nodes_of(self))?;
         let mut actions = Vec::new();

@@ -1,27 +1,27 @@
-//! Why a design cannot be read, built or accepted.
+//! The errors of parsing, building and checking a learner's cluster design.
 
 use super::Setting;
 use crate::say::{Arg, Lang, text};
 use std::fmt;
 
-/// What is wrong with a design.
+/// An error in a design.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum DesignError {
-    /// This word of its line is neither a node nor a setting.
+    /// This word of the design's line is neither a node nor a setting.
     UnknownWord(String),
-    /// Its line has this port or setting twice.
+    /// The design's line has this port or setting twice.
     Repeated(String),
-    /// The setting's value is no number in its range.
+    /// The setting's value is not a number within its range.
     OutOfRange(Setting),
-    /// Nothing would own the slots.
+    /// The design has no master to own the slots.
     NoMaster,
-    /// A replica copies the node with this port.
+    /// A replica refers to this port, which is not a master's.
     NotAMaster(u16),
-    /// The limit.
+    /// The design has more nodes than this limit.
     TooManyNodes(usize),
-    /// The limit.
+    /// The design has more hosts than this limit.
     TooManyHosts(usize),
-    /// Nodes were added, moved or removed where only pairs can change.
+    /// Nodes were added, moved or removed where only the masters of replicas may change.
     FixedNodes,
     /// The task does not offer this setting's value.
     NotOffered(Setting),
@@ -54,7 +54,7 @@ impl DesignError {
         }
     }
 
-    /// As a sentence.
+    /// The error as a sentence in this language.
     pub fn text(&self, lang: Lang) -> String {
         let (id, args) = self.message();
         text(lang, id, &args)

@@ -1,4 +1,7 @@
-//! A design as one line: `7001 7005>7002 | 7002 7004>7001 | 7003 7006>? wait=1`. Bars separate the hosts.
+//! Parses and formats a cluster design as one line: `7001 7005>7002 | 7002 7004>7001 | 7003 7006>? wait=1`.
+//!
+//! Bars separate the hosts. A bare port is a master, `7005>7002` is a replica of 7002, and `7006>?` is a replica
+//! without a master.
 
 use super::{Design, DesignError, DesignNode, MAX_HOSTS, MAX_NODES, PORTS, Role, Setting};
 use crate::words::order::Arrange;

@@ -1,7 +1,7 @@
-//! A cluster as a learner designs it: nodes on hosts, whom each replica copies, and a few settings.
+//! A cluster that a learner designs: nodes on hosts, the master of each replica, and a few settings.
 //!
-//! `project` makes a Compose project of a design, `build` starts that in an empty world, and [`Design::of`] reads it
-//! back. Invariant: whatever judges a design reads it from the world.
+//! `project` turns a design into a Compose project, `build` starts that in an empty world, and [`Design::of`] reads it
+//! back. Invariant: anything that grades a design reads it from the world.
 
 mod build;
 mod error;
@@ -25,13 +25,13 @@ pub(crate) const MAX_HOSTS: usize = 6;
 pub(crate) const MAX_NODES: usize = 18;
 const PORTS: RangeInclusive<u16> = 7001..=7999;
 
-/// It may be incomplete. It is displayed and stored as a lesson's `design` line.
+/// A cluster design, which may be incomplete. It is displayed and stored in the format of a lesson's `design` line.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
 pub struct Design {
     /// The number of hosts, including empty ones.
     pub hosts: usize,
-    /// In the order of their ports.
+    /// The nodes, sorted by port.
     pub nodes: Vec<DesignNode>,
     settings: [u32; Setting::ALL.len()],
 }
@@ -39,27 +39,27 @@ pub struct Design {
 /// One server of a design.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct DesignNode {
-    /// Also its name.
+    /// The node's port, which is also its name.
     pub port: u16,
-    /// From 0.
+    /// The index of its host, from 0.
     pub host: usize,
     /// Its role when the cluster is created.
     pub role: Role,
 }
 
-/// What a node does in a design.
+/// A node's role in a design.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Role {
-    /// It gets an equal share of the slots.
+    /// A master, which gets an equal share of the slots.
     Master,
-    /// Of the master with this port. Without one it joins the cluster and stays empty.
+    /// A replica of the master with this port. Without one, the node joins the cluster and stays empty.
     Replica(Option<u16>),
 }
 
-/// A number that holds for the whole design.
+/// A numeric setting that applies to the whole design.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Setting {
-    /// In milliseconds.
+    /// `cluster-node-timeout`, in milliseconds.
     NodeTimeout,
     /// How many replicas the application waits for after each write.
     Wait,
@@ -99,12 +99,12 @@ impl Setting {
 }
 
 impl Design {
-    /// Empty hosts, with a node timeout of 5 s.
+    /// A design with empty hosts and a node timeout of 5 s.
     pub fn new(hosts: usize) -> Design {
         Design { hosts, nodes: Vec::new(), settings: Setting::ALL.map(Setting::initial) }
     }
 
-    /// The design that a world has now. None if it has no servers, or one is down or on no host of a design.
+    /// Reads a world's current design. `None` if it has no servers, or if one is down or is not on a design's host.
     pub fn of(world: &World) -> Option<Design> {
         let read = |ix: ContainerIx| {
             let (node, address) = (world.node(ix)?, world.spec().address_of(ix)?.to_string());
@@ -130,7 +130,7 @@ impl Design {
         self.nodes.iter().find(|node| node.port == port)
     }
 
-    /// In the order of their slots.
+    /// The masters, in the order of their slots.
     pub fn masters(&self) -> impl Iterator<Item = &DesignNode> {
         self.nodes.iter().filter(|node| node.role == Role::Master)
     }
@@ -141,7 +141,7 @@ impl Design {
         slot_ranges(self.masters().count()).get(index).copied()
     }
 
-    /// Adds a node with the lowest free port, and returns that.
+    /// Adds a node with the lowest free port, and returns that port.
     pub fn add(&mut self, host: usize, role: Role) -> u16 {
         let index = self.nodes.iter().zip(PORTS).take_while(|(it, port)| it.port == *port).count();
         let port = PORTS.start() + index as u16;
@@ -167,13 +167,13 @@ impl Design {
         self.settings[setting as usize] = value;
     }
 
-    /// Whether the two differ at most in their settings and in whom replicas copy.
+    /// Whether the two differ at most in their settings and in the masters of their replicas.
     fn has_nodes_of(&self, other: &Design) -> bool {
         let fixed = |node: &DesignNode| (node.port, node.host, node.role == Role::Master);
         self.nodes.iter().map(fixed).eq(other.nodes.iter().map(fixed))
     }
 
-    /// Whether it can be built.
+    /// Checks that the design can be built.
     pub(crate) fn validate(&self) -> Result<(), DesignError> {
         self.masters().next().ok_or(DesignError::NoMaster)?;
         self.check_pairs()
@@ -194,7 +194,7 @@ pub(crate) fn container(world: &World, port: u16) -> Option<ContainerIx> {
     world.spec().servers().find(|(_, server)| server.config.port == port).map(|(ix, _)| ix)
 }
 
-/// How many replicas the newest application waits for.
+/// The number of replicas that the newest application waits for after each write.
 pub(crate) fn application_wait(world: &World) -> u32 {
     world.applications().next_back().map_or(0, |it| it.spec.wait)
 }

@@ -1,6 +1,6 @@
-//! A design as an ordinary Compose project.
+//! Generates an ordinary Compose project from a cluster design.
 //!
-//! A host is a container that only holds an address; its nodes share its network.
+//! Each host is a container that only holds an IP address, and its nodes share that container's network.
 
 use super::{Design, DesignNode, Role, Setting};
 use crate::compose::Files;
@@ -17,7 +17,7 @@ pub(crate) enum Creation<'a> {
     Command(&'a str),
     /// With `create.sh`.
     Script,
-    /// The same, and each node names its host, so that no `lab.json` is needed.
+    /// With `create.sh`, and each node names its host in `SLOTLAB_HOST`, so that no `lab.json` is needed.
     Labelled,
 }
 
@@ -34,7 +34,8 @@ pub(crate) fn service(port: u16) -> String {
 }
 
 impl Design {
-    /// Its project, with comments in this language. `WAIT` is the application's, and so in no file.
+    /// The design's Compose project, with comments in this language. `WAIT` belongs to the application, so it is in no
+    /// file.
     pub fn files(&self, lang: Lang) -> Files {
         let image = Profile::default().image();
         Files::new()
@@ -99,7 +100,7 @@ pub(crate) fn compose_file(
     )
 }
 
-/// The commands that create would send, with the roles of the design.
+/// A shell script with the commands that `--cluster create` would send, but with the design's roles.
 pub(crate) fn script(design: &Design, lang: Lang) -> String {
     let cluster =
         |it: &DesignNode| format!("redis-cli -h {} -p {} cluster", host_address(it.host), it.port);
@@ -114,7 +115,8 @@ pub(crate) fn script(design: &Design, lang: Lang) -> String {
         let (address, port) = (host_address(first.host), first.port);
         lines.extend(others.iter().map(|node| format!("{} meet {address} {port}", cluster(node))));
     }
-    // A spare that learns of a master's slots after the first pairing may take it for an orphan, and migrate.
+    // Wait until the replicas know all slots: a spare replica that learns of a master's slots late may take it for an
+    // orphaned master and migrate.
     let replicas =
         |port| design.nodes.iter().filter(|it| it.role == Role::Replica(Some(port))).count();
     if design.masters().any(|master| 1 < replicas(master.port)) {

@@ -1,4 +1,4 @@
-//! What a task lets the learner design: the contents of a `design` block.
+//! The limits of a design task, from a lesson's `design` block, and the checks that a learner's design keeps to them.
 
 use super::{Design, DesignError, Setting, container};
 use crate::compose;
@@ -11,15 +11,15 @@ use crate::sim::World;
 pub struct DesignSpec {
     /// The number of hosts.
     pub hosts: usize,
-    /// The most nodes.
+    /// The maximum number of nodes.
     pub max_nodes: usize,
-    /// The first draft, unless that is the world's cluster or empty.
+    /// The editor's initial design. Without it, the editor starts from the world's cluster, or empty.
     pub start: Option<Design>,
     /// Whether only settings and the masters of replicas can change.
     pub is_fixed: bool,
-    /// Written once the cluster has formed.
+    /// The keys to write once the cluster has formed.
     pub keys: Option<KeySet>,
-    /// The settings on offer with their values, the default first.
+    /// The settings that can be changed, each with its allowed values, the default first.
     pub settings: Vec<(Setting, Vec<u32>)>,
 }
 
@@ -37,7 +37,7 @@ impl Default for DesignSpec {
 }
 
 impl DesignSpec {
-    /// What the editor shows at first, given the world in which the part begins.
+    /// The editor's initial design, given the world in which the lesson's part begins.
     pub fn first_draft(&self, begin: &World) -> Design {
         let given = self.start.clone().or_else(|| Design::of(begin));
         self.draft_of(given.unwrap_or_else(|| Design::new(0)))
@@ -79,7 +79,7 @@ impl DesignSpec {
         }
     }
 
-    /// Whether the editor could have made a world's cluster. A replayed solution may have changed any directive.
+    /// Checks that the editor could have made a world's cluster. A replayed solution may have changed any directive.
     #[inline(never)]
     pub fn check_world(&self, world: &World) -> Result<(), DesignError> {
         let design = Design::of(world).ok_or(DesignError::OtherCluster)?;

@@ -12,7 +12,7 @@ use std::time::Duration;
 const REPLY_TIMEOUT_S: u64 = 60;
 /// Nodes that disagree can redirect to each other in a circle.
 const MAX_REDIRECTIONS: usize = 16;
-/// Their further replies would be taken for those of later commands.
+/// Commands with a stream of replies, which would be mistaken for the replies of later commands.
 const STREAMING: [&str; 9] = [
     "monitor",
     "psubscribe",
@@ -65,7 +65,8 @@ impl Cluster {
         into_result(self.call(node, parse(line)?)?)
     }
 
-    /// The world's direct connections bypass partitions, so this applies them.
+    /// Sends a command to the current node, and times out if a partition blocks it. The world's direct connections
+    /// would bypass partitions.
     fn call_current(&mut self, argv: Argv) -> Result<Reply, Error> {
         let node = self.current;
         let there = Place::Container(self.container(node)?);

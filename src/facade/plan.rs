@@ -1,4 +1,5 @@
-//! Slot allocation and replica assignment without a cluster, by the functions of the simulated redis-cli.
+//! Computes the slot allocation and replica assignment of `--cluster create` without running a cluster, using the
+//! simulated redis-cli's own functions.
 
 use super::error::Error;
 use crate::manager::affinity::{Placement, optimise};

@@ -1,4 +1,5 @@
-//! `--host NAME=NODE,NODE` and `--zone NAME=HOST,HOST`: placement that the user states.
+//! Applies the options `--host NAME=NODE,NODE` and `--zone NAME=HOST,HOST`, with which the user states where servers
+//! run.
 
 use super::{Host, Placement};
 use crate::paste::list;
@@ -75,7 +76,7 @@ impl Host {
     }
 }
 
-/// Moves a server to the host of this name, which is added if there is none, and is no longer a guess.
+/// Moves a server to the host of this name, which is added if necessary, and marks that host's placement as known.
 pub(crate) fn move_server<'a>(
     hosts: &'a mut Vec<Host>,
     ix: ContainerIx,

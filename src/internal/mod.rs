@@ -1,4 +1,4 @@
-//! Working types that Slotlab's crates share. No part of the API: they can change in any release.
+//! Types and functions that Slotlab's crates share. Not part of the public API: they can change in any release.
 
 pub mod article;
 pub mod design;

@@ -1,4 +1,4 @@
-//! Reports as text for a terminal.
+//! Re-exports the functions that format analysis reports for a terminal.
 
 pub use crate::what_if::output::columns::Layout;
 pub use crate::what_if::output::headline::Headline;

@@ -8,12 +8,15 @@ pub(crate) const MAX_ANSWER_CHARS: usize = 500;
 /// The most answers in one exercise.
 const MAX_ANSWERS: usize = 2_000;
 
-/// What a hand-in records besides actions. It says nothing about which answers are right.
+/// The part of a student's submission that records answers and opened solutions. It does not say which answers are
+/// right.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 #[non_exhaustive]
 pub struct AnswerLog {
-    /// The id of the assignment, if that gives points or the exercise drew its values for it; otherwise empty.
+    /// The tag that separates work in an assignment from other work on the same lesson, and seeds the exercise's
+    /// individual values. It is the assignment's id if the assignment gives points or the exercise has such values.
+    /// Otherwise it is empty.
     pub variant: String,
     /// The distinct answers in order, except for each part's first prediction, which is in `HandIn::guesses`.
     pub answers: Vec<RecordedAnswer>,
@@ -22,7 +25,8 @@ pub struct AnswerLog {
     /// The actions and typed answers that were left out to fit the submission into SCORM's `suspend_data`.
     #[serde(skip_serializing_if = "OmittedWork::is_empty")]
     pub(crate) omitted: OmittedWork,
-    /// Whether that assignment gives points. A grader goes by its own copy, and only learns from this that it needs one.
+    /// Whether that assignment gives points. A grader uses its own copy of the assignment; this only signals that it
+    /// needs one.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub has_points: bool,
 }
@@ -33,7 +37,7 @@ pub struct AnswerLog {
 pub struct RecordedAnswer {
     /// The index of its part.
     pub part: usize,
-    /// What was answered.
+    /// The answer.
     pub response: AnswerValue,
     /// The simulated microseconds since the part began.
     pub at: u64,
@@ -96,7 +100,8 @@ impl AnswerLog {
         })
     }
 
-    /// Whether the page could have written it. Its texts are printed in terminals and tables.
+    /// Whether the page could have written this log. That matters because its texts are printed in terminals and
+    /// tables.
     pub(super) fn is_valid(&self) -> bool {
         let is_plain = |text: &str| {
             text.chars().count() <= MAX_ANSWER_CHARS && !text.contains(char::is_control)

@@ -1,4 +1,5 @@
-//! Checks on the application: its downtime, its cached slot map, and what became of its calls.
+//! The values that a lesson's checks can read about the simulated application: its downtime, its cached slot map and
+//! the outcomes of its calls.
 
 use super::evaluated::Evaluated;
 use super::seen::{CheckContext, number, slot_arg};

@@ -1,4 +1,5 @@
-//! Arithmetic in checks, and calls with computed arguments. An operator is a predicate with two operands.
+//! Arithmetic in a lesson's checks, and calls with computed arguments. An operator is represented as a predicate with
+//! two operands.
 
 use super::ask::{Expression, NO_VALUE};
 use super::evaluated::Evaluated;
@@ -35,8 +36,9 @@ pub(super) fn operator(sign: &str, types: [ExpressionType; 2]) -> Option<&'stati
     OPERATORS.iter().find(|it| it.name == sign && it.args == types)
 }
 
-/// A call of `predicate`. The released [`Expression::Word`] holds only literals and a static predicate, so computed
-/// arguments are bound to an interned copy of the predicate. Reading the same check again allocates no other.
+/// Builds a call of `predicate`. The released [`Expression::Word`] holds only literals and a static predicate, so
+/// computed arguments are bound to a leaked copy of the predicate. Copies are interned, so parsing the same check again
+/// leaks nothing more.
 pub(super) fn call(predicate: &'static Predicate, operands: Vec<Expression>) -> Expression {
     static INTERNED: Mutex<BTreeMap<String, &'static Predicate>> = Mutex::new(BTreeMap::new());
     let literal = |it: &Expression| match it {

@@ -1,4 +1,5 @@
-//! What a check asks: words of the [`TABLE`](super::TABLE), compared and joined.
+//! The expression tree of a lesson's checks, and its evaluation against a run. A check compares and combines functions
+//! from the [`TABLE`](super::TABLE).
 //!
 //! ```text
 //! serves("user:1") and master_of(5461) != "7002"
@@ -6,7 +7,7 @@
 //! never CLUSTERDOWN
 //! not used TAKEOVER
 //! ```
-//! Invariant: it is checked when the file is read, so that asking never fails.
+//! Invariant: an expression is type-checked when the file is parsed, so evaluating it never fails.
 
 pub(super) mod predicate;
 
@@ -18,27 +19,27 @@ use crate::teach::evaluated::Evaluated;
 use crate::words::Slot;
 use std::cmp::Ordering;
 
-/// The result of a calculation that has none, such as a division by zero.
+/// The placeholder result of an undefined calculation, such as a division by zero.
 pub(super) const NO_VALUE: Evaluated = Evaluated::Text(String::new());
 
-/// What can be asked of a run.
+/// An expression that can be evaluated against a run.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Expression {
-    /// A value that the file names.
+    /// A literal value.
     Just(Evaluated),
-    /// A word of the table, with what it is about.
+    /// A call of a function from the table, with its literal arguments.
     Word(&'static Predicate, Vec<Evaluated>),
-    /// A client was answered with this word.
+    /// `answered`: a client got this reply, `OK` or an error code.
     Answered(String),
-    /// Somebody used this way.
+    /// `used`: this action, such as `TAKEOVER`, was used.
     Used(String),
-    /// The opposite.
+    /// Logical negation.
     Not(Box<Expression>),
-    /// Both, or one of them.
+    /// Logical `and` if the flag is true, and `or` otherwise.
     Join(Box<Expression>, bool, Box<Expression>),
-    /// Two values, and which orders of them are meant.
+    /// A comparison, which holds if the ordering of the two values is among those listed.
     Compare(Box<Expression>, &'static [Ordering], Box<Expression>),
-    /// It became true before so many microseconds were over.
+    /// `within`: the expression became true within this many microseconds of the part's start.
     Within(Box<Expression>, u64),
 }
 

@@ -21,19 +21,21 @@ pub(crate) fn max_exercises(has_points: bool) -> usize {
     if has_points { MAX_POINTS_EXERCISES } else { MAX_EXERCISES }
 }
 
-/// Exercises that are handed out and handed in together.
+/// An assignment: exercises that are handed out and submitted together.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Homework {
-    /// What the teacher calls it; may be empty.
+    /// The title that the teacher gave it; may be empty.
     pub title: String,
     /// Its exercises, in order.
     pub exercises: Vec<Handout>,
-    /// Individual exercises draw their values from it and the student's name. With 0 they draw as they do alone.
+    /// The id from which, with the student's name, individual exercises draw their values. With 0 they draw as outside
+    /// an assignment.
     pub id: u32,
     /// Whether students get no solutions. The link then leaves them out of its files.
     pub withholds_solutions: bool,
-    /// Whether each goal and question earns a point, and work from outside has to be accepted. It needs an `id`.
+    /// Whether each goal and question earns a point, and work done outside the assignment needs the teacher's approval.
+    /// It requires an `id`.
     pub has_points: bool,
 }
 
@@ -43,7 +45,7 @@ pub struct Homework {
 pub enum AssignmentError {
     /// Characters are missing or were changed.
     Damaged,
-    /// A newer Slotlab made it.
+    /// It was made by a newer version of Slotlab.
     Newer,
     /// It has more than [`MAX_EXERCISES`] exercises, or twice as many with points.
     TooLarge,
@@ -72,7 +74,7 @@ impl Homework {
     pub fn new(title: impl Into<String>, exercises: Vec<Handout>) -> Homework {
         Homework { title: title.into(), exercises, ..Homework::default() }
     }
-    /// The end of an address, from the `#` on.
+    /// The link's URL fragment, including the `#`.
     pub fn to_link(&self) -> String {
         let pack = |handout: &Handout| match handout {
             Handout::Known(id) => PackedExercise::Lesson(id.clone()),

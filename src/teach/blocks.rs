@@ -1,4 +1,5 @@
-//! A lesson's file in blocks: headings, paragraphs, and what stands between two fences.
+//! Splits a lesson's Markdown file into blocks (headings, paragraphs and fenced blocks), and a lesson bundle into its
+//! files.
 
 use super::error::LessonError;
 
@@ -8,7 +9,7 @@ pub(super) const COURSE: &str = "course";
 /// The lines of a fenced block, with their numbers.
 pub(super) type Lines<'a> = [(usize, &'a str)];
 
-/// A block, with the line that it begins in.
+/// A block, with the number of its first line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct LessonBlock<'a> {
     pub(super) line: usize,
@@ -21,11 +22,12 @@ pub(super) enum BlockKind<'a> {
     Heading(&'a str),
     /// Lines without an empty one between them.
     Paragraph(String),
-    /// Its name, and its lines with their numbers; those without a letter are left out.
+    /// A fenced block: its name, and its non-blank lines with their numbers.
     Fence(&'a str, Vec<(usize, &'a str)>),
 }
 
-/// Lessons one after the other, as the page fetches them: each begins with `=== its-name`.
+/// The name and text of each lesson in a bundle, the file that the page fetches. Each lesson begins with `===
+/// its-name`.
 pub fn bundle(text: &str) -> impl Iterator<Item = (&str, &str)> {
     bundled_files(text).filter(|(name, text)| !is_course(name, text))
 }
@@ -41,10 +43,10 @@ pub(crate) fn bundled_files(text: &str) -> impl Iterator<Item = (&str, &str)> {
     parts.filter_map(|part| part.split_once('\n'))
 }
 
-/// One that is open: its line, its name, and its lines so far.
+/// A fenced block that is being read: its first line's number, its name, and its lines so far.
 type Fence<'a> = (usize, &'a str, Vec<(usize, &'a str)>);
 
-/// The blocks of a text whose first line has this number.
+/// Splits a text into blocks. `first` is the number of its first line.
 pub(super) fn blocks(text: &str, first: usize) -> Result<Vec<LessonBlock<'_>>, LessonError> {
     let mut found: Vec<LessonBlock<'_>> = Vec::new();
     let mut fence: Option<Fence<'_>> = None;

@@ -11,7 +11,7 @@ pub(crate) struct Challenge {
     pub(crate) summary: String,
 }
 
-/// What a challenge is about.
+/// The Redis Cluster mechanism that a challenge is about.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Mechanism {
     Hashing,
@@ -39,7 +39,7 @@ impl Mechanism {
     }
 }
 
-/// What the learner does to the cluster.
+/// The kind of task: to break, repair or design a cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum ChallengeKind {
     Break,
@@ -85,7 +85,7 @@ type Field<'a> = (usize, &'a str, &'a str);
 impl Challenge {
     pub(super) const FIELDS: [&str; 4] = ["challenge", "kind", "level", "summary"];
 
-    /// A file has all of the fields or none.
+    /// Parses the challenge fields of the front matter. A file must have all of them or none.
     pub(super) fn parse(head: &str) -> Result<Option<Challenge>, LessonError> {
         let mut fields: Vec<Field<'_>> = Vec::new();
         for (line, text) in (2..).zip(head.lines()) {

@@ -1,5 +1,5 @@
-//! A challenge with a score to beat: `#challenge=1.` and JSON, packed and limited like a hand-in. Field and variant
-//! names are part of the format.
+//! The link that shares a challenge with a score to beat: `#challenge=1.` and JSON, packed and size-limited like a
+//! student's submission. Field and variant names are part of the format.
 
 use super::HandIn;
 use super::hand_in::{HandInError, unpack_json};
@@ -12,7 +12,7 @@ const VERSION: u32 = 1;
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct ChallengeLink {
     pub(crate) challenge: ChallengeSource,
-    /// What the sender claims. Only a replay of `solution` proves a score.
+    /// The score that the sender claims. Only a replay of `solution` proves it.
     pub(crate) score: Option<u64>,
     pub(crate) solution: Option<HandIn>,
 }
@@ -21,12 +21,12 @@ pub(crate) struct ChallengeLink {
 pub(crate) enum ChallengeSource {
     /// The name of a built-in challenge.
     Name(String),
-    /// The text of a teacher's own.
+    /// The file text of a teacher's own challenge.
     File(String),
 }
 
 impl ChallengeLink {
-    /// The end of an address, from its `#` on.
+    /// The link's URL fragment, including the `#`.
     pub(crate) fn to_text(&self) -> String {
         let json = serde_json::to_string(self).unwrap_or_default();
         format!("{CHALLENGE}{}", pack_version(VERSION, &json))

@@ -9,11 +9,11 @@ use super::table::{ACTION_NAMES, ANSWERS, ExpressionType, Predicate, TABLE};
 use super::tokens::{ExpressionToken, tokens};
 use std::cmp::Ordering;
 
-/// What authors try in order to give each student another value.
+/// Function names that authors try for giving each student a different value. They get a specific error.
 const DRAWING_NAMES: [&str; 5] = ["name", "student", "random", "rand", "pick"];
 
 impl Expression {
-    /// Reads a check that stands in this line of a file.
+    /// Parses a check, which must be a Boolean expression. `line` is its line in the file, for errors.
     pub fn read(text: &str, line: usize) -> Result<Expression, LessonError> {
         let mut reader = Parser::new(text, line)?;
         let (ask, kind) = reader.parse_or()?;
@@ -21,7 +21,7 @@ impl Expression {
         reader.expect(ExpressionType::Truth, kind)?;
         Ok(ask)
     }
-    /// Reads a value that stands in a sentence.
+    /// Parses an expression of any type, such as a value in a sentence.
     pub fn read_value(text: &str, line: usize) -> Result<Expression, LessonError> {
         let mut reader = Parser::new(text, line)?;
         let (ask, _) = reader.parse_or()?;
@@ -183,7 +183,7 @@ impl Parser {
             .ok_or_else(|| self.error("wrong-operands").with("sign", sign))?;
         Ok((call(operator, vec![left.0, right.0]), operator.gives))
     }
-    /// A value; `values` are the names that may stand here without quotes.
+    /// Parses an operand. `values` are the names that may appear here without quotes.
     fn term(&mut self, values: &'static [&'static str]) -> Read {
         let just = |value, kind| Ok((Expression::Just(value), kind));
         match self.next() {
@@ -214,7 +214,7 @@ impl Parser {
             None => Err(self.error("wrong-end")),
         }
     }
-    /// Quotes make no other value possible: such a check would be false for ever.
+    /// Accepts only one of `values`, even in quotes: a comparison with any other would always be false.
     fn value(&self, name: String, values: &[&str]) -> Result<Evaluated, LessonError> {
         if values.contains(&&*name) {
             return Ok(Evaluated::Text(name));
@@ -266,7 +266,7 @@ impl Parser {
         }
         Ok((call(word, args), word.gives))
     }
-    /// None if it is missing or has another type.
+    /// Parses an argument. `None` if it is missing or has the wrong type.
     fn argument(&mut self, wanted: ExpressionType) -> Result<Option<Expression>, LessonError> {
         use ExpressionType::{Number, Place, Text};
         if matches!(self.tokens.get(self.at), None | Some(ExpressionToken::Sign(")" | ","))) {

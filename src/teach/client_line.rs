@@ -1,4 +1,4 @@
-//! The lines of a lesson that name a client library. They are stored as [`LessonLine::Do`].
+//! Parses the lines of a lesson that name a client library. They are stored as [`LessonLine::Do`].
 
 use super::{LessonError, LessonLine};
 use crate::client::ClientConfig;

@@ -10,48 +10,48 @@ use std::sync::OnceLock;
 /// A lesson.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Lesson {
-    /// The file's name without its end.
+    /// The file's name without its extension.
     pub id: String,
     /// Its title.
     pub title: String,
-    /// Its place in [`CHAPTERS`](super::CHAPTERS),
+    /// The index of its chapter in [`CHAPTERS`](super::CHAPTERS).
     pub chapter: usize,
-    /// and its place among all lessons.
+    /// Its sort order among the lessons.
     pub order: u32,
     /// How long it takes, in minutes.
     pub minutes: u32,
-    /// What somebody may look for who needs it: error messages, and words.
+    /// Error messages and search terms that lead to it.
     pub symptoms: Vec<String>,
-    /// The ready lab that it begins with.
+    /// The name of the built-in lab that it starts in.
     pub lab: String,
-    /// Whether it begins when its containers are started, not when its cluster is whole.
+    /// Whether it begins when the containers start, before the cluster has formed.
     pub from_boot: bool,
     /// The seed of its runs.
     pub seed: Option<u64>,
-    /// What is done before it begins.
+    /// The setup lines that run before it begins.
     pub begin: Vec<LessonLine>,
-    /// The moment that it begins at, if it begins in somebody's run and not in a ready lab.
+    /// The recorded run that it begins in, instead of a built-in lab.
     pub run: Option<Box<Recording>>,
     /// Its parts, in order.
     pub parts: Vec<Part>,
-    /// What tells it from other exercises; the same in every language.
+    /// A hash of its setup and checks that identifies the exercise; the same in every language.
     pub digest: String,
-    /// The file that it was read from.
+    /// The text of its file.
     pub text: String,
 }
 
-/// A part of a lesson: one screen of it, and at most one thing to do.
+/// A part of a lesson: one screen, with at most one task.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Part {
     /// Its title.
     pub title: String,
-    /// What is done before it begins.
+    /// The setup lines that run before it begins.
     pub begin: Vec<LessonLine>,
-    /// What is read first.
+    /// The content shown above the task.
     pub before: Vec<Piece>,
-    /// What there is to do.
+    /// The task.
     pub task: Task,
-    /// What is read once that is done.
+    /// The content shown once the task is done.
     pub after: Vec<Piece>,
 }
 
@@ -192,12 +192,12 @@ impl Course {
     }
 }
 
-/// Reads the lesson `id`. Line ends, trailing spaces and non-breaking spaces do no harm.
+/// Parses the lesson `id`. Any line endings, trailing spaces and non-breaking spaces are accepted.
 pub fn read(id: &str, text: &str) -> Result<Lesson, LessonError> {
     Ok(ParsedLesson::parse(id, text)?.to_released())
 }
 
-/// An exercise from its file or its packed link. It must have something to do.
+/// Parses an exercise from its file or its packed link. It must have a task to solve.
 pub fn exercise(text: &str) -> Result<Lesson, LessonError> {
     Ok(parse_exercise(text)?.to_released())
 }

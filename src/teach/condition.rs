@@ -1,4 +1,5 @@
-//! What a task demands besides its checks and questions. A grade lists these conditions after them.
+//! The conditions that a task has besides its checks and questions: a score budget, design limits and failure tests. A
+//! grade lists them last.
 
 use super::score::Score;
 use super::{CheckContext, ParsedLesson, ParsedPart};

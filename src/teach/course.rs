@@ -35,9 +35,9 @@ impl LessonRef<'_> {
 pub struct Course {
     pub(crate) title: String,
     pub(crate) intro: String,
-    /// What students can do afterwards.
+    /// The learning goals.
     pub(crate) goals: Vec<String>,
-    /// Never empty once it is read.
+    /// The chapters. Never empty after parsing.
     pub(crate) chapters: Vec<CourseChapter>,
     /// The exercises that make up the course when it is assigned, in order.
     pub(crate) excerpts: Vec<ParsedLesson>,
@@ -51,13 +51,13 @@ pub(crate) struct CourseChapter {
     pub(crate) minutes: usize,
     /// Each step's excerpt and part, as indexes. Empty only in a class.
     pub(crate) steps: Vec<(usize, usize)>,
-    /// The names of the lessons that go deeper.
+    /// The names of the lessons, exercises and challenges that are listed with it.
     pub(crate) library: Vec<String>,
     pub(crate) practice: Vec<Topic>,
     pub(crate) screens: Vec<Screen>,
-    /// Speaker notes. Only the plan shows them.
+    /// Speaker notes, shown only in the class plan.
     pub(crate) notes: Vec<String>,
-    /// The mistakes to expect, also only for the plan.
+    /// The mistakes to expect, shown only in the class plan.
     pub(crate) mistakes: Vec<String>,
     pub(crate) homework: Vec<CourseExercise>,
 }
@@ -76,9 +76,9 @@ pub(crate) enum Screen {
 /// A whole exercise that a course hands out.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct CourseExercise {
-    /// As the file names it.
+    /// Its name in the course file.
     pub(crate) name: String,
-    /// As a gradebook names it.
+    /// Its name in a gradebook.
     pub(crate) key: String,
     pub(crate) title: String,
     pub(crate) handout: Handout,
@@ -92,7 +92,7 @@ pub(crate) struct CourseStep {
 }
 
 impl Course {
-    /// What a presentation shows, each with the index of its chapter.
+    /// The screens of a presentation, each with the index of its chapter.
     pub(crate) fn screens(&self) -> impl Iterator<Item = (usize, &Screen)> {
         let chapters = self.chapters.iter().enumerate();
         chapters.flat_map(|(index, chapter)| chapter.screens.iter().map(move |it| (index, it)))
@@ -141,7 +141,7 @@ pub(crate) fn step_name(lesson: &str, part: &str) -> String {
     format!("{lesson}.{part}")
 }
 
-/// The index that a number counted from 1 stands for.
+/// Parses a number counted from 1 into an index.
 pub(crate) fn index_of(number: &str) -> Option<usize> {
     number.trim().parse::<usize>().ok()?.checked_sub(1)
 }
@@ -156,7 +156,8 @@ impl ParsedLesson {
         if self.id == OWN { own_file_stem(&self.digest) } else { self.id.clone() }
     }
 
-    /// A teacher's own exercise keeps its earlier names when it is corrected.
+    /// Whether a course can refer to it by `name`. A teacher's own exercise keeps its earlier names when it is
+    /// corrected.
     pub(crate) fn is_named(&self, name: &str) -> bool {
         match self.id.as_str() {
             OWN => self.versions().any(|digest| own_file_stem(digest) == name),
@@ -169,7 +170,7 @@ impl ParsedLesson {
         self.parts.iter().map(|part| step_name(&self.file_stem(), &part.name)).collect()
     }
 
-    /// Earlier parts stay in it, because they set up the cluster.
+    /// The excerpt with these parts. It keeps the earlier parts, because they set up the cluster.
     pub(super) fn excerpt(&self, parts: &Range<usize>) -> Option<ParsedLesson> {
         let limited = |name: &str| format!("{name}{EXCERPT}{}-{}", parts.start + 1, parts.end);
         let replaces: Vec<String> = self.replaces().map(limited).collect();

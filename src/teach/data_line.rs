@@ -1,4 +1,5 @@
-//! The lines of a lesson about keys, traffic, settings and its form. They are stored as [`LessonLine::Do`].
+//! Parses the lines of a lesson that add keys, set traffic, change settings, send commands or submit its form. They are
+//! stored as [`LessonLine::Do`].
 
 use super::{LessonError, LessonLine};
 use crate::internal::key_set::{

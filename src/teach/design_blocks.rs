@@ -9,9 +9,9 @@ use crate::what_if::failure_test::{FailureKind, FailureSpec, Target};
 use crate::words::Millis;
 
 const FIELDS: [&str; 5] = ["hosts", "nodes", "start", "edit", "keys"];
-/// Ends a `design` line that is skipped if the world has servers.
+/// The suffix of a `design` line that is skipped if the world has servers.
 const IF_EMPTY: &str = " if-empty";
-/// A design's keys are written while the page waits.
+/// The limit on a design's keys, because the page waits while they are written.
 const MAX_KEYS: u32 = 5000;
 
 const FAILURES: [(&str, Target, FailureKind); 9] = [
@@ -34,14 +34,14 @@ fn located(line: usize, error: &DesignError) -> LessonError {
     args.into_iter().fold(LessonError::new(line, id), |error, (name, arg)| error.with(name, arg))
 }
 
-/// Reads what follows the word `design` in a lesson's line.
+/// Parses the text after the word `design` in a lesson's line.
 #[inline(never)]
 pub(crate) fn line(line: usize, text: &str) -> Result<Design, LessonError> {
     let design = text.strip_suffix(IF_EMPTY).unwrap_or(text).parse::<Design>();
     design.and_then(|it| it.validate().map(|()| it)).map_err(|error| located(line, &error))
 }
 
-/// For a `design` line, the design to build in this world, if any.
+/// `None` unless `text` is a `design` line; then the design to build in this world, or `Some(None)` if it is skipped.
 pub(crate) fn stated(text: &str, world: &World) -> Option<Option<Design>> {
     let design = line(0, text.strip_prefix("design ")?).ok()?;
     Some((!text.ends_with(IF_EMPTY) || world.spec().servers().next().is_none()).then_some(design))

@@ -1,7 +1,8 @@
-//! What tells exercises apart: how they begin, what is asked and what is checked.
+//! Computes the digest that identifies an exercise from its setup, its questions and its checks, and each student's
+//! seed.
 //!
-//! Its words do not count, so that a student with the Korean file and a teacher with the English one mean the same
-//! exercise; nor do hints and solutions, which change nothing in a run.
+//! The wording does not count, so that a student with the Korean file and a teacher with the English one have the same
+//! exercise. Nor do hints and solutions, which change nothing in a run.
 
 use super::blocks::{BlockKind, blocks};
 use super::score::Score;
@@ -9,10 +10,10 @@ use super::tokens::split_at_arrow;
 use sha1::{Digest, Sha1};
 use std::fmt::Write;
 
-/// Lines of the head that make a run what it is.
+/// The front matter fields that affect the run.
 const HEAD: [&str; 6] = ["id:", "server:", "lab:", "start:", "seed:", "run:"];
 
-/// Eight letters for the file of an exercise; its head and its body were found already.
+/// The digest of an exercise, as eight hex digits, from its front matter and its body.
 pub(super) fn digest(head: &str, body: &str) -> String {
     let mut bones = String::new();
     let mut add = |line: &str| {
@@ -66,7 +67,7 @@ fn short_hash(text: &str) -> String {
     })
 }
 
-/// The seed of somebody's run of an exercise: each student has their own, and always the same.
+/// The seed of a student's run of an exercise. It differs between students and is always the same for one.
 pub fn seed_of(name: &str, exercise: &str) -> u64 {
     let name: Vec<String> = name.split_whitespace().map(str::to_lowercase).collect();
     let sum = short_hash(&format!("{exercise}\n{}", name.join(" ")));

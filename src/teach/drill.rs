@@ -1,7 +1,7 @@
-//! Practice questions. Each topic is an individual exercise, whose file is in `practice/`.
+//! Practice questions. Each topic is an exercise with randomly drawn values, whose file is in `practice/`.
 //!
 //! One file serves all languages: `[[id]]` stands for a message of the locale files, which gets the drawn values as its
-//! arguments. Absent: running an exercise to get one [`Drill`] (`app::session::practice`).
+//! arguments. `app::session::practice` runs an exercise to get one [`Drill`].
 
 pub use slotlab_protocol::msg::drill::Topic;
 
@@ -9,20 +9,20 @@ use super::{Lesson, ParsedLesson};
 use crate::say::{Arg, Lang, text, word};
 use std::sync::OnceLock;
 
-/// A question.
+/// A practice question.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Drill {
-    /// What it practises.
+    /// The topic that it practises.
     pub topic: Topic,
-    /// The id of the question, in the locale files; with `.why` that of what explains the answer.
+    /// The question's message id. The same id with `.why` is the explanation of the answer.
     pub asks: &'static str,
-    /// What those sentences speak of.
+    /// The arguments of those two messages.
     pub args: Vec<(&'static str, String)>,
-    /// What is to be read first: what a node printed, or who has which slots.
+    /// The text to read first: a node's output, or the owners of the slots.
     pub shown: String,
-    /// What can be answered.
+    /// The possible answers.
     pub choices: Vec<String>,
-    /// The place of what is so.
+    /// The index of the right answer.
     pub right: usize,
 }
 
@@ -71,7 +71,7 @@ pub fn exercises(lang: Lang) -> &'static [Lesson] {
         .get_or_init(|| templates(lang).iter().map(ParsedLesson::to_released).collect())
 }
 
-/// The same in the working model.
+/// Like `exercises`, as `ParsedLesson`s.
 #[inline(never)]
 pub(crate) fn templates(lang: Lang) -> &'static [ParsedLesson] {
     static ALL: [OnceLock<[ParsedLesson; Topic::ALL.len()]>; Lang::ALL.len()] =

@@ -17,7 +17,7 @@ pub(crate) fn of_lesson(id: &str) -> impl Iterator<Item = Vec<&'static str>> {
     lines(id).map(|line| line.split(' ').collect())
 }
 
-/// What assignments call the edition with this index: `ask`, `ask-v2` and so on.
+/// The name by which assignments refer to the edition with this index: `ask`, `ask-v2` and so on.
 pub(super) fn key(id: &str, edition: usize) -> String {
     if edition == 0 { id.to_owned() } else { format!("{id}-v{}", edition + 1) }
 }

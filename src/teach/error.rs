@@ -1,15 +1,16 @@
-//! What is wrong with a lesson's file, or with a check: data, of which the locale files make a sentence.
+//! The error type for lesson files and checks. It holds a message id and arguments, which the locale files turn into a
+//! sentence.
 
 use crate::client::ClientError;
 use crate::say::{Arg, Lang, text};
 use std::fmt;
 
-/// Where, why, and what was probably meant.
+/// An error in a lesson file: its line, its reason, and what was probably meant.
 #[derive(Clone, PartialEq, Debug)]
 pub struct LessonError {
     /// The line, from 1.
     pub line: usize,
-    /// The id of the sentence that says what is wrong.
+    /// The id of the error message.
     id: &'static str,
     args: Vec<(&'static str, Arg)>,
     /// The most similar valid word, if one is similar enough.
@@ -25,15 +26,15 @@ impl LessonError {
     pub(super) fn of_client(line: usize, error: ClientError) -> LessonError {
         LessonError { client: Some(Box::new(error)), ..LessonError::new(line, "wrong-directive") }
     }
-    /// A newer Slotlab made it, in this format.
+    /// The error for a file in the `format` of a newer Slotlab.
     pub(super) fn newer(line: usize, format: String) -> LessonError {
         LessonError::new(line, "wrong-newer").with("form", format)
     }
-    /// A block or a field that may occur only once.
+    /// The error for a repeated block or field that may occur only once.
     pub(super) fn repeated(line: usize, name: &str) -> LessonError {
         LessonError::new(line, "wrong-only-once").with("name", name)
     }
-    /// With one more argument of its sentence.
+    /// Adds an argument for the message.
     pub(super) fn with(mut self, name: &'static str, value: impl Into<Arg>) -> LessonError {
         self.args.push((name, value.into()));
         self
@@ -41,7 +42,7 @@ impl LessonError {
     pub(super) fn with_suggestion(self, near: Option<&str>) -> LessonError {
         LessonError { suggestion: near.map(str::to_owned), ..self }
     }
-    /// `found` is none of `known`.
+    /// The error for a word that is not among `known`, with the most similar one as a suggestion.
     pub(super) fn unknown<'a>(
         line: usize,
         id: &'static str,
@@ -53,7 +54,7 @@ impl LessonError {
             .with_suggestion(super::suggestion::nearest(found, known))
     }
 
-    /// What is wrong and what was probably meant, for somebody who sees where.
+    /// The reason and the suggestion, without the line number.
     pub fn why(&self, lang: Lang) -> String {
         if let Some(error) = &self.client {
             return error.message(lang);
@@ -67,7 +68,7 @@ impl LessonError {
             None => why,
         }
     }
-    /// The same with its line.
+    /// The full message, with the line number.
     pub fn says(&self, lang: Lang) -> String {
         text(lang, "wrong-at", &[("line", self.line.into()), ("why", self.why(lang).into())])
     }

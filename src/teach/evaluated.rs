@@ -1,14 +1,14 @@
-//! What a check can be about, and what comes of it.
+//! The values that a lesson's checks compute with.
 
 /// An argument or a result in a check.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Debug, serde::Serialize, serde::Deserialize)]
 pub enum Evaluated {
-    /// Yes or no.
+    /// A Boolean.
     Truth(bool),
-    /// A number.
+    /// An integer.
     Number(i64),
-    /// A span of time, in microseconds.
+    /// A duration in microseconds.
     Span(u64),
-    /// A name, or what a key holds.
+    /// A text, such as a name or a key's value.
     Text(String),
 }

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 const VERSION: u32 = 1;
 const MAX_EXERCISES: usize = 500;
 const MAX_JSON_BYTES: usize = 2 << 20;
-/// A spreadsheet's cell has to hold the comment and the link.
+/// The maximum length of a link, because one spreadsheet cell must hold both the comment and the link.
 const MAX_LINK_CHARS: usize = LONGEST_LINK - MAX_COMMENT_CHARS;
 
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
@@ -42,7 +42,7 @@ pub(crate) struct ExerciseResult {
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct ReturnedWork {
     pub(crate) exercise: ExerciseSource,
-    /// From `handin=` on.
+    /// The student's submission, from `handin=` on.
     pub(crate) hand_in: String,
 }
 

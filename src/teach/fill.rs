@@ -1,7 +1,9 @@
-//! Values in a sentence: `7001 has {slots("7001")} slots`. What stands between backquotes is left as it is, for
-//! keys have braces of their own. Elsewhere, `\{` and `\}` are literal braces.
+//! Substitutes values into a lesson's sentences: `7001 has {slots("7001")} slots`.
+//!
+//! Text between backticks is left unchanged, because keys have braces of their own. Elsewhere, `\{` and `\}` are
+//! literal braces.
 
-/// The sentence with what `value` says of each pair of braces; None if one is open.
+/// Replaces each `{…}` with the result of `value` for its content. Returns `None` if a brace is not closed.
 pub fn fill<E>(
     text: &str,
     mut value: impl FnMut(&str) -> Result<String, E>,

@@ -1,7 +1,9 @@
-//! What a student hands in: who, which exercise, and what was done in it. No result: whoever reads it plays it again.
+//! A student's submission (a "hand-in"): the name, the exercise and the recorded actions. It has no score; the grader
+//! replays it.
 //!
-//! `#handin=1.` and then JSON, packed by zlib, in the letters of base64url, as a run travels; zlib's checksum finds a
-//! text that lost or changed a letter. Invariant: reading is total, and what comes of it is bounded.
+//! Its text is `#handin=1.` and then JSON, compressed with zlib and encoded as base64url, like a run link. zlib's
+//! checksum detects a lost or changed character. Invariant: parsing handles any input, and its result is bounded in
+//! size.
 
 pub use slotlab_protocol::msg::class::HAND_IN;
 
@@ -35,16 +37,16 @@ pub use self::MAX_PART_US as LONGEST_PART;
 /// A student's submission for one exercise.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct HandIn {
-    /// Whose.
+    /// The student's name.
     pub name: String,
-    /// Which exercise: [`Lesson::digest`](super::Lesson::digest).
+    /// The exercise's [`Lesson::digest`](super::Lesson::digest).
     pub exercise: String,
-    /// The randomness of the run.
+    /// The run's random seed.
     pub seed: u64,
-    /// In which part which choice was guessed.
+    /// The predictions, each as the index of a part and of the guessed choice.
     #[serde(default)]
     pub guesses: Vec<(usize, usize)>,
-    /// What was done in each part that has something to do.
+    /// The recorded work for each part that has a task.
     #[serde(default)]
     pub works: Vec<Work>,
     /// How long the exercise was on the screen, in seconds.
@@ -52,35 +54,35 @@ pub struct HandIn {
     pub seconds: u64,
 }
 
-/// What was done in a part.
+/// A student's recorded work in one part.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Work {
-    /// Which.
+    /// The index of the part.
     pub part: usize,
-    /// So many hints were opened.
+    /// The number of hints that were opened.
     #[serde(default)]
     pub hints: usize,
-    /// What was done, and when: microseconds since the part began.
+    /// The actions, each with its time in microseconds since the part began.
     pub acts: Vec<(u64, Action)>,
-    /// When it was there, or given up.
+    /// The time at which the task was solved or given up, in microseconds since the part began.
     pub at: u64,
-    /// What that moment looked like: another Slotlab may come to another one.
+    /// A fingerprint of the run at that time. Another version of Slotlab may replay it to a different state.
     #[serde(default)]
     pub seen: Option<u64>,
 }
 
-/// Why a text is no hand-in.
+/// The reason why a text is not a usable hand-in.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum HandInError {
     /// The text contains no hand-in.
     None,
-    /// Letters are missing, or were changed.
+    /// Characters are missing or were changed.
     Damaged,
-    /// It was made by a Slotlab that writes them in another way.
+    /// It was made by a version of Slotlab that uses another format.
     OtherForm,
-    /// It is larger than any real one.
+    /// It exceeds the size limits.
     TooMuch,
-    /// It says something that cannot have been done.
+    /// Its content is invalid, or cannot be replayed.
     Impossible,
     /// It is for another exercise.
     OtherExercise,
@@ -90,7 +92,7 @@ pub enum HandInError {
 pub use self::HandInError as Trouble;
 
 impl HandIn {
-    /// Letters that can be copied; behind the `#` of the page's address they are a link.
+    /// The hand-in as text to copy. After the `#` of the page's URL it is a link.
     pub fn to_text(&self) -> String {
         format!(
             "{HAND_IN}{}",
@@ -108,7 +110,7 @@ impl HandIn {
         Ok(own)
     }
 
-    /// What was done in a part, for whoever does more there.
+    /// The work in a part, which is added if there is none yet.
     pub fn work_mut(&mut self, part: usize) -> &mut Work {
         let at = self.works.iter().position(|work| work.part == part).unwrap_or_else(|| {
             self.works.push(Work { part, ..Work::default() });
@@ -116,7 +118,7 @@ impl HandIn {
         });
         &mut self.works[at]
     }
-    /// What was guessed in a part. The first guess counts: what happened is known afterwards.
+    /// Records a prediction. Only the first guess counts, because the outcome is known afterwards.
     pub fn guess(&mut self, part: usize, choice: usize) {
         if self.guesses.iter().all(|(own, _)| *own != part) {
             self.guesses.push((part, choice));
@@ -155,14 +157,14 @@ impl Work {
     }
 }
 
-/// A name as it is shown: in one line, and not too long.
+/// Normalises a name for display: one line, single spaces, and at most `MAX_NAME_CHARS` characters.
 pub fn name(text: &str) -> String {
     let plain: String = text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect();
     let words: Vec<&str> = plain.split_whitespace().collect();
     words.join(" ").chars().take(MAX_NAME_CHARS).collect::<String>().trim_end().to_owned()
 }
 
-/// The hand-ins in a text, each with its place: a list of links, a mail, a chat.
+/// Splits a text, such as a list of links, an email or a chat, into one slice per hand-in.
 pub fn all(text: &str) -> impl Iterator<Item = &str> {
     let starts: Vec<usize> = text.match_indices(HAND_IN).map(|(at, _)| at).collect();
     let ends = starts.iter().skip(1).copied().chain([text.len()]).collect::<Vec<_>>();

@@ -1,4 +1,4 @@
-//! An exercise as a link: the name of a lesson that every page has, or the whole file.
+//! Encodes an exercise as a link and parses it back. The link holds the name of a built-in lesson, or the whole file.
 
 pub use slotlab_protocol::msg::class::EXERCISE;
 
@@ -9,17 +9,17 @@ use crate::timeline::link::{pack_version, split_version, unpack_version};
 
 /// The version of packed exercise links. The file inside, and its run, have versions of their own.
 const VERSION: u32 = 1;
-/// What an exercise is called that came with its file.
+/// The id of an exercise that came with its own file and is not built in.
 pub const OWN: &str = "own";
 /// The maximum size of an exercise file, in bytes.
 const MAX_FILE_BYTES: usize = 400_000;
 
-/// What a link hands out.
+/// The exercise in a link.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Handout {
-    /// A lesson, by its name.
+    /// A built-in lesson, by its name.
     Known(String),
-    /// The text of a file. [`exercise`](super::exercise) reads it, or says why the link that it came from cannot be opened.
+    /// The text of a file. [`exercise`](super::exercise) parses it, or reports why its link cannot be opened.
     File(String),
 }
 
@@ -30,7 +30,7 @@ impl Handout {
             _ => Handout::Known(exercise.key().to_owned()),
         }
     }
-    /// The end of an address.
+    /// The link's URL fragment.
     pub fn to_link(&self) -> String {
         match self {
             Handout::Known(id) => format!("{EXERCISE}{id}"),
@@ -57,7 +57,7 @@ impl Handout {
     }
 }
 
-/// An exercise from its file or its packed link. It must have something to do.
+/// Parses an exercise from its file or its packed link. It must have a task to solve.
 pub fn parse_exercise(text: &str) -> Result<ParsedLesson, LessonError> {
     let lesson = match text.strip_prefix(EXERCISE) {
         Some(packed) => ParsedLesson::parse(OWN, &unpack_file(packed).map_err(link_error)?)?,
@@ -102,7 +102,7 @@ fn link_error(error: RecordingError) -> LessonError {
     }
 }
 
-/// Whether a text begins as a lesson does. So may a compose file, but it has no title.
+/// Whether a text starts with a lesson's front matter. A Compose file may also start with `---`, but has no title.
 fn is_file(text: &str) -> bool {
     let mut lines = text.split(['\n', '\r']).map(with_plain_spaces);
     lines.next().is_some_and(|line| line == "---")

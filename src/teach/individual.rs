@@ -1,4 +1,5 @@
-//! Individual exercises. Reading the file gives a template with sample values, from which each student's lesson is made.
+//! Exercises with different values for each student. Parsing the file gives a template with sample values, from which
+//! each student's lesson is made.
 
 use super::digest::seed_of;
 use super::error::LessonError;

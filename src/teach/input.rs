@@ -261,7 +261,7 @@ fn fill_line(
     template: &str,
     value: &dyn Fn(&str) -> Result<FieldValue, LessonError>,
 ) -> Result<Option<FilledLine>, LessonError> {
-    // Whatever follows this word is read as names of keys.
+    // The text after these commands is parsed as key names, so free text can be inserted directly.
     let is_key_set = template.starts_with("add-keys ");
     let takes_quoted_key = is_key_set || template.starts_with("move-slot-of ");
     let (mut deferred, mut placed) = (0, 0);

@@ -125,7 +125,8 @@ fn keeps_name(old: &[u8], new: &[u8]) -> bool {
         && numbers(old).all(|number| numbers(new).any(|it| it == number))
 }
 
-/// None for a malformed pattern. That is a computed one, since the parser refuses a literal.
+/// The keys of a pattern, or `None` if it is malformed. Only a computed pattern can be, because the parser rejects a
+/// malformed literal.
 fn pattern(text: &str) -> Option<Vec<Vec<u8>>> {
     key_set(0, text).ok().map(|keys| keys.iter().collect())
 }

@@ -1,4 +1,5 @@
-//! The working model of a lesson. `read` fills it, and `compat` derives the released `Lesson` from it.
+//! The parsed form of a lesson that the application works with. `read` fills it, and `compat` derives the released
+//! `Lesson` from it.
 
 use super::challenge::{Challenge, Mechanism};
 use super::input::InputForm;
@@ -94,7 +95,7 @@ impl ParsedLesson {
                 .fold(files, |files, server| crate::compose::server_choice::switch(&files, server)),
         )
     }
-    /// Whether there is something to bring about in it.
+    /// Whether any part is an exercise.
     pub fn is_exercise(&self) -> bool {
         self.parts.iter().any(|part| matches!(part.task, Task::Exercise(_)))
     }

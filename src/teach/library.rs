@@ -8,7 +8,7 @@ use crate::say::Lang;
 use crate::shapes::files::Upload;
 use crate::words::order::Arrange;
 
-/// Everything that is read from `www/lessons/` in one language.
+/// The parsed contents of `www/lessons/` for one language.
 #[derive(Debug, Default)]
 pub struct LessonLibrary {
     pub(crate) lessons: Vec<ParsedLesson>,

@@ -1,7 +1,7 @@
 //! The limits within which one part of an exercise can be graded.
 //!
-//! They bound the time and memory of whoever replays it. The student's page and the grader ask the same function, and
-//! a part that exceeds them is refused alone.
+//! They bound the time and memory of a replay. The student's page and the grader call the same function, and only the
+//! part that exceeds a limit is rejected.
 
 use super::hand_in::{MAX_PART_US, Work};
 use crate::internal::action::{ActionCategory, SimAction};
@@ -22,7 +22,7 @@ pub(crate) const MAX_PART_DATA: u64 = 64_000_000;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum PartError {
-    /// It takes more simulated time than [`LONGEST_PART`].
+    /// It takes more simulated time than [`MAX_PART_US`].
     TooLong,
     /// Replaying it takes too many events.
     TooManyEvents,
@@ -37,7 +37,8 @@ pub enum PartError {
 }
 
 impl Work {
-    /// Checks all that is known without a replay. `events`: how many its run has handled, as far as that is known.
+    /// Checks everything that needs no replay. `events` is the number of events that its run has handled, as far as
+    /// that is known.
     pub(crate) fn validate(&self, spec: &Spec, events: u64) -> Result<(), PartError> {
         self.check_limits(events)?;
         self.check(spec).map_err(|_| PartError::Impossible)
@@ -103,7 +104,7 @@ fn key_set_bytes(action: &Action) -> u64 {
 /// The text may be for redis-cli, a shell or a socket, so arguments are not parsed by position: every number after a
 /// command's name counts, and with a shell variable every number in the text.
 fn allocated_bytes(text: &str) -> u64 {
-    /// What DEBUG POPULATE needs for a key beside its value.
+    /// The bytes that `DEBUG POPULATE` needs for a key besides its value.
     const KEY_BYTES: u64 = 64;
     let text = unquote(text).to_ascii_lowercase();
     let estimate = |command: &str| {

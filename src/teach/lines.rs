@@ -82,7 +82,8 @@ pub(crate) fn what_if_tool(directive: &str) -> Option<&str> {
     directive.strip_prefix(WHAT_IF).map(str::trim)
 }
 
-/// A line as an article writes it, without `$`: what Redis knows is typed, and so is whatever is no directive.
+/// Parses a line as an article writes it, without `$`. A Redis command, or anything that is not a directive, is typed
+/// into the console.
 pub fn loose_line(text: &str) -> LessonLine {
     let name = text.split(' ').next().unwrap_or_default();
     let for_redis = |line: &LessonLine| {

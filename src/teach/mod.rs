@@ -1,12 +1,12 @@
 //! Lessons: the lesson file format, and the checks that a lesson makes on a run.
 //!
-//! A lesson is one Markdown file a language (`www/lessons/en/two-masters.md`): prose, and blocks that ask, show
-//! and check. `docs/reference/lessons.md` is the author's guide. A file that is wrong says where, why, and what was
-//! probably meant ([`LessonError`]).
+//! A lesson is one Markdown file per language (`www/lessons/en/two-masters.md`): prose, and blocks that ask questions,
+//! show output and check goals. `docs/reference/lessons.md` is the author's guide. A parse error gives the line, the
+//! reason and the likely intent ([`LessonError`]).
 //!
-//! Invariants: a check asks what is true of the cluster and what happened, never what was typed ([`ask`]);
-//! nobody writes the answer to a prediction down: it is looked up in the run. Absent: running anything
-//! (`app::lessons`), and how it looks (`app::lessons::view`).
+//! Invariants: a check tests the cluster's state and history, never what was typed ([`ask`]); and the answer to a
+//! prediction is not in the file, but is read from the run. `app::lessons` runs lessons, and `app::lessons::view`
+//! displays them.
 
 pub(crate) mod answer_log;
 mod application;
@@ -95,70 +95,70 @@ pub use submission::{ExerciseAttempt, Submission};
 pub use table::{ACTION_NAMES, ANSWERS, ExpressionType, Predicate, TABLE};
 pub(crate) use topology::NameKind;
 
-/// The chapters, in their order: what a lesson's file calls them.
+/// The chapter names that a lesson file can use, in order.
 pub const CHAPTERS: [&str; 5] = ["build", "keys", "failures", "data", "operate"];
 
-/// What there is to do in a part.
+/// The task of a lesson's part.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub enum Task {
-    /// To read.
+    /// Only reading.
     #[default]
     Read,
-    /// To guess what will happen, and then to see it.
+    /// Predicting an outcome and then watching it.
     Predict(Predict),
-    /// To bring something about.
+    /// Reaching goals by acting on the cluster.
     Exercise(Exercise),
 }
 
-/// A piece of what is read.
+/// A piece of a part's content.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Piece {
     /// A paragraph, with marks as in a locale file and values of the run in braces.
     Text(String),
-    /// Something to run, a button each.
+    /// Commands or actions, each with a button that runs it.
     Do(Vec<LessonLine>),
-    /// Lines with this text that programs printed so far.
+    /// The output lines printed so far that contain one of these texts.
     Output(Vec<String>),
-    /// A question about the cause: the right answer is known to the author.
+    /// A multiple-choice question about the cause, whose right answer the author states.
     Why(Why),
 }
 
-/// A question whose answer the run gives.
+/// A prediction: a question whose answer is read from the run.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Predict {
     /// The question.
     pub question: String,
-    /// What can be guessed, and when it was right.
+    /// The choices, each with the condition under which it is right.
     pub choices: Vec<(String, Expression)>,
-    /// What happens then.
+    /// The actions that run after the guess.
     pub run: Vec<LessonLine>,
 }
 
-/// Something to bring about.
+/// An exercise: goals to reach without breaking the rules.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Exercise {
-    /// What must become true.
+    /// The conditions that must become true, each with its description.
     pub goals: Vec<(String, Expression)>,
-    /// What must stay true.
+    /// The conditions that must stay true, each with its description.
     pub rules: Vec<(String, Expression)>,
-    /// Hints: the idea first, then the way.
+    /// The hints: the idea first, then the method.
     pub hints: Vec<String>,
-    /// One way to do it; the last hint.
+    /// One solution, shown as the last hint.
     pub solution: Vec<LessonLine>,
-    /// What one may think would do it, and does not. Tests play it; nobody is shown it.
+    /// A plausible but wrong solution. Tests run it, and learners never see it.
     pub wrong: Vec<LessonLine>,
 }
 
-/// A question about the cause.
+/// A multiple-choice question about the cause.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Why {
     /// The question.
     pub question: String,
-    /// What can be answered,
+    /// The possible answers.
     pub choices: Vec<String>,
-    /// and which of it is right.
+    /// The index of the right answer.
     pub right: usize,
-    /// What to know whichever was chosen.
+    /// The explanation, shown whichever answer was chosen.
     pub says: String,
 }
 

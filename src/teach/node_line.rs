@@ -1,4 +1,5 @@
-//! The lines of a lesson that do what the Nodes panel does. They are stored as `LessonLine::Do`.
+//! Parses the lines of a lesson that do what the Nodes panel does, such as `add-master` or `move-slots`. They are
+//! stored as `LessonLine::Do`.
 
 use super::error::LessonError;
 use crate::words::{Slot, quote};

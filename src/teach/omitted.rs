@@ -1,4 +1,5 @@
-//! What a hand-in lacks because it had to fit into SCORM's `suspend_data`. Field names are part of the hand-in format.
+//! Records the work that was left out of a student's submission to fit it into SCORM's `suspend_data`. Field names are
+//! part of the hand-in format.
 
 use serde::{Deserialize, Serialize};
 use slotlab_protocol::storage::checksum;
@@ -11,7 +12,7 @@ pub(crate) struct OmittedWork {
     pub(crate) answers: Vec<AnswerVerdict>,
 }
 
-/// A typed answer without its text. Only the student's page believes it.
+/// The verdict on a typed answer whose text was left out. Only the student's page trusts it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct AnswerVerdict {
     pub(crate) part: usize,

@@ -1,4 +1,4 @@
-//! The checks that read the history of client operations. None of them looks at what a terminal printed.
+//! The lesson checks that read the history of client operations. None of them looks at what a terminal printed.
 
 use super::evaluated::Evaluated;
 use super::replies::is_command;

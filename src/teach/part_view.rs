@@ -1,7 +1,7 @@
-//! What the stage shows in each part: the picture, what is highlighted or hidden in it, and the controls.
+//! Parses the stage settings of each lesson part: the picture, its highlighted and hidden elements, and the controls.
 //!
-//! The front matter sets defaults for the lesson. A `view` block above the task overrides them for one part, and one below
-//! the task changes them for its result. None of this changes a run, so it is not in the lesson's digest.
+//! The front matter sets defaults for the lesson. A `view` block above the task overrides them for one part, and one
+//! below the task changes them for its result. None of this changes a run, so it is not in the lesson's digest.
 
 use super::blocks::{BlockKind, LessonBlock};
 use super::{LessonError, ParsedPart, Task};
@@ -124,7 +124,7 @@ const PACES: [(&str, Pace); 4] =
 pub(crate) enum Detail {
     /// Slot numbers, ranges and slot maps.
     Slots,
-    /// Which replica copies which master.
+    /// The links from replicas to their masters.
     Replication,
     /// The replicas themselves.
     Replicas,
@@ -172,7 +172,7 @@ const FACTS: [(&str, Option<NodeFact>); 10] = [
 /// The picture and the controls of one part.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct PartView {
-    /// The ring if there is a `picture`, which takes its place.
+    /// The kind of view. It is the ring if there is a `picture`, which is then shown instead.
     pub(crate) kind: StageKind,
     pub(crate) picture: Option<LessonPicture>,
     /// Whether the ring behaves as in the playground: nodes follow their roles, and the lesson adds no names or votes.
@@ -331,7 +331,7 @@ impl PartView {
         Ok(())
     }
 
-    /// Also adds what the section needs on the stage.
+    /// Adds a section, its tab, and the stage controls that it needs.
     fn add_section(&mut self, section: Section, tab: ControlTab) {
         self.sections.push(section);
         if tab == ControlTab::Failures {

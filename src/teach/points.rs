@@ -7,10 +7,10 @@ use crate::say::{Lang, text};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// What was earned, and what is possible.
+/// The earned points and the possible points.
 pub(crate) type Points = (usize, usize);
 
-/// What the work on an unsolved part has earned.
+/// The progress on an unsolved part, for partial credit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct PartPoints {
@@ -21,7 +21,7 @@ pub(crate) struct PartPoints {
     pub(crate) survives: bool,
 }
 
-/// By the index of the part. Field names are part of a saved attempt.
+/// The partial credit of an attempt, by the index of the part. Field names are part of a saved attempt.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct AttemptPoints {
@@ -91,7 +91,7 @@ pub(crate) fn points_text(lang: Lang, (earned, possible): Points) -> String {
     text(lang, "points-earned", &[("earned", earned.into()), ("of", possible.into())])
 }
 
-/// Rounded to a whole number.
+/// The points as a percentage, rounded to a whole number.
 pub(crate) fn percent((earned, possible): Points) -> usize {
     (earned * 100 + possible / 2).checked_div(possible).unwrap_or(0)
 }

@@ -1,4 +1,5 @@
-//! The check `reply`: what a server would reply to a command now. It is sent in a copy of the world.
+//! The lesson check `reply`: a server's current reply to a command. The command is sent in a copy of the world, so it
+//! changes nothing.
 
 use super::evaluated::Evaluated;
 use super::seen::{CheckContext, text};

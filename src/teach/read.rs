@@ -1,4 +1,4 @@
-//! Reads a lesson's file.
+//! Parses a lesson's Markdown file, its front matter and its blocks, into a `ParsedLesson`.
 
 use super::ask::Expression;
 use super::blocks::{BlockKind, LessonBlock, Lines, blocks};
@@ -33,7 +33,7 @@ const HEAD: [&str; 16] = [
 const VERSION: u32 = 1;
 
 impl ParsedLesson {
-    /// Reads the lesson `id`. Line ends, trailing spaces and non-breaking spaces do no harm.
+    /// Parses the lesson `id`. Any line endings, trailing spaces and non-breaking spaces are accepted.
     pub fn parse(id: &str, text: &str) -> Result<ParsedLesson, LessonError> {
         parse(id, &trimmed(text)).or_else(|_| parse(id, &with_plain_spaces(text)))
     }
@@ -79,7 +79,7 @@ pub(super) fn parse_substituted(id: &str, text: &str) -> Result<ParsedLesson, Le
     Ok(lesson)
 }
 
-/// Comes before all other lines, which a newer file may use in ways that are errors here.
+/// Rejects a file of a newer version. This runs first, because such a file's other lines may be errors here.
 fn check_version(head: &str) -> Result<(), LessonError> {
     for (line, text) in (2..).zip(head.lines()) {
         if let Some((name, value)) = text.split_once(':')
@@ -250,7 +250,7 @@ fn fence(
     }
 }
 
-/// A block that is neither text nor a task.
+/// Parses a block that is neither content nor a task.
 fn set_detail(
     part: &mut ParsedPart,
     line: usize,

@@ -1,4 +1,4 @@
-//! Checks on what servers sent to clients: errors, redirections, values and pub/sub messages.
+//! The lesson checks on what servers sent to clients: errors, redirections, values and pub/sub messages.
 
 use super::evaluated::Evaluated;
 use super::seen::{CheckContext, number, slot_arg, text};

@@ -49,7 +49,7 @@ impl ParsedLesson {
         std::iter::once(self.digest.as_str()).chain(self.replaces())
     }
 
-    /// Whether what a student did in `other` replays the same way here: only checks and wording differ.
+    /// Whether a student's work in `other` replays identically here, because only checks and wording differ.
     pub(crate) fn starts_like(&self, other: &ParsedLesson) -> bool {
         (&self.lab, self.from_boot, self.seed) == (&other.lab, other.from_boot, other.seed)
             && (&self.begin, &self.run, self.server) == (&other.begin, &other.run, other.server)

@@ -1,7 +1,7 @@
-//! Finds hand-in links in text that went through mail or chat.
+//! Finds students' hand-in links in text that went through email or chat.
 //!
 //! Line wrapping, quote marks, percent-encoding, quoted-printable, base64 MIME parts and HTML are undone first.
-//! Invariant: whatever begins like a hand-in is returned, readable or not.
+//! Invariant: anything that begins like a hand-in is returned, readable or not.
 
 use super::hand_in::{HAND_IN, HandInError, MAX_TEXT_BYTES};
 use super::submission::Submission;
@@ -85,7 +85,7 @@ fn join(lines: &[&str]) -> (String, Vec<usize>) {
     (joined, starts)
 }
 
-/// If a link begins at `at`: that place, where its payload begins, and its escape prefix.
+/// If a link begins at `at`, returns that offset, the offset of its payload, and its escape prefix.
 fn mark(text: &str, at: usize) -> Option<(usize, usize, &'static str)> {
     let rest = &text[at + WORD.len()..];
     let follows = |(separator, _): &&(&str, &str)| {

@@ -6,7 +6,7 @@ use super::error::LessonError;
 use super::tokens::split_at_arrow;
 use super::{CheckContext, Evaluated, ExpressionType};
 
-/// Stands for the number in a unit.
+/// The placeholder for the number in a unit.
 const NUMBER: &str = "{n}";
 
 /// How a task is scored. Lower is better.
@@ -57,7 +57,8 @@ impl Score {
         Ok(Score { label, value, par, budget, unit: unit.unwrap_or([NUMBER; 2].map(String::from)) })
     }
 
-    /// What of a line decides a grade. Par does not, so it can be corrected after a task was assigned.
+    /// The part of a line that affects a grade, for the digest. Par does not, so it can be corrected after a task was
+    /// assigned.
     pub(super) fn digest_line(text: &str) -> Option<&str> {
         match field(text) {
             ("-", measure) => split_at_arrow(measure).map(|it| it.1),

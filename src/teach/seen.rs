@@ -1,4 +1,5 @@
-//! A run as checks see it: the world at a moment, and what became true since a part of a lesson began.
+//! The view of a run that a lesson's checks are evaluated against, and the implementations of the basic check
+//! functions.
 
 use crate::internal::action::SimAction;
 use crate::internal::sim::{EntryExt, EntryKind};
@@ -15,20 +16,20 @@ use crate::what_if::{Scope, survival};
 use crate::words::slot::hash_tag;
 use crate::words::{Slot, SlotSet, Time};
 
-/// What there is to look at.
+/// The context for evaluating a check: the world at one moment, and the run's history since the lesson's part began.
 #[derive(Clone, Copy)]
 pub struct CheckContext<'a> {
     /// The world at the cursor.
     pub world: &'a World,
-    /// What became true since the part began.
+    /// The log entries since the part began.
     pub log: &'a [Entry],
-    /// What clients got, from each moment on at which that changed, from the run's beginning.
+    /// The service that clients get for each slot, with the time of each change since the run's start.
     pub services: &'a [(Time, Service)],
-    /// When the part began.
+    /// The time at which the part began.
     pub since: Time,
-    /// The moment that is asked about.
+    /// The time at which the check is evaluated.
     pub now: Time,
-    /// What a server is called.
+    /// Returns a server's display name.
     pub name: &'a dyn Fn(ContainerIx) -> String,
 }
 
@@ -65,7 +66,7 @@ impl<'a> CheckContext<'a> {
     pub(super) fn at(&self, now: Time) -> CheckContext<'a> {
         CheckContext { now, ..*self }
     }
-    /// The moments since the beginning at which something can have become true, up to so many microseconds.
+    /// The times within `span` microseconds of the part's start at which a check can have become true.
     pub(super) fn moments(&self, span: u64) -> impl Iterator<Item = Time> {
         let end = self.since.plus_micros(span).min(self.now);
         let since = self.since;
@@ -108,7 +109,7 @@ impl<'a> CheckContext<'a> {
             _ => false,
         }))
     }
-    /// Whether somebody used this way.
+    /// Whether this action, such as `TAKEOVER` or `KILL`, was used in the part.
     pub(super) fn used(&self, action: &str) -> bool {
         self.entries().any(|entry| match (entry.kind(), action) {
             (EntryKind::Fact(Fact::ManualRequested { mode }), _) => match action {
@@ -185,7 +186,7 @@ impl<'a> CheckContext<'a> {
         let role = match self.node(args) {
             None => "gone",
             Some(node) if node.cluster().is_replica() => "replica",
-            // Else a replaced master would solve "is a master again" in the moment in which it is started.
+            // Otherwise a replaced master would satisfy "is a master again" as soon as it is started.
             Some(node)
                 if !node.cluster().me().slots().is_empty()
                     && self.slots(args) == Evaluated::Number(0) =>
@@ -343,7 +344,7 @@ impl<'a> CheckContext<'a> {
         number(self.became_masters().count())
     }
 
-    /// From the beginning on, or from the first moment at which it was served.
+    /// The total time since the part began during which a slot was not served.
     pub(crate) fn outage(&self, args: &[Evaluated]) -> Evaluated {
         let slot = slot_arg(args);
         let mut lasted = 0;

@@ -1,5 +1,5 @@
-//! Everything behind one `handin=`: the hand-in for one exercise (version 1), those for an assignment (version 2), or
-//! either with recorded answers (version 3). Version 4 is for an assignment with points.
+//! Encodes and parses every version of a `handin=` link: the hand-in for one exercise (version 1), those for an
+//! assignment (version 2), or either with recorded answers (version 3). Version 4 is for an assignment with points.
 
 use super::answer_log::AnswerLog;
 use super::assignment::max_exercises;
@@ -47,14 +47,14 @@ impl ExerciseAttempt {
 }
 
 impl HandIn {
-    /// Reads a link, or the letters alone. Words around them do no harm. [`ExerciseAttempt::read`] also keeps the
+    /// Parses a link, or its packed text alone, ignoring any words around it. [`ExerciseAttempt::read`] also keeps the
     /// recorded answers, which grading needs.
     pub fn read(text: &str) -> Result<HandIn, HandInError> {
         ExerciseAttempt::read(text).map(|attempt| attempt.hand)
     }
 }
 
-/// What a student sends back.
+/// The hand-ins that a student submits in one link.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Submission {
@@ -62,7 +62,7 @@ pub struct Submission {
     pub assignment: String,
     /// One for each exercise that the student began; never empty.
     pub hand_ins: Vec<HandIn>,
-    /// By the exercise's digest. Empty logs are left out.
+    /// The answer logs, by the exercise's digest. Empty logs are left out.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     logs: BTreeMap<String, AnswerLog>,
 }
@@ -72,7 +72,7 @@ impl Submission {
     pub fn new(assignment: impl Into<String>, hand_ins: Vec<HandIn>) -> Submission {
         Submission { assignment: assignment.into(), hand_ins, logs: BTreeMap::new() }
     }
-    /// The same with answers, for one attempt at each exercise.
+    /// Like `new`, with answers, for one attempt at each exercise.
     pub fn of_attempts(
         assignment: impl Into<String>,
         attempts: Vec<ExerciseAttempt>,
@@ -91,7 +91,7 @@ impl Submission {
         let log = |hand: &HandIn| self.logs.get(&hand.exercise).cloned().unwrap_or_default();
         self.hand_ins.iter().map(|hand| ExerciseAttempt::new(hand.clone(), log(hand))).collect()
     }
-    /// Text that can be copied; behind the `#` of the page's address it is a link.
+    /// The submission as text to copy. After the `#` of the page's URL it is a link.
     pub fn to_text(&self) -> String {
         let json = serde_json::to_string(self).unwrap_or_default();
         let version = match self.logs.values().any(|log| log.has_points) {

@@ -1,6 +1,6 @@
-//! The nearest right word to a wrong one.
+//! Finds the valid word that is most similar to a misspelt one, for suggestions in error messages.
 
-/// The word that is fewest changes of a letter away, if these are few.
+/// The known word with the smallest edit distance, if that is at most a third of `found`'s length, rounded up.
 pub(super) fn nearest<'a>(
     found: &str,
     known: impl IntoIterator<Item = &'a str>,

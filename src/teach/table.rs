@@ -1,4 +1,4 @@
-//! The table of what checks can ask. `docs/reference/checks.md` is generated from it.
+//! The table of functions that a lesson's checks can call. `docs/reference/checks.md` is generated from it.
 
 pub(crate) mod actions;
 mod keys;
@@ -13,7 +13,7 @@ use super::seen::CheckContext;
 use super::topology::NameKind;
 use crate::what_if::Scope;
 
-/// What a client can be answered with, as `answered` and `never` know it.
+/// The replies that `answered` and `never` accept.
 pub const ANSWERS: [&str; 11] = [
     "OK",
     "MOVED",
@@ -28,12 +28,12 @@ pub const ANSWERS: [&str; 11] = [
     "ERR",
 ];
 
-/// What somebody can have used, as `used` knows it.
+/// The actions that `used` accepts.
 pub const ACTION_NAMES: [&str; 6] = ["FAILOVER", "FORCE", "TAKEOVER", "START", "KILL", "HEAL"];
 
 use ExpressionType::{Number, Place, Span, Text, Truth};
 
-/// Everything that can be asked beside `answered`, `never` and `used`.
+/// All check functions besides `answered`, `never` and `used`.
 pub const TABLE: &[Predicate] = &{
     let mut rows = [const { Predicate { ..ROWS[0] } }; count_rows(SECTIONS)];
     let mut index = 0;
@@ -62,7 +62,7 @@ const fn row(sections: &[&[Predicate]], index: usize) -> Predicate {
 }
 
 const ROWS: &[Predicate] = &[
-    // -- what is true
+    // Functions of the cluster's state.
     one_of(
         &["ok", "partly", "down"],
         word(
@@ -331,7 +331,7 @@ const ROWS: &[Predicate] = &[
         "How long the application's current call has been waiting.",
         |s, _| s.application_waiting(),
     )),
-    // -- what happened since the part began
+    // Functions of the events since the part began.
     of_node(word(
         "suspected",
         &[Text],

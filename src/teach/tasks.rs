@@ -7,7 +7,7 @@ use super::fill::fill;
 use super::lines::parse_line;
 use super::{Exercise, Predict, Why};
 
-/// Values in braces are checked when the file is read.
+/// Validates the `{…}` expressions in a text, so that errors are found when the file is parsed.
 pub(super) fn check_values(text: &str, line: usize) -> Result<(), LessonError> {
     let read = |ask: &str| Expression::read_value(ask, line).map(|_| String::new());
     match fill(text, read)? {
@@ -16,7 +16,7 @@ pub(super) fn check_values(text: &str, line: usize) -> Result<(), LessonError> {
     }
 }
 
-/// `text => check`
+/// Parses a line of the form `text => check`.
 pub(super) fn labelled_check(line: usize, text: &str) -> Result<(String, Expression), LessonError> {
     let (says, ask) = super::tokens::split_at_arrow(text)
         .ok_or_else(|| LessonError::new(line, "wrong-no-arrow"))?;

@@ -1,9 +1,9 @@
-//! The words of a check: names, texts, numbers, spans of time, signs.
+//! The tokeniser for a lesson's checks: names, strings, numbers, durations and operators.
 
 use super::error::LessonError;
 use crate::internal::duration;
 
-/// A word of a check.
+/// A token of a check.
 #[derive(Clone, PartialEq, Debug)]
 pub(super) enum ExpressionToken {
     /// `serves`, `and`, `CLUSTERDOWN`
@@ -18,7 +18,7 @@ pub(super) enum ExpressionToken {
     Sign(&'static str),
 }
 
-/// Each may be a level of the reader's stack.
+/// Limits the parser's recursion, since each token may add a level.
 const MAX_TOKENS: usize = 200;
 const SIGNS: [&str; 14] =
     ["==", "!=", "<=", ">=", "<", ">", "(", ")", ",", "+", "-", "*", "/", "%"];
@@ -26,7 +26,7 @@ const SIGNS: [&str; 14] =
 const FOREIGN_OPERATORS: [(char, &str); 5] =
     [('=', "=="), ('&', "and"), ('|', "or"), ('!', "not"), ('\'', "\"")];
 
-/// The words of a check in this line, or why they are none.
+/// Splits a check into tokens. `line` is its line in the file, for errors.
 pub(super) fn tokens(text: &str, line: usize) -> Result<Vec<ExpressionToken>, LessonError> {
     let mut found = Vec::new();
     let mut rest = text.trim_start();
@@ -53,7 +53,7 @@ pub(super) fn tokens(text: &str, line: usize) -> Result<Vec<ExpressionToken>, Le
                 return Err(error.with_suggestion(meant));
             }
             let (own, after) = rest.split_at(end);
-            // `2.5 s` are two words, and one span.
+            // `2.5 s` is two words but one duration.
             let next = after.trim_start();
             let unit = next.find(|c: char| !c.is_ascii_alphabetic()).unwrap_or(next.len());
             let whole = (0 < unit).then(|| span(&format!("{own}{}", &next[..unit]))).flatten();

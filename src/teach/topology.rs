@@ -1,4 +1,5 @@
-//! Checks on the layout of the cluster: which masters have replicas, who knows whom, and at which address.
+//! The lesson checks on the cluster's topology: which masters have replicas, which nodes know each other, and their
+//! hosts and addresses.
 
 use super::evaluated::Evaluated;
 use super::seen::{CheckContext, number, text};
@@ -7,7 +8,7 @@ use crate::node::Node;
 use crate::shapes::spec::ContainerIx;
 use crate::what_if::survival::hosts_of;
 
-/// What a name in a check refers to.
+/// The kind of thing that a name in a check refers to.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum NameKind {
     Node,
@@ -38,7 +39,7 @@ impl<'a> CheckContext<'a> {
         names
     }
 
-    /// The servers on the host of this one. A host label comes before the guess from its network.
+    /// The servers on the same host as `server`. A host label takes precedence over the guess from its network.
     pub(super) fn servers_beside(&self, server: ContainerIx) -> Vec<ContainerIx> {
         if is_placed_by_network(self.world.spec(), server) {
             return self.world.servers_beside(server);

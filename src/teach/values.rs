@@ -16,7 +16,7 @@ use crate::words::{Rng, Seed};
 
 /// The student and the variant whose values are shown where there is no student.
 pub(crate) const SAMPLE: (&str, &str) = ("0", "practice");
-/// How often all values are drawn before a `require` line counts as impossible.
+/// The number of attempts to draw all values before a `require` line counts as impossible.
 const MAX_ROUNDS: usize = 1_000;
 const MAX_LINES: usize = 100;
 const MAX_VALUE_BYTES: usize = 4_000;

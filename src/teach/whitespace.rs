@@ -1,10 +1,10 @@
-//! Invisible differences that editors, mail and word processors add to a lesson file.
+//! Removes the invisible differences that editors, mail clients and word processors add to a lesson file.
 
 /// The text without a byte order mark, carriage returns at line ends and trailing spaces. No digest depends on these.
 pub(crate) fn trimmed(text: &str) -> String {
     fn trim(line: &str) -> &str {
         match line.trim_end() {
-            // The space makes it a heading, with an empty title.
+            // Keep the trailing space: it makes the line a heading with an empty title.
             "##" => line.trim_end_matches('\r'),
             trimmed => trimmed,
         }

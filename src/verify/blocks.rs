@@ -1,9 +1,10 @@
-//! Finds blocks and glossary links that have no effect. The parser accepts them, so that exercises which were handed out still open.
+//! Finds the fenced blocks and glossary links in an exercise file that have no effect. The parser accepts them, so that
+//! exercises which were already handed out still open.
 
 use super::report::Problem;
 use crate::protocol::view::rich::{Rich, RichPiece};
 
-/// A later block with one of these names replaces an earlier one in its part.
+/// Blocks that a part can have only once: a later one replaces an earlier one.
 const SINGLE: [&str; 3] = ["begin", "solution", "wrong"];
 
 pub(super) fn ignored(file: &str) -> Vec<Problem> {
@@ -31,7 +32,7 @@ fn opens_markdown_block(text: &str) -> bool {
     name.is_some_and(|it| !it.is_empty() && it.trim().chars().all(char::is_alphabetic))
 }
 
-/// The id in a `[text](id)` that stays plain text.
+/// The id of a `[text](id)` link that is not in the glossary, and is therefore shown as plain text.
 fn unknown_term(line: &str) -> Option<String> {
     Rich::marked(line).0.iter().find_map(|piece| {
         let RichPiece::Text(text) = piece else { return None };

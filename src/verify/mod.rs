@@ -1,4 +1,4 @@
-//! Tests an exercise file by playing it under many names, as `slotlab test` does.
+//! Tests an exercise file by running it as many different students, as `slotlab test` does.
 //!
 //! Each task must be unsolved at the start, after waiting and after its `wrong` block, and solved by its solution,
 //! at par and without a mistake. The nodes, hosts and zones that it names must exist.
@@ -21,10 +21,10 @@ use std::ops::Range;
 /// How many students `slotlab test` tries by default.
 pub const DEFAULT_STUDENTS: usize = 20;
 
-/// How much longer than the solution takes a task has to stay unsolved, in microseconds.
+/// How long a task must stay unsolved beyond the duration of its solution, in microseconds.
 const EXTRA_WAIT_MICROS: u64 = 20_000_000;
 
-/// What a student could pass on about one part.
+/// One student's typed answers and solution lines for one part, which another student could copy.
 struct Answers {
     typed: Vec<String>,
     lines: Vec<LessonLine>,
@@ -104,7 +104,7 @@ fn verify_student(
                     *report.copies.entry(nth).or_default() +=
                         usize::from(is_solved_by(run, copied));
                 }
-                // The prompt and a replayed solution can do anything.
+                // A part with the prompt or a replayed solution allows any action, so it is not restricted.
                 let is_restricted = !part.view.offers(Control::Prompt) && part.design.is_none();
                 if part.score.is_some() && is_restricted && exercise.rules.is_empty() {
                     problems.push(Problem::NoRule);
@@ -131,7 +131,8 @@ fn is_solved_by(run: &mut ExerciseRun, copied: &Answers) -> bool {
     is_solved
 }
 
-/// Nothing but a solution may meet the checks. Typed answers are left out, as they would hide checks that are too weak.
+/// Verifies that the checks are unmet at the start, after waiting and after the `wrong` block. Typed answers are left
+/// out, as they would hide checks that are too weak.
 fn verify_start(run: &mut ExerciseRun, exercise: &Exercise) -> Option<Problem> {
     let unmet = run.unmet();
     if let Some((rule, _)) = exercise.rules.iter().find(|(text, _)| unmet.contains(text)) {

@@ -1,4 +1,5 @@
-//! Finds nodes, hosts, zones and slots that a part uses and its cluster does not have, and deadlines without effect.
+//! Finds the nodes, hosts, zones and slots that a part of an exercise refers to but its cluster does not have, and
+//! `within` deadlines that have no effect.
 
 use super::report::Problem;
 use super::run::ExerciseRun;
@@ -8,7 +9,8 @@ use crate::teach::{
 };
 use crate::words::Slot;
 
-/// A rule against adding a node may name the node that would be added. Adding one makes its name known.
+/// If a rule names an unknown node, adds a node once so that its name becomes known. A rule that forbids adding a node
+/// may name the node that would be added.
 pub(super) fn allow_next_node(run: &mut ExerciseRun, exercise: &Exercise) {
     let known = run.names();
     let mut named = exercise.rules.iter().flat_map(|(_, rule)| rule.names());
@@ -18,7 +20,8 @@ pub(super) fn allow_next_node(run: &mut ExerciseRun, exercise: &Exercise) {
     }
 }
 
-/// Call it after the part was played, because a solution may add nodes.
+/// The problems with the names, slots and deadlines of a part. Call it after playing the part, because a solution may
+/// add nodes.
 pub(super) fn unknown(run: &ExerciseRun, part: usize) -> Vec<Problem> {
     let (known, view) = (run.names(), &run.lesson.parts[part].view);
     let expressions = expressions(&run.lesson, part);
@@ -36,7 +39,8 @@ pub(super) fn unknown(run: &ExerciseRun, part: usize) -> Vec<Problem> {
     names.chain(terms.filter_map(|it| unknown_slot(it).or_else(|| ignored_deadline(it)))).collect()
 }
 
-/// The parser accepts it in parentheses, so that exercises which were handed out still open.
+/// Finds a function inside `within` that can be evaluated only at the present time. The parser accepts it in
+/// parentheses, so that exercises which were already handed out still open.
 fn ignored_deadline(term: &Expression) -> Option<Problem> {
     let Expression::Within(inner, _) = term else { return None };
     inner.terms().into_iter().find_map(|it| match it {

@@ -1,4 +1,4 @@
-//! What testing an exercise found, with line numbers and messages.
+//! The result of testing an exercise file: the errors that were found, with their line numbers and localized messages.
 
 use crate::say::{Arg, Lang, text};
 use crate::teach::{LessonError, NameKind, ParsedLesson};
@@ -13,7 +13,8 @@ pub struct ExerciseReport {
     pub students: usize,
     /// The errors in the file, each once.
     pub findings: Vec<ExerciseFinding>,
-    /// For each task of an individual exercise, by part: how many students solved it with another's answers.
+    /// For each task of an individual exercise, by part index: how many students solved it with another student's
+    /// answers.
     pub copies: BTreeMap<usize, usize>,
 }
 
@@ -40,13 +41,13 @@ pub(super) enum Problem {
     BlockAsText(usize),
     /// The name of a block, and why one of its lines was refused.
     Line(&'static str, String),
-    /// A command of a `begin` block.
+    /// A command of a `begin` block that failed.
     FailedCommand(String),
     ShellRandom,
     UnknownSlot(i64),
-    /// The line and id of a glossary link.
+    /// The line and id of a link to a term that is not in the glossary.
     UnknownTerm(usize, String),
-    /// The name, and the list of those that exist.
+    /// A name that the cluster does not have, and the list of existing names of that kind.
     UnknownName(NameKind, String, String),
     /// A function that applies only to the present, inside `within`.
     IgnoredDeadline(&'static str),
@@ -55,13 +56,13 @@ pub(super) enum Problem {
     SolvedAtStart,
     SolvedByWaiting,
     SolvedByWrong,
-    /// The line of the question.
+    /// The line of a question whose answer is empty or is none of its choices.
     NoAnswer(usize),
     NoSolution,
-    /// A scored task is restricted only by its controls.
+    /// A scored task has no rule, and is restricted only by its controls.
     NoRule,
     Ungradable,
-    /// The solution's score.
+    /// The solution's score, which differs from the par.
     NotPar(u64),
     /// A `mistake` line that holds at the start or during the solution.
     FalseMistake(String),

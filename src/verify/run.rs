@@ -1,4 +1,4 @@
-//! One student's run of an exercise, in a session without a screen.
+//! Plays an exercise as one student in a headless session, so that the exercise can be tested.
 
 use super::report::{ExerciseFinding, Problem};
 use crate::api::sleep_us;
@@ -15,7 +15,7 @@ use crate::teach::{Exercise, HandIn, LessonLine, NameKind, OWN, ParsedLesson, TE
 use crate::what_if::failure_test::FailureTest;
 use std::collections::BTreeSet;
 
-/// The checks are evaluated this often, because one moment at which they all hold solves a task.
+/// How often the checks are evaluated. A single moment at which they all hold solves a task.
 const STEP_MICROS: u64 = 100_000;
 
 /// An exercise that is open for one student. Its parts begin as they do when a hand-in is graded.
@@ -35,7 +35,7 @@ pub struct ExerciseRun {
     earlier_names: BTreeSet<(NameKind, String)>,
 }
 
-/// How much time passes with a line, in microseconds.
+/// The simulated time that a line takes, in microseconds.
 pub(super) fn duration(line: &LessonLine) -> u64 {
     match line {
         LessonLine::Wait(span) => *span,
@@ -115,7 +115,8 @@ impl ExerciseRun {
         Ok(self.meets_checks() || self.score.is_some())
     }
 
-    /// Stops at the first failure that is not survived.
+    /// Runs the part's failure test, up to the first failure that is not survived, and reports the result to the
+    /// lesson.
     fn test_failures(&mut self) -> Option<()> {
         let (candidate, run) =
             (self.session.lesson_state().candidate(), self.session.run.as_ref()?);
@@ -250,7 +251,8 @@ impl ExerciseRun {
         self.session.class.at.as_ref().is_some_and(|at| at.error.is_some())
     }
 
-    /// The commands that have failed while the open part was set up. An error such as `MOVED` may be its subject.
+    /// The setup commands of the open part that failed. Errors such as `MOVED` are left out, because the part may be
+    /// about them.
     pub(super) fn failed_setup(&self) -> Vec<String> {
         let Some(run) = &self.session.run else { return Vec::new() };
         let is_setup = |text: &str| {

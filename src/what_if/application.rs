@@ -1,4 +1,5 @@
-//! Applications that write through the chosen client library, and how they fare after a fault.
+//! Simulated applications that write through the chosen client library, and the measurement of their downtime after a
+//! fault.
 
 use super::Cluster;
 use super::cluster::Member;
@@ -11,10 +12,11 @@ use serde::{Deserialize, Serialize};
 
 /// An application that cannot write for this long has not recovered.
 pub(crate) const RECOVERY_LIMIT: Millis = Millis::from_s(120);
-/// The least time from an application's start to the fault, and how much it varies, as in the measurements of the real libraries.
+/// The minimum time from an application's start to the fault, and the random time added to it, as in the measurements
+/// of the real libraries.
 pub(super) const MAP_AGE: Millis = Millis::from_s(3);
 const MAP_AGE_SPREAD: Millis = Millis(500);
-/// The RNG stream of that time.
+/// The RNG stream from which the added time is drawn.
 const MAP_AGE_STREAM: u64 = 102;
 
 /// Why an application has not recovered.
@@ -22,11 +24,11 @@ const MAP_AGE_STREAM: u64 = 102;
 pub(crate) enum ClientCause {
     /// The cluster stays down, or is down for longer than [`RECOVERY_LIMIT`].
     ClusterDown,
-    /// One call has waited for its reply all that time.
+    /// One call has waited for its reply throughout the outage.
     NoTimeout,
-    /// One call has been queued for a disconnected node all that time.
+    /// One call has been queued for a disconnected node throughout the outage.
     Queued,
-    /// One call has waited for a connection or for the slot map all that time.
+    /// One call has waited for a connection or for the slot map throughout the outage.
     Connecting,
     /// Its slot map names a node that is no longer the master.
     StaleMap,
@@ -59,7 +61,8 @@ pub(crate) struct ClientOutcome {
     pub(crate) downtime: Result<Millis, ClientCause>,
     /// The last error that a caller got, in the library's words.
     pub(crate) error: Option<String>,
-    /// This and the next count are None if the history is incomplete.
+    /// The number of writes that were applied more than once. Like `failed_but_applied`, it is `None` if the history is
+    /// incomplete.
     pub(crate) duplicated: Option<u32>,
     pub(crate) failed_but_applied: Option<u32>,
 }
@@ -107,7 +110,7 @@ pub(super) struct Applications {
 }
 
 impl Applications {
-    /// Those that run at this place, measured from now on.
+    /// The applications that run at `place`. Their downtime is measured from now on.
     pub(super) fn at(world: &World, place: Place) -> Applications {
         let (own, others): (Vec<_>, Vec<_>) =
             world.applications().partition(|it| it.place == place);
@@ -115,7 +118,8 @@ impl Applications {
         Applications { ids, are_all: others.is_empty(), since: world.now() }
     }
 
-    /// Their downtime, once it is certain. The cluster serves every slot from `settled` on.
+    /// The applications' downtime, or `None` while it is still undecided. The cluster serves every slot from `settled`
+    /// on.
     pub(super) fn downtime(
         &self,
         world: &World,
@@ -139,7 +143,7 @@ impl Applications {
         }
     }
 
-    /// None while an outage lasts.
+    /// The longest total downtime of the applications, or `None` while an outage lasts.
     fn total(&self, world: &World) -> Option<Result<Millis, ClientCause>> {
         let clients =
             if self.are_all { vec![None] } else { self.ids.iter().copied().map(Some).collect() };

@@ -1,4 +1,5 @@
-//! The failures that are tried: what happens, and to which nodes.
+//! Defines the failure cases of an analysis (a fault and the nodes that it hits), lists them for a cluster, and turns
+//! them into simulator actions.
 
 use super::{Cluster, Error, gaps};
 use crate::hosts::{Host, network_owner};
@@ -11,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 const MAX_NODES_FOR_PAIRS: usize = 200;
-/// So many cases are listed when an unknown one is asked for.
+/// The maximum number of case ids that the error for an unknown id lists.
 const MAX_LISTED: usize = 12;
 
 /// What happens to the nodes of a [`Case`].
@@ -153,8 +154,8 @@ impl Case {
         cases
     }
 
-    /// The loss of each container that takes other nodes with it. One that only holds the address of a host or of
-    /// a single node is left out, since that has a case already.
+    /// The loss of each container that other nodes depend on. A container that only provides the address of a host or
+    /// of a single node is left out, since that host or node already has a case.
     fn containers(cluster: &Cluster) -> Vec<Case> {
         let mut users: BTreeMap<ContainerIx, BTreeSet<ContainerIx>> = BTreeMap::new();
         for ix in cluster.members.iter().map(|member| member.ix) {
@@ -217,7 +218,7 @@ impl Case {
         cases
     }
 
-    /// This fault on each node.
+    /// One case with this fault for each node.
     pub(crate) fn of_each_node(cluster: &Cluster, fault: Fault) -> Vec<Case> {
         cluster
             .members
@@ -241,7 +242,7 @@ impl Case {
         [true, false].map(cases).concat().into_iter().map(|case| case.checked(cluster)).collect()
     }
 
-    /// This case, unless it restarts a node whose restart is not simulated.
+    /// Returns the case, or an error if it restarts a node whose restart is not simulated.
     pub(super) fn checked(self, cluster: &Cluster) -> Result<Case, Error> {
         let kinds = match self.fault {
             Fault::Crash => gaps::AT_RESTART,
@@ -271,7 +272,7 @@ impl Case {
         Ok(cases)
     }
 
-    /// The case with this id. Without one it is the isolation of the first master, which can also lose writes.
+    /// The case with this id. An empty id selects the isolation of the first master, which can also lose writes.
     pub(crate) fn find(cluster: &Cluster, id: &str) -> Result<Case, Error> {
         let mut cases = [Case::singles(cluster), Case::crashes(cluster, true)].concat();
         cases.extend(Case::of_each_node(cluster, Fault::Freeze));
@@ -323,7 +324,7 @@ impl Case {
         cluster.members.iter().map(|member| member.ix).filter(depends).collect()
     }
 
-    /// All members that clients lose.
+    /// All members that clients can no longer reach: the targets and the nodes that depend on them.
     pub(crate) fn affected(&self, cluster: &Cluster) -> Vec<ContainerIx> {
         [self.nodes.clone(), self.dependents(cluster)].concat()
     }
@@ -337,7 +338,7 @@ impl Case {
         }
     }
 
-    /// The actions that cause it in a copy.
+    /// The actions that inject this failure into a copy of the cluster.
     pub(super) fn actions(&self, cluster: &Cluster, copy: &World) -> Vec<Action> {
         let exists = |ix: &ContainerIx| copy.spec().container(*ix).is_some();
         let nodes: Vec<ContainerIx> = self.nodes.iter().copied().filter(exists).collect();
@@ -353,13 +354,14 @@ impl Case {
                     nodes.iter().copied().filter(|ix| copy.is_up(*ix)).collect(),
                 )]
             }
-            // Servers on one machine's loopback stand for several hosts. The rule makes their end silent.
+            // Servers on one machine's loopback stand in for several hosts. The rule drops their packets, so that peers
+            // notice nothing when they are killed, as in a power loss.
             Fault::Lose => {
                 [Action::Rule(isolation(&nodes))].into_iter().chain(each(Action::Kill)).collect()
             }
             Fault::Isolate => vec![Action::Rule(isolation(&nodes))],
             Fault::Pause(_) | Fault::Freeze => each(Action::Pause).collect(),
-            // A script may have stopped it.
+            // A script may already have stopped the nodes.
             Fault::Crash if nodes.iter().all(|ix| copy.node(*ix).is_none()) => Vec::new(),
             Fault::Crash => match self.container {
                 Some(container) => vec![Action::Crash(container)],

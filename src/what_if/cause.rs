@@ -1,6 +1,7 @@
-//! Why a run ends with the cluster down or data lost: the diagnosis of its state, given what was done to it.
+//! Determines why a run ends with the cluster down or with data lost, from the cluster's state and the injected fault.
 //!
-//! A run ends when a cause is found that rules out a recovery. The names of these causes are released.
+//! A run ends as soon as a cause rules out a recovery. The names of the causes are part of the released output, so they
+//! must not change.
 
 use super::service::{broken_migrations, lacks_replicas};
 use super::{Case, Cluster, Fault};
@@ -86,7 +87,7 @@ impl Cause {
         }
     }
 
-    /// The master that it is about.
+    /// The master to which the cause refers, if any.
     pub(super) fn master_mut(&mut self) -> Option<&mut ContainerIx> {
         match self {
             Cause::NoReplica(ix)
@@ -102,19 +103,19 @@ impl Cause {
     }
 }
 
-/// What was done to a copy.
+/// The fault or script that was applied to a copy of the cluster, and the nodes that it affects.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Impact {
     pub(super) fault: Option<Fault>,
     pub(super) has_script: bool,
     /// The masters with slots before the run.
     pub(super) masters: Vec<ContainerIx>,
-    /// The nodes that clients have lost for good.
+    /// The nodes that are permanently unavailable to clients.
     pub(super) gone: Vec<ContainerIx>,
-    /// Those of them that were killed, and those that keep running.
+    /// The nodes of `gone` that were killed. `unreachable` has those that keep running.
     pub(super) killed: Vec<ContainerIx>,
     pub(super) unreachable: Vec<ContainerIx>,
-    /// How many of them only lack the network of a lost container.
+    /// How many nodes of `gone` are lost only because they use the network of a lost container.
     pub(super) dependents: usize,
 }
 
@@ -137,7 +138,8 @@ impl Impact {
     }
 
     fn masters(&self, world: &World) -> Vec<ContainerIx> {
-        // The far side of a partition may have elected masters, which clients know nothing of.
+        // The far side of a partition may have elected masters that clients do not know, so use the masters from before
+        // the run unless a script may have changed them.
         if self.has_script { world.service().owners() } else { self.masters.clone() }
     }
 
@@ -146,7 +148,7 @@ impl Impact {
     }
 }
 
-/// What prevents a failover now, each kind once; empty if one may still happen.
+/// The causes that currently prevent a failover, at most one of each kind. Empty if a failover may still happen.
 pub(super) fn blocking(world: &World, impact: &Impact) -> Vec<Cause> {
     let survey = impact.survey(world);
     let (masters, lost, owners) =
@@ -189,7 +191,8 @@ fn of_shard(
         Obstacle::FailoverDisabled { .. } => Cause::FailoverDisabled(master),
         Obstacle::WrongCredentials { .. } => Cause::ReplicaAuth(master),
         Obstacle::SnapshotVersion { .. } => Cause::SnapshotVersion(master),
-        // A run is long enough for any replica that is not elected to become stale, so that is the last explanation.
+        // A run is long enough for any unelected replica to become stale, so staleness is reported only if nothing else
+        // explains the outage.
         Obstacle::StaleReplica { replicas, .. } | Obstacle::UnsyncedReplica { replicas, .. }
             if survey.has_majority() =>
         {
@@ -208,7 +211,8 @@ fn missing_address(world: &World, impact: &Impact) -> Option<Cause> {
     Some(Cause::NoAddress(ix, peer))
 }
 
-/// A node that has lost the address of a master, and so redirects its clients to `:0`; and that master's slots.
+/// Finds a node that has lost the address of a master, and so redirects clients to `:0`. Also returns that master's
+/// number of slots.
 pub(super) fn lost_redirection(
     cluster: &Cluster,
     world: &World,

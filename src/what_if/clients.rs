@@ -1,4 +1,4 @@
-//! The clients of a run: commands, writers, and the count of acknowledged writes that are lost.
+//! The simulated clients of a run: sends commands, starts writers, and counts the acknowledged writes that are lost.
 
 use super::application;
 use super::cluster::{Cluster, Member};
@@ -53,7 +53,8 @@ pub(super) fn cli_options(world: &World, at: Place, node: ContainerIx) -> Vec<St
     options.into_iter().chain(login).collect()
 }
 
-/// Where clients run that do not fail with `affected`: on the user's machine, if it reaches the cluster.
+/// A place for clients that does not fail with the `affected` nodes: the user's machine if it reaches the cluster, or
+/// else a surviving node's container.
 pub(super) fn outside(cluster: &Cluster, world: &World, affected: &[ContainerIx]) -> Place {
     let is_reached = cluster.masters().all(|master| world.answer_of(master.ix).is_up());
     let survivor = cluster.members.iter().rfind(|member| !affected.contains(&member.ix));
@@ -72,9 +73,10 @@ pub(super) fn start(cluster: &Cluster, clients: &[(&Member, Place)]) -> Vec<(Mil
     clients.iter().map(|client| (Millis(0), start(client))).collect()
 }
 
-/// The same without a library.
+/// The actions that start plain writers, which use no client library, each with its delay.
 ///
-/// A connection waits for each reply, so a client has as many as its rate needs, which take turns.
+/// A connection waits for each reply, so a client opens as many connections as its write rate needs and uses them in
+/// turn.
 pub(super) fn start_writers(
     cluster: &Cluster,
     clients: &[(&Member, Place)],
@@ -143,7 +145,8 @@ fn is_rejection(code: &str) -> bool {
     ["NOAUTH", "NOPERM", "OOM", "MISCONF", "ERR"].contains(&code)
 }
 
-/// The time from the first to the last write that a client was denied. An old password does not count.
+/// The time from the first to the last rejected write of any client. `NOAUTH` errors from an outdated password do not
+/// count.
 pub(super) fn time_rejected(world: &World) -> Millis {
     let writes = world.history().writes().filter(|it| it.kind == ClientKind::Application);
     let rejected = writes
@@ -154,7 +157,7 @@ pub(super) fn time_rejected(world: &World) -> Millis {
         .map_or(Millis(0), |first| times.next_back().unwrap_or(first).since(first).max(Millis(1)))
 }
 
-/// What a run needs of its log.
+/// A log sink that counts the events on which a run's outcome depends.
 #[derive(Clone, Debug, Default)]
 pub(super) struct RunLog {
     /// How many times a container was stopped, started or otherwise acted on.

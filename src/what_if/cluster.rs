@@ -1,7 +1,7 @@
-//! A cluster's layout and settings, from which copies are started with any seed.
+//! Captures a running cluster's layout and settings, so that an analysis can start copies of it with any seed.
 //!
-//! Each server of a copy finds the `nodes.conf` and the configuration that it has now. Containers keep their indices.
-//! Absent: keys, clients, jobs and clock errors.
+//! Each server of a copy starts with the `nodes.conf` and the configuration that it had when captured. Containers keep
+//! their indices. Keys, clients, jobs and clock errors are not copied.
 
 use super::Error;
 use super::copy::{copy_spec, is_running};
@@ -21,7 +21,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 const DEFAULT_WRITE_RATE: u64 = 10;
-/// Clients time out on a slower link, so more need not be allowed for.
+/// The most latency from network rules that is taken into account. Clients time out on a slower link anyway.
 const MAX_ADDED_LATENCY: Millis = Millis(1000);
 /// Every slot has a hash tag among the numbers below this.
 const ALL_TAGS: u32 = 200_000;
@@ -39,7 +39,7 @@ pub(crate) struct Member {
     /// Its state when it was captured, which a copy must reach.
     #[serde(default)]
     pub(super) state: NodeState,
-    /// A running node that it suspected then, or had no address for.
+    /// A running node that it suspected, or had no address for, when it was captured.
     #[serde(default)]
     pub(super) unreachable: Option<ContainerIx>,
 }
@@ -61,7 +61,7 @@ pub struct Cluster {
     pub(super) runtime_settings: super::copy::RuntimeSettings,
     /// The network's rules, the oldest first.
     pub(super) rules: Vec<Rule>,
-    /// In the order of their containers.
+    /// The running nodes, in the order of their containers.
     pub(crate) members: Vec<Member>,
     /// The names of the nodes that the cluster knows, but that do not run.
     #[serde(default)]
@@ -75,10 +75,11 @@ pub struct Cluster {
     /// [`Cluster::hash_sync_settings`] when it was captured.
     #[serde(default)]
     pub(super) sync_settings: u64,
-    /// Whether only its layout is asked about, as by a lesson check, so that there are no preconditions.
+    /// Whether only the layout is being analyzed, as in a lesson check. The preconditions for a verdict are then not
+    /// checked.
     #[serde(default)]
     pub(super) is_layout_only: bool,
-    /// Each lists its members only.
+    /// The hosts. Each lists only the servers that are in `members`.
     pub(crate) hosts: Vec<Host>,
     /// The hosts of the servers that a fix is going to start.
     #[serde(default)]
@@ -168,7 +169,7 @@ impl Cluster {
         Ok(cluster)
     }
 
-    /// The last step before an analysis, after all settings are assumed.
+    /// Validates the cluster for an analysis. Call it last, after all settings are assumed.
     pub(super) fn prepare(&mut self) -> Result<(), Error> {
         self.check_timeout()?;
         self.check_client_options(self.client.as_ref().as_slice())?;
@@ -182,7 +183,8 @@ impl Cluster {
         self.keep_layout()
     }
 
-    /// After a restart Redis moves a spare replica to a master without one, which would be another layout.
+    /// Turns off replica migration if it would change the layout: after a restart, Redis moves a spare replica to a
+    /// master that has none.
     pub(super) fn keep_layout(&mut self) -> Result<(), Error> {
         if self.is_uneven() && self.configs().any(|config| config.allow_replica_migration) {
             self.assume("cluster-allow-replica-migration", "no")?;
@@ -222,7 +224,8 @@ impl Cluster {
         }
     }
 
-    /// This cluster with the nodes that have joined a copy of it, and their hosts. It only names failures.
+    /// This cluster plus the nodes that have joined a copy of it, with their hosts. The result is used only to name
+    /// failure cases.
     pub(super) fn with_added_nodes(&self, copy: &World) -> Cluster {
         let mut all = Cluster { spec: copy.spec().clone(), ..self.clone() };
         let Ok(after) = self.recapture(copy) else { return all };
@@ -246,7 +249,7 @@ impl Cluster {
         }
     }
 
-    /// A hash of all that results depend on. It does not change while a cluster is idle.
+    /// A hash of everything on which the results of an analysis depend. It does not change while a cluster is idle.
     pub(crate) fn signature(&self) -> u64 {
         let mut hasher = DefaultHasher::new();
         (&self.members, &self.hosts, &self.rules, self.spec.latency).hash(&mut hasher);

@@ -1,4 +1,5 @@
-//! One setting with several values, each tried with the same seeds, the same fault and the same pause.
+//! Compares several values of one setting by running each with the same seeds, the same fault and the same pause of a
+//! master.
 
 use super::job::{Analysis, Job, Output, Product, Work, total_time};
 use super::settings::SERVER;
@@ -28,7 +29,7 @@ const DEFAULT_PAUSE: &str = "4 s";
 /// The cluster with one value of the setting.
 #[derive(Debug)]
 enum Variant {
-    /// It needs a job that gives each master this many replicas.
+    /// Waiting for a job that gives each master this many replicas.
     Unbuilt(usize),
     Building,
     Ready(Arc<Cluster>),
@@ -178,7 +179,7 @@ impl Comparison {
     }
 }
 
-/// The name under which a setting is assumed. An option of the client hides a directive of the same name.
+/// The canonical name of a setting. A client option takes precedence over a directive with the same name.
 fn setting_name(cluster: &Cluster, text: &str) -> Result<String, Error> {
     let name = text.trim().to_ascii_lowercase();
     let has_client = cluster.client.is_some();

@@ -1,9 +1,9 @@
-//! The text of `redis.conf`: its directives, their words, and which of those are passwords.
+//! Splits `redis.conf` text into directives and words, and finds and masks the passwords in them.
 
 use crate::shapes::Profile;
 use crate::words::quote;
 
-/// What is shown in place of a password.
+/// The text that is shown in place of a password.
 pub(super) const MASK: &str = "***";
 pub(super) const USER: &str = "user";
 /// The directives whose value is a password.
@@ -94,7 +94,7 @@ pub(super) fn map_passwords(
     if !is_user && !is_password_directive(name) {
         return value.into();
     }
-    // The open quote keeps the line invalid.
+    // A value with unbalanced quotes is replaced by one with an open quote, so that the line stays invalid.
     let Some(words) = words(value) else { return format!("\"{MASK}") };
     let needs_quotes = |c: char| !c.is_ascii_graphic() || "\"';".contains(c);
     let word = |word: &String| match word.strip_prefix(PASSWORD_RULES) {
@@ -112,7 +112,7 @@ pub(super) fn mask_value(name: &str, value: &str) -> String {
     map_passwords(name, value, &mut |_| MASK.into())
 }
 
-/// An unknown name without the value that a mistake such as `requirepass=secret` joins to it.
+/// Masks the value that a typo such as `requirepass=secret` has joined to a directive's name.
 pub(super) fn mask_name(name: &str) -> String {
     name.find(['=', ':', '"', '\'']).map_or(name.into(), |at| format!("{}{MASK}", &name[..=at]))
 }

@@ -1,4 +1,5 @@
-//! The spec from which copies of a running cluster start, and the settings that a restart would undo.
+//! Builds the `Spec` from which copies of a running cluster start, and tracks the runtime settings that a restart would
+//! undo.
 
 use crate::hosts::Host;
 use crate::node::Node;
@@ -11,10 +12,12 @@ use crate::words::order::Gather;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// More servers share one `nodes.conf`, since the size of all of them grows with the square of their number.
+/// Above this many servers, all share one `nodes.conf`, since the total size of separate files grows with the square of
+/// their number.
 const MAX_OWN_FILES: usize = 30;
 
-/// A server that is paused, is still starting or has lost its network counts as stopped.
+/// Whether a container is running. A server that is paused, is still starting or has lost its network counts as
+/// stopped.
 pub(super) fn is_running(world: &World, ix: ContainerIx) -> bool {
     let has_started = world.server(ix).map_or(world.is_up(ix), |_| world.node(ix).is_some());
     has_started && world.state(ix) != ContainerState::Paused && !world.has_lost_network(ix)
@@ -100,7 +103,7 @@ fn is_outdated(world: &World, observer: ContainerIx, node: &Node) -> bool {
     })
 }
 
-/// A node's `nodes.conf` as one that all can read: nobody is `myself`, and no slot is open.
+/// Turns one node's `nodes.conf` into one that every node can load: no line is marked `myself`, and no slot is open.
 ///
 /// The `newer` lines replace those with the same id, except for the address: a node may not know its own.
 fn shared_conf(conf: &str, newer: &[String]) -> String {

@@ -1,4 +1,4 @@
-//! The keys that stand for the data which a cluster has before a run.
+//! Marker keys that represent the data in a cluster before a run, and the check for whether any of them is lost.
 
 use super::node_state::running_node;
 use crate::shapes::spec::ContainerIx;
@@ -20,7 +20,7 @@ pub(super) fn keys_in(mut slots: SlotSet) -> Vec<String> {
         .collect()
 }
 
-/// A key that was given an expiry time is as good as gone.
+/// Whether the node has the key. A key that was given an expiry time counts as lost.
 pub(super) fn has_key(world: &World, ix: ContainerIx, key: &str) -> bool {
     world.node(ix).is_some_and(|node| {
         node.keyspace().get(key.as_bytes()).is_some_and(|it| it.expires.is_none())

@@ -1,4 +1,5 @@
-//! Which cases of a large cluster can share their runs: those that differ only in the names of their nodes.
+//! Groups the failure cases of a large cluster that differ only in the names of their nodes, so that each group is
+//! simulated once.
 
 use super::cluster::Member;
 use super::node_state::NodeState;
@@ -12,7 +13,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 /// Up to this many nodes every case is simulated, since that takes about a second.
 const MAX_UNSHARED_NODES: usize = 12;
 
-/// Directives that only identify a node, each with a value that stands for any.
+/// Directives that only identify a node, each with a placeholder value that is set before nodes are compared.
 const IDENTITY: [(&str, &str); 7] = [
     ("port", "1"),
     ("bind", "127.0.0.1"),
@@ -23,7 +24,7 @@ const IDENTITY: [(&str, &str); 7] = [
     ("cluster-config-file", "nodes.conf"),
 ];
 
-/// Cases that share the runs of the first.
+/// Equivalent cases. Only the first is simulated, and the others share its runs.
 #[derive(Debug, Default)]
 pub(super) struct Class {
     /// Each case's index, and the nodes of its shards. Nodes at the same position correspond.
@@ -36,7 +37,7 @@ impl Class {
         self.cases[0].0
     }
 
-    /// The one of another case's `nodes` that corresponds to a node of the first case.
+    /// The node in another case's `nodes` that corresponds to the node `ix` of the first case.
     pub(super) fn counterpart(&self, ix: ContainerIx, nodes: &[ContainerIx]) -> ContainerIx {
         self.cases[0].1.iter().position(|it| *it == ix).map_or(ix, |position| nodes[position])
     }
@@ -82,7 +83,7 @@ fn hash(value: impl Hash) -> u64 {
 fn node_kind(cluster: &Cluster, member: &Member, distinct: &[ContainerIx]) -> u64 {
     let mut config = cluster.config(member.ix).cloned().unwrap_or_default();
     for (name, value) in IDENTITY {
-        // If it is refused the node keeps its own value, and shares less.
+        // If the value is refused, the node keeps its own and is equivalent to fewer nodes.
         _ = config.apply(name, &[value]);
     }
     let is_distinct = 0 < member.state.open_slots || distinct.contains(&member.ix);

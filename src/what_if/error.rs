@@ -1,4 +1,4 @@
-//! Why an analysis cannot run.
+//! The errors that prevent an analysis from running, and their localized messages.
 
 use crate::say::{Lang, text, word};
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,4 @@
-//! Withholds a verdict that depends on something in the input that is ambiguous or not simulated.
+//! Refuses a verdict that would depend on a gap: something in the user's project that is ambiguous or not simulated.
 
 use super::Error;
 use crate::compose::gaps::{GapKind, ServerGap};
@@ -7,7 +7,8 @@ use crate::say::{Lang, text};
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Restart};
 
-/// The gaps that matter in any case, when a server restarts, and when its container is replaced.
+/// The kinds of gap that matter in every case. `AT_RESTART` has those that matter when a server restarts, and
+/// `AT_REPLACEMENT` those that matter when its container is replaced.
 pub(super) const ALWAYS: &[GapKind] = &[GapKind::Setting, GapKind::Versions];
 pub(super) const AT_RESTART: &[GapKind] =
     &[GapKind::Deletes, GapKind::Tmpfs, GapKind::StartsOnce, GapKind::SharedFiles];
@@ -31,7 +32,7 @@ pub(super) fn restarts_after_crash(spec: &Spec, ix: ContainerIx) -> bool {
     outer.is_some_and(|it| it.restart != Restart::No) || is_supervised(spec, ix)
 }
 
-/// Fails if a pasted text leaves a setting of the server open, and none was given.
+/// Fails if the pasted text is ambiguous about a setting of the server, and the user has not given a value.
 #[inline(never)]
 pub(super) fn check_pasted_settings(spec: &Spec, ix: ContainerIx) -> Result<(), Error> {
     let names = spec.container(ix).map(ListedServer::of).unwrap_or_default().ambiguous;

@@ -1,4 +1,4 @@
-//! The work of an analysis in pieces that any thread or worker can run.
+//! Splits an analysis into self-contained jobs that any thread or worker can run, and runs them.
 
 use super::advice::candidates;
 use super::cause::Cause;
@@ -53,7 +53,7 @@ pub trait Analysis {
 pub struct Job {
     pub(super) cluster: Arc<Cluster>,
     pub(super) seed: u64,
-    /// Where its analysis puts the output.
+    /// The position in the analysis to which the output belongs.
     pub(super) index: usize,
     pub(super) work: Work,
 }
@@ -87,7 +87,7 @@ pub struct Output {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) enum Product {
     Outcomes(Vec<Outcome>),
-    /// None if no change helps.
+    /// The changed cluster, or `None` if no change helps.
     Changed(Option<Box<Changed>>),
     /// The first schedule of a seed that reaches the goal, and its number.
     Found(Option<(u64, Schedule)>),
@@ -95,7 +95,7 @@ pub(super) enum Product {
     Undisturbed(Box<Undisturbed>),
     /// The outcome at each step, with its index.
     Disturbed(Vec<(usize, Moment, Outcome)>),
-    /// None if no option helps.
+    /// The recommended client configuration, or `None` if no option helps.
     Advised(Option<ClientConfig>),
 }
 
@@ -115,7 +115,7 @@ impl Runner {
     }
 
     fn product(&mut self, Job { cluster, seed, work, .. }: &Job) -> Result<Product, Error> {
-        // The old one goes first: two copies of a large cluster need twice the memory.
+        // Drop the old snapshot first: two copies of a large cluster need twice the memory.
         let snapshot =
             match self.snapshot.take().filter(|(known, its, _)| its == seed && known == cluster) {
                 Some(snapshot) => snapshot,
@@ -168,7 +168,7 @@ pub(super) fn run_time(cluster: &Cluster) -> Duration {
     Duration::from_micros(micros * factor)
 }
 
-/// The time of so many runs.
+/// The estimated time of `runs` runs.
 pub(super) fn total_time(cluster: &Cluster, runs: u64) -> Duration {
     Duration::from_micros((run_time(cluster).as_micros() as u64).saturating_mul(runs))
 }

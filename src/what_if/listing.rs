@@ -1,4 +1,4 @@
-//! Compares a cluster that was started from a pasted listing with what the listing said.
+//! Compares a cluster that was started from a pasted listing, such as `CLUSTER NODES` output, with that listing.
 //!
 //! Each server's initial `nodes.conf` has its listed role and slots. What such a file cannot hold is in [`paste::gaps`].
 
@@ -26,7 +26,7 @@ pub(crate) fn address(spec: &Spec, ix: ContainerIx) -> Option<(String, u16)> {
     spec.container(ix)?.listed_address().map(|(host, port)| (host.to_owned(), port))
 }
 
-/// A sentence for each way in which a settled world, to which nothing was done, is not what its listing said.
+/// One sentence for each difference between a settled, undisturbed world and its listing.
 #[inline(never)]
 pub(crate) fn differences(world: &World, lang: Lang) -> Vec<String> {
     let spec = world.spec();

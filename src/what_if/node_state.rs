@@ -1,4 +1,4 @@
-//! What a verdict depends on in one node, so that two moments or two clusters can be compared.
+//! The part of a node's state on which a verdict depends, for comparing two points in time or two clusters.
 
 pub(super) use crate::internal::diagnosis::{flagged_peers, master_of, running_node};
 use crate::shapes::message::Flags;

@@ -1,4 +1,5 @@
-//! What must hold before any fault, or there is no verdict: the copy equals its original, and it acknowledges writes.
+//! Checks the preconditions for a verdict before any fault is injected: the copy matches the captured cluster, and it
+//! acknowledges writes.
 
 use super::cluster::Member;
 use super::node_state::{NodeState, unreachable_peer};
@@ -40,7 +41,7 @@ pub(super) fn check_layout(cluster: &Cluster, copy: &World) -> Result<(), Error>
             Some(now) if compares_sync && now.is_synced && !before.is_synced => {
                 "what-if-differs-syncing"
             }
-            // A network rule takes a while to end the link of the original.
+            // With a network rule, the original's replication link may not have timed out yet when it was captured.
             _ if !cluster.rules.is_empty() => return None,
             Some(now) if compares_sync && !now.is_synced && before.is_synced => {
                 "what-if-differs-no-sync"

@@ -1,4 +1,4 @@
-//! A user's shell script, run on the simulated host as `bash script.sh` runs in the project's folder.
+//! Runs a user's shell script on the simulated host, as `bash script.sh` would run in the project's folder.
 //!
 //! To set up a project whose configuration the script may generate:
 //!
@@ -44,7 +44,7 @@ impl PartialEq for Script {
     }
 }
 
-/// How far a script has come.
+/// The progress of a running script.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Progress {
@@ -215,7 +215,8 @@ impl Script {
         Progress { calls: procedure.calls, line, caller: procedure.position.caller, end }
     }
 
-    /// The errors that the last script in `world` went past without testing for them: the first of each line.
+    /// The errors that the last script in `world` ignored without testing for them, at most one (the first) for each
+    /// line.
     pub fn warnings(world: &World) -> Vec<(u32, String)> {
         world.procedure().into_iter().flat_map(|it| it.warnings.clone()).collect()
     }

@@ -1,4 +1,5 @@
-//! The resilience report: every case with every seed, then a fix, which is verified by a second report.
+//! The resilience report: runs every failure case with every seed, then optionally looks for a fix and verifies it with
+//! a second report.
 
 use super::advice::Advice;
 use super::cause::Cause;
@@ -15,7 +16,7 @@ use std::time::Duration;
 
 /// A job takes about this long, so that results arrive steadily and Cancel is prompt.
 const JOB_TIME: Duration = Duration::from_millis(100);
-/// All runs of a seed are one job if they take no longer.
+/// All runs of a seed form one job if they take at most this long.
 const MAX_SEED_TIME: Duration = Duration::from_secs(1);
 
 /// The faults that are tried on request.
@@ -168,7 +169,8 @@ impl Report {
     }
 
     /// Adds the cases of these faults, separated by commas: `pause`, `new-address`, and `crash` for
-    /// the nodes without a restart policy. Call it before the first job.
+    /// the nodes without a restart policy. The page's words, such as `freeze`, work too. Call it before the
+    /// first job.
     ///
     /// # Errors
     /// If a name is unknown, or a node cannot get a new address.
@@ -252,7 +254,7 @@ impl Report {
         self.classes.len() as u64 * self.seeds.end.saturating_sub(self.seeds.start)
     }
 
-    /// Whether every case has all its runs. A fix may still be on its way.
+    /// Whether every case has all its runs. The search for a fix may still be running.
     pub(crate) fn has_all_runs(&self) -> bool {
         self.runs == self.planned_runs()
     }

@@ -1,8 +1,8 @@
 //! Keeps passwords out of reports, links and recordings.
 //!
-//! Text for display is masked. In what is simulated again, each password is replaced by a numbered
-//! placeholder, so that a login succeeds or fails as before.
-//! Absent: passwords that a script computes or assembles from parts.
+//! In text for display, passwords are masked. In anything that is simulated again, each password is replaced by a
+//! numbered placeholder, so that a login succeeds or fails as before. Passwords that a script computes or assembles
+//! from parts are not detected.
 
 mod scan;
 #[cfg(test)]
@@ -21,7 +21,8 @@ use crate::words::order::Gather;
 use scan::{Candidate, candidates, is_hash, is_secret_name, may_be_secret};
 use std::collections::BTreeMap;
 
-/// Words that scripts, projects and reports need for themselves.
+/// Words that scripts, projects and reports use with their ordinary meaning. A password that equals one of them is not
+/// replaced everywhere.
 const COMMON_WORDS: &str = "redis valkey docker compose master replica slave default password pass \
     user node nodes host server data test true false done local admin root always postgres mysql \
     redis-cli redis-cluster cluster config auth ping pong hello info";
@@ -151,7 +152,8 @@ impl Secrets {
         }
     }
 
-    /// A server quotes the line that it refuses, whose password is therefore in no configuration.
+    /// Masks a line of a server's startup error. The server quotes the line that it rejected, so that password is in no
+    /// known configuration.
     fn mask_startup_error(&self, line: &str) -> String {
         match line.split_once('\'').and_then(|(lead, rest)| Some((lead, rest.rsplit_once('\'')?))) {
             Some((">>> ", (directive, end))) => format!(">>> '{}'{end}", mask_line(directive)),
@@ -162,7 +164,7 @@ impl Secrets {
         }
     }
 
-    /// A hash becomes the hash of its password's placeholder.
+    /// The numbered placeholder for a password. A password hash becomes the hash of its password's placeholder.
     fn placeholder(&self, password: &str) -> String {
         let Some(index) = self.passwords.iter().position(|it| it == password) else {
             return password.into();
@@ -175,7 +177,7 @@ impl Secrets {
         hash(&plain.map_or(numbered, |plain| self.placeholder(plain)))
     }
 
-    /// The known password in a candidate's place, and where it ends.
+    /// The end offset and the value of the known password at a candidate's position, if there is one.
     fn known_at(&self, text: &str, found: &Candidate) -> Option<(usize, &str)> {
         let start = found.range.start;
         let end = |password: &String| {
@@ -187,7 +189,7 @@ impl Secrets {
         self.passwords.iter().filter_map(|password| Some((end(password)?, password.as_str()))).max()
     }
 
-    /// Whether a password is also an ordinary word. It is then changed only in the place of a password.
+    /// Whether a password is also an ordinary word. It is then replaced only where a password is expected.
     fn is_ambiguous(&self, password: &str) -> bool {
         let lower = password.to_ascii_lowercase();
         password.len() < 4
@@ -249,7 +251,8 @@ fn spellings(password: &str) -> [String; 5] {
     ]
 }
 
-/// A password of lower-case letters is no word inside a path or a name, such as `bitnami/redis`.
+/// Whether a match is a whole word. A password of lower-case letters does not match inside a path or a name, such as
+/// `bitnami/redis`.
 fn is_whole_word(before: &str, password: &str, after: &str) -> bool {
     let is_plain = password.bytes().all(|byte| byte.is_ascii_lowercase());
     let joins = |c: char| c.is_ascii_alphanumeric() || c == '_' || is_plain && "-/.$".contains(c);

@@ -1,4 +1,4 @@
-//! Which slots are served, and for how long they were not.
+//! Measures which slots are served during a run, and for how long they were not.
 
 use super::node_state::NodeState;
 pub(super) use crate::internal::diagnosis::{broken_migrations, is_served};
@@ -30,7 +30,7 @@ pub(super) fn lacks_replicas(
         && states.filter(|it| it.is_synced && it.master == Some(master)).count() < wait as usize
 }
 
-/// Measures downtime, if it is told of every event and tick.
+/// Measures downtime. It must be updated after every event and every tick.
 #[derive(Clone, Debug, Default)]
 pub(super) struct DowntimeMeter {
     version: u64,
@@ -38,7 +38,7 @@ pub(super) struct DowntimeMeter {
     /// How many replicas must confirm a write.
     pub(super) wait: u32,
     pub(super) unserved: u32,
-    /// The slots whose writes are delayed.
+    /// The number of slots whose writes are delayed.
     pub(super) held: u32,
     /// The most slots that were down at once.
     pub(super) peak: u32,
@@ -67,7 +67,7 @@ impl DowntimeMeter {
         }
     }
 
-    /// The world's counter does not follow replication links and open slots.
+    /// Measures again if replication links or open slots matter, since the world's change counter does not track them.
     pub(super) fn after_tick(&mut self, world: &World, gone: &[ContainerIx]) {
         if 0 < self.wait || self.has_open_slots {
             self.measure(world, gone);
@@ -92,7 +92,7 @@ impl DowntimeMeter {
         (self.version, self.has_open_slots) = (world.stirs(), !broken.is_empty());
     }
 
-    /// For how long any slot was not served, and for how long none was.
+    /// The time for which at least one slot was not served, and the time for which no slot was served.
     pub(super) fn read(&mut self, now: Time) -> (Millis, Millis) {
         self.count_until(now);
         (Millis(self.any_down_us.div_ceil(1000)), Millis(self.all_down_us.div_ceil(1000)))

@@ -1,4 +1,5 @@
-//! What the user can assume or vary: directives, latency and the clients' load.
+//! Parses and applies the settings that the user can override or compare in an analysis: directives, latency and client
+//! load.
 
 pub(super) mod client;
 mod directives;
@@ -19,7 +20,7 @@ use crate::words::Millis;
 use std::ops::{Range, RangeInclusive};
 
 pub(crate) const NODE_TIMEOUT: &str = "cluster-node-timeout";
-/// One way, in milliseconds.
+/// The name of the setting for one-way network latency, in milliseconds.
 pub(crate) const LATENCY: &str = "latency";
 pub(crate) const WRITE_RATE: &str = "write-rate";
 pub(crate) const WAIT: &str = "wait";
@@ -28,9 +29,9 @@ pub(crate) const SERVER: &str = "server";
 /// Replicas per master. It changes the layout, so it can be compared but not assumed.
 pub(crate) const REPLICAS: &str = "replicas";
 
-/// A run simulates several node timeouts.
+/// The allowed node timeouts in milliseconds. They are limited because a run simulates several of them.
 const NODE_TIMEOUTS: RangeInclusive<u64> = 1..=600_000;
-/// A client waits a second for a reply.
+/// The latency is limited because a client waits only a second for a reply.
 const MAX_LATENCY_MS: u64 = 400;
 const MAX_SEEDS: u64 = 1_000_000;
 

@@ -1,4 +1,4 @@
-//! Starting a cluster, and recording what is done to a copy so that it can be watched.
+//! Starts a copy of a cluster, and records the actions applied to it so that the run can be replayed.
 
 use super::preconditions::{check_client, check_endpoints, check_layout, check_writes};
 use super::service::DowntimeMeter;
@@ -12,18 +12,19 @@ use crate::words::{Millis, Rng, Seed, Slot, Time};
 
 /// How often a condition is checked while time passes.
 pub(super) const TICK: Millis = Millis(100);
-/// How long servers that know each other may take to serve, beside the delay of their first sync.
+/// The time allowed for servers that already know each other to start serving, not counting the delay of their first
+/// sync.
 const RESTART_TIMEOUT: Millis = Millis::from_s(15);
 /// How long a project may take to create its cluster.
 const CREATE_TIMEOUT: Millis = Millis::from_s(120);
-/// A master sends its stream to a replica once that has acknowledged its first sync.
+/// The time until a replica acknowledges its first sync, after which its master sends it the replication stream.
 const FIRST_ACK: Millis = Millis(1100);
 /// The RNG stream of the time at which a run begins.
 const PHASE_STREAM: u64 = 101;
 /// Enough for about 800,000 writes in one run. With more, the number of lost ones is unknown.
 const HISTORY_BYTES: usize = 512 << 20;
 
-/// A copy of the cluster, and what was done to it.
+/// A copy of the cluster, and the actions that were applied to it.
 #[derive(Clone, Debug)]
 pub(super) struct Simulation {
     pub(super) world: World,
@@ -111,7 +112,7 @@ impl Simulation {
         self.actions.iter().map(|(at, action)| (start.plus_micros(*at), action.clone())).collect()
     }
 
-    /// The run until now, with its clock at 0 at `zero`.
+    /// A recording of the run so far. Its displayed clock reads 0 at the time `zero`.
     pub(super) fn recording(self, cluster: &Cluster, zero: Time) -> Recording {
         let start = cluster.spec.start;
         Recording {
@@ -150,7 +151,7 @@ impl Cluster {
     }
 }
 
-/// Runs until `holds` or the timeout; whether it holds.
+/// Runs the world until `holds` is true or the timeout passes. Returns whether it is true.
 pub(super) fn wait_for(world: &mut World, timeout: Millis, holds: impl Fn(&World) -> bool) -> bool {
     let deadline = world.now() + timeout;
     while !holds(world) && world.now() < deadline {

@@ -1,19 +1,20 @@
-//! The size above which a fix or a remedy is looked for only on request, because that can take minutes.
+//! Decides whether a cluster is so large that a fix or a remedy is searched for only on request, because the search can
+//! take minutes.
 
 use super::Cluster;
 use crate::internal::diagnosis::{Cause, Diagnosis};
 use crate::sim::World;
 
-/// The most nodes, and the most open slots.
+/// The maximum number of nodes, and of open slots, for an automatic search.
 pub(crate) const MAX_AUTOMATIC: usize = 100;
 
-/// Whether the fix of a report needs a request.
+/// Whether the cluster is too large to search for a report's fix automatically.
 pub fn is_large_cluster(cluster: &Cluster) -> bool {
     let ends: usize = cluster.members.iter().map(|it| usize::from(it.state.open_slots)).sum();
     MAX_AUTOMATIC < cluster.members.len().max(ends / 2)
 }
 
-/// Whether the remedies for a diagnosis need a request.
+/// Whether the outage is too large to search for remedies automatically.
 pub(crate) fn is_large_outage(world: &World, diagnosis: &Diagnosis) -> bool {
     let open_slots = diagnosis.causes().filter(|it| matches!(it, Cause::OpenSlot { .. })).count();
     MAX_AUTOMATIC < world.spec().servers().count().max(open_slots)

@@ -13,10 +13,10 @@ const MAX_CACHED: usize = 64;
 
 pub(crate) type SurvivalCache = Arc<Cache>;
 
-/// A check is evaluated after every event, and the layout and the keys rarely change.
+/// Cached results. A check is evaluated after every event, but the layout and the keys rarely change.
 #[derive(Debug, Default)]
 pub(crate) struct Cache {
-    /// By layout.
+    /// Verdicts by cluster signature and scope.
     verdicts: Mutex<BTreeMap<(u64, Scope), Verdict>>,
     census: Mutex<Arc<KeyCensus>>,
 }
@@ -25,7 +25,7 @@ pub(crate) struct Cache {
 type Verdict = Result<(), Vec<String>>;
 
 struct Context {
-    /// None if the world's spec tells them.
+    /// `None` if the hosts are derived from the world's spec.
     hosts: Option<Vec<Host>>,
     cache: SurvivalCache,
 }
@@ -43,7 +43,7 @@ pub(crate) fn census_of(world: &World) -> Arc<KeyCensus> {
     census.clone()
 }
 
-/// The attached hosts, or else those that the world's spec tells.
+/// The attached hosts, or else the hosts derived from the world's spec.
 pub(crate) fn hosts_of(world: &World) -> Vec<Host> {
     let attached = world.annotation::<Context>().and_then(|it| it.hosts.clone());
     attached.unwrap_or_else(|| hosts::group(world.spec(), None, &|_| None))

@@ -1,4 +1,5 @@
-//! The runs of one case, summed up. Its size does not depend on their number, nor its contents on their order.
+//! Summarizes the runs of one failure case. A summary's size does not depend on the number of runs, nor its contents on
+//! their order.
 
 use super::application::{ClientCause, ClientOutcome};
 use super::trial::Outcome;
@@ -28,7 +29,7 @@ pub enum Verdict {
 }
 
 impl Verdict {
-    /// Those that one run can have.
+    /// The verdicts that a single run can have.
     pub(super) const OF_RUNS: [Verdict; 4] =
         [Verdict::StaysUp, Verdict::FailsOver, Verdict::StaysDown, Verdict::LosesData];
 
@@ -53,7 +54,7 @@ impl Verdict {
     }
 }
 
-/// The runs of a case, as the chosen client library saw them.
+/// A summary of a case's runs from the point of view of the chosen client library.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct ClientTally {
     /// How many runs had each downtime; None for those in which it has not recovered.
@@ -235,7 +236,7 @@ impl Tally {
         0 < self.client.unrecovered_runs()
     }
 
-    /// The same, although the cluster recovers in every run.
+    /// Whether the client has not recovered in some run, although the cluster recovers in every run.
     pub(crate) fn has_stuck_client(&self) -> bool {
         self.has_unrecovered_client() && !self.can_stay_down()
     }
@@ -266,7 +267,8 @@ impl Tally {
         self.client.duplicated
     }
 
-    /// The same for the writes that were applied although their caller got an error.
+    /// The minimum and maximum number of writes in a run that were applied although their caller got an error. Returns
+    /// `None` if no client library is chosen, or the number is unknown.
     pub fn failed_but_applied_writes(&self) -> Option<(u32, u32)> {
         self.client.failed_but_applied
     }

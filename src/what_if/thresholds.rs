@@ -1,4 +1,4 @@
-//! The most downtime and the most lost writes that the user accepts.
+//! The user's limits on downtime and lost writes, above which an analysis fails.
 
 use super::settings::{parse_micros, parse_number};
 use super::{Error, Tally};

@@ -1,4 +1,5 @@
-//! One run: clients write, a fault is injected, and time passes until the outcome is certain.
+//! Performs one run of a failure case: clients write, a fault is injected, and the simulation continues until the
+//! outcome is certain.
 
 use super::application::{
     Applications, ClientCause, ClientOutcome, RECOVERY_LIMIT, calls, lead_in,
@@ -22,7 +23,8 @@ use serde::{Deserialize, Serialize};
 const LEAD_IN: Millis = Millis(500);
 /// How often a client library is checked for its recovery.
 const CLIENT_TICK: Millis = Millis(1000);
-/// How long a run then goes on if a call has failed, since the library may still send its command.
+/// How long a run continues after the client's recovery if a call has failed, since the library may still send that
+/// command.
 const LATE_WRITES: Millis = Millis::from_s(5);
 /// An election that was scheduled during a pause is over this long after it.
 const AFTER_PAUSE: Millis = Millis(3000);
@@ -30,9 +32,10 @@ const AFTER_PAUSE: Millis = Millis(3000);
 const RESTART_DELAY: Millis = Millis(1000);
 /// A node that restarts serves again within this time.
 const RESTART: Millis = Millis::from_s(10);
-/// A master that refuses writes may get a replica by migration, which takes no longer.
+/// The longest time that replica migration takes. A master that refuses writes may get a replica that way.
 const MIGRATION: Millis = Millis::from_s(20);
-/// How long a watched run goes on after its outcome, and after a partition is healed.
+/// How long a recorded run continues after its outcome is known. `WATCHED_AFTER_HEAL` applies after a partition is
+/// healed.
 pub(super) const WATCHED_AFTER: Millis = Millis::from_s(2);
 const WATCHED_AFTER_HEAL: Millis = Millis::from_s(20);
 
@@ -57,16 +60,16 @@ pub(crate) struct Outcome {
     pub(crate) client: Option<ClientOutcome>,
 }
 
-/// Times since the last disturbance.
+/// The deadlines that decide when a run's outcome is certain, measured from the last disturbance.
 #[derive(Clone, Debug)]
 pub(super) struct Limits {
-    /// Before this, slots that are served may still stop.
+    /// Until this time, a slot that is served may still go down.
     stable: Millis,
-    /// By this, every node has noticed it.
+    /// By this time, every node has detected the failure.
     pub(super) detection: Millis,
-    /// By this, a master that can get another replica has it.
+    /// By this time, a master that can get another replica by migration has one.
     migration: Millis,
-    /// By this, every replica that could win an election has.
+    /// By this time, every replica that could win an election has won it.
     pub(super) end: Millis,
 }
 
@@ -75,7 +78,7 @@ impl Limits {
         Limits::of(world, &Vec::from_iter(cluster.configs()), cluster.max_latency(), impact)
     }
 
-    /// For a world in any state, to which anything may be done.
+    /// Limits for a world in any state, allowing for any action on it.
     pub(super) fn of_world(world: &World) -> Limits {
         let initial = Vec::from_iter(world.spec().servers().map(|(_, server)| &server.config));
         let latency = Millis(world.latency().base_us.div_ceil(1000));
@@ -95,7 +98,7 @@ impl Limits {
             configs().map(|it| it.repl_diskless_sync_delay.min(600) * 1000).max().unwrap_or(0);
         let stable = match impact.fault {
             Some(Fault::Pause(span)) => span.0 + AFTER_PAUSE.0,
-            // A master that reaches nobody serves until its node timeout.
+            // A master that reaches no other node keeps serving until its node timeout.
             None | Some(Fault::NewAddress { .. }) => detection.max(lag),
             _ if impact.may_restart() => AFTER_PAUSE.0.max(lag),
             _ => lag,
@@ -110,7 +113,7 @@ impl Limits {
     }
 }
 
-/// A run in progress. A clone goes on separately.
+/// A run in progress. A clone continues independently.
 #[derive(Clone, Debug)]
 pub(super) struct Trial {
     pub(super) copy: Simulation,
@@ -130,7 +133,8 @@ pub(super) fn run(cluster: &Cluster, copy: Simulation, case: &Case) -> (Outcome,
     (trial.finish(cluster, start), trial.copy)
 }
 
-/// The same run for watching. A partition is healed at its end, so that the lost writes are seen to disappear.
+/// Runs a case and records it for replay. A partition is healed at the end, so that the viewer sees the lost writes
+/// disappear.
 pub(super) fn record(cluster: &Cluster, case: &Case, seed: u64) -> Recording {
     let cluster = &Secrets::of(cluster).cluster(cluster);
     let copy = Simulation::settled(cluster, seed);
@@ -144,7 +148,8 @@ pub(super) fn record(cluster: &Cluster, case: &Case, seed: u64) -> Recording {
     copy.recording(cluster, zero)
 }
 
-/// One client for each master that fails, or else for one shard. An isolated master has another beside it.
+/// Places the writers: one outside the fault for each failing master, or for one shard if no master fails. An isolated
+/// master gets a second writer on its side of the partition.
 fn writers<'a>(cluster: &'a Cluster, world: &World, case: &Case) -> Vec<(&'a Member, Place)> {
     let affected = case.affected(cluster);
     let outside = clients::outside(cluster, world, &affected);
@@ -216,7 +221,8 @@ impl Trial {
         self.meter.measure(&self.copy.world, &self.impact.gone);
     }
 
-    /// Causes a failure. If an action ends it, time passes until then.
+    /// Injects a failure. For a pause, or a crash without a restart policy, also runs until the nodes are resumed or
+    /// started again.
     pub(super) fn inject(&mut self, cluster: &Cluster, case: &Case) {
         self.impact = Impact { has_script: self.impact.has_script, ..Impact::of(cluster, case) };
         self.log.has_fail = false;
@@ -268,7 +274,8 @@ impl Trial {
         outcome
     }
 
-    /// Once the outcome is certain, why the cluster stays down; empty if it has recovered.
+    /// `None` until the outcome is certain. Then the reasons why the cluster stays down, which are empty if it has
+    /// recovered.
     pub(super) fn decided(&self, elapsed: Millis, limits: &Limits) -> Option<Vec<Cause>> {
         if self.meter.is_serving() {
             self.has_recovered(elapsed, limits).then(Vec::new)
@@ -358,7 +365,7 @@ impl Trial {
     }
 }
 
-/// A settled copy without a fault, with other passwords.
+/// A recording of a settled copy without a fault, with placeholders for its passwords.
 pub(crate) fn record_idle(cluster: &Cluster) -> Recording {
     let cluster = &Secrets::of(cluster).cluster(cluster);
     let copy = Simulation::settled(cluster, 0);

@@ -1,4 +1,4 @@
-//! The handover of an atomic migration, which is too short to be interrupted by a recorded scene.
+//! Tests interrupting the handover of an atomic slot migration, which is too brief for a recorded scene to interrupt.
 
 use slotlab::shapes::{Config, ContainerIx, Profile};
 use slotlab::sim::{Action, World};

@@ -1,21 +1,21 @@
-//! `redis-cli` at a terminal, answered by hand: what is on the screen afterwards.
+//! Tests the screen output of an interactive `redis-cli` against scripted input and server replies.
 
 use slotlab::cli::args;
 use slotlab::cli::{CliAnswer, CliEnv, CliStep, Request, StepOutcome};
 use slotlab::manager::Process;
 use slotlab::words::{Argv, Reply, Time};
 
-/// What happens next to the program.
+/// A scripted event that redis-cli receives.
 enum Event {
     /// A line is typed.
     Type(&'static str),
     /// The node that it is connected to replies.
     Reply(Reply),
-    /// So does it, but after so many milliseconds.
+    /// The node replies after this many milliseconds.
     Slow(u64, Reply),
     /// A connection is opened.
     Connects,
-    /// Nobody listens there.
+    /// The connection is refused.
     Refused,
     /// The node closes the connection.
     Closes,
@@ -36,7 +36,7 @@ fn error(reply: &str) -> Event {
     Event::Reply(Reply::error(reply))
 }
 
-/// The screen after these events; what was asked of the world is shown in brackets.
+/// The screen after these events, with redis-cli's requests shown in brackets.
 fn screen(line: &str, events: Vec<Event>) -> String {
     let argv: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
     let tty = CliEnv { stdin_tty: true, stdout_tty: true, ..CliEnv::default() };

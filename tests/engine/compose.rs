@@ -1,5 +1,5 @@
-//! Projects and what is read out of them: every folder of `testdata/compose` and every ready lab.
-//! `REWRITE=1` records what is read now.
+//! Tests reading Docker Compose projects: every folder in `testdata/compose` and every built-in lab. `REWRITE=1`
+//! records the current results.
 
 use slotlab::compose::{self, Code, Files, Reading, Remark, labs};
 use slotlab::internal::diagnostic::LoadedProject;
@@ -14,7 +14,7 @@ use std::{env, fs};
 
 const FOLDER: &str = "tests/testdata/compose";
 
-/// A reading as people compare it: containers, networks, diagnostics.
+/// A readable summary of a parsed project: containers, networks and diagnostics.
 fn summary(files: &Files) -> String {
     let reading = compose::read(files);
     let mut out = String::new();
@@ -114,7 +114,7 @@ fn add_folder(files: &mut Files, path: &Path, under: &str) {
     }
 }
 
-/// Compares with what is recorded, or records.
+/// Compares `said` with the recorded file, or rewrites the file if `REWRITE` is set.
 fn check(recorded: &Path, said: &str) {
     if env::var_os("REWRITE").is_some() {
         fs::write(recorded, said).expect("written");
@@ -143,7 +143,7 @@ fn every_ready_lab_is_read_as_recorded() {
     }
 }
 
-/// Ten megabytes, too long to be kept beside the others.
+/// A ten-megabyte project, generated because it is too large to commit.
 fn huge() -> Files {
     let config = "# nothing\n".repeat(1 << 20);
     Files::new()
@@ -249,7 +249,7 @@ fn mutilate(bytes: &mut Vec<u8>, rng: &mut slotlab::words::Rng) {
     }
 }
 
-/// The seed's own lines: what the tutorial's author saw.
+/// The plan that the tutorial's author saw.
 const PLAN: &str = include_str!("../testdata/compose/tutorial-plan.txt");
 
 #[test]
@@ -274,10 +274,10 @@ fn the_tutorial_boots_and_its_plan_is_the_one_in_the_article() {
     }
 }
 
-/// What happens in a project within so much virtual time.
+/// How much simulated time a project gets to run.
 const LONG_ENOUGH: Millis = Millis(40_000);
 
-/// A project, booted and left alone.
+/// A project that was started and run without intervention.
 struct Booted {
     world: World,
     log: Vec<Entry>,
@@ -317,7 +317,7 @@ impl Booted {
             Code::BusPortClosed => {
                 self.printed.contains("Waiting for the cluster to join") && !self.has_cluster()
             }
-            // It asks every node first.
+            // redis-cli connects to every node before it checks their number.
             Code::CreateTooFewMasters if self.printed.contains("Could not connect") => return None,
             Code::CreateTooFewMasters => {
                 self.printed.contains("ERROR: Invalid configuration for cluster creation")
@@ -342,7 +342,7 @@ impl Booted {
     }
 }
 
-/// Every ready lab, and every project of the folder.
+/// Every built-in lab, and every project in the test folder.
 fn all_projects() -> Vec<(String, Files)> {
     let ready = labs::LABS.iter().map(|lab| (lab.name.to_owned(), lab.files()));
     let folders = fs::read_dir(FOLDER).expect("the folder").flatten();
@@ -379,7 +379,7 @@ fn a_forgotten_bus_port_is_one_diagnostic() {
     let names: Vec<&str> = diagnostics.iter().map(|diagnostic| diagnostic.code.name()).collect();
     assert_eq!(names, ["bus-port-closed"]);
 
-    // What the diagnostic advises helps.
+    // Following the diagnostic's advice fixes the project.
     let compose = lab.files().get("docker-compose.yml").expect("it has one").to_owned();
     let open = |line: &str| match line.trim().strip_prefix("- \"700") {
         Some(rest) => format!("{line}\n      - \"1700{}:1700{}\n", &rest[..1], &rest[5..]),

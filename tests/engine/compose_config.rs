@@ -1,4 +1,4 @@
-//! Generated projects, read by Slotlab and by `docker compose config`.
+//! Tests that Slotlab reads generated Compose projects as `docker compose config` does.
 //!
 //! Compose's results are recorded in `tests/cases/compose-config.jsonl`. With `COMPOSE=path/to/docker-compose` the
 //! program itself is asked, for `SEEDS` projects; `REWRITE=1` then records its answers.
@@ -16,7 +16,7 @@ const RECORDED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cases/compose
 const RECORDED_SEEDS: u64 = 300;
 const REFUSED: &str = "refused";
 
-/// What both are compared by.
+/// The properties of a service that are compared.
 struct Service {
     names: Vec<String>,
     command: Value,
@@ -126,7 +126,8 @@ fn ask_slotlab(project: &Project) -> Value {
     let caller =
         Caller { variables: project.variables.clone().into_iter().collect(), ..Caller::default() };
     let reading = compose::read_for(&caller, &project.files);
-    // Slotlab goes on reading after an error, to report all at once. A cut command is one that Compose accepts.
+    // Slotlab keeps reading after an error, to report all at once. `CommandCut` is an error here, but Compose accepts
+    // such a command.
     let refuses = |diagnostic: &Remark| {
         diagnostic.severity() == Severity::Error && diagnostic.code != Code::CommandCut
     };

@@ -1,4 +1,4 @@
-//! What `docker compose` prints, beside the lines that the tutorial's author saw.
+//! Compares the simulated output of `docker compose` with the lines that the tutorial's author saw.
 
 use slotlab::compose::print::{self, COLUMNS, RowProgress, UpRow};
 use slotlab::words::Time;

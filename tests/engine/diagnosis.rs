@@ -1,4 +1,5 @@
-//! The diagnosis: each cause, its evidence against real replies, and "waiting helps" against running on.
+//! Tests the diagnosis of outages: that each cause is found, that the nodes' replies show its evidence, and that
+//! running on confirms whether waiting helps.
 
 use slotlab::internal::diagnosis::Waiting::{No, Uncertain, Yes};
 use slotlab::internal::diagnosis::{Cause, Diagnosis, Evidence, Statement, Waiting, Wording};

@@ -1,4 +1,4 @@
-//! Which keys each `maxmemory-policy` keeps, and that a limit which is never reached changes nothing.
+//! Tests which keys each `maxmemory-policy` keeps, and that a limit that is never reached changes nothing.
 
 use slotlab::script::{fingerprint, loopback};
 use slotlab::shapes::spec::ContainerIx;

@@ -1,4 +1,4 @@
-//! The files of an exported lab. `tests/live/export.rs` gives them to real programs.
+//! Tests the files of an exported lab. `tests/live/export.rs` runs them with real programs.
 
 use crate::support::export::{run, text};
 use base64::Engine;
@@ -29,7 +29,7 @@ fn the_folder_has_the_project_and_a_log_that_other_programs_read() {
     assert!(csv.starts_with("at_us,unix_ms,who,kind,says\r\n"));
 }
 
-/// What somebody types in the page leaves as what they would type beside real servers.
+/// Lines typed in the page are exported as the lines that one would type with real servers.
 #[test]
 fn typed_lines_are_typed_again() {
     let mut session = Session::start(&BrowserState::default(), Page::default());
@@ -101,7 +101,7 @@ fn a_zip_comes_in_again_whoever_packed_it() {
     let theirs = STANDARD.decode(THEIRS).expect("base64");
     let back = export::unzip(&theirs).expect("it is a zip");
     assert_eq!(back.iter().collect::<Vec<_>>(), [("lab/a.conf", "port 1\n")]);
-    // One that was cut off or changed on its way stops nothing.
+    // A truncated or corrupted archive must not cause a panic.
     let whole = export::zip(&files);
     for at in (0..whole.len()).step_by(97) {
         let mut broken = whole.clone();

@@ -1,4 +1,4 @@
-//! The API at the crate's root.
+//! Tests the high-level API that the crate exports at its root, such as `Cluster` and `Plan`.
 
 use crate::support::folder::Folder;
 use crate::support::recordings;

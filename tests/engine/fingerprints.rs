@@ -1,4 +1,5 @@
-//! Links and hand-ins carry the fingerprint of their moment, so a faster engine must come to the same.
+//! Tests that state fingerprints stay stable. Links and hand-ins store them, so no optimisation of the engine may
+//! change them.
 
 use slotlab::script::fingerprint;
 use slotlab::shapes::Config;
@@ -7,7 +8,7 @@ use slotlab::sim::{Action, Entry, Group, Place, Rule, Verdict, World};
 use slotlab::words::{Millis, Seed, Time};
 use std::collections::BTreeSet;
 
-/// That of the next moment in which a packet is in the air.
+/// The fingerprint of the next state in which a packet is in flight.
 fn with_a_packet(world: &mut World) -> String {
     let (end, mut log) = (world.now() + Millis(2000), Vec::<Entry>::new());
     while world.packets().is_empty() {
@@ -16,7 +17,7 @@ fn with_a_packet(world: &mut World) -> String {
     format!("{:016x}", fingerprint(world, &[]))
 }
 
-/// The figures are those of the first release, commit 1f724b2.
+/// The expected fingerprints come from the first release.
 #[test]
 fn moments_with_gossip_in_the_air_are_those_of_the_first_release() {
     let timeout = Millis(2000);
@@ -25,7 +26,8 @@ fn moments_with_gossip_in_the_air_are_those_of_the_first_release() {
     let mut world = World::ready(Time::from_unix_s(1_726_896_968), 3, 3, &config, Seed(7));
     let victim = world.find("7001").expect("it is there");
     let mut seen = Vec::new();
-    // The second is long enough for the victim's last pong to leave the bits.
+    // The second wait is long enough for the killed node's last pong time to fall out of the compact range of
+    // `PeerBits`.
     for (seconds, next) in
         [(9, Action::Kill(victim)), (700, Action::Start(victim)), (9, Action::Heal)]
     {
@@ -59,7 +61,7 @@ const STEPS: &[(&str, &[&str])] = &[
     ("7003", &["lossy"]),
 ];
 
-/// The figure is that of commit 741d0831's engine, which hashed `Debug` output.
+/// The expected fingerprint comes from the released engine that hashed `Debug` output.
 #[test]
 fn every_kind_of_packet_and_file_keeps_its_fingerprint() {
     let config = Config {

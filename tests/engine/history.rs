@@ -1,4 +1,5 @@
-//! The history of client operations, held against what clients can read.
+//! Tests the history of client operations against what clients can actually read. This file has the shared test
+//! cluster.
 
 mod driven_directly;
 mod entries;
@@ -48,7 +49,7 @@ impl Lab {
     fn isolate(&mut self, node: ContainerIx) {
         self.act(&Action::partition(Group::of([node]), Group::all_but([node]), true));
     }
-    /// Sends commands on one connection from beside a node, and returns the last reply.
+    /// Sends commands on one direct connection to a node, and returns the last reply.
     fn call(&mut self, node: ContainerIx, lines: &[&str]) -> Option<Reply> {
         let (client, mut reply) = (self.world.open(node), None);
         for line in lines {

@@ -1,4 +1,4 @@
-//! What the engine does that no transcript can show: `cargo test --test engine -- compose::`.
+//! The engine tests that a transcript cannot express. Run one module with `cargo test --test engine -- compose::`.
 
 #[path = "../support/mod.rs"]
 mod support;

@@ -1,4 +1,4 @@
-//! `redis-cli --cluster` against nodes of paper and of the engine: what it prints, to the last newline.
+//! Tests the exact output of `redis-cli --cluster`, against scripted nodes and against the engine.
 
 use crate::support::drive::{Cluster, drive};
 use crate::support::scripted::Scripted;
@@ -24,7 +24,7 @@ const IDS: [&str; 6] = [
     "2aab12c62f8b32fc9d58135f321858b40535d636",
 ];
 
-/// The tutorial's nodes, on paper.
+/// The tutorial's nodes as scripted stand-ins.
 fn tutorial() -> Scripted {
     let mut cluster = Scripted::default();
     for (port, id) in (7001..).zip(IDS) {
@@ -33,7 +33,7 @@ fn tutorial() -> Scripted {
     cluster
 }
 
-/// The tutorial's nodes in the engine, as they are at that moment.
+/// The tutorial's nodes in the engine, at time `at`.
 fn tutorial_world(at: Time) -> World {
     let config =
         Config { cluster_enabled: true, cluster_node_timeout: Millis(5000), ..Config::default() };
@@ -99,7 +99,7 @@ fn a_run_can_be_cloned_at_its_question_and_answered_both_ways() {
     assert!(matches!(yes.then, StepOutcome::Ask(Request::Call { .. })), "{yes:?}");
 }
 
-/// Three fresh nodes until they are introduced; then two of them say this of the others, for ever.
+/// Scripts three fresh nodes that never join: after MEET, two of them keep describing the others with `later`.
 fn never_joins(later: &'static str) -> impl FnMut(&Request) -> CliAnswer {
     let mut introduced = false;
     move |request| match request {

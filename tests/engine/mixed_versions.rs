@@ -1,4 +1,5 @@
-//! Which versions read each other's data. The tables and log lines were measured with the four real servers.
+//! Tests which server versions can read each other's data. The tables and log lines were measured on the four real
+//! servers.
 
 use slotlab::node::Node;
 use slotlab::node::io::{Effect, Outbox};
@@ -11,7 +12,7 @@ use std::net::Ipv4Addr;
 
 /// The refused RDB version, or 0. Rows are masters and columns replicas, in the order of `Profile::ALL`.
 const SYNC: [[u16; 4]; 4] = [[0, 0, 0, 0], [12, 0, 0, 12], [14, 14, 0, 14], [11, 0, 0, 0]];
-/// The same for the writer and the reader of a file or a DUMP payload.
+/// Like `SYNC`, for a file or `DUMP` payload. Rows are writers and columns readers.
 const FILES: [[u16; 4]; 4] = [[0, 0, 0, 0], [12, 0, 0, 12], [14, 14, 0, 14], [80, 80, 80, 0]];
 const FIRST: ContainerIx = ContainerIx(0);
 const SECOND: ContainerIx = ContainerIx(1);

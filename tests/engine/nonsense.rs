@@ -1,8 +1,7 @@
-//! Whatever somebody drops or types: no compose file and no script makes the reader, the shell or the cluster that
-//! comes of them panic or go on for ever.
+//! Randomized tests that no Compose file or script makes the reader, the shell or the resulting cluster panic or hang.
 //!
-//! Projects are made from pieces, or real ones are damaged. `NONSENSE=100000` tries more than the usual few thousand,
-//! `NONSENSE_SEED=8` others; what fails is printed whole.
+//! Projects are assembled from fragments, or made by damaging real ones. `NONSENSE=100000` tries more than the default
+//! few thousand, and `NONSENSE_SEED=8` tries others. A failing input is printed in full.
 
 use slotlab::compose::{self, Files, labs};
 use slotlab::say::Lang;
@@ -25,16 +24,16 @@ const WAIT_TIMEOUT: Duration = Duration::from_secs(300);
 /// How long a project's cluster is simulated. One in `BOOTED` projects is started.
 const RUN_TIME: Millis = Millis(1500);
 const BOOTED: u64 = 8;
-/// More events than these are no sign of an end that does not come, only slow.
+/// The most events simulated for one project. Needing more indicates a slow run, not an endless one.
 const MAX_EVENTS: u64 = 20_000;
 
 /// Pieces of scripts.
 const SCRIPT: &str = include_str!("nonsense/script.txt");
 
-/// Keys of compose files, at any place.
+/// Compose keys, which may be put at any depth.
 const KEYS: &str = include_str!("nonsense/keys.txt");
 
-/// Values of them.
+/// Image names to use as values.
 const IMAGES: &str = "redis:7.0.15\nredis\nbitnami/redis-cluster:7.0\nbusybox";
 const COMMANDS: &str =
     "redis-server --port 7001 --cluster-enabled yes\nredis-server /redis.conf\nsh /start.sh";
@@ -43,10 +42,10 @@ const VALUES: &str = include_str!("nonsense/values.txt");
 /// Lines of configurations and Dockerfiles.
 const LINES: &str = include_str!("nonsense/lines.txt");
 
-/// What may go wrong at the end of a line.
+/// Malformed endings to append to a line.
 const TAILS: &str = ":\n |\n >-\n &a\n #\n\t\n'\n{\n]";
 
-/// A line of a text; `\n` in it is one.
+/// A random line of `from`, with its escaped newlines expanded.
 fn one(rng: &mut Rng, from: &str) -> String {
     let count = from.lines().count() as u64;
     from.lines().nth(rng.below(count) as usize).unwrap_or_default().replace("\\n", "\n")
@@ -57,7 +56,7 @@ fn script(rng: &mut Rng) -> String {
     (0..pieces).map(|_| one(rng, SCRIPT)).collect::<Vec<_>>().join(" ")
 }
 
-/// A value at this depth: a word, a list or a map.
+/// Appends a random YAML value at this depth: a scalar, a list or a map.
 fn value(rng: &mut Rng, depth: usize, out: &mut String) {
     let indent = "  ".repeat(depth);
     match rng.below(if depth < 5 { 10 } else { 5 }) {
@@ -99,7 +98,7 @@ fn made(rng: &mut Rng) -> String {
     text
 }
 
-/// A text with a few things wrong.
+/// The text with a few random corruptions.
 fn damaged(rng: &mut Rng, text: &str) -> String {
     let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
     for _ in 0..1 + rng.below(5) {
@@ -131,7 +130,7 @@ fn damaged(rng: &mut Rng, text: &str) -> String {
     lines.join("\n")
 }
 
-/// Every project of the tests and every ready lab.
+/// Every test project and every built-in lab.
 fn real() -> Vec<Files> {
     fn read(path: &Path, under: &str, files: &mut Files) {
         for entry in fs::read_dir(path).expect("a folder").flatten() {
@@ -180,7 +179,7 @@ fn project(rng: &mut Rng, real: &[Files]) -> Files {
     all
 }
 
-/// Reads a project as the page does, and starts what comes of it.
+/// Reads a project as the page does, and starts it if `boots` is true.
 fn open(files: &Files, boots: bool) {
     let reading = compose::read(files);
     for diagnostic in &reading.remarks {
@@ -195,7 +194,7 @@ fn open(files: &Files, boots: bool) {
     }
 }
 
-/// Runs a script to its end, if every program in it answers.
+/// Runs a script to its end, with a canned result for every external program.
 fn run(shell: &str, script: &str) {
     let argv = [shell, "-c", script].map(str::to_owned).into();
     let start = Start { argv, folder: "/data".into(), hostname: "box".into(), ..Start::default() };

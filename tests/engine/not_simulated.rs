@@ -1,4 +1,4 @@
-//! What the simulator lacks is answered with "not simulated", never with a success or with the user's mistake.
+//! Tests that unsupported features reply "not simulated", and never report success or blame the user.
 
 use slotlab::script::loopback;
 use slotlab::shapes::spec::ContainerIx;
@@ -15,7 +15,7 @@ impl Log for Replies {
     }
 }
 
-/// The replies to lines that a program outside sends to a server without a cluster.
+/// The replies of a standalone server to these lines from an external client.
 fn replies(lines: &str) -> Vec<Reply> {
     let directives = [
         ("cluster-enabled", "no"),

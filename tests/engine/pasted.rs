@@ -1,6 +1,7 @@
-//! Clusters as people paste them: what is read, what becomes of it as a lab, and that no text stops the page.
+//! Tests pasted cluster output: how it is parsed, the lab that it becomes, and that no text makes the page hang or
+//! panic.
 //!
-//! The texts in `tests/pasted` were recorded from redis-server and redis-cli 7.0.15, but for `by-hand.txt`.
+//! The texts in `tests/pasted` were recorded from redis-server and redis-cli 7.0.15, except `by-hand.txt`.
 
 use slotlab::compose::{self, Files};
 use slotlab::paste::{self, PasteNote, Pasted, Summary, lab};
@@ -19,7 +20,7 @@ fn summary(pasted: &Pasted) -> String {
     Summary::of(pasted).map_or("nothing".into(), |summary| summary.message(Lang::En))
 }
 
-/// A node a line: its port, its role, its slots.
+/// One line per node, with its port, role and slots.
 fn told(pasted: &Pasted) -> String {
     let known = &pasted.best().expect("a cluster").known;
     let role = |node: &NodeLine| match node.master.and_then(|id| known.node(id)) {
@@ -105,7 +106,7 @@ fn start(files: &Files) -> World {
     world
 }
 
-/// CLUSTER NODES without what time changes, in the order of the ids.
+/// `CLUSTER NODES` without its time-dependent fields, sorted by ID.
 fn timeless(known: &Topology) -> String {
     let mut lines: Vec<String> = known
         .nodes
@@ -185,7 +186,7 @@ fn several_views_show_where_they_disagree() {
     assert_eq!(paste::disagreements(&paste::read(&same)), []);
 }
 
-/// A text that a mistake or a terminal has changed.
+/// The text with random damage, as from a mistake or a terminal.
 fn spoilt(text: &str, rng: &mut Rng) -> String {
     let mut bytes = text.as_bytes().to_vec();
     for _ in 0..=rng.below(6) {
@@ -250,7 +251,7 @@ fn no_text_stops_it() {
     }
 }
 
-/// What one of so many nodes tells: half of them masters, each with a replica.
+/// `CLUSTER NODES` output for `count` nodes: half are masters, each with one replica.
 fn many(count: usize) -> String {
     let masters = count / 2;
     let share = |nth: usize| 16384 * nth / masters;
@@ -270,7 +271,7 @@ fn many(count: usize) -> String {
     (0..count).map(line).collect()
 }
 
-/// Many nodes share one file; each finds what it would find in one of its own.
+/// In a large cluster the nodes share one `nodes.conf`. Each must load the same state as from a file of its own.
 #[test]
 fn a_large_cluster_comes_out_as_it_was_pasted() {
     let line = |nth: usize, role: &str| format!("{nth:040x} 10.1.0.{}:6379@16379 {role}", nth + 4);
@@ -296,7 +297,7 @@ fn a_large_cluster_comes_out_as_it_was_pasted() {
     assert!(world.nodes().all(|(_, node)| node.cluster().state_ok()));
 }
 
-/// A thousand servers that look for each other take minutes. Those of a pasted cluster have been up for long.
+/// Connecting a thousand servers would take minutes, so a pasted cluster starts as if it had been running for long.
 #[test]
 fn a_thousand_nodes_are_connected_from_the_start() {
     let project = lab::project(&paste::read(&many(1000)), Lang::En);
@@ -310,7 +311,7 @@ fn a_thousand_nodes_are_connected_from_the_start() {
     let sent = world.packets_sent();
     world.run_until(world.now() + Millis(5000), &mut ());
     assert!(world.nodes().all(|(_, node)| node.cluster().state_ok()));
-    // As in one that has been up for long, and no wave of greetings: 36,000 a second.
+    // The rate of a long-running cluster, 36,000 a second, without an initial burst of pings.
     let sent = world.packets_sent() - sent;
     assert!((100_000..250_000).contains(&sent), "{sent} packets in 5 s");
     assert_eq!(links(&world), 1_000_000, "no link was dropped");

@@ -1,4 +1,5 @@
-//! What a pasted project keeps of its listing: addresses, hosts, the version, and what the listing leaves open.
+//! Tests what a lab made from a pasted listing preserves: addresses, hosts, the version, and which details are only
+//! guessed.
 
 use slotlab::compose::{self, Files, labs};
 use slotlab::paste::{Listing, Summary};
@@ -54,7 +55,8 @@ pub(crate) fn differences(files: &Files) -> String {
         .unwrap_or_default()
 }
 
-/// Three masters and their replicas in turn; node `n`, from 1, is at `address(n)` and is asked if it is `me`.
+/// A `CLUSTER NODES` listing of three masters followed by their replicas. Node `n`, from 1, is at `address(n)`, and
+/// node `me` is `myself`.
 fn view(count: usize, me: usize, address: impl Fn(usize) -> String) -> String {
     let line = |n: usize| {
         let (shard, myself) = ((n - 1) % 3 + 1, if n == me { "myself," } else { "" });

@@ -23,7 +23,7 @@ fn after_a_minute(text: &str, seed: u64) -> World {
     world
 }
 
-/// Checks that every running node sees the cluster as ok, with so many nodes, working masters and working replicas.
+/// Checks that every running node sees the cluster as ok, with `counts` nodes, working masters and working replicas.
 fn assert_healthy(world: &World, counts: [usize; 3], context: &str) {
     // A left-over entry is listed as a working replica, but has no server.
     let peers = world.nodes().take(1).flat_map(|(_, node)| node.cluster().topology().nodes);
@@ -144,7 +144,7 @@ fn wrapped(text: &str, width: usize) -> String {
         .collect()
 }
 
-/// The text after a terminal, a web page and an editor have had it.
+/// The text with the changes that a terminal, a web page or an editor might make.
 fn disguised(text: &str, rng: &mut Rng) -> String {
     let mut text =
         format!("{}{text}", ["", "127.0.0.1:7001> cluster nodes\n"][rng.below(2) as usize]);

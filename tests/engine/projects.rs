@@ -1,9 +1,9 @@
-//! Compose projects as people write them, played as their users go: what is said of the files, what they type
-//! after `docker compose up -d`, and what comes of the cluster.
+//! Tests realistic Compose projects end to end: their diagnostics, the commands typed after `docker compose up -d`, and
+//! the resulting cluster.
 //!
-//! A project is a folder in `testdata/projects` with a `play.txt`: `says` and `never` are about the diagnostics, a line
-//! with `$` is typed until its answer holds what follows behind `...`, `cluster` waits for one that is whole.
-//! Each was measured with the real servers and the real shell.
+//! A project is a folder in `testdata/projects` with a `play.txt`. In it, `says` and `never` check the diagnostics, a
+//! `$` line is repeated until its output contains the text after `...`, and `cluster` waits for a complete cluster.
+//! Each was verified with real servers and a real shell.
 
 use slotlab::compose::{self, Caller, Files, Reading};
 use slotlab::say::Lang;
@@ -14,10 +14,10 @@ use slotlab::words::{Millis, Seed};
 use std::fs;
 use std::path::Path;
 
-/// How long a command is typed again, and how long a cluster takes at most.
+/// How long a command is retried, and how long a cluster may take to form.
 const WAIT_TIMEOUT: Millis = Millis(120_000);
 
-/// What a program prints.
+/// Collects the output of programs.
 #[derive(Default)]
 struct Printed {
     all: Vec<(ClientId, Vec<u8>)>,
@@ -45,7 +45,7 @@ impl Play {
         self.world.run_until(until, &mut ());
     }
 
-    /// What the user reads after this line.
+    /// Runs a command line and returns its output.
     fn answer(&mut self, line: &str) -> String {
         let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
         let (at, argv) = match of_words(&words, self.world.spec(), Place::Host) {
@@ -62,7 +62,7 @@ impl Play {
         String::from_utf8_lossy(&mine.flat_map(|(_, text)| text).collect::<Vec<u8>>()).into_owned()
     }
 
-    /// Types a line until its answer holds all that is wanted.
+    /// Repeats a command line until its output contains all of `wanted`.
     fn types(&mut self, line: &str, wanted: &[&str]) -> Result<(), String> {
         let until = self.world.now() + WAIT_TIMEOUT;
         loop {
@@ -104,13 +104,13 @@ fn read(path: &Path, under: &str, files: &mut Files) {
     }
 }
 
-/// What the lines of a script that begin with this word say.
+/// The arguments of the script's lines that begin with `word`.
 fn said(script: &str, word: &str) -> Vec<String> {
     let lines = script.lines().filter_map(|line| line.strip_prefix(word)?.strip_prefix(' '));
     lines.map(str::to_owned).collect()
 }
 
-/// A project's script, and what is read in its files.
+/// Reads a project's `play.txt` and parses its files.
 fn open(folder: &Path) -> (String, Reading) {
     let script = fs::read_to_string(folder.join("play.txt")).expect("it has a play.txt");
     let mut files = Files::new();
@@ -127,7 +127,7 @@ fn open(folder: &Path) -> (String, Reading) {
     (script, reading)
 }
 
-/// Plays a project; all that is not as it should be.
+/// Runs a project's script. The error describes everything that differed.
 fn play(folder: &Path) -> Result<(), String> {
     let (script, reading) = open(folder);
     let said = |word: &str| said(&script, word);
@@ -191,8 +191,8 @@ fn projects_as_people_write_them_do_what_they_do_on_their_machines() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// Where all nodes are at one address, nobody can take one for another by it. Somebody who looks too early sees
-/// replicas that are still masters to others; that passes, here as on real servers.
+/// With all nodes at one IP address, the address must not make them confuse each other. At first some replicas still
+/// appear as masters to other nodes, which resolves itself, as on real servers.
 #[test]
 fn a_cluster_behind_the_hosts_address_is_whole_after_some_seconds_whatever_the_seed() {
     let (_, reading) = open(Path::new("tests/testdata/projects/host-address"));

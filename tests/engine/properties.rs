@@ -1,8 +1,8 @@
-//! What holds whatever happens: random faults from a seed, and rules that no run may break.
+//! Property tests: runs with random faults from a seed, checked against invariants.
 //!
-//! A run that breaks one prints itself as directives, which paste as a transcript.
-//! `SLOTLAB_SEEDS=100000` looks further than the usual thousand; `PROPERTY_FIND="asks for votes"` finds
-//! a run in which a line of the log has these words.
+//! A run that breaks an invariant prints itself as directives that can be pasted into a transcript.
+//! `SLOTLAB_SEEDS=100000` tries more than the default thousand seeds, and `PROPERTY_FIND="asks for votes"` finds a run
+//! whose log contains that text.
 
 mod chaos;
 mod rules;

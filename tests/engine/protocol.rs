@@ -1,8 +1,7 @@
-//! What holds the documents together: links and sections exist, and a line that is quoted as exact is real.
+//! Tests the documentation: that links and referenced sections exist, and that output quoted as exact is real.
 //!
-//! In `docs/protocol` a block that begins with `text exact` holds log lines, errors and output, word for word,
-//! with `<id>` for what varies. Each must occur in a transcript, in a recording of real servers or in the
-//! engine, so that no document says what no server does.
+//! In `docs/protocol`, a `text exact` block holds verbatim log lines, errors and output, with placeholders such as
+//! `<id>`. Each line must occur in a transcript, in a recording of real servers or in the engine's source.
 //!
 //! `Spec: bus 5, 7; failover 1` in a comment means sections 5 and 7 of `docs/protocol/bus.md`, and so on.
 
@@ -28,7 +27,7 @@ const OUTPUT_SOURCES: [(&str, &str); 10] = [
     ("crates/client-tools/src", "tsv"),
 ];
 
-/// Where comments say which section they are about.
+/// The folders and file extensions whose comments refer to sections of the protocol documents.
 const COMMENTED: [(&str, &str); 6] = [
     ("crates/engine/src", "rs"),
     ("crates/server", "rs"),
@@ -45,7 +44,7 @@ fn every_link_in_a_document_leads_somewhere() {
     }
     let mut offences = Vec::new();
     for path in documents() {
-        // Code shows how something is written.
+        // Links inside code are only examples.
         let text: String = without_code_blocks(&read(&path)).split('`').step_by(2).collect();
         let folder = path.parent().expect("a file is in a folder");
         for target in text.split("](").skip(1).filter_map(|rest| rest.split([')', ' ']).next()) {
@@ -109,7 +108,7 @@ fn every_comment_that_names_a_section_leads_to_it() {
     assert!(offences.is_empty(), "a section is not there:\n  {}", offences.join("\n  "));
 }
 
-/// What follows `Spec:`, up to the end of its sentence.
+/// What follows `Spec:`, up to the end of its sentence. In prose such as "the initial spec:", the word is no reference.
 fn references(comments: &str) -> Vec<String> {
     let is_prose = |before: &str| {
         before.strip_suffix(" s").is_some_and(|it| it.ends_with(char::is_alphabetic))
@@ -119,7 +118,7 @@ fn references(comments: &str) -> Vec<String> {
     named.filter_map(|rest| Some(rest.split(['.', ')', '\n']).next()?.trim().to_owned())).collect()
 }
 
-/// Names of documents, each with numbers after it; other words end it.
+/// Checks a reference: document names, each followed by section numbers. Any other word ends it.
 fn follow(reference: &str, sections: &BTreeMap<String, BTreeSet<String>>) -> Result<(), String> {
     let mut document = None;
     for word in reference.split([' ', ',', ';']).filter(|word| !word.is_empty()) {
@@ -136,7 +135,7 @@ fn follow(reference: &str, sections: &BTreeMap<String, BTreeSet<String>>) -> Res
     Ok(())
 }
 
-/// The comments of a source or a transcript; lines that follow each other are one text.
+/// The comments of a source file or transcript, with consecutive lines joined.
 fn comments(text: &str) -> String {
     const MARKS: [&str; 4] = ["//!", "///", "//", "# "];
     let comment = |line: &str| {
@@ -147,7 +146,7 @@ fn comments(text: &str) -> String {
     lines.collect()
 }
 
-/// Whether the fixed parts of a line stand in one line of what was said, in their order.
+/// Whether the literal parts of `line` occur in order within one line of `said`.
 fn occurs(line: &str, said: &str) -> bool {
     let parts = fixed_parts(line);
     let Some((first, others)) = parts.split_first() else { return true };
@@ -163,7 +162,8 @@ fn occurs(line: &str, said: &str) -> bool {
     })
 }
 
-/// What is left of a line without `<id>` and the like; the arrow in `MASTER <-> REPLICA` is none.
+/// The literal parts of a line between placeholders such as `<id>`. The arrow in `MASTER <-> REPLICA` is not a
+/// placeholder.
 fn fixed_parts(line: &str) -> Vec<&str> {
     let mut parts = Vec::new();
     let (mut begin, mut look) = (0, 0);
@@ -195,7 +195,7 @@ fn all_output_lines() -> String {
     lines.into_iter().collect::<Vec<_>>().join("\n")
 }
 
-/// A file as it would be read aloud: without the escapes of Rust and JSON.
+/// A file's text with Rust and JSON escapes removed.
 fn plain(path: &Path, extension: &str) -> String {
     match extension {
         "gz" => {
@@ -243,7 +243,7 @@ fn without_code_blocks(text: &str) -> String {
     outside
 }
 
-/// The documents at the top, and those in folders of ours.
+/// The Markdown files at the repository's root and in the project's own folders.
 fn documents() -> Vec<PathBuf> {
     let top = fs::read_dir(".").expect("the project can be listed").flatten();
     let is_document = |path: &PathBuf| path.extension().is_some_and(|it| it == "md");

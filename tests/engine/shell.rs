@@ -1,4 +1,4 @@
-//! Scripts and what they print, recorded in real shells: `testdata/shell`.
+//! Compares the simulated shell's output with that of real shells, recorded in `testdata/shell`.
 
 mod limits;
 
@@ -6,7 +6,7 @@ use slotlab::shapes::start::Start;
 use slotlab::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use std::fs;
 
-/// What a script prints, if every `redis-cli` in it says PONG.
+/// A script's output, if every `redis-cli` in it replies PONG.
 fn printed(shell: &str, script: &str) -> String {
     let argv = [shell, "-c", script].map(str::to_owned).into();
     let start = Start { argv, folder: "/data".into(), hostname: "box".into(), ..Start::default() };

@@ -1,4 +1,5 @@
-//! Stories are read as history grows, and cut where somebody looks back: both must tell the same.
+//! Tests the narration of failures (`Stories`): built as a run advances, or cut back to an earlier time, it must be the
+//! same.
 
 use slotlab::shapes::{Config, ContainerIx};
 use slotlab::sim::service::SlotAnswer;
@@ -11,7 +12,8 @@ use std::collections::BTreeSet;
 const START: Time = Time::from_unix_s(1_726_896_960);
 const STEP: Millis = Millis(173);
 
-/// A cluster with a writing application, to which something happens every now and then.
+/// Runs a cluster with a writing application and periodic faults. Also returns the stories as they were at intermediate
+/// times.
 fn history(seed: u64) -> (Timeline, Vec<(Time, Stories)>) {
     let config = Config {
         cluster_enabled: true,
@@ -33,12 +35,12 @@ fn history(seed: u64) -> (Timeline, Vec<(Time, Stories)>) {
             let faults =
                 [Action::Kill(ix), Action::Start(ix), Action::Pause(ix), Action::Resume(ix), cut];
             let fault = faults[rng.below(5) as usize].clone();
-            // What is not possible now changes nothing.
+            // An action that is impossible now is ignored.
             _ = history.act(if step % 36 == 29 { Action::Heal } else { fault });
         }
         history.seek(history.now() + STEP);
         stories.read(history.world(), history.log(), history.services());
-        // What is done at this very moment belongs to it as well.
+        // Skip times at which an action follows, since a story cut there includes that action.
         if (step + 1) % 12 != 5 {
             known.push((history.now(), stories.clone()));
         }
@@ -94,7 +96,7 @@ fn why_a_replica_asked_first_is_not_denied_by_its_numbers() {
     println!("{rng} by luck, {late} too late");
 }
 
-/// Whoever starts a killed master again at once, or a little later, reads to the end what came of it.
+/// The story reaches an ending whether a killed master is restarted at once or a little later.
 #[test]
 fn a_master_that_is_started_again_has_a_story_with_an_end() {
     let mut ends = BTreeSet::new();
@@ -134,7 +136,8 @@ fn a_master_that_is_started_again_has_a_story_with_an_end() {
     assert_eq!(ends.len(), 2, "some are back in time, some are replaced");
 }
 
-/// The first master has two replicas. The second is left without one: because that dies, or because it takes over.
+/// The first master has two replicas. The second shard is left without one, because its replica either dies or is
+/// promoted.
 #[test]
 fn a_replica_that_migrates_is_told_with_the_failure_that_made_room_for_it() {
     for (victim, orphan) in [(4, 1), (1, 4)] {

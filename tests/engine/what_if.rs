@@ -1,4 +1,4 @@
-//! The resilience report, its fixes and the comparison.
+//! Tests the what-if resilience report, its suggested fixes, and the comparison of settings.
 
 use crate::support::layout::{FIRST_PORT, Layout, Node, container};
 use serde_json::{Value, json};
@@ -200,7 +200,7 @@ fn results_do_not_depend_on_the_order_of_the_outputs() {
     assert_eq!(forward.to_json(), backward.to_json());
 }
 
-/// Replays it from its link, and checks that it ends as it was recorded.
+/// Replays a recording from its link, and checks that it ends as it was recorded.
 pub(crate) fn assert_replays(recording: &Recording) {
     let mut replay =
         Replay::new(Recording::read(&recording.to_short_link()).expect("its link opens"));

@@ -1,4 +1,5 @@
-//! Fixes: which is planned, what its script does, and what is said above it.
+//! Tests the fixes that the what-if report suggests: which is planned, what its script does, and the text that
+//! introduces it.
 
 use crate::support::layout::{Layout, container};
 use crate::what_if::{SPREAD, random_layout};

@@ -1,4 +1,4 @@
-//! The search finds the known ways to lose a write without being told how.
+//! Tests that the what-if search finds the known ways to lose a write without being given them.
 
 use crate::support::layout::Layout;
 use crate::what_if::{SPREAD, assert_replays};
@@ -14,7 +14,7 @@ fn new(layout: &str, settings: &[(&str, &str)], goal: &str, faults: &str, seeds:
         .expect("a search")
 }
 
-/// The steps of the hit, whose recording replays.
+/// Runs a search, checks that its result's recording replays, and returns the result's steps.
 fn find(layout: &str, settings: &[(&str, &str)], goal: &str, faults: &str) -> Vec<Value> {
     let mut search = new(layout, settings, goal, faults, 100);
     search.run();

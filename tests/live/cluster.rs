@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-/// For what is expected to happen.
+/// How long to wait for something that is expected to happen.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(90);
 
 pub(crate) fn holds_within(timeout: Duration, mut holds: impl FnMut() -> bool) -> bool {

@@ -1,8 +1,8 @@
-//! The real `redis-cli --cluster create`, run now against real servers, beside ours.
+//! Runs the real `redis-cli --cluster create` against real servers, and compares its output with the simulated one.
 //!
-//! Random topologies on loopback: 127.0.0.x plays host x. Ids are read from the nodes and the second
-//! of the plan is bracketed, so what remains to chance are the dots and the order of a hash table. Ours
-//! finds the second on paper, which costs nothing, and then runs in the engine.
+//! The topologies are random, with 127.0.0.x as host x. The node IDs are read from the servers, and the second that
+//! seeds the plan is known within a range, which leaves only the progress dots and hash table order random. Cheap runs
+//! against scripted servers find that second, and the engine then runs in it.
 
 use crate::env_vars;
 use crate::server::{Server, redis_cli, say, simulated_cli, unix_second};
@@ -19,7 +19,7 @@ use std::process::Output;
 
 const TOPOLOGIES: usize = 10;
 const CLUSTERS_AT_ONCE: usize = 2;
-/// So long after the turn of the second ours begins: the plan is made in the same second.
+/// The offset within its second at which the simulated run starts, so that the plan is made in the same second.
 const INTO_THE_SECOND: Millis = Millis(50);
 
 #[test]
@@ -63,7 +63,7 @@ impl fmt::Display for Topology {
     }
 }
 
-/// Runs the real one on fresh servers and ours with their ids.
+/// Runs the real redis-cli on fresh servers and the simulated one on servers with the same IDs, and compares them.
 fn same_as_the_real_one(topology: &Topology) -> Result<(), String> {
     let servers: Vec<Server> = topology.hosts.iter().map(|host| Server::start(*host)).collect();
     let ours: Vec<ServerSpec> = servers.iter().map(Server::planned).collect::<Result<_, _>>()?;

@@ -67,7 +67,7 @@ fn uncovered_slots(cluster: &mut KeyedCluster) {
     });
 }
 
-/// The target forgets a migration of which it has a key already.
+/// Makes the target forget a migration after it has received a key.
 fn open_slot(cluster: &mut KeyedCluster) {
     let view = bulk(&cluster.addresses[2], "CLUSTER NODES");
     let slot = view.split('[').nth(1).and_then(|it| it.split('-').next()).expect("an open slot");
@@ -132,7 +132,7 @@ impl KeyedCluster {
         wait_until("a server starts", || !id(&self.addresses[node]).is_empty());
     }
 
-    /// Waits until each view gives a flag to so many nodes.
+    /// Waits until every running node shows `flag` on `count` nodes.
     fn wait_for_flag(&self, flag: &str, count: usize) {
         let flagged = |view: String| view.split([' ', ',']).filter(|word| *word == flag).count();
         wait_until(flag, || self.running().all(|it| flagged(bulk(it, "CLUSTER NODES")) == count));
@@ -162,7 +162,7 @@ impl KeyedCluster {
         String::from_utf8_lossy(&output.stdout).into_owned()
     }
 
-    /// A terminal on which every running node was asked.
+    /// A terminal transcript in which every running node was queried.
     fn listing(&self) -> String {
         let commands = self.running().flat_map(|address| {
             QUERIES.map(|query| format!("redis-cli -h {} {query}", address.replace(':', " -p ")))
@@ -194,7 +194,7 @@ fn check(&(cause, variant, fault): &Case) {
     fault(&mut cluster);
     wait_until("writes fail", || !cluster.takes_writes());
     let (mut text, mut diagnosis) = diagnose(&cluster.listing());
-    // Only a majority speaks for the nodes that were not asked.
+    // Only a majority of views allows conclusions about the nodes that were not queried.
     if cause == "no-majority" {
         let command = diagnosis["collect"].as_str().expect("the collecting command");
         // The real `timeout` would not find the function that stands for redis-cli.
@@ -218,7 +218,7 @@ fn check(&(cause, variant, fault): &Case) {
         cluster.running().all(|it| ask(it, "CLUSTER INFO").contains("cluster_state:ok"))
             && cluster.takes_writes()
     });
-    // A started master is said to lose what it had not saved, which is nothing here.
+    // Restarting a master is predicted to lose its unsaved data, of which there is none here.
     assert!(remedy["lost_shards"][0].is_null() || remedy["kinds"][0] == "start", "{text}");
     wait_until(&format!("all keys are served:\n{text}"), || {
         (cluster.readable_keys(), cluster.stored_keys()) == (KEYS, keys)

@@ -1,14 +1,14 @@
-//! The way to a real server. Requests are written here and not by the engine, which is what is tested.
+//! Connects to a real server and encodes requests. The encoding is independent of the engine, which is under test.
 
 use slotlab::words::Argv;
 use std::net::TcpStream;
 use std::thread::sleep;
 use std::time::Duration;
 
-/// How often a server that does not listen yet is tried again, every 100 ms.
+/// How many times to try to connect, 100 ms apart.
 const WAIT_TIMEOUT: usize = 200;
 
-/// Connects to a port of the loopback, as soon as somebody listens.
+/// Connects to a loopback port, retrying until the server listens.
 pub(crate) fn connect(port: u16, read_timeout: Duration) -> TcpStream {
     for _ in 0..WAIT_TIMEOUT {
         if let Ok(stream) = TcpStream::connect(("127.0.0.1", port)) {

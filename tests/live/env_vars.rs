@@ -1,11 +1,11 @@
-//! What whoever runs these tests may ask for, in the environment.
+//! Reads the environment variables that configure the live tests.
 
-/// The seed of all that is random: `SLOTLAB_SEED`.
+/// The seed for all random choices, from `SLOTLAB_SEED`.
 pub(crate) fn seed() -> u64 {
     number("SLOTLAB_SEED", 7)
 }
 
-/// The variable of this name, if it is a number.
+/// The numeric value of an environment variable, or `otherwise`.
 pub(crate) fn number(name: &str, otherwise: u64) -> u64 {
     std::env::var(name).ok().and_then(|text| text.parse().ok()).unwrap_or(otherwise)
 }

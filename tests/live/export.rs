@@ -1,4 +1,4 @@
-//! An exported lab, given to a real shell and to Docker Compose.
+//! Tests an exported lab with a real shell and with Docker Compose.
 
 use crate::support::export::{run, text};
 use crate::support::needs::{Need, skipped};
@@ -16,7 +16,7 @@ use std::net::Ipv4Addr;
 use std::path::PathBuf;
 use std::process::Command;
 
-/// Plays the script with a docker that only writes down what it is told.
+/// Runs the script with a fake `docker` that only records its arguments.
 #[test]
 fn the_script_does_the_same_to_real_containers() {
     if skipped(&[Need::Shell]) {
@@ -81,7 +81,7 @@ docker() {{ case $* in *host-2a*myid) [ -z "$killed" ] && echo {real};; kill*) k
     assert_eq!(sent, [format!("REPLICAS {real}"), format!("FORGET {real}")]);
 }
 
-/// Asked of docker-compose (1.29.2 in CI; 5.5.1 was tried), which needs no daemon for it.
+/// Validates with docker-compose (1.29.2 in CI; also tried with 5.5.1), which needs no daemon for this.
 #[test]
 fn docker_compose_accepts_what_leaves() {
     if skipped(&[Need::Compose]) {
@@ -94,7 +94,7 @@ fn docker_compose_accepts_what_leaves() {
     let mut projects: Vec<(&str, Files)> = LABS.iter().map(|lab| (lab.name, lab.files())).collect();
     projects
         .extend(["nodes.txt", "nodes-failed.txt", "shards.txt"].map(|name| (name, pasted(name))));
-    // Somebody's `slotlab serve --nodes`: no file told of its servers.
+    // A lab from `slotlab serve --nodes`, whose servers come from no project file.
     projects.push(("no-files", Files::new()));
     for (name, files) in projects {
         let spec = if files.is_empty() {

@@ -13,14 +13,14 @@ use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 pub(crate) const KEYS: usize = 1000;
-/// For each key, so that the snapshot of a shard takes longer than a manual failover waits.
+/// The save delay per key, which makes a shard's snapshot take longer than a manual failover waits.
 const SAVE_DELAY_US: u32 = 18_000;
 /// Enough for the nodes of a layout, and for those that its fix starts at the next ports.
 const PORTS: u16 = 16;
 const TIMEOUT: Duration = Duration::from_secs(90);
 pub(crate) const PASSWORD: &str = "s3cret$word";
 
-/// What is special about a cluster, beside its layout.
+/// A special property of a test cluster, apart from its layout.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Variant {
     Plain,
@@ -204,7 +204,7 @@ impl KeyedCluster {
 
 impl Drop for KeyedCluster {
     fn drop(&mut self) {
-        // Whatever fails here has gone already.
+        // An error here only means that the process has already exited.
         for process in &mut self.processes {
             _ = (process.kill(), process.wait());
         }

@@ -1,7 +1,7 @@
-//! Real servers, started now on loopback, beside ours.
+//! The tests that compare the simulator with real servers started on loopback.
 //!
-//! One program, so that tests which mostly wait for real clocks do so side by side. `SLOTLAB_SEED=1` plays other
-//! random runs. `support::programs` finds the server, and `support::needs` says when a test is skipped.
+//! They are one test binary, so that tests that mostly wait for real time run in parallel. `SLOTLAB_SEED=1` selects
+//! other random runs. `support::programs` finds the server, and `support::needs` decides when a test is skipped.
 
 mod cluster;
 mod commands;

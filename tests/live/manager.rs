@@ -1,8 +1,8 @@
-//! The real `redis-cli --cluster` at work on a real cluster, beside ours on the same one.
+//! Runs the same `redis-cli --cluster` commands on a real cluster and a simulated one, and compares their output.
 //!
-//! Both clusters get the same ids, slots, keys and commands. Before each command the order in which the
-//! real entry node names the others (a hash table's) is read and given to ours, so that nothing but the
-//! dots of a join is put aside: what is printed, in which order slots move, and the exit code.
+//! Both clusters have the same IDs, slots and keys. Before each command, the hash table order in which the real entry
+//! node lists the others is copied to the simulated one. The output, the order in which slots move, and the exit code
+//! must then match, apart from the progress dots of a join.
 
 use crate::env_vars;
 use crate::pair::Pair;

@@ -1,4 +1,4 @@
-//! Two clusters with the same ids: real servers, and the engine.
+//! A real cluster and a simulated one with the same node IDs, for running a command on both and comparing the results.
 
 use crate::server::{Server, ask, redis_cli, simulated_cli, unix_second};
 use crate::support::drive::Transcript;
@@ -19,7 +19,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// An extra wait, because the views may agree shortly before the last ping that spreads the change.
 const SETTLED: Millis = Millis::from_s(1);
 
-/// The two clusters.
+/// The real cluster and the simulated one.
 pub(crate) struct Pair {
     servers: Vec<Server>,
     ids: Vec<NodeId>,
@@ -80,7 +80,7 @@ impl Pair {
         }
     }
 
-    /// Waits until a real replica has its master's dataset; ours has it by then.
+    /// Waits until a real replica has synchronized. The simulated one has by then.
     fn wait_for_sync(&mut self, replica: usize) {
         let began = Instant::now();
         while !self.ask(replica, "INFO replication").contains("master_link_status:up") {
@@ -103,7 +103,7 @@ impl Pair {
         bulk.map_or(reply.trim_start_matches('+'), |(_, text)| text).trim_end().to_owned()
     }
 
-    /// Plays a command on both: `--cluster ...` through redis-cli, another one on its server.
+    /// Runs a command on both clusters: `--cluster ...` through redis-cli, and any other directly on its server.
     pub(crate) fn play(&mut self, line: &str) -> Result<(), String> {
         let mut line = line.to_owned();
         for (node, (server, id)) in self.servers.iter().zip(&self.ids).enumerate() {
@@ -132,7 +132,8 @@ impl Pair {
         self.ask(node, "CLUSTER NODES").parse().unwrap_or_default()
     }
 
-    /// A master that has just joined sees the cluster as down for a while yet.
+    /// Whether all joined nodes report the same cluster state. A master that has just joined reports it as down for a
+    /// while.
     fn all_see_the_same_state(&self, views: &[Topology]) -> bool {
         let joined = (0..views.len()).filter(|&node| views[node].nodes.len() > 1);
         let mut down =
@@ -173,7 +174,7 @@ impl Pair {
     }
 }
 
-/// Whether all who know others think the same of everybody's role, master and slots.
+/// Whether all nodes that know others agree on every node's role, master and slots.
 fn agree(views: &[Topology]) -> bool {
     let beliefs = |view: &Topology| {
         let mut lines: Vec<String> = view

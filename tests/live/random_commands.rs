@@ -1,8 +1,9 @@
-//! Random commands, made from patterns of words.
+//! Generates random commands from patterns.
 //!
-//! `K` a key, `K2` one that is never there, `T` a time to live that does not end soon, `V` a value, `I` a number or what looks like one, `S` a small number, `F` a float, `M` a
-//! member, `L` an end of a range of members, `D` degrees, `R` a radius, `Q` a stream, `G` a group, `J` an
-//! id of an entry, `a|b` one of several, `[x` optional words up to `]`.
+//! In a pattern, `K` is a key, `K2` a key that never exists, `T` a long time to live, `V` a value, `I` an integer or
+//! something that looks like one, `S` a small number, `F` a float, `M` a member, `L` a bound of a lexicographic range,
+//! `D` degrees, `R` a radius, `Q` a stream, `G` a group and `J` an entry ID. `a|b` picks one alternative, and the words
+//! between `[` and `]` are optional.
 
 use bytes::Bytes;
 use slotlab::words::{Argv, Rng};
@@ -293,7 +294,7 @@ pub(crate) fn command(rng: &mut Rng) -> Argv {
 
 /// A random command on a stream.
 pub(crate) fn stream_command(rng: &mut Rng) -> Argv {
-    // One is long enough to have several nodes, and has no groups.
+    // One stream is long enough to have several nodes, and has no groups.
     const OTHERS: [&str; 12] = [
         "DEL Q",
         "COPY Q Q",
@@ -326,14 +327,14 @@ fn from_pattern(rng: &mut Rng, patterns: &[&str]) -> Argv {
     if words == ["COMMAND", "INFO"] {
         words.clear();
     }
-    // COMMAND alone lists everything, which is another test's business; HELLO tells the client's id.
+    // A bare COMMAND lists everything, which another test covers, and HELLO returns the client's ID.
     if words.is_empty() || words == ["COMMAND"] || words == ["HELLO"] {
         words.push(Bytes::from_static(b"PING"));
     }
     Argv::new(words)
 }
 
-/// The words of a pattern; `word` says what stands for a token.
+/// Expands a pattern into arguments, calling `word` for each token.
 pub(crate) fn expand(
     rng: &mut Rng,
     pattern: &str,
@@ -352,12 +353,12 @@ pub(crate) fn expand(
     words
 }
 
-/// One of several.
+/// A random element of `choices`.
 pub(crate) fn one<T: Copy>(rng: &mut Rng, choices: &[T]) -> T {
     choices[rng.below(choices.len() as u64) as usize]
 }
 
-/// What stands for a token: see above.
+/// A random argument for a token. The tokens are listed at the top of this file.
 pub(crate) fn word(rng: &mut Rng, token: &str) -> Bytes {
     let long = "y".repeat(70);
     let text = match token {
@@ -390,7 +391,7 @@ pub(crate) fn word(rng: &mut Rng, token: &str) -> Bytes {
     Bytes::copy_from_slice(text.as_bytes())
 }
 
-/// An answer, its parts sorted where their order is that of a hash table.
+/// A reply's lines, sorted if their order comes from a hash table.
 pub(crate) fn canonical(argv: &Argv, reply: &[u8]) -> Vec<Vec<u8>> {
     const UNORDERED: [&str; 18] = [
         "keys",

@@ -1,4 +1,4 @@
-//! A real redis-server on loopback, and the real redis-cli.
+//! Starts a real redis-server on loopback, and runs the real redis-cli.
 
 use crate::support::drive::{Cluster, Transcript, drive_until};
 use crate::support::engine::{ServerSpec, recorded_config};
@@ -15,13 +15,13 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 /// How long a server may take to answer.
 const WAIT_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Past the capture of the test harness.
+/// Prints a line to stderr, bypassing the test harness's output capture.
 pub(crate) fn say(line: &str) {
-    // Nothing depends on it being read.
+    // A failed write does not matter.
     _ = writeln!(io::stderr(), "{line}");
 }
 
-/// Runs it to its end, with nothing to read.
+/// Runs the real redis-cli to completion, without input.
 pub(crate) fn redis_cli(argv: &[String], term: &str) -> io::Result<Output> {
     crate::support::programs::cli().args(argv).env("TERM", term).stdin(Stdio::null()).output()
 }
@@ -36,12 +36,12 @@ pub(crate) fn ask(server: &Server, command: &str) -> String {
     reply.strip_suffix("+OK\r\n").unwrap_or(&reply).to_owned()
 }
 
-/// The second it is.
+/// The current Unix time in seconds.
 pub(crate) fn unix_second() -> u64 {
     SystemTime::now().duration_since(UNIX_EPOCH).expect("it is after 1970").as_secs()
 }
 
-/// A running redis-server; it dies with its value.
+/// A running redis-server, which is killed when this is dropped.
 pub(crate) struct Server {
     host: String,
     port: u16,
@@ -68,7 +68,7 @@ impl Server {
             .expect("redis-server starts");
         Server { host, port, folder, process }
     }
-    /// `127.0.0.1:40123`
+    /// The server's address, such as `127.0.0.1:40123`.
     pub(crate) fn address(&self) -> String {
         format!("{}:{}", self.host, self.port)
     }
@@ -103,7 +103,7 @@ impl Server {
 
 impl Drop for Server {
     fn drop(&mut self) {
-        // Whatever fails here has gone already.
+        // An error here only means that the process or folder is already gone.
         _ = self.process.kill();
         _ = self.process.wait();
         _ = std::fs::remove_dir_all(&self.folder);

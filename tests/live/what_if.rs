@@ -1,4 +1,4 @@
-//! The report's verdicts, before and after its fix, against real servers that are killed.
+//! Checks the what-if report's verdicts, before and after its fix, by killing real servers.
 //!
 //! Each loss gets a cluster of its own. Three layouts are tried, and all ten with `SLOTLAB_ALL=1`.
 
@@ -54,7 +54,7 @@ impl RealCluster {
         }
     }
 
-    /// Kills these nodes, and tells what the others make of it.
+    /// Kills these nodes, and returns the verdict that the remaining ones show.
     fn lose(mut self, names: &[&str], timeout: Duration) -> &'static str {
         assert!(holds_within(TIMEOUT, || self.is_ok()), "it is up at first");
         let gone: Vec<String> =

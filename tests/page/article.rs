@@ -1,4 +1,5 @@
-//! The page in an article: what its author chose, and a script that talks with it.
+//! Tests the page embedded in an article: the author's options, and the message API through which the article's script
+//! controls it.
 
 mod options;
 mod screens;
@@ -23,7 +24,7 @@ use slotlab::view::article::{Snippet, SnippetPreparation};
 use slotlab::words::Millis;
 use std::collections::BTreeMap;
 
-/// The page as an article shows it whose address has this behind its `?embed`.
+/// A session as embedded in an article, with `pairs` as the query parameters after `?embed`.
 fn article(pairs: &[(&str, &str)], always: &[(&str, &str)]) -> Session {
     let owned = |pairs: &[(&str, &str)]| -> Vec<(String, String)> {
         pairs.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect()

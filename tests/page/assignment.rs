@@ -1,4 +1,4 @@
-//! An assignment on the student's page: one link, exercises in any order, one hand-in.
+//! Tests an assignment from the student's side: one link, exercises in any order, and one hand-in.
 
 use crate::browser::Browser;
 use crate::classroom::{does, grade_for, stage, student};
@@ -33,7 +33,7 @@ fn week_one() -> Homework {
     Homework::new("Week 1", exercises)
 }
 
-/// A tab and the page in it.
+/// A student's simulated browser tab and its session.
 struct Student {
     browser: Browser,
     session: Session,
@@ -84,7 +84,7 @@ impl Student {
     fn offer(&self) -> ExerciseOffer {
         view::of(&self.session).offer.expect("the dialog is open")
     }
-    /// Opens the list; each exercise's state and button.
+    /// Opens the list, and returns each exercise's state and button.
     fn states(&mut self) -> Vec<String> {
         self.press(AssignmentMsg::List);
         let rows = self.offer().list.expect("the name is known").exercises.into_iter();

@@ -1,4 +1,4 @@
-//! Other branches of history on the timeline: acting in the past keeps what was.
+//! Tests timeline branches: acting at an earlier time keeps the previous future as another branch.
 
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::{ConsoleTab, Page};
@@ -8,7 +8,7 @@ use slotlab::timeline::BranchId;
 use slotlab::view::part::StoryPart;
 use slotlab::view::{self, View};
 
-/// Seconds of virtual time, from the start.
+/// Seeks to this many simulated seconds after the start.
 fn seek(session: &mut Session, seconds: u64) {
     let start = session.run.as_ref().expect("it runs").start();
     session.update(Msg::Seek(start.plus_micros(seconds * 1_000_000)));
@@ -19,7 +19,7 @@ fn now(session: &Session) -> u64 {
     run.world().now().micros_since(run.start()) / 1_000_000
 }
 
-/// 7001 is killed at 8 s; then, in another past, 7002 is paused at 6 s.
+/// A session with two branches: 7001 is killed at 8 s in one, and 7002 is paused at 6 s in the other.
 fn two_runs() -> Session {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     session.update(Msg::TogglePlay);

@@ -42,7 +42,7 @@ fn drawn_roles(tab: &mut Tab) -> Vec<String> {
     roles
 }
 
-/// The same from `CLUSTER NODES` of the running cluster, with each node's address.
+/// The roles as `drawn_roles` formats them, but from the running cluster's `CLUSTER NODES`, and each node's address.
 fn real_roles(tab: &Tab) -> (Vec<String>, Vec<String>) {
     let mut nodes = tab.world().nodes().next().expect("a node runs").1.cluster().topology().nodes;
     nodes.sort_by_key(|node| node.address.port);

@@ -1,4 +1,5 @@
-//! The one card: what it is about, and that a moment reads the same however it was reached.
+//! Tests the status card: which event it describes, and that it has the same text at a given time however that time was
+//! reached.
 
 use crate::tab::{Tab, assert_has};
 use slotlab::internal::page;
@@ -45,7 +46,7 @@ fn wording(tab: &Tab) -> (String, String) {
     (card.title, card.text.to_text())
 }
 
-/// 300 keys, without the tour.
+/// A tab with 300 keys and the tour turned off.
 fn shop() -> Tab {
     let mut tab = Tab::new();
     tab.send(Msg::Steps(false));

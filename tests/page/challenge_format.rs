@@ -1,4 +1,4 @@
-//! A challenge as an exercise file: its errors, its score, and its way from a teacher to a student and back.
+//! Tests a challenge as an exercise file: its errors, its score, and assigning, handing in and grading it.
 
 use crate::browser::{Browser, lessons};
 use crate::classroom::{stage, student};

@@ -1,4 +1,4 @@
-//! The list of challenges, best scores, challenge links and the course's end.
+//! The challenges on the Learn page, best scores and challenge links.
 
 use crate::course::Tab;
 use crate::tab::assert_has;

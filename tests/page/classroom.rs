@@ -1,4 +1,5 @@
-//! A class: exercises are handed out, done, handed in, and played again. Nothing that a hand-in says counts.
+//! Tests handing out, solving, handing in and grading exercises. Grading replays a hand-in and trusts none of its
+//! claims.
 
 use crate::browser;
 use crate::browser::Browser;
@@ -20,7 +21,7 @@ use slotlab::timeline::link::{pack, unpack};
 use slotlab::view;
 use slotlab::view::grades::{csv, rows};
 
-/// Two masters are gone, and one of them can be started again.
+/// An exercise in which two masters are down, and one of them can be started again.
 pub(crate) const BACK: &str = "---
 title: Bring it back
 lab: tutorial-6
@@ -62,7 +63,7 @@ pub(crate) fn student(text: &str, name: &str, lang: Lang) -> (Browser, Session) 
     let mut browser = Browser::new();
     browser.always.insert("lang".into(), lang.tag().into());
     let mut session = browser.load_at(Some(text.into()));
-    // Lessons that every page has are fetched.
+    // Wait for the built-in lessons to be fetched.
     browser.wait(&mut session, 1);
     browser.send(&mut session, Msg::Class(ClassMsg::Accept(name.into())));
     (browser, session)
@@ -80,7 +81,7 @@ pub(crate) fn does(browser: &mut Browser, session: &mut Session, lines: &[&str])
     }
 }
 
-/// What somebody hands in who guesses, does these lines, and waits.
+/// The hand-in of a student who makes a prediction, runs `lines` and waits `seconds`.
 pub(crate) fn hand_in(name: &str, lang: Lang, lines: &[&str], seconds: u64) -> HandIn {
     let (mut browser, mut session) = student(BACK, name, lang);
     browser.send(&mut session, Msg::Class(ClassMsg::Guess(1)));
@@ -259,7 +260,7 @@ fn a_classroom_takes_what_it_gets_and_plays_it_while_the_page_goes_on() {
     let names: Vec<&str> = table.rows.iter().map(|row| row.name.as_str()).collect();
     assert_eq!(names, ["Ada", "Grace", "handin=1.lost"], "sorted by name");
     assert_eq!(table.bars[0].choices[1], ("None".into(), 2, 2));
-    // Both are watched; one's own lab stays.
+    // Watching both runs leaves the teacher's own lab unchanged.
     let link = table.rows[0].link.clone().expect("it has a run");
     let own = session.shelf.open().lab;
     for link in table.rows[1].link.clone().into_iter().chain([link]) {
@@ -369,7 +370,7 @@ fn a_moment_becomes_an_exercise_that_can_be_handed_out() {
     assert!(grade.is_solved() && grade.tasks[0].same == Some(true), "{:?}", grade.tasks);
 }
 
-/// Whose name it is does not decide whether an exercise can be solved.
+/// The student's name must not decide whether an exercise can be solved.
 #[test]
 fn lessons_can_be_solved_under_any_name() {
     let only = std::env::var("ONLY").unwrap_or_else(|_| "two-masters".into());

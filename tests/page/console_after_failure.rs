@@ -1,4 +1,4 @@
-//! What somebody types after a failure reaches who answers, at the moment that is on the screen.
+//! Tests the console after a failure: a typed command reaches a node that can answer, at the time shown on the screen.
 
 use slotlab::compose::Files;
 use slotlab::session::console::PromptKey;
@@ -40,7 +40,7 @@ fn pass(session: &mut Session, seconds: u64) {
     }
 }
 
-/// Types a line; the last answer, and the prompt after it.
+/// Types a line, and returns the last reply and the prompt after it.
 fn say(session: &mut Session, line: &str) -> (String, String) {
     session.update(Msg::Input(line.into()));
     session.update(Msg::Submit);
@@ -49,7 +49,7 @@ fn say(session: &mut Session, line: &str) -> (String, String) {
     (entry.answer.last().expect("it is answered").text(), entry.prompt)
 }
 
-/// A key is written, its master dies, and somebody takes over.
+/// A session in which a key was written, its master was killed, and a replica took over.
 fn after_a_takeover() -> Session {
     let mut session = visit();
     assert_eq!(say(&mut session, "set score 42").0, "OK");
@@ -65,7 +65,7 @@ fn the_prompt_goes_on_with_who_took_over() {
     assert_eq!((entry.prompt.as_str(), entry.choice), ("127.0.0.1:7004> ", None));
     let answer = ("\"42\"".to_owned(), "127.0.0.1:7004> ".to_owned());
     assert_eq!(say(&mut session, "get score"), answer);
-    // Before it had taken over, the prompt was elsewhere.
+    // Before the takeover, the prompt was still on the old master.
     session.update(Msg::Undo);
     session.update(Msg::Undo);
     assert_eq!(view::of(&session).console.entry.prompt, "127.0.0.1:7001> ");
@@ -73,7 +73,7 @@ fn the_prompt_goes_on_with_who_took_over() {
     session.update(Msg::Redo);
     session.update(Msg::Now);
     pass(&mut session, 30);
-    // Whoever wants to talk to the dead one may.
+    // The user can still open a terminal on the dead node.
     session.update(Msg::OpenTerminal(server(&session, "7001")));
     pass(&mut session, 1);
     assert_eq!(view::of(&session).console.entry.prompt, "127.0.0.1:7001> ");
@@ -90,7 +90,7 @@ fn who_asks_for_a_dead_masters_key_while_time_stands_is_not_sent_in_a_circle() {
     assert_eq!(button(&session).as_deref(), Some("Connect to 7002"));
     say(&mut session, "get score");
     assert_eq!(button(&session).as_deref(), Some("Keep playing"));
-    // The key of another master can be had at once.
+    // A key on another master is available at once.
     say(&mut session, "get name");
     assert_eq!(button(&session).as_deref(), Some("Connect to 7002"));
     say(&mut session, "get score");
@@ -112,7 +112,7 @@ fn in_an_open_panel_the_connection_dies_as_it_does_in_a_terminal() {
     assert_eq!(entry.choice.expect("there is a way on").label, "Connect to 7004");
 }
 
-/// Goes to the moment at which the master was suspected, by its number on the card.
+/// Seeks to the time at which the master was flagged `PFAIL`, through its row on the card.
 fn look_back(session: &mut Session) -> Time {
     let at = view::of(session).card.expect("it is told").rows[0].at.expect("it has a moment");
     session.update(Msg::Seek(at));
@@ -193,7 +193,7 @@ fn a_pasted_cluster_with_holes_is_checked_and_repaired() {
     assert_eq!(ghost(&session), "redis-cli --cluster check 10.12.4.21:6379");
     let check = ghost(&session);
     say(&mut session, &check);
-    // The dead server's machine is looked for until nobody answers for it.
+    // Wait until the attempt to connect to the dead server's machine times out.
     pass(&mut session, 5);
     assert_eq!(ghost(&session), "redis-cli --cluster fix 10.12.4.21:6379");
     let line = ghost(&session) + " --cluster-fix-with-unreachable-masters";

@@ -1,4 +1,4 @@
-//! What a person can do to nodes, keys and the lab, as the page offers it.
+//! Tests the page's controls for nodes, keys and the lab.
 
 use slotlab::compose::labs;
 use slotlab::session::keys::{KeySpread, KeysMsg};
@@ -20,7 +20,7 @@ fn pass(session: &mut Session, seconds: u64) {
     }
 }
 
-/// A ready lab after ten seconds.
+/// A built-in lab after ten seconds.
 fn lab(name: &str) -> Session {
     let files = labs::find(name).expect("there is such a lab").files();
     let mut session = Session::new(Workbench::new(files), Page::default());
@@ -100,7 +100,7 @@ fn who_goes_down_as_well_is_said_before() {
     assert!(!power.says.contains("2a"), "{}", power.says);
 }
 
-/// What the page offers for the server that was added.
+/// The buttons that the page offers for the newly added server.
 fn offered(session: &Session) -> Vec<NodeButton> {
     view::of(session).advice.map(|advice| advice.deeds).unwrap_or_default()
 }
@@ -122,7 +122,7 @@ fn a_node_is_added_joins_gets_its_part_and_is_undone() {
     assert_eq!(master.command, "redis-cli --cluster add-node 127.0.0.1:7007 127.0.0.1:7001");
     session.update(master.msg.clone().expect("it works"));
 
-    // Pressed as soon as it can be pressed, it gives the whole part.
+    // Even when pressed as soon as it is enabled, the button gives the node its full share of the slots.
     let first =
         |session: &Session| of(session, added).join.first().and_then(|action| action.msg.clone());
     while first(&session).is_none() {

@@ -105,7 +105,7 @@ impl Tab {
         assert_eq!(button.label, label);
         self.send(button.msg);
     }
-    /// The test of a design takes frames, but no time.
+    /// Runs frames until a design's test has finished. That takes no simulated time.
     fn finish_test(&mut self) {
         for _ in 0..2000 {
             if self.phase() == PartPhase::Work {
@@ -146,7 +146,7 @@ impl Tab {
     }
 }
 
-/// The address of every step. Three have kept their numbers since the first edition.
+/// The address of every step.
 fn steps() -> Vec<String> {
     let file = std::fs::read_to_string("www/lessons/en/course.md").expect("the file");
     let names =

@@ -1,4 +1,5 @@
-//! The director: every step of a failure is seen, at any node timeout and in any number of masters.
+//! Tests the director, which paces playback so that every step of a failure is visible, at any node timeout and number
+//! of masters.
 
 use slotlab::compose::Files;
 use slotlab::session::card::NarrationItem;
@@ -11,7 +12,7 @@ use slotlab::sim::{Action, Group};
 use slotlab::story::{ChapterKind, StoryOutcome};
 use slotlab::words::Millis;
 
-/// A chapter that was on the screen, and for how many wall milliseconds.
+/// A narration chapter that was shown, and for how many wall clock milliseconds.
 type Scene = (ChapterKind, u64);
 
 /// Masters with a replica each, in one container's network as in the tutorial, a while after they were joined.
@@ -51,7 +52,7 @@ fn server(session: &Session, place: usize) -> ContainerIx {
     session.run.as_ref().expect("it runs").servers()[place]
 }
 
-/// Plays for so many wall seconds at most, until nothing more is told; the chapters as they stood there.
+/// Plays until the narration ends, for at most `seconds` of wall clock time. Returns the chapters that were shown.
 fn watch(session: &mut Session, frame: u64, seconds: u64) -> Vec<Scene> {
     let mut scenes: Vec<Scene> = Vec::new();
     let mut last = None;
@@ -71,12 +72,12 @@ fn watch(session: &mut Session, frame: u64, seconds: u64) -> Vec<Scene> {
     scenes
 }
 
-/// Every chapter but the last stood its time; the last stands until something else happens.
+/// Checks that each of these chapters was shown for at least 1.2 s.
 fn check(scenes: &[Scene], what: &str) {
     assert!(scenes.iter().all(|(_, stood)| 1_200 <= *stood), "{what}: {scenes:?}");
 }
 
-/// From the first chapter to the one in which clients are served again.
+/// The wall clock time from the first chapter to the one in which clients are served again.
 fn to_recovery(scenes: &[Scene]) -> u64 {
     scenes
         .iter()

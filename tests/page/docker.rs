@@ -1,4 +1,4 @@
-//! The console's compose tab, word for word, at moments of the tutorial's boot and after it.
+//! Tests the exact text of the console's Compose tab, during and after the tutorial's startup.
 
 use slotlab::compose::Files;
 use slotlab::session::lab::Workbench;
@@ -31,7 +31,7 @@ fn shown(session: &Session) -> Vec<String> {
     lines.iter().map(|line| format!("{}{}", line.prompt, line.text())).collect()
 }
 
-/// Without what servers wrote: `redis-master-1       | 1:M 21 Sep 2024 ...`.
+/// The console's lines without the servers' log lines, such as `redis-master-1       | 1:M 21 Sep 2024 ...`.
 fn without_servers(session: &Session) -> Vec<String> {
     let of_a_server = |line: &String| {
         let text = line.split_once(" | ").map_or("", |(_, text)| text);
@@ -41,7 +41,7 @@ fn without_servers(session: &Session) -> Vec<String> {
     shown(session).into_iter().filter(|line| !of_a_server(line)).collect()
 }
 
-/// Its lines alone.
+/// The console's lines when it is filtered to one service.
 fn only(session: &mut Session, service: &str) -> Vec<String> {
     let services = view::of(session).console.services;
     let (ix, ..) = services.iter().find(|(_, name, _)| name == service).expect("there is one");

@@ -1,4 +1,5 @@
-//! Drills: whatever the randomness, one choice is what the servers say, and the page can ask and explain it.
+//! Tests the practice questions: for any seed exactly one choice matches the servers' behaviour, and the page can ask
+//! and explain it.
 
 use slotlab::say::Lang;
 use slotlab::session::drill::DrillMsg;

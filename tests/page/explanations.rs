@@ -201,7 +201,7 @@ fn auto_leaves_time_to_read_each_text() {
         }
     }
     assert!(5 <= shown.len(), "{shown:?}");
-    // Nobody reads 300 words a minute while watching a picture.
+    // At most 300 words a minute, since the reader also watches the picture.
     assert!(shown.iter().all(|(_, words, seconds)| *words as u64 <= 5 * seconds), "{shown:?}");
 }
 

@@ -1,4 +1,4 @@
-//! The files panel: files are made, renamed, deleted and dropped, and nothing of it is final.
+//! Tests the files panel: creating, renaming, deleting and dropping files, all of which can be undone.
 
 use slotlab::compose::Files;
 use slotlab::session::lab::{FileChange, Workbench};
@@ -57,7 +57,7 @@ fn files_without_a_compose_file_join_the_project() {
     assert_eq!(paths(&session).len(), 8);
 }
 
-/// The first one comes before its compose file, all by their names alone.
+/// The first file is dropped before its compose file, and none has its folder in its name.
 #[test]
 fn files_that_are_dropped_one_by_one_go_where_they_are_missed() {
     let folder = "tests/testdata/projects/nested-confs";
@@ -160,7 +160,7 @@ fn the_open_file_says_which_servers_read_it() {
     );
 }
 
-/// The button that boots, and what it says comes of it.
+/// The boot button's label and its description.
 fn boots(session: &Session) -> (String, String) {
     let rail = view::rail::draw(session);
     (rail.boot, rail.boot_says)

@@ -1,7 +1,7 @@
-//! The stage's geometry: whatever runs, however it fails, on every window.
+//! Tests the layout of the cluster diagram for many cluster sizes, failures and window sizes.
 //!
-//! Clusters are made up here, so that thousands of them take a second. What each of them must keep to:
-//! no text covers a node or another text, nothing is cut by the edge, no letter is below 12 px.
+//! The clusters are synthetic, so thousands of them take a second. In each, no text may cover a node or other text,
+//! nothing may be cut off at the edge, and no text may be smaller than 12 px.
 
 pub(crate) mod labels;
 
@@ -29,7 +29,7 @@ use slotlab::view::{self, moment};
 use slotlab::words::{NodeId, Slot, SlotSet};
 use std::sync::Arc;
 
-/// From the smallest frame in an article to a wall.
+/// The window sizes, from the smallest embedded frame to a wall display.
 const SIZES: [(f64, f64); 11] = [
     (300.0, 180.0),
     (360.0, 240.0),
@@ -44,7 +44,7 @@ const SIZES: [(f64, f64); 11] = [
     (2200.0, 1300.0),
 ];
 
-/// What a made-up cluster is like.
+/// The description of a synthetic cluster.
 #[derive(Clone, Copy, Debug)]
 struct Cluster {
     masters: usize,
@@ -103,7 +103,8 @@ impl Cluster {
         };
         (0..self.count()).map(part).collect()
     }
-    /// Trouble has the first master; everything has everybody.
+    /// Whether the node at index `place` has this fault. A single fault affects the first master; `Everything` spreads
+    /// all faults over the nodes.
     fn has(&self, trouble: Trouble, place: usize) -> bool {
         let everything = self.trouble == Trouble::Everything
             && TROUBLES.iter().position(|&one| one == trouble) == Some(place % TROUBLES.len());
@@ -219,7 +220,7 @@ fn draw(cluster: &Cluster, size: (f64, f64), lang: Lang, keys: &[(String, u16)])
     draw_with(cluster, size, lang, keys, None)
 }
 
-/// With the shard of this node unfolded.
+/// Draws the cluster with this node's shard expanded.
 fn draw_with(
     cluster: &Cluster,
     size: (f64, f64),
@@ -257,7 +258,7 @@ fn keys() -> Vec<(String, u16)> {
     (0..12).map(name).chain([("score".to_owned(), 5176), ("a".to_owned(), 5180)]).collect()
 }
 
-/// All areas that hold words.
+/// Every text of the diagram with the areas that it covers.
 fn texts(stage: &Stage) -> Vec<(String, Vec<Area>)> {
     let label = |label: &slotlab::view::labels::Label| {
         let lines: Vec<&str> = label.lines.iter().map(|line| line.text.as_str()).collect();
@@ -270,7 +271,7 @@ fn texts(stage: &Stage) -> Vec<(String, Vec<Area>)> {
     stage.labels.iter().map(label).chain(ranges).chain(client).collect()
 }
 
-/// Everything that is wrong with a stage.
+/// All layout violations in a diagram.
 pub(crate) fn faults(stage: &Stage) -> Vec<String> {
     let mut faults = Vec::new();
     let texts = texts(stage);

@@ -1,4 +1,5 @@
-//! What the student's page calls solved can be graded, and parts are graded independently.
+//! Tests that whatever the student's page shows as solved is also graded as solved, and that parts are graded
+//! independently.
 
 use crate::browser::{self, Browser};
 use crate::classroom::{does, grade_for, stage, student};
@@ -61,7 +62,7 @@ fn warning(session: &Session) -> String {
     view::of(session).class.expect("an exercise is open").warnings.concat()
 }
 
-/// Opens the hand-in; which tasks it shows as solved, and its grade.
+/// Opens the hand-in, and returns which tasks it shows as solved and its grade.
 fn hand_in(browser: &mut Browser, session: &mut Session, file: &str) -> (Vec<bool>, Grade) {
     browser.send(session, Msg::Class(ClassMsg::HandIn));
     let shown = view::of(session).hand_in.expect("it is shown");

@@ -1,4 +1,4 @@
-//! The teacher's side of a course: assignments go out, hand-ins come back, and one gradebook keeps them.
+//! Tests the teacher's side of a course: creating assignments, collecting hand-ins, and the gradebook that stores them.
 
 mod downloads;
 mod feedback;
@@ -69,7 +69,7 @@ impl Teacher {
         teacher.send(Msg::Dialog(Some(Dialog::Desk)));
         teacher
     }
-    /// With the own exercises 1 to 3.
+    /// A teacher who has added their own exercises 1 to 3.
     fn new() -> Teacher {
         let mut teacher = Teacher::of(Browser::new());
         (1..=3).for_each(|n| teacher.paste(&file(n)));
@@ -356,7 +356,7 @@ fn an_exercise_made_on_an_english_page_leaves_a_korean_page_korean() {
     let mut browser = Browser::new();
     let mut session =
         browser.load_at(Some(include_str!("../released/741d0831/own-exercise.txt").into()));
-    // As the browser's language sets it: the student chose none.
+    // The language comes from the browser; the student has not chosen one.
     session.page.lang = Lang::Ko;
     browser.send(&mut session, Msg::Class(ClassMsg::Accept("Mina".into())));
     assert!(session.open_attempt().is_some());

@@ -1,4 +1,4 @@
-//! What a teacher hands out: options of an assignment, copies of lessons, practice questions and drafts.
+//! Tests what a teacher can hand out: assignment options, copies of lessons, practice questions and drafts.
 
 use crate::browser::Browser;
 use crate::classroom::{does, stage, student};

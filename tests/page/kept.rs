@@ -1,4 +1,4 @@
-//! A lab that was kept is as it was left: its other runs, and what can be undone and done again.
+//! Tests that a saved lab is restored as it was left, with its other branches and its undo and redo history.
 
 use crate::browser::Browser;
 use crate::storage::released;
@@ -24,7 +24,7 @@ fn is_up(session: &Session, place: usize) -> bool {
     run.world().node(run.servers()[place]).is_some()
 }
 
-/// Kills a server, and waits so many seconds.
+/// Kills a server and waits `seconds`.
 fn kill(browser: &mut Browser, session: &mut Session, place: usize, seconds: u64) {
     let server = session.run.as_ref().expect("it runs").servers()[place];
     browser.send(session, Msg::Act(Action::KillProcess(server)));
@@ -36,7 +36,7 @@ fn seek(browser: &mut Browser, session: &mut Session, seconds: u64) {
     browser.send(session, Msg::Seek(zero.plus_micros(seconds * 1_000_000)));
 }
 
-/// Until all that was kept is there, and how many frames that took.
+/// Runs frames until everything saved is restored, and returns their number.
 fn settle(browser: &mut Browser, session: &mut Session) -> usize {
     browser.settle(session);
     let mut frames = 0;
@@ -51,7 +51,7 @@ fn timeline(session: &Session) -> TimelineView {
     view::of(session).timeline
 }
 
-/// 7001 is killed and replaced; then, in another past, 7002; then, in a third, 7003; and the first is open.
+/// A session with three branches, in which 7001, 7002 and 7003 respectively are killed and replaced. The first is open.
 fn three_runs(browser: &mut Browser) -> Session {
     let mut session = browser.load();
     for (place, seen) in [(0, 18), (1, 12), (2, 8)] {
@@ -165,7 +165,7 @@ fn undo_right_after_a_reload_waits_for_the_run_it_needs() {
     for place in [0, 1] {
         seek(&mut browser, &mut session, 3 - place as u64);
         kill(&mut browser, &mut session, place, 0);
-        // Longer than what a page plays before anybody sees it.
+        // Longer than the page replays before it shows its first frame.
         (1..=20).for_each(|minutes| seek(&mut browser, &mut session, minutes * 60));
     }
     let mut session = browser.reload(session);
@@ -254,7 +254,7 @@ fn whoever_goes_on_elsewhere_takes_their_progress_along() {
     assert_eq!(map(&session).resume.map(|card| card.id).as_deref(), Some("moved"));
     other.send(&mut session, take());
     assert_eq!(map(&session).came, "Nothing new in that file");
-    // It is kept there as well.
+    // The imported progress is saved in the other browser too.
     let session = other.reload(session);
     assert_eq!(session.class.progress.of("moved").map(|done| done.part), Some(1));
 }

@@ -1,4 +1,4 @@
-//! My labs: whatever one opens, boots, reloads or closes, nothing of one's own is lost.
+//! Tests "My labs": opening, booting, reloading or closing never loses the user's own work.
 
 use crate::browser::Browser;
 use slotlab::compose::Files;

@@ -1,4 +1,4 @@
-//! A lesson's step as a place to play: panels, score, mistakes, real commands and time.
+//! Tests the interactive controls within a lesson's step: panels, score, mistakes, real commands and time.
 
 use crate::card::{card, press};
 use crate::pins;

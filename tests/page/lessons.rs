@@ -1,6 +1,7 @@
-//! Every lesson, in both languages, as its worst learner and its best one go through it.
+//! Goes through every lesson in both languages, with both wrong answers and the solutions.
 //!
-//! `SHOW=1 cargo test --test page -- lessons:: --nocapture` prints what one reads, with the numbers of the engine.
+//! `SHOW=1 cargo test --test page -- lessons:: --nocapture` prints the text that a learner reads, with the engine's
+//! numbers filled in.
 
 pub(crate) mod answers;
 mod check_language;
@@ -33,7 +34,7 @@ pub(crate) fn is_challenge(lesson: &Lesson) -> bool {
     lesson.text.lines().skip(1).take_while(|it| *it != "---").any(|it| it.starts_with("challenge:"))
 }
 
-/// The lessons that are studied on their own: no challenges, and no files that only hold steps of the course.
+/// The lessons that answer an error message: no challenges, and no steps of the course or of a class.
 fn library() -> Vec<Lesson> {
     all(Lang::En).into_iter().filter(|it| !it.symptoms.is_empty()).collect()
 }
@@ -65,12 +66,12 @@ fn screen(session: &Session) -> ClassView {
     view::of(session).class.expect("a lesson is on the screen")
 }
 
-/// Does lines as whoever presses their buttons, and waits as they say.
+/// Runs a lesson's lines as if their buttons were pressed, including their waits.
 fn does(browser: &mut Browser, session: &mut Session, lines: &[LessonLine], at: &str) {
     for line in lines {
         browser.send(session, Msg::Class(ClassMsg::Do(line.clone())));
         assert_eq!(session.class.trouble, None, "{at}: {line:?}");
-        // Whoever types reads the answer.
+        // Leave time for the reply, as a learner who reads it would.
         browser.send(session, Msg::Class(ClassMsg::Do(LessonLine::Wait(400_000))));
     }
 }
@@ -88,7 +89,7 @@ fn work(browser: &mut Browser, session: &mut Session, exercise: &Exercise, at: &
     );
 }
 
-/// Whoever only looks comes to the answer, too, before they look elsewhere.
+/// Waits for the outcome of a prediction to be shown, and fails if a learner would have to watch for too long.
 fn watch(browser: &mut Browser, session: &mut Session, at: &str) {
     const WAIT_TIMEOUT: u64 = 45;
     for _ in 0..WAIT_TIMEOUT {
@@ -112,7 +113,7 @@ fn predict(browser: &mut Browser, session: &mut Session, at: &str) {
     let PartPhase::Seen(_) = stage(session) else { panic!("{at}: one has seen it") };
 }
 
-/// All that is offered to be pressed runs.
+/// Presses every button in `pieces`, and checks that each works.
 fn press(browser: &mut Browser, session: &mut Session, pieces: &[Piece], at: &str) {
     for piece in pieces {
         if let Piece::Do(lines) = piece {
@@ -243,8 +244,8 @@ fn numbers_come_from_the_engine() {
     }
 }
 
-/// A number of more than one digit that stands neither in braces nor in backquotes, and is neither a server's name
-/// nor a time that the lesson lets pass.
+/// Finds a hard-coded number: one of several digits that is outside braces and backquotes, and is neither a server's
+/// name nor a time that the lesson waits.
 fn typed_number(text: &str, lesson: &str, stated: &[&str]) -> Option<String> {
     let mut plain = String::new();
     let mut inside = false;
@@ -277,7 +278,7 @@ fn ones_own_lab_stays_as_it_was() {
     assert!(view::of(&session).class.is_some());
     browser.send(&mut session, Msg::Say("set other 1".into()));
     browser.wait(&mut session, 2);
-    // Whoever loads the page again is in the lesson, and still finds the way back.
+    // After a reload the lesson is still open, and the way back to the user's own lab still works.
     let mut session = browser.reload(session);
     browser.settle(&mut session);
     browser.wait(&mut session, 1);
@@ -312,7 +313,7 @@ fn who_pastes_an_error_is_led_to_its_lesson() {
     }
 }
 
-/// What one reads, for the author.
+/// Prints the lesson's text for its author, if `SHOW` is set.
 fn show(session: &Session, lang: Lang) {
     if std::env::var("SHOW").is_err() || (lang != Lang::En && std::env::var("KO").is_err()) {
         return;

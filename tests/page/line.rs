@@ -1,4 +1,4 @@
-//! A line through the network, drawn by keyboard: the focus, the keys, and what is said meanwhile.
+//! Tests drawing a network partition line with the keyboard: the focus, the keys, and the notes shown meanwhile.
 
 use slotlab::compose::Files;
 use slotlab::session::cut::{PartitionEffect, Scope};
@@ -14,7 +14,7 @@ use slotlab::view;
 use slotlab::view::ground::PacketRouter;
 use slotlab::view::partition::PartitionNote;
 
-/// The tutorial's cluster, whole and copied, and its servers: 7001 to 7006.
+/// The tutorial's cluster, formed and synchronized, and its servers 7001 to 7006.
 fn tutorial() -> (Session, Vec<ContainerIx>) {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     let run = session.run.as_ref().expect("it runs");
@@ -38,7 +38,7 @@ fn whoever_presses_l_goes_on_from_a_node() {
     session.update(Msg::Partition(PartitionMsg::Key));
     assert!(session.drawing.is_some());
     assert!(session.take_effects().contains(&Effect::Nodes), "no node gets the focus");
-    // Whoever uses a pointer keeps the focus where it is.
+    // With a pointer, the focus stays where it is.
     let (mut session, _) = tutorial();
     session.update(Msg::Partition(PartitionMsg::Draw));
     assert!(!session.take_effects().contains(&Effect::Nodes));
@@ -75,7 +75,7 @@ fn what_is_behind_the_line_is_said_and_the_button_becomes_possible() {
     assert_eq!(pressed.collect::<Vec<_>>(), ["7002"]);
 }
 
-/// Nine servers in three shards, on a stage so small that a shard is one disc.
+/// Nine servers in three shards, in a diagram so small that each shard is one disc.
 fn shards() -> Session {
     let service =
         |n| format!("  node-{n}: {{image: redis, command: redis-server --cluster-enabled yes}}\n");
@@ -123,7 +123,7 @@ fn whoever_is_cut_off_together_stands_in_one_fence() {
             session.update(Msg::Partition(PartitionMsg::Cut));
             let fences = view::of(&session).stage.walls;
             assert_eq!(fences.len(), 1);
-            // Each line begins with an M.
+            // Each subpath of the SVG path begins with `M`.
             if fences[0].path.matches('M').count() != 1 {
                 several.push((7001 + b, 7001 + a));
             }
@@ -133,7 +133,7 @@ fn whoever_is_cut_off_together_stands_in_one_fence() {
     }
 }
 
-/// Draws a line around these, and lets so many seconds pass.
+/// Draws a partition line around these servers, and runs for `seconds`.
 fn cut(session: &mut Session, around: &[ContainerIx], steps: &[PartitionMsg], seconds: u64) {
     session.update(Msg::Partition(PartitionMsg::Draw));
     session.update(Msg::Partition(PartitionMsg::Around(around.to_vec())));
@@ -224,7 +224,7 @@ fn what_is_done_again_parts_no_run() {
     assert!(!toast.says.contains("saved as run"), "{}", toast.says);
 }
 
-/// A way over the wall says that something gets through there.
+/// A packet drawn across the partition suggests that something gets through there.
 #[test]
 fn packets_cross_the_wall_once_or_not_at_all() {
     for size in [(900.0, 620.0), (390.0, 420.0), (720.0, 250.0)] {

@@ -1,4 +1,4 @@
-//! A run as a link: it comes to the same moment again, and whatever a link holds, it is read or refused.
+//! Tests sharing a run as a link: it reproduces the same state, and any link is either read or refused cleanly.
 
 use slotlab::compose::Files;
 use slotlab::say::Lang;
@@ -112,7 +112,7 @@ fn the_learners_files_and_run_outlive_what_cannot_be_opened() {
     assert_eq!(session.run.as_ref().map(|run| run.servers().len()), Some(6));
 }
 
-/// Opening `text` fails with `expected`, and there are words for it in both languages.
+/// Checks that opening `text` fails with `expected`, and that the error has a message in both languages.
 fn check(text: &str, expected: &RecordingError) {
     let found = Recording::read(text).expect_err("it must not be read");
     assert_eq!(&found, expected, "{}", text.get(..80).unwrap_or(text));
@@ -164,7 +164,7 @@ fn json_that_is_no_recording_is_told() {
     assert!(matches!(found, Err(RecordingError::NotARecording(_))), "{found:?}");
 }
 
-/// A link to any bytes, as only a stranger makes it.
+/// A link that contains arbitrary bytes, which the page itself would never create.
 fn link_of(bytes: &[u8]) -> String {
     use base64::Engine;
     let packed = miniz_oxide::deflate::compress_to_vec_zlib(bytes, 6);
@@ -315,7 +315,7 @@ fn a_recording_that_was_changed_is_played_or_refused() {
     assert!(10 < played, "most of them can be played: {played}");
 }
 
-/// A project of somebody's own.
+/// A user's own project.
 fn own_files() -> Files {
     let text = "services:\n  a: {image: \"redis:7.0\", command: redis-server --port 7777}\n";
     Files::new().with("docker-compose.yml", text).with("notes/why.txt", "한국어도")

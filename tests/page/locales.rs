@@ -1,4 +1,4 @@
-//! The sentences: each exists in both languages, each is used, each fact has one.
+//! Tests the locale files: every message exists in both languages and is used, and every fact has one.
 
 use slotlab::internal::diagnostic::DiagnosticCode;
 use slotlab::say::{self, Lang, ids};
@@ -172,8 +172,7 @@ fn a_sentence_names_nodes_as_people_do() {
     );
 }
 
-/// The variants of an enum of `shapes::fact` or of a field's, read from its source: there is no list to
-/// forget.
+/// The variant names of a fact enum or of one of its reasons, read from the source so that no list can go out of date.
 fn variants(name: &str) -> Vec<String> {
     let source = [
         "crates/common/src/shapes/fact.rs",
@@ -203,7 +202,7 @@ fn kebab(camel: &str) -> String {
     out
 }
 
-/// All files under `folder` whose names end so, one after the other.
+/// The concatenated contents of all files under `folder` with this extension.
 fn texts(folder: &Path, ext: &str) -> String {
     let mut text = String::new();
     for entry in fs::read_dir(folder).expect("src").flatten() {

@@ -1,6 +1,6 @@
-//! What a learner does and is shown, without a browser: `cargo test --test page -- undo::`.
+//! Tests of the page's behaviour without a browser. Run one module with `cargo test --test page -- undo::`.
 //!
-//! One program for all of it: each would compile the view's types once more.
+//! They are one test binary, because each further one would compile the view's types again.
 
 #[path = "../support/browser.rs"]
 mod browser;

@@ -44,7 +44,7 @@ pub(crate) fn press(tab: &mut Tab, button: impl Fn(NodesPanelView) -> Button) {
     tab.dispatch(button.message.expect(&button.reason));
 }
 
-/// Returns the milliseconds of frames that it took.
+/// Runs frames until `holds` is true, and returns the milliseconds that they took.
 #[track_caller]
 pub(crate) fn until(tab: &mut Tab, holds: impl Fn(&mut Tab) -> bool) -> u64 {
     for frame in 0..1_000 {
@@ -88,7 +88,7 @@ pub(crate) fn follows(tab: &Tab, replica: &str, master: &str) -> bool {
     node(tab, replica).cluster().my_master() == Some(node(tab, master).cluster().myself())
 }
 
-/// No slot is open, and so many keys are on the owners of their slots.
+/// Checks that no slot is open, and that the slots' owners hold `keys` keys in total.
 #[track_caller]
 pub(crate) fn assert_whole(tab: &Tab, keys: usize) {
     let mut found = 0;

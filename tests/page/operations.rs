@@ -257,7 +257,8 @@ fn move_by_hand(tab: &mut Tab, from: &str, commands: &[&str]) {
     tab.skip(3_000);
 }
 
-/// The diagnosis outranks its card while keys are left behind or a node is frozen.
+/// The migration's view, read directly, because the diagnosis replaces its card while keys are left behind or a node is
+/// frozen.
 fn migration(tab: &Tab) -> MigrationView {
     slotlab::internal::page::migration(&tab.session).expect("slots have moved")
 }

@@ -1,4 +1,4 @@
-//! `redis-cli --cluster` in the page's console: typed as in a shell, its questions answered there.
+//! Tests running `redis-cli --cluster` in the page's console, including answering its prompts.
 
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::{ConsoleTab, Page};
@@ -21,7 +21,7 @@ fn type_line(session: &mut Session, line: &str) {
     session.update(Msg::Submit);
 }
 
-/// The last lines of the console, each behind its prompt.
+/// The last `count` lines of the console, each with its prompt.
 fn last(session: &Session, count: usize) -> Vec<String> {
     let lines = view::of(session).console.lines;
     let shown = lines.iter().map(|line| format!("{}{}", line.prompt, line.text()));

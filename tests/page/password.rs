@@ -1,4 +1,4 @@
-//! A project as it is at work: a password, and servers that tell clients their names.
+//! Tests the console with a production-like project, which has a password and servers that announce hostnames.
 
 use crate::shell::{at_30_s, pass, say, shown};
 use slotlab::compose::Files;
@@ -12,7 +12,7 @@ fn project(file: &str) -> Session {
     at_30_s(Workbench::new(Files::new().with("docker-compose.yml", file)))
 }
 
-/// The last line of the answer.
+/// Types a line and returns the last line of its output.
 fn ask(session: &mut Session, line: &str) -> String {
     say(session, line);
     pass(session, 500);

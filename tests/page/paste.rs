@@ -1,4 +1,4 @@
-//! A cluster that is pasted into the page: what is said of it at once, and the lab that it becomes.
+//! Tests pasting cluster output into the page: the immediate feedback, and the lab that it becomes.
 
 use slotlab::compose::Files;
 use slotlab::compose::hosts::{self, Placement};
@@ -80,7 +80,7 @@ fn a_cluster_is_offered_wherever_it_is_pasted_or_dropped() {
     }
 }
 
-/// Replicas stand first, so they start before their masters; one more has failed.
+/// A listing with the replicas first, so that they start before their masters, and one more node that has failed.
 fn production(masters: usize) -> String {
     let line =
         |nth: usize, role: String| format!("{nth:040x} 10.1.0.{}:6379@16379 {role}\n", nth + 4);

@@ -1,4 +1,5 @@
-//! Assignments with points: what partial work earns on the student's page and in the gradebook, and whose work counts.
+//! Tests assignments with points: the score of partial work on the student's page and in the gradebook, and which work
+//! counts.
 
 use crate::browser::lessons;
 use crate::course::Tab;

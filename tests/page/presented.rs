@@ -1,4 +1,4 @@
-//! Lessons on the wall, in front of a class: one key leads through them, and nothing is told before it is shown.
+//! Tests presenting lessons to a class: one key advances through them, and no answer is revealed before it is shown.
 
 mod classes;
 
@@ -15,7 +15,7 @@ fn all() -> Vec<Lesson> {
     bundle(&lessons("en")).map(|(id, text)| read(id, text).expect("a lesson")).collect()
 }
 
-/// A page whose teacher chose this lesson and put it on the wall.
+/// A page on which the teacher is presenting this lesson.
 fn presented(id: &str) -> (Browser, Session) {
     let mut browser = Browser::new();
     let mut session = browser.load();
@@ -37,7 +37,7 @@ fn stage(session: &Session) -> PartPhase {
     session.class.at.as_ref().expect("a lesson is open").stage
 }
 
-/// Presses the remote control's button and lets the class look for a second.
+/// Presses the presentation remote's forward or back button, and waits a second.
 fn turn(browser: &mut Browser, session: &mut Session, forward: bool) {
     let msg = present::turn(session, forward).expect("it does something");
     browser.send(session, msg);
@@ -107,7 +107,7 @@ fn hands_stand_beside_what_happened_and_stay_for_who_goes_back() {
     let shown = choices(&session);
     assert_eq!(shown.iter().filter(|choice| choice.happened == Some(true)).count(), 1);
     assert_eq!(shown.iter().map(|choice| choice.hands).take(2).collect::<Vec<_>>(), [12, 7]);
-    // It is over: nobody's hand counts any more.
+    // The vote is closed, so further counts are ignored.
     browser.send(&mut session, Msg::Class(ClassMsg::Hands(0, 30)));
     assert_eq!(choices(&session), shown);
 

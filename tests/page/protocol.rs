@@ -1,4 +1,4 @@
-//! Page and engine as two programs: everything here crosses as bytes, as it does in a browser.
+//! Tests the protocol between the page and the engine, with every message serialized as it is in a browser.
 
 use slotlab::backstage::{Backstage, Gauges};
 use slotlab::protocol::internal::{Message, Navigation};
@@ -60,7 +60,7 @@ fn the_page_has_the_view_of_the_session_after_every_act() {
         (0..40).for_each(|_| follow(&mut seen, tell(&mut engine, &Down::Msg(FRAME))));
         follow(&mut seen, tell(&mut engine, &down));
         let truth = view::of(engine.session());
-        // What words have to avoid stays with the engine.
+        // The areas that labels must avoid are not sent to the page.
         seen.taken = truth.taken.clone();
         assert_eq!(seen, truth, "after {down:?}");
     }
@@ -116,7 +116,7 @@ fn a_page_that_is_left_without_a_word_has_kept_the_last_act() {
     );
 }
 
-/// The wall stands still here, so there is never time for a whole farewell but after an act.
+/// The wall clock is stopped here, so the full state to save on leaving is computed only after an action.
 #[test]
 fn whenever_the_page_is_left_a_reload_shows_the_same_clock() {
     let (mut engine, _) = start(BrowserState::default());

@@ -1,4 +1,5 @@
-//! The files in `tests/released/b53bc98d` show what their README says.
+//! Tests that the files saved by an earlier release, in `tests/released/b53bc98d`, still open as their README
+//! describes.
 
 use crate::browser::Browser;
 use crate::classroom::{does, stage};
@@ -118,7 +119,7 @@ fn the_assignment_has_its_three_exercises() {
     assert_eq!(name(&Handout::File(read("own-exercise.md"))), names[2]);
 }
 
-/// The wording of the notes in the last column may change, but not who has one.
+/// Each CSV row without its note, and whether it has one. The wording of notes may change, but not who has one.
 pub(crate) fn scores(csv: &str) -> Vec<(&str, bool)> {
     let rows = csv.trim_start_matches('\u{feff}').lines();
     let rows = rows.map(|row| row.rsplit_once("\",\"").expect("columns"));

@@ -1,4 +1,4 @@
-//! A reload in a class loses nothing: no learner's work, no teacher's exercise, no marks.
+//! Tests that a reload during a class loses no student's work, teacher's exercise or grade.
 
 use crate::browser::Browser;
 use crate::classroom::{BACK, does, grade, hand_in, stage, student};

@@ -1,4 +1,4 @@
-//! Replay with one change.
+//! Tests replaying a run with one thing changed, such as a client option or the node timeout.
 
 use crate::tab::{Tab, assert_has};
 use slotlab::protocol::msg::application::{ApplicationMsg, ReplayMsg};

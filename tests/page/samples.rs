@@ -20,7 +20,7 @@ use slotlab::view;
 use std::fs;
 use std::path::PathBuf;
 
-/// Its fingerprint is not the one that its actions lead to, so it must open and say that it differs.
+/// A sample whose fingerprint does not match its actions. It must open and report the mismatch.
 const WITH_A_WRONG_RESULT: &str = "recording-3.json";
 
 const C3AE1202_TESTS: [&str; 3] = [
@@ -49,7 +49,7 @@ fn check_run(name: &str, text: &str) {
     assert_eq!(session.guest.expect(name).same, has_fingerprint.then_some(is_same), "{name}");
 }
 
-/// Whether it is within the limits of grading is another question.
+/// Checks that a hand-in parses, whether or not it is within the grading limits.
 fn check_hand_in(name: &str, text: &str) {
     let (_, packed) = text.split_once("handin=").expect(name);
     let hand: HandIn = serde_json::from_slice(&unpack(packed).expect(name)).expect(name);

@@ -1,4 +1,4 @@
-//! The console as a conversation: lines that are typed, and what is shown.
+//! Tests the console by typing lines and checking what it shows.
 
 use slotlab::compose::Files;
 use slotlab::session::console::PromptKey;
@@ -8,7 +8,7 @@ use slotlab::session::{Msg, Session};
 use slotlab::sim::{Action, Group};
 use slotlab::view;
 
-/// The tutorial's cluster, a while after it was made; time stands still.
+/// The tutorial's cluster some time after its creation, paused.
 fn tutorial() -> Session {
     at_30_s(Workbench::tutorial())
 }
@@ -22,7 +22,7 @@ pub(crate) fn at_30_s(bench: Workbench) -> Session {
     session
 }
 
-/// Three servers in a network of their own, of which nobody makes a cluster.
+/// Three servers on their own network that have not been joined into a cluster.
 fn three_alone() -> Session {
     let servers: String = (1..=3)
         .map(|n| {
@@ -38,7 +38,7 @@ pub(crate) fn shown(session: &Session) -> Vec<String> {
     lines.iter().map(|line| format!("{}{}", line.prompt, line.text())).collect()
 }
 
-/// Types a line; what the console shows more than before.
+/// Types a line and returns the new console lines.
 pub(crate) fn say(session: &mut Session, line: &str) -> Vec<String> {
     let before = shown(session).len();
     session.update(Msg::Input(line.to_owned()));

@@ -1,4 +1,4 @@
-//! Links that name a built-in lab by revision: they are short, and they open for good.
+//! Tests links that name a built-in lab by its revision: they must be short, and must keep opening in later versions.
 
 use crate::browser::Browser;
 use slotlab::compose::{self, labs::LABS};
@@ -19,7 +19,7 @@ use std::fs;
 
 const FOLDER: &str = "crates/client-tools/src/recording/revisions";
 const PAGE: &str = "https://example.github.io/slotlab/v0.2/";
-/// Of a link without the page's address.
+/// The maximum length of a link, without the page's address.
 const MAX_LENGTH: usize = 600;
 
 /// Every revision ever published, with the checksum of its file. Lines are only added.

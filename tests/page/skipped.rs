@@ -1,4 +1,4 @@
-//! An exercise that was passed over does not look solved, and there is a way back to it.
+//! Tests that a skipped exercise does not look solved, and that the learner can return to it.
 
 use crate::browser::Browser;
 use crate::classroom::{does, stage, student};
@@ -89,7 +89,7 @@ fn a_learners_skipped_part_has_no_tick_until_it_is_solved() {
     browser.send(&mut session, Msg::Nudge(20_000_000));
     let on = view::of(&session).class.and_then(|class| class.main).expect("it is solved");
     assert_eq!(on.label, "All lessons", "nothing is gone through twice");
-    // Who looks into it again and passes on has still solved it.
+    // Revisiting a solved part and moving on leaves it solved.
     for step in
         [ClassMsg::Part(0), ClassMsg::Part(1), ClassMsg::Next, ClassMsg::Part(0), ClassMsg::Part(2)]
     {

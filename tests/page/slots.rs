@@ -1,4 +1,4 @@
-//! Slots that a learner takes from the ring and gives to another master.
+//! Tests dragging slots from the ring to another master.
 
 use slotlab::compose::labs;
 use slotlab::internal::page;
@@ -22,7 +22,7 @@ fn pass(session: &mut Session, seconds: u64) {
     }
 }
 
-/// A whole cluster of six.
+/// A formed cluster of six nodes.
 fn lab() -> Session {
     let files = labs::find("tutorial-6").expect("there is such a lab").files();
     let mut session = Session::new(Workbench::new(files), Page::default());

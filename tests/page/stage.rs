@@ -1,4 +1,4 @@
-//! The stage follows what happens in a run: places, hues, walls, words.
+//! Tests that the cluster diagram (the stage) follows a run: node positions, colours, partitions and labels.
 
 use slotlab::compose::Files;
 use slotlab::session::class::ClassMsg;
@@ -20,14 +20,14 @@ fn seek(session: &mut Session, seconds: u64) {
     session.update(Msg::Seek(start.plus_micros(seconds * 1_000_000)));
 }
 
-/// The tutorial's cluster, whole and copied.
+/// The tutorial's cluster, formed and synchronized.
 fn tutorial() -> Session {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     seek(&mut session, 15);
     session
 }
 
-/// Six servers that nobody has made a cluster of.
+/// Six servers that have not been joined into a cluster.
 fn six_servers() -> Session {
     let servers: String = (1..=6)
         .map(|n| {
@@ -242,7 +242,7 @@ fn two_behind_one_line_still_reach_each_other() {
 #[test]
 fn a_key_stays_on_the_ring_when_all_who_had_it_are_down() {
     let mut session = tutorial();
-    // 7002 has its slot: the command was sent on.
+    // The key's slot is on 7002, so the command is redirected.
     session.update(Msg::Say("set user:1 old".into()));
     seek(&mut session, 17);
     for (node, until) in [(1, 35), (4, 40)] {
@@ -272,7 +272,7 @@ fn the_first_steps_are_there_only_while_they_are_true() {
     assert!(!says(&view.stage, "score"), "a refused write is not on the ring");
 }
 
-/// The page may not have been drawn anew between two keys: what a key means is decided when it comes.
+/// The page may not be redrawn between two key presses, so a key's meaning must be decided when it arrives.
 #[test]
 fn while_a_line_is_drawn_a_node_goes_behind_it_and_enter_finishes() {
     let mut session = tutorial();

@@ -1,4 +1,4 @@
-//! A lesson's step on the one screen: its options, its current event, and what it must not give away.
+//! Tests a lesson's step on the main screen: its options, its current event, and the answers that it must not reveal.
 
 use crate::card::{card, press};
 use crate::lesson_controls::{UNSOLVED, enter};

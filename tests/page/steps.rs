@@ -1,4 +1,5 @@
-//! The ready labs as a learner goes through them: each says what is on the screen, and its steps tick themselves.
+//! Tests the guided steps of the built-in labs: each lab describes what is on the screen, and its steps are ticked off
+//! automatically.
 
 use crate::browser::Browser;
 use slotlab::compose::labs::LABS;
@@ -38,7 +39,7 @@ fn server(session: &Session, name: &str) -> ContainerIx {
     *run.servers().iter().find(|&&ix| run.name_of(ix) == name).expect("it is in the lab")
 }
 
-/// Presses the button of the step that is next; its title and the button's words.
+/// Presses the current step's button, and returns the step's title and the button's label.
 fn press(session: &mut Session) -> (String, String) {
     let next = steps(session).steps.into_iter().find(|step| step.stands == StepStatus::Current);
     let next = next.expect("there is a next step");

@@ -1,4 +1,5 @@
-//! What stands beside the stage during and after a failure: true, about the last one, and with a way on.
+//! Tests the narration beside the diagram during and after a failure: it must be true, describe the latest failure, and
+//! offer a next step.
 
 mod claims;
 mod outage;
@@ -13,7 +14,7 @@ use slotlab::view;
 use slotlab::view::part::StoryPart;
 use slotlab::view::story_card::StoryCard;
 
-/// The tutorial's cluster, whole and copied.
+/// The tutorial's cluster, formed and synchronized.
 fn tutorial() -> Session {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     let start = session.run.as_ref().expect("it runs").start();

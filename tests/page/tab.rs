@@ -1,4 +1,4 @@
-//! One open page, for the tests of the topics and views.
+//! `Tab`, the test helper that represents one open page in a simulated browser.
 
 use crate::browser::Browser;
 use slotlab::internal::page;
@@ -54,14 +54,14 @@ impl Tab {
     pub(crate) fn navigate(&mut self, msg: NavigationMsg) {
         self.send(Msg::Navigate(msg));
     }
-    /// Plays for so many seconds of wall time.
+    /// Plays for `seconds` of wall clock time.
     pub(crate) fn play(&mut self, seconds: u64) {
         if !self.view().transport.playing {
             self.send(Msg::TogglePlay);
         }
         self.browser.wait(&mut self.session, seconds);
     }
-    /// Goes forward by so many milliseconds of simulated time.
+    /// Seeks forward by `millis` of simulated time.
     pub(crate) fn skip(&mut self, millis: u64) {
         self.send(Msg::Seek(self.world().now().plus_micros(millis * 1000)));
     }

@@ -1,8 +1,8 @@
-//! The console as a reader of a tutorial uses it. Each file in `terminal/` has steps, and below each what it shows.
+//! Replays the console transcripts in `terminal/`, each a list of steps with their expected output.
 //!
-//! Steps: `@lab NAME`, `@upload FOLDER`, `@file PATH` and `@paste` (each followed by lines that begin with `|`),
-//! `@type LINE`, `@wait SECONDS`, `@interrupt`, `@reopen`. `REWRITE=1` writes down what is shown, which is then to be
-//! read line by line. `TRANSCRIPTS=FOLDER` plays other files.
+//! The steps are `@lab NAME`, `@upload FOLDER`, `@file PATH` and `@paste` (each followed by lines that begin with `|`),
+//! `@type LINE`, `@wait SECONDS`, `@interrupt` and `@reopen`. `REWRITE=1` records the current output, which must then
+//! be reviewed line by line. `TRANSCRIPTS=FOLDER` replays other files.
 
 use crate::tab::Tab;
 use slotlab::protocol::msg::console::PromptKey;
@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 const ROOT: &str = env!("CARGO_MANIFEST_DIR");
-/// How many seconds a command may keep the keyboard before the next step is taken.
+/// How many seconds a command may run before the next step is taken.
 const TIMEOUT: u64 = 40;
 
 fn entries(folder: &Path) -> Vec<PathBuf> {
@@ -42,7 +42,7 @@ fn screen(tab: &Tab) -> Vec<String> {
         .collect()
 }
 
-/// Lets time pass until nothing has the keyboard and the screen stays as it is.
+/// Runs until no command is running and the screen stops changing.
 fn finish(tab: &mut Tab) {
     for _ in 0..TIMEOUT {
         let before = screen(tab);
@@ -100,7 +100,7 @@ fn take(mut tab: Tab, step: &str, text: &str) -> (Tab, Vec<String>) {
     (tab, shown)
 }
 
-/// The file as it is after its steps were taken.
+/// Runs a transcript's steps, and returns it with their current output.
 fn play(transcript: &str) -> String {
     let (mut tab, mut played) = (Tab::new(), String::new());
     let mut lines = transcript.lines().peekable();

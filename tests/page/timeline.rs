@@ -1,4 +1,4 @@
-//! The timeline row, the chapters, and what stands beside the stage while a failure is told and afterwards.
+//! Tests the timeline, the narration's chapters, and the card beside the diagram during and after a failure.
 
 use slotlab::session::effect::Effect;
 use slotlab::session::lab::Workbench;

@@ -1,4 +1,4 @@
-//! A run as text: what somebody reads who finds it in an issue.
+//! Tests exporting a run as a readable text transcript, such as one pasted into a bug report.
 
 use slotlab::compose::Files;
 use slotlab::say::Lang;
@@ -33,13 +33,13 @@ fn what_was_typed_and_answered_is_told_with_what_came_of_it() {
     pass(&mut session, 10_000);
     let run = session.run.as_ref().expect("it runs");
     let told = transcript(Lang::En, run);
-    // `REWRITE=1` writes it down; each line of it is then to be read.
+    // `REWRITE=1` records the current text, which must then be reviewed line by line.
     if std::env::var_os("REWRITE").is_some() {
         std::fs::write(EXPECTED_FILE, &told).expect("it can be written");
     }
     assert_eq!(told, std::fs::read_to_string(EXPECTED_FILE).expect("it is there"));
 
-    // Whoever opens the recording reads the same.
+    // Replaying the recording gives the same transcript.
     let mut replay = Replay::new(session.recording().expect("it runs"));
     let again = loop {
         if let Some(run) = replay.play().expect("it can be played") {

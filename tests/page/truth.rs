@@ -1,4 +1,5 @@
-//! The state at the top says what clients get, and follows nothing else.
+//! Tests that the status in the page's header shows exactly what clients experience, and that no text on the screen
+//! contradicts another.
 
 use slotlab::compose::Files;
 use slotlab::say::Lang;
@@ -13,7 +14,7 @@ use slotlab::view;
 use slotlab::words::{Rng, Seed};
 use std::collections::BTreeSet;
 
-/// The tutorial's six servers, so many seconds after `docker compose up`.
+/// The tutorial's six servers, `seconds` after `docker compose up`.
 fn tutorial(seconds: u64) -> Session {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     session.update(Msg::TogglePlay);
@@ -92,8 +93,8 @@ const CONTRADICTIONS: [(&str, &str); 16] = [
     ("Cluster ok", "slots are not served"),
 ];
 
-/// What one reads at once: the state, the text beside the stage, the caption, the words beside nodes; and
-/// the state with the whole of each story.
+/// The texts that are visible together: the status with the narration, caption and node labels, and the status with
+/// each complete story.
 fn screens(session: &Session) -> Vec<String> {
     let view = view::of(session);
     let state = format!("{}, {}", view.top.state, view.top.detail);
@@ -139,7 +140,7 @@ fn whatever_fails_no_two_sentences_on_the_screen_deny_each_other() {
                 rule(Verdict::Lossy(600), true),
                 Action::Heal,
             ];
-            // What is not possible now changes nothing.
+            // An action that is impossible now is ignored.
             if step % 4 == 0 {
                 session.update(Msg::Act(faults[rng.below(8) as usize].clone()));
             }
@@ -209,7 +210,7 @@ fn a_failure_is_played_and_told_with_any_timer_as_long_as_redis_allows() {
         "min-replicas-max-lag",
         "timeout",
     ];
-    // Where only the replica has it, the others agree on the failure.
+    // If only the replica has these extreme timer values, the other nodes still agree on the failure.
     for ports in [&["7004"][..], &["7002", "7003", "7004"]] {
         let mut session = tutorial(20);
         for port in ports {

@@ -1,4 +1,4 @@
-//! Undo and redo: whatever a person does can be taken back, and done again.
+//! Tests that every action can be undone and redone.
 
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::{ConsoleTab, Page};
@@ -188,8 +188,8 @@ fn who_acts_while_time_stands_still_is_told_so_and_can_play() {
     assert!(session.playback.playing);
 }
 
-/// What was undone before somebody goes into the past becomes a run there: it must not take the number of the one
-/// that was told to be kept.
+/// Undone actions become a branch when the user acts in the past. That branch must not take the number already
+/// announced for the kept run.
 #[test]
 fn a_run_keeps_the_number_that_it_was_told_by() {
     let (mut session, first) = lab();

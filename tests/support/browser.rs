@@ -1,4 +1,4 @@
-//! A browser as the session sees it: what it keeps, and the steps of its history.
+//! A fake browser for page tests. It carries out a session's effects on its storage, history and downloads.
 
 #![allow(dead_code, reason = "each test uses a part of it")]
 
@@ -11,12 +11,12 @@ use slotlab::session::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab::session::{Msg, Session};
 use std::collections::BTreeMap;
 
-/// What a browser keeps, and nothing else of it.
+/// The state that a browser keeps between page loads.
 #[derive(Default)]
 pub(crate) struct Browser {
     pub(crate) always: BTreeMap<String, String>,
     pub(crate) noted: BTreeMap<String, String>,
-    /// The labs of its history's steps.
+    /// The lab ID of each history entry.
     pub(crate) steps: Vec<u64>,
     /// The storage quota in bytes; `None` if storage is unavailable.
     pub(crate) quota: Option<usize>,
@@ -27,7 +27,7 @@ pub(crate) struct Browser {
 }
 
 impl Browser {
-    /// One in which the learner chose real time.
+    /// A browser with storage, in which the learner chose real-time speed.
     pub(crate) fn new() -> Browser {
         let mut browser = Browser { quota: Some(5_000_000), ..Browser::default() };
         browser.always.insert("speed".into(), PlaybackSpeed::Fixed(REAL_TIME).to_stored());
@@ -65,13 +65,13 @@ impl Browser {
         session.update(msg);
         self.serve(session);
     }
-    /// So many seconds of wall time.
+    /// Runs frames for `seconds` of wall clock time.
     pub(crate) fn wait(&mut self, session: &mut Session, seconds: u64) {
         for _ in 0..seconds * 20 {
             self.send(session, Msg::Frame { elapsed: 50_000 });
         }
     }
-    /// Until a run that is played again is there.
+    /// Runs frames until a run that is being replayed has opened.
     pub(crate) fn settle(&mut self, session: &mut Session) {
         while session.is_opening() {
             self.send(session, Msg::Frame { elapsed: 0 });

@@ -1,15 +1,15 @@
-//! Running `redis-cli` against a cluster, of paper or of the engine, and keeping what it showed.
+//! Runs the simulated `redis-cli` against a scripted cluster or the engine, and captures its output.
 
 use slotlab_engine::cli::{CliAnswer, CliEnv, CliStep, Output, OutputStream, Request, StepOutcome};
 use slotlab_engine::manager::Process;
 use slotlab_engine::shapes::Profile;
 use slotlab_engine::words::Time;
 
-/// Whatever can carry out what a program asks of the network and of time.
+/// A backend that carries out redis-cli's network and timer requests.
 pub(crate) trait Cluster {
-    /// The time there.
+    /// The backend's current time.
     fn now(&self) -> Time;
-    /// Carries out a request; never one for input.
+    /// Carries out a request. Requests for standard input never reach it.
     fn answer(&mut self, request: &Request) -> CliAnswer;
 }
 
@@ -36,8 +36,8 @@ pub(crate) fn drive(
     drive_until(Profile::Redis70, argv, env, cluster, &[stdin.to_vec()], None)
 }
 
-/// As [`drive`], in any version and with input in chunks, as it is written by and by. The program is killed once its
-/// standard output has `most` bytes.
+/// Like [`drive`], for any version and with input that arrives in chunks. The program is killed once its standard
+/// output has `most` bytes.
 pub(crate) fn drive_until(
     profile: Profile,
     argv: &[String],
@@ -70,7 +70,7 @@ pub(crate) fn drive_until(
             }
             StepOutcome::Ask(Request::ReadBytes { most }) => {
                 let bytes = take(&mut input, most);
-                // A terminal hands over a line, and shows all of it.
+                // A terminal delivers a whole line and echoes it.
                 transcript.echo(env, "", bytes.map(<[u8]>::trim_ascii_end));
                 CliAnswer::Line(bytes.map(|bytes| bytes.to_vec().into()))
             }

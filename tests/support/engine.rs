@@ -1,4 +1,4 @@
-//! The real engine under a recorded command: a world of servers on one machine's loopback.
+//! Runs simulated servers on loopback addresses, as a backend for replaying recorded redis-cli commands.
 
 use super::drive::Cluster;
 use slotlab_engine::cli::{CliAnswer, LinkId, Request};
@@ -13,7 +13,7 @@ use std::net::{IpAddr, Ipv4Addr};
 /// How long the servers run before anything happens.
 const BOOT: Millis = Millis::from_s(4);
 
-/// A server to be started.
+/// The description of a server to start.
 #[derive(Clone, Debug)]
 pub(crate) struct ServerSpec {
     /// Its address, such as `127.0.0.1:7001`.
@@ -24,7 +24,7 @@ pub(crate) struct ServerSpec {
     pub(crate) config: Config,
 }
 
-/// What all servers of the recordings were started with.
+/// The configuration of all recorded servers.
 pub(crate) fn recorded_config() -> Config {
     Config {
         cluster_enabled: true,
@@ -82,7 +82,7 @@ impl Engine {
     pub(crate) fn wait(&mut self, span: Millis) {
         self.world.run_until(self.world.now() + span, &mut ());
     }
-    /// Lets time pass until then.
+    /// Runs the simulation until `at`.
     pub(crate) fn wait_until(&mut self, at: Time) {
         self.world.run_until(at, &mut ());
     }

@@ -7,7 +7,7 @@ use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Entry, Group, Place, World};
 use slotlab::words::{Millis, Seed};
 
-/// A run of a ready lab in which a good deal is done.
+/// The exported files of a run of a built-in lab with several kinds of actions.
 pub(crate) fn run() -> Vec<(String, String)> {
     let files = labs::find("three-hosts").expect("a lab").files();
     let spec = compose::read(&files).spec.expect("it runs");

@@ -1,4 +1,4 @@
-//! The folder of recordings: JSON files, plain or compressed.
+//! Reads a folder of recordings, which are plain or gzipped JSON files.
 
 use flate2::read::GzDecoder;
 use serde_json::Value;
@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 pub(crate) struct Folder(PathBuf);
 
 impl Folder {
-    /// The one named in `SLOTLAB_ORACLE`, or ours.
+    /// The folder in `SLOTLAB_ORACLE`, or else `tests/oracle`.
     pub(crate) fn oracle() -> Folder {
         Folder(
             std::env::var_os("SLOTLAB_ORACLE").map_or_else(super::recordings::path, PathBuf::from),

@@ -1,4 +1,4 @@
-//! What test programs of every crate need: the repository's folder, and status lines for `cargo xtask test`.
+//! Helpers for the tests of every crate: the repository's root, and status lines for `cargo xtask test`.
 
 use std::io::{Write, stdout};
 use std::path::Path;

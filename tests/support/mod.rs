@@ -1,4 +1,5 @@
-//! What several tests share: clusters to run `redis-cli` against, and how transcripts are compared.
+//! Helpers shared by several test targets, such as clusters to run `redis-cli` against and the comparison of
+//! transcripts.
 
 #![allow(dead_code, reason = "each test uses a part of it")]
 

@@ -1,4 +1,4 @@
-//! What a test needs of the machine, and how it is skipped without it.
+//! Declares what a test requires of the machine, and skips the test if that is missing.
 //!
 //! A test begins with `if skipped(&[Need::Cli]) { return; }`. libtest counts it as passed, so it prints
 //! `SKIPPED <test>: <what is missing>; <command that enables it>` for `cargo xtask test` to count. With `CI=true`
@@ -12,7 +12,7 @@ use std::env::{self, consts::OS};
 use std::net::TcpListener;
 use std::process::Command;
 
-/// Something that a machine may lack.
+/// A requirement that a machine may not meet.
 #[derive(Clone, Copy)]
 pub(crate) enum Need {
     /// `redis-cli` or `valkey-cli`, 7.0 or later.
@@ -23,9 +23,9 @@ pub(crate) enum Need {
     Server,
     /// A server exactly as it is simulated: that patch release, on Linux, with jemalloc. Replies show all three.
     ExactServer,
-    /// The same, of Redis: for behaviour that Valkey has changed and its profile has not.
+    /// Like `ExactServer`, but Redis only: for behaviour that Valkey has changed and its simulated profile has not.
     ExactRedis,
-    /// The same, of Redis 7.0: for behaviour that is simulated as in 7.0 whatever the profile.
+    /// Like `ExactServer`, but Redis 7.0 only: for behaviour that is simulated as in 7.0 in every profile.
     Redis70,
     /// 127.0.0.2 to 127.0.0.254, which macOS does not configure.
     LoopbackAddresses,
@@ -174,7 +174,7 @@ fn install(names: [&str; 3]) -> String {
     format!("{} install {}", for_os(OS, ["sudo apt-get", "brew", "winget"]), for_os(OS, names))
 }
 
-/// A system's own packages offer no choice of release.
+/// The command that installs a server. A system's own packages offer no choice of release.
 fn install_server(os: &str, profile: Profile) -> String {
     match (os, profile) {
         ("windows", _) => WSL.into(),

@@ -1,4 +1,4 @@
-//! What a program needs that runs as wasm in Node: a way to print, and words.
+//! Sets up a test or benchmark that runs as wasm under Node.js: printing, panic messages and localized text.
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -8,7 +8,7 @@ extern "C" {
     pub(crate) fn print(line: &str);
 }
 
-/// The first thing in `main`.
+/// Installs the panic hook and the built-in locale texts. Call it first in `main`.
 pub(crate) fn begin() {
     std::panic::set_hook(Box::new(|panic| print(&panic.to_string())));
     slotlab::say::fetch_with(slotlab::say::built_in);

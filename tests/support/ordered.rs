@@ -1,8 +1,7 @@
-//! The engine with the orders of somebody's hash tables.
+//! Wraps the engine so that it lists nodes and keys in the order that a real server did.
 //!
-//! A real server names nodes and keys in the order of hash tables that are seeded at random, and
-//! `redis-cli --cluster` goes by it. Where the order is known, ours answers in it, so that transcripts can
-//! be compared to the letter.
+//! A real server lists them in the order of randomly seeded hash tables, and `redis-cli --cluster` follows that order.
+//! Imposing the known order lets transcripts be compared exactly.
 
 use super::drive::Cluster;
 use super::engine::Engine;
@@ -11,12 +10,12 @@ use slotlab_engine::shapes::Topology;
 use slotlab_engine::words::{NodeId, Reply, Time};
 use std::collections::BTreeMap;
 
-/// In which order servers name things.
+/// The orders in which real servers listed nodes and keys.
 #[derive(Debug, Default)]
 pub(crate) struct Orders {
-    /// All nodes, as a node names them in CLUSTER NODES.
+    /// For each node, the order of the nodes in its `CLUSTER NODES`.
     nodes: BTreeMap<NodeId, Vec<NodeId>>,
-    /// Keys, as SCAN names them.
+    /// The order of the keys in `SCAN`.
     keys: Vec<String>,
 }
 
@@ -25,7 +24,7 @@ impl Orders {
     pub(crate) fn of_keys(keys: Vec<String>) -> Orders {
         Orders { keys, nodes: BTreeMap::new() }
     }
-    /// The order of a node's view.
+    /// Records the order of the lines in a node's view.
     pub(crate) fn add(&mut self, view: &Topology) {
         if let Some(own) = view.myself() {
             self.nodes.insert(own.id, view.nodes.iter().map(|line| line.id).collect());
@@ -51,7 +50,7 @@ impl Orders {
     }
 }
 
-/// The engine, answering in an order.
+/// The engine, with its replies rearranged into the recorded orders.
 #[derive(Debug)]
 pub(crate) struct Ordered<'a> {
     pub(crate) engine: &'a mut Engine,

@@ -1,8 +1,8 @@
-//! A cluster of paper: it answers what `--cluster create` asks, at once and without time.
+//! A scripted stand-in for a cluster, which answers the requests of `redis-cli --cluster create` instantly and without
+//! a simulation.
 //!
-//! Every node knows at once what every other of its component knows, and of two owners of a slot the
-//! one with the higher epoch keeps it. Enough for plans, errors and transcripts; how real nodes get
-//! there is for the engine to show.
+//! Nodes that have met share their knowledge at once, and of two owners of a slot the one with the higher epoch keeps
+//! it. That is enough to test plans, errors and transcripts; how real nodes converge is tested with the engine.
 
 use super::drive::Cluster;
 use slotlab_engine::cli::{CliAnswer, Request};
@@ -18,14 +18,14 @@ pub(crate) enum Kind {
     Node,
     /// A server with `cluster-enabled no`.
     Standalone,
-    /// A node that wants a password first; any will do.
+    /// A node that requires a password, and accepts any.
     Locked,
 }
 
 /// One server.
 #[derive(Clone, Debug)]
 pub(crate) struct Server {
-    /// What it is.
+    /// The kind of server.
     pub(crate) kind: Kind,
     /// Its id.
     pub(crate) id: NodeId,
@@ -35,21 +35,21 @@ pub(crate) struct Server {
     pub(crate) slots: SlotSet,
     /// Its config epoch.
     pub(crate) epoch: u64,
-    /// Whom it replicates.
+    /// Its master, if it is a replica.
     pub(crate) master: Option<NodeId>,
     /// Nodes with the same number know each other.
     pub(crate) cluster: usize,
-    /// How many nodes it knows that are not here.
+    /// How many other nodes it knows that are not among the scripted servers.
     pub(crate) strangers: usize,
 }
 
 /// Servers by address.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Scripted {
-    /// `127.0.0.1:7001`
+    /// The servers by address, such as `127.0.0.1:7001`.
     pub(crate) servers: BTreeMap<String, Server>,
     links: BTreeMap<u32, String>,
-    /// Locked servers to which somebody has said a password.
+    /// The addresses of the locked servers that have received a password.
     opened: BTreeSet<String>,
     now: Time,
 }

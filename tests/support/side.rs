@@ -1,4 +1,4 @@
-//! Side by side: work for all cores, with its results in the order of what was asked.
+//! A parallel map for tests, which returns its results in input order.
 
 use std::num::NonZero;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -12,7 +12,7 @@ pub(crate) fn map<T: Sync, R: Send>(all: &[T], work: impl Fn(&T) -> R + Sync) ->
     map_on(thread::available_parallelism().map_or(2, NonZero::get), all, work)
 }
 
-/// The same on a given number of threads, for work that mostly waits.
+/// Like `map`, on a given number of threads, for work that mostly waits.
 pub(crate) fn map_on<T: Sync, R: Send>(
     threads: usize,
     all: &[T],

@@ -1,7 +1,7 @@
-//! Transcripts of `redis-cli --cluster`: what chance decides in them, and what it does not.
+//! Normalises and compares the output of `redis-cli --cluster`.
 //!
-//! Two things differ from run to run by nature: how many dots the join takes, and in which order the
-//! first node's hash table names the others in the final check. Nothing else is put aside.
+//! Only two things differ between runs and are ignored: the number of progress dots while nodes join, and the hash
+//! table order in which the first node lists the others in the final check.
 
 /// The text with the dots of the join left out and the other nodes of the check in order.
 pub(crate) fn canonical(text: &str) -> String {
@@ -20,7 +20,7 @@ pub(crate) fn canonical(text: &str) -> String {
                     _ => groups.push(line.to_owned()),
                 }
             }
-            // The first is the node that was asked, always; its line may carry the colour's reset.
+            // The first is always the queried node, and its line may begin with a colour reset.
             if let Some((_, others)) = groups.split_first_mut() {
                 others.sort();
             }

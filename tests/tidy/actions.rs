@@ -1,4 +1,5 @@
-//! Only the boundary reads the stored form of an action, in which a job can stand for something else.
+//! Checks that only a few boundary files match on the stored form of an `Action`, in which one variant can encode
+//! another kind of action.
 
 use super::{files, has_word, product, report};
 

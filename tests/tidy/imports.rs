@@ -1,11 +1,12 @@
-//! What a file names of its crate, however that is written: in braces, over several lines, or with `super`.
+//! Finds the crate paths that a source file refers to, whether they are written in braces, over several lines or with
+//! `super`, and detects import cycles.
 //!
-//! Absent: re-exports. Who takes a name from a parent depends on the parent, wherever that has it from.
+//! Re-exports are not followed: a file that imports a name from its parent depends on the parent.
 
 use super::{File, files};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What a rule says about each path that a file names, given as `node/io/Outbox`.
+/// Applies `rule` to each path that a file refers to, given as `node/io/Outbox`, and collects the violations.
 pub(super) fn each_path(
     folders: &[&str],
     rule: impl Fn(&File, &str) -> Option<String>,
@@ -69,7 +70,7 @@ pub(super) fn paths(file: &File) -> Vec<(usize, String)> {
             continue;
         }
         let mut here: Vec<&str> = module.split('/').collect();
-        // In a module that is written out in the file, as tests are, `super` is the file.
+        // Inside an inline module, such as `mod tests`, `super` is the file itself.
         let item = before.lines().rfind(|line| line.starts_with(|first: char| first != ' '));
         here.extend(item.and_then(|line| line.strip_prefix("mod ")?.strip_suffix(" {")));
         let line = 1 + before.matches('\n').count();
@@ -78,7 +79,7 @@ pub(super) fn paths(file: &File) -> Vec<(usize, String)> {
     found
 }
 
-/// Reads `a::{b, c::d}` and gives what follows it.
+/// Parses a use tree such as `a::{b, c::d}`, calls `leaf` for each path, and returns the remaining text.
 fn read_tree<'a>(text: &'a str, mut path: Vec<&'a str>, leaf: &mut dyn FnMut(String)) -> &'a str {
     let mut rest = text.trim_start();
     if rest.starts_with('{') {

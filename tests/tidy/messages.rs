@@ -1,4 +1,4 @@
-//! Only the boundary names the released form of a `Message`.
+//! Checks that only a few boundary files use `NavigationMsg`, the released form of a `Message`.
 
 use super::{files, has_word, report};
 

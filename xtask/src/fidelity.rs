@@ -1,4 +1,4 @@
-//! The fidelity report: our timelines and packets beside those of a real cluster.
+//! `cargo xtask fidelity`: compares the simulator's timelines and packets with those of a real cluster.
 
 use std::ffi::OsString;
 
@@ -6,7 +6,7 @@ use anyhow::Result;
 
 use crate::{progress, run};
 
-/// Runs `crates/fidelity/`, quick to build and optimised; the arguments are passed on.
+/// Runs `crates/fidelity/` with the given arguments, in a profile that is optimised but quick to build.
 pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {
     progress::note("The fidelity report simulates hundreds of runs; it takes minutes.");
     let cargo = ["run", "--profile", "fast", "--bin", "fidelity", "--"];

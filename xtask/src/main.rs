@@ -1,8 +1,8 @@
-//! The project's own tool: builds, serves and tests the page.
+//! `cargo xtask`, the project's task runner: builds, serves and tests the page.
 //!
-//! One module a command; each does its own set-up (`setup`) and says what it does (`say`). Nothing is
-//! installed for all users and no browser is downloaded: packages come from rustup, crates.io, npm,
-//! PyPI and conda-forge. wasm-bindgen is used as a library, so its version is always that of Cargo.lock.
+//! Each command is one module, which installs what it needs (`setup`) and prints its progress (`say`). Nothing is
+//! installed system-wide and no browser is downloaded: packages come from rustup, crates.io, npm, PyPI and conda-forge.
+//! wasm-bindgen is used as a library, so its version is always that of Cargo.lock.
 
 mod build;
 mod fidelity;

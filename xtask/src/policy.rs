@@ -1,12 +1,11 @@
-//! The one place that holds the page's Content-Security-Policy.
+//! The page's Content Security Policy: no inline script, no inline style, and nothing from another origin.
 //!
-//! The dev server sends it as a header from the first day, so that nothing can grow that a strict host
-//! would refuse: no inline script, no inline style, nothing from another origin. A published page also
-//! carries it as a meta element, for hosts on which headers cannot be set.
+//! The dev server sends it as a header, so that code which a strict host would block fails during development. A
+//! published page also has it in a `<meta>` element, for hosts on which headers cannot be set.
 
 use anyhow::{Context, Result};
 
-/// Only our own files, plus the right to compile wasm.
+/// Allows only same-origin files, and compiling wasm.
 pub(crate) const CONTENT_SECURITY_POLICY: &str = "default-src 'self'; \
     script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data:; \
     object-src 'none'; base-uri 'none'";

@@ -1,10 +1,10 @@
-//! What the person at the terminal sees: one line a step, and how long it took.
+//! Prints progress to the terminal: steps with their durations, notes and errors.
 
 use std::fmt::Display;
 use std::io::IsTerminal;
 use std::time::{Duration, Instant};
 
-/// Does one step: says what, then how long it took if it succeeded.
+/// Prints the step's name, runs `work`, and prints the duration if it succeeded.
 pub(crate) fn step<T>(
     what: impl Display,
     work: impl FnOnce() -> anyhow::Result<T>,
@@ -16,17 +16,17 @@ pub(crate) fn step<T>(
     Ok(result)
 }
 
-/// A line of news that is not a step.
+/// Prints an indented note.
 pub(crate) fn note(what: impl Display) {
     eprintln!("    {what}");
 }
 
-/// The line a person waits for.
+/// Prints the final success line.
 pub(crate) fn ready(what: impl Display) {
     eprintln!("{} {what}", paint("1;32", "==>"));
 }
 
-/// What went wrong, and what to do about it.
+/// Prints an error message.
 pub(crate) fn failed(what: impl Display) {
     eprintln!("{} {what}", paint("1;31", "error:"));
 }

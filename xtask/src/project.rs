@@ -1,4 +1,4 @@
-//! Where things are.
+//! The paths of the repository and its build outputs, and whether this is a CI run.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -25,12 +25,12 @@ fn target_of(mut cargo: Command) -> Option<PathBuf> {
     metadata["target_directory"].as_str().map(PathBuf::from)
 }
 
-/// The page as the dev server shows it.
+/// The directory that the dev server serves.
 pub(crate) fn dev_page() -> PathBuf {
     target().join("page")
 }
 
-/// The page as it is published.
+/// The directory of the published site.
 pub(crate) fn dist() -> PathBuf {
     root().join("dist")
 }

@@ -1,4 +1,4 @@
-//! Other programs: started in the top folder, with an error that says what was run.
+//! Runs external programs in the repository root, measures their CPU time, and reports failures with the command line.
 
 use std::cell::Cell;
 use std::io::{IsTerminal, Read, Write};
@@ -51,7 +51,7 @@ pub(crate) fn counting_orphans<T>(work: impl FnOnce() -> Result<T>) -> Result<T>
     work()
 }
 
-/// A program, to be run in the top folder.
+/// A command that runs `program` in the repository root.
 pub(crate) fn command(program: &str, arguments: &[&str]) -> Command {
     // On Windows, `Command` finds `node.exe` by its name but not `npm.cmd`.
     let mut command = Command::new(which(program).unwrap_or_else(|| program.into()));
@@ -74,7 +74,7 @@ fn locked<'a>(arguments: &[&'a str]) -> Vec<&'a str> {
     }
 }
 
-/// Runs it with its output on the terminal; an error unless it succeeds.
+/// Runs the command with its output on the terminal. Fails unless it exits successfully.
 pub(crate) fn check(mut command: Command) -> Result<()> {
     let status = wait(spawn(&mut command)?)?;
     require_success(&command, status)
@@ -125,7 +125,7 @@ fn file_names(program: &str, os: &str) -> Vec<String> {
     extensions.iter().map(|extension| format!("{program}{extension}")).collect()
 }
 
-/// Which of a program's streams to listen to.
+/// The output stream to capture.
 #[derive(Clone, Copy)]
 pub(crate) enum Stream {
     Stdout,
@@ -149,7 +149,7 @@ pub(crate) fn run_and_capture(mut command: Command, stream: Stream) -> Result<(b
     Ok((status.success(), strip_terminal_codes(&String::from_utf8_lossy(&heard))))
 }
 
-/// Cargo draws no bar and no colour into a pipe unless it is told that a person looks at the other end.
+/// Makes Cargo keep its colours and progress bar in a pipe, if our own output is a terminal.
 fn keep_progress(command: &mut Command) {
     if std::io::stderr().is_terminal() {
         command.env("CARGO_TERM_COLOR", "always");

@@ -24,10 +24,10 @@ const CLIENT_LIBRARIES: [(&str, Option<&str>, &str); 7] = [
     ("node-redis", Some("redis"), "6.4.0"),
 ];
 
-/// Parts of the test run ask for the same things at the same time.
+/// Serialises installations, because parts of a test run request the same packages concurrently.
 static INSTALLING: Mutex<()> = Mutex::new(());
 
-/// The standard library for wasm.
+/// Installs Rust's wasm target if it is missing.
 pub(crate) fn wasm_target() -> Result<()> {
     let _lock = INSTALLING.lock();
     if have_wasm_target() {
@@ -55,12 +55,12 @@ pub(crate) fn have_node() -> bool {
     run::which("node").is_some() && run::which("npm").is_some()
 }
 
-/// Requires npm and a Node that is new enough, or says how to get them.
+/// Requires npm and a recent enough Node. The error explains how to get them.
 pub(crate) fn node() -> Result<()> {
     check_node(run::try_output("node", &["--version"]).filter(|_| have_node()).as_deref())
 }
 
-/// The same for commands that can do without Node: only one that is too old is an error.
+/// The check for commands that work without Node: only a Node that is too old is an error.
 pub(crate) fn optional_node() -> Result<()> {
     if have_node() { node() } else { Ok(()) }
 }
@@ -81,7 +81,7 @@ fn check_node(found: Option<&str>) -> Result<()> {
     bail!("{problem}. Get Node {minimum} or newer, with npm, from https://nodejs.org.")
 }
 
-/// The npm packages of package-lock.json, in node_modules/.
+/// Installs the npm packages of package-lock.json into node_modules/.
 pub(crate) fn npm_packages() -> Result<()> {
     node()?;
     let _lock = INSTALLING.lock();
@@ -96,13 +96,14 @@ pub(crate) fn npm_packages() -> Result<()> {
     })
 }
 
-/// The Python packages of the client tests, in target/python.
+/// Installs the Python packages of the client tests into target/python.
 pub(crate) fn python_packages() -> Result<()> {
     let wanted = project::root().join("crates/cli/tests/clients/requirements.txt");
     pip_install(&project::target().join("python"), &fs::read_to_string(wanted)?)
 }
 
-/// The first of the client libraries, or all if asked or with `SLOTLAB_ALL=1`, each in a folder of target/clients.
+/// Installs client libraries, each into its own folder of target/clients: only the first, or all with `wants_all` or
+/// `SLOTLAB_ALL=1`.
 pub(crate) fn client_libraries(wants_all: bool) -> Result<()> {
     let is_all = wants_all || std::env::var("SLOTLAB_ALL").is_ok_and(|value| value != "0");
     let count = if is_all { CLIENT_LIBRARIES.len() } else { 1 };
@@ -138,7 +139,7 @@ fn pip_install(folder: &Path, requirements: &str) -> Result<()> {
     let has_pip = |python: &&str| run::try_output(python, &["-m", "pip", "--version"]).is_some();
     let Some(python) = ["python3", "python"].into_iter().find(has_pip) else { return Ok(()) };
     let mut pip = run::command(python, &["-m", "pip", "install", "--quiet", "--upgrade"]);
-    // As a variable, because an older pip rejects the option.
+    // An environment variable, because an older pip rejects the equivalent option.
     pip.env("PIP_ROOT_USER_ACTION", "ignore").args(["--disable-pip-version-check", "--target"]);
     pip.arg(folder).args(requirements.lines());
     // The dependencies of redis-py vary with the version of Python.

@@ -1,6 +1,6 @@
-//! Runs the `main` of a wasm test or benchmark in Node, for cargo (see `.cargo/config.toml`).
+//! Cargo's runner for wasm: runs the `main` of a test or benchmark in Node (see `.cargo/config.toml`).
 //!
-//! Not wasm-bindgen's own runner: that brings a web server and drivers for browsers, which take minutes to compile.
+//! wasm-bindgen's own runner is not used, because its web server and browser drivers take minutes to compile.
 
 use std::ffi::OsString;
 use std::fs;
@@ -15,7 +15,7 @@ pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {
     let wasm = Path::new(arguments.first().context("cargo names a wasm file")?);
     let folder = wasm.with_extension("bound");
     Bindgen::new().nodejs(true)?.input_path(wasm).out_name("main").generate(&folder)?;
-    // CommonJS, whatever a package.json above it says.
+    // The `.cjs` extension makes it CommonJS, regardless of any package.json in a parent directory.
     let script = folder.join("main.cjs");
     fs::rename(folder.join("main.js"), &script)?;
     let mut node = run::command("node", &[&script.to_string_lossy()]);

@@ -1,8 +1,8 @@
-//! What `cargo xtask` and its commands say of themselves.
+//! The help texts of `cargo xtask` and its commands.
 
 use std::ffi::OsString;
 
-/// A command: the line about it in the list of all, and what `--help` adds.
+/// A command's help: its line in the command list, and the details that `--help` adds.
 struct Usage {
     name: &'static str,
     arguments: &'static str,
@@ -69,7 +69,7 @@ const COMMANDS: [Usage; 7] = [
     },
 ];
 
-/// All commands.
+/// The help text that lists all commands.
 pub(crate) fn all() -> String {
     let mut text = String::from("Usage: cargo xtask <command>\n");
     for Usage { name, arguments, summary: says, .. } in &COMMANDS {

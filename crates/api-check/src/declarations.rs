@@ -1,7 +1,8 @@
-//! What a program can rely on in one definition, as lines of text.
+//! Describes the public interface of one definition (a type, trait, function, constant or macro) as a set of text
+//! lines.
 //!
-//! A compatible change only adds lines. They do not depend on parameter names, on the order of members, or on
-//! the path by which a type is named.
+//! A compatible change only adds lines. The lines do not depend on parameter names, on the order of members, or on the
+//! path by which a type is named.
 
 use crate::attributes::{derived, has_attribute, is_conditional};
 use crate::macros::patterns_and_bodies;
@@ -167,7 +168,7 @@ fn is_exhaustive(attributes: &[Attribute]) -> bool {
     !has_attribute(attributes, "non_exhaustive")
 }
 
-/// A list that must not grow.
+/// One line that lists a closed set of members, so that adding a member changes the line.
 fn members(head: &str, names: impl Iterator<Item = String>) -> String {
     format!("{head} {{{}}}", Vec::from_iter(names.collect::<BTreeSet<_>>()).join(" "))
 }

@@ -1,4 +1,4 @@
-//! A listing as a text file.
+//! Reads and writes an API listing in the text format of `released.txt`.
 //!
 //! ```text
 //! mod lib::shapes lib::old_shapes     all paths of one module; the first stands for all of them below

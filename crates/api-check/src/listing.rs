@@ -1,4 +1,4 @@
-//! The public API, and what a later version of the sources breaks in it.
+//! Builds a listing of the public API, and finds the changes in later sources that break it.
 //!
 //! A definition has a label: its name, numbered if several share it. Later sources get their labels through the
 //! listed paths, so a definition can be moved or renamed behind a re-export. A type without a public path is
@@ -154,7 +154,8 @@ fn labels(tree: &Tree, prefix: impl Fn(usize) -> &'static str) -> Vec<String> {
     labels.collect()
 }
 
-/// If two lines differ only where `released` has unnamed types, each of those with what stands in its place.
+/// If two lines differ only where `released` has unnamed types, pairs each of those with the type in its place in
+/// `current`.
 fn unnamed_types<'a>(released: &'a str, current: &'a str) -> Option<Vec<(&'a str, &'a str)>> {
     let pairs: Vec<_> =
         words(released).zip(words(current)).filter(|(old, new)| old != new).collect();
@@ -172,7 +173,8 @@ pub(crate) fn paths_in(lines: &BTreeSet<String>) -> impl Iterator<Item = &str> {
     lines.iter().filter_map(|line| line.strip_prefix("at "))
 }
 
-/// What became of a released line. None for a list that only shrank: a removed member has a line of its own.
+/// Describes how a released line changed. `None` for a member list that only shrank, since each removed member has its
+/// own line.
 fn change(released: &str, current: &BTreeSet<String>) -> Option<String> {
     let Some((head, before)) = member_list(released) else {
         let subject = |line: &str| line.split(['(', '<', ':']).next().map(str::to_owned);

@@ -1,11 +1,11 @@
-//! The module tree of all libraries, and what each name in it refers to.
+//! Builds the module tree of all libraries, and resolves imports and paths to their definitions.
 
 use crate::attributes::has_attribute;
 use crate::macros;
 use std::collections::BTreeMap;
 use syn::{Ident, Item, ItemImpl, ItemMacro, Type, UseTree, Visibility};
 
-/// A module and a function can have the same name.
+/// Rust's namespaces, which let a module and a function have the same name.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Namespace {
     Type,
@@ -69,7 +69,7 @@ struct Import {
     is_public: bool,
 }
 
-/// What can be resolved only once all modules are known.
+/// The items that can be resolved only once all modules are known.
 #[derive(Default)]
 struct Pending {
     imports: Vec<Import>,
@@ -89,7 +89,7 @@ pub(crate) struct Tree {
 }
 
 impl Tree {
-    /// From the name and the items of each library, and the renamed dependencies.
+    /// Builds the tree from each library's name and items, and the renamed dependencies.
     pub(crate) fn new(
         libraries: Vec<(String, Vec<Item>)>,
         renames: BTreeMap<String, String>,

@@ -1,4 +1,5 @@
-//! The workspace keeps its released API, and the check tells breaking edits from compatible ones.
+//! Tests that the workspace keeps its released API, and that the check distinguishes breaking edits from compatible
+//! ones.
 
 use crate::listing::Listing;
 use crate::modules::Tree;

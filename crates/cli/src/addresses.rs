@@ -1,8 +1,9 @@
 //! Translates the node addresses in replies, so that a socket client stays in the simulation.
 //!
 //! A simulated node announces the address that it has in its lab or in a pasted cluster. On this machine that address
-//! may belong to a real server. Invariant: MOVED, ASK and CLUSTER SLOTS, SHARDS and NODES name only ports of this
-//! process. Replies are recognised by RESP types that stored values never have, so values are not changed.
+//! may belong to a real server. After translation, `MOVED`, `ASK` and `CLUSTER SLOTS`, `SHARDS` and `NODES` name only
+//! ports of this process. Replies are recognised by RESP types that stored values never have, so values are not
+//! changed.
 
 use crate::publish::{loopback_ports, ports_to};
 use bytes::Bytes;
@@ -125,7 +126,7 @@ fn is_field(field: &Reply, name: &str) -> bool {
     matches!(field, Reply::Bulk(own) if own == name.as_bytes())
 }
 
-/// Where the nodes of a world are, for one client.
+/// Maps the nodes of a world to the real ports at which one client reaches them.
 pub(crate) struct AddressMap<'a> {
     world: &'a World,
     /// The address that the client connected to.
@@ -230,7 +231,8 @@ impl AddressMap<'_> {
         lines.split_inclusive('\n').map(line).collect::<String>().into()
     }
 
-    /// `id ip:port@bus,hostname flags ...`; None for another kind of line, and for a node without an address.
+    /// Translates a `CLUSTER NODES` line, `id ip:port@bus,hostname flags ...`. `None` for any other line, and for a
+    /// node without an address.
     fn node_line(&self, line: &str) -> Option<String> {
         let mut words = line.splitn(3, ' ');
         let id: NodeId = words.next()?.parse().ok()?;

@@ -1,4 +1,4 @@
-//! What was typed after `slotlab`.
+//! Parses the command line of `slotlab` into a subcommand with its options, and prints help and shell completions.
 
 mod commands;
 
@@ -19,10 +19,10 @@ use std::ffi::OsString;
 use std::net::{IpAddr, Ipv4Addr};
 use std::path::PathBuf;
 
-/// What is to be done.
+/// The subcommand to run, with its options.
 #[derive(Debug)]
 pub(crate) enum Subcommand {
-    /// The help of this command, or of all.
+    /// Print the help of the named command, or of all commands.
     Help(Option<OsString>),
     Completions(Shell),
     Version,
@@ -47,7 +47,7 @@ pub(crate) enum Subcommand {
     },
 }
 
-/// What is to be served, and how.
+/// The options of `slotlab serve`.
 #[derive(Clone, Debug)]
 pub(crate) struct ServeOptions {
     pub(crate) source: ClusterSource,
@@ -60,7 +60,7 @@ pub(crate) struct ServeOptions {
     pub(crate) control_port: Option<u16>,
     /// Whether clients get the nodes' own addresses, untranslated.
     pub(crate) announced_addresses: bool,
-    /// Virtual seconds a second.
+    /// Simulated seconds per real second.
     pub(crate) speed: f64,
     pub(crate) seed: Seed,
     pub(crate) record: Option<PathBuf>,
@@ -68,7 +68,8 @@ pub(crate) struct ServeOptions {
 }
 
 impl ServeOptions {
-    /// Whether the addresses in replies are translated. Those of plain `--nodes` are this process's already.
+    /// Whether the addresses in replies are translated. Plain `--nodes` servers need no translation, since they already
+    /// announce this process's ports.
     pub(crate) fn translates_addresses(&self) -> bool {
         let are_local = match &self.source {
             ClusterSource::Nodes { .. } => {
@@ -83,7 +84,7 @@ impl ServeOptions {
     }
 }
 
-/// What is printed while it runs.
+/// The output that `slotlab serve` prints while it runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(crate) enum PrintMode {
     /// Cluster events, as sentences.
@@ -94,16 +95,17 @@ pub(crate) enum PrintMode {
     Nothing,
 }
 
-/// Why no command runs.
+/// The reason why no command runs.
 #[derive(Debug)]
 pub(crate) enum Rejection {
     /// A usage error, or the help that was asked for.
     Usage(clap::Error),
-    /// A sentence.
+    /// Any other error, as a sentence for the user.
     Other(String),
 }
 
-/// The exit code for an error. For the analyses and `test` 1 is a result, and an unknown command may be one of them.
+/// The exit code for an error: 2 for the analyses and `test`, where 1 is a result, and for an unknown command, which
+/// may be meant as one of them. Otherwise 1.
 pub(crate) fn error_code(words: &[OsString]) -> u8 {
     let name =
         words.iter().find(|word| *word != "--").and_then(|word| word.to_str()).unwrap_or_default();
@@ -147,7 +149,7 @@ fn is_unquoted_directive(words: &[OsString]) -> bool {
         && !value.starts_with('-')
 }
 
-/// What was probably meant by a word that belongs to no flag.
+/// Advice for a positional argument that the command does not take, and that probably lacks `--state` or `--lab`.
 fn stray_word_advice(error: &clap::Error, words: &[OsString]) -> Option<String> {
     let word = error.get(ContextKind::InvalidArg)?.to_string();
     let takes_cluster = words[0] == "serve" || what_if::COMMANDS.iter().any(|it| words[0] == *it);

@@ -1,8 +1,8 @@
-//! What is served: a world, and the real doors to it.
+//! Turns the options of `slotlab serve` into a plan: the cluster to simulate, and the real ports that lead to its
+//! servers.
 //!
-//! Servers of `--nodes` are joined by a `redis-cli --cluster create` that runs inside the world before
-//! anybody can connect, as fast as this machine can. That is an action like any other: a recording
-//! begins with it.
+//! The servers of `--nodes` are joined by a `redis-cli --cluster create` that runs inside the simulation at full speed,
+//! before any client can connect. It is an ordinary action, so a recording begins with it.
 
 use crate::addresses::server_ports;
 use crate::args::ServeOptions;
@@ -30,7 +30,7 @@ use std::net::{SocketAddr, SocketAddrV4};
 use std::path::Path;
 use std::time::{SystemTime, UNIX_EPOCH};
 
-/// A port of this machine, and where it leads.
+/// Maps a real port of this machine to an address in the simulation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct PortMap {
     /// The real address to listen on.
@@ -39,7 +39,7 @@ pub(crate) struct PortMap {
     pub(crate) simulated_address: SocketAddrV4,
 }
 
-/// What is to be served.
+/// The cluster to serve, its ports, and the steps that prepare it.
 #[derive(Debug)]
 pub(crate) struct ServePlan {
     pub(crate) spec: Spec,
@@ -47,14 +47,14 @@ pub(crate) struct ServePlan {
     /// With `--publish`, the port of each server. A container that Compose creates again no longer
     /// publishes it, and is then reached at its own address.
     pub(crate) kept_ports: BTreeMap<ContainerIx, u16>,
-    /// What joins the servers before anybody connects.
+    /// The action that creates the cluster before any client connects.
     pub(crate) create: Option<Action>,
     pub(crate) setup: Option<Setup>,
     /// The hosts of a project, which lose power as a whole.
     pub(crate) hosts: Vec<Host>,
 }
 
-/// What the options say. An error is a sentence.
+/// Builds the plan from the command-line options. An error is a sentence for the user.
 pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
     let mut hosts = Vec::new();
     let script = options.setup.as_deref();
@@ -98,7 +98,8 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
     Ok(ServePlan { spec, port_maps: doorways, kept_ports, create, setup, hosts })
 }
 
-/// The servers of `--nodes`. A typed directive applies even if it would be left out of a file.
+/// Builds the servers of `--nodes`. A directive on the command line applies even if it would be ignored in a
+/// configuration file.
 fn loopback(options: &ServeOptions, port: u16, count: u16) -> Result<Spec, String> {
     let typed: Vec<(String, String)> =
         options.conf.typed().map(|(name, value)| (name.clone(), unquoted(value))).collect();
@@ -119,7 +120,7 @@ fn loopback(options: &ServeOptions, port: u16, count: u16) -> Result<Spec, Strin
     Ok(spec)
 }
 
-/// `save ""` has an empty value, as it has in redis.conf.
+/// Removes the quotes around a single word, so that `save ""` has an empty value as it does in `redis.conf`.
 fn unquoted(value: &str) -> String {
     match quote::split(value.as_bytes()).as_deref() {
         Some([only]) => String::from_utf8_lossy(only).into_owned(),
@@ -134,7 +135,7 @@ fn report_ignored(names: &[String]) {
     }
 }
 
-/// Now, to the millisecond.
+/// The current wall-clock time, to the millisecond.
 fn wall_time() -> Time {
     let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     Time::from_unix_ms(since.as_millis() as u64)
@@ -151,13 +152,13 @@ pub(crate) fn create(port: u16, count: u16, replicas: u16) -> Action {
 /// A project that has been read.
 pub(crate) struct Lab {
     pub(crate) spec: Spec,
-    /// With those that the setup script generates.
+    /// The project's files, including those that the setup script generates.
     pub(crate) files: Files,
     pub(crate) caller: compose::Caller,
     pub(crate) setup: Option<Setup>,
 }
 
-/// A ready project by its name, or the files of one on this machine. Its diagnostics go to `notes`.
+/// Reads a built-in lab by name, or a project from this machine's files. Its diagnostics go to `notes`.
 pub(crate) fn read_lab(
     lab: &LabArgs,
     server: Option<Profile>,

@@ -1,34 +1,34 @@
-//! The wall clock and the world's: one follows the other, times the speed.
+//! Derives simulated time from the wall clock, multiplied by a speed factor.
 
 use slotlab::words::Time;
 use std::time::{Duration, Instant};
 
-/// Tells virtual time. It may be asked to go faster, slower, or to stand still.
+/// A clock that gives the simulated time. It can run faster or slower than the wall clock, or stand still.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct PacedClock {
-    /// When the speed was last changed, on the wall,
+    /// The wall-clock time at which the speed was last changed.
     wall: Instant,
-    /// and in the world.
+    /// The simulated time at which the speed was last changed.
     world: Time,
-    /// Virtual seconds a second; never negative.
+    /// Simulated seconds per real second. Never negative.
     speed: f64,
 }
 
 impl PacedClock {
-    /// A clock that shows `world` now.
+    /// A clock that starts now, at the simulated time `world`.
     pub(crate) fn start(world: Time, speed: f64) -> PacedClock {
         PacedClock { wall: Instant::now(), world, speed }
     }
-    /// Virtual seconds a second.
+    /// Simulated seconds per real second.
     pub(crate) fn speed(&self) -> f64 {
         self.speed
     }
-    /// What it shows.
+    /// The current simulated time.
     pub(crate) fn now(&self) -> Time {
         let micros = self.wall.elapsed().as_secs_f64() * 1e6 * self.speed;
         self.world.plus_micros(micros as u64)
     }
-    /// How long it takes on the wall until it shows `at`; None if it never will.
+    /// The real time until the clock reaches `at`, or `None` if it never will.
     pub(crate) fn until(&self, at: Time) -> Option<Duration> {
         let micros = at.micros_since(self.now());
         if micros == 0 {

@@ -1,4 +1,5 @@
-//! `--conf` and `--conf-file`: directives from the command line and from `redis.conf` files.
+//! Reads the directives of `--conf` and `--conf-file`, from the command line and from `redis.conf` files, and applies
+//! them.
 //!
 //! `include` and `aclfile` are replaced by the lines of their files, which are looked up relative to
 //! the file that names them.
@@ -14,7 +15,7 @@ use slotlab::words::{glob, quote};
 use std::path::{Path, PathBuf};
 
 const MAX_FILE_BYTES: u64 = 2 << 20;
-/// Only a file that includes itself reaches this.
+/// The maximum number of files to read. In practice only a file that includes itself reaches it.
 const MAX_FILES: usize = 100;
 
 /// A file and a line number; None for the command line.
@@ -24,7 +25,7 @@ type Origin = Option<(PathBuf, usize)>;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Conf {
     pub(crate) settings: Vec<(String, String)>,
-    /// One for each setting.
+    /// Where each of `settings` came from.
     origins: Vec<Origin>,
     files_read: usize,
 }

@@ -1,7 +1,7 @@
-//! `slotlab grade`: the hand-ins of a class, replayed and printed as a gradebook or as one exercise's table.
+//! `slotlab grade`: replays the hand-ins of a class, and prints a gradebook or the table of one exercise.
 //!
-//! The same core as the page's. Here hand-ins are replayed on as many threads as the machine has cores; one that
-//! makes the engine panic is refused, and the others go on.
+//! It uses the same grader as the page, on one thread per core. A hand-in that makes the engine panic is refused, and
+//! the others are still graded.
 
 pub(crate) mod exercises;
 mod feedback;
@@ -26,7 +26,7 @@ use std::process::ExitCode;
 use std::sync::{Mutex, PoisonError, mpsc};
 use std::thread;
 
-/// What is graded, and how it is printed.
+/// The options of `slotlab grade`.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct GradeOptions {
     /// Folders, files with hand-ins, or hand-ins themselves.
@@ -35,19 +35,20 @@ pub(crate) struct GradeOptions {
     pub(crate) exercises: Vec<String>,
     /// The students whose work outside the assignment counts.
     pub(crate) accepted: Vec<String>,
-    /// Whose the unmatched hand-ins are, as `NAME=STUDENT`.
+    /// Assignments of unmatched hand-ins to students, as `NAME=STUDENT`.
     pub(crate) matches: Vec<String>,
     pub(crate) roster: Option<RosterArgs>,
     pub(crate) feedback: FeedbackArgs,
     /// Whether one exercise is printed as a gradebook too.
     pub(crate) gradebook: bool,
-    /// For a spreadsheet.
+    /// Whether the output is CSV.
     pub(crate) csv: bool,
     /// The language of the table.
     pub(crate) lang: Lang,
 }
 
-/// Grades a class; what to print, and a failure if an exercise is missing from it.
+/// Grades a class. Returns the text to print, and an exit code that is a failure if an exercise is missing from the
+/// results.
 pub(crate) fn grade(options: &GradeOptions) -> Result<(String, ExitCode), String> {
     let Some(file) = &options.feedback.file else { return output(options) };
     let roster = options.roster.iter().filter_map(|it| it.file.as_deref());

@@ -1,7 +1,7 @@
-//! The project as the simulated host has it, for `SLOTLAB docker compose up` and the project's scripts.
+//! Copies the project's files to the simulated host, for `SLOTLAB docker compose up` and the project's scripts.
 //!
-//! Files are read from disk again for each line, and copied into the simulation only when a line may read them. From
-//! then on they are part of the recording.
+//! The files are read from disk again for each shell line, and copied into the simulation only when the line may read
+//! them. From then on they are part of the recording.
 
 use crate::project;
 use crate::source::LabArgs;
@@ -13,7 +13,7 @@ use slotlab::words::quote::for_shell;
 const MACHINE_VARIABLES: [&str; 8] =
     ["PATH", "HOME", "PWD", "OLDPWD", "HOSTNAME", "SHELL", "SHLVL", "_"];
 
-/// Where the project comes from.
+/// The project on disk from which the simulated host gets its files.
 #[derive(Debug, Default)]
 pub(crate) struct Host {
     /// None for `--nodes` and `--state`.
@@ -27,7 +27,7 @@ impl Host {
         Host { lab: Some(lab.clone()), is_set_up: false }
     }
 
-    /// What has to be done before `line` runs.
+    /// The actions that update the simulated host's files and shell before `line` runs.
     pub(crate) fn updates(&mut self, world: &World, line: &str) -> Vec<Action> {
         // If the files are gone, the last copy stays.
         let Some(project) = self.lab.as_ref().and_then(|lab| project::read(lab).ok()) else {
@@ -51,7 +51,8 @@ impl Host {
     }
 }
 
-/// The line that gives the shell what `slotlab serve` was started with.
+/// The shell line that exports the variables and Compose options with which `slotlab serve` was started, and changes to
+/// the project's folder.
 fn setup(files: &Files, caller: &Caller, root: &str) -> String {
     let used = mentioned(files, &caller.files.join(" "));
     let is_used = |name: &str| {

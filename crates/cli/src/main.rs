@@ -1,10 +1,10 @@
-//! The command line: `slotlab serve` and what goes with it.
+//! The `slotlab` command-line program: parses the arguments and runs a subcommand.
 //!
-//! A shell over the library, as the page is one: it brings sockets, threads and the wall clock, which
-//! the library has none of. Two threads: [`world`] owns the simulation and takes one message after the
-//! other; the sockets ([`door`]) run on tokio and only carry bytes.
+//! Like the web page, it is a front end to the library. It adds sockets, threads and the wall clock, which the library
+//! does not have. `slotlab serve` uses two threads: [`world`] owns the simulation and handles one message at a time,
+//! and the sockets ([`door`]) run on tokio and only carry bytes.
 //!
-//! Invariant: whatever reaches the world is an `Action` at a virtual time, and is recorded.
+//! All input reaches the simulation as an `Action` at a simulated time, and is recorded.
 
 mod addresses;
 mod args;
@@ -82,7 +82,7 @@ fn print(text: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// The language of this shell.
+/// The language that the `LANG` variable selects.
 fn language() -> Lang {
     Lang::of_tag(&std::env::var("LANG").unwrap_or_default())
 }

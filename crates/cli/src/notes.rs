@@ -1,4 +1,5 @@
-//! Remarks on the input. `serve` prints them at once; an analysis holds them back until it has answered.
+//! Warnings, hints and errors about the input. `serve` prints them at once; an analysis holds them back until it has
+//! printed its result.
 
 use slotlab::compose::Severity;
 use slotlab::internal::diagnostic::Diagnostic;
@@ -11,7 +12,7 @@ pub(crate) struct Note {
     /// `slotlab`, or a place in a file with the severity.
     prefix: String,
     pub(crate) text: String,
-    /// The diagnostic of a project that it stands for.
+    /// The project diagnostic that the note was made from, if any.
     diagnostic: Option<Diagnostic>,
 }
 
@@ -21,7 +22,7 @@ impl Note {
     }
 }
 
-/// Where remarks go. Clones share those that are held back.
+/// The destination of notes: standard error, or a buffer that all clones share.
 #[derive(Clone, Debug)]
 pub(crate) enum Notes {
     Printed,
@@ -47,7 +48,7 @@ impl Notes {
         });
     }
 
-    /// Removes the project's errors from those that were held back.
+    /// Removes and returns the project's errors among the buffered notes.
     pub(crate) fn take_errors(&self) -> Vec<Diagnostic> {
         let (errors, others): (Vec<_>, Vec<_>) =
             self.take().into_iter().partition(|note| note.severity == Severity::Error);
@@ -62,7 +63,7 @@ impl Notes {
         }
     }
 
-    /// Removes those that were held back.
+    /// Removes and returns all buffered notes.
     pub(crate) fn take(&self) -> Vec<Note> {
         match self {
             Notes::Printed => Vec::new(),

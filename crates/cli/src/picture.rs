@@ -1,4 +1,4 @@
-//! `slotlab picture`: a recorded run as SVG, PNG or GIF.
+//! `slotlab picture`: renders a recorded run as SVG, PNG or GIF.
 
 use crate::record::read_text;
 use resvg::tiny_skia::{Pixmap, Transform};
@@ -40,14 +40,15 @@ pub(crate) fn write(
     stdout().write_all(&bytes).map_err(|why| format!("the picture was not written: {why}"))
 }
 
-/// Those of this machine. Where none of ours is among them any will do: words are not left out in silence.
+/// Loads this machine's fonts. If the picture's own fonts are missing, any other is used, so that text is never
+/// silently left out.
 fn fonts() -> Result<Options<'static>, String> {
     let mut options = Options::default();
     let fonts: &mut fontdb::Database = options.fontdb_mut();
     fonts.load_system_fonts();
     let names = fonts.faces().filter_map(|face| Some(face.families.first()?.0.clone()));
     let any = names.min_by_key(|name| (!name.contains("Sans"), name.len()));
-    // The family that is taken when all others are missing.
+    // The serif family is the fallback when all others are missing.
     fonts.set_serif_family(any.ok_or("this machine has no font: install one, or use SVG")?);
     Ok(options)
 }

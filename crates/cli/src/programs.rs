@@ -1,4 +1,5 @@
-//! Lines that run for somebody outside, who is answered when they have ended or ask a question.
+//! Collects the output of the shell lines that real clients run in the simulation with `SLOTLAB`. A client gets its
+//! reply when the program ends or prompts for input.
 
 use slotlab::say::Lang;
 use slotlab::session::shell::localize;
@@ -8,7 +9,7 @@ use std::collections::BTreeMap;
 /// The most output of one line that is kept for its reply.
 const MAX_OUTPUT_BYTES: usize = 64 << 20;
 
-/// Somebody who waits for a program.
+/// A real client that waits for a program's output.
 #[derive(Debug)]
 struct Waiter {
     from: ClientId,
@@ -17,25 +18,26 @@ struct Waiter {
     trims: bool,
 }
 
-/// What programs have printed so far.
+/// The output of running programs, and the clients that wait for it.
 #[derive(Debug, Default)]
 pub(crate) struct Programs {
-    /// One is being started: whatever prints now may be it.
+    /// Whether a program is being started. Its id is not known yet, so all output is collected.
     starting: bool,
-    /// Text, and whether the program has ended.
+    /// The output of each program so far, and whether it has ended.
     printed: BTreeMap<ClientId, (Vec<u8>, bool)>,
     waiting: Vec<Waiter>,
-    /// The program whose question was sent last.
+    /// The program whose prompt was most recently sent to a client.
     pub(crate) asking: Option<ClientId>,
 }
 
 impl Programs {
-    /// One is about to start.
+    /// Call this just before starting a program.
     pub(crate) fn begin(&mut self) {
         self.starting = true;
     }
 
-    /// It has started, unless there is none, and `from` waits for it.
+    /// Call this after starting a program, to register that `from` waits for it. `program` is `None` if none was
+    /// started.
     pub(crate) fn began(&mut self, from: ClientId, program: Option<ClientId>, trims: bool) {
         self.starting = false;
         self.waiting.extend(program.map(|program| Waiter { from, program, trims }));
@@ -67,7 +69,7 @@ impl Programs {
         }
     }
 
-    /// The replies that are due: who waited, and what was printed.
+    /// Removes and returns the replies that are ready, each with the client that waits for it.
     pub(crate) fn take_replies(&mut self, world: &World) -> Vec<(ClientId, Vec<u8>)> {
         let mut replies = Vec::new();
         self.waiting.retain(|&Waiter { from, program, trims }| {

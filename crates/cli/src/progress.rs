@@ -3,10 +3,10 @@
 use std::io::{IsTerminal, stderr};
 
 const WIDTH: usize = 30;
-/// Fewer steps are over before anybody would read a log.
+/// The minimum number of steps for logging progress. A shorter job ends before anyone would read its log.
 const MIN_LOGGED: usize = 100;
 
-/// Shows how many of how many are done; None removes the bar.
+/// Shows a bar for `(done, total)`. `None` removes the bar.
 pub(crate) fn show(progress: Option<(usize, usize)>) {
     let bar = |(done, of): (usize, usize)| {
         // A bar that wraps cannot be redrawn.

@@ -1,8 +1,9 @@
-//! The files of a compose project on this machine, and what its caller has around it.
+//! Reads the files of a Compose project from this machine, along with the caller's variables and Compose options.
 //!
-//! All text files in the project's folder are read, the near ones first, and whatever its files name
-//! outside of it (`../conf/redis.conf`). Where that is so, paths are told from the folder that holds all.
-//! Invariant: no more than [`MAX`] files and as many that they name, and none that is no text, however large the folder is.
+//! All text files in the project's folder are read, shallowest first, and so is anything outside it that those files
+//! name (`../conf/redis.conf`). In that case, paths are relative to the closest folder that contains them all. However
+//! large the folder is, at most [`MAX_FILES`] files are read from it, plus as many again that they name. Binary files are
+//! skipped.
 
 use crate::source::LabArgs;
 use crate::text_file;
@@ -18,15 +19,15 @@ pub(crate) const MAX_FILE_BYTES: u64 = 2 << 20;
 /// Folders that no Compose project reads, and that are usually far larger than the rest.
 const SKIPPED: [&str; 5] = [".git", "node_modules", "target", ".venv", "__pycache__"];
 
-/// A project's files, and who calls.
+/// A project's files, and the variables and options with which Compose would be called.
 pub(crate) struct Project {
     pub(crate) files: Files,
     pub(crate) caller: Caller,
-    /// What could not be read.
+    /// Warnings about files that could not be read.
     pub(crate) warnings: Vec<String>,
 }
 
-/// The project that `lab` names. An error is a sentence.
+/// Reads the project that `lab` names. An error is a sentence for the user.
 pub(crate) fn read(lab: &LabArgs) -> Result<Project, String> {
     let caller = Caller {
         variables: env::vars_os()
@@ -37,7 +38,7 @@ pub(crate) fn read(lab: &LabArgs) -> Result<Project, String> {
     };
     let ready = lab.name_or_path.as_deref().and_then(labs::find).filter(|_| lab.files.is_empty());
     match ready {
-        // Its own time and names are part of what it teaches; a variable of this shell is not.
+        // A built-in lab's times and names are part of what it teaches, so the shell's variables must not change them.
         Some(ready) => Ok(Project {
             files: ready.files(),
             caller: Caller { variables: [].into(), ..caller },
@@ -61,7 +62,7 @@ fn on_disk(lab: &LabArgs, mut caller: Caller) -> Result<Project, String> {
         lab.env_files.iter().map(|file| canonical_path(file)).collect::<Result<_, _>>()?;
     // As for docker compose, the project's folder is that of its first file.
     let first = named.first().and_then(|file| file.parent()).map(Path::to_owned);
-    // Whoever names a folder would call docker compose in it.
+    // A user who names a folder would run docker compose in it.
     caller
         .variables
         .extend(folder.iter().map(|folder| ("PWD".to_owned(), folder.display().to_string())));
@@ -91,7 +92,7 @@ fn on_disk(lab: &LabArgs, mut caller: Caller) -> Result<Project, String> {
     for (path, text) in &found.texts {
         files.insert(&inside(path), text);
     }
-    // They exist, and are not called missing.
+    // Add skipped files as empty ones, so that they are not reported as missing.
     for (path, _) in found.skipped.iter().filter(|(path, _)| path.starts_with(&root)) {
         files.insert(&inside(path), "");
     }
@@ -130,14 +131,14 @@ fn unknown_lab_error(what: &str) -> String {
     format!("--lab {what}: no such file; the built-in labs are {}", names.join(", "))
 }
 
-/// What was read.
+/// The files that have been collected from disk so far.
 #[derive(Default)]
 struct FileCollector {
     texts: Vec<(PathBuf, String)>,
-    /// The files that have no text, with the reason.
+    /// The files that could not be read as text, each with the reason.
     skipped: Vec<(PathBuf, String)>,
     seen: BTreeSet<PathBuf>,
-    /// The folders that files have named.
+    /// The folders that were read because a file names them.
     walked: BTreeSet<PathBuf>,
 }
 
@@ -146,7 +147,7 @@ impl FileCollector {
     fn walk(&mut self, folder: &Path) {
         let mut folders = VecDeque::from([folder.to_owned()]);
         while let Some(folder) = folders.pop_front() {
-            // What may not be looked into is not there for compose either.
+            // Compose could not read an unreadable folder either.
             let Ok(entries) = fs::read_dir(&folder) else { continue };
             let mut paths: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
             paths.sort();
@@ -164,7 +165,7 @@ impl FileCollector {
         }
     }
 
-    /// A file, if it is a text.
+    /// Adds a file, or records it as skipped if it is not text.
     fn add(&mut self, path: &Path) {
         if !path.is_file() || 2 * MAX_FILES <= self.seen.len() || !self.seen.insert(path.to_owned())
         {
@@ -176,7 +177,8 @@ impl FileCollector {
         }
     }
 
-    /// Names the skipped files that the project may need. The folder's other pictures and data are no part of it.
+    /// Warnings for the skipped files that the project may need, and for reaching the file limit. Other images and data
+    /// in the folder are not part of the project.
     fn warnings(&self, folder: &Path) -> Vec<String> {
         let is_needed = |(path, _): &&(PathBuf, String)| {
             let name = path.file_name().unwrap_or_default().to_string_lossy();
@@ -227,7 +229,7 @@ impl FileCollector {
         }
     }
 
-    /// The folder that holds all.
+    /// The closest ancestor of `folder`, or the folder itself, that contains all the files.
     fn root(&self, folder: &Path) -> PathBuf {
         let mut root = folder.to_owned();
         while !self.texts.iter().all(|(path, _)| path.starts_with(&root)) && root.pop() {}
@@ -239,7 +241,7 @@ pub(crate) fn is_yaml(path: &Path) -> bool {
     path.extension().is_some_and(|ext| ext == "yml" || ext == "yaml")
 }
 
-/// `path` from a folder, without its `..`.
+/// Joins `path` to `folder`, resolving `..` without accessing the disk.
 fn joined(folder: &Path, path: &str) -> PathBuf {
     let mut joined = folder.to_owned();
     for part in Path::new(path).components() {

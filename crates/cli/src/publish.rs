@@ -1,4 +1,4 @@
-//! A way from the host to servers that publish no port.
+//! Assigns host ports to simulated servers that publish none, so that real clients can reach them.
 
 use slotlab::shapes::Spec;
 use slotlab::shapes::spec::{ContainerIx, Namespace, NamespaceIx, Program, Publish, Server};
@@ -68,7 +68,8 @@ pub(crate) fn servers_in(spec: &Spec, ix: NamespaceIx) -> impl Iterator<Item = &
     })
 }
 
-/// In the host's own namespace a server's port is the host's.
+/// The host ports and addresses that lead to `port` in a network namespace. In the host's own namespace, that is the
+/// port itself.
 pub(crate) fn ports_to(namespace: &Namespace, port: u16) -> Vec<(u16, Ipv4Addr)> {
     if namespace.owner.is_none() {
         return vec![(port, Ipv4Addr::LOCALHOST)];

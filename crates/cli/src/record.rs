@@ -1,4 +1,5 @@
-//! What happened, so that it can happen again: spec, seed, and every action with its moment.
+//! Records a served run (its spec, its seed, and every action with its time), and implements `slotlab replay`, `link`
+//! and `export`.
 
 use slotlab::compose::labs::{self, ReadyLab};
 use slotlab::export;
@@ -24,7 +25,8 @@ const ACTION_OVERHEAD_BYTES: usize = 20;
 /// The bytes of JSON reserved for the fields that are set when a recording ends.
 const TRAILER_BYTES: usize = 100;
 
-/// A recording that goes on, until nobody could read a longer one: clients cannot fill the memory with it.
+/// A recording in progress. It stops at the largest size that can be loaded again, so clients cannot fill the memory
+/// with it.
 #[derive(Clone, Debug)]
 pub(crate) struct Recorder {
     recording: Recording,
@@ -41,8 +43,8 @@ impl Recorder {
         Recorder { recording, start: spec.start, bytes_left: room }
     }
 
-    /// Does an action, with all that follows at this moment, as a replay will. A refused one is not
-    /// recorded: it changed nothing.
+    /// Applies and records an action, and runs the events that are due at the same time, as a replay will. A refused
+    /// action is not recorded, since it changed nothing.
     pub(crate) fn act(
         &mut self,
         world: &mut World,
@@ -88,7 +90,7 @@ impl Recorder {
         }
     }
 
-    /// Writes the run until now, and says what it wrote.
+    /// Writes the recording to a file, and returns a summary of what was written.
     pub(crate) fn save(&self, world: &World, path: &Path) -> Result<String, String> {
         let recording = self.snapshot(world);
         fs::write(path, recording.to_json())
@@ -105,7 +107,7 @@ impl Recorder {
 /// The page that `cargo xtask serve` opens.
 pub(crate) const PAGE: &str = "http://127.0.0.1:8080/";
 
-/// The address that opens a recording in a page. An error is a sentence.
+/// The URL that opens a recording in `page`. An error is a sentence for the user.
 pub(crate) fn link(recording: &Recording, page: &str) -> Result<String, String> {
     let link = recording.to_short_link();
     if LONGEST_LINK < link.len() {
@@ -134,12 +136,12 @@ pub(crate) fn link_to(path: &Path, page: &str) -> Result<String, String> {
 
 fn error_message(why: &RecordingError) -> String {
     let (says, advice) = recording_error(Lang::En, why);
-    // The page's advice for its limits is to use this command.
+    // The page's advice for its limits is to use `slotlab replay`, which makes no sense here.
     if advice.contains("slotlab replay") { says } else { format!("{says} {advice}") }
 }
 
-/// Plays a recorded file or a link again: its log, the stories of its failures, and the fingerprint of its
-/// last moment. After printing those, it fails if the recording has another fingerprint.
+/// `slotlab replay`: replays a recorded file or link, and prints its log, a summary of each failure, and its final
+/// fingerprint. It then fails if that differs from the recorded fingerprint.
 pub(crate) fn replay(path: &Path, print: fn(&str) -> Result<(), String>) -> Result<(), String> {
     let named = |why: String| format!("{}: {why}", path.display());
     let recording = read(path).map_err(named)?;
@@ -163,8 +165,8 @@ pub(crate) fn replay(path: &Path, print: fn(&str) -> Result<(), String>) -> Resu
     }
 }
 
-/// `slotlab export`: writes a recorded run as a folder for real containers. What is there already stays, but for files
-/// of the same names.
+/// `slotlab export`: writes a recorded run as a project folder for real containers. Existing files are kept unless they
+/// have the same names.
 pub(crate) fn export(path: &Path, folder: &Path) -> Result<(), String> {
     let recording = read(path).map_err(|why| format!("{}: {why}", path.display()))?;
     let setting = recording.setting.as_deref();
@@ -188,7 +190,7 @@ pub(crate) fn export(path: &Path, folder: &Path) -> Result<(), String> {
     Ok(())
 }
 
-/// A file of any length, or a link.
+/// Reads a recording from a file, or from a link given in place of the path.
 fn read(path: &Path) -> Result<Recording, String> {
     let link = path.to_str().filter(|text| text.contains(MARK));
     if let Some(link) = link {
@@ -198,7 +200,7 @@ fn read(path: &Path) -> Result<Recording, String> {
     Recording::read(&text).map_err(|why| error_message(&why))
 }
 
-/// The text of a recording's file, which is twice as large in UTF-16.
+/// Reads a recording's file. The size limit is doubled to allow for UTF-16.
 pub(crate) fn read_text(path: &Path) -> Result<String, String> {
     crate::text_file::read(path, 2 * MAX_JSON as u64)
 }
@@ -208,11 +210,11 @@ pub(crate) fn fingerprint_text(world: &World) -> String {
     format!("fingerprint {:016x}", fingerprint(world, &[]))
 }
 
-/// A recording that was played.
+/// The state of a recording's replay.
 struct Played {
     world: World,
     log: Vec<Entry>,
-    /// What clients got.
+    /// The history of which slots were served.
     services: Samples,
 }
 

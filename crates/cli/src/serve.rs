@@ -1,4 +1,4 @@
-//! `slotlab serve`: puts the threads together, and apart again.
+//! `slotlab serve`: starts the simulation thread and the sockets, and shuts them down on Ctrl-C.
 
 use crate::addresses;
 use crate::args::ServeOptions;
@@ -49,7 +49,7 @@ pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
             _ = tokio::signal::ctrl_c() => {}
         }
     });
-    // If it has stopped by itself, joining it tells why.
+    // If the simulation thread has already stopped, joining it reports why.
     _ = to_world.send(SocketEvent::Stop);
     let (record, world) = world.join().map_err(|_| "the simulation panicked")?;
     if world.nodes().any(|(_, node)| exceeds_eviction_samples(node.config())) {
@@ -63,7 +63,7 @@ pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
     Ok(())
 }
 
-/// Also checks that the servers' ports, which the world opens later, are free.
+/// Opens the control port. Also checks that the servers' ports, which the simulation opens later, are free.
 fn open_control_port(
     ports: &[PortMap],
     options: &ServeOptions,
@@ -85,10 +85,11 @@ fn open_control_port(
     }
 }
 
-/// Binds without listening: a client that waits for the server would connect to a listener, and lose its request.
+/// Checks that an address is free by binding it without listening. A client that waits for the server would connect to
+/// a listener, and lose its request.
 fn probe(address: SocketAddr) -> std::io::Result<TcpSocket> {
     let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
-    // As a listener does. On Windows, it would allow a port that is in use.
+    // Set `SO_REUSEADDR` as a listener does, except on Windows, where it would allow a port that is in use.
     socket.set_reuseaddr(cfg!(unix))?;
     socket.bind(address)?;
     Ok(socket)

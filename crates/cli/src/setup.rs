@@ -33,7 +33,8 @@ impl Setup {
         Setup::read_for_project(path, &mut Files::new(), &Caller::default(), lang)
     }
 
-    /// The same for a project. `files` gets what the script generates before it starts the project.
+    /// Reads the script of a project, if there is one. The files that the script generates before it starts the project
+    /// are added to `files`.
     pub(crate) fn read_for_project(
         path: Option<&Path>,
         files: &mut Files,

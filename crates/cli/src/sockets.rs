@@ -1,8 +1,9 @@
-//! Real sockets: doors that open and close as the world says, and the conversations behind them.
+//! The real TCP sockets of `slotlab serve`: opens and closes listening ports as the simulation requests, and moves the
+//! bytes of each connection.
 //!
-//! Nothing is decided here. A piece that a socket gives goes to the world; what the world says goes to
-//! the socket. Invariant: a client that talks faster than the world listens is not read from, and one that
-//! connects faster is not accepted.
+//! No protocol logic lives here. Bytes read from a socket are sent to the simulation thread, and its replies are
+//! written to the socket. There is backpressure: a client that sends faster than the simulation can process is not read
+//! from, and one that connects faster is not accepted.
 
 use crate::world::{PortChange, ReplyChannel, SocketEvent, SocketId};
 use bytes::Bytes;
@@ -19,7 +20,8 @@ use tokio::sync::mpsc::{UnboundedReceiver, unbounded_channel};
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
 use tokio::task::JoinHandle;
 
-/// The most connections at all doors together: more than `maxclients`, so that a node gets to say its own no.
+/// The maximum number of connections over all ports. It exceeds `maxclients`, so that a node gets to send its own
+/// refusal.
 const MAX_SOCKETS: usize = 10_240;
 /// The size of one read, in bytes. In Redis: `PROTO_IOBUF_LEN`.
 const READ_BUFFER_BYTES: usize = 16 * 1024;
@@ -60,7 +62,7 @@ pub(crate) async fn manage_listeners(
         let Some((doorway, wanted, _pending)) = port_changes.recv().await else { return };
         if let Some(before) = open.remove(&doorway.listen_address) {
             before.abort();
-            // The port is free when the task is gone; that it was cancelled is no news.
+            // The port is free once the task has ended. Its cancellation error is expected.
             _ = before.await;
         }
         if wanted {
@@ -119,7 +121,7 @@ async fn handle_connection(
     seat: Arc<OwnedSemaphorePermit>,
     world: Sender<SocketEvent>,
 ) {
-    // Only speed is lost if the system does not want to.
+    // A failure only costs speed.
     _ = stream.set_nodelay(true);
     let Ok(local) = stream.local_addr() else { return };
     let (read, mut write) = stream.into_split();
@@ -134,7 +136,7 @@ async fn handle_connection(
         cut: cut.clone(),
         _permit: seat.clone(),
     };
-    // If the world is gone, so is everything.
+    // The send fails only if the simulation thread has ended.
     if world.send(SocketEvent::Opened { socket, to, local, line }).is_err() {
         return;
     }

@@ -1,4 +1,4 @@
-//! The flags that say which cluster is meant: `--nodes`, `--lab`, `-f` or `--state`, or a path.
+//! Parses the flags that select the cluster to simulate: `--nodes`, `--lab`, `-f` or `--state`, or a path.
 
 mod input_path;
 
@@ -10,18 +10,18 @@ use slotlab::timeline::check::MAX_SERVERS;
 
 const DEFAULT_PORT: u16 = 7001;
 
-/// What is simulated.
+/// The source of the simulated cluster.
 #[derive(Clone, Debug)]
 pub(crate) enum ClusterSource {
     /// Servers on one machine.
     Nodes { count: u16, replicas: u16, empty: bool, port: u16 },
     /// A compose project.
     Lab(LabArgs),
-    /// A cluster as its nodes tell of it in these files.
+    /// A cluster described by these files, which hold output such as that of `CLUSTER NODES`.
     State(Vec<String>),
 }
 
-/// A compose project, and what `docker compose` would be told with it.
+/// A Compose project, and the options that `docker compose` would be given for it.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LabArgs {
     /// The name of a built-in lab, or the path of a folder or file.

@@ -1,40 +1,40 @@
-//! Finds the `SLOTLAB` commands in what a client says; the rest goes on to the node untouched.
+//! Extracts `SLOTLAB` commands from the bytes that a client sends. Everything else is passed to the node unchanged.
 //!
-//! Only the frame of a request is read here: where it ends, and whether its first word is ours. A
-//! request of ours is kept back until it is whole. What breaks the protocol is passed on as it is, with
-//! all that follows: to answer it is the node's business.
+//! Only the framing of a request is parsed here: where it ends, and whether its first word is `SLOTLAB`. A `SLOTLAB`
+//! request is held back until it is complete. Bytes that violate the protocol are passed on unchanged, with all that
+//! follows, so that the node can reply with its own error.
 
 use bytes::{Bytes, BytesMut};
 use slotlab::words::Argv;
 use slotlab::words::request::{Limits, Requests};
 
-/// The command's name, in any case of letters.
+/// The command's name, which is matched case-insensitively.
 const NAME: &[u8] = b"slotlab";
 
-/// The most words of a request of ours.
+/// The maximum number of words in a `SLOTLAB` request.
 const MAX_WORDS: u64 = 64;
 /// The maximum size of each word, in bytes. No node sees these words, so the nodes' limits do not apply.
 const MAX_WORD_BYTES: u64 = 64 * 1024;
 
-/// A part of what a client says.
+/// A part of a client's byte stream.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum RequestPiece {
-    /// For the node.
+    /// Bytes to pass on to the node.
     Through(Bytes),
     /// A complete `SLOTLAB` command.
     Command(Argv),
 }
 
-/// Where in a request the stream is.
+/// The parser's position within the current request.
 #[derive(Debug)]
 enum ParserState {
     /// At the start of a request, with too few bytes to tell whether it is a `SLOTLAB` command.
     Start(BytesMut),
-    /// In a line that is not ours.
+    /// In an inline command for the node.
     Line,
-    /// Before the length of the next word, of which there are so many; the header as far as it came.
+    /// In a `*` or `$` header line. `words` is the number of words left, and `line` the header so far.
     Header { words: u64, line: Vec<u8> },
-    /// In a word, of which so many bytes are to come.
+    /// In a word with `bytes` bytes left, after which `words` more words follow.
     Word { words: u64, bytes: u64 },
     /// In a `SLOTLAB` request.
     SlotlabRequest(Requests),
@@ -53,7 +53,7 @@ impl Default for Splitter {
 }
 
 impl Splitter {
-    /// The pieces that are decided now.
+    /// Consumes the bytes, and returns the pieces whose destination is known.
     pub(crate) fn split(&mut self, said: Bytes) -> Vec<RequestPiece> {
         let mut pieces = Vec::new();
         let mut rest = said;
@@ -63,7 +63,7 @@ impl Splitter {
         joined(pieces)
     }
 
-    /// Reads a part of `said`; what is left is to be read next.
+    /// Consumes a prefix of `said`, and returns the rest.
     fn step(&mut self, said: Bytes, pieces: &mut Vec<RequestPiece>) -> Bytes {
         match &mut self.0 {
             ParserState::Start(held) => {
@@ -95,7 +95,7 @@ impl Splitter {
         }
     }
 
-    /// At the start of a request.
+    /// Chooses the next state from the first bytes of a request, and returns the bytes that remain to be parsed.
     fn begin(&mut self, all: BytesMut) -> Bytes {
         match recipient_of(&all) {
             Recipient::Unknown => self.0 = ParserState::Start(all),
@@ -114,7 +114,7 @@ impl Splitter {
         Bytes::new()
     }
 
-    /// How much of `said` belongs to the request that the stream is in.
+    /// Advances through a request for the node, and returns how many bytes of `said` belong to it.
     fn skip(&mut self, said: &[u8]) -> usize {
         let mut read = 0;
         while read < said.len() {
@@ -162,7 +162,7 @@ impl Splitter {
     }
 }
 
-/// Neighbours that go through are one piece again: a node that hears a request hears what came with it.
+/// Merges adjacent pieces for the node, so that it receives pipelined requests together.
 fn joined(pieces: Vec<RequestPiece>) -> Vec<RequestPiece> {
     let mut out = Vec::with_capacity(1);
     let mut through = BytesMut::new();
@@ -199,7 +199,7 @@ fn after_header(words: u64, line: &[u8]) -> ParserState {
     }
 }
 
-/// Whose request it is that begins so.
+/// The recipient of a request, judged by its first bytes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Recipient {
     Slotlab,
@@ -254,7 +254,8 @@ mod tests {
     use super::{RequestPiece, Splitter};
     use bytes::Bytes;
 
-    /// What goes through, with `<words>` where an order was.
+    /// Checks the split at several chunk sizes. `expected` has the bytes that are passed on, with `<words>` in place of
+    /// each `SLOTLAB` command.
     fn check(said: &str, expected: &str) {
         for size in [1, 3, 7, said.len()] {
             let mut splitter = Splitter::default();

@@ -1,7 +1,8 @@
-//! `--state`: a cluster as its own nodes tell of it, from files or from a pipe.
+//! `--state`: builds a cluster from the output of its own nodes, such as `CLUSTER NODES`, read from files or standard
+//! input.
 //!
-//! What was recognised is noted first, and what is otherwise here than in the text. Each server gets a port of this
-//! machine: its own, or the next one that is free.
+//! It adds notes on what was recognised, and then on how the simulation differs from the text. Each server gets a port
+//! of this machine: its own, or the next one that is free.
 
 use crate::notes::Notes;
 use slotlab::compose::{self, Files, Severity};
@@ -16,7 +17,8 @@ use std::io::{self, Read};
 /// The notes whose facts a diagnosis or a report states itself.
 const DIAGNOSED: [&str; 3] = ["paste-down", "paste-no-majority", "paste-closed-port"];
 
-/// The cluster in these files, and its project, as the page has them; `-` is standard input. An error is a sentence.
+/// Builds the cluster and its project files from these paths, as the page does. `-` is standard input. An error is a
+/// sentence for the user.
 pub(crate) fn read(
     paths: &[String],
     server: Option<Profile>,
@@ -36,7 +38,7 @@ fn listing(
     listing.server = server;
     for path in paths {
         let one = Listing::read(&text(path)?);
-        // A line number needs its file.
+        // With several files, a note's line number needs the file's name.
         let file = if 1 < paths.len() { format!("{path}: ") } else { String::new() };
         unread.extend(one.pasted.notes.iter().map(|note| format!("{file}{}", note.message(lang))));
         listing.join(one);

@@ -20,7 +20,7 @@ pub(crate) fn columns() -> usize {
     *COLUMNS
 }
 
-/// The standard library has no call for this, and `ioctl` needs unsafe code.
+/// Asks `stty` for the width. The standard library has no call for this, and `ioctl` needs unsafe code.
 fn terminal_columns() -> Option<usize> {
     let terminal = Some(stdout()).filter(IsTerminal::is_terminal)?;
     let size = std::process::Command::new("stty").arg("size").stdin(terminal).output().ok()?;
@@ -36,7 +36,7 @@ pub(crate) fn print(text: &str) {
     print_verbatim(&wrapped(text));
 }
 
-/// A reader that closed the pipe has read enough.
+/// Writes to standard output without wrapping. Errors are ignored, since the reader may have closed the pipe.
 pub(crate) fn print_verbatim(text: &str) {
     PRINTED_LINES.fetch_add(text.lines().count(), Ordering::Relaxed);
     _ = stdout().write_all(text.as_bytes());

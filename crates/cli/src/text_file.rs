@@ -11,7 +11,7 @@ pub(crate) fn read(path: &Path, max_bytes: u64) -> Result<String, String> {
     decode_text(&read_bytes(path, max_bytes)?).map_err(|error| upload_error(Lang::En, &error))
 }
 
-/// The same for a file of a compose project, whose encoding can matter to the program that reads it.
+/// Like `read`, for a file of a Compose project, whose encoding can matter to the program that reads it.
 pub(crate) fn read_project_file(path: &Path, max_bytes: u64) -> Result<String, String> {
     decode_project_file(&path.to_string_lossy(), &read_bytes(path, max_bytes)?)
         .map_err(|error| upload_error(Lang::En, &error))

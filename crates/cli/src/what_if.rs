@@ -1,4 +1,5 @@
-//! `slotlab check`, `compare` and `search`: the library's analyses on all cores. No socket is opened.
+//! `slotlab check`, `compare` and `search`: runs the library's failure analyses on all cores, and prints their results.
+//! No socket is opened.
 
 pub(crate) mod args;
 mod cluster;
@@ -26,7 +27,7 @@ pub(crate) const COMMANDS: [&str; 3] = ["check", "compare", "search"];
 /// Why there is no result.
 enum Failure {
     Analysis(Error),
-    /// A sentence.
+    /// Any other error, as a sentence for the user.
     Other(String),
 }
 
@@ -73,7 +74,7 @@ pub(crate) fn run(options: &WhatIfOptions) -> ExitCode {
             (error.message(options.lang), without_verdict(&error, &diagnosed.json, options))
         }
         Err(Failure::Other(message)) => {
-            // They say what is wrong with the input.
+            // Print the remarks first, since they explain what is wrong with the input.
             printing::remarks(options, &message);
             terminal::warn(&message);
             (message, Status::NoVerdict)
@@ -103,7 +104,7 @@ fn without_verdict(
     if error.is_cluster_down() { Status::Failed } else { Status::NoVerdict }
 }
 
-/// What is left to print, and the exit status.
+/// Runs the requested analysis. Returns the output that is still to be printed, and the exit status.
 fn analyse(
     options: &WhatIfOptions,
     diagnosed: &mut Diagnosed,
@@ -113,12 +114,12 @@ fn analyse(
         Thresholds::parse(options.max_downtime.as_deref().unwrap_or_default(), "")?;
     thresholds.max_lost_writes = options.max_lost_writes;
     let input = cluster::read(options, &mut diagnosed.findings.outage);
-    // A comparison has no pass to withhold.
+    // A comparison gives no pass that a project error could prevent, so its errors stay ordinary remarks.
     if !matches!(options.tool, Tool::Compare { .. }) {
         diagnosed.findings.errors = options.notes.take_errors();
     }
     let error = project_error(&diagnosed.findings.errors);
-    // A report shows what only puts the cluster at risk.
+    // Findings that only put the cluster at risk are left to the report.
     if error.is_some() || diagnosed.findings.is_down() {
         diagnosed.print(options);
     }
@@ -155,7 +156,7 @@ fn analyse(
     }
 }
 
-/// Runs an analysis to its end, or for as long as it `goes_on`.
+/// Runs an analysis until it is done or `goes_on` returns false.
 fn start<A: Analysis + Send>(
     analysis: &mut A,
     options: &WhatIfOptions,

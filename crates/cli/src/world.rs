@@ -1,10 +1,11 @@
-//! The thread that owns the simulation: it lets time pass as the clock says, and does what it is told.
+//! The thread that owns the simulation in `slotlab serve`. It advances simulated time with the clock, and handles the
+//! events from the sockets.
 //!
-//! One turn: run every event that is due, take what came from the sockets, answer. What comes in one
-//! turn comes at one virtual moment, in the order in which it came.
+//! Each turn of its loop runs the simulation events that are due, handles the socket events, and sends the replies.
+//! Socket events of one turn happen at the same simulated time, in the order in which they arrived.
 //!
-//! Invariant: the world changes by time and by actions, and every action is recorded with its moment until the
-//! recording is full. A machine that is too slow for the speed loses speed, never events.
+//! The world changes only through time and actions, and every action is recorded with its time until the recording is
+//! full. On a machine that is too slow for the chosen speed, the simulation slows down but never skips events.
 
 mod commands;
 mod control;
@@ -42,29 +43,29 @@ use tokio::sync::mpsc::UnboundedSender;
 use tokio::sync::{Notify, OwnedSemaphorePermit};
 use translation::PendingReply;
 
-/// A real connection's number.
+/// Identifies a real connection.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) struct SocketId(pub(crate) u64);
 
-/// The way back to a real connection. It ends with its last sender.
+/// The simulation's handle for sending replies to a real connection. Dropping it closes the connection.
 #[derive(Debug)]
 pub(crate) struct ReplyChannel {
     pub(crate) sender: UnboundedSender<Bytes>,
     /// The number of queued bytes that have not been written to the socket yet.
     pub(crate) unsent: Arc<AtomicUsize>,
-    /// Ends it at once, whatever waits.
+    /// Closes the connection at once, discarding the queued bytes.
     pub(crate) cut: Arc<Notify>,
-    /// Whether it ends with a TCP reset.
+    /// Whether the connection is closed with a TCP reset.
     pub(crate) reset: Arc<AtomicBool>,
     /// The connection's share of the connection limit. It is released when both the socket task and the simulation have
     /// dropped it.
     pub(crate) _permit: Arc<OwnedSemaphorePermit>,
 }
 
-/// What the sockets tell.
+/// A message from the socket tasks to the simulation thread.
 #[derive(Debug)]
 pub(crate) enum SocketEvent {
-    /// Somebody connected to a server, or to the control port if `to` is None.
+    /// A client connected to the server at `to`, or to the control port if `to` is `None`.
     Opened { socket: SocketId, to: Option<SocketAddrV4>, local: SocketAddr, line: ReplyChannel },
     /// A client sent bytes. The permit is dropped once they are handled, which allows another read.
     Received { socket: SocketId, bytes: Bytes, permit: OwnedSemaphorePermit },
@@ -72,7 +73,7 @@ pub(crate) enum SocketEvent {
     Written { socket: SocketId, bytes: u64 },
     /// The connection was closed.
     Closed { socket: SocketId },
-    /// Enough.
+    /// Stop the simulation.
     Stop,
 }
 
@@ -100,11 +101,12 @@ struct RealConnection {
     reader: Reader,
     /// The address that the client connected to.
     local: SocketAddr,
-    /// Bytes that address translation removed, and that the world was not told of yet.
+    /// Bytes that address translation removed from replies, and that have not been reported to the world as written
+    /// yet.
     removed_bytes: usize,
 }
 
-/// What the world says while it runs.
+/// Collects the replies and log entries that the world produces while it runs.
 #[derive(Debug, Default)]
 struct Collector {
     answers: BTreeMap<ClientId, Vec<u8>>,
@@ -115,7 +117,7 @@ struct Collector {
     disconnected: Vec<(ClientId, bool)>,
     /// The disconnected clients whose connection was reset.
     reset: BTreeSet<ClientId>,
-    /// What somebody wants to read.
+    /// The log entries that are waiting to be printed.
     entries: Vec<Entry>,
     /// The entries that may belong to a failure's story, and that `Stories` has not read yet.
     story_entries: Vec<Entry>,
@@ -124,7 +126,7 @@ struct Collector {
     ports_may_have_changed: bool,
     /// Whether a server has moved since the addresses were last translated.
     has_new_addresses: bool,
-    /// What programs print whose end somebody outside waits for.
+    /// The output of the programs that real clients wait for.
     programs: Programs,
 }
 
@@ -178,7 +180,7 @@ impl Collector {
     }
 }
 
-/// The simulation and all that hangs on it.
+/// The simulated world, with its clock, its recording and the real connections to it.
 #[derive(Debug)]
 pub(crate) struct Simulation {
     pub(crate) world: World,
@@ -197,7 +199,7 @@ pub(crate) struct Simulation {
     /// Whether address translation begins when a node leaves the address that is served.
     pub(crate) translates_new_addresses: bool,
     port_changes: UnboundedSender<PortChange>,
-    /// Who waits for which packet, and until when.
+    /// The clients that wait for a packet, each with the packet to catch and a deadline.
     catches: Vec<(ClientId, Catch, Time)>,
 }
 
@@ -240,7 +242,7 @@ impl Simulation {
         Ok(simulation)
     }
 
-    /// From now on replies name ports of this process.
+    /// Turns on address translation, so that replies name ports of this process.
     pub(crate) fn translate_addresses(&mut self, fallback_port: u16) {
         self.collector.fallback_port = Some(fallback_port);
     }
@@ -274,7 +276,7 @@ impl Simulation {
         }
     }
 
-    /// How long nothing will happen by itself; None: for ever.
+    /// The real time until the next simulation event is due, or `None` if there is none.
     fn wait(&self) -> Option<Duration> {
         if self.collector.ports_may_have_changed {
             return Some(Duration::ZERO);
@@ -282,7 +284,7 @@ impl Simulation {
         self.clock.until(self.world.next_event_time()?)
     }
 
-    /// Runs what is due, as far as there is time for it.
+    /// Runs the simulation events that are due, for at most about `TIME_SLICE` of real time.
     fn advance(&mut self) {
         let due = self.clock.now();
         let began = Instant::now();
@@ -327,7 +329,7 @@ impl Simulation {
                 };
                 for piece in splitter.split(bytes) {
                     match piece {
-                        // A client that the world has hung up on is told so at the turn's end.
+                        // If the world has disconnected this client, its socket is closed at the end of the turn.
                         RequestPiece::Through(bytes) => {
                             _ = self.act(&Action::Bytes { client, bytes })
                         }
@@ -340,7 +342,7 @@ impl Simulation {
                 if let Some(&RealConnection { client, reader: Reader::Server(_), .. }) =
                     self.connections.get(&socket)
                 {
-                    // It may have been hung up on.
+                    // The world may already have disconnected the client.
                     _ = self.act(&Action::Took { client, bytes });
                 }
             }
@@ -358,7 +360,7 @@ impl Simulation {
         if let Some(talk) = self.connections.remove(&socket) {
             self.sockets.remove(&talk.client);
             if let Reader::Server(_) = talk.reader {
-                // It may be closed on both sides at once.
+                // The world may have closed it at the same time.
                 _ = self.act(&Action::CloseClient(talk.client));
             }
         }
@@ -370,13 +372,13 @@ impl Simulation {
         }
     }
 
-    /// `client` is answered when `catch` has caught something, or at `until`.
+    /// Replies to `client` when `catch` matches a packet, or with an error at `until`.
     pub(crate) fn wait_for(&mut self, client: ClientId, catch: Catch, until: Time) {
         self.catches.push((client, catch, until));
         self.catch();
     }
 
-    /// Looks for the packets that are waited for.
+    /// Checks whether an awaited packet is in flight, and replies to the clients whose wait is over.
     fn catch(&mut self) {
         for (client, catch, until) in std::mem::take(&mut self.catches) {
             match catch.in_flight(&self.world) {
@@ -395,7 +397,7 @@ impl Simulation {
         }
     }
 
-    /// Does and records an action, and what follows from it at this moment.
+    /// Applies and records an action, and runs the events that it causes at this moment.
     pub(crate) fn act(&mut self, action: &Action) -> Result<Done, Refusal> {
         let done = self.record.act(&mut self.world, action, &mut self.collector);
         self.services.look(&self.world);
@@ -405,17 +407,17 @@ impl Simulation {
         done
     }
 
-    /// The failures so far.
+    /// The stories of the failures so far, brought up to date.
     pub(crate) fn stories(&mut self) -> &Stories {
         let fresh = std::mem::take(&mut self.collector.story_entries);
         self.stories.read(&self.world, &fresh, &self.services.list);
-        // The last one is what changes next.
+        // Keep the last sample, since the next change is relative to it.
         let last = self.services.list.len().saturating_sub(1);
         self.services.list.drain(..last);
         &self.stories
     }
 
-    /// The run so far. All that is due now is done, as it is where somebody plays it again.
+    /// The recording so far. Events that are due now are run first, as they will be in a replay.
     pub(crate) fn recording(&mut self) -> Recording {
         self.settle();
         self.record.snapshot(&self.world)
@@ -467,5 +469,6 @@ impl Simulation {
     }
 }
 
-/// What the world wants of a door: which, whether it is open, and a sender to drop when it is so.
+/// A request to open or close a port: the port, whether it should be open, and a sender that is dropped when that is
+/// done.
 pub(crate) type PortChange = (PortMap, bool, Sender<()>);

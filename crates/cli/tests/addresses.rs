@@ -1,4 +1,5 @@
-//! A client that enters the simulation stays in it: every address that it can follow is a port of `slotlab serve`.
+//! Tests that every address that a client can follow from a reply is a port of `slotlab serve`, so that the client
+//! stays in the simulation.
 
 use crate::support::needs::{Need, skipped};
 use crate::support::{Real, WAIT_TIMEOUT, ports, redis_cli, text};
@@ -110,7 +111,7 @@ fn the_real_cluster_behind_a_pasted_state_receives_no_command() {
     simulated.cli(&format!("--cluster check 127.0.0.81:{}", real.port));
 
     for port in real_ports {
-        // The one connection is that of this question.
+        // The only connection is the one that sends this `INFO`.
         let stats = on_real(port, "info stats");
         assert!(stats.contains("total_connections_received:1\r"), "{port}: {stats}");
         assert_eq!(on_real(port, "dbsize"), "0");

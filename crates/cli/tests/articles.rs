@@ -212,7 +212,7 @@ fn update_keeps_commands_after_the_prompts_of_fish_and_kali() {
     assert_eq!(test("prompts", &text, &["--update"]), (0, summary, text));
 }
 
-/// The error is that of redis-cli 7.0.15.
+/// The expected error is the one that redis-cli 7.0.15 prints.
 #[test]
 fn no_other_node_answers_at_the_prompt_of_a_stopped_one() {
     let text = |output: &str| {

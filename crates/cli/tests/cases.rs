@@ -1,4 +1,5 @@
-//! The projects in `tests/cases/compose` and the listings in `tests/cases/pasted`, served and then looked at with the real redis-cli.
+//! Serves the projects in `tests/cases/compose` and the listings in `tests/cases/pasted`, and inspects them with the
+//! real redis-cli.
 //!
 //! `tests/cases/README.md` describes their `expect.json`. Waiting is measured on the simulated clock.
 
@@ -14,7 +15,7 @@ use std::time::{Duration, Instant};
 
 const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cases");
 const LISTING: &str = "state.txt";
-/// Within so many simulated milliseconds a project is as it stays.
+/// The simulated time within which a project reaches its final state, in milliseconds.
 const SETTLED_MS: u64 = 120_000;
 const PROJECTS_AT_ONCE: usize = 2;
 
@@ -110,7 +111,7 @@ impl Lab {
         self.ask(control_port, &[&["SLOTLAB"], words].concat())
     }
 
-    /// What a user reads after typing a line on the host.
+    /// Runs a line on the host, and returns the output that a user would see.
     fn type_line(&self, line: &str) -> String {
         match line.split(' ').collect::<Vec<_>>()[..] {
             ["redis-cli", "-p", port, ref rest @ ..] => self.ask(port, rest),
@@ -130,7 +131,7 @@ impl Lab {
             .find_map(|line| line.strip_prefix("running_ms:")?.parse().ok())
     }
 
-    /// Waits until `holds`, or until the project has had its time.
+    /// Waits until `holds` returns true, or until the project's time to settle has passed.
     fn until(&self, mut holds: impl FnMut() -> bool) -> bool {
         let (began, mut first) = (Instant::now(), None);
         while !holds() {
@@ -141,13 +142,13 @@ impl Lab {
             if is_over {
                 return holds();
             }
-            // Each look starts a redis-cli for every server.
+            // Each poll starts a redis-cli for every server.
             sleep(Duration::from_millis(100));
         }
         true
     }
 
-    /// The cluster as its servers see it, in the words of `expect.json`.
+    /// The cluster as its servers see it, in the format of `expect.json`.
     fn look(&self, password: &str) -> Value {
         let login = if password.is_empty() { vec![] } else { vec!["-a", password] };
         let ask = |port: &str, what| self.ask(port, &[&login[..], &["CLUSTER", what]].concat());
@@ -207,7 +208,7 @@ impl Lab {
         if is_right { Ok(()) } else { Err(format!("the cluster is {seen}")) }
     }
 
-    /// Types each line; `repeats`: until it is answered as expected.
+    /// Runs each line and compares its output. With `repeats`, a line is retried until its output is as expected.
     fn check_lines(&self, lines: &Value, repeats: bool) -> Result<(), String> {
         for pair in list(lines) {
             let (line, mut said) = (string(&pair[0]), String::new());
@@ -225,7 +226,7 @@ impl Lab {
 
 impl Drop for Lab {
     fn drop(&mut self) {
-        // Whatever fails here has gone already.
+        // These fail only if the process or file is already gone.
         _ = self.process.kill();
         _ = self.process.wait();
         _ = fs::remove_file(&self.output);
@@ -307,7 +308,7 @@ fn check_gives_each_case_its_verdict() {
     assert_each(&all, |folder, _| check_verdict(folder));
 }
 
-/// Each case has a loopback address by its number, which counts from `first`.
+/// Checks every case of one kind. Each gets its own loopback address, numbered from `first`.
 fn check_all(kind: &str, at_least: usize, first: usize) {
     if skipped(&[Need::Cli, Need::LoopbackAddresses]) {
         return;

@@ -1,9 +1,9 @@
-//! Clients that other people wrote: redis-py, ioredis, node-redis and redis-benchmark, through a failover, a reshard
-//! and a partition.
+//! Runs real clients (redis-py, ioredis, node-redis and redis-benchmark) against `slotlab serve` through a failover, a
+//! partition and a reshard.
 //!
-//! Each client works in a process of its own and is told phase by phase how long, and whether errors are
-//! to be expected. In a phase without a fault nothing may go wrong; in one with a fault only what a
-//! client says when a node does not answer.
+//! Each client runs in its own process, and is told for each phase how long to work and whether errors are expected. A
+//! phase without a fault allows no errors. One with a fault allows only the errors that a client reports when a node
+//! does not answer.
 
 use crate::support::needs::{Need, skipped};
 use crate::support::{Real, Served, programs, redis_cli, say, text};
@@ -15,7 +15,7 @@ use std::time::{Duration, Instant};
 /// since a half-open replication link is given up only after 60 s.
 const RECOVERY_TIMEOUT: Duration = Duration::from_secs(90);
 
-/// A client at work.
+/// A running client process.
 struct Client {
     process: Child,
     stdin: ChildStdin,
@@ -37,7 +37,7 @@ impl Client {
         self.answers.read_line(&mut line).expect("it answers");
         line.trim_end().to_owned()
     }
-    /// Lets it work, and does something meanwhile.
+    /// Lets the client work for `seconds`, and calls `meanwhile` during that time.
     fn phase(&mut self, name: &str, seconds: u32, fault: bool, meanwhile: impl FnOnce()) {
         let errors = if fault { "yes" } else { "no" };
         writeln!(self.stdin, "{seconds} {errors}").expect("it listens");
@@ -89,7 +89,7 @@ fn settled(served: &Served) {
         }
         std::thread::sleep(Duration::from_millis(100));
     }
-    // It is seen rarely and on busy machines: how the nodes see each other, and what failed.
+    // This failure is rare and happens on busy machines, so print each node's view and what failed.
     for port in ports {
         say(&format!("{port}:\n{}", ask(port, &["CLUSTER", "NODES"])));
     }
@@ -173,7 +173,7 @@ fn redis_py_goes_through_all_of_it_in_resp3() {
     redis_py("3");
 }
 
-/// A client for Node, of this package and with this script.
+/// Runs the scenario with the Node.js client in `package`, driven by `script`.
 fn for_node(name: &str, package: &'static str, script: &str) {
     if skipped(&[Need::Cli, Need::NodePackage(package)]) {
         return;
@@ -209,7 +209,7 @@ fn redis_benchmark_completes() {
             .output()
             .expect("it runs");
         assert!(output.status.success(), "{}", text(&output.stderr));
-        // Progress is written over itself; a result is the last thing on its line.
+        // Progress lines overwrite each other with carriage returns, so a result is the last text on its line.
         let said = text(&output.stdout);
         let results = said.split(['\r', '\n']).filter(|line| line.contains("requests per second"));
         results.map(|line| line.trim().to_owned()).collect::<Vec<_>>()

@@ -1,4 +1,4 @@
-//! A `redis.conf` as input, and the passwords in it.
+//! Tests reading a `redis.conf` as input, and that its passwords are never printed.
 
 use crate::support::{Served, ask, slotlab, temporary_file};
 

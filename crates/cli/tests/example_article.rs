@@ -1,4 +1,5 @@
-//! The example article is true, and `slotlab serve` has the cluster that an article has with the same seed.
+//! Tests that the example article's printed output is correct, and that `slotlab serve` and an article get the same
+//! cluster from the same seed.
 
 use crate::support::{Served, WAIT_TIMEOUT, ask, ports, slotlab, temporary_file};
 use std::time::{Duration, Instant};

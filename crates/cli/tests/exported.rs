@@ -1,7 +1,7 @@
-//! `slotlab export`: what was recorded leaves as a folder, and becomes the same cluster again from there.
+//! Tests that `slotlab export` writes a recorded run as a folder from which the same cluster can be created again.
 //!
-//! Its script is for Docker and a real redis-cli. Here the folder is served, Docker says yes to everything, and
-//! redis-cli finds the servers where they were.
+//! The exported script is meant for Docker and a real redis-cli. Here `slotlab serve` serves the folder, a stand-in for
+//! Docker accepts every command, and redis-cli finds the servers at their original ports.
 
 use crate::support::needs::{Need, skipped};
 use crate::support::{Served, WAIT_TIMEOUT, connect, redis_cli, text};
@@ -10,7 +10,7 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-/// Whether all is well at a port, as soon as it is.
+/// Waits until the cluster is ok at a port. False if that times out.
 fn is_ok(port: u16) -> bool {
     let began = Instant::now();
     while began.elapsed() < WAIT_TIMEOUT {
@@ -29,7 +29,7 @@ fn a_recorded_run_leaves_as_a_folder_that_becomes_the_same_cluster() {
         return;
     }
     let place = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("exported");
-    // What an earlier run left.
+    // Remove the files of an earlier run.
     _ = fs::remove_dir_all(&place);
     fs::create_dir_all(&place).expect("a folder");
     let (run, folder) = (place.join("run.json"), place.join("out"));
@@ -62,7 +62,7 @@ fn a_recorded_run_leaves_as_a_folder_that_becomes_the_same_cluster() {
     let played = Command::new("sh").args(["-c", script, "./lab.sh"]).current_dir(&folder).output();
     let played = played.expect("there is a shell");
     let ok = is_ok(port);
-    // Whatever fails here has gone already.
+    // These fail only if the process is already gone.
     _ = again.kill();
     _ = again.wait();
     assert!(ok, "{}{}", text(&played.stdout), text(&played.stderr));

@@ -1,5 +1,5 @@
-//! `check` guesses no remedy, passes no error, and fits on a screen. The texts in `faults/` are from Redis 7.0.15: one
-//! view (`.one`), and the shortened output of the collecting command.
+//! Tests that `check` guesses no remedy, never passes an input with an error, and fits on a screen. The texts in
+//! `faults/` are from Redis 7.0.15: one view (`.one`), and the shortened output of the collecting command.
 
 use crate::report::check;
 use crate::verdicts::{has, json_of, slotlab, write};
@@ -30,7 +30,7 @@ const FAULTS: [(&str, &str, &[&str]); 20] = [
     ("reshard-no-replica", "no-replica", &["start", "fix"]),
     ("reshard-empty-replica", "unsynced-replica", &["start", "fix"]),
 ];
-/// One view shows an outage for so many of them.
+/// The number of `FAULTS` whose outage is visible in a single node's view.
 const SEEN_IN_ONE_VIEW: usize = 9;
 
 fn read(path: &str) -> String {

@@ -1,4 +1,5 @@
-//! What a project or a pasted text shows is either simulated, or there is no verdict.
+//! Tests that `check` withholds its verdict when a project or a pasted text shows something relevant that is not
+//! simulated.
 
 use crate::verdicts::{cases, has, json_of, write};
 use serde_json::Value;

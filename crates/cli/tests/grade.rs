@@ -1,4 +1,4 @@
-//! `slotlab grade`: a folder of hand-ins, a list of them, and what is none.
+//! Tests `slotlab grade` on folders and lists of hand-ins, and on input that is not a hand-in.
 
 mod kept_grades;
 mod moodle;
@@ -16,7 +16,7 @@ fn lesson() -> String {
     root.join("www/lessons/en/two-masters.md").to_string_lossy().into_owned()
 }
 
-/// Somebody who does this ten seconds after the exercise began, and waits.
+/// The hand-in of a student who performs `act` ten seconds after the exercise began, and then waits.
 fn hand_in(name: &str, act: Option<Action>) -> String {
     let file = fs::read_to_string(lesson()).expect("the lesson");
     let exercise = exercise(&file).expect("it is one").digest;
@@ -105,7 +105,7 @@ const OWN: &str = "---\ntitle: Restart\n---\n```begin\nkill 7001\n```\n## Restar
 fn set(name: &str, solves: [bool; 2]) -> String {
     let start = |solves: bool| solves.then_some(Action::Start(ContainerIx(0)));
     let mut first = HandIn::read(&hand_in(name, start(solves[0]))).expect("it is one");
-    // Nobody else acts at the same microsecond.
+    // Give each student's action its own microsecond.
     let at = 10_000_000 + first.seed % 100_000;
     first.works[0].acts.iter_mut().for_each(|act| act.0 = at);
     let exercise = exercise(OWN).expect("it is one").digest;

@@ -1,4 +1,5 @@
-//! Clients that mean no good: the others are served all the same. `OPENINGS=1000000` opens more connections.
+//! Tests that `slotlab serve` keeps serving other clients while some send garbage or oversized input.
+//! `OPENINGS=1000000` opens more connections.
 
 use crate::support::needs::{Need, skipped};
 use crate::support::{Served, WAIT_TIMEOUT, connect, talk, text};
@@ -26,7 +27,7 @@ fn garbage_and_half_requests_on_ever_new_connections_keep_nobody_out() {
         let streams = [served.port; AT_ONCE].map(connect);
         for (mut stream, half) in streams.iter().zip(HALVES.iter().cycle()) {
             let garbage: Vec<u8> = (0..rng.below(40)).map(|_| rng.below(256) as u8).collect();
-            // Once the answer is there, to close is to reset: no port is left waiting for a minute.
+            // Closing with an unread reply resets the connection, so no port is left in `TIME_WAIT` for a minute.
             stream.write_all(&[b"PING\r\n", *half, &garbage].concat()).expect("it is open");
         }
         for stream in &streams {

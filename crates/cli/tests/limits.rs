@@ -1,8 +1,7 @@
-//! What a client may ask and how long its answers may wait: ours and a real server end the same
-//! connections with the same words.
+//! Tests the limits on requests and output buffers: `slotlab serve` and a real server must close the same connections
+//! with the same errors.
 //!
-//! How much a kernel takes of what nobody reads is the kernel's business, so that is waited for, not
-//! counted.
+//! The amount of unread data that a kernel buffers varies, so the tests wait for the effect instead of counting bytes.
 
 use crate::support::needs::{Need, skipped};
 use crate::support::{Real, Served, WAIT_TIMEOUT, connect, talk, text};
@@ -10,7 +9,7 @@ use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::time::{Duration, Instant};
 
-/// A real server and ours, each with one node that owns all slots.
+/// A real server and a simulated one, each a single node that owns all slots.
 struct Both {
     real: Real,
     ours: Served,
@@ -33,7 +32,7 @@ impl Both {
     fn ports(&self) -> [u16; 2] {
         [self.real.port, self.ours.port]
     }
-    /// Does the same at both and wants the same to come of it; gives it.
+    /// Runs `act` against both servers, asserts that the results are equal, and returns the result.
     #[track_caller]
     fn same(&self, act: impl Fn(u16) -> String) -> String {
         let [theirs, ours] = self.ports().map(act);
@@ -60,7 +59,7 @@ fn wait_until(so: impl Fn() -> bool) {
     }
 }
 
-/// `SET key <bytes>`
+/// A `SET` request for `key` with a value of `bytes` bytes.
 fn set(key: &str, bytes: usize) -> Vec<u8> {
     let head = format!("*3\r\n$3\r\nSET\r\n${}\r\n{key}\r\n${bytes}\r\n", key.len());
     [head.as_bytes(), &vec![b'x'; bytes], b"\r\n"].concat()
@@ -79,11 +78,11 @@ fn subscriber(port: u16) -> TcpStream {
     stream
 }
 
-/// What is left to read until the other side ends it.
+/// Reads until the server closes the connection.
 fn rest(mut stream: &TcpStream) -> Vec<u8> {
     stream.set_read_timeout(Some(WAIT_TIMEOUT)).expect("a timeout can be set");
     let mut heard = Vec::new();
-    // A reset is an end, too.
+    // A reset also ends the connection.
     _ = stream.read_to_end(&mut heard);
     heard
 }
@@ -111,7 +110,7 @@ fn limits_of_output_buffers_are_read_as_by_a_real_server() {
     }
     for name in ["client-query-buffer-limit", "proto-max-bulk-len", "maxclients", "timeout"] {
         for value in ["-1", "0", "1048575", "1mb", "9223372036854775808", "x"] {
-            // What the operating system bears is its own business.
+            // Whether the operating system allows this many clients varies.
             if (name, value) != ("maxclients", "1048575") {
                 both.same(|port| config(port, name, value));
             }
@@ -124,11 +123,11 @@ fn one_answer_may_be_too_large() {
     let Some(both) = Both::start(Need::ExactRedis) else { return };
     both.same(|port| text(&talk(port, &[set("k", 1_100_000), b"QUIT\r\n".to_vec()].concat())));
     both.same(|port| config(port, "client-output-buffer-limit", "normal 1mb 0 0"));
-    // Nothing of that round is written, and what was asked behind it is not done.
+    // No reply of that batch is written, and the commands after the large one are not run.
     let said = b"PING\r\nGET k\r\nSET {k}after 1\r\n";
     assert_eq!(both.same(|port| text(&talk(port, said))), "");
     assert_eq!(both.same(|port| ask(port, b"EXISTS {k}after\r\n")), ":0\r\n+OK\r\n");
-    // Within a transaction all is done.
+    // Within a transaction, all commands are run.
     let said = b"MULTI\r\nGET k\r\nSET {k}within 1\r\nEXEC\r\n";
     assert_eq!(both.same(|port| text(&talk(port, said))), "");
     assert_eq!(both.same(|port| ask(port, b"EXISTS {k}within\r\n")), ":1\r\n+OK\r\n");
@@ -158,7 +157,7 @@ fn a_client_that_asks_and_never_reads_is_closed() {
         let mut deaf = connect(port);
         deaf.set_write_timeout(Some(WAIT_TIMEOUT)).expect("a timeout can be set");
         let began = Instant::now();
-        // It ends with a reset: nobody listens any more.
+        // The write eventually fails, because the server resets the connection.
         while deaf.write_all(&b"GET k\r\n".repeat(50)).is_ok() {
             assert!(began.elapsed() < WAIT_TIMEOUT, "port {port}");
         }
@@ -186,7 +185,7 @@ fn without_a_limit_answers_wait_until_they_are_read() {
 fn a_subscriber_that_never_reads_is_closed() {
     let Some(both) = Both::start(Need::ExactRedis) else { return };
     both.same(|port| config(port, "client-output-buffer-limit", "pubsub 100kb 0 0"));
-    // One message that is too large: it is counted as heard.
+    // One message that is too large: the subscriber still counts as a receiver.
     let heard = both.same(|port| {
         let deaf = subscriber(port);
         let told = [200_000, 1]
@@ -250,7 +249,7 @@ fn there_may_be_so_many_clients() {
     let Some(both) = Both::start(Need::ExactServer) else { return };
     let heard = both.same(|port| {
         let (first, second) = (connect(port), connect(port));
-        // They are there when they are answered.
+        // A reply shows that the server has accepted the connection.
         for mut stream in [&first, &second] {
             stream.write_all(b"PING\r\n").expect("it is open");
             stream.read_exact(&mut [0; 7]).expect("it is answered");
@@ -277,7 +276,7 @@ fn an_idle_client_is_closed() {
     let heard = both.same(|port| {
         let (idle, subscribed) = (connect(port), subscriber(port));
         let heard = text(&rest(&idle));
-        // Subscribers may be silent.
+        // Subscribers are exempt from the idle timeout.
         talk(port, &[publish(1), b"QUIT\r\n".to_vec()].concat());
         let mut message = [0; 4];
         (&subscribed).read_exact(&mut message).expect("it is open");

@@ -1,6 +1,8 @@
-//! The command line, as a process of its own: `cargo test --test serve`, or `--test serve limits::` for one file.
+//! The integration tests of the command line, which run `slotlab` as a child process: `cargo test --test serve`, or
+//! `--test serve limits::` for one file.
 //!
-//! One program, because most of these wait for real clocks, and cargo runs programs one after the other.
+//! They form one test binary, because most of them wait on real clocks and cargo runs test binaries one after the
+//! other.
 
 mod addresses;
 mod articles;

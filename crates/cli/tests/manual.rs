@@ -1,4 +1,5 @@
-//! The manual is true: its blocks and examples run, its reference is up to date, and the interface links to pages that exist.
+//! Tests the manual: its blocks and examples run, its reference is up to date, and the interface links to pages that
+//! exist.
 
 mod examples;
 mod reference;

@@ -1,12 +1,12 @@
-//! MEMORY USAGE of random keys: what ours says and what a real server with jemalloc measures.
+//! Compares `MEMORY USAGE` of random keys between `slotlab serve` and a real server with jemalloc.
 //!
-//! Only of what determines it: no strings that were changed in place, no skiplists, and hash tables with
-//! all of their members looked at. The later profiles keep the sizes of Redis 7.0.
+//! Only keys with a deterministic size are used: no strings that were changed in place, no skiplists, and hash tables
+//! only with all members sampled. The later profiles keep the sizes of Redis 7.0.
 
 use crate::support::needs::{Need, skipped};
 use crate::support::{Real, Served, talk, text};
 
-/// A small generator of numbers: the same keys each time.
+/// A small deterministic random number generator, so that each run has the same keys.
 struct Rng(u64);
 
 impl Rng {
@@ -23,7 +23,7 @@ impl Rng {
         };
         format!("w{}", "x".repeat(len as usize))
     }
-    /// The commands that make a key, which is not there yet.
+    /// The commands that create `key`, which must not exist yet.
     fn key(&mut self, key: &str) -> Vec<String> {
         let count = 1 + self.below(40);
         match self.below(8) {
@@ -41,8 +41,9 @@ impl Rng {
             6 => (0..count * 4)
                 .map(|n| format!("XADD {key} {}-{} f {}", n + 1, self.below(9), self.word()))
                 .collect(),
-            // A table that has just grown has two, and each command moves one bucket of the old one. With 8
-            // or 16 members it is random, one time in ten and in four hundred, whether a bucket is left.
+            // A set that has just grown has two hash tables, and each command rehashes one bucket of the old one. With
+            // 8 or 16 members, a bucket is left at random (one time in ten and in four hundred), so those sizes are
+            // avoided.
             _ => {
                 let count = [1, 3, 4, 5, 9, 17, 32, 33, 64, 65, 128][self.below(11) as usize];
                 (0..count).map(|n| format!("SADD {key} member-{n}-{}", self.word())).collect()
@@ -51,7 +52,7 @@ impl Rng {
     }
 }
 
-/// An inline request has to be short.
+/// Encodes a line as a RESP array, since an inline request has to be short.
 fn request(line: &str) -> Vec<u8> {
     let words: Vec<&str> = line.split(' ').collect();
     let bulks = words.iter().map(|word| format!("${}\r\n{word}\r\n", word.len()));

@@ -1,4 +1,4 @@
-//! `SLOTLAB` on a connection, and a record that comes to the same moment again.
+//! Tests the `SLOTLAB` command on a connection, and that a recorded run replays to the same state.
 
 use crate::support::needs::{Need, skipped};
 use crate::support::{Served, WAIT_TIMEOUT, connect, redis_cli, talk, text};
@@ -11,10 +11,10 @@ use std::process::Command;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-/// How long a node that must not answer is listened to.
+/// How long to wait before concluding that a node does not reply.
 const SILENCE: Duration = Duration::from_millis(500);
 
-/// Waits until `true_now`.
+/// Waits until `true_now` returns true.
 fn until(what: &str, mut true_now: impl FnMut() -> bool) {
     let began = Instant::now();
     while !true_now() {
@@ -27,7 +27,7 @@ fn cluster() -> Served {
     Served::start(6, &["--replicas", "1", "--conf", "cluster-node-timeout 1000", "--seed", "5"])
 }
 
-/// What a node answers to a line of words within the timeout.
+/// A node's reply to an inline command, or `None` after the timeout.
 fn ask(port: u16, line: &str, timeout: Duration) -> Option<String> {
     let mut stream = connect(port);
     stream.set_read_timeout(Some(timeout)).expect("a timeout can be set");
@@ -120,7 +120,7 @@ fn the_servers_own_logs_are_printed_and_need_no_reader() {
     assert!(line.ends_with(" # oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n"), "{line}");
     drop(printed);
     for _ in 0..3 {
-        // Each of these is logged, to nobody.
+        // Each of these is logged, although nothing reads the log.
         assert_eq!(ask(port, "CLUSTER RESET HARD", WAIT_TIMEOUT).as_deref(), Some("+OK\r\n"));
     }
 }
@@ -143,7 +143,7 @@ fn orders_say_what_is_wrong_with_them() {
     assert_eq!(said(&["speed"]), "4");
     assert_eq!(said(&["script", "# twice\nheal\nlatency 1ms 0us"]), "OK");
     assert!(said(&["script", "heal\nkill 9"]).starts_with("ERR kill 9: there is no \"9\""));
-    // In a pipeline its answer has its place.
+    // In a pipeline, its reply keeps its position.
     let piped = talk(served.port, b"PING\r\nSLOTLAB heal\r\nECHO x\r\nQUIT\r\n");
     assert_eq!(text(&piped), "+PONG\r\n+OK\r\n$1\r\nx\r\n+OK\r\n");
 }
@@ -192,7 +192,7 @@ fn a_link_tells_the_run_so_far_and_what_is_too_long_for_one() {
     assert!(recording.fingerprint.is_some());
     let usage = served.order(served.port, &["record", "it"]);
     assert_eq!(usage.trim_end(), "ERR usage: SLOTLAB RECORD [link [<page URL>]]");
-    // What nobody can guess does not pack: a link has an end.
+    // Random data does not compress, so the link exceeds its limit.
     let mut rng = Rng::new(Seed(1), 1);
     for _ in 0..40 {
         let noise: String = (0..500).map(|_| format!("{:04x}", rng.below(65_536))).collect();

@@ -1,4 +1,4 @@
-//! `slotlab picture`: pixels for places that take no SVG.
+//! Tests the PNG and GIF output of `slotlab picture`.
 
 use crate::support::needs::Missing;
 use resvg::tiny_skia::Pixmap;
@@ -21,7 +21,7 @@ fn skipped_without_font() -> bool {
     fonts.is_empty()
 }
 
-/// Of a run in which 7005 was killed.
+/// Runs `slotlab picture` on a run in which 7005 was killed.
 fn picture(flags: &[&str]) -> Output {
     let mut session = Session::start(&BrowserState::default(), Page::default());
     session.update(Msg::Act(Action::KillProcess(ContainerIx(4))));

@@ -1,10 +1,12 @@
-//! What is no request gets the same bytes from us as from a real server, and then the end.
+//! Tests that malformed requests get the same reply from `slotlab serve` as from a real server, and that the connection
+//! is then closed.
 
 use crate::support::needs::{Need, skipped};
 use crate::support::{Real, Served, programs, talk};
 use slotlab::shapes::Profile;
 
-/// Whatever a person or a broken program may send. All end with a QUIT, if they are not ended before.
+/// Malformed input that a person or a broken program may send. Each ends with `QUIT`, in case the server has not closed
+/// the connection by then.
 fn garbage() -> Vec<Vec<u8>> {
     let long = |byte: u8, count: usize| vec![byte; count];
     let mut all: Vec<Vec<u8>> = [
@@ -56,7 +58,7 @@ fn garbage() -> Vec<Vec<u8>> {
     all
 }
 
-/// HELLO tells the client's number, which counts other connections, too.
+/// Removes the client id from a `HELLO` reply, since it depends on other connections.
 fn without_id(reply: &[u8]) -> String {
     let text = reply.escape_ascii().to_string();
     match text.split_once("$2\\r\\nid\\r\\n:") {
@@ -97,7 +99,7 @@ fn before_the_login_requests_are_small() {
     }
     let ours = Served::start(1, &["--empty", "--conf", "requirepass secret"]);
     let real = Real::start(1, true);
-    // Only who connects after this must log in.
+    // Only clients that connect after this must log in.
     assert_eq!(talk(real.port, b"CONFIG SET requirepass secret\r\nQUIT\r\n"), b"+OK\r\n+OK\r\n");
     for said in [
         "PING\r\nQUIT\r\n",

@@ -1,8 +1,7 @@
-//! The real redis-cli --cluster against simulated nodes says what it says against real ones.
+//! Tests that the real `redis-cli --cluster` prints the same against simulated nodes as against real ones.
 //!
-//! The same steps run against both at the same time. Ids and ports are replaced by the node's
-//! number. What remains to chance is how long the join takes and in which order a hash table names
-//! nodes: dots are left out and such lines sorted.
+//! The same steps run against both at the same time. Ids and ports are replaced by the node's number. The duration of
+//! the join and the hash table order of the nodes are random, so progress dots are removed and such lines are sorted.
 
 use crate::support::needs::{Need, skipped};
 use crate::support::{Real, Served, WAIT_TIMEOUT, ports, redis_cli, say, talk, text};
@@ -11,8 +10,8 @@ use std::time::{Duration, Instant};
 
 const NODES: u16 = 6;
 
-/// What is done, in order. `@2` is a node's address (`@9` nobody's), `#2` its id; a step without `--cluster` is a command
-/// for node 0, or for the one it names.
+/// The steps, in order. `@2` is a node's address (`@9` one where no node listens), and `#2` its id. A step without
+/// `--cluster` is a command for node 0, or for the node that it names.
 const STEPS: &[&str] = &[
     "--cluster create @0 @1",
     "--cluster create @0 @1 @2 @5 --cluster-yes",
@@ -61,7 +60,7 @@ impl TestCluster {
         let ids = (port..port + NODES).map(|port| id(port).trim().to_owned()).collect();
         TestCluster { port, unused_port: nobody, ids }
     }
-    /// Does a step; what was printed on standard output and error, and the exit code.
+    /// Runs a step, and returns its standard output, standard error and exit code.
     fn run(&self, step: &str) -> String {
         if step == "fill" {
             return self.fill();
@@ -115,7 +114,7 @@ impl TestCluster {
             std::thread::sleep(Duration::from_millis(100));
         }
     }
-    /// Ids and ports as node numbers; lines in the order of a hash table sorted.
+    /// Replaces ids and ports with node numbers, and sorts the lines that are in hash table order.
     fn masked(&self, said: &str) -> String {
         let mut said = said.replace(&format!("127.0.0.1:{}", self.unused_port), "node9");
         for n in 0..NODES {
@@ -142,7 +141,7 @@ fn view(port: u16) -> (bool, Vec<String>) {
     (reply.contains("cluster_state:ok"), nodes)
 }
 
-/// Neighbouring lines that are one a node, sorted.
+/// Sorts each group of adjacent lines that has one line per node.
 fn sorted_rows(said: &str) -> String {
     let is_row = |line: &str| {
         line.contains(" -> ")

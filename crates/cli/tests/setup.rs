@@ -1,4 +1,4 @@
-//! `--setup`: scripts that create a cluster by hand or generate its project.
+//! Tests `--setup` with scripts that create a cluster by hand or generate its project.
 
 use crate::support::{Served, ask, ports, slotlab, temporary_file};
 

@@ -1,4 +1,4 @@
-//! `--state`: a cluster is served as its own nodes tell of it.
+//! Tests that `--state` serves the cluster that a listing such as `CLUSTER NODES` describes.
 
 use crate::support::needs::{Need, skipped};
 use std::io::{BufRead, BufReader, Read, Write};
@@ -12,7 +12,7 @@ struct KillOnDrop(Child);
 
 impl Drop for KillOnDrop {
     fn drop(&mut self) {
-        // Whatever fails here has gone already.
+        // These fail only if the process is already gone.
         _ = self.0.kill();
         _ = self.0.wait();
     }
@@ -38,12 +38,12 @@ fn a_pipe_from_cluster_nodes_becomes_servers_that_know_what_was_printed() {
     let _ended = KillOnDrop(process);
     let first = lines.next().expect("it says something").expect("a text");
     assert_eq!(first, "slotlab: CLUSTER NODES: 6 nodes, 3 masters. Slot 5460 is being migrated.");
-    // Who still prints must find a reader.
+    // Keep the pipe open, since the server still prints to it.
     let mut rest = lines.by_ref().map(|line| line.expect("a text"));
     let serving = rest.find(|line| line.contains("serving"));
     assert!(serving.expect("it serves").contains("127.0.0.91:7111 127.0.0.91:7112"));
 
-    // It answers as soon as it says so.
+    // It must accept connections as soon as it prints the serving line.
     let mut stream = TcpStream::connect((HERE, 7111)).expect("the port is open");
     stream.write_all(b"CLUSTER INFO\r\nCLUSTER NODES\r\nQUIT\r\n").expect("it reads");
     let mut said = String::new();

@@ -1,6 +1,7 @@
-//! Client-side caching: what clients are told of keys that change, by ours and by a real server.
+//! Compares the invalidation messages of client-side caching between `slotlab serve` and a real server.
 //!
-//! A story is a list of lines: who says what; after each, everything that anybody heard is compared.
+//! A scenario is a list of lines, each naming a connection and the command that it sends. After each line, everything
+//! that any connection has received is compared.
 
 use crate::support::needs::{Need, skipped};
 use crate::support::{Real, Served, WAIT_TIMEOUT, connect};
@@ -14,7 +15,7 @@ struct Connections {
     port: u16,
     streams: BTreeMap<char, TcpStream>,
     ids: BTreeMap<char, String>,
-    /// A connection outside the story.
+    /// A connection that is not part of the scenario.
     control: TcpStream,
     /// What each connection has received since the last line.
     received: BTreeMap<char, String>,
@@ -36,7 +37,7 @@ impl Connections {
         self.ids.insert(name, id.trim_start_matches(':').trim_end().to_owned());
         self.streams.insert(name, stream);
     }
-    /// `a: GET k`; `#b` is the id of b.
+    /// Sends a line such as `a: GET k` on the connection that it names. `#b` stands for the client id of `b`.
     fn play(&mut self, line: &str) {
         self.received.clear();
         let (name, words) = line.split_once(": ").expect("a name");
@@ -53,7 +54,7 @@ impl Connections {
             stream.write_all(format!("{words}\r\n").as_bytes()).expect("it is open");
         }
     }
-    /// What everybody has received in answer to a line so far, ids by their names.
+    /// What each connection has received since the line was sent, with client ids replaced by names.
     fn replies(&mut self, line: &str) -> String {
         // The first PING may be answered in the same pass of the event loop as the line, and before it.
         for _ in 0..3 {
@@ -65,10 +66,10 @@ impl Connections {
             *received += &read_available(stream);
             let mut said = received.clone();
             for (other, id) in &self.ids {
-                // HELLO tells the client's own, among others.
+                // The reply to `HELLO` includes the client's own id.
                 let own = format!("$2\r\nid\r\n:{id}\r\n");
                 said = said.replace(&own, "$2\r\nid\r\n:#\r\n");
-                // Small numbers mean other things elsewhere.
+                // Replace ids only in redirection replies, since small numbers mean other things elsewhere.
                 if said.contains("redir") || line.contains("GETREDIR") {
                     said = said.replace(&format!(":{id}\r\n"), &format!(":#{other}\r\n"));
                 }
@@ -109,7 +110,7 @@ fn read_available(stream: &mut TcpStream) -> String {
     String::from_utf8_lossy(&said).into_owned()
 }
 
-/// What a real server and ours make of a story.
+/// Runs a scenario against a real server and a simulated one, and compares what the clients receive.
 fn check(need: Need, story: &str) {
     if skipped(&[need]) {
         return;
@@ -123,7 +124,7 @@ fn check(need: Need, story: &str) {
         let began = Instant::now();
         let [theirs, ours] = loop {
             let replies = stages.each_mut().map(|stage| stage.replies(line));
-            // After one difference the test has failed, and waits no more.
+            // After one difference the test has failed, so stop waiting.
             if replies[0] == replies[1] || !different.is_empty() || WAIT_TIMEOUT < began.elapsed() {
                 break replies;
             }

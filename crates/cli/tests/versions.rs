@@ -121,7 +121,7 @@ fn migrateslots_takes_the_word_that_valkey_cli_sends() {
     assert_eq!(text(&talk(served.port, command.as_bytes())), "+OK\r\n+OK\r\n");
 }
 
-/// Valkey 9.1.0 did in 7 of 7 runs.
+/// Real Valkey 9.1.0 behaved this way in 7 of 7 runs.
 #[test]
 fn valkey_drains_a_master_that_loses_its_replica_or_its_role() {
     for migration in ["no", "yes"] {

@@ -14,7 +14,8 @@ use std::fmt;
 
 /// The longest name of a key in a set or a workload.
 pub const MAX_KEY_BYTES: usize = 1024;
-/// A lesson's line waits until its keys are written, so more would freeze the page.
+/// The limit on the keys that one line of a lesson writes. The line blocks until they are written, so more would freeze
+/// the page.
 pub const MAX_LESSON_KEYS: u32 = 10_000;
 
 /// At least one key, and at most [`MAX_BULK_KEYS`]. It is displayed as one line that has the same keys.
@@ -33,12 +34,12 @@ enum Term {
     Pattern(Pattern),
 }
 
-/// Why a text is no key set, and where the name or pattern at fault begins.
+/// A parse error in a key set, with the position of the offending name or pattern.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct KeySetError {
-    /// From 1.
+    /// The line, from 1.
     pub line: usize,
-    /// From 1, in characters.
+    /// The column in characters, from 1.
     pub column: usize,
     /// The cause.
     pub kind: KeySetErrorKind,
@@ -102,7 +103,7 @@ impl KeySet {
         builder.finish()
     }
 
-    /// Reads the line as which a set was displayed.
+    /// Parses the `Display` form of a set.
     pub(crate) fn from_line(line: &str) -> Result<KeySet, KeySetError> {
         let mut builder = Builder { line: 1, column: 1, ..Builder::default() };
         builder.add_words(line)?;
@@ -134,7 +135,7 @@ impl KeySet {
         self.skipped_lines
     }
 
-    /// `1..100` for a single name that contains `1-100` or `1~100`.
+    /// The range that the user probably meant: `1..100` if the set is a single name that contains `1-100` or `1~100`.
     pub fn intended_range(&self) -> Option<String> {
         const SEPARATORS: [char; 2] = ['-', '~'];
         let name = String::from_utf8(self.iter().next().filter(|_| self.count == 1)?).ok()?;
@@ -221,7 +222,7 @@ impl Builder {
     fn add_words(&mut self, mut rest: &str) -> Result<(), KeySetError> {
         while !rest.is_empty() {
             let (word, after) = lines::first_word(rest);
-            // A field of one line turns the line breaks of redis-cli's numbered output into spaces.
+            // A single-line input field turns the line breaks of redis-cli's numbered output into spaces.
             let is_number = word.strip_suffix(')').is_some_and(|it| it.parse::<u32>().is_ok());
             if !(word.is_empty() || is_number && lines::without_numbers(after).starts_with('"')) {
                 self.add(term(word).map_err(|kind| self.error(kind))?)?;

@@ -1,8 +1,8 @@
-//! What stands around a server and needs none: redis-cli, the shell of a container, applications that write, Docker
-//! Compose, and the readers of what a cluster says of itself and of a run that somebody passed on.
+//! The tools around a Redis server: redis-cli, a container's shell, applications that write, Docker Compose, and the
+//! parsers for pasted cluster output and shared recordings.
 //!
-//! The engine passes all of it on. It is a package of its own so that none of it can look into a node, and so that a
-//! change in a node does not have it compiled again.
+//! The engine re-exports all of it. It is a separate package so that none of it can access a node's internals, and so
+//! that a change to the node does not recompile it.
 
 use slotlab_common::{say, shapes, words};
 
@@ -19,7 +19,7 @@ mod pins;
 pub mod shell;
 pub mod workload;
 
-// From text to a spec, and to what is done with it.
+// Parsers that turn text into a spec and the actions on it.
 pub mod compose;
 pub mod paste;
 pub mod recording;

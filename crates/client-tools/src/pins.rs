@@ -1,6 +1,8 @@
-//! The random outcomes that a transcript shows, for a run to repeat.
+//! Pins: the random outcomes that a transcript shows, such as node IDs and replica pairs, fixed so that a run
+//! reproduces them.
 //!
-//! They are an action, because a spec has no place for servers that start later.
+//! They are stored as an action, because a spec cannot describe servers that start later.
+//!
 //! Invariant: a pin only chooses among outcomes that real servers, `redis-cli` or Docker could have had.
 
 mod addresses;
@@ -24,7 +26,7 @@ pub struct Pins {
     pub ids: Vec<(ServerName, IdEvent)>,
     /// Each replica with its master, before or after a failover.
     pub pairs: Vec<(NodeId, NodeId)>,
-    /// Nodes as they become masters.
+    /// The nodes that become masters, in that order.
     pub masters: Vec<NodeId>,
     /// The arguments after `--cluster`, with the addresses of nodes in the order that breaks that command's ties.
     pub orders: Vec<(Vec<String>, Vec<String>)>,
@@ -34,8 +36,8 @@ pub struct Pins {
     pub host: Option<ArticleHost>,
 }
 
-/// The machine on which an article was written. Only a run that has one gets the shell's behaviour for articles, so
-/// that stored runs print what they did.
+/// The machine on which an article was written. The shell's special behaviour for articles applies only to runs that
+/// have one, so that the output of stored runs does not change.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct ArticleHost {
     /// Its address in the local network.
@@ -44,12 +46,12 @@ pub struct ArticleHost {
     pub pids: Vec<(u16, u32)>,
 }
 
-/// What a transcript shows of a server's id.
+/// An event in a transcript that concerns a server's node ID.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum IdEvent {
     /// It has this id.
     Shown(NodeId),
-    /// The same, after files or containers were removed: it may have had other ids that are not shown.
+    /// It has this ID after files or containers were removed. It may have had other IDs in between that are not shown.
     ShownAfterRemoval(NodeId),
     /// `CLUSTER RESET HARD`.
     Reset,
@@ -78,7 +80,7 @@ pub fn for_cli(spec: &Spec, transcript: Option<&Arc<Pins>>, argv: &[String]) -> 
     }
 }
 
-/// The order of the most similar command. Arguments can differ, since the shell expands them.
+/// The node order of the most similar pinned command. Arguments can differ, because the shell expands them.
 #[inline(never)]
 fn order<'a>(pins: &'a Pins, argv: &[String]) -> &'a [String] {
     let subcommand = argv.iter().skip_while(|it| *it != "--cluster").nth(1);

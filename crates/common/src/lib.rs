@@ -1,7 +1,8 @@
-//! What the page and the engine both speak of: quantities with types, plain data, sentences.
+//! The types that the page and the engine share: typed quantities (`words`), plain data (`shapes`) and localized
+//! messages (`say`).
 //!
-//! It lies below both programs, so a change here compiles everything again. Absent: whatever a node, a world or a
-//! learner does.
+//! Both programs depend on this crate, so a change here recompiles everything. It contains no behaviour of nodes,
+//! simulations or lessons.
 
 pub mod say;
 pub mod shapes;

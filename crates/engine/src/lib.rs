@@ -10,12 +10,12 @@
 // The modules are in layers, lowest first. Each uses only its own layer and lower ones, which
 // `tests/tidy.rs` checks.
 
-// What all agree on.
+// Shared types and messages.
 #[doc(hidden)]
 pub use slotlab_common::say;
 pub use slotlab_common::{shapes, words};
 
-// The programs that talk to a server, and the way from text to a spec.
+// Client programs, and the readers that turn text into a spec.
 mod compat;
 #[doc(hidden)]
 mod diagnosis;
@@ -27,7 +27,7 @@ use slotlab_tools::recording;
 #[doc(hidden)]
 pub use slotlab_tools::{paste, shell};
 
-// What a server stores.
+// The data that a server stores.
 #[doc(hidden)]
 pub use slotlab_data as data;
 
@@ -39,7 +39,7 @@ pub mod sim;
 #[doc(hidden)]
 pub mod timeline;
 
-// What is made of a history.
+// Features built on a run's history.
 #[doc(hidden)]
 pub mod export;
 pub mod script;

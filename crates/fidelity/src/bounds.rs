@@ -1,6 +1,6 @@
-//! The world keeps within its distance of real servers: the reports' bounds, on fewer seeds.
+//! Tests that the simulation stays within the bounds of the fidelity reports, using fewer seeds.
 //!
-//! `cargo xtask fidelity` writes the whole reports; here they are only held to what they promise.
+//! `cargo xtask fidelity` writes the full reports.
 
 use crate::{bus, experiments, failover, logs, message_order, recorded};
 
@@ -19,7 +19,8 @@ fn steady_clusters_send_as_much_as_real_ones() {
     }
 }
 
-/// Who notices first is random, and one order hangs on it; but each must occur, most of them always.
+/// The order depends on which node detects a failure first, which is random. Each real order must occur, and most must
+/// be the usual one.
 #[test]
 fn things_happen_on_the_bus_in_the_real_order() {
     if crate::recordings::skipped() {
@@ -94,8 +95,8 @@ fn a_failover_takes_as_long_as_a_real_one() {
     });
 }
 
-/// Where enough runs were made and not all came out alike: who wins, whether a thawed master denies its
-/// vote, whether a candidate notes that it still waits.
+/// Covers experiments with enough runs and varying outcomes: which replica wins, whether a resumed master denies its
+/// vote, and whether a candidate logs that it is waiting.
 #[test]
 fn outcomes_are_as_frequent_as_in_real_runs() {
     const TOLD: [&str; 6] = [

@@ -1,5 +1,5 @@
-//! The bus: packets a second and gossip entries per packet in steady clusters, and what follows what
-//! when something happens.
+//! Compares simulated cluster bus traffic with recordings of steady clusters: packets per second and gossip entries per
+//! packet. Builds `docs/fidelity/bus.md`.
 
 use super::lab::{self, Lab};
 use super::numbers::format_p;
@@ -25,7 +25,7 @@ pub(crate) struct Rates {
     pub(crate) entries: f64,
 }
 
-/// What was recorded.
+/// The recorded rates of a scenario.
 pub(crate) fn real(scenario: &str) -> Rates {
     let recording = recorded::bus(scenario);
     let rate = |kind: &str| recording["per_second"][kind].as_f64().unwrap_or(0.0);
@@ -39,7 +39,7 @@ pub(crate) fn real(scenario: &str) -> Rates {
     Rates { pings: rate("PING"), pongs: rate("PONG"), entries: entries / packets }
 }
 
-/// What the world does in as many seconds as were recorded, once with each seed.
+/// The simulated rates over the recorded duration, one per seed.
 pub(crate) fn ours(scenario: &str, seeds: u64) -> Vec<Rates> {
     let recording = recorded::bus(scenario);
     let node_timeout = recording["config"]["node_timeout_ms"].as_u64().expect("a node timeout");
@@ -63,24 +63,24 @@ pub(crate) fn ours(scenario: &str, seeds: u64) -> Vec<Rates> {
     (0..seeds).map(play).collect()
 }
 
-/// The machine's network: round trips as long on average as the recorded ones. One recording's
-/// machine was saturated, and late answers make rarer pings.
+/// A latency whose mean round trip equals the recording's. One recording's machine was saturated, and late replies
+/// lower the ping rate.
 pub(crate) fn latency(recording: &Value) -> Latency {
     let mean_us = recording["round_trip_ms"]["mean"].as_f64().expect("a mean") * 1000.0;
     Latency { base_us: 30, jitter_us: mean_us as u64 - 60 }
 }
 
-/// One of the rates, and its name.
+/// A rate's name, and its accessor.
 type Pick = (&'static str, fn(&Rates) -> f64);
 
-/// All of them.
+/// The rates that are compared.
 pub(crate) const RATES: [Pick; 3] = [
     ("PING / s", |rates| rates.pings),
     ("PONG / s", |rates| rates.pongs),
     ("gossip entries per packet", |rates| rates.entries),
 ];
 
-/// A rate on average.
+/// The mean of one rate over several runs.
 pub(crate) fn mean(rates: &[Rates], pick: fn(&Rates) -> f64) -> f64 {
     rates.iter().map(pick).sum::<f64>() / rates.len() as f64
 }
@@ -108,7 +108,7 @@ pub(crate) fn report(seeds: u64) -> String {
     text + &scale() + &super::message_order::report(seeds)
 }
 
-/// Messages a second of whole clusters, half masters and half replicas.
+/// The report's table of total messages per second in larger clusters, half masters and half replicas.
 fn scale() -> String {
     let mut text = String::from(SCALE);
     let rows = recorded::scale();
@@ -134,7 +134,7 @@ fn scale() -> String {
     text
 }
 
-/// Answers come 20 ms late on average, as from servers that wait for a processor.
+/// A latency at which replies take 20 ms on average, as from servers that wait for a CPU.
 const LATE: Latency = Latency { base_us: 30, jitter_us: 19_940 };
 
 fn messages_per_s(members: &[recorded::Member], node_timeout: u64, latency: Latency) -> f64 {

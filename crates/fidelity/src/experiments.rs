@@ -1,6 +1,6 @@
-//! The other failure experiments: who wins, in which epoch, and whether the data is still there.
+//! The scripts of the recorded failure experiments, and the code that runs them in the simulator.
 //!
-//! Each is a few lines of script; what came of it stands beside what was recorded.
+//! A run's outcome, which replica won and whether the test key survived, is compared with the recorded outcomes.
 
 use super::lab::{self, Lab};
 use super::measures::{self, Measures};
@@ -103,12 +103,12 @@ pub(crate) const EXPERIMENTS: &[(&str, &str)] = &[
     ),
 ];
 
-/// What came of one run.
+/// The outcome of one run.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) struct Outcome {
-    /// Who won the first election.
+    /// The name of the node that won the first election, or `None` as text.
     pub(crate) winner: String,
-    /// What the owner of A's slots has under the key.
+    /// The test key's value on the final owner of its slot, or why there is none.
     pub(crate) key: String,
 }
 
@@ -119,7 +119,7 @@ pub(crate) fn play(experiment: &Value, script: &str, seed: u64) -> (Outcome, Mea
     (outcome(&mut lab, start, &key_of_a()), measures)
 }
 
-/// Plays it and hands out the cluster afterwards, with the moment from which times count.
+/// Runs an experiment, and returns the cluster and the time from which measurements count.
 pub(crate) fn run(experiment: &Value, script: &str, seed: u64) -> (Lab, Time) {
     let key = key_of_a();
     let mut lab = build_cluster(experiment, &key, seed);
@@ -163,7 +163,7 @@ fn build_cluster(experiment: &Value, key: &str, seed: u64) -> Lab {
     lab
 }
 
-/// A key of each other master, as the recorder's client wrote them.
+/// Writes one key to each other master, as the recorder's client did.
 fn write_to_the_others(lab: &mut Lab) {
     let masters: Vec<Member> =
         lab.members.iter().filter(|member| member.master.is_none()).cloned().collect();
@@ -239,9 +239,9 @@ fn perform(lab: &mut Lab, step: &str, start: Time) {
     lab.act(&action);
 }
 
-/// Starts servers as the recorder did: one after the other, on two cores that had other work. How long
-/// after its command each wrote its first line is drawn from the recordings; ours writes its own 1 ms
-/// after it is started, as one does that has the machine to itself.
+/// Starts servers with delays drawn from the recordings, where they started one after another on two busy cores. A
+/// simulated server logs its first line 1 ms after it starts, so each is started 1 ms before the recorded time of that
+/// line.
 fn start_servers(lab: &mut Lab, places: &[ContainerIx]) {
     let rows = recorded::starts(&recorded::runs(), places.len());
     let row = &rows[lab.rng.below(rows.len() as u64) as usize];
@@ -287,7 +287,7 @@ fn outcome(lab: &mut Lab, start: Time, key: &str) -> Outcome {
     }
 }
 
-/// Who claims a slot with the greatest epoch.
+/// The node that claims `slot` with the greatest config epoch.
 fn owner(lab: &Lab, slot: Slot) -> Option<String> {
     let claims = |&(_, node): &(ContainerIx, &Node)| node.cluster().me().slots().contains(slot);
     let claims = lab.world.nodes().filter(claims);
@@ -295,7 +295,7 @@ fn owner(lab: &Lab, slot: Slot) -> Option<String> {
     last.map(|(ix, _)| lab.name(ix).to_owned())
 }
 
-/// Who really won, or what was really under the key, and how often.
+/// The recorded counts of each value of an outcome, such as the winner or the key's final value.
 pub(crate) fn recorded_outcomes(experiment: &Value, what: &str) -> BTreeMap<String, usize> {
     let counts = experiment["counts"][what].as_object().into_iter().flatten();
     counts.map(|(kind, n)| (kind.clone(), n.as_u64().unwrap_or(0) as usize)).collect()

@@ -1,4 +1,5 @@
-//! All failure experiments, each played with many seeds: ours beside the real ones.
+//! Simulates a failure experiment with many seeds, and compares its timings, counts and outcomes with the recorded
+//! runs.
 
 use super::experiments::{self, Outcome};
 use super::measures::{COUNTS, TIMES};
@@ -8,12 +9,12 @@ use super::statistics;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// Times that differ by so much are equal: both the log and the network have their grain.
+/// Times within this many milliseconds count as equal, given the resolution of the logs and the network.
 pub(crate) const CLOSE_MS: f64 = 5.0;
 /// A count with more values than this is compared like a time.
 const FEW_KINDS: usize = 8;
 
-/// How near our median of a quantity is to the real one.
+/// How close the simulated median of a quantity is to the real one.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum Closeness {
     /// Within 10%.
@@ -22,7 +23,7 @@ pub(crate) enum Closeness {
     WithinFiveMs,
     /// Further away.
     Far,
-    /// Not a quantity, or one that only one side has.
+    /// An outcome, or a quantity that only one side has.
     NoMedian,
 }
 
@@ -38,13 +39,13 @@ impl Closeness {
     }
 }
 
-/// One quantity or outcome: real and ours.
+/// The comparison of one quantity or outcome between real and simulated runs.
 pub(crate) struct Row {
     /// Its name in the recordings.
     pub(crate) quantity: &'static str,
-    /// What was recorded, in words.
+    /// The recorded values, formatted for the report.
     pub(crate) real: String,
-    /// What ours did, in words.
+    /// The simulated values, formatted for the report.
     pub(crate) ours: String,
     /// Our median divided by the real one.
     pub(crate) ratio: Option<f64>,
@@ -52,7 +53,7 @@ pub(crate) struct Row {
     pub(crate) near: Closeness,
     /// Whether the ranges overlap or, for an outcome, whether any value occurs on both sides.
     pub(crate) overlap: bool,
-    /// How likely samples at least so different are if they come from one distribution.
+    /// The p-value for the hypothesis that both samples have the same distribution.
     pub(crate) p: f64,
 }
 
@@ -98,7 +99,7 @@ pub(crate) fn compare(experiment: &Value, runs: &Value, script: &str, seeds: u64
     Comparison { rows, outcomes }
 }
 
-/// A quantity, unless neither side has it. `all`: how many runs there were, real and ours.
+/// Compares one quantity; `None` if neither side has it. `all` holds the number of real and simulated runs.
 pub(crate) fn row(
     quantity: &'static str,
     real: &Sample,
@@ -163,7 +164,7 @@ fn same_counts(real: &Sample, ours: &Sample) -> f64 {
     }
 }
 
-/// How many runs had which count.
+/// The number of runs with each value.
 fn kinds(sample: &Sample) -> BTreeMap<i64, usize> {
     let mut kinds: BTreeMap<i64, usize> = BTreeMap::new();
     sample.0.iter().for_each(|value| *kinds.entry(*value as i64).or_default() += 1);
@@ -175,7 +176,7 @@ fn format_counts<K: std::fmt::Display>(kinds: &BTreeMap<K, usize>) -> String {
     kinds.join(", ")
 }
 
-/// An outcome, if it was recorded.
+/// Compares the outcome `what`; `None` if it was not recorded.
 fn outcome(
     what: &'static str,
     experiment: &Value,
@@ -195,7 +196,7 @@ fn outcome(
 }
 
 impl Row {
-    /// As a line of a table. `believed`: the p-value at and below which the two are told apart.
+    /// Formats the row for a Markdown table. A p-value at or below `believed` is significant and shown in bold.
     pub(crate) fn cells(&self, believed: f64) -> String {
         let ratio = self.ratio.map_or("-".to_owned(), |ratio| format!("{ratio:.2}"));
         let overlap = if self.overlap { "yes" } else { "**no**" };

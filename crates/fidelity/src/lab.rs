@@ -1,4 +1,4 @@
-//! A cluster in the world, built as the recordings built theirs: with CLUSTER commands, no redis-cli.
+//! A simulated cluster for experiments, built as the recorded ones were: with `CLUSTER` commands instead of redis-cli.
 
 use super::recorded::Member;
 use slotlab::node::Node;
@@ -15,9 +15,9 @@ use std::collections::BTreeMap;
 pub(crate) struct SentPacket {
     /// When it was sent.
     pub(crate) at: Time,
-    /// By whom.
+    /// The sender.
     pub(crate) from: ContainerIx,
-    /// What it is.
+    /// The message type.
     pub(crate) kind: MessageKind,
     /// How many nodes it gossips about.
     pub(crate) gossip: u16,
@@ -25,7 +25,7 @@ pub(crate) struct SentPacket {
     pub(crate) is_answer: bool,
 }
 
-/// Remembers facts, and packets of the bus if asked to.
+/// Collects the facts, log lines and replies of a run, and optionally its bus packets.
 #[derive(Default)]
 pub(crate) struct EventCollector {
     /// The facts that the nodes reported, with their time and node.
@@ -38,7 +38,7 @@ pub(crate) struct EventCollector {
     pub(crate) packets: Vec<SentPacket>,
     /// Whether packets are remembered.
     pub(crate) on: bool,
-    /// Pings that were delivered and not answered yet: by whom, to whom.
+    /// The number of delivered pings that are not answered yet, by sender and receiver.
     asked: BTreeMap<(ContainerIx, ContainerIx), u32>,
 }
 
@@ -81,7 +81,7 @@ impl Log for EventCollector {
 /// How long the experimenter waits for a reply.
 const TIMEOUT_MS: u64 = 50;
 
-/// A running cluster and what was heard of it.
+/// A simulated cluster and the events collected from it.
 pub(crate) struct Lab {
     /// The world it runs in.
     pub(crate) world: World,
@@ -89,12 +89,12 @@ pub(crate) struct Lab {
     pub(crate) watch: EventCollector,
     /// Its members, in the order of their containers.
     pub(crate) members: Vec<Member>,
-    /// Randomness of the experimenter: when to act.
+    /// The random number generator that decides when the experiment acts.
     pub(crate) rng: Rng,
 }
 
 impl Lab {
-    /// A cluster in which everybody knows everybody, all replicas are in sync and all states are ok.
+    /// Builds a cluster in which all nodes know each other, all replicas are in sync and every state is ok.
     pub(crate) fn build(members: &[Member], config: &Config, wake_up: Wait, seed: u64) -> Lab {
         let mut lab = Lab::without_meeting(members, config, wake_up, seed, |n| n + 1);
         lab.introduce();
@@ -169,13 +169,13 @@ impl Lab {
         });
     }
 
-    /// Lets milliseconds pass.
+    /// Runs the simulation for `ms` milliseconds.
     pub(crate) fn run(&mut self, ms: u64) {
         let until = self.world.now() + Millis(ms);
         self.world.run_until(until, &mut self.watch);
     }
 
-    /// Lets a random time pass, so that every action meets the timers in another phase.
+    /// Runs for `least_ms` plus a random part of `more_ms`, so that the next action hits the timers at a random phase.
     pub(crate) fn run_about(&mut self, least_ms: u64, more_ms: u64) {
         let us = self.rng.below(more_ms * 1000);
         let until = (self.world.now() + Millis(least_ms)).plus_micros(us);
@@ -191,7 +191,7 @@ impl Lab {
         }
     }
 
-    /// Runs until so many milliseconds after `start`, if that is still to come.
+    /// Runs until `ms` milliseconds after `start`, unless that time has passed.
     pub(crate) fn run_to(&mut self, start: Time, ms: f64) {
         let until = start.plus_micros((ms * 1000.0) as u64);
         self.world.run_until(until.max(self.world.now()), &mut self.watch);
@@ -205,7 +205,7 @@ impl Lab {
         );
     }
 
-    /// Runs until `ready`, looking every 20 ms; whether that came.
+    /// Runs until `ready` holds, checking every 20 ms. Returns false on a timeout.
     pub(crate) fn waits_for(&mut self, most_ms: u64, ready: impl Fn(&Lab) -> bool) -> bool {
         let end = self.world.now() + Millis(most_ms);
         while self.world.now() < end {
@@ -243,7 +243,7 @@ impl Lab {
         self.run(1);
     }
 
-    /// Does something to the world.
+    /// Applies an action to the world.
     pub(crate) fn act(&mut self, action: &Action) {
         self.world.apply(action, &mut self.watch).expect("the action is possible");
     }
@@ -265,12 +265,12 @@ impl Lab {
     pub(crate) fn node(&self, name: &str) -> &Node {
         self.world.node(self.ix(name)).expect("it runs")
     }
-    /// How many packets of the bus all servers sent so far, as they count them themselves.
+    /// The total number of bus packets sent so far, from the servers' own counters.
     pub(crate) fn bus_messages(&self) -> u64 {
         let sent = |(_, node): (_, &Node)| node.cluster().counters().total_sent();
         self.world.nodes().map(sent).sum()
     }
-    /// Packets by kind since they are watched.
+    /// The number of collected packets of each type.
     pub(crate) fn count_packets(&self) -> BTreeMap<MessageKind, u64> {
         let mut counts = BTreeMap::new();
         for sent in &self.watch.packets {
@@ -282,16 +282,16 @@ impl Lab {
 
 /// A loopback keeps the order of packets, whichever connection they belong to.
 const LOOPBACK: Latency = Latency { base_us: 30, jitter_us: 0 };
-/// How long the recorded servers took to answer a ping, on two cores that they shared with each other and
-/// the recorder: half in 0.3 ms, three quarters in 0.7, nine of ten in 1.4, 99 of 100 in 3.0.
+/// The wake-up delay, fitted to the time that the recorded servers took to answer a ping on two shared cores: a median
+/// of 0.3 ms, 0.7 at the 75th percentile, 1.4 at the 90th and 3.0 at the 99th.
 pub(crate) const WAKE_UP: Wait = Wait { base_us: 20, half_us: 380 };
-/// How long their disk took: from a request for votes to the vote 0.7 to 3.3 ms, half of them 1.1, and a
-/// voter has to wake up first.
+/// The disk sync delay, fitted to the recorded time from a vote request to the vote, which includes the voter's
+/// wake-up: 0.7 to 3.3 ms, with a median of 1.1.
 const DISK_SYNC: Wait = Wait { base_us: 200, half_us: 600 };
 /// Valkey was recorded on a slower disk: a round of votes, with its two syncs, took at least 2 ms and usually 4 to 5.
 const VALKEY_DISK_SYNC: Wait = Wait { base_us: 1000, half_us: 800 };
 
-/// What the recordings' servers were started with.
+/// The configuration of the recorded servers.
 pub(crate) fn config(node_timeout_ms: u64) -> Config {
     Config {
         cluster_enabled: true,

@@ -1,7 +1,6 @@
-//! What servers log beside what real ones logged in the same failures.
+//! Compares the simulated servers' logs with those of real servers in the same failures, for `docs/fidelity/logs.md`.
 //!
-//! Numbers and ids are masked; what is left are letters, marks, words and their order. Written to
-//! `docs/fidelity/logs.md`.
+//! Numbers and IDs are masked, which leaves each line's role letter, level mark and text, and the order of the lines.
 
 use super::experiments;
 use super::recorded::{self, Logs};
@@ -17,7 +16,7 @@ pub(crate) const SEEDS: u64 = 4;
 pub(crate) struct SimulatedLogs {
     /// For each node and line, the number of seeds in which the node logged it.
     pub(crate) lines: BTreeMap<(String, String), u32>,
-    /// Which line followed which at once.
+    /// The pairs of lines that a node logged consecutively at the same instant.
     pub(crate) pairs: BTreeSet<(String, String)>,
 }
 
@@ -102,7 +101,7 @@ fn numbers(word: &str) -> String {
     out
 }
 
-/// What does not agree with the recordings.
+/// The differences between the simulated and the recorded logs.
 #[derive(Debug, Default)]
 pub(crate) struct Differences {
     /// Lines that a node wrote in every real run and in none of ours.
@@ -138,7 +137,7 @@ pub(crate) fn differences(recorded: &Logs, mut each: impl FnMut(&SimulatedLogs))
     told
 }
 
-/// The report.
+/// The report `docs/fidelity/logs.md`.
 pub(crate) fn report() -> String {
     let recorded = recorded::logs();
     let (mut rows, mut same_rows, mut lines) = (0, 0, BTreeSet::new());

@@ -1,8 +1,8 @@
-//! How close the simulator comes to real servers: writes `docs/fidelity/*.md`.
+//! Measures how closely the simulator matches real servers, and writes the reports in `docs/fidelity/`.
 //!
-//! `cargo xtask fidelity` runs it. Real numbers come from recordings of Redis 7.0.15 (summaries in
-//! `tests/oracle/{bus,failover}`), ours from the same scenarios played in the world with many seeds.
-//! `cargo xtask fidelity 50` plays fewer.
+//! `cargo xtask fidelity` runs it. The real figures come from recordings of Redis 7.0.15 (summarized in
+//! `tests/oracle/{bus,failover}`), and the simulated ones from the same scenarios with many seeds. `cargo xtask
+//! fidelity 50` uses fewer seeds.
 
 #[cfg(test)]
 mod bounds;
@@ -43,7 +43,7 @@ fn main() -> std::io::Result<()> {
         std::fs::write(folder.join(name), report)?;
         println!("wrote docs/fidelity/{name}");
     }
-    // It counts the experiments of these reports.
+    // The ledger comes last, because it reads the experiments from these reports.
     for (path, text) in ledger::files() {
         std::fs::write(path, text)?;
         println!("wrote {path}");
@@ -51,7 +51,7 @@ fn main() -> std::io::Result<()> {
     Ok(())
 }
 
-/// Paths are those that the ledger shows: from the repository's root.
+/// Changes to the repository's root, to which the ledger's paths are relative.
 fn go_to_root() {
     std::env::set_current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."))
         .expect("it was built there");

@@ -1,8 +1,8 @@
-//! What the recordings measured of a failure, measured of ours: times, counts.
+//! Extracts from a simulated failure the same times and counts that were measured on real servers.
 //!
-//! The recordings took theirs from the servers' debug logs (1 ms), the promotion as others see it from
-//! a poller that asked every node each 25 ms. A fact here is a line of the log there.
-//! Absent: what the writers of the recordings suffered, and the recorder's own hiccups.
+//! The real values come from debug logs with a resolution of 1 ms, except the time at which other nodes see a
+//! promotion, which was polled every 25 ms. Each fact here corresponds to a log line there. The outages seen by the
+//! recorder's writing clients, and the recorder's own delays, are not measured.
 
 use super::lab::Lab;
 use slotlab::shapes::Fact;
@@ -46,7 +46,7 @@ pub(crate) const COUNTS: [&str; 7] = [
 /// How often the recordings' poller asked, in milliseconds.
 const POLL_MS: u64 = 25;
 
-/// Any time before all others.
+/// A reference time before any simulated one.
 const SINCE: Time = Time::from_unix_s(1_700_000_000);
 
 /// What was measured in one run.
@@ -78,7 +78,7 @@ impl FactsSince<'_> {
     fn count(&self, pick: impl Fn(&Fact) -> bool) -> f64 {
         self.all(pick).count() as f64
     }
-    /// When each node first noted it.
+    /// The time at which each node first reported a matching fact.
     fn by_node(&self, pick: impl Fn(&Fact) -> bool) -> Vec<f64> {
         let mut firsts = BTreeMap::new();
         for (at, ix) in self.all(pick) {
@@ -155,7 +155,7 @@ fn elections(story: &FactsSince<'_>, note: &mut impl FnMut(&'static str, Option<
     count("rank_updates", |fact| matches!(fact, Fact::RankUpdated { .. }));
 }
 
-/// A node that has no vote says nothing of its not voting.
+/// Whether a fact is a vote denial that Redis logs. Nodes without a vote log none.
 fn is_logged_denial(fact: &Fact) -> bool {
     match fact {
         Fact::VoteDenied { why: Denial::IAmReplica | Denial::NoSlots, .. } => false,

@@ -1,7 +1,8 @@
-//! What follows what on the bus when something happens: recorded scenarios, played again.
+//! Compares the order of bus messages after an event, such as a failure or a `MEET`, between recorded and simulated
+//! runs.
 //!
-//! Compared is the order in which each kind of packet first leaves each kind of sender; pings and the
-//! answers to them are left out. Who notices a failure first, and when, is random.
+//! It compares the order in which each kind of sender first sends each type of packet, ignoring pings and their
+//! replies. Which node detects a failure first, and when, is random.
 
 use super::bus::latency;
 use super::lab::{self, Lab, SentPacket};
@@ -16,7 +17,7 @@ use slotlab::words::Time;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-/// The recordings in which something happens.
+/// The recorded scenarios that contain an event.
 pub(crate) const EVENTS: [&str; 11] = [
     "meet_6",
     "kill_master_6_nt2000",
@@ -31,12 +32,12 @@ pub(crate) const EVENTS: [&str; 11] = [
     "publish_6",
 ];
 
-/// One step: a kind of packet from a kind of sender, when it first left, and how often it did.
+/// One type of packet from one kind of sender: when it was first sent, and how often.
 #[derive(Clone, Debug)]
 pub(crate) struct Step {
     /// `FAIL by any node`, `FAILOVER_AUTH_REQUEST by A1` ...
     pub(crate) label: String,
-    /// Milliseconds after the first mark.
+    /// When it was first sent, in milliseconds after the recording's first action.
     pub(crate) first_ms: f64,
     /// How many packets.
     pub(crate) count: usize,
@@ -57,7 +58,7 @@ pub(crate) fn real(scenario: &str) -> Vec<Step> {
     }))
 }
 
-/// The steps of the same scenario in the world.
+/// The steps of the same scenario in the simulation.
 pub(crate) fn ours(scenario: &str, seed: u64) -> Vec<Step> {
     let recording = recorded::bus(scenario);
     let node_timeout = recording["config"]["node_timeout_ms"].as_u64().expect("a node timeout");
@@ -94,7 +95,7 @@ fn marks(recording: &Value) -> Vec<(f64, String)> {
     marks.iter().filter_map(mark).collect()
 }
 
-/// Does what a mark says: `SIGKILL A`, `heal`, `A1> CLUSTER FAILOVER  =  OK` ...
+/// Performs a recorded action, such as `SIGKILL A`, `heal` or `A1> CLUSTER FAILOVER  =  OK`.
 fn act(lab: &mut Lab, what: &str) {
     if let Some((who, command)) = what.split_once("> ") {
         let command = command.split("  =  ").next().unwrap_or(command);
@@ -127,7 +128,7 @@ fn act(lab: &mut Lab, what: &str) {
     lab.act(&action);
 }
 
-/// First occurrences, in order.
+/// Groups packets into steps, in order of first occurrence.
 fn steps(packets: impl Iterator<Item = (f64, String, String)>) -> Vec<Step> {
     let mut steps: Vec<Step> = Vec::new();
     for (first_ms, kind, from) in packets {
@@ -140,7 +141,7 @@ fn steps(packets: impl Iterator<Item = (f64, String, String)>) -> Vec<Step> {
     steps
 }
 
-/// Who sends it, as far as that is not random.
+/// The label for a packet's sender, which merges senders that vary at random.
 fn role<'a>(kind: &str, from: &'a str) -> &'a str {
     match (kind, from) {
         ("FAIL" | "UPDATE" | "MEET", _) => "any node",
@@ -171,7 +172,7 @@ pub(crate) fn same_order(one: &[Step], other: &[Step]) -> bool {
     one.iter().map(|step| &step.label).eq(other.iter().map(|step| &step.label))
 }
 
-/// How likely an order as rare as the real one is.
+/// The probability of a simulated order that is at least as rare as the real one.
 pub(crate) fn likelihood(real: &[Step], runs: &[Vec<Step>]) -> f64 {
     let order =
         |run: &[Step]| -> Vec<String> { run.iter().map(|step| step.label.clone()).collect() };
@@ -214,7 +215,7 @@ pub(crate) fn report(seeds: u64) -> String {
     text
 }
 
-/// A step as it really was, and its spread in our runs.
+/// The table row that compares a real step with its spread in the simulated runs.
 fn cells(real: &Step, runs: &[Vec<Step>]) -> String {
     let hits = || runs.iter().flatten().filter(|step| step.label == real.label);
     let (mut ms, mut packets) = (Sample::default(), Sample::default());
@@ -238,7 +239,7 @@ fn cells(real: &Step, runs: &[Vec<Step>]) -> String {
     )
 }
 
-/// The orders of those runs that took others.
+/// Lists the simulated orders that differ from the real one.
 fn orders(real: &[Step], runs: &[Vec<Step>]) -> String {
     let mut orders: BTreeMap<String, usize> = BTreeMap::new();
     for run in runs.iter().filter(|run| !same_order(real, run)) {

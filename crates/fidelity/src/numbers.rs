@@ -1,4 +1,4 @@
-//! Samples and their quantiles, as the recordings' summaries have them.
+//! Samples of measurements with their minimum, median and maximum, and the formatting of p-values.
 
 /// What was measured in many runs, in milliseconds or plain counts.
 #[derive(Clone, Debug, Default)]
@@ -9,7 +9,7 @@ impl Sample {
     pub(crate) fn add(&mut self, value: f64) {
         self.0.push(value);
     }
-    /// How many runs had the value.
+    /// The number of values.
     pub(crate) fn len(&self) -> usize {
         self.0.len()
     }

@@ -1,4 +1,4 @@
-//! The recordings' summaries and what was measured in each run, read from `tests/oracle`.
+//! Reads the recordings of real servers from `tests/oracle`: their summaries, per-run measurements and logs.
 
 use super::numbers::Sample;
 use serde_json::Value;
@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 use std::path::PathBuf;
 
-/// Who is in a cluster: masters first, then replicas, each by name.
+/// A named server of a recorded cluster. Lists of them have the masters first.
 #[derive(Clone, Debug)]
 pub(crate) struct Member {
     /// `A`, `A1` ...
@@ -15,7 +15,7 @@ pub(crate) struct Member {
     pub(crate) ip: Ipv4Addr,
     /// Its client port.
     pub(crate) port: u16,
-    /// Whose replica it is.
+    /// The name of its master, if it is a replica.
     pub(crate) master: Option<String>,
 }
 
@@ -33,12 +33,12 @@ pub(crate) fn bus(scenario: &str) -> Value {
     read(&format!("bus/{scenario}.json"))
 }
 
-/// Messages a second of larger clusters.
+/// The recorded message rates of larger clusters.
 pub(crate) fn scale() -> Value {
     read("bus/scale.json")
 }
 
-/// Half masters, half replicas, on six addresses.
+/// The members of a cluster of half masters and half replicas, spread over six IP addresses.
 pub(crate) fn halves(servers: usize) -> Vec<Member> {
     let masters = servers / 2;
     let member = |n: usize| Member {
@@ -52,24 +52,23 @@ pub(crate) fn halves(servers: usize) -> Vec<Member> {
 
 /// What servers logged in the failure experiments, its numbers masked (`failover/logs.txt`).
 pub(crate) struct Logs {
-    /// Each experiment: how often it was made, and of each node the lines with the number of runs in
-    /// which it wrote them.
+    /// For each experiment, its number of runs and the lines that the nodes logged.
     pub(crate) experiments: BTreeMap<String, (u32, Vec<Logged>)>,
-    /// Which line followed which at once.
+    /// The pairs of lines that were logged consecutively.
     pub(crate) pairs: BTreeSet<(String, String)>,
 }
 
-/// A line of a node, in so many runs.
+/// A log line of one node, and how many runs had it.
 pub(crate) struct Logged {
-    /// Who wrote it.
+    /// The name of the node.
     pub(crate) node: String,
-    /// In how many runs.
+    /// The number of runs in which the node logged it.
     pub(crate) runs: u32,
-    /// Letter, mark and text.
+    /// The role letter, level mark and masked text.
     pub(crate) line: String,
 }
 
-/// Reads them.
+/// Reads `failover/logs.txt`.
 pub(crate) fn logs() -> Logs {
     let text = text("failover/logs.txt");
     let (lines, rest) = text.split_once("experiments\n").expect("experiments follow the lines");
@@ -101,7 +100,7 @@ pub(crate) fn logs() -> Logs {
     logs
 }
 
-/// What differs in them for a reason that is given (`failover/log_differences.txt`).
+/// The known log differences and their reasons (`failover/log_differences.txt`).
 pub(crate) fn log_differences() -> Vec<(String, String)> {
     let text = text("failover/log_differences.txt");
     let rows = text.lines().filter(|row| !row.starts_with('#'));
@@ -127,8 +126,8 @@ pub(crate) fn sample(runs: &Value, quantity: &str) -> Sample {
     Sample(numbers(&runs["values"][quantity]))
 }
 
-/// How long after the recorder's command each of the servers it restarted wrote its first line, run by
-/// run, in milliseconds: in runs that restarted so many.
+/// For each run that restarted `servers` servers, the milliseconds from the recorder's command to each server's first
+/// log line.
 pub(crate) fn starts(experiments: &Value, servers: usize) -> Vec<Vec<f64>> {
     let experiments = experiments.as_object().into_iter().flatten();
     let rows = experiments.filter_map(|(_, runs)| runs["starts"].as_array()).flatten();

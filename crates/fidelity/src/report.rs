@@ -1,4 +1,4 @@
-//! The report `docs/fidelity/failover.md`.
+//! Builds `docs/fidelity/failover.md`, which compares simulated and real failover timing.
 
 use super::experiments::{self, EXPERIMENTS};
 use super::failover::{Closeness, Comparison, Row, compare};
@@ -10,7 +10,7 @@ use std::fmt::Write;
 /// The expected share of false positives among the significant differences.
 const FALSE_DISCOVERY_RATE: f64 = 0.05;
 
-/// Plays everything and writes it down.
+/// Simulates all experiments and returns the report's text.
 pub(crate) fn report(seeds: u64) -> String {
     let (all, runs) = (recorded::failovers(), recorded::runs());
     let play = |&(name, script): &(&'static str, &str)| {

@@ -1,9 +1,9 @@
-//! Whether two samples may come from one distribution: exact tests, so that they need no randomness.
+//! Exact statistical tests of whether two samples come from the same distribution. They need no randomness.
 //!
-//! Each gives the share of all ways to deal the pooled values out to the two samples that are at least
-//! as far apart as what was seen (a p-value). Values of a quantity: Kolmogorov and Smirnov's distance
-//! with ties. Outcomes and small counts: Fisher's exact test for any number of kinds. Then, for many
-//! tests at once, which of them to believe (Benjamini and Hochberg).
+//! Each returns a p-value: the share of all ways to split the pooled values into two samples that differ at least as
+//! much as the observed ones. Continuous values use the Kolmogorov-Smirnov test with ties. Outcomes and small counts
+//! use Fisher's exact test for any number of categories. The Benjamini-Hochberg procedure then decides which of many
+//! p-values are significant.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,7 @@ pub(crate) fn kolmogorov_smirnov(one: &[f64], other: &[f64]) -> f64 {
     pooled.extend(other.iter().map(|&value| (value, false)));
     pooled.sort_by(|a, b| a.0.total_cmp(&b.0));
     let (m, n) = (one.len(), other.len());
-    // After how many of the pooled values the distributions may be compared: where none is equal.
+    // The distributions can be compared only between distinct pooled values, not within a tie.
     let ends: Vec<bool> = (0..=pooled.len())
         .map(|k| k == pooled.len() || k == 0 || pooled[k - 1].0 < pooled[k].0)
         .collect();
@@ -28,7 +28,7 @@ pub(crate) fn kolmogorov_smirnov(one: &[f64], other: &[f64]) -> f64 {
             seen = seen.max(apart(i, k + 1 - i));
         }
     }
-    // The share of deals that stay closer than that: along the paths of a lattice.
+    // Compute the share of splits with a smaller distance, by counting lattice paths.
     let mut closer = vec![0.0; n + 1];
     for i in 0..=m {
         for j in 0..=n {

@@ -1,11 +1,12 @@
-//! Failures on Valkey, whose elections differ from Redis's: real timings beside ours, by the tests of `failover`.
+//! Compares simulated and real failover timing on Valkey, whose elections differ from Redis's, with the statistical
+//! tests in `failover`.
 
 use crate::failover::{Row, row};
 use crate::numbers::Sample;
 use crate::{experiments, recorded, statistics};
 use serde_json::{Map, Value, json};
 
-/// What the recorder reads from the logs.
+/// The quantities that the recorder reads from the logs.
 const QUANTITIES: [&str; 9] = [
     "fail_quorum",
     "election_scheduled",
@@ -18,7 +19,7 @@ const QUANTITIES: [&str; 9] = [
     "votes_granted_count",
 ];
 
-/// Of the differences that are reported, so great a share may be chance.
+/// The false discovery rate: the expected share of significant differences that are due to chance.
 const FALSE_DISCOVERIES: f64 = 0.05;
 
 /// Each failure of `timing.txt` with its rows.
@@ -56,7 +57,7 @@ fn compare(line: &str, seeds: u64) -> (String, Vec<Row>) {
     (name.to_owned(), QUANTITIES.iter().filter_map(compare).collect())
 }
 
-/// The p-value at and below which real and simulated runs are told apart.
+/// The p-value at or below which a difference is significant.
 fn threshold(failures: &[(String, Vec<Row>)]) -> f64 {
     let all: Vec<f64> = failures.iter().flat_map(|(_, rows)| rows).map(|row| row.p).collect();
     statistics::significance_threshold(&all, FALSE_DISCOVERIES)

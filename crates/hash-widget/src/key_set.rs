@@ -50,7 +50,7 @@ extern "C" fn skipped_lines() -> usize {
     read(KeySet::skipped_lines)
 }
 
-/// An ASCII character of the range that seems intended, or 0 after its end.
+/// The byte at `index` of the range that the user probably meant to type, or 0 past its end.
 #[unsafe(no_mangle)]
 extern "C" fn intended_range_byte(index: usize) -> u8 {
     read(KeySet::intended_range).and_then(|it| it.as_bytes().get(index).copied()).unwrap_or(0)

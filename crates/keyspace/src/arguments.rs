@@ -1,10 +1,10 @@
-//! Reading the words of a command.
+//! Helpers for parsing and building command arguments, which this crate calls words.
 
 use super::{CommandError, number};
 use crate::words::{Argv, Millis, Time};
 use bytes::Bytes;
 
-/// Whether a word is this one, in any case of letters.
+/// Whether an argument equals `name`, ignoring ASCII case.
 pub fn is(word: &[u8], name: &str) -> bool {
     word.eq_ignore_ascii_case(name.as_bytes())
 }
@@ -49,7 +49,8 @@ pub fn deadline(now: Time, word: &[u8]) -> Result<Option<Time>, CommandError> {
     Ok(if ms == 0 { None } else { Some(now + Millis(ms)) })
 }
 
-/// Places of a range that counts from the end if negative, clipped to `len`; None if it is empty.
+/// Converts inclusive indices, where negative ones count from the end, into a range within `len`. `None` if it is
+/// empty.
 pub fn clip(start: i64, end: i64, len: usize) -> Option<std::ops::Range<usize>> {
     let len = len as i64;
     let from_end = |place: i64| if place < 0 { (len + place).max(0) } else { place };
@@ -62,7 +63,8 @@ pub fn clip(start: i64, end: i64, len: usize) -> Option<std::ops::Range<usize>> 
     }
 }
 
-/// As [`clip`], but for the bytes of a string, where an end before the start means the first byte.
+/// Like [`clip`], for the bytes of a string: an `end` that lies before the beginning of the string selects the first
+/// byte.
 pub fn clip_bytes(start: i64, end: i64, len: usize) -> Option<std::ops::Range<usize>> {
     if start < 0 && end < start {
         return None;
@@ -71,12 +73,12 @@ pub fn clip_bytes(start: i64, end: i64, len: usize) -> Option<std::ops::Range<us
     clip(from_end(start), from_end(end), len)
 }
 
-/// A command of these words.
+/// Builds a command from its arguments.
 pub fn command<const N: usize>(words: [&[u8]; N]) -> Argv {
     Argv::new(words.map(Bytes::copy_from_slice))
 }
 
-/// A number as a word.
+/// Formats a number as an argument.
 pub fn number_word(number: impl std::fmt::Display) -> Bytes {
     Bytes::from(number.to_string())
 }

@@ -1,8 +1,9 @@
-//! The keyspace as a command sees it at one moment: expiry, types, what changed, what is propagated.
+//! `Db`, the keyspace as one command sees it. It handles expiry and type checks, and records changes, notifications and
+//! the commands to propagate.
 //!
-//! A command that changes something calls [`Db::changed`]; it is then propagated as it was sent,
-//! unless it said [`Db::rewrite`]. Invariants: a command that changed nothing propagates nothing; a
-//! master propagates the DEL of an expired key at the moment it removes it.
+//! A command that changes something calls [`Db::changed`]. It is then propagated as it was sent, unless it called
+//! [`Db::rewrite`]. Invariants: a command that changed nothing propagates nothing; a master propagates a `DEL` when it
+//! removes an expired key.
 //! In Redis: `lookupKey`, `expireIfNeeded`, `signalModifiedKey`, `alsoPropagate` (db.c, server.c).
 
 use super::wait::KeyWait;
@@ -12,43 +13,43 @@ use crate::shapes::profile::{Profile, Rules};
 use crate::words::{Argv, Rng, Time};
 use bytes::Bytes;
 
-/// What is done with a key whose deadline has passed.
+/// How a lookup treats an expired key.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Expired {
-    /// A master deletes it, and says so to its replicas.
+    /// A master deletes the key and propagates a `DEL`.
     IsDeleted,
     /// A replica (or a paused master) treats it as missing.
     IsHidden,
-    /// The stream of a master, and the append-only file, know best.
+    /// Commands from the master or the append-only file see the key as if it had not expired.
     IsThere,
 }
 
-/// The keyspace at one moment.
+/// The keyspace during one command, with the command's context and side effects.
 pub struct Db<'a> {
     /// The keys.
     pub keys: &'a mut Keyspace,
     /// When the command runs.
     pub now: Time,
-    /// The process's own randomness (RANDOMKEY, SPOP).
+    /// The process's random number generator, for commands such as `RANDOMKEY` and `SPOP`.
     pub rng: &'a mut Rng,
     /// What is done with expired keys.
     pub expired: Expired,
     /// Whether this is a cluster node: some options are refused there.
     pub in_cluster: bool,
-    /// How long a string may become: `proto-max-bulk-len`; no matter where it comes from the master.
+    /// The maximum length of a string in bytes (`proto-max-bulk-len`). Unlimited for commands from the master.
     pub longest: u64,
-    /// Whether looking up a value is a hit or a miss; commands that write look without being counted.
+    /// Whether lookups count as keyspace hits and misses. Those of write commands do not.
     pub counts_lookups: bool,
-    /// Which events are published.
+    /// The enabled keyspace notifications.
     pub published: Events,
-    /// Whether a script asks: some options are refused there.
+    /// Whether a script runs the command, which rules out some options.
     pub in_script: bool,
-    /// Whether its user may read every key, which the patterns of SORT need.
+    /// Whether the user's ACL allows reading every key, as the patterns of `SORT` require.
     pub may_read_all_keys: bool,
     /// Whether RESTORE accepts payloads of every version.
     #[doc(hidden)]
     pub reads_any_rdb_version: bool,
-    /// What the command would rather wait for than answer that there is nothing.
+    /// Set by a blocking command that found nothing: what its client should wait for instead of getting the reply.
     pub wait: Option<KeyWait>,
     /// The behaviour of the server's version.
     #[doc(hidden)]
@@ -62,31 +63,31 @@ pub struct Db<'a> {
     touched: Vec<Bytes>,
     ready: Vec<Bytes>,
     events: Vec<KeyEvent>,
-    /// Whether all keys went at once.
+    /// Whether the whole keyspace was flushed.
     flushed: bool,
 }
 
-/// What happened to a key, in Redis's word.
+/// A keyspace notification: Redis's name for the event, and the key.
 pub type KeyEvent = (&'static str, Bytes);
 
-/// What a command did, to be propagated and told to those who watch.
+/// The side effects of a command, which the server must carry out.
 #[derive(Debug, Default)]
 pub struct Effects {
-    /// Effective writes, in order.
+    /// The commands to propagate to replicas and the append-only file, in order.
     pub commands: Vec<Argv>,
-    /// Keys that were removed since they had expired, before the others changed.
+    /// Keys that were deleted because they had expired. This precedes the changes in `touched`.
     pub ended: Vec<Bytes>,
-    /// Keys that changed, for those who watch them.
+    /// Keys that were modified, for clients that watch them.
     pub touched: Vec<Bytes>,
-    /// Whether all keys went at once.
+    /// Whether the whole keyspace was flushed.
     pub flushed: bool,
-    /// Keys that those who wait for them may look at.
+    /// Keys whose blocked clients should retry.
     pub ready: Vec<Bytes>,
-    /// What is published, in order.
+    /// The keyspace notifications to publish, in order.
     pub events: Vec<KeyEvent>,
     /// How many changes: what `rdb_changes_since_last_save` counts.
     pub changes: u64,
-    /// What was looked up.
+    /// The keyspace hits, misses and expirations.
     pub lookups: Lookups,
 }
 
@@ -134,7 +135,7 @@ impl<'a> Db<'a> {
             flushed: false,
         }
     }
-    /// What came of `command`.
+    /// Returns the side effects of `command`, which has just run on this `Db`.
     pub fn finish(self, command: &Argv) -> Effects {
         let mut commands = self.deleted;
         if 0 < self.changes || self.forced {
@@ -152,16 +153,16 @@ impl<'a> Db<'a> {
     pub fn now_ms(&self) -> u64 {
         self.now.unix_ms()
     }
-    /// Notes that the value of `key` changed, and that those who wait for it may look.
+    /// Records one change to `key`, and marks it ready for blocked clients.
     pub fn changed(&mut self, key: &Bytes) {
         self.changed_by(key, 1);
     }
-    /// The same, where so many of its elements changed.
+    /// Records `changes` changes to `key`, and marks it ready for blocked clients.
     pub fn changed_by(&mut self, key: &Bytes, changes: usize) {
         self.changed_quietly(key, changes as u64);
         self.ready.push(key.clone());
     }
-    /// Notes so many changes of `key` that nobody waits for: nothing came.
+    /// Records `changes` changes to `key` without waking blocked clients, for changes that add nothing.
     pub fn changed_quietly(&mut self, key: &Bytes, changes: u64) {
         self.changes += changes;
         self.touched.push(key.clone());
@@ -180,7 +181,7 @@ impl<'a> Db<'a> {
     pub fn signal(&mut self, key: &Bytes) {
         self.ready.push(key.clone());
     }
-    /// Notes that all keys went at once.
+    /// Records that the whole keyspace was flushed.
     pub fn flushed(&mut self) {
         self.flushed = true;
     }
@@ -252,7 +253,7 @@ impl<'a> Db<'a> {
     pub fn is_alive(&self, key: &[u8]) -> bool {
         self.keys.get(key).is_some() && (self.expired == Expired::IsThere || !self.is_past(key))
     }
-    /// Whether `key` is there for this command; removes it if it has expired and that is ours to do.
+    /// Whether `key` exists for this command. On a master, an expired key is deleted here.
     pub fn has(&mut self, key: &Bytes) -> bool {
         if self.expired == Expired::IsThere || !self.is_past(key) {
             return self.keys.get(key).is_some();
@@ -267,7 +268,7 @@ impl<'a> Db<'a> {
         }
         false
     }
-    /// Whether `key` is there, counted as a hit or a miss.
+    /// Whether `key` exists. Counts a hit or a miss, and publishes `keymiss` on a miss.
     pub fn look_up(&mut self, key: &Bytes) -> bool {
         let there = self.look_up_quietly(key);
         if !there {
@@ -334,7 +335,7 @@ impl<'a> Db<'a> {
         }
         Ok(self.keys.value_mut(key).and_then(T::of_mut).expect("it was just found or made"))
     }
-    /// Stores a value, and tells of a new key.
+    /// Stores a value, and publishes the `new` event if the key did not exist.
     pub fn put(&mut self, key: &Bytes, value: Value, expires: Option<u64>) {
         if self.keys.get(key).is_none() {
             self.notify("new", key);
@@ -345,7 +346,7 @@ impl<'a> Db<'a> {
     pub fn set(&mut self, key: &Bytes, value: impl Typed) {
         self.set_all(key, value, 1);
     }
-    /// The same, where each of its elements counts as a change.
+    /// Like `set`, but counts `changes` changes, such as one per element.
     pub fn set_all(&mut self, key: &Bytes, value: impl Typed, changes: usize) {
         self.has(key);
         self.put(key, value.into_value(), None);
@@ -385,21 +386,22 @@ impl<'a> Db<'a> {
         }
         there
     }
-    /// Deletes `key` without asking whether it has expired, to store nothing there. In Redis: `dbDelete`.
+    /// Deletes `key` without checking its expiry, for a command that has an empty result to store. In Redis:
+    /// `dbDelete`.
     pub fn clear(&mut self, key: &Bytes) {
         if self.keys.remove(key).is_some() {
             self.changed(key);
             self.notify("del", key);
         }
     }
-    /// So many members were taken out of `key`, which goes with the last one.
+    /// Records that `count` elements were removed from `key` and publishes `event`. Deletes the key if it is empty.
     pub fn removed(&mut self, key: &Bytes, count: usize, event: &'static str) {
         self.changed_by(key, count);
         self.notify(event, key);
         self.drop_if_empty(key);
     }
 
-    /// Takes an aggregate without members out: Redis has no empty ones.
+    /// Deletes `key` if it holds an empty collection, since Redis keeps none.
     pub fn drop_if_empty(&mut self, key: &Bytes) {
         if self.keys.get(key).is_some_and(|entry| entry.value.parts() == 0) {
             self.keys.remove(key);

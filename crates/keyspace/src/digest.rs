@@ -1,8 +1,9 @@
-//! The digest of a dataset: equal on two nodes whose keys, values and volatile keys are equal.
+//! Computes `DEBUG DIGEST`, which is equal on two nodes that have the same keys and values, with an expiry on the same
+//! keys.
 //!
-//! In what has an order (a list, the fields of a stream's entry) each part is mixed in, so that the
-//! order counts; in what has none, parts are added by exclusive or. In Redis: `computeDatasetDigest`,
-//! `xorObjectDigest` (debug.c), bit by bit.
+//! The parts of ordered data (a list, the fields of a stream entry) are hashed in sequence, so that their order counts.
+//! The parts of unordered data are combined by XOR. The result matches Redis bit for bit: `computeDatasetDigest`,
+//! `xorObjectDigest` (debug.c).
 
 use super::number::show_float;
 use super::{KeyEntry, Keyspace, StreamId, Value};
@@ -15,17 +16,17 @@ use std::fmt;
 pub struct Digest([u8; 20]);
 
 impl Digest {
-    /// Adds a part whose place does not matter.
+    /// XORs in the hash of `part`, so the order of parts does not matter.
     fn add(&mut self, part: &[u8]) {
         let sum = Sha1::digest(part);
         self.0.iter_mut().zip(sum).for_each(|(byte, other)| *byte ^= other);
     }
-    /// Adds a part whose place matters.
+    /// XORs in the hash of `part` and rehashes, so the order of parts matters.
     fn mix(&mut self, part: &[u8]) {
         self.add(part);
         self.0 = Sha1::digest(self.0).into();
     }
-    /// Adds a pair whose place does not matter.
+    /// Adds a pair, such as a field and its value. The order of pairs does not matter.
     fn add_pair(&mut self, first: &[u8], second: &[u8]) {
         let mut pair = Digest::default();
         pair.mix(first);

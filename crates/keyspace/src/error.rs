@@ -1,4 +1,4 @@
-//! Why a command is refused: each reason with its words on the wire.
+//! The errors that commands return, and the text of each error reply.
 
 use crate::words::Reply;
 use std::fmt;
@@ -36,7 +36,7 @@ pub enum CommandError {
     ClusterOff,
     ReadOnlyReplica,
     BusyKey,
-    /// Any other, whole.
+    /// Any other error, as its complete text including the error code.
     Text(String),
 }
 

@@ -1,7 +1,7 @@
-//! Places on Earth as numbers of 52 bits, and distances between them.
+//! Encodes positions as 52-bit geohashes and computes distances and search areas for the GEO commands.
 //!
-//! Latitude and longitude are halved 26 times, and their bits interleaved, so that one range of numbers is
-//! one cell of a grid. In Redis: geohash.c, geohash_helper.c, which compute in C's `double`, as here.
+//! The latitude and longitude ranges are each halved 26 times and the bits are interleaved, so that each grid cell is
+//! one range of numbers. In Redis: geohash.c, geohash_helper.c, which also compute in `double`.
 
 /// A place, in degrees.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -16,7 +16,7 @@ pub struct GeoPoint {
 pub const LONGITUDE: f64 = 180.0;
 /// The greatest latitude that the Mercator projection shows.
 pub const LATITUDE: f64 = 85.05112878;
-/// How often each side is halved at most.
+/// The maximum precision, in bits per coordinate.
 pub const STEPS: u32 = 26;
 
 const EARTH_RADIUS_M: f64 = 6_372_797.560856;
@@ -26,7 +26,7 @@ const MERCATOR_M: f64 = 20_037_726.37;
 /// A cell of the grid.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Cell {
-    /// How often each side was halved.
+    /// The precision, in bits per coordinate.
     pub steps: u32,
     /// Which column, from the west.
     pub x: u32,
@@ -34,7 +34,7 @@ pub struct Cell {
     pub y: u32,
 }
 
-/// Edges in degrees.
+/// A bounding box, in degrees.
 #[derive(Clone, Copy, PartialEq, Debug)]
 #[expect(missing_docs, reason = "the names say it")]
 pub struct BoundingBox {
@@ -75,7 +75,7 @@ impl GeoPoint {
         }
     }
 
-    /// The way between two places over the Earth, in metres.
+    /// The great-circle distance between two points, in metres.
     pub fn distance(self, other: GeoPoint) -> f64 {
         let (from, to) = (self.latitude.to_radians(), other.latitude.to_radians());
         let v = ((other.longitude.to_radians() - self.longitude.to_radians()) / 2.0).sin();
@@ -114,8 +114,8 @@ impl GeoPoint {
         }
     }
 
-    /// The cells that hold whatever is within `radius` metres, of a shape that reaches so far: the
-    /// middle one and those around it, in the order in which Redis looks at them.
+    /// The cells to search for a shape around this point: the centre cell and its relevant neighbours, in Redis's
+    /// order. `radius` chooses the cell size; the shape extends `width` and `height` to each side. All are in metres.
     pub fn cells(self, radius: f64, width: f64, height: f64) -> Vec<Cell> {
         let edges = self.around(width, height);
         let mut steps = self.steps_for(radius);
@@ -177,7 +177,7 @@ impl Cell {
         Cell { steps: STEPS, x: every_second(bits >> 1), y: every_second(bits) }
     }
 
-    /// The scores in it: from the first to below the second.
+    /// The half-open range of sorted set scores in this cell.
     pub fn scores(self) -> (u64, u64) {
         let align = |bits: u64| bits << (52 - 2 * self.steps);
         (align(self.bits()), align(self.bits() + 1))

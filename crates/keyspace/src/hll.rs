@@ -1,7 +1,7 @@
-//! HyperLogLog: counting distinct elements in at most 12 KB.
+//! HyperLogLog: estimates the number of distinct elements in at most 12 KB.
 //!
-//! A small one is kept as runs of registers (`sparse`); it becomes dense when it outgrows them.
-//! The last estimate is kept beside the registers until one of them changes. In Redis: hyperloglog.c.
+//! A small one uses the run-length encoding in `sparse`, and is converted to the dense encoding when it outgrows that.
+//! The last estimate is cached until a register changes. In Redis: hyperloglog.c.
 
 mod sparse;
 
@@ -16,7 +16,7 @@ const MAGIC: &[u8] = b"HYLL";
 const MAX_ZERO_RUN: usize = 50;
 /// `hll-sparse-max-bytes`.
 const LARGEST_SPARSE: usize = 3000;
-/// The bit of the estimate that says that it is out of date.
+/// The bit that marks the cached estimate as invalid.
 const STALE: u64 = 1 << 63;
 
 /// A HyperLogLog.
@@ -32,12 +32,12 @@ enum Registers {
     Dense(Vec<u8>),
 }
 
-/// Why a string is none.
+/// Why a string is not a valid HyperLogLog.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum HllParseError {
     /// Its header or length is wrong.
     Other,
-    /// It begins like one, but its runs do not cover the registers.
+    /// It has a sparse header, but its runs do not cover exactly all registers.
     Corrupt,
 }
 
@@ -63,7 +63,7 @@ impl Hll {
         let estimate = header[8..].iter().rev().fold(0, |all, &byte| all << 8 | u64::from(byte));
         Ok(Hll { registers, estimate })
     }
-    /// The string form.
+    /// Encodes it as the string value that Redis stores.
     pub fn to_bytes(&self) -> Bytes {
         let (encoding, body) = match &self.registers {
             Registers::Dense(registers) => (0, pack(registers)),
@@ -74,13 +74,13 @@ impl Hll {
         bytes.extend_from_slice(&body);
         bytes.into()
     }
-    /// Adds an element; whether a register changed.
+    /// Adds an element and returns whether a register changed.
     pub fn add(&mut self, element: &[u8]) -> bool {
         let hash = murmur64a(element, 0xadc8_3b19);
         let run = ((hash >> 14 | 1 << MAX_ZERO_RUN).trailing_zeros() + 1) as u8;
         self.raise(hash as usize % REGISTERS, run)
     }
-    /// Sets a register, unless it is as large already; whether it changed.
+    /// Raises register `at` to `value` if it is smaller, and returns whether it changed.
     pub fn raise(&mut self, at: usize, value: u8) -> bool {
         if let Registers::Sparse(runs) = &mut self.registers {
             match runs.raise(at, value, LARGEST_SPARSE - HEADER) {
@@ -97,17 +97,17 @@ impl Hll {
         registers[at] = value.max(registers[at]);
         larger
     }
-    /// Gives up the runs; whether there were any.
+    /// Converts to the dense encoding. Returns whether it was sparse.
     pub fn make_dense(&mut self) -> bool {
         let was_sparse = !self.is_dense();
         self.registers = Registers::Dense(self.registers());
         was_sparse
     }
-    /// Whether it has its registers one by one.
+    /// Whether it uses the dense encoding.
     pub fn is_dense(&self) -> bool {
         matches!(self.registers, Registers::Dense(_))
     }
-    /// The runs of registers, if it has those.
+    /// The runs of the sparse encoding; `None` if it is dense.
     pub fn runs(&self) -> Option<&[RegisterRun]> {
         match &self.registers {
             Registers::Sparse(runs) => Some(runs.all()),
@@ -121,16 +121,16 @@ impl Hll {
             Registers::Sparse(runs) => runs.registers(),
         }
     }
-    /// The last estimate, if it still holds.
+    /// The cached estimate, if it is still valid.
     pub fn estimate(&self) -> Option<u64> {
         (self.estimate & STALE == 0).then_some(self.estimate)
     }
-    /// Counts anew, and keeps the estimate.
+    /// Computes the estimate and caches it.
     pub fn count(&mut self) -> u64 {
         self.estimate = estimate(&self.registers());
         self.estimate
     }
-    /// The estimate does not hold any more.
+    /// Invalidates the cached estimate.
     pub fn forget_estimate(&mut self) {
         self.estimate |= STALE;
     }
@@ -153,7 +153,7 @@ fn pack(registers: &[u8]) -> Vec<u8> {
     registers.chunks_exact(4).flat_map(three).collect()
 }
 
-/// About how many distinct elements made these registers (Ertl's estimator).
+/// Estimates the number of distinct elements from the registers, with Ertl's estimator.
 pub fn estimate(registers: &[u8]) -> u64 {
     let mut histogram = [0u32; 64];
     for &register in registers {

@@ -1,4 +1,4 @@
-//! Which words of a command are keys: what decides where it may run.
+//! Finds the key arguments of a command, which determine its slot and so the node that may run it.
 //!
 //! In Redis: `getKeysFromCommand` and the `*GetKeys` functions (db.c).
 
@@ -72,8 +72,8 @@ fn counted(words: &[Bytes], count: usize, store: usize) -> Vec<usize> {
     (count + 1..count + 1 + number).chain((store != 0).then_some(store)).collect()
 }
 
-/// Moves past options and their values, as many as `values` says; where the first word is that it does
-/// not know.
+/// Skips options from index `at` and returns the index of the first other argument. `values` gives an option's number
+/// of values, or `None` if the argument is not an option.
 fn skip_options(words: &[Bytes], mut at: usize, values: impl Fn(&Bytes) -> Option<usize>) -> usize {
     while let Some(skipped) = words.get(at).and_then(&values) {
         at += 1 + skipped;
@@ -91,7 +91,7 @@ fn sort_target(words: &[Bytes]) -> Option<usize> {
         } else if is(word, "get") || is(word, "by") {
             at += 1;
         } else if is(word, "store") && at + 1 < words.len() {
-            // Whatever follows is looked at again: a key with the name of an option is one.
+            // The destination is not skipped, so one that is named like an option is also parsed as that option.
             target = Some(at + 1);
         }
         at += 1;
@@ -127,7 +127,7 @@ fn migrated(words: &[Bytes]) -> Vec<usize> {
     let keys = skip_options(words, 6, option);
     match words.get(3) {
         Some(_) if words.len() <= keys => vec![3],
-        // KEYS and a key are an error, which the command will tell.
+        // Giving both a key and `KEYS` is an error, which the command itself reports.
         Some(key) if !key.is_empty() => Vec::new(),
         Some(_) => (keys + 1..words.len()).collect(),
         None => Vec::new(),

@@ -40,7 +40,7 @@ fn hash(key: &[u8], expires: Option<u64>) -> u64 {
     hash ^ (hash >> 31)
 }
 
-/// A change of which keys exist. A new value for an existing key is none.
+/// A change to the set of keys or their expiry times. A new value for an existing key does not count.
 #[derive(Clone, Debug)]
 #[expect(missing_docs, reason = "fields are named for what they are")]
 pub enum KeyChange {

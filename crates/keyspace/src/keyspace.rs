@@ -1,12 +1,12 @@
-//! The keyspace: keys, values, expiry, and keys by slot.
+//! Stores the keys with their values and expiry times, indexed by slot.
 //!
-//! Keys are kept in buckets of 64 slots that clones share until one of them writes: a snapshot of a
-//! world costs a pointer a node. Within a slot the most recently added key comes first, as in 7.0;
-//! overwriting a key keeps its place.
+//! Keys are grouped in buckets of 64 slots, which clones share until one of them writes, so a snapshot costs one
+//! pointer per node. Within a slot the most recently added key comes first, as in Redis 7.0; overwriting a key keeps
+//! its position.
 //!
-//! Invariants: a key is in the bucket of its slot; `deadlines` holds exactly the keys that expire.
-//! Nothing here knows the time: whether a deadline has passed is asked by [`super::Db`].
-//! In Redis: `redisDb`, `slotToKeyAddEntry` (db.c, cluster.c 7.0.15). Absent: databases other than 0.
+//! Invariants: a key is in the bucket of its slot; `deadlines` holds exactly the keys that have an expiry time. Nothing
+//! here reads the clock: [`super::Db`] decides whether a key has expired.
+//! In Redis: `redisDb`, `slotToKeyAddEntry` (db.c, cluster.c 7.0.15). Only database 0 is simulated.
 
 use super::Value;
 use crate::key_tracking::{KeyChange, SlotSummary};
@@ -29,17 +29,17 @@ const BUCKETS: usize = Slot::COUNT as usize / SLOTS_PER_BUCKET;
 #[derive(Clone, Debug)]
 pub struct Keyspace {
     buckets: Arc<Vec<Arc<Bucket>>>,
-    /// Keys that expire: when, in Unix ms.
+    /// The keys that have an expiry, ordered by that time in Unix milliseconds.
     deadlines: Arc<BTreeSet<(u64, Bytes)>>,
     len: usize,
-    /// How many keys were ever added: the age of a key.
+    /// The number of keys ever added. Each new key stores it as its sequence number.
     added: u64,
     /// The keys that changed since [`Keyspace::take_journal`], once that was called.
     journal: Option<Vec<Bytes>>,
     /// The writes that led to this state.
     writes: WriteSet,
     summaries: SlotTable<SlotSummary>,
-    /// The changes that the world has not taken yet. None while they are not recorded.
+    /// The key creations and deletions that the simulator has not collected yet. `None` while recording is off.
     change_log: Option<Vec<KeyChange>>,
 }
 
@@ -47,7 +47,7 @@ pub struct Keyspace {
 #[derive(Clone, Debug, Default)]
 struct Bucket {
     keys: BTreeMap<Bytes, KeyEntry>,
-    /// By slot, the newest first.
+    /// The key names by slot, newest first within a slot.
     order: BTreeMap<(Slot, Reverse<u64>), Bytes>,
 }
 
@@ -204,7 +204,7 @@ impl Keyspace {
     /// Removes all keys of `slot` and returns their number. In Redis: `delKeysInSlot`.
     pub fn clear_slot(&mut self, slot: Slot) -> u32 {
         let keys: Vec<Bytes> = self.slot_keys(slot).cloned().collect();
-        // No client asked for this, so the keys should still exist.
+        // No client asked for this deletion, so it is kept out of the change log: the keys should still exist.
         let log = self.change_log.take();
         for key in &keys {
             self.remove(key);
@@ -247,7 +247,8 @@ impl Keyspace {
         self.journal = None;
     }
 
-    /// A client has deleted a key that is missing here, and may have been lost.
+    /// Records that a client deleted a key that is missing here, since it may be a lost key that is no longer expected
+    /// to exist.
     pub(crate) fn log_deletion(&mut self, key: &Bytes) {
         if let Some(log) = &mut self.change_log {
             log.push(KeyChange::Deleted { slot: Slot::of(key), key: key.clone() });
@@ -284,7 +285,7 @@ impl Keyspace {
     }
 }
 
-/// What the simulator needs of a keyspace to count keys.
+/// The keyspace methods that the simulator uses to count keys.
 pub trait KeyspaceExt {
     /// The summary of each slot's keys.
     fn slot_summaries(&self) -> &SlotTable<SlotSummary>;

@@ -1,10 +1,10 @@
-//! Data: keys and their values, and the commands that see nothing else.
+//! The keyspace, Redis's data types, and the commands that need nothing but the keyspace.
 //!
-//! A command here gets a [`Db`] and its words, and answers. What else comes of it (what is propagated, who is
-//! told, what its client waits for) it leaves there as a value, for whoever runs it.
+//! A command here takes a [`Db`] and its arguments, and returns a reply. It records its side effects in the `Db` for
+//! the caller to carry out: commands to propagate, keyspace notifications, and keys to block on.
 //!
-//! In Redis: db.c, object.c, the t_*.c files (7.0.15). Absent: the server. Nothing here knows a connection, a
-//! replica or the owner of a slot.
+//! In Redis: db.c, object.c, the t_*.c files (7.0.15). Nothing here knows about connections, replicas or slot
+//! ownership.
 
 pub mod arguments;
 pub mod commands;

@@ -1,8 +1,8 @@
-//! What the allocator gives: jemalloc's size classes, on which many of Redis's numbers depend.
+//! Computes jemalloc's size classes, on which many of Redis's memory figures depend.
 //!
 //! In Redis: `zmalloc_usable`; in jemalloc 5: `sz_s2u`.
 
-/// What the allocator gives to who asks for `bytes`: four sizes between two powers of two.
+/// The size that jemalloc allocates for a request of `bytes`. There are up to four classes between two powers of two.
 pub fn size_class(bytes: u64) -> u64 {
     const SMALLEST_STEP: u64 = 16;
     if bytes <= 8 {

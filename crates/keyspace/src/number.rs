@@ -1,4 +1,4 @@
-//! Numbers in the words of a command: Redis's strict integers, and floats in its text forms.
+//! Parses and formats numbers as Redis does: strict integers, `double` scores, and the `long double` of `INCRBYFLOAT`.
 //!
 //! In Redis: `string2ll`, `getDoubleFromObject`, `addReplyDouble`, `ld2string` (util.c, object.c).
 
@@ -45,8 +45,8 @@ const ONE: u128 = 10u128.pow(PLACES);
 /// Bits of a mantissa.
 const BITS: u32 = 64;
 
-/// A number as C's `long double` on x86 holds it, which INCRBYFLOAT computes in: 64 bits and a power
-/// of two. So `1.5 + 0.1` is `1.6`, and `3000 + 0.1` is `3000.10000000000000009`.
+/// Emulates C's x86 `long double`, in which `INCRBYFLOAT` computes: a 64-bit mantissa times a power of two. So `1.5 +
+/// 0.1` is `1.6`, and `3000 + 0.1` is `3000.10000000000000009`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LongDouble {
     /// The magnitude is below 2^64.
@@ -89,7 +89,7 @@ impl LongDouble {
             return LongDouble::ratio(digits, 0);
         }
         let divisor = 10u128.checked_pow(places as u32)?;
-        // As many bits above the point as keep the quotient within 64.
+        // Scale by the largest power of two that keeps the quotient within 64 bits.
         let mut shift = (divisor.ilog2() + BITS) as i32 - digits.ilog2() as i32;
         loop {
             let (over, under) = if shift < 0 {
@@ -132,7 +132,7 @@ impl LongDouble {
     }
 }
 
-/// A quotient, rounded to the nearest; halves to the even one.
+/// Divides `over` by `under`, rounding to the nearest integer and ties to even.
 fn round(over: u128, under: u128) -> u128 {
     let (quotient, rest) = (over / under, over % under);
     let half = under - rest;

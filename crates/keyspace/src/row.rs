@@ -1,7 +1,8 @@
-//! What a command is: a row with its name, arity, flags, keys and handler.
+//! The command table's entry type, with a command's name, arity, flags, key positions and handler, and helpers to
+//! declare entries.
 //!
-//! Each family file holds the rows of its commands; the gate, COMMAND and the errors read them. In
-//! Redis: the JSON files of src/commands (7.0.15), which the rows' numbers and flags were read from.
+//! Each file in `commands` lists the entries for its commands. The checks before execution, `COMMAND` and error
+//! messages read them. The arities and flags come from the JSON files in Redis's src/commands (7.0.15).
 
 use super::{CommandResult, Db, KeyPlaces};
 use crate::words::Argv;
@@ -110,28 +111,28 @@ impl CommandFlags {
     }
 }
 
-/// A command that reads.
+/// The flags of a read-only command.
 pub const READ: CommandFlags = CommandFlags::READONLY;
-/// One that reads and takes no time.
+/// The flags of a read-only command that Redis marks `fast`.
 pub const READ_FAST: CommandFlags = READ.or(CommandFlags::FAST);
-/// A command that writes, but never needs memory.
+/// The flags of a write command that is allowed when memory is full.
 pub const WRITE: CommandFlags = CommandFlags::WRITE;
-/// One that takes no time.
+/// `WRITE`, for a command that Redis marks `fast`.
 pub const WRITE_FAST: CommandFlags = WRITE.or(CommandFlags::FAST);
-/// A command that writes and may need memory.
+/// The flags of a write command that may use more memory (`denyoom`).
 pub const GROW: CommandFlags = WRITE.or(CommandFlags::DENYOOM);
-/// One that takes no time.
+/// `GROW`, for a command that Redis marks `fast`.
 pub const GROW_FAST: CommandFlags = GROW.or(CommandFlags::FAST);
 
-/// One that makes what it writes of what it reads.
+/// `GROW`, for a command that also reads keys, so that its lookups count as hits and misses.
 pub const DERIVE: CommandFlags = GROW.or(CommandFlags::COUNTS_LOOKUPS);
 
-/// A source and a destination.
+/// Two keys, at positions 1 and 2: a source and a destination.
 pub const TWO: KeyPlaces = KeyPlaces::Range { first: 1, last: 2, step: 1 };
-/// Keys, then a timeout.
+/// All arguments are keys except the last, which is a timeout.
 pub const BUT_LAST: KeyPlaces = KeyPlaces::Range { first: 1, last: -2, step: 1 };
 
-/// Keys at one place only.
+/// A single key at position `at`.
 pub const fn key(at: usize) -> KeyPlaces {
     KeyPlaces::Range { first: at, last: at as i32, step: 1 }
 }
@@ -141,7 +142,7 @@ pub const fn keys_from(first: usize) -> KeyPlaces {
     KeyPlaces::Range { first, last: -1, step: 1 }
 }
 
-/// A row for a command on keys.
+/// The entry for a command that needs only the keyspace.
 pub const fn data<E: Executor>(
     name: &'static str,
     arity: i32,
@@ -152,7 +153,7 @@ pub const fn data<E: Executor>(
     CommandRow { name, arity, flags, keys, handler: Handler::Data(handler), subcommands: &[] }
 }
 
-/// A row for a name that is only a container of subcommands.
+/// The entry for a command that only contains subcommands.
 pub const fn group<E: Executor>(
     name: &'static str,
     arity: i32,

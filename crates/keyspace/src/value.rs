@@ -1,7 +1,7 @@
-//! Values: the types of Redis, shared between clones until one of them writes.
+//! The values that keys hold, one type per Redis data type. Clones share them until one writes.
 //!
-//! A type's order of iteration is the order of insertion: real Redis shows hash tables in the order of
-//! their hashes, which is no promise. In Redis: t_string.c, t_list.c, t_set.c, t_hash.c, object.c.
+//! Hashes and sets iterate in insertion order. Real Redis uses hash order, which it does not guarantee. In Redis:
+//! t_string.c, t_list.c, t_set.c, t_hash.c, object.c.
 
 use super::{Stream, Zset, number};
 use bytes::Bytes;
@@ -114,7 +114,8 @@ impl Value {
             Value::Stream(_) => "stream",
         }
     }
-    /// Its encoding in a version that has small lists and sets as listpacks. A set that has shrunk counts as small.
+    /// The encoding in the version that `rules` describes, which may store small lists and sets as listpacks. A set
+    /// that has shrunk counts as small.
     pub(crate) fn encoding_in(&self, rules: &crate::shapes::profile::Rules) -> &'static str {
         const SET_ENTRIES: usize = 128;
         const LIST_BYTES: usize = 8192;
@@ -208,13 +209,13 @@ impl Set {
     }
 }
 
-/// A type that a value can be.
+/// A Redis data type that a `Value` can hold, for type-checked access.
 pub trait Typed: Sized + Clone + Default {
     /// The value, if it is of this type.
     fn of(value: &Value) -> Option<&Self>;
-    /// The value to change, if it is of this type.
+    /// Mutable access to the value, if it is of this type.
     fn of_mut(value: &mut Value) -> Option<&mut Self>;
-    /// Makes a value of it.
+    /// Wraps this in a `Value`.
     fn into_value(self) -> Value;
 }
 

@@ -1,4 +1,4 @@
-//! What a command that found nothing would wait for. Whether its client may wait is the server's to say.
+//! Describes what a blocking command waits for when it finds nothing. The server decides whether the client may block.
 //!
 //! In Redis: the arguments of `blockForKeys` (blocked.c).
 
@@ -6,19 +6,19 @@ use super::StreamId;
 use crate::words::{Argv, Time};
 use bytes::Bytes;
 
-/// A wait for one of some keys.
+/// A request to block a client until one of some keys is ready.
 #[derive(Clone, PartialEq, Debug)]
 pub struct KeyWait {
     /// The operation to perform when a key is ready.
     pub wants: BlockedOperation,
     /// The keys to wait for; any one of them unblocks the client.
     pub keys: Vec<Bytes>,
-    /// None is for ever.
+    /// When the wait times out; `None` blocks forever.
     pub until: Option<Time>,
 }
 
 impl KeyWait {
-    /// The wait of a command that is run again when one of the keys has something.
+    /// A wait that runs the command `argv` again when one of the keys is ready.
     pub(super) fn to_pop(argv: &Argv, keys: &[Bytes], until: Option<Time>) -> KeyWait {
         KeyWait { wants: BlockedOperation::Pop(argv.clone()), keys: keys.to_vec(), until }
     }
@@ -39,20 +39,20 @@ pub use self::BlockedOperation as Wants;
 /// The state of a client blocked in `XREAD` or `XREADGROUP`.
 #[derive(Clone, PartialEq, Debug)]
 pub struct StreamReader {
-    /// After which id, for each of its keys; of no account for a consumer.
+    /// For each key, the ID after which entries are wanted. Unused for `XREADGROUP`.
     pub(super) after: Vec<StreamId>,
-    /// How many entries at most.
+    /// The maximum number of entries to return.
     pub(super) count: usize,
-    /// On whose behalf.
+    /// The group and consumer, for `XREADGROUP`.
     pub by: Option<GroupReader>,
 }
 
-/// A consumer of a group.
+/// The group and consumer on whose behalf `XREADGROUP` reads.
 #[derive(Clone, PartialEq, Debug)]
 pub struct GroupReader {
     pub(super) group: Bytes,
     pub(super) name: Bytes,
-    /// What it is given does not become pending.
+    /// `NOACK`: delivered entries do not become pending.
     pub(super) no_ack: bool,
 }
 

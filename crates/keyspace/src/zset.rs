@@ -1,4 +1,4 @@
-//! Sorted sets: members by score, equal scores by their bytes.
+//! The sorted set type, which orders its members by score, and equal scores by the members' bytes.
 //!
 //! In Redis: the skiplist of t_zset.c.
 

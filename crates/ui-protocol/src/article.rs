@@ -1,18 +1,17 @@
-//! An article around the page: what it asks for. What its frame does with that: `framed`.
+//! Parses the URL options with which an article embeds the page in a frame, such as `?embed&lab=three-hosts#run=1...`.
 //!
-//! The page stands in a frame between two paragraphs: `?embed&lab=three-hosts#run=1...`. It shows what the
-//! author chose, whatever the reader had open elsewhere. Invariant: it reads nothing that was kept and keeps
-//! nothing, so that several frames of one article, and the reader's own labs, know nothing of each other.
-//! Absent: how the article talks with it (`api`).
+//! An embed shows what the author chose, whatever the reader has open elsewhere. It neither reads nor writes saved
+//! data, so the frames of an article and the reader's own labs do not affect each other. The messages between the
+//! article and the frame are handled in `api`.
 
 use crate::page::{Page, Theme};
 use crate::say::Lang;
 use serde::{Deserialize, Serialize};
 
-/// What an article asks for.
+/// The options of an embed.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Article {
-    /// The ready lab to begin with, by its name; without one, or a run, it is the first.
+    /// The name of the built-in lab to start with. Without a name or a run, the first lab is used.
     pub lab: String,
     /// Its language.
     pub lang: Option<Lang>,
@@ -20,23 +19,23 @@ pub struct Article {
     pub theme: Option<Theme>,
     /// The panels that are open, by name.
     pub panels: Vec<String>,
-    /// What the reader shall do, in the author's words. Plain text.
+    /// The author's instructions for the reader, as plain text.
     pub task: String,
-    /// Whether the first minute's steps are shown.
+    /// Whether the introductory steps are shown.
     pub steps: bool,
-    /// What is played before the reader comes (`cue`).
+    /// A script that is run before the reader takes over.
     pub script: String,
-    /// The moment to stand at then, as it was written: seconds since the beginning.
+    /// The time to show after the script, unparsed: seconds since the beginning.
     pub at: String,
-    /// The lesson to go through, by its name.
+    /// The name of the lesson to open.
     pub lesson: String,
-    /// Whether the ring stands alone, without the story beside it.
+    /// Whether only the ring is shown, without the narration beside it.
     pub ring_alone: bool,
     /// The controls that are left out.
     pub without: Vec<Control>,
 }
 
-/// What an article can leave out.
+/// A control that an embed can omit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Control {
     /// The bar at the top.
@@ -45,7 +44,7 @@ pub enum Control {
     Tools,
     /// The timeline and the chapters.
     Time,
-    /// The line to type into.
+    /// The command prompt.
     Prompt,
 }
 
@@ -53,7 +52,7 @@ impl Control {
     /// From the top to the bottom.
     pub const ALL: [Control; 4] = [Control::Bar, Control::Tools, Control::Time, Control::Prompt];
 
-    /// As `controls` names it.
+    /// Its name in the `controls` option.
     pub const fn name(self) -> &'static str {
         match self {
             Control::Bar => "bar",
@@ -64,7 +63,7 @@ impl Control {
     }
 }
 
-/// A longer task is no sentence beside a picture; in characters.
+/// The maximum length of a task, in characters. It has to fit beside the picture.
 const LONGEST_TASK: usize = 400;
 
 fn shortened_task(task: String) -> String {
@@ -75,8 +74,8 @@ fn shortened_task(task: String) -> String {
 }
 
 impl Article {
-    /// Reads the pairs behind an address's `?`; None if it is not shown in an article. What nobody knows is
-    /// left alone: it may be for a later version.
+    /// Parses the query parameters of a URL; `None` if they have no `embed`. Unknown parameters are ignored, since they
+    /// may be meant for a later version.
     pub fn read(pairs: &[(String, String)]) -> Option<Article> {
         let value = |name: &str| pairs.iter().find(|(own, _)| own == name).map(|(_, value)| value);
         value("embed")?;
@@ -118,7 +117,7 @@ impl Article {
     }
 }
 
-/// The version of these messages. It counts up when one of them gets another meaning.
+/// The version of the messages between an article and its frame. It increases when one of them changes its meaning.
 pub const VERSION: u32 = 1;
 
 #[cfg(test)]

@@ -1,8 +1,7 @@
-//! What the session wants from the browser, and what the browser has kept for it.
+//! The side effects that the session requests from the browser, and the stored data that it starts from.
 //!
-//! The session is pure: it cannot keep, copy or focus anything. It leaves a [`Effect`], and whoever shows the
-//! page carries it out; without a browser nobody does, and nothing breaks. An answer comes back as a
-//! message. Absent: how (`ui::browser`).
+//! The session is pure: it cannot store, copy or focus anything. It returns an [`Effect`], which the page carries out
+//! (`ui::browser`). Without a browser, effects can safely be ignored. Any result comes back as a message.
 
 use crate::article::Article;
 use crate::say::Lang;
@@ -11,42 +10,42 @@ use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// Something that only a browser can do.
+/// A side effect that the browser carries out for the session.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Effect {
-    /// Keep a text under a key, for this visit and the next ones.
+    /// Store a value in persistent storage.
     Keep {
-        /// Without `slotlab.`, which stands before all keys of ours.
+        /// The key, without the `slotlab.` prefix that all of Slotlab's keys have.
         key: String,
-        /// What to keep.
+        /// The value to store.
         value: String,
     },
-    /// Forget what is kept under this key.
+    /// Remove this key from persistent storage.
     Forget(String),
-    /// Keep a text for this window alone, until it is closed: it outlives a reload. None takes it away.
+    /// Store a value in this window's session storage, which survives a reload.
     Note {
-        /// Without `slotlab.`.
+        /// The key, without the `slotlab.` prefix.
         key: String,
-        /// What to note.
+        /// The value to store; `None` removes the key.
         value: Option<String>,
     },
-    /// Give the learner a file.
+    /// Download a text file.
     Save {
         /// Its name.
         name: String,
-        /// What is in it.
+        /// Its content.
         text: String,
     },
-    /// Give the learner the run as text, to paste it somewhere.
+    /// Give the user a transcript of the run, to paste elsewhere.
     Transcript,
-    /// Put a text on the clipboard; where there is none, give it as a file.
+    /// Copy a text to the clipboard, or download it as a file if there is no clipboard.
     HandOver {
         /// The file's name.
         name: String,
         /// The text.
         text: String,
     },
-    /// Give the learner these files as one, with the run as text and the stage as a picture among them.
+    /// Download these files as one archive, together with a transcript of the run and a picture of the stage.
     Pack {
         /// Its name.
         name: String,
@@ -55,17 +54,17 @@ pub enum Effect {
     },
     /// Put a text on the clipboard.
     Copy(String),
-    /// Put the focus on the element with this id, once it is there.
+    /// Focus the element with this ID once it is rendered.
     Focus(#[serde(with = "token")] Token),
-    /// The same for a field, with all of its text selected: what is typed takes its place.
+    /// Focus the field with this ID and select all of its text.
     Select(#[serde(with = "token")] Token),
-    /// Bring the element with this id into sight, once it is there.
+    /// Scroll the element with this ID into view once it is rendered.
     See(#[serde(with = "token")] Token),
-    /// Bring it to the top: what follows is what one wants to read.
+    /// Scroll the element with this ID to the top, so that what follows it can be read.
     Read(#[serde(with = "token")] Token),
-    /// Put the focus on a node, unless one has it: one behind the line that is drawn, or the selected one.
+    /// Focus a node unless one has the focus: one behind the partition line being drawn, or the selected one.
     Nodes,
-    /// Show what is told from its beginning, however far somebody has scrolled.
+    /// Scroll the narration back to its beginning.
     Top,
     /// Record the lab with this ID in the browser's history, so that Back and Forward lead to it.
     Address(HistoryUpdate, u64),
@@ -80,7 +79,7 @@ pub enum Effect {
 }
 
 impl Effect {
-    /// The key under which it keeps or forgets something.
+    /// The storage key that this effect writes or removes, if any.
     pub fn key(&self) -> Option<&str> {
         match self {
             Effect::Keep { key, .. } | Effect::Forget(key) | Effect::Note { key, .. } => Some(key),
@@ -90,15 +89,15 @@ impl Effect {
     }
 }
 
-/// What opening a lab is in the browser's history.
+/// How opening a lab changes the browser's history.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum HistoryUpdate {
     /// Add a history entry, so that Back leads to the previous lab.
     Step,
-    /// The same step as before; its address is no link to a run any more.
+    /// Keep the current entry, and remove any run link from its address.
     Same,
-    /// This text was opened. If it came from the address, that made a step, and the link stays in it;
-    /// otherwise as [`Visit::Step`].
+    /// This link text was opened. If it came from the address, the entry exists already and keeps the link; otherwise
+    /// this acts like [`HistoryUpdate::Step`].
     Opened(String),
 }
 
@@ -110,17 +109,17 @@ pub use self::HistoryUpdate as Visit;
 pub struct BrowserState {
     /// Persistent storage, by key without the `slotlab.` prefix.
     pub always: BTreeMap<String, String>,
-    /// Of this window alone.
+    /// This window's session storage.
     pub noted: BTreeMap<String, String>,
-    /// The number of the lab that this step of the browser's history had open.
+    /// The ID of the lab that was open in this entry of the browser's history.
     pub lab: Option<u64>,
     /// The date, in milliseconds since 1970.
     pub date: u64,
-    /// A number that no other window has.
+    /// A random number that identifies this window.
     pub luck: u64,
     /// The run in the page's address, unless it was opened before a reload.
     pub link: Option<String>,
-    /// The article that shows the page in a frame, if one does.
+    /// The embed options, if an article shows the page in a frame.
     pub article: Option<Article>,
 }
 

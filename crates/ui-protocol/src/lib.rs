@@ -41,7 +41,7 @@ use crate::effect::BrowserState;
 use crate::page::Page;
 use serde::{Deserialize, Serialize};
 
-/// What the page says first.
+/// The page's first message to the backend, from which the session starts.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Hello {
     /// The contents of the browser's storage.
@@ -50,17 +50,17 @@ pub struct Hello {
     pub page: Page,
 }
 
-/// When the engine wants the next frame.
+/// How soon the engine needs the next frame message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum FrameCadence {
     /// Occasionally, while the page is visible. Simulated time is paused.
     #[default]
     Rests,
-    /// With every fourth frame or so: time runs, but nothing moves except the clock.
+    /// About every fourth screen frame. Time runs, but only the clock changes.
     Drifts,
-    /// With each frame of the screen, while somebody sees the page.
+    /// On every screen frame, while the page is visible.
     Plays,
-    /// At once, seen or not: somebody waits for a recording, for marks or for an answer.
+    /// Immediately, even if the page is hidden: a recording, grading or a reply is being waited for.
     Works,
 }
 

@@ -1,11 +1,12 @@
-//! One serialized part of the view.
+//! `Packed`: one serialized part of the view, which is omitted from an update if it has not changed.
 
 use crate::wire_format::WireFormat;
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 use std::marker::PhantomData;
 
-/// A part as bytes, or nothing if it is as it was. Bytes are compared: no part is copied or needs code for that.
+/// A view part as bytes, or nothing if it is unchanged. Comparing bytes means that no part has to be cloned or needs
+/// comparison code.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(bound = "")]
 pub struct Packed<T>(Option<Bytes>, PhantomData<T>);

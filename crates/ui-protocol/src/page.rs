@@ -1,4 +1,4 @@
-//! What of the page is open, its language, its theme and its size.
+//! The state of the page itself: language, theme, sizes, and the open panels, tabs and dialog.
 
 use crate::say::Lang;
 use crate::shapes::spec::ContainerIx;
@@ -165,7 +165,7 @@ pub enum ConsoleTab {
     /// The log of facts.
     #[default]
     Log,
-    /// What `docker compose` prints.
+    /// The output of `docker compose`.
     Compose,
 }
 
@@ -177,7 +177,7 @@ pub enum InspectorTab {
     Nodes,
     /// Its keys.
     Keys,
-    /// What became true of it.
+    /// Its log entries.
     Log,
 }
 
@@ -233,28 +233,28 @@ impl Panels {
     }
 }
 
-/// What lies over the page.
+/// A dialog that covers the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Dialog {
-    /// The keys.
+    /// The help, with the keyboard shortcuts.
     Help,
-    /// The claims about Redis.
+    /// The ledger: the list of claims about how the simulation compares to Redis.
     Ledger,
     /// This moment as a link, and recordings to open.
     Share,
     /// This moment in an article, or as a picture.
     Embed,
-    /// What a phone's top bar has no room for.
+    /// The overflow menu of the top bar on a phone.
     More,
     /// All lessons.
     Lessons,
-    /// An exercise that was handed out: who comes with it says their name.
+    /// An exercise that was handed out, which asks for the student's name.
     Exercise,
-    /// What is handed in.
+    /// The student's submission.
     HandIn,
-    /// A moment that becomes an exercise.
+    /// The editor that turns the current moment into an exercise.
     Author,
-    /// A teacher's desk: an exercise to hand out, and the class.
+    /// The teacher's dialog, for handing out exercises and grading the class.
     Desk,
     /// A cluster to paste.
     Paste,
@@ -262,17 +262,17 @@ pub enum Dialog {
     Drill,
 }
 
-/// In which state claims about Redis are.
+/// The status of a claim in the ledger, which compares the simulation with Redis.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum ClaimStatus {
     /// The simulation behaves like Redis.
     Matches,
-    /// It does something else on purpose.
+    /// The simulation differs on purpose.
     Differs,
-    /// It does not do it yet.
+    /// The behaviour is not simulated yet.
     Open,
-    /// It does nothing of the kind.
+    /// The behaviour is left out of the simulation.
     Absent,
 }
 
@@ -304,7 +304,7 @@ impl ClaimStatus {
     }
 }
 
-/// What a reader of the ledger looks for.
+/// The search filter of the ledger of claims.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct LedgerFilter {
     /// Words that a claim must have.
@@ -313,13 +313,13 @@ pub struct LedgerFilter {
     pub state: Option<ClaimStatus>,
 }
 
-/// A word on the page that was asked what it means.
+/// A glossary term on the page whose explanation the user has opened.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct OpenTerm {
     /// The glossary term.
     #[serde(with = "token")]
     pub term: Token,
-    /// Which word on the page it is: a term may stand in several places.
+    /// Which occurrence on the page it is, since a term may appear several times.
     pub place: u32,
 }
 
@@ -333,9 +333,9 @@ pub struct Page {
     pub lang: Lang,
     pub theme: Theme,
     pub console: ConsoleTab,
-    /// Whose lines `docker compose logs` shows; all containers' if none is chosen.
+    /// The container whose lines `docker compose logs` shows; `None` for all.
     pub logs_of: Option<ContainerIx>,
-    /// How high the console's panel shall be, in pixels.
+    /// The requested height of the console panel, in pixels.
     pub console_height: f64,
     pub inspector: InspectorTab,
     pub open: Panels,
@@ -345,7 +345,7 @@ pub struct Page {
     pub asked: Option<OpenTerm>,
     /// The page's own address, without the fragment after `#`.
     pub address: String,
-    /// Whether the learner's machine asks that nothing on the screen moves.
+    /// Whether the user's system asks for reduced motion.
     pub still: bool,
     /// The window in pixels.
     pub window: (f64, f64),
@@ -356,7 +356,7 @@ pub struct Page {
 }
 
 impl Default for Page {
-    /// A desk of 1440 by 900.
+    /// A desktop window of 1440 by 900 pixels.
     fn default() -> Page {
         Page {
             lang: Lang::En,
@@ -383,13 +383,13 @@ const ONE_PANEL: f64 = 900.0;
 /// In a narrower window text and cluster share a column (see `narrow.css`).
 const TIGHT: f64 = 640.0;
 
-/// How high the console's panel is in a window that has room for it, in pixels.
+/// The default height of the console panel, in pixels.
 const CONSOLE: f64 = 240.0;
 /// The minimum height of the console panel, in pixels: its tabs and two lines.
 const MIN_CONSOLE_HEIGHT: f64 = 88.0;
 /// The top bar, topics, chapters, timeline and prompt while the panel is open, in pixels.
 const BARS: f64 = 56.0 + 44.0 + 56.0 + 72.0 + 81.0;
-/// In a window lower than this the bars are flat (`narrow.css`), and take so much.
+/// In a window lower than this, the bars are compact (`narrow.css`) and take `FLAT_BARS` pixels.
 const LOW: f64 = 560.0;
 const FLAT_BARS: f64 = 44.0 + 48.0 + 49.0;
 /// The height that the console leaves to the stage, and at least to the slot bar. In pixels.
@@ -410,7 +410,7 @@ impl Page {
     pub fn is_tight(&self) -> bool {
         self.window.0 < TIGHT
     }
-    /// The panels that are open, by name, as a link tells them.
+    /// The names of the open panels, as a link lists them.
     pub fn panels(&self) -> Vec<String> {
         let open = Panel::ALL.into_iter().filter(|panel| self.open.has(*panel));
         open.map(|panel| panel.name().to_owned()).collect()
@@ -428,8 +428,8 @@ impl Page {
     pub fn resize_console(&mut self, height: f64) {
         self.console_height = height.clamp(MIN_CONSOLE_HEIGHT, self.max_console_height());
     }
-    /// How high the console's panel is. Until its edge is dragged it leaves the stage its full height, or in a short
-    /// or narrow window half of the space.
+    /// The actual height of the console panel. Until its edge is dragged, it leaves the stage its full height, or half
+    /// of the space in a short or narrow window.
     pub fn shown_console(&self) -> f64 {
         let (free, is_chosen) = (self.free_height(), 0.5 < (self.console_height - CONSOLE).abs());
         let most = match free - MIN_STAGE {
@@ -447,7 +447,7 @@ impl Page {
     pub fn most_console(&self) -> f64 {
         self.max_console_height()
     }
-    /// What the stage and the console's panel share.
+    /// The height that the stage and the console panel share.
     fn free_height(&self) -> f64 {
         self.window.1 - if self.window.1 < LOW { FLAT_BARS } else { BARS }
     }

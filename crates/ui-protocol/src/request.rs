@@ -1,6 +1,6 @@
-//! What an article asks of the page in its frame: the JSON in a [`Down::Asked`](crate::Down::Asked).
+//! Parses the requests that an article sends to the embedded page: the JSON in a [`Down::Asked`](crate::Down::Asked).
 //!
-//! Invariant: reading is total. Absent: doing it, and the answer (`slotlab::api`).
+//! Parsing never panics. `slotlab::api` carries out the requests and answers them.
 
 use crate::words::from_json;
 use serde::Deserialize;
@@ -8,17 +8,17 @@ use serde::Deserialize;
 /// The maximum size of a request, in bytes.
 const MAX_REQUEST_BYTES: usize = 64 * 1024;
 
-/// What an article asks.
+/// A request from the embedding article.
 #[derive(Clone, PartialEq, Debug, Deserialize)]
 pub struct ApiRequest {
-    /// The article's number for it; the answer bears it.
+    /// The ID that the article chose, which the response repeats.
     pub id: u64,
-    /// What to do.
+    /// The operation to carry out.
     #[serde(flatten)]
     pub order: ApiCommand,
 }
 
-/// What to do.
+/// An operation that an article can request.
 #[derive(Clone, PartialEq, Debug, Deserialize)]
 #[serde(tag = "do", rename_all = "lowercase")]
 pub enum ApiCommand {
@@ -39,24 +39,24 @@ pub enum ApiCommand {
     },
     /// Let time pass.
     Play,
-    /// Stop it.
+    /// Pause time.
     Pause,
-    /// Take back what was done last.
+    /// Undo the last action.
     Undo,
-    /// Say how the cluster is.
+    /// Return the state of the cluster.
     State,
-    /// Say the address under which anybody sees this moment.
+    /// Return a link to the current moment.
     Share,
-    /// Begin the exercise in the frame's address, once it is here.
+    /// Begin the exercise in the frame's address once it has loaded.
     Begin {
-        /// As the student with this name; without one they are asked.
+        /// The student's name. If it is empty, the student is asked for it.
         name: String,
     },
-    /// As [`ApiOrder::Begin`], for a page that stores the hand-in of each `save` event.
+    /// As [`ApiCommand::Begin`], for a page that stores the hand-in of each `save` event.
     Resume {
         /// The student's name, unless the hand-in has one.
         name: String,
-        /// The hand-in to go on from; empty on the first visit.
+        /// The hand-in to continue from; empty on the first visit.
         #[serde(default, rename = "handIn")]
         hand_in: String,
     },
@@ -66,10 +66,10 @@ pub enum ApiCommand {
 pub use self::ApiCommand as ApiOrder;
 
 impl ApiRequest {
-    /// Reads what an article said.
+    /// Parses a request from its JSON.
     ///
     /// # Errors
-    /// Its number, or 0 if even that cannot be read, and what is wrong with the rest.
+    /// The request's ID, or 0 if that cannot be read either, and the error message.
     pub fn read(text: &str) -> Result<ApiRequest, (u64, String)> {
         let request = if text.len() <= MAX_REQUEST_BYTES {
             from_json(text).map_err(|error| error.to_string())

@@ -1,7 +1,7 @@
-//! An exercise or an assignment as a package for Moodle, Canvas and other systems that speak SCORM 1.2.
+//! Packages an exercise or an assignment for Moodle, Canvas and other systems that support SCORM 1.2.
 //!
-//! It holds the whole page, so that it needs no other server. The mark that it reports comes from the student's browser,
-//! where it can be forged; the hand-in goes along, and playing that again cannot be fooled.
+//! The package contains the whole page, so it needs no other server. The score that it reports comes from the student's
+//! browser and can be forged. The hand-in is sent along with it, so that the score can be verified by replaying it.
 
 const MANIFEST: &str =
     include_str!(concat!("../", env!("SLOTLAB_ASSETS"), "/embed/scorm/imsmanifest.xml"));
@@ -9,8 +9,7 @@ const INDEX: &str = include_str!(concat!("../", env!("SLOTLAB_ASSETS"), "/embed/
 const SCRIPT: &str = include_str!(concat!("../", env!("SLOTLAB_ASSETS"), "/embed/scorm/scorm.js"));
 const EMBED: &str = include_str!(concat!("../", env!("SLOTLAB_ASSETS"), "/embed/embed.js"));
 
-/// The package's files. `run` is what stands from the `#` on in the exercise's link, `page` the text of
-/// `slotlab.html`.
+/// The package's files. `run` is the exercise's link from the `#` on, and `page` is the text of `slotlab.html`.
 pub fn package(title: &str, run: &str, page: String) -> Vec<(String, String)> {
     let title = if title.trim().is_empty() { "Slotlab" } else { title };
     let plain = |text: &str| text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;");

@@ -38,7 +38,7 @@ pub struct StorageWrite {
     pub value: Option<String>,
     /// Keys to remove, each only if its value still has this [`checksum`]; None removes it in any case.
     pub remove: Vec<(String, Option<u64>)>,
-    /// Whether the session wants to hear of success too: the previous write of this key failed.
+    /// Whether to report success too, because the previous write of this key failed.
     pub confirm: bool,
 }
 

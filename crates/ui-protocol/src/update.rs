@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 pub struct Update {
     /// The parts that changed. The first update has all of them.
     pub changes: ViewChanges,
-    /// What the browser has to do now.
+    /// The effects that the browser has to carry out now.
     pub effects: Vec<Effect>,
     /// The effects to carry out when the page closes, if they have changed.
     pub parting: Option<UnloadUpdate>,

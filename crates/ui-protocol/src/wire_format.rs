@@ -1,4 +1,4 @@
-//! Values as the bytes that cross.
+//! Serializes the values that are sent between the page and the engine, using postcard.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -9,7 +9,7 @@ use serde::de::DeserializeOwned;
 pub trait WireFormat {
     /// Serializes the value.
     fn to_bytes(&self) -> Vec<u8>;
-    /// The value that has crossed. Panics on any other bytes.
+    /// Deserializes bytes from `to_bytes`. Panics on any other bytes.
     fn from_bytes(bytes: &[u8]) -> Self;
 }
 
@@ -30,7 +30,7 @@ macro_rules! crossing {
 }
 pub(crate) use crossing;
 
-/// Any value as it crosses.
+/// Serializes any value.
 pub fn pack(value: &impl Serialize) -> Vec<u8> {
     postcard::to_allocvec(value).expect("all that crosses has a known length")
 }

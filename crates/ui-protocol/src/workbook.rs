@@ -57,7 +57,7 @@ pub fn without_sheets(mut uploads: Vec<Upload>) -> Vec<Upload> {
     uploads
 }
 
-/// What the sheets of a workbook share.
+/// Converts sheets to CSV, using the strings, number formats and size budget that all sheets of a workbook share.
 struct SheetReader {
     strings: Vec<String>,
     formats: NumberFormats,

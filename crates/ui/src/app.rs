@@ -1,4 +1,4 @@
-//! The page: the one component that talks with the engine, and does what that wants from the browser.
+//! The root component: exchanges messages with the engine, and runs the browser effects that the engine requests.
 
 use crate::connection::Connection;
 use crate::events::{self, PageEvent};
@@ -17,7 +17,7 @@ use slotlab_protocol::{Hello, UnloadEffects};
 use slotlab_ui_kit::internal::{CommandPreviewProvider, ContextParts, Parts};
 use yew::prelude::*;
 
-/// The page.
+/// The root component.
 #[derive(Debug)]
 pub(super) struct App {
     connection: Connection,
@@ -29,7 +29,7 @@ pub(super) struct App {
     unload_effects: UnloadEffects,
     /// Created once, so that components whose view is unchanged get equal properties and are not rendered again.
     dispatch: Callback<Message>,
-    /// The same for released properties.
+    /// Like `dispatch`, for released components whose properties take a `Msg` callback.
     on_msg: Callback<Msg>,
     places: ScreenRefs,
     sizes: crate::sizes::SizeWatcher,
@@ -38,18 +38,20 @@ pub(super) struct App {
     rendered_components: Option<usize>,
     /// Whether the window's event listeners are installed.
     listens: bool,
-    /// What shall have the focus when it is drawn.
+    /// A focus effect to run after the next render.
     focus: Option<Effect>,
-    /// The channel to the article around the page, and what waits for it.
+    /// The channel to the article that embeds the page, and below it the listener that waits for that channel.
     port: Option<ArticlePort>,
     article_listener: Option<ArticleListener>,
     /// Whether persistent storage was requested since the page was loaded.
     requested_persistence: bool,
     /// The query that was last put into the address.
     query: String,
-    /// Whether Back or Forward waits for its answer. Until then, the view is that of another entry.
+    /// Whether a Back or Forward navigation awaits the engine's reply. Until then the view belongs to another history
+    /// entry.
     is_returning: bool,
-    /// The query that the page was loaded with, until it is followed. Opening the first lab rewrites the address before that.
+    /// The URL query at load time, until it is applied. It is saved because opening the first lab rewrites the URL
+    /// earlier.
     initial_query: Option<Vec<(String, String)>>,
 }
 
@@ -60,7 +62,7 @@ impl Component for App {
     fn create(ctx: &Context<Self>) -> App {
         let kept = browser::load_browser_state();
         events::check_link_kind();
-        // Where nobody looks, and in a frame, a browser may be in no hurry with timers.
+        // Render everything at once in a hidden tab or an iframe, where a browser may throttle timers.
         let pieces = (kept.article.is_none() && !browser::is_hidden()).then_some(0);
         App {
             connection: connect_engine(ctx, &kept),
@@ -137,7 +139,7 @@ impl Component for App {
                     event.prevent_default();
                     self.handle_message(Message::Keys(KeysMessage::FocusFind));
                 } else if keyboard::begins_a_command(&event) {
-                    // The browser writes the letter where the focus is by then.
+                    // The browser then types this letter into the newly focused field.
                     browser::focus("cli");
                 }
             }
@@ -197,14 +199,14 @@ fn connect_engine(ctx: &Context<App>, kept: &BrowserState) -> Connection {
 }
 
 impl App {
-    /// The first view is on the screen.
+    /// Runs once, after the first view is rendered: installs the listeners, applies the URL and sets the focus.
     fn begin(&mut self, ctx: &Context<Self>) {
         let link = ctx.link();
         self.run_effect(Effect::Dress);
         events::listen(&link.callback(|input| input));
         self.measure();
         self.follow_address();
-        // An address may have opened a dialog, which has the focus.
+        // The URL may have opened a dialog, which must keep the focus.
         let is_free = self.parts.iter().all(|it| it.outline.dialog.is_none());
         // A user who is working in the static first screen keeps the focus until `www/early.js` hands it over.
         if is_free && browser::is_desktop() && !browser::focus_matches("#first *, .dialog *") {
@@ -278,7 +280,7 @@ impl App {
         differs
     }
 
-    /// Opens the topic and the view that the address names.
+    /// Opens the topic and the view that the URL names.
     fn follow_address(&mut self) {
         let query = self.initial_query.take().unwrap_or_else(transfer::query_parameters);
         let stored = self.storage.always.get(NarrationPace::STORAGE_KEY).map(String::as_str);
@@ -288,7 +290,7 @@ impl App {
         )));
     }
 
-    /// The address names the topic and the view, so that it can be reloaded and shared.
+    /// Writes the topic and the view into the URL, so that it can be reloaded and shared.
     fn update_address(&mut self) {
         let Some(parts) = self.parts.as_ref().filter(|_| self.storage.article.is_none()) else {
             return;
@@ -342,7 +344,7 @@ impl App {
                     self.handle_message(answer.into());
                 }
             }
-            // It crosses the seam with its text, as `HandOver`.
+            // The engine converts this to `HandOver`, with the text, before it reaches the page.
             Effect::Transcript => {}
         }
     }

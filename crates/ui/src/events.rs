@@ -1,4 +1,5 @@
-//! What reaches the page from the browser: keys, sizes, steps of its history, other windows.
+//! The root component's events, and the window listeners that produce them: keys, paste, history, storage and dropped
+//! files.
 
 use crate::port::ArticlePort;
 use crate::{browser, transfer};
@@ -11,18 +12,18 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{DragEvent, Event, KeyboardEvent};
 use yew::Callback;
 
-/// What reaches the page.
+/// An event that the root component handles.
 #[derive(Debug)]
 pub(super) enum PageEvent {
-    /// From a component, or from the browser.
+    /// A message from a component or a window listener.
     Message(Message),
     /// An update from the engine.
     EngineUpdate(Box<Update>),
     /// The next animation frame is due.
     Frame,
-    /// A key, wherever the focus is.
+    /// A key press anywhere in the window.
     Key(KeyboardEvent),
-    /// The window has another size.
+    /// A watched element changed its size.
     Resized,
     /// The article that embeds the page opened a channel.
     ArticleConnected(ArticlePort),
@@ -88,7 +89,7 @@ pub(super) fn check_link_kind() {
     }
 }
 
-/// Connects the page with the browser, for as long as it lives.
+/// Installs the window listeners for the page's lifetime.
 pub(super) fn listen(hear: &Callback<PageEvent>) {
     for (name, meaning) in EVENTS {
         let hear = hear.filter_reform(meaning);
@@ -103,7 +104,7 @@ pub(super) fn listen(hear: &Callback<PageEvent>) {
 fn on(name: &str, hear: impl Fn(Event) + 'static) {
     let hear = Closure::<dyn Fn(Event)>::new(hear).into_js_value();
     if let Some(window) = web_sys::window() {
-        // A window takes any listener.
+        // Adding a listener to the window does not fail.
         let _ = window.add_event_listener_with_callback(name, hear.unchecked_ref());
     }
 }

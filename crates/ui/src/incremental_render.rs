@@ -1,10 +1,10 @@
-//! A screen as its outermost components, which can be drawn one after the other: all at once hold up a phone for a
-//! fifth of a second.
+//! Splits a screen into its outermost components, so that they can be rendered one at a time. Rendering all at once
+//! blocks a phone for a fifth of a second.
 
 use std::rc::Rc;
 use yew::Html;
 
-/// Takes out those behind the first `kept`, and gives them. The others keep their places, and so their state.
+/// Removes and returns all components after the first `kept`. The others keep their positions, and so their state.
 pub(super) fn take_after(html: &mut Html, kept: &mut usize) -> Vec<Html> {
     match html {
         Html::VComp(_) if *kept == 0 => vec![std::mem::take(html)],

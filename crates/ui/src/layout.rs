@@ -1,4 +1,4 @@
-//! The whole screen: where each part of the view stands.
+//! The screen's layout: places the header, the stage, the panels and the open dialog.
 
 mod bar;
 mod body;
@@ -50,7 +50,7 @@ pub struct ScreenRefs {
     pub(super) canvas: NodeRef,
 }
 
-/// The released components that the released screen has in place of the page's own.
+/// Components that the released `Screen` in `compat` renders in place of the page's own.
 #[derive(Clone, PartialEq, Default)]
 pub(crate) struct Replacements {
     pub(crate) column: Option<Html>,
@@ -62,18 +62,18 @@ pub(crate) struct Replacements {
 /// Properties of [`Screen`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct ScreenProps {
-    /// What to show.
+    /// The view of every part of the screen.
     pub(crate) parts: Parts,
-    /// How much the learner has done.
+    /// The number of user actions so far. A change hides the tooltip.
     #[prop_or_default]
     pub(crate) acts: u64,
-    /// How many of its components are drawn; None for all.
+    /// The number of components to render; `None` for all.
     #[prop_or_default]
     pub(crate) pieces: Option<usize>,
-    /// Where it notes its elements.
+    /// References to the elements that are measured or painted on.
     #[prop_or_default]
     pub(crate) places: ScreenRefs,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     #[prop_or_default]
     pub(crate) on_msg: Callback<Msg>,
     #[prop_or_default]
@@ -217,7 +217,7 @@ fn dialog(ScreenProps { parts, on_msg, replacements, .. }: &ScreenProps) -> Html
     }
 }
 
-/// To the button of the first steps or of a lesson that is next. Where there is none, the style sheet hides the link.
+/// Focuses the next button of the tour or lesson. If there is none, CSS hides the skip link.
 fn to_next_step(event: MouseEvent) {
     event.prevent_default();
     browser::focus_on(".main-action, .tour-button, .class .on .pri");
@@ -236,7 +236,7 @@ fn classes(outline: &Outline) -> Classes {
     )
 }
 
-/// The style sheets hide what the options leave out.
+/// The CSS classes that hide the parts which the screen options turn off.
 fn option_classes(screen: ScreenOptions) -> Classes {
     let unless = |has: bool, class: &'static str| (!has).then_some(class);
     classes!(
@@ -249,7 +249,7 @@ fn option_classes(screen: ScreenOptions) -> Classes {
     )
 }
 
-/// Where the panels are, and which parts of the page are hidden.
+/// The CSS classes for the panels' positions and the hidden parts of the page.
 fn layout_classes(navigation: &NavigationView) -> Classes {
     let behind = |tab: SideTab, class: &'static str| (!navigation.shows(tab)).then_some(class);
     classes!(

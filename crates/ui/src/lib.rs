@@ -1,9 +1,11 @@
-//! The page: Yew components that arrange a finished view and send messages. Only the packages in `crates/ui/` know a browser.
+//! The web page: Yew components that lay out a finished view and send messages. Only the packages in `crates/ui/` use
+//! browser APIs.
 //!
-//! Here is what puts them together. `stage`, `story`, `panels` and `dialogs` know `kit` and not each other, so a change in
-//! one has only that and this compiled again: the compiler expands every `html!` of a package each time.
+//! This crate assembles the others. `stage`, `story`, `panels` and `dialogs` depend on `kit` but not on each other, so
+//! a change in one recompiles only that package and this one. That matters because the compiler expands every `html!`
+//! of a package on each build.
 //!
-//! Absent: meaning. What a thing is called, whether a button works and why not, is decided in `view`.
+//! Labels, and whether a button is enabled and why, are decided in `view`.
 
 pub use compat::screen;
 use slotlab_ui_dialogs::{author, classroom, exercise, explanation, ledger, opening, paste, share};
@@ -26,7 +28,7 @@ pub mod port;
 mod sizes;
 mod warm_up;
 
-/// Shows the page in `<div id="app">` and keeps it alive. The panel of `www/broken.js` lies beside it.
+/// Mounts the page in `<div id="app">`. The error panel of `www/broken.js` is outside that element.
 pub fn mount() {
     panic::report_to_the_page();
     let root = web_sys::window()

@@ -1,4 +1,4 @@
-//! Mounts the page; nothing else.
+//! The entry point: mounts the page in a browser, and prints a hint when run natively.
 
 #[cfg(target_arch = "wasm32")]
 fn main() {

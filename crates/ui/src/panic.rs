@@ -1,14 +1,14 @@
-//! A panic becomes a message for `www/broken.js`, which shows it with a way back.
+//! The panic hook: passes the panic message to `www/broken.js`, which shows it with a way to recover.
 //!
-//! After a panic no Rust may run any more: the state may be half changed. So this only says what
-//! happened; the panel around it is plain HTML that needs none of us.
+//! No Rust code may run after a panic, because the state may be half changed. The hook therefore only reports the
+//! message, and the panel that shows it is plain HTML.
 
 use wasm_bindgen::JsValue;
 use web_sys::{CustomEvent, CustomEventInit, console};
 
 const EVENT: &str = "slotlab:panic";
 
-/// From now on a panic dispatches [`EVENT`] on the window with the message as its detail.
+/// Installs a panic hook that dispatches [`EVENT`] on the window, with the message as its detail.
 pub(super) fn report_to_the_page() {
     yew::set_custom_panic_hook(Box::new(|panic| report(&panic.to_string())));
 }
@@ -21,7 +21,7 @@ fn report(message: &str) {
     if let Ok(event) = CustomEvent::new_with_event_init_dict(EVENT, &options)
         && let Some(window) = web_sys::window()
     {
-        // Nobody to tell but the console, which already knows.
+        // A failure is ignored: the message is already in the console.
         let _ = window.dispatch_event(&event);
     }
 }

@@ -1,7 +1,7 @@
-//! The channel between an article's script and the page, as browsers have it.
+//! The `MessageChannel` between the page and the script of an article that embeds it in an iframe.
 //!
-//! The page says into the window around it that it is there; whoever knows what to do with that answers with
-//! one end of a channel. Only the window around the frame may.
+//! The page posts a ready message to its parent window, and the article's script replies with one end of a channel.
+//! Replies from any other window are ignored.
 
 use js_sys::{Object, Reflect};
 use slotlab_protocol::article::VERSION;
@@ -30,7 +30,7 @@ impl ArticlePort {
     }
 }
 
-/// Waits for an article that wants to talk.
+/// A listener that waits for the embedding article to open a channel.
 #[derive(Debug)]
 pub struct ArticleListener {
     _on_message: Closure<dyn FnMut(MessageEvent)>,
@@ -92,7 +92,7 @@ fn connect(port: MessagePort, heard: impl Fn(String) + 'static) -> ArticlePort {
             heard(text);
         }
     });
-    // This also opens it.
+    // Setting `onmessage` also starts the port.
     port.set_onmessage(Some(hear.as_ref().unchecked_ref()));
     ArticlePort { port, _on_message: hear }
 }

@@ -1,7 +1,7 @@
-//! While the engine is on its way the page draws, unseen, an answer that was recorded when it was built.
+//! Warms up the page's code while the engine loads, by rendering off screen an update that was recorded at build time.
 //!
-//! A browser compiles each function when it is first called, which takes a phone a second for the first screen. That
-//! second is better spent before the engine has come than after, and in pieces, between which a touch is answered.
+//! A browser compiles each function on its first call, which for the first screen takes a phone a second. Doing it here
+//! spends that second before the engine arrives, and one component at a time, so that touches are still handled.
 
 use crate::connection;
 use crate::incremental_render::take_after;
@@ -22,7 +22,7 @@ pub(super) fn render_recorded_update() -> Option<()> {
     let bytes: Vec<u8> = recorded.chars().map(|letter| letter as u8).collect();
     let mut parts = Parts::new(&Update::from_bytes(&bytes).changes)?;
     let document = web_sys::window()?.document()?;
-    // No other language than the reader's is here yet.
+    // Use the user's language: no other is loaded yet.
     let lang = Lang::of_tag(&document.document_element()?.get_attribute("lang")?);
     parts.outline = Shared::new(Outline { lang, ..(*parts.outline).clone() });
     let props = yew::props!(ScreenProps { parts });
@@ -30,7 +30,7 @@ pub(super) fn render_recorded_update() -> Option<()> {
         let (unseen, document) = (document.create_element("div").ok()?, document.clone());
         let piece = ChildrenProps { children: layout::with_glossary(&props, component) };
         let draw = move || {
-            // On a fast line the engine is there first.
+            // Skip this if the real page is already rendered, as on a fast connection.
             if let Ok(None) = document.query_selector("#app > *") {
                 yew::Renderer::<Piece>::with_root_and_props(unseen, piece).render().destroy();
             }

@@ -1,4 +1,4 @@
-//! Enter and Tab in the editor of files, as in an editor that one is used to.
+//! Tests that Enter and Tab indent in the file editor as they do in common editors.
 
 use slotlab_ui::indent::{self, TextEdit};
 

@@ -1,4 +1,4 @@
-//! The page as HTML, without a browser.
+//! Tests the page by rendering it to HTML without a browser.
 
 use futures::executor::block_on;
 use slotlab::backstage::{Backstage, Gauges};
@@ -36,7 +36,7 @@ fn first_visit(lang: Lang) -> Hello {
     Hello { kept: BrowserState::default(), page: Page { lang, ..Page::default() } }
 }
 
-/// The tutorial after so many seconds at real time.
+/// The tutorial after `seconds` at real-time speed.
 fn after(seconds: u64) -> Session {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     pass(&mut session, seconds);

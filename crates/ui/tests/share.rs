@@ -1,4 +1,4 @@
-//! Sharing and opening, as HTML and as a view, without a browser.
+//! Tests sharing a run and opening a shared one, through the view and its HTML, without a browser.
 
 use slotlab::say::Lang;
 use slotlab::session::effect::BrowserState;
@@ -13,7 +13,7 @@ use slotlab::view::{self, View};
 use slotlab::words::{Millis, Rng, Seed, Time};
 use std::net::{Ipv4Addr, SocketAddrV4};
 
-/// A page whose address is known, after so many seconds of the tutorial.
+/// A session with a known page URL, after `seconds` of the tutorial.
 fn page(lang: Lang, seconds: u64) -> Session {
     let page = Page { lang, address: "https://here/".into(), ..Page::default() };
     let mut session = Session::new(Workbench::tutorial(), page);
@@ -120,7 +120,7 @@ fn what_cannot_be_opened_is_said_with_what_to_do() {
     assert!(view::of(&session).opening.is_none() && session.playback.playing);
 }
 
-/// What `slotlab serve` records: a program outside says things to a server.
+/// A recording like those of `slotlab serve`: an external client sends commands to a server.
 fn served() -> Recording {
     let config = Config { cluster_enabled: false, ..Config::default() };
     let at = [(Ipv4Addr::LOCALHOST, 7001)];

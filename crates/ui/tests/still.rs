@@ -1,4 +1,4 @@
-//! A recorded run as a picture, without a browser.
+//! Tests exporting a recorded run as a picture without a browser.
 
 use slotlab::say::Lang;
 use slotlab::session::effect::BrowserState;
@@ -12,7 +12,7 @@ fn picture(link: &str, look: PictureOptions) -> Result<String, String> {
     Ok(still::print(&reel::of(link, look)?).svg())
 }
 
-/// A link to the moment some seconds after 7001 was killed, as the page gives it.
+/// The page's share link to a moment some seconds after 7001 was killed.
 fn link(kills: bool) -> String {
     let mut session = Session::start(&BrowserState::default(), Page::default());
     session.update(Msg::Say("set score 42".into()));

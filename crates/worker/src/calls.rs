@@ -1,4 +1,5 @@
-//! What the script calls. The argument lies on the host's tray, and so does the answer afterwards.
+//! The functions that the wasm engine exports to JavaScript. Each reads its argument from the host's transfer buffer
+//! (see `host`) and writes its result there.
 
 #![expect(unsafe_code, reason = "the script calls by name; no other symbol has one of these")]
 
@@ -15,15 +16,16 @@ use slotlab::what_if::{Job, Runner};
 use crate::host::{GAUGES, read_buffer, write_buffer};
 
 thread_local! {
-    /// There is a session once the engine was greeted.
+    /// The engine, which is created by the first `Hello`.
     static BACKEND: RefCell<Option<Backend>> = const { RefCell::new(None) };
-    /// In a worker of the pool: it keeps a settled cluster from one job to the next.
+    /// Used in a pool worker: it caches a settled cluster between jobs.
     static RUNNER: RefCell<Runner> = RefCell::default();
     /// The latest argument of [`set_partial`], which the script also calls before there is a session.
     static IS_PARTIAL: Cell<bool> = const { Cell::new(false) };
 }
 
-/// The `Update` that answers a `Hello`, and after that a `Request`. An empty request is one that the user has cancelled.
+/// Handles a `Hello` on the first call and a `Request` on later ones, and replies with an `Update`. An empty request is
+/// one that the user has cancelled.
 #[unsafe(no_mangle)]
 extern "C" fn hear() {
     let said = read_buffer();
@@ -45,7 +47,7 @@ extern "C" fn hear() {
     write_buffer(&update.to_bytes());
 }
 
-/// A hand-in for another worker to [`grade`], if many wait.
+/// Returns a student's submission for another worker to [`grade`], if many are waiting.
 #[unsafe(no_mangle)]
 extern "C" fn lend() {
     if let Some(lent) = BACKEND.with_borrow_mut(|backend| backend.as_mut()?.classroom().lend()) {
@@ -53,13 +55,13 @@ extern "C" fn lend() {
     }
 }
 
-/// Plays a hand-in that an engine has lent.
+/// Replays and grades a submission from `lend`.
 #[unsafe(no_mangle)]
 extern "C" fn grade() {
     write_buffer(&pack(&unpack::<LentPaper>(&read_buffer()).grade()));
 }
 
-/// What came of it.
+/// Accepts the result of `grade`.
 #[unsafe(no_mangle)]
 extern "C" fn take_back() {
     let graded = unpack(&read_buffer());
@@ -70,7 +72,7 @@ extern "C" fn take_back() {
     });
 }
 
-/// Takes one byte: whether a pool of workers runs the jobs of the topic "What if". Answers if there are jobs for it.
+/// Takes one byte: whether a worker pool runs the "What if" jobs. Replies with a byte if there are jobs for the pool.
 #[unsafe(no_mangle)]
 extern "C" fn set_pool() {
     let has_pool = read_buffer() == [1];
@@ -99,7 +101,7 @@ extern "C" fn lend_job() {
     }
 }
 
-/// Runs a job that an engine has lent.
+/// Runs a job from `lend_job`.
 #[unsafe(no_mangle)]
 extern "C" fn run_job() {
     let (id, job): (u64, Job) =
@@ -111,7 +113,7 @@ extern "C" fn run_job() {
     );
 }
 
-/// Takes its output.
+/// Accepts the output of `run_job`.
 #[unsafe(no_mangle)]
 extern "C" fn accept_output() {
     let (id, output) =

@@ -1,5 +1,7 @@
-//! What the engine needs from the script around it. Bytes cross on a tray that the script keeps: they are copied to
-//! it and from it, so that no address outlives a call.
+//! The functions that the wasm engine imports from its JavaScript host.
+//!
+//! Bytes pass through a transfer buffer that the script owns. They are copied in and out, so no pointer outlives a
+//! call.
 
 #![expect(unsafe_code, reason = "the script reads and writes the program's memory")]
 
@@ -7,23 +9,23 @@ use slotlab::internal::page::Gauges;
 use slotlab::say;
 use slotlab::shapes::files::set_cp949_decoder;
 
-/// As `glue.js` has them.
+/// The imports, which `glue.js` implements.
 mod script {
     #[link(wasm_import_module = "host")]
     unsafe extern "C" {
-        /// How many bytes are on the tray.
+        /// The number of bytes in the transfer buffer.
         pub(super) safe fn waiting() -> usize;
-        /// Writes all of them to `into`, and empties the tray.
+        /// Copies all of the buffer's bytes to `into`, and empties it.
         pub(super) fn take(into: *mut u8);
-        /// Puts a copy on the tray.
+        /// Copies `length` bytes into the buffer.
         pub(super) fn give(from: *const u8, length: usize);
-        /// Replaces a text's name on the tray with the text.
+        /// Replaces the name of a text resource in the buffer with its content.
         pub(super) safe fn text();
-        /// Converts the tray from CP949 to UTF-8.
+        /// Converts the buffer from CP949 to UTF-8.
         pub(super) safe fn decode_cp949();
-        /// Throws what is on the tray.
+        /// Throws a JavaScript error with the buffer as its message.
         pub(super) safe fn panicked();
-        /// Milliseconds.
+        /// The wall-clock time in milliseconds.
         pub(super) safe fn now() -> f64;
     }
 }
@@ -31,7 +33,7 @@ mod script {
 /// Returns the transfer buffer's bytes and empties it.
 pub(crate) fn read_buffer() -> Vec<u8> {
     let mut bytes = vec![0; script::waiting()];
-    // SAFETY: there is room for what waits, and nothing has run since that was asked but the allocator.
+    // SAFETY: `bytes` has the buffer's length, and only the allocator has run since that length was read.
     unsafe { script::take(bytes.as_mut_ptr()) };
     bytes
 }
@@ -42,7 +44,7 @@ pub(crate) fn write_buffer(bytes: &[u8]) {
     unsafe { script::give(bytes.as_ptr(), bytes.len()) };
 }
 
-/// From now on texts come from the script, and a panic is told to it.
+/// Installs the hooks that report panics to the script, and that load texts and decode CP949 through it.
 pub(crate) fn connect() {
     std::panic::set_hook(Box::new(|panic| {
         write_buffer(panic.to_string().as_bytes());

@@ -1,7 +1,9 @@
-//! The engine as a wasm program of its own: bytes in, bytes out. `www/engine.js` runs it, in a worker where it can.
+//! The engine as a separate wasm program that exchanges bytes with the page. `www/engine.js` runs it, in a Web Worker
+//! where possible.
 //!
-//! Unlike the page it does without wasm-bindgen, which reads and writes a whole program after each change: a fifth of
-//! the wait, for four calls that take bytes. Their other side is `glue.js`. Natively there is nobody to call them.
+//! Unlike the page it does not use wasm-bindgen, which rewrites the whole program after each change. That would take a
+//! fifth of the rebuild time, for a few calls that only pass bytes. `glue.js` is the JavaScript side of those calls. A
+//! native build does nothing.
 
 #[cfg(any(target_arch = "wasm32", clippy))]
 mod calls;

@@ -1,7 +1,7 @@
-//! Every kind of text and byte that comes from outside, and what is done with it.
+//! The fuzz targets, one for each kind of external input.
 //!
-//! Invariant: whatever the input, playing it comes back soon and without a panic. Only public doors are used, so
-//! that what is found here is what somebody could really send.
+//! Invariant: every input finishes quickly and without a panic. The targets use only public entry points, so that
+//! anything found here could really be sent.
 
 mod project;
 mod seeds;
@@ -13,19 +13,19 @@ use slotlab::words::Time;
 use std::fs;
 use std::path::Path;
 
-/// Texts or bytes.
+/// A list of fuzz inputs.
 pub(crate) type Inputs = Vec<Vec<u8>>;
 
-/// One kind of input.
+/// A fuzz target: its name, the function that runs an input, and its seeds.
 #[derive(Clone, Copy)]
 pub struct Target {
     pub(crate) name: &'static str,
     pub(crate) play: fn(&[u8]),
-    /// Makes sound inputs of the transcripts and cases under the repository's root.
+    /// Builds valid inputs from the transcripts and test cases under the repository's root.
     pub(crate) seeds: fn(&Path) -> Inputs,
 }
 
-/// All kinds.
+/// All fuzz targets.
 pub(crate) const TARGETS: &[Target] = &[
     Target { name: "compose", play: project::compose, seeds: seeds::projects },
     Target { name: "yaml", play: project::yaml, seeds: seeds::yaml },
@@ -46,12 +46,12 @@ pub(crate) const TARGETS: &[Target] = &[
     Target { name: "hand_in", play: shared::hand_in, seeds: seeds::hand_ins },
 ];
 
-/// More events than these are no sign of an end that does not come, only slow.
+/// The most events simulated for one input. Needing more indicates a slow run, not an endless one.
 const MAX_EVENTS: u64 = 1500;
 
 impl Target {
-    /// Asked while compiling, this leaves the other targets out of a fuzzer, which looks at a counter for each
-    /// branch of its program after each input.
+    /// Finds a target by name. Evaluated at compile time, this keeps the other targets out of the fuzzer, which scans a
+    /// counter for every branch in its program after each input.
     pub const fn named(name: &str) -> Target {
         let mut nth = 0;
         while !same(TARGETS[nth].name.as_bytes(), name.as_bytes()) {
@@ -60,7 +60,7 @@ impl Target {
         TARGETS[nth]
     }
 
-    /// Its committed inputs, a file each.
+    /// The target's committed inputs in `fuzz/kept`, one per file.
     pub(crate) fn kept(&self, root: &Path) -> Inputs {
         let files = seeds::files_under(&root.join("fuzz/kept").join(self.name));
         files.iter().map(|path| fs::read(path).expect("a file")).collect()

@@ -1,4 +1,4 @@
-//! What somebody drops or pastes: the files of a project, a script, the state of a cluster.
+//! Fuzz targets for what a user drops or pastes into the page: project files, scripts and cluster state.
 
 use super::run_bounded;
 use slotlab::compose::{self, Files};
@@ -11,10 +11,10 @@ use slotlab::words::{Millis, Seed};
 use slotlab::{export, paste};
 
 pub(super) const COMPOSE: &str = "docker-compose.yml";
-/// After the compose file this begins each other file, with its name.
+/// In an input, this marker and a file name start each file after the compose file.
 pub(super) const NEXT_FILE: &str = "\n=== ";
 
-/// A whole project: read, remarked on, and started.
+/// Reads a whole project, formats its diagnostics, and starts it.
 pub(super) fn compose(input: &[u8]) {
     let text = String::from_utf8_lossy(input);
     let mut parts = text.split(NEXT_FILE);
@@ -31,7 +31,7 @@ pub(super) fn yaml(input: &[u8]) {
     read(Files::new(), COMPOSE, input);
 }
 
-/// It is read before there is a compose file; what its values do in one is `compose`'s to find.
+/// Parses a `.env` file alone. The `compose` target covers the use of its values.
 pub(super) fn env(input: &[u8]) {
     read(Files::new(), ".env", input);
 }
@@ -41,7 +41,7 @@ pub(super) fn conf(input: &[u8]) {
     read(Files::new().with(COMPOSE, one), "c", input).iter().for_each(start);
 }
 
-/// A script in both shells, in which every program answers.
+/// Runs a script in both shells, with a canned result for every external program.
 pub(super) fn shell(input: &[u8]) {
     for shell in ["sh", "bash"] {
         let argv = [shell, "-c", &String::from_utf8_lossy(input)].map(str::to_owned).into();
@@ -93,7 +93,7 @@ fn read(mut files: Files, name: &str, input: &[u8]) -> Option<Spec> {
 }
 
 fn start(spec: &Spec) {
-    // Redis takes control characters in a setting, and so do we; only a link may not have them.
+    // Settings may contain control characters, as in Redis; only a shared link rejects them.
     if let Err(part) = spec.check() {
         assert!(part.contains(".config."), "what is read can be built: {part}");
     }

@@ -1,4 +1,4 @@
-//! Sound inputs to begin with, made of the transcripts and cases: a new transcript is a new seed.
+//! Builds the fuzzers' seed inputs from the transcripts and test cases, so that every new transcript adds seeds.
 
 use super::Inputs;
 use super::project::{COMPOSE, NEXT_FILE};
@@ -96,7 +96,8 @@ pub(super) fn command_sequences(root: &Path) -> Inputs {
     [told, inputs(patterns.map(filled))].concat()
 }
 
-/// A pattern of the tests against a real server as a command, twice, on a key of the type that it is likely for.
+/// Turns a command pattern from the live tests into an input that creates a key of the likely type and runs the command
+/// twice.
 fn filled(pattern: &str) -> String {
     let words = pattern.split(' ').map(|word| match word.split('|').next().unwrap_or(word) {
         "K" | "Q" => "{t}k",
@@ -154,7 +155,7 @@ pub(super) fn lessons(root: &Path) -> Inputs {
     inputs(texts(root, "www/lessons/en", ".md"))
 }
 
-/// The commands of each transcript: its directives from the first word in capitals on.
+/// The Redis commands in each transcript: every directive from its first uppercase word on.
 pub(super) fn typed(root: &Path) -> Vec<Vec<String>> {
     let command = |line: &String| {
         let is_name = |word: &str| 2 < word.len() && word.bytes().all(|it| it.is_ascii_uppercase());
@@ -174,7 +175,7 @@ pub(super) fn files_under(folder: &Path) -> Vec<PathBuf> {
         .collect()
 }
 
-/// A short run of a small cluster for each directive that does something there.
+/// A short recording of a small cluster for each directive that causes an action in it.
 fn runs(root: &Path) -> impl Iterator<Item = Recording> {
     let acts =
         |line: &String| !["run", "ready", "boot", "until"].iter().any(|it| line.starts_with(it));

@@ -1,4 +1,4 @@
-//! What one server is given: bytes on its port, a payload, a file on its disk.
+//! Fuzz targets for a single server: bytes on its client port, `RESTORE` payloads and `nodes.conf`.
 
 use super::{Inputs, seeds};
 use slotlab::node::Node;
@@ -12,7 +12,7 @@ use slotlab::words::{Argv, Millis, Reply, Seed, Time};
 use std::path::Path;
 
 const CLIENT: ConnId = ConnId(1);
-/// What a payload ends with: the version of its form, and a checksum.
+/// The RDB version that precedes the checksum at the end of a payload.
 const VERSION: [u8; 2] = [10, 0];
 static CHECKSUM: crc::Crc<u64> = crc::Crc::<u64>::new(&crc::CRC_64_REDIS);
 
@@ -20,7 +20,7 @@ thread_local! {
     static SERVING: TestServer = TestServer::serving();
 }
 
-/// Requests are the same wherever the network cuts them.
+/// Checks that requests parse identically however the input is split into packets.
 pub(super) fn resp(input: &[u8]) {
     let read = |size: usize| {
         let (mut requests, mut all) = (Requests::default(), Vec::new());
@@ -39,15 +39,15 @@ pub(super) fn resp(input: &[u8]) {
     assert_eq!(read(usize::MAX), read(1 + input.len() / 3));
 }
 
-/// The same bytes, obeyed by a master of all slots.
+/// Sends the input to a master that owns all slots.
 pub(super) fn commands(input: &[u8]) {
     let mut talk = SERVING.with(TestServer::clone);
     talk.send_bytes(input);
     talk.wait(Millis(100));
 }
 
-/// A payload gets the checksum that a forger would give it. What is taken is then used: a value that
-/// contradicts itself does its harm later.
+/// Restores the input with a valid checksum added. If it is accepted, runs commands on the value, since an inconsistent
+/// one fails only when it is used.
 pub(super) fn restore(input: &[u8]) {
     let mut payload = [input, &VERSION].concat();
     payload.extend(CHECKSUM.checksum(&payload).to_le_bytes());
@@ -72,7 +72,7 @@ pub(super) fn restore(input: &[u8]) {
     });
 }
 
-/// The payloads of all keys that the transcripts make, without their ends.
+/// The `DUMP` payloads of all keys that the transcripts create, without version and checksum.
 pub(super) fn dumps(root: &Path) -> Inputs {
     let mut all = Inputs::new();
     for lines in seeds::typed(root) {
@@ -99,7 +99,7 @@ pub(super) fn nodes_conf(input: &[u8]) {
     talk.wait(Millis(20_000));
 }
 
-/// A server and its one client, without a world: that is many times as fast.
+/// One server and one client, driven without a simulated world, which is many times faster.
 #[derive(Clone)]
 struct TestServer {
     node: Node,

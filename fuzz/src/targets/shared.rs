@@ -1,4 +1,5 @@
-//! What others send: links, recordings, lessons, hand-ins, and the messages of an article.
+//! Fuzz targets for content from other people: links, recordings, lessons, hand-ins, and the messages that an article
+//! sends to an embedded page.
 
 use super::run_bounded;
 use slotlab::api::{ApiRequest, ArticleConnection};
@@ -11,19 +12,19 @@ use slotlab::timeline::{Recording, link::pack};
 use slotlab::words::Millis;
 use std::cell::Cell;
 
-/// So many messages go to one page: to start one takes as long as hundreds of them.
+/// How many messages one session handles before it is replaced. Starting one costs as much as hundreds of messages.
 const MESSAGES_A_PAGE: u32 = 100;
 
 thread_local! {
     static PAGE: Cell<Option<(Session, u32)>> = const { Cell::new(None) };
 }
 
-/// The letters of a link. Hardly any change gets past its checksum: what is inside is `recording`'s.
+/// Parses the text of a link. Few mutations pass its checksum, so the `recording` target covers its contents.
 pub(super) fn link(input: &[u8]) {
     _ = Recording::read(&String::from_utf8_lossy(input));
 }
 
-/// What passes the checks is played. When the events are spent, the actions that are left come at once.
+/// Replays a recording that passes validation. Once the event budget is used up, the remaining actions apply at once.
 pub(super) fn recording(input: &[u8]) {
     let Ok(recording) = Recording::read(&String::from_utf8_lossy(input)) else { return };
     let mut world = World::new(&recording.spec, recording.seed);
@@ -52,7 +53,7 @@ pub(super) fn lesson(input: &[u8]) {
     _ = teach::read("lesson", &String::from_utf8_lossy(input));
 }
 
-/// The JSON in a hand-in. To pack it is slow, so that is only done with what has its form.
+/// Parses the JSON of a hand-in. Packing it is slow, so that is done only if it deserializes.
 pub(super) fn hand_in(input: &[u8]) {
     let json = String::from_utf8_lossy(input);
     if serde_json::from_str::<HandIn>(&json).is_ok() {

@@ -1,4 +1,5 @@
-//! Runs the code blocks of one cluster: for `slotlab test`, and for the requests `article` and `block`.
+//! Runs an article's code blocks against one simulated cluster, for `slotlab test` and for the embed requests `article`
+//! and `block`.
 
 use super::block::delay::Delay;
 use super::block::{BlockCommand, BlockReply, Refusals, RunningCommand};
@@ -11,7 +12,7 @@ use crate::article::{Command, ReadError, container_names, files, pins};
 use crate::words::Millis;
 use serde::{Deserialize, Serialize};
 
-/// Notes do not fold as output does, and the first few explain the rest.
+/// The maximum number of notes per command. Notes are not collapsed as output is, and the first few explain the rest.
 const MAX_NOTES: usize = 5;
 
 /// The blocks of a cluster, and the progress of the one that runs.
@@ -76,7 +77,7 @@ struct CommandResult {
     prompt: String,
     text: String,
     lines: Vec<String>,
-    /// The letters of values that redis-cli has printed as bytes.
+    /// Notes with the decoded text of values that redis-cli printed as escaped bytes.
     notes: Vec<String>,
     failed: bool,
     open: bool,
@@ -171,7 +172,7 @@ impl BlockRunner {
         Ok(())
     }
 
-    /// Goes on with the block. At its end, returns for each command its reply, or why it could not start.
+    /// Continues the block. When it has ended, returns each command's reply, or the reason why it could not start.
     pub fn poll(&mut self, session: &mut Session) -> Option<Vec<Result<BlockReply, String>>> {
         while let Some(command) = self.commands.get(self.results.len()) {
             let next = match &mut self.progress {
@@ -180,7 +181,7 @@ impl BlockRunner {
                         Timing::Stated(length) => length,
                         Timing::Searched { .. } => Millis(0),
                     };
-                    // A join goes on during a `sleep`.
+                    // A join continues during a `sleep`, so do not wait for it first.
                     let awaits_join =
                         sleep_us(&command.text).is_none() && std::mem::take(&mut self.has_join);
                     if stated.0 == 0 && !awaits_join {

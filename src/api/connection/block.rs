@@ -22,10 +22,11 @@ use execution::{Execution, wait_until};
 use pause::{Pause, PauseSearch};
 use serde::{Deserialize, Serialize};
 
-/// After so many events the page gets a frame.
+/// The number of simulation events after which control returns to the page for a frame.
 const EVENTS_PER_POLL: u64 = 300_000;
 
-/// At which prompts a command gets a connection error, instead of going to another node.
+/// The cases in which a command gets a connection error instead of going to another node: its prompt names a stopped or
+/// an unknown node.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Refusals {
     pub(super) stopped_node: bool,
@@ -36,7 +37,7 @@ pub(super) struct Refusals {
 #[derive(Clone, Debug, Deserialize)]
 pub(super) struct BlockCommand {
     text: String,
-    /// What its prompt names: `shell`, a node's `host:port` or port, or nothing.
+    /// The target that its prompt names: `shell`, a node's `host:port` or port, or nothing.
     target: String,
     /// The article's output, which includes what was typed in answer to questions.
     output: Vec<String>,
@@ -44,10 +45,10 @@ pub(super) struct BlockCommand {
     /// prompt across a failover, so the page does not ask for this.
     #[serde(default)]
     strict: bool,
-    /// Whether it waits until its output is true.
+    /// Whether it may be delayed until it would print the article's output.
     #[serde(skip)]
     may_pause: bool,
-    /// Whether its questions need an answer now, because the next command is none.
+    /// Whether its questions must be answered automatically, because the next command is not an answer.
     #[serde(skip)]
     needs_answers: bool,
     #[serde(skip)]
@@ -71,13 +72,13 @@ pub(super) struct BlockCommand {
 #[serde(rename_all = "camelCase")]
 pub struct BlockReply {
     id: u64,
-    /// What it has printed.
+    /// The output lines.
     pub lines: Vec<String>,
-    /// Whether the command goes on.
+    /// Whether the command is still running.
     pub open: bool,
     /// Whether it has had an error, or is not simulated.
     pub failed: bool,
-    /// Whether its prompt names no node, so that another one got it.
+    /// Whether its prompt names an unknown node, so that it ran on another one.
     pub unknown_node: bool,
     /// The pause before it, in simulated milliseconds.
     #[serde(skip)]
@@ -88,16 +89,16 @@ pub struct BlockReply {
     /// Whether a node has begun to join while it ran.
     #[serde(skip)]
     pub(super) has_join: bool,
-    /// Whether it was still at work when its time was up.
+    /// Whether it was still working when its time limit expired.
     #[serde(skip)]
     pub timed_out: bool,
     /// Whether it should have ended and has not, while the article does not show that.
     #[serde(skip)]
     pub hangs: bool,
-    /// Whether a log line that the article shows below it was awaited in vain.
+    /// Whether a log line that the article shows below it never appeared.
     #[serde(skip)]
     lacks_log: bool,
-    /// How the article's output differs.
+    /// The differences between this output and the article's.
     #[serde(skip)]
     pub comparison: Comparison,
     /// The lines that are a question with its answer.
@@ -203,7 +204,7 @@ impl RunningCommand {
                             };
                         }
                     }
-                    // The first command lets time run.
+                    // The session's first command starts playback; remember that, and pause again.
                     self.was_playing |= session.playback.playing;
                     session.playback.pause();
                 }
@@ -219,7 +220,8 @@ impl RunningCommand {
     }
 }
 
-/// `kill` is the shell's if it has a signal, an expansion or a number that names no node.
+/// Whether `text` is a fault directive. `kill` is a shell command instead if it has a signal, an expansion or a number
+/// that names no node.
 fn is_fault(run: &Run, text: &str) -> bool {
     let name = text.split_whitespace().next().unwrap_or_default();
     if name == "kill" {

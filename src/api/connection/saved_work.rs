@@ -10,7 +10,7 @@ use crate::teach::points::{exercise_score, percent, tasks};
 use crate::teach::{ParsedLesson, Submission};
 use serde::{Deserialize, Serialize};
 
-/// `ApiOrder::Resume` with the fields that it cannot get, being exhaustive.
+/// `ApiCommand::Resume` with extra fields, which that exhaustive type cannot get.
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct ResumeRequest {
@@ -21,14 +21,15 @@ pub(super) struct ResumeRequest {
     pub(super) max_length: Option<usize>,
 }
 
-/// What was resumed. Work on anything else that the student opens in the frame must not replace it.
+/// The exercise or assignment that was resumed. Work on anything else that the student opens in the frame must not
+/// replace it.
 #[derive(Debug)]
 pub(super) struct Resumed {
     handout: Option<String>,
     max_length: Option<usize>,
 }
 
-/// `ApiEvent::Save` with the fields that it cannot get. See embed.d.ts.
+/// `ApiEvent::Save` with extra fields, which that exhaustive type cannot get. See `embed.d.ts`.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct SaveEvent {

@@ -1,5 +1,5 @@
-//! What somebody did in a part, in a few words that every language writes alike: lines as they were typed, and faults
-//! as a lesson's file names them.
+//! Summarizes a student's actions in a lesson part without translation: command lines as they were typed, and faults as
+//! a lesson file names them.
 
 use crate::app::simulation::run::{Run, action_impact};
 use crate::client::{ApplicationSpec, ClientConfig, WorkloadKind};
@@ -10,7 +10,8 @@ use crate::sim::history::ClientKind;
 use crate::sim::{Action, Entry, Group, Place};
 use crate::words::Time;
 
-/// Describes the user's actions, each with its moment. A line for the shell is one, whatever it does in that moment.
+/// Describes the timestamped actions in `acts`. A shell line counts as one action, whatever else it does at that
+/// moment.
 pub(crate) fn describe_actions(run: &Run, acts: &[(u64, Action)]) -> Vec<String> {
     let mut shelled = None;
     let own = |(at, action): &&(u64, Action)| match action {
@@ -24,7 +25,7 @@ pub(crate) fn describe_actions(run: &Run, acts: &[(u64, Action)]) -> Vec<String>
     acts.iter().filter(own).filter_map(|(_, action)| describe_action(run, action)).collect()
 }
 
-/// `start 7001`, `cluster failover`; None for what changes nothing.
+/// Describes one action, such as `start 7001` or `cluster failover`. `None` if the action changes nothing.
 pub(crate) fn describe_action(run: &Run, action: &Action) -> Option<String> {
     summary(run, &SimAction::decode(action))
 }
@@ -120,7 +121,7 @@ fn group(run: &Run, group: &Group) -> String {
     format!("{but}{}", places.iter().map(name).collect::<Vec<_>>().join(" "))
 }
 
-/// The first thing that was refused, the words of the refusal, and when it was done.
+/// The first command that was rejected, its error message and its time.
 pub(crate) fn refused(run: &Run, log: &[Entry]) -> Option<(String, String, Time)> {
     refusals(run, log).find_map(|(action, code, error, at)| {
         // Other errors of a read, such as CLUSTERDOWN, are how a student examines the cluster.

@@ -1,4 +1,4 @@
-//! Putting an assignment together. It is saved in the gradebook with every change.
+//! Creates and edits a teacher's assignments (sets of exercises). Every change is saved in the gradebook.
 
 use super::HandOutMsg;
 use super::gradebook::scoring::Scoring;
@@ -77,7 +77,7 @@ impl ClassroomHandler<'_> {
                     let is_individual = |key: &String| {
                         grader.catalog.find(key).is_some_and(ParsedLesson::is_individual)
                     };
-                    // Once students may have drawn values, the id never changes.
+                    // The id seeds the students' individual values, so it never changes once students may have those.
                     if assignment.id == 0
                         && is_individual(&key)
                         && !assignment.exercises.iter().any(is_individual)
@@ -90,7 +90,7 @@ impl ClassroomHandler<'_> {
             _ => return,
         }
         let assignments = &mut grader.book.assignments;
-        // One without a title, exercises or options is no longer listed.
+        // An assignment without a title, exercises or options is removed from the list.
         let changed = Some(assignment).filter(|it| !it.is_blank());
         let is_removed = changed.is_none();
         assignments.splice(index..count.min(index + 1), changed);
@@ -107,7 +107,7 @@ impl ClassroomHandler<'_> {
         self.save_gradebook();
     }
 
-    /// Copies the assignments that hand-ins lack from this browser's other gradebooks.
+    /// Copies from this browser's other gradebooks the assignments that hand-ins refer to but this gradebook lacks.
     pub(super) fn adopt_assignments(&mut self) {
         let grader = &mut self.classroom.grader;
         let missing = grader.book.entries.iter().map(|it| grader.scoring(it));
@@ -130,7 +130,7 @@ impl ClassroomHandler<'_> {
         }
     }
 
-    /// Keeps the choices that name an assignment by its index true after one was removed.
+    /// Updates the stored assignment indexes after the assignment at `removed` was removed.
     fn renumber_choices(&mut self, removed: usize) {
         let renumbered =
             |index: usize| (index != removed).then(|| index - usize::from(removed < index));
@@ -157,7 +157,8 @@ impl ClassroomHandler<'_> {
         }
     }
 
-    /// The index of the assignment with points that has these exercises. A new one withholds solutions.
+    /// Finds or creates the assignment with points that has these exercises, and returns its index. A new one withholds
+    /// solutions.
     pub(crate) fn add_assignment(&mut self, title: String, exercises: Vec<String>) -> usize {
         let grader = &mut self.classroom.grader;
         let is_same = |it: &SavedAssignment| {
@@ -176,7 +177,7 @@ impl ClassroomHandler<'_> {
         self.classroom.grader.book.assignments.len() - 1
     }
 
-    /// If the assignment is full, or students have handed it in already, the exercise is handed out alone instead.
+    /// Adds an exercise to the open assignment, or to a new one if the open one is full or already has hand-ins.
     pub(super) fn add_to_open_assignment(&mut self, key: &str) {
         let grader = &self.classroom.grader;
         let open =

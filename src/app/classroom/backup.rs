@@ -1,4 +1,4 @@
-//! Export everything and Import: all saved records as one file, unsaved and unreadable ones included.
+//! Exports all saved records as one backup file, including unsaved and unreadable ones, and imports such a file.
 //!
 //! An import only adds. What differs from a record that is here becomes one more copy of it.
 
@@ -70,7 +70,7 @@ impl Records<'_> {
         added
     }
 
-    /// Adds the records of one kind that are not here yet; how many.
+    /// Adds the records of one kind that are not here yet, and returns how many it added.
     fn import_records<T: SavedRecord>(&mut self, backup: &mut Storage) -> usize {
         let present = self.storage.load::<T>();
         let mut added = 0;

@@ -1,6 +1,6 @@
-//! The classes that a teacher can present: the built-in ones, and their own copies.
+//! Manages the classes that a teacher can present: the built-in ones and the teacher's own copies.
 //!
-//! Invariant: an own class is saved with every edit, valid or not, so an error never costs text.
+//! Invariant: a teacher's class is saved with every edit, valid or not, so an error never loses text.
 
 use super::handler::ClassroomHandler;
 use super::own_exercises::copy_title;
@@ -27,7 +27,7 @@ pub(crate) struct ClassesState {
     pub(crate) search: String,
     /// The file of the class that was deleted last.
     pub(crate) deleted: Option<String>,
-    /// The files that were just dropped.
+    /// The name and import result of each file that was just dropped.
     #[serde(skip)]
     pub(crate) imports: Vec<(String, ImportOutcome)>,
 }
@@ -144,7 +144,7 @@ impl ClassroomHandler<'_> {
             self.open_tab(TeacherTab::Teach);
             self.cx.effects.push(Effect::Focus("classes"));
         } else {
-            // That tab says what is wrong with the exercise.
+            // The Grade tab shows what is wrong with the exercise.
             self.open_tab(TeacherTab::Grade);
         }
     }

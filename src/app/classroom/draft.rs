@@ -1,8 +1,8 @@
-//! Making a moment of one's own run an exercise: a title, a task, and checks that are false now.
+//! Turns a moment of the author's run into an exercise: a title, a task, and checks that are false at that moment.
 //!
-//! Two things are looked at all the time: whether it is false at its beginning, for else there is nothing to do, and
-//! whether what the author did since makes it true, for else it may be impossible. Absent: which checks are offered
-//! (`classroom::view::draft`).
+//! Each check is evaluated continuously at two points. It should be false at the start, or there is nothing to do. The
+//! author's later actions should make it true, or the exercise may be impossible. The suggested checks are in
+//! `classroom::view::draft`.
 
 #[doc(hidden)]
 pub use slotlab_protocol::msg::author::Draw;
@@ -19,33 +19,34 @@ use crate::words::Time;
 use serde::{Deserialize, Serialize};
 use std::cell::OnceCell;
 
-/// An exercise that is being made.
+/// An exercise that a teacher is authoring.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct ExerciseDraft {
-    /// Its title.
+    /// The exercise's title.
     pub title: String,
-    /// What is to be done, in words.
+    /// The instructions for the student.
     pub task: String,
-    /// Its checks.
+    /// The goals and rules that decide whether the exercise is solved.
     pub checks: Vec<DraftCheck>,
-    /// The moment as a link,
+    /// The starting moment as a run link.
     link: String,
-    /// its world, which after a reload is played from that link,
+    /// The world at the starting moment. After a reload it is replayed from `link`.
     #[serde(skip)]
     world: OnceCell<Option<World>>,
-    /// and its place in the run that has this number.
+    /// The position of the starting moment in the run that `life` identifies.
     begin: Begin,
     pub(crate) life: u64,
-    /// Whether it is on the desk.
+    /// Whether the draft has been added to the teacher's dialog for handing out.
     pub(crate) is_handed_out: bool,
 }
 
-/// How a check stands.
+/// The status of one check in a draft.
 #[derive(Clone, PartialEq, Debug)]
 pub enum CheckStatus {
     /// The check's expression cannot be parsed.
     Wrong(LessonError),
-    /// Whether it is true at the beginning, and where the author is now; None if that is in another run.
+    /// Whether the check holds at the start, and whether it holds at the author's cursor. The latter is `None` unless
+    /// the cursor is later in the same run.
     Known(bool, Option<bool>),
 }
 
@@ -53,7 +54,8 @@ pub enum CheckStatus {
 pub use self::CheckStatus as Stand;
 
 impl ExerciseDraft {
-    /// A draft that begins at the cursor, with the words and checks of an earlier one. `link` is that moment.
+    /// Creates a draft that starts at the cursor, of which `link` is the run link. It copies the text and checks of
+    /// `words_of`.
     pub(crate) fn new(run: &Run, link: String, words_of: Option<ExerciseDraft>) -> ExerciseDraft {
         let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
         let (title, task, checks) =
@@ -105,12 +107,12 @@ impl ExerciseDraft {
         }
     }
 
-    /// Whether somebody has begun an exercise in this run and left its dialog, to try it.
+    /// Whether the author can try the draft in this run: it began here, has checks and is not handed out.
     pub(crate) fn is_tried(&self, run: &Run) -> bool {
         self.life == run.instance_id() && !self.checks.is_empty() && !self.is_handed_out
     }
 
-    /// Whether the author has done nothing since the draft's moment: what is true now came by itself.
+    /// Whether the author has not acted since the draft's starting moment, so that only time has passed.
     pub(crate) fn only_waited(&self, run: &Run) -> bool {
         let acts = run.acts_since(&self.begin.mark, self.begin.at);
         acts.is_some_and(<[_]>::is_empty)
@@ -147,7 +149,7 @@ impl ExerciseDraft {
     pub fn begins_at(&self) -> Time {
         self.begin.at
     }
-    /// The file.
+    /// The draft as the text of an exercise file.
     pub fn text(&self) -> String {
         let line = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
         let checks = self.checks.iter().map(|own| {
@@ -162,7 +164,7 @@ impl ExerciseDraft {
             "---\ntitle: {title}\nrun: {link}\n---\n\n## {title}\n\n{task}\n\n```check\n{checks}```\n"
         )
     }
-    /// What is still wrong with it.
+    /// The error from parsing the draft as an exercise, if any.
     pub fn error(&self) -> Option<LessonError> {
         parse_exercise(&self.text()).err()
     }
@@ -172,14 +174,15 @@ impl ExerciseDraft {
     }
 }
 
-/// A line of the instructions that can start neither a part nor a fenced block. It may start with a code span.
+/// Strips leading marks from a line of the instructions, so that it starts neither a part nor a fenced block. It may
+/// still start with a code span.
 fn without_block_marks(line: &str) -> &str {
     let is_mark = |c: char| c == '#' || c.is_whitespace();
     let line = line.trim_start_matches(is_mark).trim_end();
     if line.starts_with("```") { line.trim_start_matches(|c| c == '`' || is_mark(c)) } else { line }
 }
 
-/// A paragraph in which braces are text. In a code span they already are.
+/// Escapes the braces in a paragraph so that they are literal text. Braces in code spans need no escaping.
 fn escape_braces(paragraph: &str) -> String {
     let (mut escaped, mut is_code) = (String::new(), false);
     for letter in paragraph.chars() {

@@ -1,4 +1,5 @@
-//! The open feedback: a student's link, or a row of the teacher's gradebook. Both are replayed and shown the same way.
+//! The state of the open feedback report, which comes from a student's feedback link or from a row of the teacher's
+//! gradebook. Both are replayed and shown the same way.
 
 pub(crate) mod export;
 pub(crate) mod review;
@@ -33,7 +34,7 @@ pub(crate) struct FeedbackState {
     /// The override fields whose text is not a score, by exercise.
     #[serde(skip)]
     pub(crate) invalid_scores: BTreeMap<usize, String>,
-    /// One for each exercise of the report.
+    /// The replay of each exercise in the report.
     #[serde(skip)]
     pub(crate) reviews: Vec<WorkReview>,
     /// The language of the lessons that the reviews were made with, and whether loading them failed.
@@ -127,7 +128,8 @@ pub(crate) fn columns_of(
     (0..table.columns.len()).filter(|it| grader.is_in(assignment, table.columns[*it].0)).collect()
 }
 
-/// A student's feedback on these columns. Of several hand-ins it has the latest of the best.
+/// Builds a student's feedback for these gradebook columns. Of several hand-ins, it uses the latest with the best
+/// score.
 pub(crate) fn feedback_for(
     grader: &Grader,
     student: &StudentScores<'_>,

@@ -4,40 +4,40 @@ use crate::teach::course::LessonRef;
 use crate::teach::{Exercise, HandIn, ParsedLesson, PartError};
 use serde::{Deserialize, Serialize};
 
-/// What came of a hand-in.
+/// The result of grading one hand-in.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Grade {
-    /// What was handed in.
+    /// The hand-in that was graded.
     pub hand: HandIn,
     /// The result of each part that has an exercise.
     pub tasks: Vec<TaskResult>,
     /// The result of each prediction question.
     pub guesses: Vec<Guess>,
-    /// Whether the seed of the run is that of somebody with another name.
+    /// Whether the run's seed belongs to a different student name, which suggests copied work.
     pub is_borrowed: bool,
 }
 
-/// A part, played again.
+/// The result of replaying one exercise part.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct TaskResult {
     /// The index of the part in the lesson.
     pub part: usize,
-    /// Which of the things that must become true are, and then which graded questions are answered correctly.
-    /// The budget, the limits of a design and its failures follow, if the task has them.
+    /// Whether each goal is reached, followed by whether each graded question is answered correctly. The budget, the
+    /// limits of a design and its failure tests follow, if the task has them.
     pub goals: Vec<bool>,
-    /// Which of the things that must stay true are.
+    /// Whether each rule (a condition that must stay true) holds.
     pub rules: Vec<bool>,
-    /// What was done.
+    /// A short description of each action that the student took.
     pub way: Vec<String>,
     /// The first command that was rejected or action that broke a rule.
     pub wrong: Option<TaskMistake>,
     /// The simulated time that the part took, in microseconds.
     pub took: u64,
-    /// Whether the run came to the moment that the student saw; None if that is not known.
+    /// Whether the replay reached the same state that the student saw; `None` if that is not known.
     pub same: Option<bool>,
-    /// The run as a link, to watch it.
+    /// A link for watching the replayed run.
     pub link: String,
-    /// Why the part was refused, if it was. Then no goal is reached, and there is no way and no link.
+    /// Why the part could not be graded. With an error, no goal is reached and `way` and `link` are empty.
     #[serde(default)]
     pub error: Option<PartError>,
 }
@@ -50,7 +50,7 @@ pub use self::TaskResult as Judged;
 pub enum TaskMistake {
     /// A command that was rejected, and its error message.
     Refused(String, String),
-    /// Something that broke the rule with this place.
+    /// An action that broke a rule, and the index of that rule.
     Broke(String, usize),
 }
 
@@ -60,11 +60,11 @@ pub use self::TaskMistake as Wrong;
 /// A student's prediction together with the actual outcome.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Guess {
-    /// In which part.
+    /// The index of the part in the lesson.
     pub part: usize,
-    /// What was guessed, if anything.
+    /// The index of the choice that the student predicted, if any.
     pub guess: Option<usize>,
-    /// What happened in this run.
+    /// The index of the choice that came true in this run.
     pub happened: Option<usize>,
 }
 
@@ -77,7 +77,7 @@ impl TaskResult {
     pub fn refusal(&self) -> Option<PartError> {
         self.error
     }
-    /// A part that was not replayed: nothing was done in it, or it was refused.
+    /// The result of a part that was not replayed, because it has no work or was refused.
     pub(super) fn unplayed(
         lesson: &ParsedLesson,
         part: usize,

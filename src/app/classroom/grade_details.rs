@@ -7,11 +7,11 @@ use crate::teach::points::{AttemptPoints, PartPoints, Points, exercise_score};
 use crate::teach::{AnswerLog, AnswerValue, HandIn, ParsedLesson, RecordedAnswer, Task};
 use serde::{Deserialize, Serialize};
 
-/// What grading finds besides the score.
+/// The findings of grading besides the score: answers, opened solutions and the times of mistakes.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct GradeDetails {
-    /// The assignment for which the student's values were drawn.
+    /// The assignment for which the student's individual values were generated.
     pub variant: String,
     /// Every answer, by part and then in the order in which they were given.
     pub answers: Vec<GradedAnswer>,
@@ -35,13 +35,13 @@ pub struct GradeDetails {
 pub struct GradedAnswer {
     /// The index of its part.
     pub part: usize,
-    /// What was answered.
+    /// The student's answer.
     pub response: AnswerValue,
     /// The right answer; None if no choice of a prediction happened.
     pub expected: Option<AnswerValue>,
     /// Whether the answer is right.
     pub is_right: bool,
-    /// What a typed answer names, in one spelling.
+    /// The normalized form of a typed answer, so that different spellings compare equal.
     #[serde(default)]
     pub(crate) named: Option<String>,
     /// The simulated microseconds since the part began.
@@ -63,7 +63,7 @@ impl GradeDetails {
         GradeDetails { variant, solutions, needs_assignment, ..GradeDetails::default() }
     }
 
-    /// Adds what a part has earned at the end of its replay, unless it is solved.
+    /// Records the partial points that an unsolved part has earned at the end of its replay.
     pub(super) fn add_points(
         &mut self,
         lesson: &ParsedLesson,
@@ -87,7 +87,7 @@ impl GradeDetails {
         exercise_score(lesson, &grade.solved(), Some(&self.points))
     }
 
-    /// Grades the answers to a question with so many choices. `kind` makes an answer of a choice's index.
+    /// Grades the answers to a question with `choices` choices. `kind` converts a choice's index into an answer.
     pub(super) fn add_choices<'a>(
         &mut self,
         answers: impl Iterator<Item = &'a RecordedAnswer>,

@@ -1,8 +1,8 @@
-//! Grading: a hand-in is played again in the engine, from the exercise's own beginning, and looked at there.
+//! Grades a hand-in by replaying its actions from the start of the exercise and evaluating the checks on the result.
 //!
-//! Nothing that it says about success is read, for it says nothing of the kind. It is played in pieces, in a session
-//! that nobody sees. Invariants: whatever was handed in, it ends, for each part has an event budget; a part that is
-//! refused does not affect the others. Absent: words (`classroom::view::results`).
+//! A hand-in makes no claims about success, so none are trusted. The replay runs in pieces, in a hidden session.
+//! Invariants: grading always terminates, because each part has an event budget; and a part that is refused does not
+//! affect the others. The text of the results is in `classroom::view::results`.
 
 #[doc(hidden)]
 pub use super::grade::Judged;
@@ -29,7 +29,7 @@ use crate::timeline::{Recording, Setting};
 use crate::what_if::failure_test::FailureTest;
 use crate::words::Time;
 
-/// A hand-in that is played again.
+/// The state of one hand-in's replay.
 #[derive(Debug)]
 pub struct Grading {
     exercise: ParsedLesson,
@@ -37,7 +37,7 @@ pub struct Grading {
     grade: Grade,
     log: AnswerLog,
     details: GradeDetails,
-    /// Which part comes next; None before the beginning.
+    /// The index of the next part to grade; `None` before grading has started.
     next: Option<usize>,
     playing: Option<Playing>,
     replayed: Option<Replayed>,
@@ -45,7 +45,7 @@ pub struct Grading {
     current_grade: Option<(Grade, GradeDetails)>,
 }
 
-/// A part that is played again.
+/// A part whose actions are being replayed.
 #[derive(Debug)]
 struct Playing {
     work: Work,
@@ -53,7 +53,7 @@ struct Playing {
     /// The world's count of handled events at which the part's budget ends.
     last_event: u64,
     played: usize,
-    /// The last action in words. It and the mistake come with the microseconds since the part began.
+    /// The description of the last action. It and `wrong` are paired with the microseconds since the part began.
     last: Option<(String, u64)>,
     wrong: Option<(TaskMistake, u64)>,
     /// Which graded questions are answered correctly.
@@ -69,7 +69,7 @@ struct Replayed {
 }
 
 impl Grading {
-    /// Begins with a hand-in and its answers.
+    /// Prepares the grading of a hand-in and its answers.
     pub(crate) fn of(exercise: &ParsedLesson, attempt: ExerciseAttempt) -> Grading {
         let ExerciseAttempt { hand, log } = attempt;
         let mut session = Session::empty(Page::default(), LabStore::default());
@@ -109,7 +109,7 @@ impl Grading {
         }
     }
 
-    /// The graded answers, once [`Grading::go_on`] has returned the grade.
+    /// The graded answers, once [`Grading::advance`] has returned the grade.
     pub fn take_details(&mut self) -> GradeDetails {
         std::mem::take(&mut self.details)
     }
@@ -269,7 +269,7 @@ impl Grading {
         Ok(())
     }
 
-    /// Goes on with the failures. Once their verdict is known, it adds the part's conditions and score.
+    /// Continues the part's failure test. Once its verdict is known, it adds the part's conditions and score.
     fn finish_part(&mut self, mut own: Replayed, events: u64) {
         if let Some(test) =
             own.test.as_mut().filter(|it| !it.is_done() && it.first_failure().is_none())
@@ -291,7 +291,7 @@ impl Grading {
         self.grade.tasks.push(judged);
     }
 
-    /// Plays a piece of what was done.
+    /// Replays about `events` events of the student's actions in a part.
     fn play(&mut self, mut own: Playing, mut events: u64) -> Result<(), PartError> {
         let Some(Task::Exercise(exercise)) =
             self.exercise.parts.get(own.work.part).map(|part| &part.task)
@@ -382,7 +382,7 @@ fn setting(exercise: &ParsedLesson, student: &str) -> Box<Setting> {
         }),
         None => Box::new(Setting { ready: exercise.lab.clone(), ..Setting::default() }),
     };
-    // Whoever watches it sees whose it is.
+    // Name the lab after the student, so that a viewer sees whose run it is.
     setting.name = format!("{student}: {}", exercise.title);
     (setting.lang, setting.panels) = (String::new(), Vec::new());
     setting
@@ -392,7 +392,7 @@ fn all(seen: &CheckContext<'_>, list: &[(String, Expression)]) -> Vec<bool> {
     list.iter().map(|(_, ask)| ask.holds(seen)).collect()
 }
 
-/// The rule that is broken, with the command that got a forbidden error or else the last action.
+/// The first broken rule, attributed to the command that got a forbidden error or else to the last action.
 fn broken(
     run: &Run,
     begin: Begin,
@@ -448,7 +448,7 @@ fn judge(
     (judged, mistake)
 }
 
-/// The run as whoever watches it opens it: its clock begins where the part does.
+/// A link for watching the run, with its clock starting where the part begins.
 fn link(run: &Run, zero: Time, setting: Box<Setting>) -> String {
     let recording = run.timeline().recording();
     let zero = zero.micros_since(run.start());

@@ -1,11 +1,11 @@
-//! A hand-in on its way to the thread or worker that grades it, and its result on the way back.
+//! Serializable grading jobs and results, so that another thread or web worker can grade a hand-in.
 
 use super::grading::{Grade, GradeDetails, Grading};
 use crate::teach::hand_in::HandInError;
 use crate::teach::{ExerciseAttempt, OWN, ParsedLesson};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// All that another thread needs to grade a hand-in.
+/// A grading job: everything that another thread needs to grade one hand-in.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct GradingJob {
     pub(crate) number: u64,
@@ -32,7 +32,7 @@ fn from_json<'de, D: Deserializer<'de>>(
     serde_json::from_slice(String::deserialize(from)?.as_bytes()).map_err(serde::de::Error::custom)
 }
 
-/// What came of it there.
+/// The result of a grading job.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct GradingResult {
     pub(crate) number: u64,

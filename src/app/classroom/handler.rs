@@ -1,4 +1,5 @@
-//! Handling of the teacher's dialog: choosing an exercise, collecting hand-ins and grading them in pieces.
+//! Handles the messages of the teacher's dialog: choosing an exercise, collecting hand-ins and grading them a piece per
+//! frame.
 
 use crate::app::classroom::gradebook::{Catalog, InputOutcome};
 use crate::app::classroom::{Classroom, STATE_KEY};
@@ -47,7 +48,7 @@ impl ClassroomHandler<'_> {
             ClassroomMsg::Save(text) => {
                 self.cx.effects.push(Effect::Save { name: "slotlab-class.csv".into(), text })
             }
-            // It opens another lab, which is for the session to do.
+            // The session handles this, because it opens another lab.
             ClassroomMsg::Watch(_) => {}
             ClassroomMsg::Clear => self.clear_exercise(),
             ClassroomMsg::Remove => self.remove_exercise(),
@@ -64,7 +65,7 @@ impl ClassroomHandler<'_> {
         }
     }
 
-    /// Until an exercise is chosen, Hand out shows the latest assignment.
+    /// Opens a tab of the dialog. The Hand out tab starts with the latest assignment, or with a new one.
     #[inline(never)]
     pub(crate) fn open_tab(&mut self, tab: TeacherTab) {
         let Classroom { state, grader, .. } = &mut self.classroom;
@@ -75,7 +76,7 @@ impl ClassroomHandler<'_> {
         self.note_classroom();
     }
 
-    /// Takes what was dropped or pasted on any tab. Exercises alone are to be handed out, unless Grade is open.
+    /// Imports what was dropped or pasted on any tab. Input with only exercises opens Hand out, unless Grade is open.
     fn receive(&mut self, uploads: &[Upload]) {
         if crate::teach::course::parser::are_classes(uploads) {
             return self.import_classes(uploads);
@@ -104,7 +105,7 @@ impl ClassroomHandler<'_> {
         self.classroom.refresh();
     }
 
-    /// After every message: lessons may have arrived, or another tab may have saved something.
+    /// Runs after every message. Updates the catalog, because lessons may have loaded or another tab may have saved.
     pub(crate) fn sync_classroom(&mut self) {
         self.classroom.state.is_active |= self.cx.page.dialog == Some(Dialog::Desk);
         if self.classroom.state.is_active {

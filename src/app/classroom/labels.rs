@@ -1,4 +1,4 @@
-//! How exercises and lists of students are named, on the page and in exported files.
+//! Formats the titles of exercises and lists of students, for the page and for exported files.
 
 use super::gradebook::{Grader, ScoreTable};
 use crate::say::{Lang, text};
@@ -17,7 +17,7 @@ pub(crate) fn titles(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Vec
     numbered(table.columns.iter().map(|(digest, _)| title(lang, grader, digest)))
 }
 
-/// The same titles; the second and later ones of a name have their number.
+/// Makes titles unique by appending `(2)`, `(3)` and so on to repeated ones.
 pub(crate) fn numbered(titles: impl Iterator<Item = String>) -> Vec<String> {
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
     let number = |title: String| {
@@ -28,7 +28,8 @@ pub(crate) fn numbered(titles: impl Iterator<Item = String>) -> Vec<String> {
     titles.map(number).collect()
 }
 
-/// The first few of `count` names: a run that went through the whole class needs no list of it in every row.
+/// Joins the first few of `count` names and adds the number of the rest, so that a run copied by the whole class does
+/// not list everyone in every row.
 pub(crate) fn names<'a>(names: impl Iterator<Item = &'a str>, count: usize) -> String {
     const NAMED: usize = 5;
     let mut names: Vec<String> = names.take(NAMED).map(str::to_owned).collect();

@@ -1,7 +1,8 @@
-//! The teacher's dialog: what is handed out, and the gradebook that hand-ins go into.
+//! The state of the teacher's dialog: the exercises that are handed out, and the gradebook that collects the students'
+//! hand-ins.
 //!
-//! Hand-ins are replayed in pieces while the page goes on, and only in a tab that has opened the dialog.
-//! Absent: grading (`gradebook`) and text (`classroom::view::teacher_dialog`).
+//! Hand-ins are graded by replaying them a piece per frame, and only in a tab that has opened the dialog. The grading
+//! itself is in `gradebook`, and the dialog's text in `classroom::view::teacher_dialog`.
 
 pub(crate) mod action_summary;
 pub(crate) mod assignments;
@@ -47,18 +48,18 @@ use teacher_storage::{TeacherStorage, noted};
 
 const STATE_KEY: &str = "desk";
 
-/// The desk.
+/// The state of the teacher's dialog.
 #[derive(Debug, Default)]
 pub struct Classroom {
-    /// The exercise that is chosen: it is handed out, and its details are shown.
+    /// The selected exercise, which is offered for handing out and whose details are shown.
     pub(crate) chosen: Option<ParsedLesson>,
-    /// A copy of the chosen exercise.
+    /// The selected exercise as the public `Lesson` type.
     pub exercise: Option<Lesson>,
-    /// The hand-ins for it that were replayed.
+    /// The results of the hand-ins for the selected exercise that have been replayed so far.
     pub marks: ClassMarks,
-    /// By which column they are sorted, and whether from its end.
+    /// The column by which those results are sorted, and whether the order is reversed.
     pub sorted: (usize, bool),
-    /// Whether the last text had nothing in it.
+    /// Whether the last pasted or uploaded input contained nothing recognizable.
     pub found_none: bool,
     /// The teacher's own exercises and classes, and the last removal.
     pub drawer: TeacherStorage,
@@ -70,8 +71,8 @@ pub struct Classroom {
     pub(crate) exercise_notice: Option<ExerciseNotice>,
     /// The stored copies that `books` was read from.
     book_copies: Vec<RecordCopy>,
-    /// What the catalog was built from: the language of the lessons, and the digest of a student's exercise. None if
-    /// it has to be built again.
+    /// The inputs from which the exercise catalog was built: the language of the lessons, and the digest of a student's
+    /// exercise. `None` if it has to be built again.
     pub(crate) catalog_source: Option<(Option<Lang>, Option<String>)>,
     details: DetailRows,
     pub(crate) feedback: feedback::FeedbackState,
@@ -81,11 +82,11 @@ pub struct Classroom {
     pub(crate) lab_before_watching: Option<LabId>,
 }
 
-/// What a tab remembers across a reload.
+/// The part of the dialog's state that a browser tab keeps across a reload.
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct ClassroomState {
-    /// Whether this tab has used the desk.
+    /// Whether this browser tab has used the teacher's dialog.
     pub(crate) is_active: bool,
     /// The dialog's tab; None until the dialog is opened.
     pub(crate) tab: Option<TeacherTab>,
@@ -100,7 +101,7 @@ pub(crate) struct ClassroomState {
     pub(crate) editor: Option<(String, String)>,
     /// The gradebook that was deleted last.
     pub(crate) deleted: Option<Gradebook>,
-    /// Who submitted the hand-ins that were removed last.
+    /// The submission records of the hand-ins that were removed last, for restoring them.
     removed_receipts: Vec<gradebook::Receipt>,
 }
 
@@ -114,7 +115,7 @@ impl Classroom {
             ..Classroom::default()
         }
     }
-    /// The exercise that is chosen, if this browser keeps it.
+    /// The selected exercise, if it is one of the teacher's own that this browser has saved.
     pub(crate) fn chosen_own(&self) -> Option<&ParsedLesson> {
         let is_kept = |own: &&ParsedLesson| {
             self.drawer.exercises.iter().any(|kept| kept.digest == own.digest)
@@ -128,7 +129,7 @@ impl Classroom {
             || self.feedback.is_replaying()
             || self.marks.0.len() < self.details.len()
     }
-    /// How many hand-ins there are for the chosen exercise, replayed or not; without one, how many there are at all.
+    /// The number of hand-ins for the selected exercise, replayed or not. Without a selection, the total number.
     pub fn count(&self) -> usize {
         match self.chosen {
             Some(_) => self.details.len(),
@@ -167,7 +168,7 @@ impl Classroom {
         let is_new =
             |it: &&ParsedLesson| self.chosen.as_ref().is_none_or(|old| old.digest != it.digest);
         if let (None, Some(latest)) = (chosen, shown.filter(is_new)) {
-            // Its own link would give a late student other values than its assignment, and the solution.
+            // Select its assignment. The exercise's own link would give a late student other values, and the solution.
             let has_it = |index: &usize| grader.is_in(Some(*index), &latest.digest);
             state.assignment =
                 state.assignment.or((0..grader.book.assignments.len()).rfind(has_it));

@@ -12,7 +12,7 @@ use crate::say::{Lang, text};
 use crate::teach::course::own_file_stem;
 use crate::teach::{ParsedLesson, parse_exercise};
 
-/// What saving another version of an exercise did.
+/// The outcome of saving another version of an exercise.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum ExerciseNotice {
     Reworded,
@@ -74,7 +74,7 @@ impl ClassroomHandler<'_> {
         self.cx.effects.push(Effect::Focus("exercise-edit"));
     }
 
-    /// Saves what was made from a moment, and hands it out: alone, or in the assignment that is open.
+    /// Saves an exercise that was drafted from a run, and adds it to an assignment.
     pub(crate) fn hand_out_draft(&mut self, text: &str) {
         let Ok(draft) = parse_exercise(text) else { return };
         (self.classroom.state.is_active, self.classroom.exercise_notice) = (true, None);

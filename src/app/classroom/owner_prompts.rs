@@ -1,10 +1,10 @@
-//! The questions on whose work a hand-in is, in words: for the page, the command line and the file for upload.
+//! Formats the questions about which student a hand-in belongs to, for the page, the command line and the upload file.
 
 use super::gradebook::{Grader, OwnerQuestion, Owners, ScoreTable};
 use super::labels::names;
 use crate::say::{Lang, text};
 
-/// A sentence, if a score in these columns depends on an open question.
+/// The message that blocks an export, if a score in these columns depends on an unanswered ownership question.
 pub(crate) fn unmatched_obstacle(
     lang: Lang,
     grader: &Grader,
@@ -21,7 +21,7 @@ pub(crate) fn unmatched_obstacle(
     (!open.is_empty()).then(|| text(lang, "submitters-obstacle", &[("list", list.into())]))
 }
 
-/// What is unclear or was decided, and for whom the hand-in counts.
+/// A sentence that states the open question or the decision, and for whom the hand-in counts.
 pub(crate) fn sentence(lang: Lang, owners: &Owners, question: &OwnerQuestion) -> String {
     let OwnerQuestion { label, typed, path, submitters, counts_for, .. } = question;
     let authors = counts_for.as_deref().unwrap_or_default();
@@ -47,7 +47,7 @@ pub(crate) fn sentence(lang: Lang, owners: &Owners, question: &OwnerQuestion) ->
     text(lang, id, &args)
 }
 
-/// Why nothing is exported, if some work was submitted by groups.
+/// The message that blocks an export, if some work was submitted by groups.
 pub fn group_obstacle(lang: Lang, grader: &Grader) -> Option<String> {
     let groups = &grader.owners().groups;
     let list = names(groups.iter().map(String::as_str), groups.len());

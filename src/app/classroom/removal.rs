@@ -1,4 +1,4 @@
-//! Taking hand-ins and exercises out of the gradebook. The last removal can be undone until the tab is closed.
+//! Removes hand-ins and exercises from the gradebook. The last removal can be undone until the browser tab is closed.
 
 use super::gradebook::{Gradebook, GradebookEntry, Grader, InputReport};
 use super::teacher_storage::RemovedWork;
@@ -59,7 +59,7 @@ impl ClassroomHandler<'_> {
         self.cx.effects.push(Effect::Focus("desk-restore"));
     }
 
-    /// The name and the text of each entry that is removed.
+    /// Removes the matching entries, and returns the student name and the text of each.
     fn remove_entries(
         &mut self,
         is_removed: &dyn Fn(&Grader, &GradebookEntry) -> bool,

@@ -1,6 +1,6 @@
-//! The hand-ins of a class, each as it came out, and whose runs are the same.
+//! Collects the results of a class's hand-ins, and detects students who handed in the same run.
 //!
-//! "The same" is a reason to ask, not a verdict: it is said with its reason, and the teacher judges.
+//! A match is only a hint of copying, not a verdict: it is shown with its reason, and the teacher decides.
 
 use super::grading::Grade;
 use crate::protocol::storage::checksum;
@@ -9,7 +9,7 @@ use crate::teach::hand_in::HandInError;
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A hand-in and what came of it.
+/// One hand-in with its grading result.
 #[derive(Clone, PartialEq, Debug)]
 pub struct GradedHandIn {
     /// The student name in the hand-in, or a file name or line number if it cannot be read.
@@ -38,25 +38,26 @@ impl ClassMarks {
         let like = like.map(|(nth, _)| nth).collect();
         self.0.push(GradedHandIn { from, came, like });
     }
-    /// All whose run is the same as this one's, those after it, too.
+    /// The indexes of all hand-ins, earlier or later, with the same run as hand-in `nth`.
     pub fn like(&self, nth: usize) -> Vec<usize> {
         let later = self.0.iter().enumerate().filter(|(_, own)| own.like.contains(&nth));
         self.0[nth].like.iter().copied().chain(later.map(|(other, _)| other)).collect()
     }
-    /// How many are solved.
+    /// The number of hand-ins that solve the exercise.
     pub fn solved(&self) -> usize {
         self.0.iter().filter(|own| own.came.as_ref().is_ok_and(Grade::is_solved)).count()
     }
 }
 
-/// Whether two people handed in one run: with the seed that belongs to one of them, or with every act at the same
-/// moment to the microsecond.
+/// Whether two students handed in the same run: both use the seed that belongs to one of them, or every action is at
+/// the same microsecond.
 fn is_same(mine: &Grade, theirs: &Grade) -> bool {
     let borrowed = (mine.is_borrowed || theirs.is_borrowed) && mine.hand.seed == theirs.hand.seed;
     mine.hand.name != theirs.hand.name && (borrowed || did_the_same(&mine.hand, &theirs.hand))
 }
 
-/// What is done while time stands still is done at the same moment by everybody, and says nothing by itself.
+/// Whether both hand-ins have identical actions and times. Actions taken while paused have the same time for everyone,
+/// so they alone do not count.
 fn did_the_same(mine: &HandIn, theirs: &HandIn) -> bool {
     let mut works = mine.works.iter().zip(&theirs.works);
     is_timed(mine)
@@ -64,16 +65,17 @@ fn did_the_same(mine: &HandIn, theirs: &HandIn) -> bool {
         && works.all(|(a, b)| (a.part, &a.acts) == (b.part, &b.acts))
 }
 
-/// Whether something was done while the clock ran.
+/// Whether any action was taken after simulated time had begun to advance.
 fn is_timed(hand: &HandIn) -> bool {
-    /// Where a part stands still until somebody does something, in microseconds.
+    /// The time, in microseconds from its start, up to which a part counts as still paused.
     const STILL: u64 = 1_000;
     hand.works.iter().flat_map(|work| &work.acts).any(|(at, _)| STILL < *at)
 }
 
-/// Equal for hand-ins of which [`did_the_same`] holds; None if nothing was done while the clock ran.
+/// A checksum that is equal for hand-ins for which [`did_the_same`] holds. `None` if all actions were taken while
+/// paused.
 pub(crate) fn timed_run(hand: &HandIn) -> Option<u64> {
-    // Saved gradebooks hold this checksum, so the shape of its input stays.
+    // Saved gradebooks hold this checksum, so the shape of its input must not change.
     let works: Vec<_> = hand.works.iter().map(|it| (it.part, &it.acts, 0)).collect();
     is_timed(hand).then(|| serde_json::to_string(&works).ok().map(|json| checksum(&json)))?
 }
@@ -115,7 +117,7 @@ impl SameRuns {
 }
 
 impl Grade {
-    /// How many parts are solved, of how many.
+    /// The number of solved parts and the total number of parts.
     pub(crate) fn solved_parts(&self) -> (usize, usize) {
         (self.tasks.iter().filter(|task| task.is_solved()).count(), self.tasks.len())
     }

@@ -1,4 +1,4 @@
-//! Handling of the roster in the teacher's dialog: choosing its file and columns, and saving it with scores.
+//! Handles the roster in the teacher's dialog: choosing its file and columns, and downloading it with scores.
 
 use super::handler::ClassroomHandler;
 use super::roster_upload::{FeedbackTarget, choose, upload_csv_with, worksheet_with_hand_ins};

@@ -1,4 +1,5 @@
-//! The file that goes back to the learning system: which scores it gets, and why it cannot be written yet.
+//! Builds the CSV file of scores that the teacher uploads to the learning management system, or explains why it cannot
+//! be written yet.
 
 pub(crate) mod cells;
 mod source;
@@ -38,7 +39,7 @@ impl<'a> UploadPlan<'a> {
         let sources = sources(lang, grader, &table);
         let (chosen, default) =
             (chosen(grader, &sources), default_source(grader, &table, &sources));
-        // A new column for the average says what it holds. An existing column is for one assignment.
+        // A new column for the average is labelled as such, but an existing column is meant for one assignment.
         let is_for_one = roster.is_worksheet()
             || roster.is_canvas()
             || roster.columns.get(ColumnRole::Score).is_some();
@@ -95,7 +96,7 @@ impl<'a> UploadPlan<'a> {
         (!keys.is_empty()).then(|| (self.source.source.clone(), keys))
     }
 
-    /// Why the scores are not known.
+    /// The reason why the scores cannot be exported yet, if any.
     pub(crate) fn score_obstacle(&self, lang: Lang) -> Option<String> {
         let (grader, table, columns) = (self.grader, &self.table, &self.source.columns);
         if !table.has_roster || !grader.roster().errors.is_empty() {
@@ -112,7 +113,7 @@ impl<'a> UploadPlan<'a> {
         }
     }
 
-    /// With the link of another assignment for the same exercises, everybody would get 0.
+    /// Detects a gradebook with the link of another assignment for the same exercises, in which everyone would get 0.
     fn wrong_assignment(&self, lang: Lang) -> Option<String> {
         let mut scores = self.table.students.iter().filter_map(|it| it.mean(&self.source.columns));
         let all = 0..self.grader.book.assignments.len();
@@ -131,7 +132,7 @@ impl<'a> UploadPlan<'a> {
     }
 }
 
-/// Applies a choice in the page. A column and a scale hold only for the score for which they were chosen.
+/// Applies a choice made in the page. A column and a scale only stay valid for the score for which they were chosen.
 pub(super) fn choose(lang: Lang, grader: &mut Grader, choice: RosterChoice) {
     let tie_to_source = |grader: &mut Grader| {
         let plan = UploadPlan::new(lang, grader);
@@ -205,7 +206,7 @@ pub(crate) fn upload_csv_with(
     }
     let title = roster.new_title(plan.titles()[0]);
     let feedback = text(lang, "roster-feedback-title", &[("title", title.as_str().into())]);
-    // The page has to download another language, so only for a roster with earlier feedback.
+    // Other languages have to be downloaded, so only use their labels if the roster has earlier feedback.
     let has_feedback = grader.book.roster.contains(RESULT_START);
     let languages = [lang].into_iter().chain(Lang::ALL.into_iter().filter(|_| has_feedback));
     let mut ids = ["points-feedback-link", "link-paste"];

@@ -1,4 +1,4 @@
-//! Gradebooks as saved records: which one is open, and what another tab's changes do to it.
+//! Saves, loads, opens and deletes gradebooks in the browser's storage, and merges the changes of other tabs.
 
 use super::GradebookMsg;
 use super::gradebook::{Gradebook, InputReport};
@@ -118,7 +118,7 @@ impl ClassroomHandler<'_> {
         }
     }
 
-    /// The one that was changed last comes first. Copies of one gradebook are merged.
+    /// Loads all gradebooks, the most recently changed first. Copies of one gradebook are merged.
     fn saved_gradebooks(&mut self) -> Vec<Gradebook> {
         let mut books: Vec<Gradebook> = Vec::new();
         for copy in self.storage.load::<Gradebook>().into_iter().rev() {

@@ -1,4 +1,4 @@
-//! Grading outside a gradebook: a shared solution, and work that a student continues.
+//! Grades work outside a gradebook: a shared challenge solution, and saved work that a student continues.
 
 use super::grading::Grading;
 use crate::app::lessons::StudentAttempt;
@@ -6,15 +6,15 @@ use crate::teach::hand_in::HandInError;
 use crate::teach::{AnswerLog, ExerciseAttempt, HandIn, ParsedLesson};
 use crate::words::order::Gather;
 
-/// A shared solution that is scored again.
+/// The replay that verifies the score of a shared solution.
 #[derive(Debug)]
 pub(crate) struct ScoreReplay(Box<Grading>);
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct ReplayedSolution {
-    /// None if it does not solve the task.
+    /// The score; `None` if the solution does not solve the task.
     pub(crate) score: Option<u64>,
-    /// The run, to watch it.
+    /// A link for watching the run.
     pub(crate) link: String,
 }
 

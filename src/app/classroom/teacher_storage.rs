@@ -1,7 +1,7 @@
-//! What the browser keeps for a teacher, besides gradebooks.
+//! Stores a teacher's data in the browser, apart from gradebooks.
 //!
-//! Own classes and exercises are saved for good: without its exercise no hand-in can be graded. A draft, and hand-ins that were
-//! removed, last as long as the tab does.
+//! The teacher's own classes and exercises are saved permanently, because a hand-in cannot be graded without its
+//! exercise. An exercise draft and removed hand-ins last as long as the browser tab.
 
 use super::draft::ExerciseDraft;
 use crate::app::classroom::handler::ClassroomHandler;
@@ -15,12 +15,12 @@ use serde::{Deserialize, Serialize};
 const HAND_INS: &str = "hand-ins";
 const DRAFT: &str = "draft";
 
-/// What is kept.
+/// The teacher's saved exercises and classes, and the last removal.
 #[derive(Debug, Default)]
 pub struct TeacherStorage {
     /// The exercises that were authored in this browser, or imported for grading.
     pub exercises: Vec<OwnExercise>,
-    /// The one that was changed last comes first.
+    /// The teacher's own classes, the most recently changed first.
     pub(crate) classes: Vec<OwnClass>,
     /// Hand-ins that Slotlab 0.1.0 kept for this tab, until they are moved into a gradebook.
     pub(crate) hand_ins: Vec<(String, String)>,
@@ -36,9 +36,9 @@ pub use self::TeacherStorage as Drawer;
 pub struct RemovedWork {
     /// The exercise's title or the student's name; empty if it was not known.
     pub title: String,
-    /// Its file, unless every page has it.
+    /// The exercise's file, unless it is built in.
     pub(crate) text: Option<String>,
-    /// Whose each is, and its text.
+    /// The student name and the text of each removed hand-in.
     pub hand_ins: Vec<(String, String)>,
 }
 
@@ -56,14 +56,14 @@ impl RemovedWork {
     }
 }
 
-/// An exercise that not every page has.
+/// A teacher's own exercise, as opposed to a built-in one.
 #[derive(PartialEq, Debug, Serialize, Deserialize)]
 pub struct OwnExercise {
-    /// As hand-ins name it,
+    /// The digest by which hand-ins refer to the exercise.
     pub digest: String,
-    /// and as people do.
+    /// The title that is shown.
     pub title: String,
-    /// Its file.
+    /// The text of the exercise file.
     pub text: String,
 }
 

@@ -12,14 +12,14 @@ use crate::words::quote::{for_shell, quoted};
 use crate::words::{Millis, Slot, SlotSet};
 use std::net::SocketAddrV4;
 
-/// As many keys as `redis-cli` moves at once.
+/// The number of keys in one MIGRATE, the same as `redis-cli` uses.
 const KEYS_AT_ONCE: usize = 10;
-/// Up to so many slots get a command line each.
+/// The most slots that each get their own command line.
 const MAX_LISTED_SLOTS: u16 = 16;
-/// One press simulates at most so many events while it waits for a command.
+/// The most events that one button press simulates while it waits for a command.
 const MAX_EVENTS: u64 = 200_000;
 
-/// A message as a shell comment, for what no command does.
+/// Formats a message as a shell comment, for a step that has no command.
 pub(crate) fn comment(lang: Lang, id: &str, who: &str) -> String {
     format!("# {}", text(lang, id, &[("who", who.into())]))
 }
@@ -95,7 +95,7 @@ pub(crate) fn migrate(
     Some(lines)
 }
 
-/// Any bytes as one word of `redis-cli`'s input.
+/// Quotes arbitrary bytes as one word of `redis-cli`'s input.
 pub(crate) fn word(bytes: &[u8]) -> String {
     match std::str::from_utf8(bytes) {
         Ok(text) if !text.contains(char::is_control) => key_form::quote_argument(text),

@@ -17,14 +17,14 @@ use crate::words::order::Gather;
 use slotlab_protocol::msg::partition::PartitionMsg;
 use slotlab_protocol::msg::slot_selection::SlotsMsg;
 
-/// The menu of a server.
+/// The open context menu of a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct OpenMenu {
     /// The node whose menu is open.
     pub node: ContainerIx,
 }
 
-/// Handles what is done on the stage.
+/// Borrows the session state that the stage's controls change, and handles their messages.
 pub(crate) struct ControlsHandler<'a> {
     pub(crate) selected: &'a mut Option<ContainerIx>,
     pub(crate) menu: &'a mut Option<OpenMenu>,
@@ -49,7 +49,7 @@ pub(crate) enum ControlsRequest {
 }
 
 impl ControlsHandler<'_> {
-    /// Forgets what belonged to the previous run.
+    /// Clears the selection, menu, drafts and migration of the previous run.
     pub(crate) fn reset_controls(&mut self) {
         (*self.selected, *self.menu, *self.partition_draft) = (None, None, None);
         (*self.slot_selection, *self.migration, *self.unfolded) = (None, None, None);
@@ -59,7 +59,7 @@ impl ControlsHandler<'_> {
     pub(crate) fn isolate(&mut self, ix: ContainerIx) {
         let Some(run) = &self.cx.run else { return };
         let cut = Action::partition(Group::of([ix]), Group::all_but([ix]), true);
-        // A line that slows it down, or stops one way only, is no isolation yet.
+        // Only an identical rule counts: one that delays packets or blocks one direction does not isolate the node.
         let there = run.world().rules().find(|rule| cut == Action::Rule((*rule).clone())).cloned();
         self.cx.act(there.map_or(cut, Action::Lift));
     }
@@ -78,7 +78,7 @@ impl ControlsHandler<'_> {
         }
     }
 
-    /// Returns the message that starts the migration, when slots are dropped on a master.
+    /// Updates the slot selection. Returns the message that starts the migration when slots are dropped on a master.
     pub(crate) fn handle_slots(&mut self, step: SlotsMsg) -> Option<Msg> {
         match step {
             SlotsMsg::Take { at, key, carried } => {
@@ -151,7 +151,8 @@ impl ControlsHandler<'_> {
             (PartitionMsg::Harm(harm), None) => self.modify_partition(|cut| cut.harm = Some(harm)),
             (PartitionMsg::Heal, _) => {
                 self.heal();
-                // Where the button was there is another one now, which the next Space would press.
+                // Another button takes the place of the one just pressed. Move the focus so that Space does not press
+                // it.
                 self.cx.effects.push(Effect::Focus("stage"));
             }
             (PartitionMsg::Move, _) => {

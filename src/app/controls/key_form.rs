@@ -1,20 +1,20 @@
-//! The form with which one writes keys: one, or many that are spread as one likes.
+//! State of the form that writes one key or many, and the commands that it generates.
 //!
-//! What would be written is known before it is sent, so that the page can show where each key goes. Absent:
-//! the sending, which is `redis-cli`'s business: one command is typed, many are piped into it.
+//! The key names are available before anything is sent, so the page can show where each key will go. The caller sends
+//! the commands through `redis-cli`: a single command is typed, several are piped.
 
 pub use slotlab_protocol::msg::keys::{KeySpread, KeysMsg};
 
-/// What was filled in, and which key is looked at.
+/// The fields of the key form, and the key that is being inspected.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct KeysForm {
-    /// The key, or what many begin with.
+    /// The key name, or the prefix when many keys are written.
     pub name: String,
     /// The value of a single key.
     pub value: String,
-    /// How many are written.
+    /// The number of writes, unless `spread` asks for a single one.
     pub count: u32,
-    /// How they are spread.
+    /// How the writes are distributed over keys and slots.
     pub spread: KeySpread,
     /// The key whose value is shown.
     pub open: Option<String>,
@@ -27,11 +27,11 @@ impl Default for KeysForm {
     }
 }
 
-/// Never more at once: they are all in the log.
+/// The maximum number of writes in one batch, limited because each of them is kept in the log.
 pub const MAX: u32 = 1000;
 
 impl KeysForm {
-    /// The names that would be written to, each once, in order.
+    /// The distinct key names that the form would write, in order.
     pub fn names(&self) -> Vec<String> {
         let name = self.name.trim();
         if name.is_empty() {

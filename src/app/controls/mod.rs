@@ -1,4 +1,5 @@
-//! The controls on the stage: selecting nodes, moving slots, partitioning the network and writing keys.
+//! What the user does to the cluster. The files here handle the ring: selecting nodes, moving slots and drawing a
+//! partition. The folders are the three tabs, the pinned keys, the hashing steps and the diagnosis of an outage.
 
 pub(crate) mod cluster_commands;
 pub(crate) mod diagnosis;

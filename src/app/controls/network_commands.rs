@@ -7,7 +7,7 @@ use crate::shapes::spec::{ContainerIx, Port};
 use crate::sim::{Group, Place, Rule, Verdict, World};
 use std::net::{IpAddr, Ipv4Addr};
 
-/// One command on each line, or a comment that says why there is none.
+/// Returns the commands that add or remove `rule`, one per line, or a shell comment that explains why there are none.
 #[inline(never)]
 pub(crate) fn of(lang: Lang, run: &Run, rule: &Rule, is_added: bool) -> String {
     let commands = Commands { lang, run, rule, is_added };
@@ -48,7 +48,7 @@ impl Commands<'_> {
         if lines.is_empty() { Err(NO_EQUIVALENT) } else { Ok(lines) }
     }
 
-    /// The rules go into the containers of the side without the host.
+    /// Returns the `iptables` commands. They run in the containers of the side that does not include the host.
     fn firewall(&self, target: &str) -> Result<Vec<String>, Reason> {
         let Rule { from, to, both_ways, .. } = self.rule;
         let is_inbound = from.has(Place::Host);
@@ -76,7 +76,8 @@ impl Commands<'_> {
         Ok(lines)
     }
 
-    /// netem delays outgoing packets, so every sender gets it, in a band that only the filters use.
+    /// Returns the `tc` commands. netem only delays outgoing packets, so it is installed on every sender, in a priority
+    /// band that only the filters select.
     fn delay(&self, micros: u64) -> Result<Vec<String>, Reason> {
         let Rule { from, to, both_ways, port, .. } = self.rule;
         if port.is_some() || 1 < self.run.world().spec().networks.len() {
@@ -116,7 +117,7 @@ impl Commands<'_> {
         servers.filter(move |ix| group.has(Place::Container(*ix)) == is_inside)
     }
 
-    /// The containers that own the network namespaces of a group, if no other server uses those.
+    /// The containers that own the network namespaces of a group. Fails if a server outside the group shares one.
     fn owners(&self, group: &Group) -> Result<Vec<ContainerIx>, Reason> {
         let owners = self.servers(group, true).map(|ix| self.run.network_owner(ix));
         let owners = distinct(owners.collect::<Option<Vec<_>>>().ok_or(SHARED_ADDRESS)?);

@@ -1,8 +1,8 @@
-//! What a person does with one gesture and an operator with several commands: a fresh server, a disk that
-//! is lost, an application that keeps writing, slots that move.
+//! Operations that take the user one gesture and an operator several commands: adding a server, losing a disk, running
+//! a client application, writing keys and moving slots.
 //!
-//! Commands are typed into the console, one after the other, so that whoever watches learns them.
-//! Absent: the table of what can be done to a node (`controls::view::node_actions`), and rules of the network.
+//! Commands are typed into the console one after another, so that the user can learn them. The list of actions for a
+//! node is in `controls::view::node_actions`.
 
 use super::cluster_commands;
 use super::key_form;
@@ -35,21 +35,21 @@ impl ControlsHandler<'_> {
         None
     }
 
-    /// Beside the server that is looked at, or the first. The prompt stays where it is: the newcomer could
-    /// answer nothing yet, and what brings it into the cluster is offered beside the stage.
+    /// Adds a server modelled on the selected one, or on the first. The prompt stays connected where it is, because the
+    /// new server cannot serve anything yet. The actions that join it to the cluster are offered beside the stage.
     fn add_server(&mut self) {
         let Some(run) = &self.cx.run else { return };
         let like = self.selected.or(run.shown_servers().first().copied());
         let Some(like) = like else { return };
         if self.cx.act(Action::AddServer { like }).is_some() {
-            // What to do with it stands above all else.
+            // Scroll to the top, where the actions for the new server appear.
             self.cx.effects.push(Effect::Top);
             *self.selected =
                 self.cx.run.as_ref().and_then(|run| run.shown_servers().last().copied());
         }
     }
 
-    /// It dies, its files are deleted, and it starts again with nothing.
+    /// Deletes the server's files. A running server is killed first, and restarted empty afterwards.
     fn lose_disk(&mut self, ix: ContainerIx) {
         let Some(run) = &self.cx.run else { return };
         let runs = run.world().is_up(ix);
@@ -61,7 +61,7 @@ impl ControlsHandler<'_> {
         }
     }
 
-    /// Starts what is down on a host, the containers that hold its network first; or cuts its power.
+    /// Powers a host on or off. Powering on starts its stopped containers, the owners of network namespaces first.
     pub(crate) fn power_host(&mut self, host: usize, is_on: bool) {
         let Some(run) = &self.cx.run else { return };
         let Some(host) = run.hosts().into_iter().nth(host) else { return };
@@ -80,7 +80,7 @@ impl ControlsHandler<'_> {
         active::apply(&mut self.cx, actions);
     }
 
-    /// It starts on the same side of a partition as the prompt, which is `front`.
+    /// Starts or stops the client application. It starts on the same side of a partition as the prompt, `front`.
     pub(crate) fn run_application(&mut self, on: bool, front: Option<Foreground>) {
         let running = self.cx.run.as_ref().map(applications).unwrap_or_default();
         if on != running.is_empty() {
@@ -127,7 +127,8 @@ impl ControlsHandler<'_> {
         self.cx.act(Action::RunJob { at: Place::Host, argv, stdin: None });
     }
 
-    /// One command is returned, to be typed into the console; many are piped into `redis-cli -c`, as from a file.
+    /// Handles a message of the key form. A single command is returned, to be typed into the console. Several commands
+    /// are piped into `redis-cli -c`.
     fn keys_action(&mut self, action: KeysMsg) -> Option<String> {
         self.keys.fill(&action);
         match action {

@@ -1,7 +1,7 @@
-//! A line between nodes: whom the learner puts on the other side of it, and what it stops.
+//! A network partition that the user is still drawing: the nodes to cut off, and the effect on their traffic.
 //!
-//! While it is drawn, time stands still. What a finished line does is rules of the network and nothing
-//! else, so whoever made them, a line can be changed, moved and healed.
+//! Playback is suspended during drawing. The finished partition is stored only as a network rule, so it can be changed,
+//! moved and healed like one that was created in any other way.
 
 pub use slotlab_protocol::msg::partition::PartitionMsg;
 
@@ -12,14 +12,14 @@ use crate::protocol::msg::Msg;
 use crate::shapes::spec::ContainerIx;
 use std::collections::BTreeSet;
 
-/// A line that is being drawn.
+/// A partition that is being drawn and has not been applied yet.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct PartitionDraft {
-    /// Who is behind it.
+    /// The nodes that will be cut off.
     pub marked: BTreeSet<ContainerIx>,
-    /// From whom it will part them, if they are two.
+    /// The chosen scope. It only applies when exactly two nodes are marked.
     pub(super) scope: Scope,
-    /// Which ways it will stop.
+    /// The directions of traffic that will be affected.
     pub way: CutDirection,
     /// The effect on packets.
     pub harm: PartitionEffect,
@@ -28,7 +28,7 @@ pub struct PartitionDraft {
 }
 
 impl PartitionDraft {
-    /// From whom it will part them: only two can be parted from each other alone.
+    /// The effective scope: `Scope::Pair` is only possible with exactly two marked nodes.
     pub fn scope(&self) -> Scope {
         if self.marked.len() == 2 { self.scope } else { Scope::Others }
     }
@@ -36,7 +36,7 @@ impl PartitionDraft {
         let behind = self.marked.iter().copied().collect();
         Cut { behind, scope: self.scope(), way: self.way, harm: Some(self.harm) }
     }
-    /// Puts these behind the line, or takes them back if all of them are there.
+    /// Marks `nodes`, or unmarks them if all of them are already marked.
     pub(super) fn mark(&mut self, nodes: &[ContainerIx]) {
         if nodes.iter().all(|ix| self.marked.contains(ix)) {
             self.marked.retain(|ix| !nodes.contains(ix));
@@ -46,7 +46,7 @@ impl PartitionDraft {
     }
 }
 
-/// All servers of the shard that one of them is drawn with.
+/// Returns all servers of the shard in which the stage draws the server `of`.
 pub(super) fn shard(run: &Run, of: ContainerIx) -> Vec<ContainerIx> {
     let (parts, servers) = (run.shown_seats().parts(), run.shown_servers());
     let host = |ix: ContainerIx| {
@@ -57,8 +57,8 @@ pub(super) fn shard(run: &Run, of: ContainerIx) -> Vec<ContainerIx> {
 }
 
 impl PartitionDraft {
-    /// While a line is drawn, whatever is done on the stage is about the line. Decided here and not where the
-    /// key was pressed: what is on the screen may be a moment older.
+    /// Translates a stage message into an edit of this draft. This is decided here and not in the input handler,
+    /// because the view on the screen may lag behind the session.
     pub(crate) fn intercept(&self, msg: &Msg) -> Option<PartitionMsg> {
         Some(match msg {
             Msg::Pick(ix) | Msg::Menu(ix) => PartitionMsg::Mark(*ix),

@@ -1,14 +1,14 @@
-//! Slots on their way to another master, in the steps of `redis-cli --cluster`, slowly enough to watch.
+//! Plans and paces the migration of slots to another master, in the steps of `redis-cli --cluster`, slowly enough to
+//! watch.
 //!
-//! A few slots go step by step: the new owner expects them (IMPORTING), the old one lets go of them
-//! (MIGRATING), their keys move (MIGRATE), both learn the new owner. In between the old one is asked for a key
-//! that went, and answers ASK; at the end it is asked again, and answers MOVED. Nobody typed these questions, so they
-//! do not come from the console: they are seen on the stage, and what they show is said once all has arrived.
-//! Many slots go in the same steps, piped into `redis-cli`; all that a master has in one go, as an operator moves
-//! them: by `reshard`.
+//! A few slots are moved one at a time: the target is set to IMPORTING, the source to MIGRATING, the keys move with
+//! MIGRATE, and both nodes learn the new owner. The source is asked for a migrated key twice: midway, when it replies
+//! ASK, and at the end, when it replies MOVED. These reads run in the background, not in the console. They appear on
+//! the stage and are explained when the migration ends. More slots go through the same steps, piped into `redis-cli`.
+//! Very many are moved with `reshard`, as an operator would do.
 //!
-//! Invariant: a plan ends when somebody goes back in time or to another branch. Absent: whether a command
-//! worked; the console shows that, and the next one is typed all the same, as in a script.
+//! A plan is abandoned when the user goes back in time or switches branch. As in a script, replies are not checked: the
+//! console shows a failure, and the next command is sent anyway.
 
 use super::cluster_commands::{self, cli, in_shell, is_running, manager};
 use super::slot_selection;
@@ -35,39 +35,39 @@ const WAIT_TIMEOUT: Millis = Millis(120_000);
 /// The last step of every move.
 const END: (Millis, MoveStep) = (COMMAND_DELAY, MoveStep::Wait);
 
-/// What is to be done next.
+/// One step of a slot migration.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum MoveStep {
-    /// This line is typed into the console.
+    /// Type this line into the console.
     Type(String),
-    /// These lines are piped into `redis-cli` of a server.
+    /// Pipe these lines into a `redis-cli` connected to this server.
     Pipe(ContainerIx, String),
-    /// MIGRATE, if there are keys in these slots by then.
+    /// Run MIGRATE for the keys that these slots hold when the step is due.
     Keys(Vec<Slot>),
-    /// The old owner is asked for one of the keys that went,
+    /// Ask the source for a migrated key. `SlotMigration::next` resolves this to `AskFor`.
     Ask,
-    /// which is this one.
+    /// Send `GET` for this key to this server.
     AskFor(ContainerIx, String),
-    /// It is waited until all has arrived,
+    /// Wait until the target owns the slots.
     Wait,
-    /// and it has.
+    /// Report that the migration is complete.
     Arrived(Arrival),
 }
 
-/// What came of a move.
+/// The result of a completed slot migration.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Arrival {
     /// The first and the last slot.
     pub slots: (u16, u16),
-    /// Whose they were,
+    /// The previous owner.
     pub from: ContainerIx,
-    /// and whose they are.
+    /// The new owner.
     pub to: ContainerIx,
-    /// How many keys are in them.
+    /// The number of keys in the slots.
     pub keys: usize,
 }
 
-/// A move that is under way.
+/// A slot migration in progress, with its remaining steps.
 #[derive(Clone, PartialEq, Debug)]
 pub struct SlotMigration {
     /// The first and the last slot.
@@ -76,9 +76,9 @@ pub struct SlotMigration {
     to: ContainerIx,
     steps: VecDeque<(Millis, MoveStep)>,
     due: Time,
-    /// Since when.
+    /// The time at which the migration was planned.
     began: Time,
-    /// The branch that its first command led to: one that is given in the past parts a new one.
+    /// The timeline branch after the first command. A command issued in the past starts a new branch.
     branch: Option<BranchId>,
     /// A migrated key, used for the reads that show `ASK` and `MOVED`.
     migrated_key: Option<String>,
@@ -86,7 +86,7 @@ pub struct SlotMigration {
     is_new: bool,
     /// The `redis-cli` of the last piped step. The next step waits for it.
     pub(crate) job: Option<ClientId>,
-    /// Whether its lines run as such jobs, instead of being typed at the prompt.
+    /// Whether the command lines run as background jobs instead of being typed at the prompt.
     pub(crate) is_piped: bool,
 }
 
@@ -146,7 +146,7 @@ impl SlotMigration {
         self.steps.is_empty()
     }
 
-    /// What is to be done now, if its moment has come.
+    /// Returns the next step if it is due and the previous job has finished.
     pub fn next(&mut self, run: &Run) -> Option<MoveStep> {
         let now = run.world().now();
         let elsewhere = self.branch.is_some_and(|branch| branch != run.timeline().current_branch());
@@ -191,7 +191,7 @@ impl SlotMigration {
         Some(MoveStep::Arrived(Arrival { slots, from, to, keys }))
     }
 
-    /// The keys of the slots that still have some.
+    /// Returns the step that runs MIGRATE for the keys left in `slots`, or `None` if there are none.
     fn migrate(&mut self, run: &Run, slots: &[Slot]) -> Option<MoveStep> {
         let world = run.world();
         let keyspace = world.node(self.from)?.keyspace();
@@ -212,7 +212,8 @@ impl SlotMigration {
     }
 }
 
-/// `reshard` for many slots, if it would take exactly these: it always takes a master's lowest.
+/// Returns a `reshard` command for a large transfer, if it would move exactly these slots. `reshard` always takes a
+/// master's lowest slots.
 pub(crate) fn reshard_command(
     world: &World,
     Transfer { from, to, slots }: &Transfer,
@@ -228,7 +229,7 @@ pub(crate) fn reshard_command(
     })
 }
 
-/// One slot, from its owner to another master, typed line by line.
+/// The steps that migrate one slot, typed into the console line by line.
 fn typed(
     run: &Run,
     slot: Slot,
@@ -252,7 +253,7 @@ fn typed(
     ]
 }
 
-/// Many slots at once, in the same steps.
+/// The steps that migrate many slots at once.
 fn piped(
     world: &World,
     slots: &[Slot],

@@ -1,7 +1,7 @@
-//! Slots that a person has in hand: taken from the ring, to be given to another master.
+//! The slots that the user has selected on the ring in order to move them to another master.
 //!
-//! A pointer carries them there; who has none chooses the master in a card. Time stands still meanwhile.
-//! Absent: the way that they go then (`slot_migration`), and where all that is drawn.
+//! The user drags them to the target or picks the target in a card. Playback is suspended meanwhile. The migration
+//! itself is in `slot_migration`.
 
 pub use slotlab_protocol::msg::slot_selection::SlotsMsg;
 
@@ -24,19 +24,19 @@ const SELECTION_ALIGNMENT: u16 = 100;
 pub struct SlotSelection {
     /// The first and last selected slot.
     pub slots: (u16, u16),
-    /// The run that they are of: slots side by side of one master.
+    /// The owner's contiguous slot range that contains the selection.
     pub run: (u16, u16),
-    /// The key that was taken, if it was one.
+    /// The selected key, if the user picked a key instead of slots.
     pub key: Option<String>,
-    /// Who has them; None if nobody answers for them.
+    /// The master that owns the slots, or `None` if no running node claims them.
     pub owner: Option<ContainerIx>,
-    /// The masters that could have them.
+    /// The masters that can receive the slots.
     pub takers: Vec<ContainerIx>,
-    /// The one of these that they are over.
+    /// The master among `takers` that is currently the drop target.
     pub over: Option<ContainerIx>,
-    /// Whether a pointer carries them.
+    /// Whether the slots are being dragged with a pointer.
     pub carried: bool,
-    /// Where they were taken.
+    /// The slot at which the selection was made.
     pub(super) at: u16,
 }
 
@@ -81,7 +81,7 @@ impl SlotSelection {
         let (takers, over) = (target.into_iter().collect(), target.filter(|_| offset != 0));
         *self = SlotSelection { slots, takers, over, carried: true, at: after, ..taken };
     }
-    /// Whether there are more slots beside them that could go with them.
+    /// Whether the default selection covers only a part of the owner's contiguous range.
     pub fn is_part(&self) -> bool {
         self.key.is_none() && default_selection(self.run, self.at) != self.run
     }
@@ -100,7 +100,7 @@ pub(super) fn default_selection((first, last): (u16, u16), at: u16) -> (u16, u16
     (begin, begin + DEFAULT_SELECTION_SIZE - 1)
 }
 
-/// The master that answers for a slot: where two hold that they do, the one whose word is newer.
+/// Returns the master that claims `slot`. If several do, the one with the highest config epoch wins.
 pub fn owner(run: &Run, slot: Slot) -> Option<ContainerIx> {
     let claims = run.world().nodes().filter(|(_, node)| {
         let me = node.cluster().me();

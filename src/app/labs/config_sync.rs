@@ -1,22 +1,22 @@
-//! The same change in the files of the other servers: a cluster's nodes have a redis.conf each, and a setting of
-//! the cluster stands in all of them.
+//! Copies an edit of one server's `redis.conf` to the other servers' files, since a cluster-wide setting appears in
+//! each of them.
 //!
-//! What was changed is told by the settings, not by lines, and goes only where a file said the same before: ports
-//! and names differ on purpose. Absent: compose files.
+//! Changes are compared by setting, not by line. A change is only copied to a file that had the same value before,
+//! because ports and names differ on purpose. Compose files are not handled.
 
 use crate::app::labs::editor::Workbench;
 use crate::app::labs::undo::history::{Transition, UndoHistory};
 use crate::app::labs::undo::user_action::UserAction;
 use std::collections::BTreeSet;
 
-/// What the other files would get.
+/// The result of copying an edit to the other servers' configuration files.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ConfigSync {
     /// The path and new text of each file that would change.
     pub files: Vec<(String, String)>,
-    /// How many files servers have, if then all of them say the same.
+    /// The total number of configuration files, if all of them would then agree on the changed settings.
     pub all: Option<usize>,
-    /// The settings as they are now; one that is gone has no value.
+    /// The changed settings as configuration lines. A removed setting appears as its name alone.
     pub settings: Vec<String>,
 }
 
@@ -83,7 +83,7 @@ fn lines_of<'a>(text: &'a str, setting: &str) -> Vec<&'a str> {
     text.lines().filter(|line| name(line).as_deref() == Some(setting)).map(str::trim).collect()
 }
 
-/// The settings that differ, in the order in which they stand.
+/// The settings that differ, in order of appearance.
 fn changes<'a>(before: &'a str, after: &'a str) -> Vec<Change<'a>> {
     let mut changes: Vec<Change<'a>> = Vec::new();
     for name in after.lines().chain(before.lines()).filter_map(name) {
@@ -109,7 +109,8 @@ impl Change<'_> {
             self.after.iter().map(|line| (*line).to_owned()).collect()
         }
     }
-    /// The text with it. A setting that is new stands below the same line as in `model`, if that is there.
+    /// Returns `text` with this change applied. A new setting goes below the same line as in `model`, if `text` has
+    /// that line.
     fn apply(&self, text: &str, model: &str) -> String {
         let is_mine = |line: &&str| name(line).as_deref() == Some(&self.name);
         let lines: Vec<&str> = text.lines().collect();
@@ -134,7 +135,7 @@ impl Change<'_> {
 mod tests {
     use super::changes;
 
-    /// What comes of another file if one is changed from `before` to `after`.
+    /// Returns `other` after applying the change from `before` to `after` to it.
     fn same(before: &str, after: &str, other: &str) -> String {
         let changes = changes(before, after);
         let fitting = changes.iter().filter(|change| change.fits(other));

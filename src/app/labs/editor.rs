@@ -1,6 +1,6 @@
-//! The workbench: the project's files as the editor holds them, and the diagnostics about them.
+//! The file editor's state: the project's files, the open file, and the diagnostics from parsing them.
 //!
-//! Invariant: whatever is typed is kept; nothing that a file says can lose its text.
+//! Invariant: edited text is always kept, even if the file cannot be parsed.
 
 #[doc(hidden)]
 pub use slotlab_protocol::msg::lab::Change;
@@ -22,14 +22,14 @@ use serde::{Deserialize, Serialize};
 pub struct Workbench {
     files: Files,
     open: String,
-    /// The line that was asked for, from 1.
+    /// The line to jump to, starting at 1, or 0 for none.
     line: u32,
     reading: LoadedProject,
-    /// Counts changes of what the rail shows.
+    /// A counter that is incremented whenever the Lab sidebar must be redrawn.
     revision: u64,
 }
 
-/// A workbench as undo remembers it.
+/// The files and the open file, as saved for Undo.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct WorkbenchSnapshot {
     files: Files,
@@ -42,7 +42,7 @@ impl WorkbenchSnapshot {
     }
 }
 
-/// A lab without any file misses none: its servers are started from the console.
+/// Parses the files. A lab without files gets no diagnostics, since its servers are started from the console.
 fn read(files: &Files) -> LoadedProject {
     let project = LoadedProject::read(files);
     if !is_blank(files) {
@@ -63,7 +63,7 @@ impl Workbench {
     pub(crate) fn snapshot(&self) -> WorkbenchSnapshot {
         WorkbenchSnapshot { files: self.files.clone(), open: self.open.clone() }
     }
-    /// These files.
+    /// Creates a workbench for these files, with the Compose file open.
     pub fn new(files: Files) -> Workbench {
         // Without files, what is typed becomes the compose file.
         let first = if is_blank(&files) {
@@ -74,15 +74,15 @@ impl Workbench {
         let (open, reading) = (first.unwrap_or_default().to_owned(), read(&files));
         Workbench { files, open, line: 0, reading, revision: 0 }
     }
-    /// The files of the tutorial that Slotlab grew from.
+    /// Creates a workbench with the files of the built-in tutorial lab.
     pub fn tutorial() -> Workbench {
         Workbench::new(LABS[0].files())
     }
-    /// Whether it has no files but `lab.json`, as the empty lab and a run from the command line.
+    /// Whether there are no files other than `lab.json`, as in the empty lab or a run from the command line.
     pub(crate) fn is_blank(&self) -> bool {
         is_blank(&self.files)
     }
-    /// The files.
+    /// The project's files.
     pub fn files(&self) -> &Files {
         &self.files
     }
@@ -90,19 +90,19 @@ impl Workbench {
     pub fn open_file(&self) -> &str {
         &self.open
     }
-    /// The line that was asked for, from 1; 0 if none was.
+    /// The line that the editor should jump to, starting at 1, or 0 for none.
     pub fn line(&self) -> u32 {
         self.line
     }
-    /// What is said of the files.
+    /// The result of parsing the files: the cluster's specification and the remarks on it.
     pub fn reading(&self) -> &Reading {
         &self.reading
     }
-    /// The same, with all diagnostics.
+    /// The parsed project, including all diagnostics.
     pub(crate) fn project(&self) -> &LoadedProject {
         &self.reading
     }
-    /// The servers that read the open file when they start, and those that do not, by name.
+    /// The names of the servers that use the open file as their configuration, and the names of those that do not.
     pub fn readers(&self) -> (Vec<String>, Vec<String>) {
         let Some(spec) = &self.reading.spec else { return Default::default() };
         let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
@@ -114,12 +114,12 @@ impl Workbench {
             |list: Vec<(&ContainerIx, String)>| list.into_iter().map(|(_, name)| name).collect();
         (names(mine), names(others))
     }
-    /// Counts what happened to files, open file and line.
+    /// A counter that is incremented when the files, the open file or the requested line change.
     pub fn revision(&self) -> u64 {
         self.revision
     }
 
-    /// `other`, as a change of this one.
+    /// Returns `other` with the next revision after this one, so that the replacement is noticed.
     pub(crate) fn replaced_by(&self, other: Workbench) -> Workbench {
         Workbench { revision: self.revision + 1, ..other }
     }
@@ -156,7 +156,7 @@ impl Workbench {
         self.open(file);
         is_new
     }
-    /// Gives a file another path, unless there is a file already.
+    /// Renames a file and opens it. Returns false if `to` is invalid or already exists.
     pub(crate) fn rename(&mut self, from: &str, to: &str) -> bool {
         let may = !to.trim().is_empty() && self.files.get(to).is_none();
         let Some(text) = self.files.get(from).filter(|_| may).map(str::to_owned) else {
@@ -173,7 +173,7 @@ impl Workbench {
         self.open(to);
         true
     }
-    /// Deletes a file; another one is open then.
+    /// Deletes a file, and opens another if it was the open one. Returns whether the file existed.
     pub(crate) fn delete(&mut self, file: &str) -> bool {
         let gone = self.files.remove(file).is_some();
         if gone {
@@ -195,14 +195,14 @@ impl Workbench {
             self.open(path);
         }
     }
-    /// Gives files new texts.
+    /// Replaces the text of each listed file.
     pub(crate) fn rewrite(&mut self, files: &[(String, String)]) {
         for (path, text) in files {
             self.files.insert(path, text);
         }
         self.read();
     }
-    /// The same project with other texts; the open file stays open.
+    /// Replaces all files, without changing which one is open.
     pub(crate) fn replace_files(&mut self, files: Files) {
         self.files = files;
         self.read();
@@ -211,18 +211,18 @@ impl Workbench {
         self.reading = read(&self.files);
         self.revision += 1;
     }
-    /// What is to be booted.
+    /// Returns the specification of the cluster to boot.
     pub(crate) fn spec(&mut self) -> Option<Spec> {
-        // What the button offers next is another thing.
+        // Booting changes the Boot button's label, so the sidebar must be redrawn.
         self.revision += 1;
         self.reading.spec.clone()
     }
 }
 
-/// A compose file in which the port of the cluster bus is published beside each client port, and the first
-/// line that is new; None if nothing is missing.
+/// Adds a cluster bus port beside each published client port of a Compose file. Returns the new text and the number of
+/// the first added line, or `None` if no port is missing.
 pub fn with_bus_ports(text: &str) -> Option<(String, u32)> {
-    /// How much higher it is than the client port.
+    /// The offset of the cluster bus port from the client port.
     const ABOVE: u32 = 10_000;
     let (mut lines, mut first) = (Vec::new(), None);
     for line in text.lines() {

@@ -1,14 +1,14 @@
-//! Files that come from elsewhere: what they are, and where they belong.
+//! Places uploaded or dropped files at the right paths in a project.
 //!
-//! Whoever drops files one by one drops them by their names alone. Each goes to where the project misses one of that
-//! name, and those that came before their compose file go with it.
+//! Files that are dropped one by one arrive without their directory. Each is moved to the path at which the project
+//! lacks a file of that name. Files that arrived before their Compose file are added once it arrives.
 
 use crate::app::labs::editor::Workbench;
 use crate::compose::lab::LAB_FILE;
 use crate::compose::{Code, Files, Remark};
 use crate::internal::diagnostic::{Diagnostic, LoadedProject};
 
-/// The file that a diagnostic misses.
+/// The path of the missing file that a diagnostic reports, if it reports one.
 pub fn missing(diagnostic: &Remark) -> Option<String> {
     missing_path(&Diagnostic::from_released(diagnostic))
 }
@@ -26,7 +26,7 @@ fn missing_paths(project: &LoadedProject) -> Vec<String> {
     project.diagnostics.iter().filter_map(missing_path).collect()
 }
 
-/// Where the project misses a file that ends so, if that is one place.
+/// Finds the path in `missed` that equals `path`, or else the only one that ends with it.
 fn place<'a>(path: &str, missed: &'a [String]) -> Option<&'a String> {
     if let Some(same) = missed.iter().find(|missed| *missed == path) {
         return Some(same);
@@ -36,14 +36,14 @@ fn place<'a>(path: &str, missed: &'a [String]) -> Option<&'a String> {
     places.next().filter(|place| places.all(|other| other == *place))
 }
 
-/// The same files, each where it is missed.
+/// Moves each file to its matching path in `missed`, if there is one.
 fn in_place(files: &Files, missed: &[String]) -> Files {
     files.iter().fold(Files::new(), |placed, (path, text)| {
         placed.with(place(path, missed).map_or(path, String::as_str), text)
     })
 }
 
-/// A project, with the files of its own that came before it.
+/// Adds those of the previously dropped `loose` files that the project lacks.
 pub(crate) fn with_loose(mut files: Files, loose: &Files) -> Files {
     if !loose.is_empty() {
         let missed = missing_paths(&LoadedProject::read(&files));
@@ -56,14 +56,14 @@ pub(crate) fn with_loose(mut files: Files, loose: &Files) -> Files {
     files
 }
 
-/// Further files for a project, each at the path where it is missed or has an older version.
+/// Moves incoming files to the paths at which the project lacks them or has an older version.
 pub(crate) fn placed(files: &Files, bench: &Workbench) -> Files {
     let files = in_place(files, &missing_paths(bench.project()));
     let own: Vec<String> = bench.files().iter().map(|(path, _)| path.to_owned()).collect();
     in_place(&files, &own)
 }
 
-/// A project with the name of its folder in `lab.json`, if the names of its containers or networks depend on that.
+/// Records the folder's name in `lab.json` as the project name, if the names of containers or networks depend on it.
 pub(crate) fn with_project_name(files: Files, folder: Option<&str>) -> Files {
     let is_plain = |name: &&str| {
         name.chars().all(|letter| letter.is_ascii_alphanumeric() || "-_. ".contains(letter))

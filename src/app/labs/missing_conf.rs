@@ -1,4 +1,5 @@
-//! Configuration files that a Compose file mounts and the project lacks: one diagnosis, and copies that fix it.
+//! Handles configuration files that a Compose file mounts but the project lacks: reports them as one diagnostic, and
+//! generates them from another server's file.
 
 use super::editor::Workbench;
 use super::incoming_files::missing;
@@ -7,7 +8,7 @@ use crate::internal::diagnostic::{Diagnostic, LoadedProject};
 use crate::shapes::Spec;
 use crate::shapes::spec::{Container, Program};
 
-/// What follows from servers that start with their defaults. If it is still true with the files, it is reported then.
+/// Diagnostics that result from servers starting with their defaults. They are hidden until the missing files exist.
 const CONSEQUENCES: [Code; 7] = [
     Code::PortTwice,
     Code::PortUnused,
@@ -32,7 +33,8 @@ fn paths(reading: &Reading) -> Vec<String> {
     paths
 }
 
-/// The diagnostics to show. The first missing file leads, and stands for the others and for their consequences.
+/// The diagnostics to show. The first missing file comes first and replaces the other missing files and their
+/// consequences.
 pub(crate) fn diagnoses(project: &LoadedProject) -> Vec<Diagnostic> {
     let Some(first) = project.diagnostics.iter().find(|it| it.code == Code::ConfigMissing) else {
         return project.diagnostics.clone();
@@ -41,7 +43,7 @@ pub(crate) fn diagnoses(project: &LoadedProject) -> Vec<Diagnostic> {
     [first].into_iter().chain(project.diagnostics.iter().filter(is_other)).cloned().collect()
 }
 
-/// A pasted `redis.conf` as the first file that is missing.
+/// If `text` looks like a `redis.conf`, returns it under the path of the first missing file.
 pub(crate) fn pasted(reading: &Reading, text: &str) -> Option<Files> {
     let is_conf = text.lines().any(|line| line.trim_start().starts_with("cluster-enabled "))
         && !text.contains(['<', '>']);

@@ -1,4 +1,4 @@
-//! Labs: the files of a project, their editor, the list of labs and the trash.
+//! Labs: the files of a project, their editor, the list of labs and the trash, with storage, Undo and sharing.
 
 pub mod config_sync;
 pub mod editor;

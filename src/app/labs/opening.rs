@@ -1,4 +1,5 @@
-//! A recording that is being replayed before it opens, and what kind of text something is.
+//! State of a recording that is being replayed before it opens, and checks that recognise a text as a Compose file or a
+//! cluster description.
 
 use crate::app::labs::storage::lab_format::SavedRun;
 use crate::app::simulation::ids::RunRef;
@@ -12,18 +13,18 @@ use crate::words::from_json;
 /// A recording that is being opened.
 #[derive(Debug)]
 pub enum Opening {
-    /// It is played.
+    /// The replay is in progress.
     Playing(Box<Playing>),
-    /// It cannot be.
+    /// The recording could not be opened.
     Failed(RecordingError),
 }
 
-/// A recording that is being played.
+/// A replay in progress.
 #[derive(Debug)]
 pub struct Playing {
-    /// How far it is.
+    /// The replay and its progress.
     pub replay: Replay,
-    /// How long it has taken on the wall, in microseconds.
+    /// The wall time spent so far, in microseconds.
     pub waited: u64,
     pub(crate) origin: RecordingOrigin,
 }
@@ -35,14 +36,14 @@ pub(crate) enum RecordingOrigin {
     Shared { text: String, setting: Option<Box<Setting>> },
     /// A new run of a cluster that the user pasted, with its generated files.
     Pasted(Files),
-    /// A run of the topic "What if", with its title.
+    /// A copy made by the topic "What if", with its title.
     Copy(String),
     /// One of the user's own saved runs.
     Saved { spot: RunRef, told: Box<SavedRun> },
 }
 
 impl Playing {
-    /// Whether it is no recording, but servers that start.
+    /// Whether this starts a pasted cluster instead of replaying a recorded run.
     pub fn begins(&self) -> bool {
         matches!(self.origin, RecordingOrigin::Pasted(_))
     }
@@ -55,7 +56,7 @@ impl Opening {
     }
 }
 
-/// Whether a text is a compose file: it names services at its left edge.
+/// Whether a text is a Compose file, judged by an unindented `services:` line.
 pub fn is_compose(text: &str) -> bool {
     crate::shapes::files::split_encoding(text)
         .1
@@ -63,11 +64,11 @@ pub fn is_compose(text: &str) -> bool {
         .any(|line| line.trim_end() == "services:" || line.starts_with("services: "))
 }
 
-/// Whether a text that was meant for something else tells of a cluster. Numbers and addresses alone do not: commands
-/// have some, too.
+/// Whether a text that was pasted for another purpose describes a cluster. Numbers and addresses alone do not count,
+/// since commands contain them too.
 pub(crate) fn is_cluster(text: &str) -> bool {
     const SHORTEST: usize = 50;
-    /// A recording of any version. It may contain a `nodes.conf`.
+    /// Matches a recording of any version, which must be excluded because it may contain a `nodes.conf`.
     #[derive(serde::Deserialize)]
     struct HasSpec {
         #[serde(rename = "spec")]

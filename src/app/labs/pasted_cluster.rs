@@ -1,4 +1,5 @@
-//! A cluster that somebody pastes: what is recognised in the text while it is typed, and the lab that it becomes.
+//! State of the dialog for pasting a cluster's description: what was recognised in the text, and the lab generated from
+//! it.
 
 pub use slotlab_protocol::msg::paste::PasteMsg;
 
@@ -7,18 +8,18 @@ use crate::paste::{self, Listing, PasteNote, Summary};
 use crate::say::Lang;
 use std::rc::Rc;
 
-/// The text in the dialog, as far as it was understood.
+/// The result of parsing the text in the dialog.
 #[derive(Clone, PartialEq, Debug)]
 pub struct PasteDraft {
-    /// The text that the dialog began with.
+    /// The initial text of the dialog.
     pub given: Rc<str>,
-    /// What was recognised.
+    /// A summary of the recognised cluster, if there is one.
     pub summary: Option<Summary>,
-    /// What could not be read.
+    /// Notes on the parts of the text that could not be parsed.
     pub notes: Vec<PasteNote>,
-    /// Where several views disagree.
+    /// Notes on contradictions between the views of several nodes.
     pub quarrels: Vec<PasteNote>,
-    /// What it becomes.
+    /// The lab project generated from the text.
     pub project: PastedProject,
 }
 

@@ -1,8 +1,9 @@
-//! My labs: every project of the learner's with its files and its runs, kept by itself.
+//! The in-memory store behind My labs: each of the user's projects, with its files and runs.
 //!
-//! What is open is written here when it changed, and whole runs that were just left wait here to be gone back
-//! to. Invariants: no lab is lost or replaced by opening, booting or reloading anything; two windows never
-//! write the same lab. Absent: where it is kept (`storage`), and going from one to another (`session::opening`).
+//! The open lab is written here when it changes. Recently left runs stay in memory, so that returning to them needs no
+//! replay. Persistence is in `storage`, and switching between labs is in `session::opening`.
+//!
+//! Invariants: opening, booting or reloading never loses or replaces a lab, and two windows never write the same lab.
 
 pub use slotlab_protocol::msg::lab_store::LabStoreMsg;
 
@@ -19,7 +20,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::words::order::Arrange;
 use std::collections::BTreeMap;
 
-/// A run that was left, whole, with all that belongs to it.
+/// A run that the user has left, kept in memory together with its editor state.
 #[derive(Debug)]
 pub(crate) struct ParkedRun {
     pub(crate) spot: RunRef,
@@ -34,7 +35,7 @@ const MAX_PARKED_RUNS: usize = 3;
 /// The maximum number of saved runs per lab.
 const MAX_RUNS: usize = 6;
 
-/// All labs.
+/// All of the user's labs, which of them is open, and when to save next.
 #[derive(Debug, Default)]
 pub struct LabStore {
     labs: BTreeMap<LabId, Lab>,
@@ -74,7 +75,7 @@ impl LabStore {
             ..LabStore::default()
         }
     }
-    /// The labs in which somebody did something, the last one first.
+    /// The labs that the user has worked in, most recent first.
     pub fn used(&self) -> Vec<(LabId, &Lab)> {
         let labs = self.labs.iter().map(|(&id, lab)| (id, lab));
         let mut used: Vec<(LabId, &Lab)> = labs.filter(|(_, lab)| lab.is_used()).collect();
@@ -102,7 +103,7 @@ impl LabStore {
             self.snapshots.save(lab, effects);
         }
     }
-    /// A lab.
+    /// The lab with this ID.
     pub fn get(&self, lab: LabId) -> Option<&Lab> {
         self.labs.get(&lab)
     }
@@ -141,7 +142,7 @@ impl LabStore {
     pub(crate) fn schedule_save(&mut self) {
         self.due.get_or_insert(self.date.0.max(self.saved_at + MIN_SAVE_INTERVAL_MS));
     }
-    /// Whether what was done shall be kept now; told once.
+    /// Whether a scheduled save is due. Returns true only once for each.
     pub(crate) fn is_due(&mut self) -> bool {
         let now = self.date.0;
         let is_due = self.due.take_if(|due| *due <= now).is_some();
@@ -150,7 +151,7 @@ impl LabStore {
         }
         is_due
     }
-    /// A lab of this window has another number now.
+    /// Updates this window's references to a lab whose ID has changed.
     pub(crate) fn renumber(&mut self, from: LabId, to: LabId) {
         let away = self.parked_runs.iter_mut().map(|away| &mut away.spot);
         for spot in away.chain([&mut self.spot]).filter(|spot| spot.lab == from) {
@@ -173,7 +174,7 @@ impl LabStore {
         let others = self.labs.iter().filter(|(own, other)| **own != id && other.is_used());
         others.filter(|(_, other)| same(other)).map(|(_, other)| other.nth + 1).max().unwrap_or(0)
     }
-    /// Puts a lab in the lab store, or takes it away; what was there.
+    /// Inserts a lab, or removes it if `lab` is `None`. Returns the previous one.
     pub(crate) fn put(&mut self, id: LabId, lab: Option<Lab>) -> Option<Lab> {
         match lab {
             Some(lab) => self.labs.insert(id, lab),
@@ -245,7 +246,7 @@ impl LabStore {
             run.stopped = true;
         }
     }
-    /// Leaves out what only undo needs of a lab, to free space; whether there was any.
+    /// Drops a lab's undo history to free space. Returns whether it had any.
     pub(crate) fn drop_past(&mut self, id: LabId) -> bool {
         let has_history = |lab: &&mut Lab| {
             !lab.past.is_empty() || lab.runs.iter().any(|run| !run.lanes.is_empty())

@@ -1,7 +1,7 @@
-//! The trash: deleted labs, for whoever wants one back after the page was closed.
+//! The trash, which keeps deleted labs so that they can be restored even after the page was closed.
 //!
-//! Undo restores a deleted lab while its step is known; the trash outlives that. It holds a limited number, and is
-//! emptied before work is refused for lack of space. Absent: the list in which they are shown (`labs::view::lab_list`).
+//! Undo can only restore a lab while the deletion is in its history; the trash outlives that. It holds a limited number
+//! of labs, and is emptied before a save is refused for lack of space. `labs::view::lab_list` shows it.
 
 use crate::app::labs::storage::lab_format::Lab;
 use crate::app::simulation::ids::LabId;
@@ -15,7 +15,7 @@ const MAX_LABS: usize = 10;
 pub struct Trash(BTreeMap<LabId, (u64, Lab)>);
 
 impl Trash {
-    /// All of them, the one that was deleted last first.
+    /// The deleted labs, most recently deleted first.
     pub fn labs(&self) -> Vec<(LabId, &Lab)> {
         let mut labs: Vec<(LabId, &Lab)> = self.0.iter().map(|(id, (_, lab))| (*id, lab)).collect();
         labs.arrange_by(|(id, _)| (std::cmp::Reverse(self.0[id].0), *id));
@@ -33,12 +33,12 @@ impl Trash {
 }
 
 impl Trash {
-    /// Adds a deleted lab, unless nobody did anything in it; whether the trash now holds too many.
+    /// Adds a deleted lab, unless it was never used. Returns whether the trash now exceeds its limit.
     pub(crate) fn add(&mut self, id: LabId, lab: &Lab, date: u64) -> bool {
         if !lab.is_used() {
             return false;
         }
-        // Later than all others, whatever the clocks of other tabs said.
+        // Date it after all others, even if the clock of another tab was ahead.
         let after = self.0.values().map(|(date, _)| date.saturating_add(1)).max();
         self.insert(id, date.max(after.unwrap_or(0)), lab.clone());
         MAX_LABS < self.0.len()

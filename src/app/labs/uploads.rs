@@ -1,4 +1,4 @@
-//! Files that were chosen or dropped: which of them fit into one project.
+//! Collects chosen or dropped files into one project, and reports those that had to be skipped.
 
 use crate::app::warnings::SkipReason;
 use crate::shapes::files::{Files, Upload, clean};
@@ -7,7 +7,7 @@ use crate::words::order::Arrange;
 
 /// The uploads that fit into one project, and the paths of the others.
 pub(crate) fn project_files(mut uploads: Vec<Upload>) -> (Files, Vec<(String, SkipReason)>) {
-    // If a folder has too many files, the compose file is among those at its top.
+    // Take the shallowest files first, so that the Compose file is kept if a folder has too many.
     uploads.arrange_by(|upload| upload.path.matches('/').count());
     let (mut files, mut skipped, mut loose) = (Files::new(), Vec::new(), 0);
     for Upload { path, text } in uploads {
@@ -28,7 +28,8 @@ pub(crate) fn project_files(mut uploads: Vec<Upload>) -> (Files, Vec<(String, Sk
     (files, skipped)
 }
 
-/// The entries of a chosen zip are unpacked beside the files that were chosen with it.
+/// The path of a file within a chosen zip archive, if it comes from one. Its entries are unpacked beside the other
+/// chosen files.
 fn path_in_zip(path: &str) -> Option<&str> {
     let (first, rest) = path.split_once('/')?;
     first.to_ascii_lowercase().ends_with(".zip").then_some(rest)

@@ -20,7 +20,7 @@ pub(crate) struct QuestionState<'a> {
     pub(crate) is_right: bool,
     /// None outside of assigned work, where tries are unlimited.
     pub(crate) tries_left: Option<usize>,
-    /// What the recorded answers name.
+    /// The values that the recorded answers name, used to ignore a repeated answer.
     named: Vec<String>,
 }
 
@@ -36,7 +36,7 @@ impl Lessons {
         self.at.as_ref().map_or(&[], |at| &at.expected)
     }
 
-    /// What judges the answers to each of them.
+    /// The answer key for each of the open part's graded questions.
     #[inline(never)]
     pub(crate) fn answer_keys(&self) -> Vec<AnswerKey<'_>> {
         let Some((lesson, at)) = self.open_lesson() else { return Vec::new() };
@@ -83,7 +83,7 @@ impl<'a> LessonState<'a> {
 }
 
 impl LessonHandler<'_> {
-    /// Takes an answer to a graded question. It is recorded if it names one thing that was not tried before.
+    /// Submits an answer to a graded question. It is recorded only if it is unambiguous and was not tried before.
     #[inline(never)]
     pub(crate) fn submit_answer(&mut self, index: usize, text: &str) {
         // Another tab may have used tries.
@@ -111,13 +111,13 @@ impl LessonHandler<'_> {
         let Some(given) = self.attempt_mut() else { return };
         if given.draft(question).unwrap_or_default() != text {
             given.drafts.retain(|it| it.0 != question);
-            // One more character, so that an answer that is too long stays so.
+            // Keep one character more than the limit, so that an overlong answer is still rejected.
             given.drafts.push((question, text.chars().take(MAX_ANSWER_CHARS + 1).collect()));
             self.save_attempt();
         }
     }
 
-    /// Answers the first open question, for a class that watches.
+    /// Fills in the right answer to the first open question, during a presentation.
     pub(crate) fn reveal_answer(&mut self) {
         let questions = self.lesson_state().questions();
         let open = questions.iter().position(QuestionState::is_open);

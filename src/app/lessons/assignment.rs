@@ -1,8 +1,8 @@
-//! An assignment on the student's page: its exercises, whose it is, and one hand-in for all of them.
+//! State of an assignment on the student's page: its exercises, the student's name, and the combined hand-in.
 //!
-//! Only the link and the name are stored here. The work is in the attempts (`saved_attempts`), one for each exercise and name.
-//! The browser remembers the link until the student leaves the assignment; the name is remembered only for the tab,
-//! because the next visitor may be another student.
+//! Only the link and the name are stored here. The work is in the attempts (`saved_attempts`), one for each exercise
+//! and name. The browser remembers the link until the student leaves the assignment. The name is remembered only for
+//! the tab, because the next visitor may be another student.
 
 use super::{Lessons, PartPhase, StudentAttempt};
 use crate::app::effects::BrowserState;
@@ -44,11 +44,11 @@ pub(crate) struct OpenAssignment {
     pub(crate) has_attempts: bool,
 }
 
-/// One exercise of it.
+/// One exercise of an assignment.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct AssignedExercise {
     pub(crate) handout: Handout,
-    /// What its file says; None for a built-in lesson.
+    /// The result of parsing the exercise's file, or `None` for a built-in lesson.
     file: Option<Result<ParsedLesson, LessonError>>,
     /// The student's saved work, as it was when the list or the hand-in was last shown.
     pub(crate) attempt: Option<StudentAttempt>,
@@ -82,7 +82,8 @@ impl OpenAssignment {
         let link = kept.noted.get(LINK_KEY).or(kept.always.get(LINK_KEY))?;
         OpenAssignment::read(link, kept.noted.get(STUDENT_KEY))
     }
-    /// What tells work in this assignment from other work on a lesson, and draws its values; empty if nothing does.
+    /// The tag that separates work in this assignment from other work on the lesson, and seeds its individual values.
+    /// Empty if the work is not kept separately.
     pub(crate) fn variant(&self, lesson: &ParsedLesson) -> String {
         let is_separate = self.id != 0 && (self.has_points || lesson.is_individual());
         if is_separate { self.id.to_string() } else { String::new() }
@@ -91,7 +92,7 @@ impl OpenAssignment {
     pub(crate) fn matches(&self, lesson: &ParsedLesson, given: &StudentAttempt) -> bool {
         lesson.digest == given.hand.exercise && self.variant(lesson) == given.log.variant
     }
-    /// Apart from `restore`, which runs at every start and must stay small.
+    /// Parses a stored link. It is separate from `restore`, which runs at every start and must stay small.
     #[inline(never)]
     fn read(link: &str, student: Option<&String>) -> Option<OpenAssignment> {
         let assignment = OpenAssignment::new(Homework::read(link)?.ok()?);
@@ -105,7 +106,7 @@ impl AssignedExercise {
             if let Handout::File(text) = &handout { Some(parse_exercise(text)) } else { None };
         AssignedExercise { handout, file, attempt: None }
     }
-    /// Its lesson, in the page's language if it is built in.
+    /// The exercise's lesson, in the page's language if it is built in.
     pub(crate) fn lesson<'a>(
         &'a self,
         class: &'a Lessons,
@@ -121,7 +122,7 @@ impl AssignedExercise {
     pub(crate) fn score(&self, lesson: &ParsedLesson) -> (usize, usize) {
         exercise_score(lesson, self.attempt.as_ref().map_or(&[], |it| &it.solved), None)
     }
-    /// Whether nothing is left to do in it. A lesson without tasks only has to be gone through.
+    /// Whether the exercise is complete. A lesson without tasks only has to be read to its end.
     pub(crate) fn is_finished(&self, lesson: &ParsedLesson) -> bool {
         match self.score(lesson) {
             (_, 0) => self.attempt.as_ref().is_some_and(|attempt| attempt.was_at_end),
@@ -145,7 +146,7 @@ impl Lessons {
 }
 
 impl<'a> LessonState<'a> {
-    /// Which exercise of the assignment its student has open.
+    /// The index of the open exercise in the assignment, if the assignment's student is working on it.
     pub(crate) fn assigned_position(self) -> Option<usize> {
         let assignment = self.class.assignment.as_ref()?;
         let student = assignment.student.as_ref()?;

@@ -1,8 +1,8 @@
-//! An exercise that a teacher handed out: somebody's run of it, and what they hand in.
+//! A student's attempt at an exercise that a teacher handed out, and the recording of the work to hand in.
 //!
-//! Whoever grades it plays it again from the file, the name and what was done. So each part begins here as it will
-//! there, whatever was done in the parts before: nobody brings a better beginning along. Absent: how it is read again
-//! (`classroom::grading`), and what it says (`teach::hand_in`).
+//! The grader replays the attempt from the exercise file, the student's name and the recorded actions. Each part
+//! therefore starts from the same state here as in the grader, whatever was done in earlier parts, so no student can
+//! carry over an advantage. Grading is in `classroom::grading`, and the format is in `teach::hand_in`.
 
 use super::PartPhase;
 use crate::app::effects::Effect;
@@ -16,21 +16,21 @@ use crate::teach::{
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// Somebody's run of an exercise that was handed out, as far as it is.
+/// A student's attempt at an exercise that was handed out.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct StudentAttempt {
     /// The text of the exercise file. Empty for a built-in lesson.
     pub(crate) text: String,
-    /// What will be handed in.
+    /// The hand-in: the student's name, predictions and work on each part.
     pub hand: HandIn,
     #[serde(default, skip_serializing_if = "AnswerLog::is_empty")]
     pub(crate) log: AnswerLog,
     /// Copied from the assignment, so that it holds after the student has left that.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) withholds_solutions: bool,
-    /// The part that one is in.
+    /// The index of the open part.
     pub(crate) part: usize,
-    /// The parts that are solved: what is done in them afterwards is handed in only if it scores better.
+    /// The solved parts. Later work in one of them is handed in only if it scores better.
     pub(crate) solved: Vec<usize>,
     /// The score of the work on each solved part that has one.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -38,16 +38,16 @@ pub struct StudentAttempt {
     /// What the work on unsolved parts has earned, if the assignment gives points.
     #[serde(default, skip_serializing_if = "AttemptPoints::is_empty")]
     pub(crate) points: AttemptPoints,
-    /// The answers in `log` whose text a saved state may omit. Only a frame has any.
+    /// The verdicts on those answers in `log` whose text a saved state may omit. Only used in an embedded frame.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) long_answers: Vec<AnswerVerdict>,
     /// The last text in the field of each part and question, empty once it is recorded. It is not handed in.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) drafts: Vec<((usize, usize), String)>,
-    /// Whether the hand-in was shown: who goes back from there need not pass all parts again.
+    /// Whether the student has reached the hand-in, and so can return to it without passing all parts again.
     #[serde(default)]
     pub was_at_end: bool,
-    /// How long it was on the screen, in microseconds.
+    /// The time that the exercise has been on the screen, in microseconds.
     pub(crate) micros: u64,
 }
 
@@ -91,7 +91,7 @@ impl StudentAttempt {
         let hints = hints.max(known.hints);
         *known = Work { part, hints, ..work.unwrap_or_else(|| known.clone()) };
     }
-    /// Lists each verdict once: as omitted if the log lacks its answer.
+    /// Adds verdicts without duplicates. A verdict whose answer is missing from the log is listed as omitted.
     pub(super) fn add_verdicts(&mut self, mut verdicts: Vec<AnswerVerdict>) {
         verdicts.append(&mut self.log.omitted.answers);
         for verdict in verdicts {
@@ -105,7 +105,7 @@ impl StudentAttempt {
             }
         }
     }
-    /// Whether it is the work of the student with this name, in upper or lower case.
+    /// Whether the attempt belongs to the student with this name, ignoring case.
     pub(crate) fn is_by(&self, name: &str) -> bool {
         self.hand.name.to_lowercase() == name.to_lowercase()
     }
@@ -124,8 +124,8 @@ impl LessonHandler<'_> {
         }
     }
 
-    /// Notes what was done in an unsolved part, to hand it in as it is. Work that cannot be
-    /// graded is not noted, so the hand-in keeps the last state that can.
+    /// Records the work on an unsolved part in the hand-in. Work that cannot be graded is not recorded, so the hand-in
+    /// keeps the last gradable state.
     pub(crate) fn record_work(&mut self) {
         let Some(at) = self.class.at.as_ref().filter(|at| at.stage == PartPhase::Work) else {
             return;
@@ -167,7 +167,7 @@ impl LessonHandler<'_> {
         }
     }
 
-    /// Gives the student the hand-in as a file.
+    /// Downloads the hand-in as a file.
     pub(crate) fn save_hand_in(&mut self) {
         let set = self
             .lesson_state()
@@ -196,7 +196,7 @@ impl super::Lessons {
             };
         }
     }
-    /// The exercise with this digest is offered no more, unless somebody is in it.
+    /// Forgets the exercise file with this digest, unless it is open.
     pub(crate) fn forget_own(&mut self, digest: &str) {
         let is_open = self.is_own_open();
         self.custom_exercise.take_if(|own| own.digest == digest && !is_open);
@@ -204,7 +204,7 @@ impl super::Lessons {
     pub(crate) fn is_own_open(&self) -> bool {
         self.at.as_ref().is_some_and(|at| at.id == OWN)
     }
-    /// The exercise that a student was given and did not begin yet, once it is here.
+    /// The exercise that was handed out and not started yet, once its lesson is loaded.
     pub(crate) fn offered_lesson(&self) -> Option<&ParsedLesson> {
         match self.offered.as_ref()? {
             Handout::Known(id) => self.assigned(id),

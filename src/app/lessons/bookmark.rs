@@ -1,7 +1,7 @@
-//! Where somebody is in a lesson's run. It is kept with that run, so that a reload loses nothing of a part.
+//! The learner's position in a lesson, saved with the lesson's run so that a reload loses nothing of a part.
 //!
-//! Invariant: a bookmark counts only in the run and for the checks that it was made with, as a step of undo does.
-//! Otherwise the part begins anew (`session::lessons`). A presentation saves its own place.
+//! Invariant: like an undo step, a bookmark is only valid for the run and the checks that it was made with. Otherwise
+//! the part starts again (`session::lessons`). A presentation saves its own position.
 
 use super::{ActiveLesson, LessonVisit, PartPhase};
 use crate::app::simulation::ids::RunRef;
@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct Bookmark {
-    /// Of the lesson: the page may have a newer one by now.
+    /// The digest of the lesson, which detects that the page has a newer version of it.
     pub(crate) digest: String,
     pub(crate) at: ActiveLesson,
     /// The node that the prompt sends commands to while no terminal is open.
@@ -21,7 +21,7 @@ pub(crate) struct Bookmark {
     pub(crate) screen: Option<SavedScreen>,
 }
 
-/// What a part shows beyond its run and its phase.
+/// The display state of a part, apart from its run and its phase.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct SavedScreen {
     pub(crate) topic: Topic,
@@ -39,21 +39,22 @@ pub(crate) struct SavedScreen {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) enum ClockState {
-    /// It starts with the learner's first action.
+    /// Time starts with the learner's first action.
     Waiting,
-    /// Also while an open menu holds it.
+    /// Time is running, or only suspended by an open menu.
     Running,
     Paused,
 }
 
 impl LessonVisit {
-    /// Whether the learner studies alone. An assigned exercise is saved as an attempt, and a presentation only by its place.
+    /// Whether the learner studies alone. An assigned exercise is saved as an attempt instead, and a presentation only
+    /// by its position.
     pub(crate) fn is_self_study(&self) -> bool {
         self.given.is_none() && self.presents.is_none()
     }
 
-    /// The part whose work makes the lab worth saving: an unsolved exercise, a solution whose score can still be
-    /// improved or shared, or a prediction that was run and not left.
+    /// The part whose work makes the lab worth saving: an unsolved exercise, a result that is kept, a solution whose
+    /// score can still be improved or shared, or a prediction that was run and not left.
     pub(crate) fn unfinished_part(&self) -> Option<usize> {
         let at = &self.bookmark.as_ref().filter(|_| self.is_self_study())?.at;
         let is_unfinished = match at.stage {

@@ -11,7 +11,7 @@ use crate::teach::course::{CourseStep, step_name};
 use crate::teach::{ParsedLesson, ParsedPart, Piece, Task};
 use crate::words::order::Arrange;
 
-/// A step that a button or an address asks for.
+/// The step or screen to open, as requested by a button or a URL.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) enum Destination {
     Button(CourseMsg),
@@ -24,7 +24,7 @@ pub(crate) enum Destination {
     Presentation,
 }
 
-/// What takes the place of the dialog Lessons. Each has an address.
+/// A section of the Learn page, or the dialog that replaces it. Each has its own URL.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum ChallengeScreen {
     List,
@@ -49,7 +49,7 @@ impl ChallengeScreen {
 pub(crate) struct CourseState {
     /// Where to go once the lessons are loaded.
     pub(crate) pending: Option<Destination>,
-    /// Whether the outline is open because the address is `?course`.
+    /// Whether the Learn page is open because the address is `?course`.
     pub(crate) is_addressed: bool,
     /// The lab and the part that were recorded last, and whether that part was complete.
     recorded: Option<(LabId, usize, bool)>,
@@ -187,7 +187,7 @@ impl LessonHandler<'_> {
             Some(step) if is_complete => {
                 self.note_progress(next);
                 self.complete_step(step);
-                // A text that has only just opened is still being read.
+                // A text step is complete as soon as it opens, but it is still being read, so continue here.
                 let following = self.class.next_open_step(step).filter(|_| !is_text);
                 self.continue_at(following.unwrap_or(step));
             }

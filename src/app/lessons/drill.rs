@@ -1,22 +1,22 @@
-//! Drills: one question after the other, as long as somebody likes.
+//! State and message handling for drills: an endless series of generated multiple-choice questions.
 
 pub use slotlab_protocol::msg::drill::DrillMsg;
 
 use crate::teach::drill::{Drill, Topic};
 use crate::words::Seed;
 
-/// A question, and how those before it were answered.
+/// The current question of a drill, and the score so far.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Practice {
-    /// The topic that was chosen.
+    /// The chosen topic, or `None` to cycle through all topics.
     pub topic: Option<Topic>,
     /// The question.
     pub drill: Drill,
-    /// What was answered.
+    /// The index of the chosen answer, once the question is answered.
     pub answer: Option<usize>,
-    /// So many were answered,
+    /// The number of questions answered.
     pub answered: u32,
-    /// and so many of them right.
+    /// The number of questions answered correctly.
     pub right: u32,
 }
 
@@ -35,7 +35,7 @@ impl DrillHandler<'_> {
     pub(crate) fn practise(&mut self, step: DrillMsg) {
         match (step, &mut *self.practice) {
             (DrillMsg::Begin(topic), before) => {
-                // Another topic goes on with the count: it is one sitting.
+                // Changing the topic keeps the score.
                 let (answered, right) =
                     before.as_ref().map_or((0, 0), |before| (before.answered, before.right));
                 self.next_drill(topic, answered, right);

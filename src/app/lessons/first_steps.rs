@@ -1,7 +1,7 @@
-//! The first tour: add keys, kill a master, see them served again.
+//! Determines the current step of the first tour: add keys, kill a master, and see the keys served again.
 //!
-//! Its step follows from the run at the cursor, so any way of doing a step counts, and a rewind or a reload needs no
-//! stored progress. Where no step would be true there is none. The text is in `lessons::view::first_steps`.
+//! The step is derived from the run at the cursor, so any way of doing a step counts, and a rewind or a reload needs no
+//! stored progress. If no step describes the run correctly, none is shown. The text is in `lessons::view::first_steps`.
 
 use crate::app::effects::{BrowserState, Effect, Effects};
 use crate::app::simulation::run::Run;
@@ -14,13 +14,13 @@ use crate::words::order::Gather;
 use crate::words::{Slot, Time};
 use std::collections::BTreeSet;
 
-/// `www/first.js` reads it too.
+/// The storage key that marks the first tour as closed. `www/first.js` reads it too.
 const STORAGE_KEY: &str = "tour";
 
-/// The steps.
+/// Whether the tours are shown.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Steps {
-    /// Whether they are on the screen.
+    /// Whether the tour's steps are on the screen.
     pub shown: bool,
     /// Whether the first tour was closed in this browser. The labs' own tours still appear.
     pub(crate) is_dismissed: bool,
@@ -47,26 +47,26 @@ pub(crate) enum TourStep {
     },
 }
 
-/// How far the learner is, in terms of one of the keys.
+/// The learner's progress in the first tour, described by one example key.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum StepsProgress {
-    /// No key was written.
+    /// No key has been written yet.
     Write,
-    /// The key is in this master, which runs.
+    /// The key is on a running master, which the learner should kill next.
     Kill {
         /** The learner's key. */
         key: String,
         /** The master that holds the key. */
         master: ContainerIx,
     },
-    /// That master does not answer, and nobody has taken over yet.
+    /// The key's master does not respond, and no replica has taken over yet.
     Watch {
         /** The learner's key. */
         key: String,
         /** The master that held the key. */
         master: ContainerIx,
     },
-    /// Somebody took over; the key was not read since.
+    /// A replica has taken over, and the key has not been read since.
     Read {
         /** The learner's key. */
         key: String,
@@ -82,7 +82,7 @@ pub enum StepsProgress {
     },
 }
 
-/// So many of the last lines are looked through for a key.
+/// The number of recently typed lines that are searched for a written key.
 const LAST_LINES: usize = 64;
 
 impl Steps {
@@ -105,7 +105,7 @@ impl Steps {
         effects.persist(STORAGE_KEY, "closed");
     }
 
-    /// Where the learner is in this run; None where no step would be true.
+    /// The learner's progress in this run, or `None` if no step describes the run.
     pub fn progress(&self, run: &Run) -> Option<StepsProgress> {
         Some(match TourStep::of(run)? {
             TourStep::AddKeys | TourStep::Adding => StepsProgress::Write,
@@ -140,7 +140,8 @@ impl TourStep {
         service.owners().iter().all(|owner| masters.contains(owner)).then_some(step)
     }
 
-    /// None if waiting does not help, and once the user has gone on to another experiment.
+    /// The step after a failure. `None` if the cluster cannot recover by itself, or the user has moved on to another
+    /// experiment.
     fn after_failure(run: &Run, story: &Story, all: &[Story]) -> Option<TourStep> {
         if all.iter().any(|it| matches!(it.outcome, StoryOutcome::Stuck { .. })) {
             return None;
@@ -170,7 +171,7 @@ fn is_tour_failure(run: &Run, story: &Story) -> bool {
         && was_written_by(run, story.began)
 }
 
-/// Large key sets are not in the history.
+/// Whether any key was written by `moment`. Large key sets are not in the history, so the log is checked too.
 fn was_written_by(run: &Run, moment: Time) -> bool {
     let history = run.world().history();
     let workloads = until(run.index().key_workloads(), run.log().len());
@@ -203,14 +204,14 @@ fn key_of(run: &Run, master: ContainerIx) -> Option<String> {
     })
 }
 
-/// The key that was written last by hand and is there, or has been before its master went.
+/// The key of the last typed write that succeeded and whose key still exists on a running node.
 pub(crate) fn written(run: &Run) -> Option<String> {
     let typed = until(run.index().typed(), run.log().len());
     let mut operations = run.world().history().operations().rev().peekable();
     typed.iter().rev().take(LAST_LINES).find_map(|&place| {
         let of_line =
             std::iter::from_fn(|| operations.next_if(|it| run.log()[place].id <= it.after));
-        // Of many keys the first one stands for all.
+        // If a line writes several keys, use the first.
         let write = of_line.filter(|it| is_typed(it) && 0 < it.times_applied()).last()?;
         let key = write.keys().into_iter().next()?;
         let is_there = run.world().nodes().any(|(_, node)| node.keyspace().get(&key).is_some());

@@ -1,4 +1,4 @@
-//! Whether the student's work in the open part could be graded, by the grader's own limits (`teach::limits`).
+//! Checks whether the student's work in the open part is within the grader's limits (`teach::limits`).
 
 use super::{ActiveLesson, PartPhase};
 use crate::app::effects::Effect;
@@ -18,7 +18,7 @@ impl LessonState<'_> {
 }
 
 impl LessonHandler<'_> {
-    /// Updates [`Attended::error`], and scrolls to the warning when one appears.
+    /// Updates [`ActiveLesson::error`], and scrolls to the warning when one appears.
     pub(crate) fn check_gradable(&mut self) {
         let error = self.lesson_state().current_work().and_then(Result::err);
         let Some(at) = self.class.at.as_mut().filter(|at| at.error != error) else { return };

@@ -1,4 +1,5 @@
-//! Changes to the state of lessons that involve no other feature.
+//! The handler for changes that affect only the lesson state: loading the library, starting a part, and evaluating its
+//! checks.
 
 use crate::app::context::Context;
 use crate::app::effects::Effect;
@@ -14,7 +15,7 @@ use crate::teach::{AnswerLog, Cached, ExpectedAnswer, ParsedLesson, Task, bundle
 use crate::timeline::BranchId;
 use crate::words::Millis;
 
-/// The state of lessons, for changing. Methods about progress and attempts are in their files.
+/// Mutable access to the lesson state. Its methods for progress and attempts are in the modules of those names.
 pub(crate) struct LessonHandler<'a> {
     pub(crate) class: &'a mut Lessons,
     /// Present if the open lab belongs to a lesson.
@@ -82,7 +83,7 @@ impl LessonHandler<'_> {
             (*presented, visit.presents) = (Presented::default(), Some(part));
         }
         let run = self.cx.run.as_mut()?;
-        // In a branch of its own it begins anew.
+        // A part that is restarted on another branch gets a new start.
         let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
         let events_before = run.world().events_handled();
         let questions = lesson.questions(part).iter();
@@ -96,7 +97,7 @@ impl LessonHandler<'_> {
         let at = self.class.at.as_mut()?;
         at.begins.truncate(part);
         at.begins.push(begin);
-        // Whoever tries again needs the hints that they had.
+        // A learner who restarts the part keeps the hints already opened.
         let hints = if at.part == part && at.presented.is_none() { at.hints } else { 0 };
         (at.part, at.hints, at.why, at.is_spoilt) = (part, hints, None, false);
         (at.expected, at.servers, at.answers) = (expected, servers, AnswerLog::default());
@@ -121,7 +122,7 @@ impl LessonHandler<'_> {
         let (Some(run), Some(at)) = (&self.cx.run, &self.class.at) else { return };
         let now =
             (run.timeline().current_branch(), run.log().len(), run.timeline().services().len());
-        // A waiting call logs nothing, while the application's downtime grows.
+        // Check again while a call is waiting: it logs nothing, but the application's downtime grows.
         if at.looked == now && run.world().applications().all(|it| it.waiting.is_none()) {
             return;
         }
@@ -146,7 +147,7 @@ impl LessonHandler<'_> {
     }
 }
 
-/// What the servers are called at the cursor, if one of these answers may name one.
+/// The servers' names at the cursor, if one of the expected answers may be a name.
 pub(crate) fn server_names(
     run: &Run,
     begin: Begin,

@@ -1,11 +1,11 @@
-//! Whose values the open lesson has, if it is an individual exercise.
+//! Instantiates an individual exercise, whose values differ from student to student, from its template.
 
 use super::{Lessons, StudentAttempt};
 use crate::teach::values::SAMPLE;
 use crate::teach::{LessonError, ParsedLesson};
 use serde::{Deserialize, Serialize};
 
-/// What the values are drawn from.
+/// The student's name and the variant from which the values are derived.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct ValueSource {
     name: String,

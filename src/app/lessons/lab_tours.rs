@@ -1,8 +1,7 @@
-//! The steps of the ready labs beside the first one: what there is to do in each, and how far one is.
+//! The guided tours of the built-in labs other than the first: their goals, and how many the user has reached.
 //!
-//! They tick themselves by what the run's own history tells up to the cursor, so that a tick goes when one goes
-//! back before it. Whoever is further has the earlier steps behind them, whichever way they took.
-//! Absent: their words and buttons (`lessons::view::first_steps::lab_tours`).
+//! Goals are derived from the run's history up to the cursor, so rewinding past one unticks it. Reaching a later goal
+//! also completes the earlier ones. Their texts and buttons are in `lessons::view::first_steps::lab_tours`.
 
 use super::first_steps::written;
 use crate::app::labs::editor::Workbench;
@@ -15,16 +14,16 @@ use crate::sim::{Action, What};
 use crate::story::{ChapterKind, Fault, Hindrance, Story, StoryOutcome};
 use crate::words::{Slot, Time};
 
-/// Something to do or to see.
+/// One step of a lab's tour: something for the user to do or observe.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Goal {
-    /// A machine with a master is gone, with all that runs on it.
+    /// A machine with a master went down, with all servers on it.
     LoseMachine,
-    /// A replica on another machine is master in its place.
+    /// A replica on another machine replaced that master.
     TakeOver,
-    /// So many masters are gone that nobody can be elected.
+    /// Too many masters are down for any replica to win an election.
     LoseMajority,
-    /// A server was asked whom it knows.
+    /// The user asked a server for its view of the cluster, for example with `CLUSTER NODES`.
     AskNode,
     /// The files publish the ports of the cluster bus.
     OpenBus,
@@ -32,15 +31,15 @@ pub enum Goal {
     Join,
     /// `redis-cli --cluster create` has shown its plan.
     Plan,
-    /// It was agreed to.
+    /// The user accepted that plan, and all slots are served.
     Agree,
     /// A key was written.
     Write,
-    /// A master is gone.
+    /// A master failed.
     LoseMaster,
-    /// The others refuse commands because of it.
+    /// The other nodes refuse commands because of the failed master.
     AllRefuse,
-    /// They serve their own slots although it is gone.
+    /// The other masters serve their own slots although one master has failed.
     ServeRest,
 }
 
@@ -52,18 +51,18 @@ const TOURS: [(&str, &[Goal]); 4] = [
     ("three-masters", &[Goal::LoseMaster, Goal::AllRefuse, Goal::ServeRest]),
 ];
 
-/// The steps of the lab that is open, and how many of them are behind.
+/// The tour of the open lab and the user's progress in it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Tour {
     /// The lab's name.
     pub lab: &'static str,
-    /// Its steps.
+    /// The tour's goals, in order.
     pub goals: &'static [Goal],
-    /// So many are done.
+    /// The number of completed goals.
     pub done: usize,
 }
 
-/// The steps of the lab that is open, if it has some of its own.
+/// Returns the tour of the built-in lab named `ready`, if it has one.
 pub(crate) fn of(run: &Run, ready: &str, bench: &Workbench) -> Option<Tour> {
     let &(lab, goals) = TOURS.iter().find(|(lab, _)| *lab == ready)?;
     let known = RunFailures::of(run);
@@ -138,8 +137,8 @@ fn is_without_majority(outcome: &StoryOutcome) -> bool {
     matches!(outcome, StoryOutcome::Stuck { why: Hindrance::FewMasters { .. }, .. })
 }
 
-/// Whether the other masters answered for their own slots while this one was held for failed. Those that do not
-/// want to serve a part of the slots did so for a moment, too, until they had heard of it.
+/// Whether the other masters served their own slots while this one was marked FAIL. Nodes that require full coverage
+/// also do so briefly, until they learn of the failure, which does not count.
 fn served_rest(run: &Run, own: &Story) -> bool {
     let Some(agreed) = own.first(|kind| kind == ChapterKind::Agreed) else { return false };
     let content = run.world().nodes().any(|(_, node)| !node.config().require_full_coverage);
@@ -178,7 +177,7 @@ fn is_topology_query(line: &str) -> bool {
     })
 }
 
-/// Whether `redis-cli` has asked the learner to agree to its plan.
+/// Whether `redis-cli` has asked the learner to accept its plan.
 fn was_asked(run: &Run) -> bool {
     const QUESTION: &str = "Can I set the above configuration?";
     let log = run.log();

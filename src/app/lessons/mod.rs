@@ -1,9 +1,10 @@
-//! Lessons as somebody goes through them: which one, which part, what was guessed, what is reached.
+//! State of the lessons: the loaded library, the open lesson and part, and the learner's predictions and progress.
 //!
-//! A lesson has a lab of its own, in no list; the learner's own is left as it was, and is come back to. A
-//! prediction is played ahead to its end at once, so that what happened is known, and is then watched from its
-//! beginning. Invariants: what counts is the run, at its cursor; `scoring` decides when a task is solved.
-//! Absent: what lessons say (`teach`), their words on the screen (`lessons::view::lesson_panel`).
+//! A lesson runs in its own unlisted lab. The learner's lab stays unchanged and is reopened afterwards. A prediction is
+//! first simulated to its end, so that the outcome is known, and is then played from its beginning.
+//!
+//! Invariants: checks are evaluated on the run at its cursor, and only `scoring` decides when a task is solved. The
+//! content of lessons is in `teach`, and their display is in `lessons::view::lesson_panel`.
 
 pub(crate) mod answers;
 pub(crate) mod assignment;
@@ -59,7 +60,7 @@ use presentation::saved::SavedPresentation;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// All that is known of lessons.
+/// The session's lesson state: the library and course, the learner's progress, and the open lesson or assignment.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Lessons {
     /// The language and the lessons of the loaded library, in order.
@@ -76,14 +77,15 @@ pub struct Lessons {
     pub(crate) requested_lang: Option<Lang>,
     /// Whether loading the lessons failed.
     pub failed: bool,
-    /// What is looked for.
+    /// The text in the lesson search field.
     pub wanted: String,
-    /// How far the learner is in each, by position. It is derived from the saved progress, which goes by name.
+    /// The learner's progress in each lesson, by part index. It is derived from the saved progress, which uses part
+    /// names.
     pub progress: Progress,
     /// `progress` as it was derived, to notice when a program changes that public field.
     derived_progress: Progress,
     saved_progress: saved_progress::SavedProgress,
-    /// In how many lessons a file that was taken had more, until something else is looked for.
+    /// The number of entries that an imported progress file changed. Cleared by the next search.
     pub came: Option<usize>,
     /// The open lesson and the learner's position in it.
     pub at: Option<ActiveLesson>,
@@ -93,7 +95,7 @@ pub struct Lessons {
     pub(crate) presentation: Option<Box<presentation::Presentation>>,
     /// The class or assignment that was presented last in this browser.
     pub(crate) last_presentation: Option<SavedPresentation>,
-    /// What a lesson did that did not work: a mistake of its author.
+    /// The error from a line of the lesson's script that failed, which is a mistake by the lesson's author.
     pub trouble: Option<String>,
     /// An exercise that was supplied as a file instead of being built in.
     pub(crate) custom_exercise: Option<ParsedLesson>,
@@ -103,13 +105,14 @@ pub struct Lessons {
     pub(crate) is_headless: bool,
     /// An exercise that was handed out to the student and has not been started yet.
     pub offered: Option<Handout>,
-    /// What its file says, if it came with one. `own` may be the exercise that is still open.
+    /// The parsed file of `offered`, if it has one. It is separate from `own`, which may be an exercise that is still
+    /// open.
     pub(crate) offered_file: Option<ParsedLesson>,
     /// The assignment that was opened last.
     pub(crate) assignment: Option<assignment::OpenAssignment>,
     /// Why the assignment link that was just opened cannot be read.
     pub(crate) assignment_error: Option<AssignmentError>,
-    /// The name that a student said last.
+    /// The name that the student entered last.
     pub student: String,
     /// The record ids of the attempts that Slotlab 0.1.0 saved under the id `last`.
     legacy_attempts: Vec<String>,
@@ -123,32 +126,32 @@ pub use self::Lessons as Class;
 pub struct ActiveLesson {
     /// The lesson's ID.
     pub id: String,
-    /// Its lab.
+    /// The lab in which the lesson runs.
     pub(crate) lab: LabId,
-    /// The run of that lab.
+    /// The number that identifies the lab's run.
     pub(crate) life: u64,
     /// The lab and run that were open before the lesson.
     pub back: Option<RunRef>,
     /// The index of the open part.
     pub part: usize,
-    /// So many parts lie behind, even if one has gone back into them.
+    /// The number of parts passed, which does not decrease when the learner goes back.
     #[serde(default)]
     pub passed: usize,
-    /// Where each part began that was come to.
+    /// The start of each part that has been reached.
     pub(crate) begins: Vec<Begin>,
-    /// How far one is in the part.
+    /// The phase of the open part.
     pub stage: PartPhase,
-    /// So many hints were opened.
+    /// The number of hints opened in this part.
     pub hints: usize,
-    /// What was answered to the question about the cause.
+    /// The chosen answer to the follow-up question about the cause.
     pub why: Option<usize>,
-    /// Present in an individual exercise.
+    /// The source of the learner's values. Present only in an individual exercise.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) values: Option<individual_exercise::ValueSource>,
     /// The right answers to the part's graded questions, as they were when it began.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) expected: Vec<ExpectedAnswer>,
-    /// What the servers were called then, if an answer may name one.
+    /// The servers' names at the start of the part, if an answer may name one.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) servers: Vec<crate::teach::question::names::ServerNames>,
     /// The answers in this part, unless they belong to an attempt.
@@ -168,7 +171,7 @@ pub struct ActiveLesson {
     /// The indexes of the `mistake` lines that have held in this try.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) mistakes: Vec<usize>,
-    /// Those that held when the design failed its test, until it is edited.
+    /// The indexes of the `mistake` lines that held when the design failed its test. Cleared when it is edited.
     #[serde(skip)]
     pub(crate) test_mistakes: Vec<usize>,
     /// The texts typed into forms, by part and field.
@@ -180,10 +183,10 @@ pub struct ActiveLesson {
     /// The draft in the design editor.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) design: Option<crate::design::Design>,
-    /// What a class is shown, if the lesson is on the wall.
+    /// The state of the presentation, if the lesson is being presented to a class.
     #[serde(skip)]
     pub presented: Option<Presented>,
-    /// Whether this try has taken too long, and that was shown.
+    /// Whether this try has exceeded a check's time limit, and the learner has been shown that.
     pub(crate) is_spoilt: bool,
     /// How many events the world had handled when this part began.
     #[serde(default)]
@@ -194,7 +197,7 @@ pub struct ActiveLesson {
     /// Why the student's work in this part cannot be graded at the cursor.
     #[serde(skip)]
     pub(crate) error: Option<PartError>,
-    /// For which entries and moment it was looked what is reached.
+    /// The branch, log length and number of service changes at the last evaluation of the checks.
     pub(crate) looked: (BranchId, usize, usize),
 }
 
@@ -205,18 +208,18 @@ pub use self::ActiveLesson as Attended;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Begin {
     pub(crate) mark: RunMark,
-    /// When.
+    /// The virtual time.
     pub at: Time,
-    /// So many entries the log had then.
+    /// The number of log entries at that time.
     pub(crate) log: usize,
 }
 
-/// How far one is in a part.
+/// The phase of a lesson part.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum PartPhase {
-    /// There is only something to read.
+    /// The part has only text to read.
     Read,
-    /// A guess is wanted.
+    /// A prediction is waiting for the learner's guess.
     Ask {
         /** The choice. */
         guess: Option<usize>,
@@ -227,20 +230,20 @@ pub enum PartPhase {
     Seen(PredictionRun),
     /// The exercise is not solved yet.
     Work,
-    /// and it was.
+    /// The exercise is solved.
     Solved,
 }
 
-/// A prediction, and what came of it.
+/// The learner's prediction and its outcome.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct PredictionRun {
     /// The index of the choice that the learner guessed, if any.
     pub guess: Option<usize>,
-    /// Which choice was right.
+    /// The index of the correct choice, or `None` if none of them happened.
     pub happened: Option<usize>,
     /// The timeline branch in which the prediction was simulated.
     pub(crate) lane: BranchId,
-    /// When it is over.
+    /// The time at which the prediction's run ends.
     pub end: Time,
 }
 
@@ -250,7 +253,7 @@ pub use self::PredictionRun as Seeing;
 /// The moment of the run from which a lesson's text takes its values.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum When {
-    /// When the part began: what is read first stays as it was.
+    /// The start of the part, so that the introductory text does not change.
     Begin,
     /// At the cursor.
     Now,
@@ -258,10 +261,10 @@ pub enum When {
     End(PredictionRun),
 }
 
-/// What a lab is that belongs to a lesson.
+/// The lesson data that is saved with a lesson's lab.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct LessonVisit {
-    /// Which.
+    /// The lesson's ID.
     pub(crate) id: String,
     /// The lab and run that were open before the lesson.
     pub(crate) back: Option<RunRef>,
@@ -273,7 +276,7 @@ pub struct LessonVisit {
     /// The votes that earlier releases saved, by part and choice.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) hands: Vec<((usize, usize), u32)>,
-    /// What will be handed in, if it was handed out.
+    /// The student's attempt, if the lesson was handed out as an exercise.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) given: Option<Box<StudentAttempt>>,
     /// Where the learner is in the lab's run.
@@ -288,7 +291,7 @@ impl Lessons {
         self.assignment = assignment::OpenAssignment::restore(kept);
         self.last_presentation = SavedPresentation::restore(kept);
     }
-    /// The lessons, in their order; none while they are not here.
+    /// The lessons, in order. Empty until they are loaded.
     pub(crate) fn library(&self) -> &[ParsedLesson] {
         self.loaded_library.as_ref().map_or(&[], |(_, lessons)| lessons)
     }

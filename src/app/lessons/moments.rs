@@ -1,4 +1,4 @@
-//! The moments that explain a prediction's run: the chapters of its failures, and its commands.
+//! Collects the key moments that explain the outcome of a prediction: the chapters of its failures, and its commands.
 
 use super::PredictionRun;
 use super::query::LessonState;
@@ -9,12 +9,12 @@ use crate::words::Time;
 use crate::words::order::Arrange;
 use std::rc::Rc;
 
-/// Only the last moments of a longer run are shown.
+/// The maximum number of moments shown. A longer run shows only its last ones.
 pub(crate) const MAX: usize = 12;
 const MAX_REPLY_LINES: usize = 2;
 
 pub(crate) enum RunMoment {
-    /// With the index of the chapter.
+    /// A failure's story and the index of one of its chapters.
     Chapter(Rc<Story>, usize),
     /// A typed line, and the beginning of its raw reply.
     Command(String),
@@ -61,10 +61,10 @@ fn typed(run: &Run, seeing: &PredictionRun, within: impl Fn(Time) -> bool) -> Ve
             (What::Output(output), Who::Client(_)) if waits => {
                 let Some((at, said)) = found.last_mut() else { continue };
                 let text = String::from_utf8_lossy(&output.bytes);
-                // The prompt comes by itself, and says nothing.
+                // Skip blank lines and the prompt.
                 let says = |line: &&str| !line.trim().is_empty() && !line.ends_with("> ");
                 for line in text.lines().filter(says) {
-                    // At its last output, a command's effect is visible.
+                    // Use the time of the command's last output, when its effect is visible.
                     *at = entry.at;
                     match said.lines().count() {
                         ..=MAX_REPLY_LINES => *said = format!("{said}\n{line}"),

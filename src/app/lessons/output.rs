@@ -1,4 +1,5 @@
-//! What a lesson's text takes from the run: the lines of an `output` block, and the values in braces.
+//! Fills a lesson's text with data from the run: the lines of an `output` block, and the values of expressions in
+//! braces.
 
 use super::When;
 use super::handler::LessonHandler;
@@ -10,7 +11,7 @@ use crate::teach::{Evaluated, Expression, Piece, fill};
 use std::collections::BTreeMap;
 use std::convert::Infallible;
 
-/// More lines of a program are no example.
+/// The maximum number of output lines shown.
 const MAX_LINES: usize = 14;
 
 /// The distinct lines printed so far that contain one of these words.
@@ -35,7 +36,7 @@ pub(crate) fn matching_lines(run: &Run, words: &[String]) -> Vec<String> {
     lines
 }
 
-/// Without the colours that a terminal shows.
+/// Removes ANSI colour codes from a line.
 fn plain(line: &str) -> String {
     let mut said = String::new();
     let mut inside = false;
@@ -54,7 +55,7 @@ fn plain(line: &str) -> String {
 pub(crate) type ResultValues = BTreeMap<String, Option<Evaluated>>;
 
 impl LessonState<'_> {
-    /// A sentence with values of the run where it has braces.
+    /// Replaces the expressions in braces with their values in the run.
     pub(crate) fn filled(self, lang: Lang, when: When, sentence: &str) -> String {
         fill_with(lang, sentence, |source| self.evaluate(when, source))
     }
@@ -117,7 +118,7 @@ pub(crate) fn shown(lang: Lang, value: &Evaluated) -> String {
         Evaluated::Text(text) if text.is_empty() => word(lang, "lesson-nobody"),
         Evaluated::Text(text) => text.clone(),
         Evaluated::Number(number) => number.to_string(),
-        // In tenths of a second the wait of a handover would read 0.0.
+        // Use milliseconds, since the short wait of a manual failover would read as 0.0 seconds.
         Evaluated::Span(micros @ 1..100_000) => text(
             lang,
             "story-milliseconds",

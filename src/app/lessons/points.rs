@@ -1,4 +1,4 @@
-//! What unfinished work earns. The student's page and the grader share `assess`.
+//! Computes partial credit for unfinished work. The student's page and the grader both use `assess`.
 //!
 //! Invariant: a goal that also holds without any action earns nothing until all goals are reached.
 
@@ -11,7 +11,7 @@ use crate::teach::{CheckContext, ParsedLesson, ParsedPart, Task, Work};
 
 /// The seconds after the start of a part at which its untouched cluster is checked.
 const UNAIDED_SECONDS: [u64; 8] = [0, 1, 2, 4, 8, 16, 32, 64];
-/// Bounds that simulation in a large or busy cluster.
+/// The limit on events simulated for those checks, which bounds the cost in a large or busy cluster.
 const MAX_UNAIDED_EVENTS: u64 = 200_000;
 
 /// Whether each goal holds, followed by the same for each condition.
@@ -21,7 +21,7 @@ fn reached(part: &ParsedPart, seen: &CheckContext<'_>, survives: bool) -> Vec<bo
     goals.chain(part.conditions().map(|it| it.holds(seen, survives))).collect()
 }
 
-/// Which of them hold at the start, or after merely waiting.
+/// Whether each goal and condition holds without any action, at the start of the part or after merely waiting.
 fn unaided(part: &ParsedPart, run: &Run, begin: Begin) -> Vec<bool> {
     let (mut run, mut events) = (run.duplicate(), MAX_UNAIDED_EVENTS);
     run.rewind_to_mark(&begin.mark);

@@ -1,7 +1,7 @@
-//! Presentation mode: a deck of slides, the place in it, and the class's votes.
+//! State of presentation mode: the deck of slides, the position in it, and the class's votes.
 //!
-//! Nothing that is presented counts as the teacher's progress. Only the place is saved, not the run: a reload repeats
-//! the presses that lead there (`session::presentation`).
+//! Nothing that is presented counts as the teacher's progress. Only the position is saved, not the run: a reload
+//! repeats the presses of Next that lead there (`session::presentation`).
 
 pub(crate) mod deck;
 pub(crate) mod press;
@@ -15,7 +15,7 @@ use saved::{Ballot, Cursor, Round, SavedPresentation};
 use std::collections::BTreeMap;
 
 const MAX_HANDS: u32 = 999;
-/// A timer that is left this soon was opened by one press too many, and starts again next time.
+/// A timer that is left within this many milliseconds was opened by accident, and is reset.
 const TIMER_GRACE_MS: u64 = 10_000;
 
 #[derive(Clone, PartialEq, Debug)]
@@ -24,7 +24,7 @@ pub(crate) struct Presentation {
     pub(crate) saved: SavedPresentation,
 }
 
-/// What a class has seen of the open part.
+/// The presentation state of the open part: what has been revealed to the class so far.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Presented {
     /// The first votes on this lesson's predictions, by part and choice. Derived, for [`Presented::hands`].
@@ -56,7 +56,7 @@ impl Presentation {
         self.slide().kind == SlideKind::Step
     }
 
-    /// Records a count in the vote that is open.
+    /// Records the number of votes for a choice in the open round.
     pub(crate) fn count(&mut self, choice: usize, hands: u32) {
         let (is_follow_up, round) = match self.saved.cursor {
             Cursor::Vote(round) => (false, round),

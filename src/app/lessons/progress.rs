@@ -1,4 +1,5 @@
-//! How far the learner is in each lesson. The page shows it by position, and `saved_progress` stores it by name.
+//! Tracks the learner's progress in each lesson. Here parts are identified by index; `saved_progress` stores them by
+//! name.
 
 use super::PartPhase;
 use super::assignment::tasks;
@@ -9,43 +10,43 @@ use crate::app::lessons::query::LessonState;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The id of the one record.
+/// The ID of the single storage record that holds all progress.
 const ID: &str = "lessons";
 
-/// How far one is in a lesson.
+/// The learner's progress in one lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct LessonProgress {
-    /// The part that comes next.
+    /// The index of the next part.
     pub part: usize,
-    /// Of how many.
+    /// The total number of parts.
     pub of: usize,
-    /// Whether all of it was gone through.
+    /// Whether the learner has reached the end of the lesson.
     pub done: bool,
-    /// The parts whose exercise was passed over, and not solved since.
+    /// The parts whose exercise was skipped and has not been solved since.
     pub unsolved: BTreeSet<usize>,
-    /// When, in milliseconds since 1970.
+    /// The time of the last change, in milliseconds since 1970.
     pub date: u64,
 }
 
 impl LessonProgress {
-    /// Where one goes on: who has come to the end has only what they passed over left to do.
+    /// The part at which to continue. After the end of the lesson, that is the first skipped exercise.
     pub(crate) fn next_part(&self) -> usize {
         let left = self.unsolved.first().filter(|_| self.done && self.part == 0);
         left.copied().unwrap_or(self.part)
     }
 }
 
-/// Each lesson that was begun, by name, and each chapter of the course as `course/1`.
+/// The progress in each started lesson, by name, and in each chapter of the course, under keys such as `course/1`.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Progress(pub BTreeMap<String, LessonProgress>);
 
 impl Progress {
-    /// How far one is in a lesson; None if it was not begun.
+    /// The progress in a lesson, or `None` if it was not started.
     pub fn of(&self, id: &str) -> Option<&LessonProgress> {
         self.0.get(id)
     }
-    /// The lesson in which something was done last: of those that are not over, if there are any.
+    /// The most recently used lesson, preferring unfinished ones.
     pub fn last(&self) -> Option<&str> {
         let lessons = self
             .0
@@ -62,7 +63,7 @@ impl Progress {
 }
 
 impl LessonState<'_> {
-    /// Whether a part that lies behind has an exercise which was left unsolved.
+    /// Whether an earlier part has an exercise that was left unsolved.
     pub(crate) fn has_skipped(self, part: usize) -> bool {
         let Some((lesson, at)) = self.class.open_lesson() else { return false };
         match self.given() {
@@ -74,7 +75,7 @@ impl LessonState<'_> {
 }
 
 impl LessonHandler<'_> {
-    /// Merges the saved copies: for each lesson the latest counts.
+    /// Loads and merges the saved copies. For each lesson the latest entry wins.
     pub(crate) fn load_progress(&mut self) {
         for saved in self.storage.load::<SavedProgress>().into_iter().rev() {
             self.class.merge_progress(saved);
@@ -103,8 +104,8 @@ impl LessonHandler<'_> {
         self.records().save_record(ID, &progress);
     }
 
-    /// The parts before `part` lie behind. What was handed out is handed in, and what is on the wall is for others:
-    /// neither is kept as a lesson of one's own.
+    /// Records that the parts before `part` are passed. Assigned exercises and presentations are not saved as the
+    /// learner's own progress.
     pub(crate) fn note_progress(&mut self, part: usize) {
         let Some(at) = &mut self.class.at else { return };
         let (was_behind, part) = (at.part < at.passed, part.max(at.passed));

@@ -1,4 +1,4 @@
-//! Questions about the open lesson: its checks, its parts and its exercise.
+//! Read-only queries about the open lesson: its checks, its parts and the student's attempt.
 
 use crate::app::labs::storage::Storage;
 use crate::app::lessons::{
@@ -7,7 +7,7 @@ use crate::app::lessons::{
 use crate::app::simulation::run::Run;
 use crate::teach::{CheckContext, Task};
 
-/// The state of lessons, for reading.
+/// Read-only access to the lesson state and the run.
 #[derive(Clone, Copy)]
 pub(crate) struct LessonState<'a> {
     pub(crate) class: &'a Lessons,
@@ -25,7 +25,7 @@ impl<'a> LessonState<'a> {
         self.visit?.given.as_deref()
     }
 
-    /// Whether one watches what was played ahead: nothing may tell how it ends.
+    /// Whether a prediction's pre-simulated run is being played, during which nothing may reveal its outcome.
     pub(crate) fn is_foreseen(self) -> bool {
         self.class.at.as_ref().is_some_and(|at| matches!(at.stage, PartPhase::Watch(_)))
     }
@@ -36,7 +36,7 @@ impl<'a> LessonState<'a> {
         Some(with_check_context(run, at.begin()?, look))
     }
 
-    /// The same, or as it was at another moment, wherever the cursor is by now.
+    /// Like `with_seen`, but for the moment `when`, wherever the cursor is.
     pub(crate) fn with_seen_at<T>(
         self,
         when: When,
@@ -62,7 +62,7 @@ impl<'a> LessonState<'a> {
         })
     }
 
-    /// What must become true and what must stay true in this part, as it is at the cursor.
+    /// Evaluates the part's goals (which must become true) and rules (which must stay true) at the cursor.
     pub(crate) fn checks(self) -> Option<(Vec<bool>, Vec<bool>)> {
         let (lesson, at) = self.class.open_lesson()?;
         let Task::Exercise(exercise) = &lesson.parts.get(at.part)?.task else { return None };
@@ -91,8 +91,8 @@ impl<'a> LessonState<'a> {
         }
     }
 
-    /// Where nobody looks, nobody did anything after a prediction: its end is where the next part comes from. Which
-    /// part that is.
+    /// In a replay without a viewer, the index of the part that follows a running prediction. No action can come after
+    /// the prediction there, so that part starts from its end.
     pub(crate) fn foreseen(self) -> Option<usize> {
         let at = self.class.at.as_ref().filter(|_| self.class.is_headless)?;
         matches!(at.stage, PartPhase::Watch(_)).then_some(at.part + 1)

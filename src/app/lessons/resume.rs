@@ -1,4 +1,4 @@
-//! When a page that stores the hand-in (a SCORM package, an article) has to save it again.
+//! Detects when a page that stores the hand-in, such as a SCORM package or an article, has to save it again.
 
 pub(crate) mod state;
 
@@ -8,10 +8,10 @@ use crate::teach::omitted::AnswerVerdict;
 use crate::teach::points::PartPoints;
 use crate::timeline::BranchId;
 
-/// A shorter answer takes no more room than its verdict, in bytes.
+/// The length in bytes from which an answer may be replaced by its verdict. A shorter one takes no more room than that.
 const LONG_ANSWER: usize = 16;
 
-/// Changes with each step of the student's, and not when time merely passes.
+/// A summary of the student's work that changes with each of their steps, but not when time merely passes.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct WorkRevision {
     attempt: (String, String),

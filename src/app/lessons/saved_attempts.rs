@@ -1,4 +1,4 @@
-//! A student's saved work on an exercise: one record for each exercise and name, and for an individual exercise
+//! Saves and merges students' attempts. There is one record for each exercise and name, and for an individual exercise
 //! also for each assignment.
 //!
 //! Copies from other tabs are merged, so a solved part stays solved, and the best score and the first prediction count.
@@ -34,7 +34,7 @@ impl StudentAttempt {
     pub(crate) fn id(&self) -> String {
         attempt_id(&self.hand.name, &self.hand.exercise, &self.log.variant)
     }
-    /// Slotlab 0.1.0 called parts solved that exceed the grader's limits. They have to be done again.
+    /// Marks parts that exceed the grader's limits as unsolved. Slotlab 0.1.0 saved such parts as solved.
     fn unsolve_ungradable(&mut self) {
         let refused = self.hand.works.iter().filter(|work| work.check_limits(0).is_err());
         refused.for_each(|work| self.solved.retain(|part| *part != work.part));
@@ -112,7 +112,7 @@ impl LessonState<'_> {
 }
 
 impl LessonHandler<'_> {
-    /// Reads whose the attempts of Slotlab 0.1.0 are, for [`LessonState::has_attempt`].
+    /// Finds the record IDs of the attempts that Slotlab 0.1.0 saved, for [`LessonState::has_attempt`].
     pub(crate) fn find_legacy_attempts(&mut self) {
         let copies = self.storage.copies(RecordKind::Attempt).into_iter();
         let legacy = copies.filter(|copy| copy.id == LEGACY_ID);

@@ -1,4 +1,5 @@
-//! The learner's progress as it is saved, merged and exported. Steps go by name, so that they can be moved.
+//! The learner's progress as it is saved, merged and exported. Steps are identified by name, so that the course can be
+//! reordered.
 //!
 //! Version 1 was a [`Progress`], with the positions of the first edition. Version 2 had no results.
 
@@ -17,13 +18,13 @@ use std::collections::BTreeMap;
 const FILE_KIND: &str = "progress";
 /// What precedes a chapter's number in a key of [`Progress`]. No lesson's name contains a slash.
 const CHAPTER_KEY: &str = "course/";
-/// How many finished steps of the course are worth a request for persistent storage.
+/// The number of finished course steps from which the browser is asked for persistent storage.
 const VALUABLE_STEPS: usize = 5;
 
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct SavedProgress {
     pub(super) lessons: BTreeMap<String, SavedLesson>,
-    /// The visited steps of the course, also those that have left it since.
+    /// The visited steps of the course by name, including those that have since been removed from it.
     pub(super) steps: BTreeMap<String, SavedStep>,
     #[serde(default)]
     results: SavedResults,
@@ -32,7 +33,7 @@ pub(crate) struct SavedProgress {
 /// A [`LessonProgress`] with the names of parts.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(super) struct SavedLesson {
-    /// None at the start of the lesson.
+    /// The name of the next part, or `None` at the start of the lesson.
     next: Option<String>,
     passed: Vec<String>,
     unsolved: Vec<String>,
@@ -76,7 +77,7 @@ struct ProgressFile<'a> {
     results: &'a SavedResults,
 }
 
-/// What an entry of [`Progress`] is about. That type has one map for both, with text keys.
+/// A decoded key of [`Progress`], which keeps lessons and chapters in one map with text keys.
 pub(super) enum ProgressKey<'a> {
     Lesson(&'a str),
     Chapter(usize),
@@ -94,7 +95,7 @@ pub(super) fn chapter_key(chapter: usize) -> String {
 }
 
 impl SavedLesson {
-    /// A part beyond `names` goes by its number.
+    /// Converts part indexes to names. A part beyond `names` is identified by its number.
     pub(super) fn new(progress: &LessonProgress, names: &[&str]) -> SavedLesson {
         let LessonProgress { part, of, done, date, ref unsolved } = *progress;
         let name = |part: usize| {
@@ -124,7 +125,7 @@ impl SavedLesson {
             date: self.date,
             ..LessonProgress::default()
         };
-        // A part that was inserted behind the learner counts as skipped.
+        // A part that was inserted before the learner's position counts as skipped.
         let inserted = (0..part.min(names.len()))
             .filter(|part| self.passed.iter().all(|it| index(it) != Some(*part)));
         progress.unsolved.extend(self.unsolved.iter().filter_map(index).chain(inserted));
@@ -188,7 +189,7 @@ impl SavedProgress {
         dates.map(|date| date.saturating_add(1)).fold(now, u64::max)
     }
 
-    /// The steps as a course with these chapters shows them.
+    /// Maps the saved steps onto a course with these chapters, carrying over progress from earlier editions.
     fn shown_steps(&self, chapters: &[Vec<String>]) -> BTreeMap<String, SavedStep> {
         let mut steps = self.steps.clone();
         for (old, new) in editions::replaced() {
@@ -305,7 +306,7 @@ impl Lessons {
         self.progress = progress;
     }
 
-    /// Takes over what a program has written into the released field `progress`.
+    /// Imports changes that external code has made to the public field `progress`.
     pub(crate) fn adopt_released_progress(&mut self) {
         if self.progress != self.derived_progress {
             let results = std::mem::take(&mut self.saved_progress.results);

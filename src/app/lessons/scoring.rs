@@ -1,4 +1,4 @@
-//! When a task is solved, its score, and the mistakes made in it.
+//! Decides when a task is solved, and tracks its score and the learner's mistakes.
 //!
 //! A task without a score stays solved. A scored one can be changed further, and its lowest score counts.
 
@@ -13,11 +13,11 @@ use crate::teach::{HandIn, ParsedPart, Work};
 use crate::timeline::BranchId;
 use serde::{Deserialize, Serialize};
 
-/// A moment at which a task's checks hold.
+/// The score and the work at a moment when a task's checks hold.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct Solution {
     score: Option<u64>,
-    /// None if it is not needed, or exceeds the limits of a replay.
+    /// The actions that lead to the solution. `None` if they are not needed, or exceed the limits of a replay.
     work: Option<Work>,
 }
 
@@ -100,7 +100,7 @@ impl<'a> LessonState<'a> {
             .unwrap_or_default()
     }
 
-    /// Their texts, with the values still in braces.
+    /// The texts of the mistakes that are shown, with their expressions in braces still unevaluated.
     pub(crate) fn mistakes(self) -> Vec<&'a str> {
         let text = |index: usize| Some(self.part()?.mistakes.get(index)?.0.as_str());
         self.mistake_indexes().into_iter().filter_map(text).collect()
@@ -182,7 +182,7 @@ impl LessonHandler<'_> {
             }
         }
         let state = self.lesson_state();
-        // Its test decides, and watching a result does not undo that.
+        // A task with failures is decided by its test alone, and watching a test result must not undo the verdict.
         if state.has_failures() {
             return;
         }

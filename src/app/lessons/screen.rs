@@ -1,4 +1,4 @@
-//! The state of a lesson's step that is not saved: the follow-up question, and the way back from the playground.
+//! The unsaved screen state of a lesson step, and queries about what the open part shows and allows.
 
 use super::{Lessons, PartPhase};
 use crate::app::labs::store::LabStore;
@@ -12,9 +12,9 @@ use crate::teach::{Task, Why};
 pub(crate) struct ScreenState {
     /// Whether the learner has gone on to the follow-up question.
     pub(crate) is_follow_up_open: bool,
-    /// Its answer that is selected and not yet submitted.
+    /// The answer to the follow-up question that is selected but not yet submitted.
     pub(crate) selected_answer: Option<usize>,
-    /// The graded question that was answered last, and the text, recorded or not.
+    /// The index of the graded question that was answered last and the submitted text, whether or not it was recorded.
     pub(crate) submitted: Option<(usize, String)>,
     /// The lab that "Open in playground" made last, and the lesson's run that it is a copy of.
     pub(crate) copy: Option<(LabId, RunRef)>,
@@ -43,7 +43,8 @@ impl Lessons {
         self.part_view().is_none_or(PartView::offers_all)
     }
 
-    /// A lesson explains joins and migrations itself, unless the Nodes panel or the key dots show them.
+    /// Whether to omit the narration of joins and migrations. A lesson explains them itself, unless it shows the Nodes
+    /// panel or the key dots.
     pub(crate) fn ignores_operations(&self) -> bool {
         let shows = |view: &PartView| view.has_data || view.tabs.contains(&ControlTab::Nodes);
         self.open_lesson().is_some_and(|(it, _)| !it.parts.iter().any(|part| shows(&part.view)))

@@ -9,14 +9,15 @@ use crate::app::simulation::run::Run;
 use crate::teach::points::PartPoints;
 use crate::words::{Millis, Time};
 
-/// Well above a failover with Redis's default node timeout.
+/// The longest wait after the last action. It is well above a failover with Redis's default node timeout.
 const SETTLING_TIME: Millis = Millis::from_s(60);
 const CHECK_INTERVAL: Millis = Millis(250);
 /// Bounds the simulation in a large or busy cluster.
 const MAX_EVENTS: u64 = 200_000;
 
 impl LessonState<'_> {
-    /// The moment from which a copy of the run has more goals than now, without a further action.
+    /// Simulates a copy of the run without further actions, and returns the time from which it reaches more goals than
+    /// now.
     fn settled_at(self) -> Option<Time> {
         self.current_work()?.ok()?.acts.last()?;
         let ((lesson, at), run) = (self.class.open_lesson()?, self.run.as_ref()?);

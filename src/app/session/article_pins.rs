@@ -1,11 +1,12 @@
-//! Starts an article's run again, with the pins from its output.
+//! Restarts an embedded article's run with its pins: the values, such as addresses, taken from the article's output.
 
 use crate::app::Session;
 use crate::app::simulation::run::Run;
 use crate::compose::Caller;
 use crate::internal::pins::Pins;
 
-/// Repeats what the run has done so far, such as its `script`. A shared run keeps its past instead.
+/// Restarts the run with `pins` and repeats its actions so far, such as the article's `script`. A shared run, or one
+/// without containers, is not restarted: the pins are applied as a new action.
 pub(crate) fn restart(session: &mut Session, pins: &Pins) -> Result<(), String> {
     let Some(old) = &mut session.run else { return Ok(()) };
     if session.guest.is_some() || old.world().spec().containers.is_empty() {

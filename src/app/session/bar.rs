@@ -1,4 +1,4 @@
-//! Opens the bar's tabs: on request, and when the run has news for one.
+//! Switches the tab of the control bar, when the user asks for it and when an event in the run concerns a tab.
 
 use super::screen;
 use crate::app::controls::playground::Playground;
@@ -54,7 +54,7 @@ pub(super) fn open(session: &mut Session, tab: ControlTab) {
     }
 }
 
-/// Runs after every message.
+/// Runs after every message. Selects the tab that fits the run, saves it, and notes when the first screen is over.
 pub(super) fn sync(session: &mut Session) {
     let screen = session.screen();
     if !screen.follows_run || !screen.has_bar() || session.opening.is_some() {
@@ -64,7 +64,7 @@ pub(super) fn sync(session: &mut Session) {
         || session.what_if.watching.is_some()
         || session.class.screen.original(&session.shelf).is_some();
     let news = session.run.as_ref().and_then(|run| session.playground.follow_run(run, is_copy));
-    // The note that completes a partition is in Failures.
+    // The controls that complete a drawn partition are in the Failures tab.
     let wanted = session.drawing.as_ref().map(|_| ControlTab::Failures).or(news);
     let tabs = session.screen().tabs;
     let mut candidates = wanted.into_iter().chain([session.navigation.tab]).chain(tabs.iter());

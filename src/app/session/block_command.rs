@@ -1,4 +1,5 @@
-//! Types the command of an article's code block where its prompt says, and writes the article's files.
+//! Runs the commands of an embedding article's code blocks in the shell or redis-cli that their prompt names, and
+//! writes the article's files.
 
 use crate::app::Session;
 use crate::app::simulation::console::pasted_lines::{Command, Reader};
@@ -24,7 +25,8 @@ fn is_request(text: &str) -> bool {
     name != "echo" && is_redis(name) && !is_for_a_shell(text)
 }
 
-/// The address of the redis-cli at which a request without an address is typed, if no server runs there.
+/// If `text` is a Redis command and the redis-cli that would receive it points to a server that is not running, returns
+/// that server's address.
 pub(crate) fn lost_server(run: &Run, text: &str) -> Option<String> {
     let (world, front) = (run.world(), run.foreground().filter(|_| is_request(text))?);
     let is_stopped = |node: &ContainerIx| world.node(*node).is_none();
@@ -42,7 +44,8 @@ pub(crate) fn lost_server(run: &Run, text: &str) -> Option<String> {
     }
 }
 
-/// The node of the redis-cli that got the last line, if that has ended. One in a server's container ends with it.
+/// The node of the redis-cli that received the last line, if that redis-cli has ended without `exit` or `quit`. A
+/// redis-cli inside a server's container ends with the container.
 fn ended_terminal(run: &Run) -> Option<ContainerIx> {
     let client = run.log().iter().rev().find_map(|entry| match &entry.what {
         What::Action(Action::Type { client, line }) => {
@@ -55,8 +58,8 @@ fn ended_terminal(run: &Run) -> Option<ContainerIx> {
     run.world().clients().all(|it| it.id != client).then_some(node)
 }
 
-/// Types a command where its prompt says. A node that answers gets it instead if the prompt names none, or names a
-/// stopped one without `is_strict`. With `ignores_redirects`, a new redis-cli for the prompt's node has no `-c`.
+/// Types a command at the prompt `target`. If `target` names no node, or names a stopped one and `is_strict` is false,
+/// a running node gets the command instead. With `ignores_redirects`, a new redis-cli starts without `-c`.
 pub(crate) fn type_command(
     session: &mut Session,
     text: String,
@@ -68,7 +71,8 @@ pub(crate) fn type_command(
     let in_shell = matches!(session.foreground(), Some(Foreground::Shell(_)));
     // Some articles put `$` before Redis commands too.
     if target == "shell" && !is_command || target.is_empty() && in_shell && is_docker(&text) {
-        // The console starts a redis-cli beside its last server. Without networks, any running one is the same machine.
+        // The console starts a redis-cli next to the server that it used last. Without Docker networks all servers
+        // share one machine, so any running server can replace a stopped one.
         if let (Some(Foreground::Fresh(node)), Some(run)) = (session.foreground(), &session.run)
             && run.world().node(node).is_none()
             && run.world().spec().networks.is_empty()
@@ -81,7 +85,7 @@ pub(crate) fn type_command(
     let Some(run) = &session.run else { return };
     let Some(node) = node_at(run, target).filter(|it| is_strict || run.world().node(*it).is_some())
     else {
-        // The article has started redis-cli in its prose.
+        // The article started redis-cli in its text, not in a code block.
         if in_shell && is_command {
             session.asked = suggest::default_server(run);
         }
@@ -96,7 +100,8 @@ pub(crate) fn type_command(
         session.asked = Some(node);
     }
     if !is_connected && is_stopped {
-        // The error of starting redis-cli is not this command's output. A paused console waits for it.
+        // Start redis-cli first, so that its connection error is not taken for this command's output. The console waits
+        // for that error only while playback is paused.
         let was_playing = session.playback.playing;
         session.playback.pause();
         session.console().open(node);
@@ -111,8 +116,8 @@ pub(crate) fn is_unknown_node(run: &Run, target: &str) -> bool {
     !matches!(target, "" | "shell") && node_at(run, target).is_none()
 }
 
-/// What redis-cli prints for a command at a prompt whose address no server has, or with `includes_stopped` no running
-/// one. A redis-cli that is already at a stopped server's prompt prints its own error.
+/// The error that redis-cli prints if no server has the prompt's address. With `includes_stopped`, a stopped server
+/// counts as missing, unless a redis-cli is already at its prompt and will print its own error.
 pub(crate) fn connection_error(
     run: &Run,
     target: &str,
@@ -144,7 +149,7 @@ fn host_and_port(target: &str) -> Option<(&str, u16)> {
     Some((host, port.parse().ok()?))
 }
 
-/// The node of a redis-cli prompt, as seen from where the console is, or else from the host.
+/// Resolves the address in a redis-cli prompt to a node, from the console's current location or else from the host.
 fn node_at(run: &Run, target: &str) -> Option<ContainerIx> {
     let (host, port) = host_and_port(target)?;
     let here = run.foreground().and_then(|front| match front {
@@ -207,7 +212,7 @@ pub(crate) fn enforce_log_limit(session: &mut Session) {
     session.console().enforce_limits(true);
 }
 
-/// Brings the narration to the moment at which a long command has ended.
+/// Skips the narration ahead to the moment at which a long command ended.
 pub(crate) fn skip_narration(session: &mut Session) {
     session.playback_handler().follow_cursor();
     session.playback_handler().recall();

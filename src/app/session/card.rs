@@ -1,4 +1,4 @@
-//! The card's messages, and when its Details closes.
+//! Handles the messages of the card beside the stage, and closes its Details page when a control is pressed.
 
 use crate::app::Session;
 use crate::app::controls::playground::CardState;
@@ -22,7 +22,7 @@ pub(super) fn update(session: &mut Session, message: CardMessage) {
     }
 }
 
-/// A press of a control returns to the card itself, which shows its result.
+/// Runs before every message. Pressing a control closes Details, so that the card can show the result.
 pub(super) fn before(session: &mut Session, message: &Message) {
     let is_press = match message {
         Message::Nodes(NodesMessage::Sort(_)) => false,

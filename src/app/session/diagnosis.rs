@@ -1,4 +1,4 @@
-//! Where the card "Why is it down?" appears, and its messages.
+//! Decides when the card "Why is it down?" appears, tries its remedies on copies of the run, and handles its messages.
 
 use super::bar;
 use crate::app::Session;
@@ -126,7 +126,7 @@ pub(super) fn open(session: &mut Session) {
     session.effects.push(Effect::Focus(CARD_ID));
 }
 
-/// Time stops, so that the result holds while the learner decides.
+/// Selects a remedy. Outside a lesson it pauses, so that the result stays valid while the learner decides.
 fn select(session: &mut Session, id: u32) {
     (session.diagnosis.selected, session.diagnosis.press) = (Some(id), None);
     if session.class.at.is_none() {
@@ -166,7 +166,7 @@ fn press(session: &mut Session, id: u32, message: DiagnosisMessage) {
     session.opening = Some(Opening::playing(recording, RecordingOrigin::Copy(title)));
 }
 
-/// Skips the pauses between the actions, so that they are one step for Undo.
+/// Applies a remedy's actions. It skips the pauses between them, so that they form one undo step.
 fn apply(session: &mut Session, actions: Vec<(Millis, Action)>) {
     let Some(start) = session.run.as_ref().map(|run| run.world().now()) else { return };
     let mut cx = session.context();

@@ -38,7 +38,7 @@ pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
     }
 }
 
-/// A node's menu takes the place of the list of nodes.
+/// Closes the list of nodes when a message opens a node's menu, which replaces it.
 pub(super) fn close_list_on_menu(session: &mut Session, message: &Message) {
     if matches!(message, Message::Basic(Msg::Menu(_) | Msg::Pick(_) | Msg::Enter(_))) {
         session.failures_panel.lists_nodes = false;

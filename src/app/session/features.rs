@@ -1,4 +1,5 @@
-//! Lends each feature its own state and the shared context, and does for What if what the context cannot.
+//! Gives each feature its own part of the session's state together with the shared `Context`. Also handles the "What
+//! if" messages that need more than the context.
 
 use crate::app::Session;
 use crate::app::classroom::handler::ClassroomHandler;
@@ -25,7 +26,7 @@ use crate::protocol::page::{Dialog, Topic};
 use crate::say::word;
 use crate::words::Millis;
 
-/// A macro, because a method would borrow all of the session.
+/// Builds a `Context` from the session's fields. It is a macro because a method would borrow the whole session.
 macro_rules! context {
     ($session:ident) => {
         Context {
@@ -145,10 +146,10 @@ impl Session {
     }
 }
 
-/// The time of [`WhatIfMsg::Wait`].
+/// How far [`WhatIfMsg::Wait`] advances simulated time.
 const WAIT: Millis = Millis::from_s(10);
 
-// The messages of "What if" that reach beyond it: time, labs and dialogs.
+// The "What if" messages that affect other features: playback, labs and dialogs.
 impl Session {
     #[inline(never)]
     pub(crate) fn on_what_if(&mut self, msg: WhatIfMsg) {

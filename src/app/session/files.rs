@@ -1,4 +1,4 @@
-//! Files and text: editing the lab, opening what is dropped or pasted, and downloads.
+//! Handles files and text: edits the lab's files, opens dropped or pasted content, and creates downloads.
 
 use crate::app::Notice;
 use crate::app::Session;
@@ -51,7 +51,7 @@ const MAX_SERVERS_PER_FRAME: usize = 100;
 const SETTLE_TIME: Millis = Millis(7500);
 
 impl Session {
-    /// Writes into a file.
+    /// Replaces the text of a project file, as an undoable edit.
     pub(crate) fn write(&mut self, file: &str, text: String) {
         let before = self.bench.clone();
         self.bench.edit(file, text);
@@ -165,7 +165,7 @@ impl Session {
         self.open_named(files, word(self.page.lang, "paste-lab"), run);
     }
 
-    /// The builder's layout as a new lab.
+    /// Opens the builder's layout as a new lab.
     pub(super) fn create_cluster(&mut self) {
         let (lang, layout) = (self.page.lang, self.builder.layout());
         let args = [("nodes", layout.nodes().into()), ("hosts", layout.hosts.into())];
@@ -178,7 +178,7 @@ impl Session {
         self.effects.push(Effect::Focus("stage"));
     }
 
-    /// A new lab with this name, at the moment when its cluster is whole unless a run is given.
+    /// Opens a new lab with this name. Without `run`, it starts at the moment when its cluster has formed.
     pub(super) fn open_named(&mut self, files: Files, name: String, run: Option<Run>) {
         let before = self.leave_run();
         self.new_lab(files);
@@ -262,7 +262,7 @@ impl Session {
         }
     }
 
-    /// Files that were dropped or pasted: a recording, a project of their own, or more files for this one.
+    /// Handles dropped or pasted files, which may be a recording, a new project or more files for this one.
     fn take_files(&mut self, files: Files) {
         let home = files.home().map(str::to_owned);
         let files = files.without_common_folder();
@@ -272,7 +272,7 @@ impl Session {
         {
             return self.import_backup(text);
         }
-        // What nodes tell of their cluster is no part of a project. Several of them are read as one text.
+        // Cluster listings printed by nodes are not project files. Several listings are read as one text.
         let is_asked = self.page.dialog == Some(Dialog::Paste);
         let tells = |(_, text): &(&str, &str)| (is_asked && !is_compose(text)) || is_cluster(text);
         let belongs = |file: &(&str, &str)| tells(file) || paste::Listing::read(file.1).has_pods();
@@ -287,7 +287,7 @@ impl Session {
         }
         if let [(path, text)] = all[..] {
             let is_recording = path.ends_with(".json") && path != LAB_FILE;
-            // A compose file may have any name on its way here.
+            // An uploaded compose file may have any name.
             let is_exercise = text.contains(HAND_IN)
                 || text.contains(FEEDBACK)
                 || text.contains(CHALLENGE)
@@ -297,7 +297,7 @@ impl Session {
                 return self.open_recording(text);
             }
         }
-        // A folder's compose file may have another name, or lie deeper.
+        // A folder's compose file may have another name, or be in a subfolder.
         if files.compose_file().is_some()
             || home.is_some() && all.iter().any(|(_, text)| is_compose(text))
         {
@@ -307,7 +307,7 @@ impl Session {
         self.add_files(&incoming_files::placed(&files, &self.bench));
     }
 
-    /// Somebody's own project, called after its folder. What is wrong with its files is told beside them.
+    /// Opens the user's own project, named after its folder. If it has errors, the Files panel shows them.
     fn open_project(&mut self, files: Files, name: Option<String>) {
         let is_saved_lab = files.get(LAB_FILE).is_some();
         let mut files = incoming_files::with_project_name(files, name.as_deref());
@@ -358,7 +358,7 @@ impl Session {
         });
     }
 
-    /// Opens a pasted text if it is anything that can be opened; others were not meant for the page.
+    /// Opens pasted text if it is in a recognized format, and ignores it otherwise.
     pub(super) fn paste(&mut self, text: &str) {
         if has_link(text) || is_compose(text) {
             self.open_recording(text);
@@ -387,8 +387,8 @@ impl Session {
         is_asked && (self.builder.awaits_output() || text.contains(CREATE_LINES[0].0))
     }
 
-    /// Text that was pasted into the prompt behind `before`. A cluster goes to its dialog, and a compose file opens.
-    /// Several lines run as commands; a single one stays in the field.
+    /// Handles text pasted into the prompt after `before`. A cluster listing, a compose file or a link is opened.
+    /// Several lines run as commands; a single line stays in the field.
     pub(super) fn paste_in_prompt(&mut self, text: &str, before: String) {
         let is_file = is_compose(text) && !text.contains("<<") && !text.contains("cat ")
             || missing_conf::pasted(self.bench.reading(), text).is_some();
@@ -410,7 +410,7 @@ impl Session {
         }
     }
 
-    /// Opens the dialog with a text in it.
+    /// Opens the dialog for pasting a cluster, filled with `text`.
     fn offer_cluster(&mut self, text: &str) {
         self.show_dialog(Some(Dialog::Paste));
         self.pasted = Some(PasteDraft::new(text, &paste::Listing::read(text), self.page.lang));
@@ -427,8 +427,8 @@ impl Session {
         }
     }
 
-    /// The cluster as a new lab of the learner's. Many servers take a while to come up: they are played in pieces, as a
-    /// recording is, while what is open stays on the page.
+    /// Opens the pasted cluster as a new lab. A large cluster takes a while to start, so it is simulated over several
+    /// frames like a recording, while the open lab stays on the page.
     fn open_cluster(&mut self) {
         let Some(files) = self.pasted.take().and_then(|draft| draft.project.files) else { return };
         self.show_dialog(None);
@@ -471,7 +471,7 @@ impl Session {
         self.show_dialog(Some(Dialog::Lessons));
     }
 
-    /// Gives the learner this moment as a file.
+    /// Downloads the run up to this moment as a JSON file.
     pub(super) fn save(&mut self) {
         if let Some(recording) = self.recording() {
             self.effects
@@ -479,7 +479,7 @@ impl Session {
         }
     }
 
-    /// Gives the learner this run as a folder that works without this page.
+    /// Downloads this run as a zipped project that works without this page.
     pub(crate) fn export(&mut self) {
         let Some(run) = &self.run else { return };
         let lang = self.page.lang;

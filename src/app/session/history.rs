@@ -28,7 +28,7 @@ enum Cause {
     PageLoad,
 }
 
-/// The page before a message.
+/// A snapshot of the page's state before a message, to compare with the state after it.
 struct Before {
     cause: Cause,
     field: Option<Field>,
@@ -108,7 +108,7 @@ fn after(session: &mut Session, before: Before) {
     // After a reload in another topic, Undo first returns to the cluster that it would change.
     let hides_steps = now.location.topic != Topic::Failover && session.past.has_work();
     let is_step = match before.cause {
-        // A button that undoes a mistake makes no step either.
+        // A button that undoes a mistake does not create an undo step either.
         Cause::User | Cause::BackOrForward => session.past.page.undone.len() <= before.undone,
         Cause::PageLoad => hides_steps && session.article.is_none(),
         Cause::UndoOrRedo => false,

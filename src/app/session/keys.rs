@@ -1,4 +1,4 @@
-//! The messages of the panel Keys, and the keys and traffic that an address asks for.
+//! Handles the messages of the Keys panel, and adds the keys and traffic that the page's address asks for.
 
 use crate::app::Session;
 use crate::app::controls::keys::address::KeysRequest;
@@ -13,7 +13,7 @@ use crate::protocol::internal::keys::{KeysMessage, TrafficMode};
 use crate::protocol::internal::pins::SELECTED_KEY_ID;
 use crate::words::Millis;
 
-/// The keys that are written in one go while an embed waits for them.
+/// The number of keys that are written in one frame while an embed waits for them.
 const KEYS_PER_FRAME: u32 = 1_000;
 
 pub(super) fn update(session: &mut Session, msg: KeysMessage) {
@@ -82,7 +82,7 @@ pub(super) fn follow_address(session: &mut Session) {
     let is_awaited = cue.as_ref().is_some_and(needs_keys);
     if let Some(keys) = keys.or_else(|| is_empty.then(|| DEFAULT_PATTERN.into())) {
         session.dispatch(Message::Keys(KeysMessage::AddPattern(keys)));
-        // Traffic needs only a first key, as its hot one.
+        // Traffic only needs the first key, which it uses as its hot key.
         wait_for_keys(session, if is_awaited { KEYS_PER_FRAME } else { 1 });
     }
     if traffic != TrafficMode::Off {
@@ -96,12 +96,13 @@ pub(super) fn needs_keys(article: &Article) -> bool {
     !article.script.is_empty() || !article.at.is_empty()
 }
 
-/// A frame while an embed waits. It ignores real time, so that the script starts at the same moment for every reader.
+/// Writes one frame's keys while an embed waits for them. It ignores wall-clock time, so that the script starts at the
+/// same simulated moment for every reader.
 pub(super) fn write_awaited(session: &mut Session) {
     wait_for_keys(session, KEYS_PER_FRAME);
 }
 
-/// Advances the run until so many more writes are answered, or all.
+/// Advances the run until `count` more writes have been answered, or all of them.
 fn wait_for_keys(session: &mut Session, count: u32) {
     let Some(run) = &mut session.run else { return };
     let target = actions::progress(run).map_or(0, AddProgress::done) + count;

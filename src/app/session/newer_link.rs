@@ -20,7 +20,8 @@ pub(crate) fn take_request(session: &mut Session) -> bool {
     take(&mut session.navigation.needs_update) || is_shown && !was_shown
 }
 
-/// Read from the state, because a lesson's name turns out to be unknown only when the lessons have loaded.
+/// Whether the page shows an error that a newer link could cause. It is read from the state, because a lesson's name
+/// turns out to be unknown only after the lessons have loaded.
 fn shows_error(session: &Session) -> bool {
     use RecordingError::{NotARecording, OtherForm, Refused};
     let Session { class, challenges, desk: classroom, .. } = session;

@@ -97,7 +97,7 @@ pub(super) fn intercept(session: &mut Session, msg: &Msg) -> bool {
     true
 }
 
-/// Forgets what an Undo, a rewind or another run has outdated.
+/// Clears the panel state, selection and menu that an undo, a rewind or another run has made stale.
 pub(super) fn follow(session: &mut Session) {
     let Some(run) = &mut session.run else { return };
     run.set_hides_removed(session.class.at.is_none());
@@ -109,14 +109,14 @@ pub(super) fn follow(session: &mut Session) {
     }
 }
 
-/// The speed of a change of the layout, if that takes the place of the narration's.
+/// The playback speed in percent during a layout change, if it overrides the narration's speed.
 pub(super) fn speed_percent(session: &Session) -> Option<u64> {
     let is_auto = session.playback.playing && session.playback.tempo == PlaybackSpeed::Auto;
     let run = session.run.as_ref().filter(|_| is_auto && !session.class.ignores_operations())?;
     speed::percent(run, session.nodes_panel.is_changing(), session.moving.is_some())
 }
 
-/// Runs after a frame.
+/// Runs after each frame. Tracks the running layout change and starts the next queued one.
 pub(super) fn advance(session: &mut Session) {
     follow_change(session);
     if !session.nodes_panel.queue.is_empty() {
@@ -157,7 +157,7 @@ pub(super) fn drain(session: &mut Session, node: ContainerIx) {
 }
 
 impl Request {
-    /// Why it cannot start now. A lesson's controls do not work around a node that cannot be reached.
+    /// Why the request cannot start now. A lesson's controls do not work around a node that cannot be reached.
     pub(crate) fn blocker(self, session: &Session) -> Option<Blocker> {
         let Some(run) = &session.run else { return Some(Blocker::NoCluster) };
         let (world, in_lesson) = (run.world(), session.class.at.is_some());
@@ -206,7 +206,7 @@ fn start_next(session: &mut Session) {
             change(session, |cx| cluster_commands::start(cx, command?));
         }
         Request::Remove(node) if !run.is_removed(node) => remove(session, node),
-        // An earlier press has done it.
+        // An earlier request has already done this.
         Request::Rebalance | Request::Remove(_) => {}
     }
     session.nodes_panel.queue = rest;
@@ -310,7 +310,7 @@ fn interrupt_and_close(cx: &mut Context<'_>, job: Option<ClientId>) -> Option<()
     if ends.all(|ix| is_reachable(world, ix)) { open_slots::close_all(cx) } else { None }
 }
 
-/// Does the next step for the open slots.
+/// Applies `act` to the first unfinished transfer of open (migrating or importing) slots.
 fn step(session: &mut Session, act: fn(&mut Context<'_>, &Transfer) -> Option<()>) {
     let run = session.run.as_ref().filter(|_| session.layout_blocker() == Some(Blocker::OpenSlots));
     if let Some(transfer) = run.and_then(|run| open_transfers(run.world()).into_iter().next()) {

@@ -1,7 +1,7 @@
-//! Opening: a lab, a run of it, a recording from elsewhere. What was open before gives way, and is kept.
+//! Opens a lab, one of its runs or a shared recording, and saves the lab that was open before.
 //!
-//! A run that is not there whole is played again, in pieces, while the one before stays on the page; that
-//! one is still there if it cannot be played. What is come back to stands still.
+//! A run that is not in memory is replayed over several frames. The previous run stays on the page meanwhile, and
+//! remains if the replay fails. A reopened run is paused.
 
 use crate::app::effects::{Effect, HistoryUpdate};
 use crate::app::labs::editor::Workbench;
@@ -43,8 +43,8 @@ use crate::timeline::{Recording, Setting};
 const MAX_INITIAL_PIECES: usize = 120;
 
 impl Session {
-    /// Builds what the files say and starts it; the run before is kept. Without files the run that is open
-    /// begins anew.
+    /// Builds the cluster that the files describe and starts it as a new run, saving the previous run. Without files,
+    /// it restarts the open run.
     pub(super) fn boot(&mut self) {
         super::replay::close(self);
         let (spec, warnings) = match self.bench.spec() {
@@ -69,7 +69,7 @@ impl Session {
         self.effects.push(Effect::Address(HistoryUpdate::Same, spot.lab.0));
     }
 
-    /// Keeps a new lab from the guess at hosts that is meant for older ones.
+    /// Writes an empty host list into a new lab, so that hosts are not guessed as they are for older labs.
     pub(super) fn make_hosts_explicit(&mut self) {
         let files = self.bench.files();
         let is_guessed =
@@ -83,7 +83,7 @@ impl Session {
         self.run.as_ref().map(|run| run.world().spec().clone())
     }
 
-    /// A ready lab, as a new one of the learner's.
+    /// Opens a copy of the built-in lab `name` as a new lab.
     pub(super) fn open_lab(&mut self, name: &str) {
         if name == EMPTY_LAB {
             return self.open_empty_lab();
@@ -128,7 +128,7 @@ impl Session {
         }
     }
 
-    /// Runs the commands whose turn has come. Returns the mark from which undo takes them back.
+    /// Runs the queued console commands that are ready. Returns the mark to which undo reverts them.
     pub(super) fn run_queue(&mut self, mut mark: Option<RunMark>) -> Option<RunMark> {
         while let Some(command) = self.console().next_command() {
             if !self.needs_new_run(&command.text) {
@@ -163,7 +163,7 @@ impl Session {
             && (is_replaced || !run.timeline().actions_played().iter().any(did_something))
     }
 
-    /// Files from elsewhere, as a new lab that is booted.
+    /// Opens imported files as a new lab and boots it.
     pub(super) fn open_files(&mut self, files: Files) {
         let files = incoming_files::with_loose(files, &std::mem::take(&mut self.loose_files));
         let before = self.leave_run();
@@ -214,7 +214,7 @@ impl Session {
         self.effects.push(Effect::Address(HistoryUpdate::Step, self.shelf.open().lab.0));
     }
 
-    /// The preview would hide the lab that was just opened.
+    /// Leaves the builder, whose preview would hide the lab that was just opened.
     pub(super) fn leave_builder(&mut self) {
         if self.navigation.topic == Topic::Build {
             self.navigation.open(Topic::Failover);
@@ -249,7 +249,7 @@ impl Session {
         self.shelf.schedule_save();
     }
 
-    /// Forgets what refers to the run that was on the stage.
+    /// Clears the state that refers to the previous run.
     pub(super) fn reset_for_run(&mut self) {
         (self.question, self.navigation.event) = (None, None);
         self.controls().reset_controls();
@@ -289,7 +289,7 @@ impl Session {
         });
     }
 
-    /// It is opened no further, or what is wrong with it was read.
+    /// Cancels the opening of a recording, or dismisses its error.
     pub(super) fn close_opening(&mut self) {
         self.opening = None;
         self.effects.push(Effect::Note { key: "trial".into(), value: None });
@@ -324,7 +324,7 @@ impl Session {
             }
         }
         if self.is_opening() {
-            // If the page stops meanwhile, this run is not opened by itself again.
+            // If the page hangs or crashes during the replay, this flag keeps the run from reopening automatically.
             self.effects.push(Effect::Note { key: "trial".into(), value: Some(String::new()) });
         }
     }
@@ -344,7 +344,7 @@ impl Session {
                 if let Some(run) = &mut self.run {
                     run.seek(run.start().plus_micros(told.at));
                 }
-                // As on a first visit: the first act is seen to have consequences.
+                // As on a first visit, the first action starts playback so that its consequences are seen.
                 self.waits = told.acts == 0;
                 self.guest = self.restored_guest.take_if(|(own, _)| *own == spot).map(|own| own.1);
                 self.playback_handler().recall();
@@ -393,7 +393,7 @@ impl Session {
             at: run.world().now(),
             same,
             before,
-            // The article around it says whose lab it is.
+            // An embed needs no banner, because the article around it introduces the lab.
             greets: self.article.is_none(),
             student: None,
         });
@@ -437,7 +437,7 @@ impl Session {
         self.play_from_cursor();
     }
 
-    /// Leaves a watched copy when the topic is opened again, and removes it once another lab is open.
+    /// Leaves a watched copy when "What if" is opened again, and removes the copy once another lab is open.
     pub(super) fn follow_what_if(&mut self) {
         if let Some(&Watching { copy, back, .. }) =
             self.what_if.watching.as_ref().filter(|_| self.opening.is_none())
@@ -467,7 +467,7 @@ impl Session {
         self.what_if.follow(run, self.bench.files());
     }
 
-    /// A run that was opened to be watched begins.
+    /// If the opened run is a student's, rewinds it and plays it from the start.
     fn watch_from_start(&mut self) {
         let (Some(student), Some(run), Some(guest)) =
             (self.desk.watched_student.take(), &mut self.run, &mut self.guest)

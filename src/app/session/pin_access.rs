@@ -1,4 +1,5 @@
-//! What may be done with pinned keys. In a lesson they allow no more than its controls do.
+//! Decides whether the user may pin, read and write keys, and builds the request for a pinned key. In a lesson, pins
+//! allow no more than the lesson's controls do.
 
 use crate::app::Session;
 use crate::app::controls::pins::cut_off;

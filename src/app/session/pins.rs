@@ -1,4 +1,5 @@
-//! The messages of the strip of pinned keys, and the pins that an address, a lesson or a partition sets.
+//! Handles the messages of the strip of pinned keys, and sets the pins that an address, a lesson or a partition asks
+//! for.
 
 use crate::app::address;
 use crate::app::controls::pins::request::Verb;
@@ -68,7 +69,7 @@ pub(super) fn follow_address(session: &mut Session, pairs: &[(String, String)]) 
     }
 }
 
-/// Runs after every message.
+/// Runs after every message. Sets the pins for the open lab or lesson part.
 pub(super) fn follow(session: &mut Session) {
     let part = session.class.at.as_ref().map(|at| at.part);
     let view = session.class.part_view();

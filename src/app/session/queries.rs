@@ -1,4 +1,4 @@
-//! What views and users of the library can ask of a session. Most answers come from one feature.
+//! Read-only queries on a session, for views and for users of the library. Most delegate to one feature.
 
 use crate::app::Session;
 use crate::app::address::Audience;
@@ -51,7 +51,7 @@ impl Session {
     pub fn active_partition(&self) -> Option<Cut> {
         Cut::latest(self.run.as_ref()?.world().rules())
     }
-    /// Whether an application keeps writing.
+    /// Whether a simulated client application is running.
     pub fn is_writing(&self) -> bool {
         self.run.as_ref().is_some_and(|run| !client_side::applications(run).is_empty())
     }
@@ -60,7 +60,7 @@ impl Session {
         let run = self.original_run().filter(|_| self.article.is_none())?;
         Some(last_moment::note(run, self.shelf.open()))
     }
-    /// Whether the files say something else than what runs. A comment says nothing.
+    /// Whether the files describe a different cluster than the running one. Comments do not count.
     pub fn is_changed(&self) -> bool {
         let built = self.original_run().map(Run::built);
         built.is_some_and(|built| Some(built) != self.bench.reading().spec.as_ref())
@@ -70,12 +70,12 @@ impl Session {
     pub fn config_edit_to_copy(&self) -> Option<ConfigSync> {
         config_sync::spread(&self.bench, &self.past)
     }
-    /// This moment, as it can be told to others.
+    /// The run up to the cursor, as a recording that can be shared.
     pub fn recording(&self) -> Option<Recording> {
         let name = self.shelf.get(self.shelf.open().lab).map_or("", |lab| &lab.name);
         Some(recording::of(self.original_run()?, name, self.bench.files(), &self.page))
     }
-    /// This moment as a link, for a report; None if nothing runs, or too much was done.
+    /// The run as a link for a bug report. `None` without a run, or if it has too many actions.
     pub fn report(&self) -> Option<String> {
         recording::report(self.run.as_ref()?)
     }
@@ -99,7 +99,7 @@ impl Session {
     pub fn tries_draft(&self) -> bool {
         self.draft.as_ref().zip(self.run.as_ref()).is_some_and(|(draft, run)| draft.is_tried(run))
     }
-    /// Whether the author has done nothing since the draft's moment: what is true now came by itself.
+    /// Whether the author has not acted since the draft's starting moment, so that only time has passed.
     pub fn only_waited(&self) -> bool {
         self.draft
             .as_ref()
@@ -114,7 +114,7 @@ impl Session {
     pub fn open_attempt(&self) -> Option<&StudentAttempt> {
         self.lesson_state().given()
     }
-    /// Whether a part that lies behind has an exercise which was left unsolved.
+    /// Whether an earlier part has an exercise that was left unsolved.
     pub fn has_skipped(&self, part: usize) -> bool {
         self.lesson_state().has_skipped(part)
     }
@@ -138,7 +138,7 @@ impl Session {
     ) -> Option<T> {
         self.lesson_state().with_seen_at(when, look)
     }
-    /// What must become true and what must stay true in this part, as it is at the cursor.
+    /// Whether each goal and each rule of the open part holds at the cursor, in that order.
     pub fn checks(&self) -> Option<(Vec<bool>, Vec<bool>)> {
         self.lesson_state().checks()
     }
@@ -166,15 +166,15 @@ impl Session {
     pub fn parts_passed(&self) -> usize {
         self.lesson_state().parts_passed()
     }
-    /// Whether whoever has the keyboard reads nothing now.
+    /// Whether the console's foreground program is busy and does not read input.
     pub fn is_busy(&self) -> bool {
         self.prompt().is_busy()
     }
-    /// Who has the keyboard: the server that was chosen last, or whoever had it in the run.
+    /// The console's foreground program: that of the server chosen last, or else the one last used in the run.
     pub fn foreground(&self) -> Option<Foreground> {
         self.prompt().foreground()
     }
-    /// The node that the prompt leads to.
+    /// The node that the console sends commands to.
     pub fn asked(&self) -> Option<ContainerIx> {
         self.prompt().asked()
     }
@@ -182,7 +182,7 @@ impl Session {
     pub fn prompt_suggestion(&self) -> Option<Suggestion> {
         self.prompt().offer()
     }
-    /// Whether what is typed is for the node, not for a shell.
+    /// Whether typed input goes to a Redis node rather than a shell.
     pub fn types_to_redis(&self) -> bool {
         self.prompt().types_to_redis()
     }
@@ -229,7 +229,8 @@ impl Session {
         !self.bench.is_blank() && self.lesson_visit().is_none()
     }
 
-    /// A lesson's version is fixed, a watched run is somebody else's, and containers of `docker run` are in no file.
+    /// Whether the server version can be changed. It cannot in a lesson, in a watched run, or for containers started
+    /// with `docker run`, which are in no file.
     pub(crate) fn can_switch_server(&self) -> bool {
         let lab = self.shelf.get(self.shelf.open().lab);
         let has_servers = |spec: &crate::shapes::Spec| spec.servers().next().is_some();
@@ -249,7 +250,7 @@ impl Session {
         self.share.as_ref().is_some_and(|share| share.link.len() <= LONGEST_LINK)
     }
 
-    /// Whether time stands still, though nobody paused it: something is open that one reads or answers first.
+    /// Whether playback is suspended without a pause by the user, because a menu, dialog or list is open.
     pub fn is_held(&self) -> bool {
         let has_dialog = self.page.dialog.is_some() || self.question.is_some();
         // The builder shows its preview instead of the cluster.
@@ -257,12 +258,12 @@ impl Session {
         self.menu.is_some() || has_dialog || is_hidden || self.shelf.listed || self.playback.held
     }
 
-    /// What the screen offers.
+    /// The tabs, sections and controls that the screen offers.
     pub(crate) fn screen(&self) -> ScreenOptions {
         super::screen::options(self)
     }
 
-    /// Whether this tab is offered together with its verbs in the node menu and on the ring.
+    /// Whether this tab is offered together with its actions in the node menu and on the ring.
     pub(crate) fn has_tab(&self, tab: ControlTab) -> bool {
         self.screen().whole_tabs.has(tab)
     }
@@ -277,7 +278,7 @@ impl Session {
         cluster::blocker(run, self.moving.is_some())
     }
 
-    /// Whether time stands still because somebody paused it, and goes on only when they play it.
+    /// Whether the user has paused playback, so that only Play resumes it.
     pub fn is_paused(&self) -> bool {
         let waits =
             self.waits || self.menu.is_some() || self.drawing.is_some() || self.hand.is_some();
@@ -303,7 +304,7 @@ impl Session {
         self.is_paused() && !(is_stepping && shows_next())
     }
 
-    /// Whether something is being played.
+    /// Whether a recording is being replayed in order to open it.
     pub fn is_opening(&self) -> bool {
         matches!(self.opening, Some(Opening::Playing(_)))
     }
@@ -341,7 +342,7 @@ impl Session {
         self.notice.is_some() || self.warnings.skipped.is_some() || self.warns_unsaved()
     }
 
-    /// Remedies would solve an exercise, also in its copy in the playground. A watched copy gets no further copies.
+    /// Whether to hide remedies: they would solve an exercise, even in its copy, and a watched copy gets no copies.
     pub(crate) fn hides_remedies(&self) -> bool {
         let part = self.class.open_lesson().and_then(|(lesson, at)| lesson.parts.get(at.part));
         let spot = self.class.screen.original(&self.shelf).unwrap_or(self.shelf.open());
@@ -396,7 +397,7 @@ impl Session {
             .or_else(|| Incident::latest(self.run.as_ref()?))
     }
 
-    /// The incident that another client is tried on. An application that was started after it waits for the next.
+    /// The incident to replay with another client. `None` if the running application started after it.
     pub(crate) fn client_incident(&self) -> Option<Incident> {
         let run = self.original_run()?;
         self.incident().filter(|incident| {
@@ -406,12 +407,12 @@ impl Session {
         })
     }
 
-    /// The address from its `?` on; empty for the first topic and view.
+    /// The page's query string, including the `?`; empty for the default topic and view.
     pub(crate) fn page_address(&self) -> String {
         self.address_for(Audience::ThisBrowser)
     }
 
-    /// The topic, its options and the view.
+    /// The query parameters for the topic, its options and the view.
     pub(crate) fn address_pairs(&self, audience: Audience) -> Vec<(&'static str, String)> {
         let state = &self.navigation;
         let mut pairs = Vec::new();
@@ -437,7 +438,7 @@ impl Session {
         pairs
     }
 
-    /// The same from the `?` on; empty for the default screen.
+    /// The query string for `audience`, including the `?`; empty for the default screen.
     pub(crate) fn address_for(&self, audience: Audience) -> String {
         let pairs = self.address_pairs(audience);
         if pairs.is_empty() { String::new() } else { format!("?{}", query(&pairs)) }

@@ -1,4 +1,5 @@
-//! The messages of the application panel and of replays, which involve playback, undo and saving.
+//! Handles the messages of the application panel and of replays, which repeat an incident with one change, such as
+//! another client or server version. Both involve playback, undo and saving.
 
 use crate::app::effects::Effect;
 use crate::app::labs::store::ParkedRun;
@@ -223,7 +224,7 @@ fn compare(session: &mut Session) {
     session.effects.push(Effect::Focus("what-if-title"));
 }
 
-/// Takes back the last change of the replay; false if none is open.
+/// Undoes the last change of the replay. Returns false if no replay is open.
 pub(super) fn undo(session: &mut Session) -> bool {
     let Some(change) = session.replays.change().cloned() else {
         session.replays.undone.clear();
@@ -237,7 +238,7 @@ pub(super) fn undo(session: &mut Session) -> bool {
     true
 }
 
-/// Makes that change again; false if redo is not about a replay.
+/// Redoes the last undone change of the replay. Returns false if the redo does not concern a replay.
 pub(super) fn redo(session: &mut Session) -> bool {
     let before = session.replays.change().cloned();
     let Some(change) = session.replays.undone.pop() else { return before.is_some() };
@@ -289,7 +290,7 @@ pub(super) fn before(session: &mut Session, msg: &Message) {
     }
 }
 
-/// An action ends the comparison, and the run in which it was done goes on.
+/// Runs after a message. An action ends the comparison, and the run in which it was done continues.
 pub(super) fn after(session: &mut Session) {
     let (Some(it), Some(run)) = (&session.replays.comparison, &session.run) else { return };
     match (it.is_outdated(run), it.is_staged) {

@@ -28,7 +28,7 @@ use crate::protocol::page::{Dialog, Panel, StageKind, Topic};
 use crate::protocol::view::navigation::SideTab;
 
 impl Session {
-    /// The next state.
+    /// Applies a message to the session.
     pub fn update(&mut self, msg: Msg) {
         self.class.adopt_released_progress();
         self.dispatch(msg.into());
@@ -44,7 +44,7 @@ impl Session {
         controls::before(self, &msg);
         let (before, is_frame) =
             (self.mark(&msg), matches!(msg, Message::Basic(Msg::Frame { .. })));
-        // It was an answer to the last press; the next one is about something else.
+        // A refusal concerns the previous press, so a new press dismisses it.
         self.notice.take_if(|it| before.is_some() && it.is_refusal());
         let seeks = matches!(msg, Message::Basic(Msg::Seek(_)));
         let (panels, files) = (self.side_panels(), self.bench.revision());
@@ -52,7 +52,7 @@ impl Session {
         card::before(self, &msg);
         let had_files = self.page.open.files;
         self.route(msg);
-        // On a phone the files and the console have the same place.
+        // On a phone the files and the console share the same space.
         self.page.open.console &= had_files || !self.page.open.files || !self.page.is_tight();
         let before = self.run_queue(before);
         self.follow_shell_edits();
@@ -208,7 +208,7 @@ impl Session {
             Msg::CloseOpening => self.close_opening(),
             Msg::Dialog(dialog) => self.show_dialog(dialog),
             Msg::Embed(pick) => self.embedding.iter_mut().for_each(|own| own.pick(pick.clone())),
-            // It changes nothing here: another session plays it (`sharing::view::animation`).
+            // Nothing to do here: a separate session renders the animation (`sharing::view::animation`).
             Msg::Shoot { .. } => {}
             Msg::Save => self.save(),
             Msg::Export => self.export(),
@@ -394,7 +394,7 @@ impl Session {
         let has_client = self.drawing.as_ref().is_some_and(|draft| draft.has_client);
         let is_made = step == PartitionMsg::Cut;
         if matches!(step, PartitionMsg::Draw | PartitionMsg::Key) {
-            // The note that finishes the line is in the text column.
+            // The controls that complete the partition are in the text column.
             self.leave_builder();
             self.navigation.front = SideTab::Text;
         }
@@ -443,7 +443,7 @@ impl Session {
         }
     }
 
-    /// A line of a create opens its step; everything else gets a dialog.
+    /// Answers "Why?": a line of `--cluster create` output opens its step, and anything else opens a dialog.
     fn ask_why(&mut self, question: Option<Question>) {
         match question {
             Some(Question::Line(line, at))
@@ -462,7 +462,7 @@ impl Session {
             let untouched = self.run.as_ref().is_some_and(|run| run.user_actions() == 0);
             let chosen = self.embedding.get_or_insert(Embedding::new(self.page.lang, untouched));
             chosen.first_sketch.take();
-            // Who asks from within one of the page's lessons means that lesson.
+            // When opened from a built-in lesson, preselect that lesson for the embed.
             let is_ours =
                 |id: &&String| self.class.library().iter().any(|lesson| lesson.id == **id);
             if let Some(id) = self.class.at.as_ref().map(|at| &at.id).filter(is_ours) {

@@ -1,8 +1,9 @@
-//! Saving the open lab, the list of labs, and reacting to other tabs and a full storage.
+//! Saves the open lab, handles the list of labs, and reacts to other browser tabs and to full storage.
 //!
-//! A change is saved with the next frame, or a second after the last one; the moment that is shown, when the page is
-//! left. When storage is full, space is freed in this order: legacy values that have a newer copy, the trash, and the
-//! undo history of the lab being saved. Saved labs and runs are never removed; the new work is marked as not saved.
+//! A change is saved with the next frame, or one second after the previous save. The cursor's position is saved when
+//! the page is left. When storage is full, space is freed in this order: legacy values that have a newer copy, the
+//! trash, and the undo history of the lab being saved. Saved labs and runs are never removed; the new work is marked as
+//! not saved.
 
 use crate::app::effects::{Effect, HistoryUpdate};
 use crate::app::labs::storage::lab_format::{Lab, SavedRun};
@@ -60,7 +61,7 @@ impl Session {
     pub(crate) fn save_open_lab(&mut self) {
         let spot = self.shelf.open();
         if self.is_opening() {
-            // Whoever leaves now was not stopped by what is being opened.
+            // The page still responds, so clear the flag that marks the opening run as having hung it.
             self.effects.push(Effect::Note { key: "trial".into(), value: None });
         }
         if self.shelf.get(spot.lab).is_none() {
@@ -94,7 +95,7 @@ impl Session {
         }
     }
 
-    /// Reads all records. Of the labs, only those that changed since `before`.
+    /// Loads all stored records. Labs are only loaded if they changed since `before`.
     pub(super) fn load_records(&mut self, before: &LabCopies) {
         self.load_labs(before);
         self.lessons().load_progress();
@@ -150,7 +151,7 @@ impl Session {
         }
     }
 
-    /// Another tab changed the lab that is open here, which goes on under a new id.
+    /// Moves the open lab to a new id, because another browser tab has changed the lab under the old one.
     fn fork_open_lab(&mut self) {
         let (id, own) = (self.shelf.open().lab, self.shelf.allocate_id());
         let mine = self.shelf.get(id).cloned();
@@ -186,7 +187,7 @@ impl Session {
         let (Effect::Store(StorageWrite { key, .. }) | Effect::Keep { key, .. }) = effect else {
             return;
         };
-        // A preference is no record, and no reason to free space.
+        // Only records are marked as unsaved or free space. Preferences do neither.
         if self.storage.text(key).is_some() {
             self.storage.set_saved(key, false);
             self.storage.is_forbidden = !full;
@@ -199,7 +200,7 @@ impl Session {
         }
     }
 
-    /// Frees some space for the record under `key`; whether anything was left to free.
+    /// Frees some space for the record under `key`. Returns false if nothing was left to free.
     fn free_space(&mut self, key: &str) -> bool {
         if let Some(write) = self.storage.delete_migrated() {
             self.effects.push(Effect::Store(write));
@@ -214,7 +215,7 @@ impl Session {
         true
     }
 
-    /// Removes the lab that was deleted longest ago; whether there was one.
+    /// Removes the lab that has been in the trash longest. Returns false if the trash is empty.
     fn empty_trash(&mut self) -> bool {
         let Some(oldest) = self.bin.labs().last().map(|(id, _)| *id) else { return false };
         self.bin.remove(oldest);
@@ -275,7 +276,7 @@ impl Session {
         }
     }
 
-    /// Gives a lab a name; the one it had, if that was another.
+    /// Renames a lab. Returns the previous name, or `None` if nothing changed.
     pub(super) fn rename_lab(&mut self, id: LabId, name: String) -> Option<String> {
         self.shelf.get(id).filter(|lab| lab.name != name)?;
         let before = self.shelf.rename(id, name);
@@ -297,7 +298,8 @@ impl Session {
         );
     }
 
-    /// A lab is in the lab store or in the bin, never in both; what was on the lab store.
+    /// Puts a lab in the lab store, or with `None` moves it to the trash; it is never in both. Returns what the lab
+    /// store held before.
     fn store_lab(&mut self, id: LabId, lab: Option<Lab>) -> Option<Lab> {
         let comes_back = lab.is_some();
         if comes_back {
@@ -360,14 +362,14 @@ impl Session {
         before
     }
 
-    /// Asks for records as [`Effect::Store`], which the driver applies with `StorageWrite::apply` and confirms with
-    /// `StorageMsg::Saved`. Without this they come as [`Effect::Keep`] and [`Effect::Forget`], and take up to twice
-    /// the space. Call it before taking the first wishes.
+    /// Makes the session save records with [`Effect::Store`], which the driver applies with `StorageWrite::apply` and
+    /// confirms with `StorageMsg::Saved`. Otherwise it uses [`Effect::Keep`] and [`Effect::Forget`], and records take
+    /// up to twice the space. Call this before taking the first effects.
     pub fn enable_atomic_writes(&mut self) {
         self.storage.has_atomic_writes = true;
     }
 
-    /// What [`Msg::Leave`](crate::protocol::msg::Msg::Leave) would wish now.
+    /// The effects that [`Msg::Leave`](crate::protocol::msg::Msg::Leave) would produce at this moment.
     pub fn last_effects(&mut self) -> Vec<Effect> {
         let before = self.effects.0.len();
         self.storage.is_preview = true;
@@ -384,7 +386,7 @@ impl Session {
         self.last_effects()
     }
 
-    /// What the browser has to do now, in this order. Whoever takes it does it.
+    /// Takes the pending effects. The caller must perform them in this order.
     pub fn take_effects(&mut self) -> Vec<Effect> {
         self.storage.for_driver(self.effects.take_from(0, self.article.is_some()))
     }

@@ -25,7 +25,7 @@ pub(super) fn options(session: &Session) -> ScreenOptions {
         let unnamed = [Section::Links, Section::KeepWriting];
         options.sections = tabs.iter().flat_map(sections_of).chain(unnamed).collect();
     } else if options.tabs.is_empty() {
-        // The node menu stays whole, but a pressed dot has no panel to list its keys in.
+        // The node menu keeps all its actions, but there is no panel to list the keys of a clicked dot.
         let in_menu = [ControlTab::Nodes, ControlTab::Failures].into_iter().flat_map(sections_of);
         options.sections = in_menu.chain([Section::Links]).collect();
     }
@@ -70,7 +70,8 @@ pub(super) fn parse_tabs(list: &str, lang: Lang) -> Result<Vec<ControlTab>, Stri
     list.split(',').flat_map(str::split_whitespace).map(tab).collect()
 }
 
-/// A frame gives its whole room to the picture if its author wants no text, or if it is too small for both.
+/// Where the side panel goes. An embed gives all its space to the diagram if its author wants no text, or if it is too
+/// small for both.
 pub(crate) fn panel_placement(session: &Session) -> PanelPlacement {
     /// The least height, in pixels, at which a panel fits below the picture.
     const MIN_STACKED_HEIGHT: f64 = 440.0;

@@ -1,4 +1,4 @@
-//! What the page starts with: a first visit, the last lab, a link, or what an article asks for.
+//! Creates the session at page load: for a first visit, the last open lab, a link or an embedding article.
 
 use crate::app::address::{self, RING_WITH_TEXT};
 use crate::app::classroom::Classroom;
@@ -52,7 +52,7 @@ use crate::words::{Seed, Time, from_json};
 use std::collections::BTreeMap;
 
 impl Session {
-    /// A page with nothing on it.
+    /// A session without a lab or a run.
     #[expect(clippy::too_many_lines, reason = "a table: one line for each field")]
     pub(crate) fn empty(page: Page, lab_store: LabStore) -> Session {
         Session {
@@ -127,7 +127,7 @@ impl Session {
         }
     }
 
-    /// These files, booted and playing from their first moment.
+    /// Creates a session that boots the workbench's files and plays from the start.
     pub fn new(bench: Workbench, page: Page) -> Session {
         let mut session = Session::empty(page, LabStore::default());
         session.new_lab(bench.files().clone());
@@ -184,7 +184,7 @@ impl Session {
         self.playback.pace = pace;
         let value = |name: &str| address::value(pairs, name);
         let is_embedded = self.article.is_some();
-        // The builder's layout has a version of its own.
+        // The builder's layout has its own server version.
         let shows_lab = value("topic") != Some(Topic::Build.name())
             || is_embedded && StepsRequest::read(pairs).is_some_and(|it| it.is_of_lab());
         let server = value("server").filter(|_| shows_lab);
@@ -259,8 +259,8 @@ impl Session {
         }
     }
 
-    /// Starts an article's lab, or else a new built-in one, with the version and the seed that the address names. A link
-    /// and a lesson have their own.
+    /// Starts an article's lab, or else a new built-in one, with the server version and seed from the address. Links
+    /// and lessons keep their own.
     fn start_on(&mut self, lab: Option<&str>, server: Option<&str>, seed: Option<&str>) {
         let Ok(seed) = seed.map_or(Ok(editor::SEED), str::parse) else {
             self.notice = Some(Notice::Miscued(text(self.page.lang, "address-bad-seed", &[])));
@@ -314,7 +314,7 @@ impl Session {
             if let Some(lab) = lab {
                 self.shelf.put(open.lab, Some(lab));
             }
-            // A step of the browser's history knows its lab.
+            // The browser's history entry names its lab, which takes precedence.
             spot = Some(open).filter(|open| kept.lab.is_none_or(|lab| LabId(lab) == open.lab));
         }
         last_moment::restore(&mut self.shelf, kept);
@@ -364,7 +364,8 @@ impl Session {
         session
     }
 
-    /// What the reader of `article` comes to, with the run of `link` if it has one; None if that takes long to play.
+    /// The session that a reader of `article` would see, with the run of `link`. `None` if it takes too long to
+    /// prepare.
     pub fn for_reader(
         &self,
         article: &Article,
@@ -456,8 +457,8 @@ impl Session {
         Ok(())
     }
 
-    /// Plays the run from a moment before its first failure, as if for the first time, and without the idle time
-    /// at its end.
+    /// Plays the run from just before its first failure, as if for the first time, and without the idle time at its
+    /// end.
     pub(super) fn replay(&mut self) {
         let Some(run) = &mut self.run else { return };
         let (beats, acts) = (run.all_beats(), run.timeline().actions());

@@ -1,11 +1,11 @@
-//! The ways into the teacher's dialog: its address, and text that is pasted while it is open.
+//! Opens and closes the teacher's dialog from the address, and passes it the text that is pasted while it is open.
 
 use crate::app::Session;
 use crate::app::address::{TEACHERS, value};
 use crate::app::classroom::ClassroomMsg;
 use crate::protocol::page::Dialog;
 
-/// Opens the dialog if the address names it. The dialog of a link comes first.
+/// Opens the dialog if the address names it, unless a link has already opened another dialog.
 pub(super) fn follow_address(session: &mut Session, pairs: &[(String, String)]) {
     if value(pairs, TEACHERS).is_some()
         && session.article.is_none()
@@ -15,14 +15,14 @@ pub(super) fn follow_address(session: &mut Session, pairs: &[(String, String)]) 
     }
 }
 
-/// The browser's Back or Forward leaves the dialog.
+/// Closes the dialog when the browser's Back or Forward is used.
 pub(super) fn close(session: &mut Session) {
     if session.page.dialog == Some(Dialog::Desk) {
         session.show_dialog(None);
     }
 }
 
-/// While the dialog is open, any text may be a roster or hold hand-ins.
+/// Handles pasted text. While the teacher's dialog is open it gets all text, which may be a roster or hand-ins.
 pub(super) fn paste(session: &mut Session, text: String) {
     if session.page.dialog != Some(Dialog::Desk) {
         session.paste(&text);

@@ -1,4 +1,4 @@
-//! Recording what the user did, and undoing it across the run, the files and the list of labs.
+//! Records the user's actions, and undoes and redoes them across the run, the files and the list of labs.
 
 use crate::app::Session;
 use crate::app::controls::slot_migration::SlotMigration;
@@ -15,7 +15,7 @@ use crate::protocol::msg::lesson::LessonMsg;
 use crate::timeline::BranchId;
 
 impl Session {
-    /// What runs, before a message; frames are no action.
+    /// Marks the run's position before a message. `None` for messages that are not user actions, such as frames.
     pub(crate) fn mark(&self, msg: &Message) -> Option<RunMark> {
         let may = match msg {
             Message::Basic(Msg::Frame { .. } | Msg::Resized { .. } | Msg::Undo | Msg::Redo)
@@ -54,7 +54,7 @@ impl Session {
                 self.shelf.schedule_save();
             }
         }
-        // The first act lets time run.
+        // The first action starts playback.
         self.playback.play_if(std::mem::take(&mut self.waits));
         crate::app::learning::flow::controls::pause_after_fault(self, &mark);
         // Save a link to the run, so that `www/broken.js` can find it if the page crashes.
@@ -85,8 +85,8 @@ impl Session {
         }
     }
 
-    /// Notes that the learner went over from one branch to another. It is a step like others, or undo would take
-    /// back what was done in a run that is not on the screen. Who looks at one run after the other takes one step.
+    /// Records a switch between branches as an undo step; otherwise undo would revert an action in a branch that is not
+    /// on the screen. Consecutive switches are merged into one step.
     fn switched(&mut self, to: BranchId, from: BranchId, life: u64) {
         let before = match self.past.done.last() {
             Some(UndoStep { deed: UserAction::Switched(_), way: Transition::Lane { to, .. } })
@@ -106,13 +106,13 @@ impl Session {
                 Transition::Lane { life, to: from, aside: false },
             );
         }
-        // What was said was said of the other run.
+        // The toast was about the other branch.
         if self.past.kept().is_none() {
             self.past.hide_toast();
         }
     }
 
-    /// Notes that the files are no longer `before`. What is written into one file in one go is one action.
+    /// Records a change of the files from `before`. Consecutive edits of one file are merged into one undo step.
     pub(super) fn changed_files(&mut self, action: UserAction, before: Workbench) {
         let goes_on = matches!(action, UserAction::Edited(_)) && self.past.last() == Some(&action);
         if goes_on && self.past.can_extend() {
@@ -221,7 +221,7 @@ impl Session {
         }
     }
 
-    /// Plays on what is not there yet of the run, and does what somebody waits for.
+    /// Replays up to `events` events of the branches that are not restored yet, then retries the deferred message.
     pub(super) fn catch_up(&mut self, events: u64) {
         if let Some(run) = &mut self.run {
             run.catch_up(events);
@@ -231,7 +231,7 @@ impl Session {
         }
     }
 
-    /// Whether a message leads to a branch that is not there yet: it is done when it is.
+    /// Defers a message that leads to a branch that is not restored yet. Returns whether it was deferred.
     pub(super) fn must_wait(&mut self, msg: &Message) -> bool {
         let branch = match msg {
             Message::Basic(Msg::Lane(branch)) => Some(*branch),

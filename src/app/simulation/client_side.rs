@@ -1,4 +1,5 @@
-//! On which side of a partition the client is. Behind it, the prompt and the application run in a cut-off container.
+//! Tracks and changes which side of a network partition the client is on. Behind the partition, the prompt and the
+//! application run in a cut-off container.
 
 use super::partition::{Cut, PartitionEffect, Scope};
 use crate::app::context::Context;
@@ -9,7 +10,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Place};
 use crate::words::Time;
 
-/// The applications that write now.
+/// The client applications that are currently writing.
 pub(crate) fn applications(run: &Run) -> Vec<ClientId> {
     run.world().clients().filter(|client| client.writes).map(|client| client.id).collect()
 }
@@ -21,7 +22,7 @@ pub(crate) fn partition(run: &Run) -> Option<Cut> {
     Cut::latest(run.world().rules()).filter(is_split)
 }
 
-/// When the user made this partition.
+/// The time at which the user created this partition.
 pub(crate) fn cut_since(run: &Run, cut: &Cut) -> Option<Time> {
     let mut actions = run.timeline().actions_played().iter().rev();
     let is_cut =
@@ -35,7 +36,7 @@ pub(crate) fn entry_node(run: &Run, cut: &Cut, is_behind: bool) -> Option<Contai
     side.min_by_key(|(_, node)| node.cluster().me().slots().is_empty()).map(|(ix, _)| ix)
 }
 
-/// Whether the program that has the keyboard runs behind the partition.
+/// Whether the console's foreground program runs behind the partition.
 pub(crate) fn is_behind(run: &Run, cut: &Cut, front: Option<Foreground>) -> bool {
     let place = match front {
         Some(Foreground::Cli(client)) => run.places.get(&client).copied(),

@@ -1,7 +1,7 @@
-//! A line through the network: whom it parts from whom, which ways it stops, and what it does to packets.
+//! Converts between a network partition, as the user sees it, and the network rule that implements it.
 //!
-//! It is a rule of the network and nothing else, so whoever made the rule, it can be read back as a line.
-//! Absent: drawing one (`partition_draft`).
+//! A partition has no state besides its rule, so any rule of the right shape can be read back as a partition, however
+//! it was created. Partitions that are still being drawn are in `partition_draft`.
 
 #[doc(hidden)]
 pub use slotlab_protocol::msg::partition::Harm;
@@ -10,25 +10,25 @@ pub use slotlab_protocol::msg::partition::{CutDirection, PartitionEffect, Scope}
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Group, Place, Rule};
 
-/// A line that is there.
+/// A network partition, shown as a line on the stage.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Cut {
-    /// Who is behind it; of a pair both.
+    /// The nodes that are cut off. For `Scope::Pair`, both nodes of the pair.
     pub behind: Vec<ContainerIx>,
-    /// From whom it parts them.
+    /// Whether the nodes are separated from all others, or only from each other.
     pub scope: Scope,
-    /// Which ways it stops.
+    /// The directions of traffic that are affected.
     pub way: CutDirection,
     /// The effect on packets. `None` if the rule has a verdict that the partition controls do not offer.
     pub harm: Option<PartitionEffect>,
 }
 
 impl Cut {
-    /// The latest line among these rules.
+    /// Returns the first of `rules` that is a partition. The rules are expected newest first.
     pub fn latest<'a>(rules: impl Iterator<Item = &'a Rule>) -> Option<Cut> {
         rules.filter_map(Cut::of).next()
     }
-    /// A rule as a line; None if it is more than that.
+    /// Reads a rule as a partition. Returns `None` if its groups do not have the shape of one.
     pub fn of(rule: &Rule) -> Option<Cut> {
         let one_way = |way| if rule.both_ways { CutDirection::Both } else { way };
         let (behind, scope, way) = match (&rule.from, &rule.to) {
@@ -50,7 +50,7 @@ impl Cut {
         let harm = PartitionEffect::ALL.into_iter().find(|harm| harm.verdict() == rule.verdict);
         Some(Cut { behind, scope, way, harm })
     }
-    /// The rule that it is.
+    /// Returns the network rule that implements this partition.
     pub fn rule(&self) -> Rule {
         let behind = || self.behind.iter().copied();
         let (these, others) = match self.scope {

@@ -7,12 +7,12 @@ use crate::protocol::view::partition::Choice;
 use crate::say::{Lang, text};
 use crate::shapes::Profile;
 
-/// `Redis 8.8`
+/// The display name of a version, such as `Redis 8.8`.
 pub(crate) fn label(profile: Profile) -> String {
     format!("{} {}", profile.product(), profile.name().rsplit(':').next().unwrap_or_default())
 }
 
-/// All versions, with this one selected.
+/// A choice for each supported version, with `selected` marked.
 pub(crate) fn choices(selected: Option<Profile>) -> Vec<Choice> {
     let choice = |&profile: &Profile| Choice {
         label: label(profile),
@@ -22,7 +22,7 @@ pub(crate) fn choices(selected: Option<Profile>) -> Vec<Choice> {
     Profile::ALL.iter().map(choice).collect()
 }
 
-/// The message for a name that is no version.
+/// The error message for an unknown version name.
 pub(crate) fn unknown(lang: Lang, name: &str) -> String {
     let all: Vec<&str> = Profile::ALL.iter().map(|profile| profile.name()).collect();
     let name: String = name.chars().take(40).collect();

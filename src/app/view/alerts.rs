@@ -1,11 +1,11 @@
-//! The session's warnings in words: files that were skipped, and an exercise that is not saved.
+//! Formats the session's warnings: files that were skipped, and an exercise that is not saved.
 
 use crate::app::Session;
 use crate::app::warnings::SkipReason;
 use crate::say::{Lang, text, upload_error, word};
 use crate::shapes::history::MAX_FILES;
 
-/// So many files are named for each reason; the others are counted.
+/// The maximum number of files named for each reason. The others are only counted.
 const MAX_NAMES: usize = 5;
 
 /// `notice`, followed by the warnings.

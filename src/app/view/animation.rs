@@ -1,7 +1,7 @@
-//! A recorded run for a picture: its last moment, or its last failure from beginning to end.
+//! Produces the frames of an exported picture: the last moment of a recording, or an animation of its last failure.
 //!
-//! It is played in a session that nobody sees, and the director says how long each chapter stands. Absent: the
-//! drawing (`ui::still`).
+//! The recording is played in an off-screen session, whose playback director sets the length of each chapter.
+//! `ui::still` draws the frames.
 
 pub(crate) use slotlab_protocol::view::reel::{PictureFrame, PictureFrames, PictureOptions, STAGE};
 
@@ -11,7 +11,7 @@ use crate::protocol::article::Article;
 use crate::protocol::internal::data::DataView;
 use crate::protocol::msg::Msg;
 use crate::protocol::page::Page;
-/// From one frame to the next, in wall microseconds. The session takes a longer frame for a page that hung.
+/// The time between frames, in wall-clock microseconds. The session would treat a longer frame as a stalled page.
 const STEP: u64 = 100_000;
 /// How long the last frame is shown, in milliseconds.
 const LAST_FRAME_MS: u64 = 3_000;
@@ -67,7 +67,7 @@ fn failure(session: &mut Session) -> Result<Vec<(PictureFrame, DataView)>, Strin
     let (story, chapter) =
         first.ok_or("nothing failed in this run, so there is nothing that moves")?;
     session.update(Msg::Chapter(story, chapter));
-    // First what there is to lose.
+    // Start with a frame of the cluster before the failure.
     session.update(Msg::Nudge(-1_000));
     let title = view::of(session).top.state;
     let (before, data) = shot(session);

@@ -1,4 +1,4 @@
-//! The dialog in which a moment goes into an article: what can be chosen, how it will look, what to paste.
+//! Builds the view data of the embed dialog: the options, the preview and the code to paste.
 
 pub use slotlab_protocol::view::embed::EmbedView;
 

@@ -1,5 +1,5 @@
-//! Ways into an article: what its author pastes, by the place where they write. Each place lets in something else, so
-//! each has its own way, and a sentence that says which.
+//! Generates the code that an author pastes to embed a lab. Publishing platforms allow different kinds of content, so
+//! each gets its own snippet and a sentence of instructions.
 
 #[doc(hidden)]
 pub use slotlab_protocol::view::article::First;
@@ -18,16 +18,16 @@ use crate::protocol::view::reel::STAGE;
 use crate::protocol::view::stage::Stage;
 use crate::say::word;
 
-/// What a place lets in.
+/// The kind of content that a platform accepts.
 #[derive(Clone, Copy, Debug)]
 enum EmbedMethod {
     /// HTML with a script.
     Element,
     /// A frame.
     Frame,
-    /// An address, which it frames itself.
+    /// A URL, which the platform puts in a frame itself.
     Address,
-    /// A pen of CodePen, written like this. Pens may hold frames.
+    /// A CodePen embed in this syntax. A pen may contain frames.
     Pen(&'static str),
     /// Pictures with a link.
     Picture,
@@ -62,11 +62,11 @@ pub(crate) fn tabs(session: &Session, article: &Article) -> Vec<ControlTab> {
         .collect()
 }
 
-/// What is embedded, as both an element and an address say it.
+/// The description of an embed, from which both the HTML element and the frame URL are generated.
 pub(crate) struct Embedded<'a> {
-    /// Where Slotlab is, without a slash at its end.
+    /// The base URL of Slotlab, without a trailing slash.
     home: &'a str,
-    /// The run from the `#` on, unless a name says as much.
+    /// The run link from the `#` on; empty if a lab or lesson name identifies the run.
     run: &'a str,
     options: Vec<(&'static str, String)>,
     pub(crate) launch: LoadWhen,
@@ -76,7 +76,7 @@ pub(crate) struct Embedded<'a> {
 }
 
 impl<'a> Embedded<'a> {
-    /// The moment with this link. A lab in which nothing was done is named; anything else is in its link.
+    /// Describes the moment that `link` encodes. A built-in lab without user actions is referenced by name instead.
     pub(crate) fn new(
         session: &'a Session,
         chosen: &Embedding,
@@ -147,15 +147,15 @@ impl<'a> Embedded<'a> {
         }
     }
 
-    /// The address of a frame that shows it at once.
+    /// The URL of a preview frame, which starts immediately.
     pub(crate) fn preview(&self) -> String {
-        // A sketch follows the size of the window, and a preview shall not start anew for that.
+        // The sketch changes with the window size, which must not reload the preview.
         let options = self.options.iter().filter(|(name, _)| *name != "sketch").cloned();
         let height = self.sizes_itself.then(|| ("height", "auto".to_owned()));
         Embedded { options: options.chain(height).collect(), ..*self }.address("now")
     }
 
-    /// The address of its frame, which starts like this.
+    /// The frame URL, with `start` as its load mode.
     fn address(&self, start: &str) -> String {
         let options =
             self.options.iter().map(|(name, value)| format!("&{name}={}", url_encode(value)));
@@ -283,7 +283,7 @@ pub(crate) fn platform_snippets(
     PLATFORMS.map(way).into()
 }
 
-/// What CodePen is told to open: the frame alone, as large as the pen.
+/// The JSON that prefills a CodePen with only the frame, at the full size of the pen.
 fn pen(frame: &str) -> String {
     let css = "html, body { height: 100%; margin: 0 } iframe { display: block; border: 0 }";
     serde_json::json!({ "title": "Redis Cluster", "html": frame, "css": css, "editors": "100" })

@@ -1,4 +1,4 @@
-//! What changes with every frame: the clock, the playhead, the packets.
+//! Builds the view data that changes with every frame: the clock, the playhead and the packets.
 
 pub use slotlab_protocol::view::moment::Moment;
 
@@ -25,7 +25,7 @@ use crate::shapes::message::MessageKind;
 use crate::sim::{Action, PacketId, PacketKind, PacketNote, Place};
 use crate::words::{Millis, Time};
 
-/// This frame of a session.
+/// Builds the data for the current frame.
 pub(crate) fn draw(
     session: &Session,
     stage: &Stage,
@@ -57,7 +57,7 @@ impl StagePositions<'_> {
     fn is_server(&self, place: Place) -> bool {
         matches!(place, Place::Container(ix) if self.run.shown_servers().contains(&ix))
     }
-    /// Whether it is a server that a lesson leaves out, or a hidden client.
+    /// Whether `place` is a server that a lesson leaves out, or a hidden client.
     fn is_hidden(&self, place: Place) -> bool {
         if self.hides_client && !self.is_server(place) {
             return true;
@@ -106,7 +106,7 @@ fn packets(session: &Session, run: &Run, stage: &Stage, taken: &LabelLayout) -> 
     let voice = PacketLabels { lang: session.page.lang, run };
     let ground = PacketRouter { center: stage.ring.center, walls: &stage.walls, desk: taken };
     let drawn = packets::draw(flying, ghosts.collect(), ground, session.page.still, &voice);
-    // While a line is drawn across them nothing is done to them.
+    // Packets cannot be manipulated while a partition is being drawn across them.
     let resting = !session.playback.playing && session.drawing.is_none();
     let mut packets = Packets { resting, ..drawn };
     if packets.resting {
@@ -139,14 +139,14 @@ fn add_packet_menu(lang: Lang, flight: &mut Flight, (width, height): (f64, f64))
 
 fn sight(map: &StagePositions<'_>, note: &PacketNote, now: Time) -> Option<VisiblePacket> {
     let (from, to) = (map.at(note.from), map.at(note.to));
-    // A node that talks to itself, or a client to a client: nothing to draw.
+    // Nothing is drawn for a packet from a node to itself, between clients, or with a hidden end.
     if from.0 == to.0 || map.is_hidden(note.from) || map.is_hidden(note.to) {
         return None;
     }
     let way = note.arrives_at.micros_since(note.sent_at).max(1) as f64;
     let until = note.lost_at.unwrap_or(now);
     let done = match (note.lost_at, until.micros_since(note.sent_at)) {
-        // Swallowed as it was sent: somewhere between the two.
+        // A packet that was dropped as it was sent is drawn halfway.
         (Some(_), 0) => 0.5,
         (_, gone) => (gone as f64 / way).min(1.0),
     };
@@ -205,12 +205,12 @@ impl Speech for PacketLabels<'_> {
     }
     fn words(&self, sight: &VisiblePacket, arrived: bool) -> Option<[String; 2]> {
         let [says, flies, there] = sight.glyph.words()?;
-        // Only masters vote: what asks a replica, too, says nothing.
+        // Only masters vote, so a vote request to a replica gets no label.
         if sight.glyph == Glyph::AuthRequest && !self.votes(sight.ends.1) {
             return None;
         }
         let more = match (arrived, sight.held) {
-            // Who tells everybody tells those, too, who cannot hear it.
+            // A broadcast also goes to unreachable nodes, so do not label a lost copy as if it had arrived.
             (_, true) if there != flies => "was-lost",
             (true, _) => there,
             (false, _) => flies,
@@ -220,7 +220,8 @@ impl Speech for PacketLabels<'_> {
     }
 }
 
-/// `inside`: between two servers, where commands and replies are housekeeping of replication.
+/// The symbol for a packet. `inside` means that it goes between two servers, where requests and replies belong to
+/// replication.
 fn glyph(kind: PacketKind, inside: bool) -> Glyph {
     match kind {
         PacketKind::Request | PacketKind::Reply if inside => Glyph::Stream,

@@ -30,11 +30,11 @@ use crate::sim::What;
 use crate::words::Slot;
 use crate::words::{Millis, Time};
 
-/// So many masters are named.
+/// The maximum number of nodes that are listed by name.
 const MAX_NAMED: usize = 6;
-/// A longer name is cut, in characters.
+/// The maximum length of a name, in characters.
 const MAX_CHARS: usize = 40;
-/// So many log entries are searched for the last fault.
+/// The maximum number of log entries searched for the last fault.
 const MAX_ENTRIES: usize = 2_000;
 const MAX_MIGRATIONS: usize = 2;
 /// How long the result of an atomic migration stays.
@@ -72,14 +72,14 @@ pub(crate) fn notes(session: &Session, run: &Run) -> Vec<Rich> {
         .collect()
 }
 
-/// The first few, and an ellipsis if there are more.
+/// Joins the first `MAX_NAMED` names, followed by an ellipsis if there are more.
 fn named(all: impl ExactSizeIterator<Item = String>) -> String {
     let more = if MAX_NAMED < all.len() { ", …" } else { "" };
     let cut = |text: String| text.chars().take(MAX_CHARS).collect::<String>();
     all.take(MAX_NAMED).map(cut).collect::<Vec<_>>().join(", ") + more
 }
 
-/// Stopping the container that holds the network of others cuts them off too.
+/// The hint that stopping a container has also cut off the servers that share its network.
 fn stopped_network(lang: Lang, run: &Run) -> Option<Rich> {
     let world = run.world();
     let stranded = world.nodes().filter(|(ix, _)| world.has_lost_network(*ix));
@@ -94,26 +94,26 @@ fn stopped_network(lang: Lang, run: &Run) -> Option<Rich> {
     Some(rich::text(lang, "hint-shared-network", &args))
 }
 
-/// A server is set to sample more keys for an eviction than the engine does.
+/// The hint that a server is configured to sample more keys for an eviction than the engine does.
 fn eviction_samples(lang: Lang, run: &Run) -> Option<Rich> {
     let (ix, _) = run.world().nodes().find(|(_, node)| exceeds_eviction_samples(node.config()))?;
     let args = [("who", run.name_of(ix).into()), ("max", MAX_EVICTION_SAMPLES.into())];
     Some(rich::text(lang, "hint-eviction-samples", &args))
 }
 
-/// The last command tried to remove a server's data files.
+/// The hint that the last command tried to remove a server's data files.
 fn data_removal(lang: Lang, run: &Run) -> Option<Rich> {
     let (at, _) = run.timeline().actions_played().last()?;
     has_skipped_data_removal(run.world(), *at).then(|| rich::text(lang, "hint-data-removal", &[]))
 }
 
-/// The last command was a `docker compose up` that would go on printing logs.
+/// The hint that the last command was a `docker compose up` that would keep printing logs.
 fn attached_up(lang: Lang, run: &Run) -> Option<Rich> {
     let line = last_line(run).filter(|it| it.contains(" up"))?;
     docker_call(line)?.is_attached_up().then(|| rich::text(lang, "shell-note-attached", &[]))
 }
 
-/// The last command exists, but in another version than the one that runs.
+/// The hint that the last command exists only in another server version than the one that runs.
 fn other_version(lang: Lang, run: &Run) -> Option<Rich> {
     let line = command_before(run, run.world().now())?.1.to_ascii_lowercase();
     let has_it = |profile: &Profile| {
@@ -136,7 +136,8 @@ fn other_version(lang: Lang, run: &Run) -> Option<Rich> {
     ))
 }
 
-/// Until something is done in a project that follows its tags: a tag that names another release than the one that runs.
+/// The hint that an image tag names another release than the one that runs. It is shown until the user's first action
+/// in a project that follows its tags.
 fn nearest_version(session: &Session, run: &Run) -> Option<Rich> {
     let diagnostic = session
         .bench
@@ -226,7 +227,7 @@ fn add_client_side(session: &Session, run: &Run, hints: &mut Hints) {
     }
 }
 
-/// Writes a key of this master, while it still accepts writes.
+/// The button that writes a key to this master, while it still accepts writes.
 fn write_button(lang: Lang, run: &Run, master: ContainerIx) -> Option<Choice> {
     let cluster = run.world().node(master)?.cluster();
     let slots =

@@ -1,6 +1,7 @@
-//! What the keys that work everywhere do now.
+//! Maps the global keyboard shortcuts to messages for the current state of the session.
 //!
-//! A table and not a question: a browser wants to know at once whether a key is the page's or its own.
+//! The page receives the whole table in advance, because a key handler must decide at once whether to leave a key to
+//! the browser.
 
 pub use slotlab_protocol::view::keymap::Keymap;
 
@@ -18,7 +19,7 @@ use crate::protocol::msg::hashing::HashMsg;
 use crate::protocol::msg::partition::PartitionMsg;
 use crate::protocol::page::{Dialog, Panel, StageKind, Topic};
 
-/// The keys of this moment.
+/// The shortcuts that are active in the current state.
 pub fn draw(session: &Session) -> Keymap {
     let named = ["Enter", "Escape", "Home", "End", "PageDown", "PageUp"].map(String::from);
     let keys = (' '..='~').map(String::from).chain(named);
@@ -29,7 +30,7 @@ pub fn draw(session: &Session) -> Keymap {
     Keymap(keys.filter_map(bound).collect())
 }
 
-/// What a key does; None if nothing.
+/// The message for a key; `None` if it is not bound.
 pub fn message(session: &Session, key: &str) -> Option<Msg> {
     if session.opening.is_some() {
         return (key == "Escape").then_some(Msg::CloseOpening);
@@ -54,7 +55,7 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
         return Some(msg.into());
     }
     Some(match key {
-        // Time stands still while a line is drawn: these two go on with the line.
+        // Time is paused while a partition line is being drawn, so Space and Enter act on the line.
         " " if session.drawing.is_some() => Msg::Nodes,
         "Enter" if session.drawing.is_some() => Msg::Partition(PartitionMsg::Cut),
         " " => Msg::TogglePlay,
@@ -84,7 +85,7 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
             None if session.what_if.watching.is_some() => {
                 leave_copy(session).unwrap_or(Msg::Topic(Topic::WhatIf))
             }
-            // First whom it is about, then the panel.
+            // The first Escape deselects the node, and the next closes its panel.
             None if session.selected.is_none() && session.page.open.has(Panel::Node) => {
                 Msg::Panel(Panel::Node)
             }
@@ -121,7 +122,7 @@ fn view(session: &Session, key: &str) -> Option<Msg> {
     (session.screen().has_views && !asks).then_some(Msg::from(Navigation::View(*view)))
 }
 
-/// In the steps of create, the keys of time go through the steps.
+/// While the steps of cluster creation are shown, the playback keys move through them.
 fn create_step(session: &Session, key: &str) -> Option<Msg> {
     let steps = session.builder.steps()?;
     Some(Msg::Build(BuildMsg::Steps(match key {

@@ -1,7 +1,6 @@
-//! The view of the whole page, put together from each feature's `view`.
+//! Assembles the view data of the whole page from each feature's `view` module.
 //!
-//! Total and pure: any session has a view, and nothing here changes anything. Absent: HTML, and every
-//! decision about the cluster.
+//! This is a pure, total function of the session. It produces no HTML and makes no decisions about the cluster.
 
 pub(crate) mod alerts;
 pub(crate) mod animation;
@@ -48,7 +47,7 @@ use crate::say::word;
 
 macro_rules! define_view {
     ($($name:ident: $part:ty),*; $($separate:ident: $other:ty),*) => {
-        /// The page, except what changes with every frame (`Moment`) or only with an edit (`Rail`).
+        /// The page, except what changes with every frame (`Moment`) or only with an edit (`FilesPanelView`).
         #[derive(Clone, PartialEq, Debug)]
         pub struct View {
             $(#[doc = "See its type."] pub $name: $part,)*
@@ -67,7 +66,7 @@ macro_rules! define_view {
 
 crate::protocol::with_view_parts!(define_view);
 
-/// What the page shows for `session`.
+/// Computes the view data of the page for `session`.
 #[expect(clippy::too_many_lines, reason = "a table: one line for each part")]
 pub fn of(session: &Session) -> View {
     let members = session.run.as_ref().map(Members::of).unwrap_or_default();
@@ -193,7 +192,7 @@ fn add_derived_parts(session: &Session, members: &Members, view: &mut View) {
     }
 }
 
-/// What did not work, in a sentence.
+/// The session's current notice, such as an error, as a sentence.
 pub fn notice(session: &Session) -> Option<String> {
     session.notice.as_ref().map(|notice| match notice {
         Notice::Refused(refusal) => last_command::refusal(session, refusal),

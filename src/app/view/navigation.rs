@@ -1,4 +1,4 @@
-//! The open topic and view, the page's address, and which parts of the page are visible.
+//! Builds the navigation view: the open topic and view, the page's URL, and which parts of the page are visible.
 
 use crate::app::Session;
 use crate::app::address::TEACHERS;
@@ -37,7 +37,7 @@ pub(crate) fn draw(session: &Session) -> NavigationView {
     }
 }
 
-/// A lesson or a topic keeps its address behind the teacher's dialog.
+/// The query string of the page's URL. The teacher's dialog only gets its own if no lesson or topic has one.
 fn query(session: &Session) -> String {
     let query = crate::app::lessons::view::steps::address(session)
         .map_or_else(|| session.page_address(), |it| it + &session.pins.query('&'));

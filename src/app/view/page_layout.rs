@@ -1,4 +1,4 @@
-//! How the page as a whole is laid out and dressed.
+//! Builds the page-wide view data: language, theme, open panels and dialog.
 
 pub use slotlab_protocol::view::outline::Outline;
 
@@ -10,7 +10,7 @@ pub(crate) fn draw(session: &Session) -> Outline {
     let page = &session.page;
     let is_own =
         session.shelf.get(session.shelf.open().lab).is_some_and(|lab| lab.ready.is_empty());
-    // The files of a pasted cluster are ours.
+    // Slotlab generates the files of a pasted cluster, so they get no warning.
     let is_own = is_own && session.bench.reading().spec.as_ref().is_none_or(Spec::is_fresh);
     let mut diagnostics = session.bench.project().diagnostics.iter();
     Outline {

@@ -1,4 +1,4 @@
-//! The bar, the first screen, and the main button of the released view.
+//! Builds the playground's tab bar, its first screen, and the main button of the released view.
 
 use crate::app::Session;
 use crate::app::session::screen::panel_placement;
@@ -13,7 +13,7 @@ use crate::protocol::view::playground::{PlaygroundView, ToolGroup};
 use crate::protocol::view::steps::{StepButton, StepStatus, StepsView};
 use crate::say::word;
 
-/// None while a lesson has the column.
+/// Builds the playground view. Returns `None` while a lesson occupies the text column.
 pub(crate) fn draw(session: &Session, view: &View) -> Option<PlaygroundView> {
     let is_failover = session.navigation.topic == Topic::Failover;
     if is_failover && !session.screen().follows_run {
@@ -76,7 +76,8 @@ fn main_button(
     step.button.clone().or_else(|| is_first_tour.then(|| button("pace-next", next)))
 }
 
-/// What Next sends. At a fixed speed the chapters do not wait, so it skips to the following one. After the last, time has to run.
+/// The message that Next sends. At a fixed speed chapters do not wait, so it skips to the following one. After the last
+/// chapter it resumes playback.
 pub(crate) fn next_message(session: &Session) -> Msg {
     let skips =
         session.playback.tempo != PlaybackSpeed::Auto && session.run.iter().any(has_open_failure);

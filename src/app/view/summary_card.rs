@@ -1,5 +1,6 @@
-//! The card of a failure that was told: who took over and why, or why nobody did, and what it cost. Every
-//! number leads to its moment, and the card stays; its headline is always that of the moment on the screen.
+//! Builds the summary card of a failure: which replica took over and why, or why none did, and the resulting downtime
+//! and losses. Clicking a number seeks to its moment and keeps the card open. The headline always describes the moment
+//! on the screen.
 
 #[doc(hidden)]
 pub use slotlab_protocol::view::story_card::Besides;
@@ -23,7 +24,7 @@ use crate::story::tell::Teller;
 use crate::story::{Fault, Measure, Number, Story, StoryOutcome};
 use crate::words::{Slot, Time};
 
-/// The card of a session, if one is open.
+/// Builds the summary card, if one is open.
 pub fn draw(session: &Session) -> Option<StoryCard> {
     let NarrationItem::Card(place) = session.side_card()? else { return None };
     of(session, place)
@@ -37,20 +38,20 @@ pub(crate) fn of(session: &Session, place: usize) -> Option<StoryCard> {
         return Some(StoryCard { help: outage::remedy(session, run), ..card });
     };
     with_teller(session, run, |teller| {
-        // The numbers stay where they led the cursor back: they are the way on, too.
+        // After a seek back, keep the whole story's numbers, since they also serve to seek forward again.
         let (title, story) = match &reach {
             StoryProgress::Chapter(known, chapter) => {
                 (teller.chapter(known, chapter).title, run.stories().all().nth(place)?)
             }
             StoryProgress::Whole(known) => (teller.title(known), known),
         };
-        // What still lasts there is counted on to where this run was seen, like all the rest.
+        // After a seek back, count ongoing durations up to the end of the simulated time, like the other numbers.
         let until = match &reach {
             StoryProgress::Chapter(..) => run.timeline().horizon(),
             StoryProgress::Whole(_) => teller.now,
         };
         let mut numbers = story.numbers(until);
-        // Where the first suspicion is the beginning it took no time.
+        // Omit the detection time if the story begins with the first suspicion.
         numbers.retain(|number| number.measure != Measure::Noticed || 0 < number.value);
         let mut rows: Vec<FigureRow> = numbers
             .iter()
@@ -101,7 +102,8 @@ fn overlapping_failures(run: &Run, teller: &Teller<'_>, place: usize) -> Vec<Rel
         began <= to && from <= settled && !named(other)
     });
     let own = teller.title(&own);
-    // Who fell together has one headline until more is known: a link to that would seem to lead nowhere.
+    // Nodes that failed together share a headline until more is known. Name the node, or the link would seem to lead
+    // nowhere.
     let title = |other: &Story| match teller.title(other) {
         same if same == own => {
             text(teller.lang, "card-besides-of", &[("of", run.name_of(other.of).into())])
@@ -149,8 +151,9 @@ fn row(lang: Lang, run: &Run, teller: &Teller<'_>, story: &Story, number: &Numbe
     }
 }
 
-/// Which sentence says why something takes its time. In Redis: `clusterCron` (a PING at the latest when nothing was
-/// heard for half the node timeout) and `clusterHandleSlaveFailover` (the delay before votes are asked for).
+/// The message ID of the sentence that explains why a phase takes as long as it does. In Redis: `clusterCron` (a PING
+/// at the latest when nothing was received for half the node timeout) and `clusterHandleSlaveFailover` (the delay
+/// before votes are requested).
 fn why(story: &Story, measure: Measure) -> Option<&'static str> {
     match measure {
         _ if story.fault == Fault::Handover => None,
@@ -181,7 +184,7 @@ fn loss_unknown(lang: Lang, numbers: &[Number]) -> Option<FigureRow> {
         .then(|| plain_row(word(lang, "card-lost"), word(lang, "card-lost-unknown")))
 }
 
-/// Whether the learner's keys are still there, once somebody answers for their slots again.
+/// The row that says how many of the learner's keys survived, once their slots are served again.
 fn keys_kept(lang: Lang, run: &Run, story: &Story, now: Time) -> Option<FigureRow> {
     let is_served = story.outage.is_none_or(|outage| outage.to.is_some_and(|to| to <= now));
     let known: Vec<String> = keys_in(known_keys(run, story.began), story).collect();
@@ -197,7 +200,7 @@ fn keys_kept(lang: Lang, run: &Run, story: &Story, now: Time) -> Option<FigureRo
     (0 < all).then(|| plain_row(label, value))
 }
 
-/// The last key of the learner's that was in the story's slots.
+/// The learner's most recent key in the story's slots.
 fn key_in(run: &Run, story: &Story) -> Option<String> {
     keys_in(known_keys(run, story.began), story).next()
 }

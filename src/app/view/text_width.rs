@@ -1,4 +1,4 @@
-//! Texts that are cut or broken to fit a width.
+//! Truncates text to fit a width in pixels.
 
 pub use slotlab_protocol::view::width::{Typeface, width};
 

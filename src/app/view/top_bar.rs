@@ -35,7 +35,7 @@ pub fn draw(session: &Session) -> Top {
     Top { tone, state: title, detail, log }
 }
 
-/// Speaks of keys in place of slots, if there are any. A detail that names or counts nodes stays.
+/// Replaces the status detail about slots with one about keys, if there are keys. A detail about nodes stays.
 pub(crate) fn count_keys(top: &mut Top, status: &str) {
     if !status.is_empty() && matches!(top.tone, "pill" | "pill down") {
         status.clone_into(&mut top.detail);

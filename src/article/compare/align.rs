@@ -1,15 +1,15 @@
-//! Finds the fewest changes after which an article's lines match the printed ones.
+//! Computes the smallest diff between the output lines that an article shows and the printed ones.
 //!
-//! Diff libraries need an equivalence relation, which matching with wildcards is not.
+//! Diff libraries cannot be used, because they need an equivalence relation and matching with wildcards is not one.
 
 use super::line::{Line, Presence};
 
 /// The cost of removing a line. Replacing costs less, or `...` would swallow a changed line beside it.
 const LINE_COST: u64 = 1 << 20;
-/// Bounds time and memory. If more pairs of lines follow the first difference, each line gets its first match.
+/// Bounds time and memory. With more pairs of lines after the first difference, lines are matched greedily.
 const MAX_PAIRS: usize = 16 << 20;
 
-/// A row is the index of an article's line, and a column that of a printed one.
+/// One step of the diff. A row is the index of an article's line, and a column that of a printed line.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Step {
     Match(usize, usize),
@@ -115,7 +115,7 @@ fn pair_cost(shown: &Line, printed: &Line, is_match: bool) -> Option<u64> {
         Presence::Optional | Presence::Unchecked => None,
         Presence::Required => {
             let common = similarity(shown, printed);
-            // A line that the article may leave out replaces only its own wrong form.
+            // A printed line that the article may omit can only replace a wrong version of itself.
             let is_related = printed.presence == Presence::Required
                 || printed.key.find(':').unwrap_or(printed.key.len() / 2) < common;
             is_related.then_some(LINE_COST - 16 * (1 + common as u64))
@@ -128,7 +128,7 @@ pub(super) fn similarity(one: &Line, other: &Line) -> usize {
     one.key.bytes().zip(other.key.bytes()).take(100).take_while(|(one, other)| one == other).count()
 }
 
-/// A move that looks only at the next lines.
+/// The greedy move, which looks only at the next lines.
 fn first_move(
     shown: &[Line],
     printed: &[Line],

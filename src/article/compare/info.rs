@@ -1,20 +1,21 @@
-//! Which fields of `INFO` and `CLUSTER INFO` vary between runs, machines and versions.
+//! Classifies the fields of `INFO` and `CLUSTER INFO` by whether they vary between runs, machines and versions, for
+//! comparing an article's output.
 
 use super::notation::{is_number, without_numbers};
 
-/// Parts of the names of times, counters and random ids.
+/// Substrings of the names of fields that hold times, counters and random ids.
 const VARYING: &str = "offset,replid,run_id,process_id,time,seconds,usec,lru_clock,histlen,used_,\
     mem_,allocator_,rss_,total_,instantaneous_,cluster_stats_,cmdstat_,client_recent,cow_size,\
     eventloop,reply_buffer,cluster_connections,_perc,_bytes";
-/// Parts of the names of fields that depend on the machine, or on chance in the cluster's history.
+/// Substrings of the names of fields that depend on the machine, or on chance in the cluster's history.
 const UNCERTAIN: &str = "git_,build_id,arch_bits,monotonic,_api,gcc_,supervised,executable,\
     config_file,epoch,connected_clients,sync_full,sync_partial,rdb_changes,rdb_saves,keyspace_,\
     errorstat_,cached_sockets";
-/// How the fields begin that all versions have alike, so that their absence means something.
+/// Prefixes of the fields that every version has, so that a missing one is a real difference.
 const COMMON: &str = "role,connected_slaves,master_host,master_port,master_link,master_sync_in,\
     slave_priority,slave_repl,slave_read_only,cluster_state,cluster_slots,cluster_known,cluster_size,\
     cluster_enabled,redis_version,tcp_port";
-/// How the fields of `CLUSTER INFO` begin that only some versions have.
+/// Prefixes of the `CLUSTER INFO` fields that only some versions have.
 const VERSIONED: &str =
     "cluster_stats_,cluster_nodes_,cluster_voting_,cluster_slot_migration_,total_cluster_";
 

@@ -1,4 +1,5 @@
-//! Commands that only look at the author's machine. Other output than the simulation's does not make them false.
+//! Recognises commands that only inspect the author's machine, such as `ls` or `ps`. Their output may differ from the
+//! simulation's without being an error.
 
 use super::{CommandInfo, Comparison, Edit};
 use crate::internal::shell::Pattern;
@@ -6,7 +7,7 @@ use crate::internal::shell::Pattern;
 static MACHINE: Pattern = Pattern::new(
     r"^(?:sudo +)?(?:(?:ll|ls|tree|ps|netstat|lsof|uname|whereis|docker (?:images|info|search|(?:image|volume|network) ls))(?: |$)|(?:ss -[alnptu46]+|ifconfig(?: \w+)?|ip a(?:ddr)?(?: show.*)?|which \S+|(?:free|df) -\w+|cat /etc/\S+-release|tail -\d*f \S+\.log)$|(?:\S*/)?(?:(?:redis|valkey)-(?:cli|server)|docker(?:[ -]compose)?|ruby|gem|gcc|make|git|java|node|go|python3?) +(?:-[vV]|-*version)$)",
 );
-/// The simulation has only some of the fields.
+/// `docker inspect` of a whole object, of which the simulation has only some fields.
 static WHOLE_OBJECT: Pattern =
     Pattern::new(r"^(?:sudo +)?docker (?:network |container )?inspect \w[\w.-]*$");
 static FILTER: Pattern = Pattern::new(r"^(?:e?grep|head|tail|wc|sort|uniq|cut|tr|awk|jq)(?: |$)");
@@ -34,7 +35,7 @@ pub(crate) fn is_inspection(text: &str) -> bool {
     })
 }
 
-/// Whether the command is one of these, and the simulation neither confirms nor refutes the article.
+/// Whether the command's output depends on the machine, and the simulation neither confirms nor refutes the article.
 pub(super) fn is_unchecked(
     source: &CommandInfo,
     comparison: &Comparison,

@@ -1,22 +1,23 @@
-//! Reduces a line of output to what two real runs have in common.
+//! Normalises a line of output to the part that two real runs have in common, so that an article's lines can be
+//! compared with the simulation's.
 
 use super::notation::{self, ANY_TEXT, is_number, split_numbering, without_hex, without_numbers};
 use super::source::{CommandInfo, SCANS};
 use super::{info, tools};
 
-/// All numbers in their replies are times, sizes or counters.
+/// Commands whose replies contain only numbers that vary: times, sizes or counters.
 const MEASUREMENTS: &str = "time,lastsave,client id,memory usage,object idletime,cluster myshardid";
-/// Some numbers in their replies are.
+/// Commands whose replies contain some numbers that vary.
 const REPORTS: &str = "client list,client info,cluster links,cluster bumpepoch,debug object,hello,\
     expiretime,pexpiretime,memory stats";
-/// The simulation may have waited so many seconds longer than the author.
+/// How many seconds lower than the article's a printed TTL may be, because the simulation may have waited longer.
 const TTL_TOLERANCE_S: u64 = 5;
-/// A time to live that needs a longer pause by the author gets a warning.
+/// An article's TTL that is lower than the printed one by more than this many seconds gets a warning.
 const TTL_PAUSE_S: u64 = 30;
 /// A longer line is replaced as a whole, because each kept word needs another comparison.
 const MAX_CORRECTED_BYTES: usize = 2000;
 
-/// What follows if the other side lacks a line.
+/// The consequence of a line having no match in the other output.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) enum Presence {
     #[default]
@@ -34,17 +35,17 @@ pub(super) struct Line {
     pub(super) index: Option<usize>,
     pub(super) text: String,
     pub(super) presence: Presence,
-    /// What must be equal.
+    /// The normalised text, which must be equal.
     pub(super) key: String,
     /// The node whose reply to `--cluster call` it is part of.
     pub(super) node: Option<String>,
-    /// What gets a warning if it differs.
+    /// The text that only causes a warning if it differs.
     detail: String,
     /// The text without prefixes and padding.
     plain: String,
-    /// The keys that it has if a part of it is a remark.
+    /// Its alternative keys, for the cases in which its end is a remark.
     other_keys: Vec<String>,
-    /// Its readings that have wildcards.
+    /// Its interpretations that contain wildcards.
     patterns: Vec<String>,
     /// A time to live, in seconds.
     ttl: Option<u64>,
@@ -55,7 +56,7 @@ impl Line {
         Line { presence: Presence::Omission, ..Line::default() }
     }
 
-    /// Whether this line of an article says the same as a printed one.
+    /// Whether this line of an article matches a printed one.
     pub(super) fn matches(&self, printed: &Line) -> bool {
         let fits = |pattern: &String| {
             let forms = [&printed.key, &printed.plain, printed.text.trim()];
@@ -147,7 +148,7 @@ impl<'a> LineNormalizer<'a> {
         LineNormalizer { source, printed, form, ids, has_info, has_nodes }
     }
 
-    /// The lines of the article.
+    /// Normalises the article's lines.
     pub(super) fn article(&self, shown: &[String]) -> Vec<Line> {
         let (mut lines, ours) = (self.lines(shown), self.lines(self.printed));
         let is_unknown = self.source.is_skipped || self.describes_machine();
@@ -161,7 +162,8 @@ impl<'a> LineNormalizer<'a> {
             }
             is_node_known |= self.split_node(&line.text).is_some();
             line.node.take_if(|_| !is_node_known);
-            // After a single line about the machine, the next may be a mistyped command.
+            // If the command prints a single line about the machine, the article's next line may be a mistyped command,
+            // so check it.
             let may_differ = self.source.is_skipped
                 || is_unknown && (self.printed.len() != 1 || line.index == Some(0));
             let is_printed = || ours.iter().any(|it| line.matches(it));
@@ -191,7 +193,8 @@ impl<'a> LineNormalizer<'a> {
         lines
     }
 
-    /// Printed lines. An article may quote only some fields of `INFO`, but not only some entries of a list.
+    /// Normalises the printed lines. An article may quote only some fields of `INFO`, but not only some entries of a
+    /// list.
     pub(super) fn printed(&self, printed: &[String], shown: &[String]) -> Vec<Line> {
         let shows = |start| shown.iter().any(|it| it.trim_start().starts_with(start));
         let is_selection = self.source.text.contains('|') || 1 < self.source.commands.len();
@@ -211,7 +214,8 @@ impl<'a> LineNormalizer<'a> {
         lines
     }
 
-    /// The printed line, with the prefix, the varying values and the remark of the article's wrong one.
+    /// The correction for a wrong line: the printed line, with the prefix, the varying values and the remark of the
+    /// article's.
     pub(super) fn corrected(&self, shown: &Line, printed: &Line) -> String {
         let remarks = notation::before_remarks(&shown.text);
         let old = remarks.get(notation::before_remarks(&printed.text).len());
@@ -243,7 +247,7 @@ impl<'a> LineNormalizer<'a> {
         matches!(words[..], ["date" | "pwd"] | [_, "-v" | "--version"] | ["docker", .., "version"])
     }
 
-    /// Whether a line that was not printed is false, rather than unknown.
+    /// Whether a line that was not printed is wrong, rather than merely unconfirmed.
     fn is_claim(&self, line: &Line) -> bool {
         if self.form == Form::Random {
             return !self.printed.iter().any(|it| it.ends_with('"'));
@@ -285,7 +289,7 @@ impl<'a> LineNormalizer<'a> {
         lines
     }
 
-    /// A line with all of its readings. `previous` is the value before it.
+    /// Normalises a line, with all its interpretations. `previous` is the value on the line before it.
     fn line(&self, text: &str, previous: &str) -> Line {
         let mut line = self.reading(text, previous);
         let shorter = notation::before_remarks(text).into_iter().rev();
@@ -351,7 +355,7 @@ impl<'a> LineNormalizer<'a> {
             line.key = line.key.replace('`', "'").replace("',", "'");
         } else if ["(empty list or set)", "(empty array)"].contains(&item) {
             line.key = "(empty array)".to_owned();
-            // Redis 7 adds it to each node.
+            // Redis 7 adds an empty array to each node of `CLUSTER SLOTS`.
             if line.text.contains("4) ") && self.source.sent("cluster slots") {
                 line.presence = Presence::Optional;
             }

@@ -1,4 +1,5 @@
-//! Checks that the events of one server's log are in the order in which it logged them.
+//! Checks that an article shows each server's log events in the order in which the server logged them, and corrects the
+//! order if not.
 //!
 //! Lines of different servers may be interleaved in any way.
 
@@ -6,7 +7,8 @@ use super::Edit;
 use super::notation::without_hex;
 use super::tools::{log_text, split_container, without_log_prefix};
 
-/// The messages of each row have a fixed order. Those that share no row depend on timers, so real runs differ.
+/// Sets of message fragments, separated by `|`, whose order is fixed. The order of messages that share no set depends
+/// on timers, so it differs between real runs.
 const SEQUENCES: [&str; 4] = [
     "Ready to accept|FAIL|failing|Cluster state|Failover |Starting a failover|Reconfiguring|ready to exit",
     "Ready to accept|Connection with master lost|FAIL|failing|election|Failover |anual failover|configEpoch set",
@@ -41,7 +43,7 @@ pub(crate) fn grouped<K: PartialEq, V>(pairs: impl Iterator<Item = (K, V)>) -> V
 
 /// Adds the edits that sort the article's log lines. `logs` has the messages of each server.
 pub(super) fn correct(edits: Vec<Edit>, shown: &[String], logs: &[Vec<String>]) -> Vec<Edit> {
-    // Two nodes that stop together are found to have failed in either order.
+    // Ignore node ids: two nodes that stop together may be reported as failed in either order.
     let without_ids = |message: &String| without_hex(message, &[40]);
     let logs: Vec<Vec<String>> =
         logs.iter().map(|it| it.iter().map(without_ids).collect()).collect();
@@ -91,7 +93,8 @@ fn is_ordered(lines: &[ShownLine], mut log: &[String], sequence: &str) -> bool {
     true
 }
 
-/// A message that was logged several times stays as near as possible to the line before it.
+/// Sorts the lines into the log's order. A message that was logged several times stays as near as possible to the line
+/// before it.
 fn sorted<'a>(lines: &'a [ShownLine], log: &[String]) -> Vec<&'a ShownLine> {
     let (mut order, mut position) = (Vec::new(), 0);
     for (nth, line) in lines.iter().enumerate() {

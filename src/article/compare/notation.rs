@@ -1,17 +1,18 @@
-//! What authors add to output: omission marks, wildcards, remarks and shortened ids.
+//! Recognises the notation that authors add to command output: omission marks, wildcards, remarks and shortened node
+//! ids.
 
-/// Stands for any text within a line.
+/// The wildcard that matches any text within a line.
 pub const ANY_TEXT: &str = "[..]";
 
 const DOTS: [char; 7] = ['.', '…', '⋯', '⋮', '·', '。', '・'];
 const BRACKETS: &str = "()[]<>{}（）#/*~- ";
-/// In English, Korean, Chinese and Japanese.
+/// Words that mark an omission, in English, Korean, Chinese and Japanese.
 const OMISSION_WORDS: [&str; 9] =
     ["snip", "omit", "truncated", "skip", "more", "etc", "so on", "\u{b7b5}", "略"];
 const REMARK_MARKS: [&str; 8] = ["#", "//", "/* ", "<-", "<=", "<<", "←", "-- "];
 const ID_LENGTH: usize = 40;
 
-/// Whether a line stands for any number of lines.
+/// Whether a line is an omission mark, such as `...`, which matches any number of lines.
 pub fn is_omission(line: &str) -> bool {
     let line = split_numbering(without_remark(line)).1.trim();
     let inner = line.trim_matches(|it| BRACKETS.contains(it));
@@ -130,7 +131,7 @@ pub(crate) fn ids_in<'a>(lines: impl Iterator<Item = &'a String>) -> Vec<&'a str
     ids
 }
 
-/// Writes out ids that are shortened to `7386edb9`, `7386...` or `7386...97d9`.
+/// Expands node ids that are shortened to `7386edb9`, `7386...` or `7386...97d9`.
 pub(crate) fn expand_ids(line: &str, ids: &[&str]) -> String {
     replace_runs(line, |it| it.is_ascii_alphanumeric() || DOTS.contains(&it), &|word| {
         let (start, end) = word.split_once(DOTS).unwrap_or((word, ""));
@@ -164,7 +165,7 @@ pub(super) fn without_hex(text: &str, lengths: &[usize]) -> String {
     })
 }
 
-/// Replaces the longest runs of some characters for which `new` has a text.
+/// Replaces each maximal run of `is_part` characters for which `new` returns a text.
 fn replace_runs<'a>(
     mut text: &str,
     is_part: fn(char) -> bool,

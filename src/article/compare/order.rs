@@ -1,6 +1,7 @@
-//! Sorts the printed lists that have no fixed order as the article has them.
+//! Reorders the printed lists that have no fixed order, such as `KEYS` or `CLUSTER NODES`, to match the order in an
+//! article.
 //!
-//! Invariant: only whole entries of one list change places, so a bad guess never makes a false article pass.
+//! Invariant: only whole entries of one list change places, so a bad guess never makes a wrong article pass.
 
 use super::align::{Step, align, similarity};
 use super::line::{Line, Presence};
@@ -8,7 +9,7 @@ use super::notation::{is_id, is_number, split_numbering};
 use super::source::{CommandInfo, MAPS, SCANS, SETS};
 use std::ops::Range;
 
-/// How the lines begin in which `redis-cli --cluster` reports its steps.
+/// Prefixes of the lines in which `redis-cli --cluster` reports its steps.
 const STEPS: [&str; 8] = [
     ">>> ",
     "[OK] ",
@@ -23,7 +24,7 @@ const STEPS: [&str; 8] = [
 /// The lines of each entry. The entries are adjacent.
 type List = Vec<Range<usize>>;
 
-/// The part that a line has in a list.
+/// A line's role in a list: it starts an entry, continues one, or is outside any list.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Part {
     Start,
@@ -97,7 +98,7 @@ fn outer_parts(source: &CommandInfo, lines: &[Line]) -> Vec<Part> {
     let is_notice = |it: &&Line| it.key.starts_with("-> ") || it.key.starts_with("Warning: Using");
     let has_cursor = source.sent_only(SCANS) && !source.has_word("--scan");
     let first = lines.iter().take_while(is_notice).count() + usize::from(has_cursor);
-    // Create lists its plan in the order of its arguments.
+    // `--cluster create` lists its plan in the order of its arguments, so the plan is not reordered.
     let plan_end =
         lines.iter().position(|it| it.key.starts_with(">>> Nodes configuration updated"));
     let parts = lines.iter().enumerate().map(|(at, line)| {
@@ -220,7 +221,7 @@ fn regions(shown: &[Line], printed: &[Line], lists: &[List]) -> Vec<Range<usize>
     lists.iter().map(region).collect()
 }
 
-/// Where the article has each entry. Those that it lacks belong to its last omission, or to its end.
+/// The article's row for each entry. Entries that it lacks get its last omission mark, or its end.
 fn positions(shown: &[Line], entries: &[&[Line]]) -> Vec<usize> {
     let shown: Vec<&Line> = shown.iter().filter(|it| it.presence != Presence::Optional).collect();
     let mut found = vec![None; entries.len()];
@@ -259,7 +260,7 @@ fn positions(shown: &[Line], entries: &[&[Line]]) -> Vec<usize> {
     found.into_iter().map(|row| row.unwrap_or(gap)).collect()
 }
 
-/// An entry with the numbers of the one whose place it takes. A name and its value both have one.
+/// An entry with the item numbers of the one that it replaces. A name and its value each have one.
 fn renumbered(entry: &[Line], old: &[Line]) -> Vec<Line> {
     let mut lines = entry.to_vec();
     for (line, old) in lines.iter_mut().zip(old).take(if entry.len() == 2 { 2 } else { 1 }) {

@@ -1,14 +1,15 @@
-//! What is known about the command that has printed an output.
+//! Describes the command that produced an output: its text, the Redis commands that it sent, and its errors. The
+//! comparison with an article uses this to decide what may vary.
 
-/// Their replies are lists without a fixed order.
+/// Commands whose replies are lists without a fixed order.
 pub(super) const SETS: &str = "keys,smembers,sunion,sinter,sdiff,hkeys,hvals,cluster getkeysinslot,pubsub channels,scan,sscan";
-/// The same for lists of names and values.
+/// Commands whose replies are name-value pairs without a fixed order.
 pub(super) const MAPS: &str = "hgetall,config get,hscan,zscan";
 pub(super) const SCANS: &str = "scan,sscan,hscan,zscan";
 const LISTENERS: &str = "subscribe,psubscribe,ssubscribe,monitor,blpop,brpop,blmove,blmpop,\
     brpoplpush,bzpopmin,bzpopmax,bzmpop,xread,xreadgroup";
 
-/// A command that has run.
+/// A command of an article that has run, and what it did.
 #[derive(Debug, Default)]
 pub(crate) struct CommandInfo {
     /// The typed line.
@@ -19,19 +20,19 @@ pub(crate) struct CommandInfo {
     pub(crate) has_keys: bool,
     /// The message of each failure.
     pub(crate) errors: Vec<String>,
-    /// The printed lines that are the simulator's own.
+    /// The printed lines that are notes from the simulator.
     pub(crate) notes: Vec<String>,
     /// Whether the simulator has skipped a program, whose output is therefore unknown.
     pub(crate) is_skipped: bool,
     /// Whether the article may leave out the start and the end without a mark.
     pub(crate) is_excerpt: bool,
-    /// What the line prints without its final `head` or `tail`, if that was tried.
+    /// The command line's output without its final `head` or `tail`, if that was tried.
     pub(crate) uncut: Vec<String>,
     /// Whether the article shows the table of `docker-compose ps` in version 1.
     pub(crate) is_v1_table: bool,
     /// The messages of each server, if the article shows log lines that the command does not print.
     pub(crate) server_logs: Vec<Vec<String>>,
-    /// Whether it has not ended.
+    /// Whether the command is still running.
     pub(crate) is_running: bool,
 }
 
@@ -52,7 +53,7 @@ impl CommandInfo {
         words.any(|word| names.split(',').any(|name| name.eq_ignore_ascii_case(word)))
     }
 
-    /// Whether it is meant to go on: it listens, blocks, repeats or follows a log.
+    /// Whether it is meant to keep running: it listens, blocks, repeats or follows a log.
     pub(crate) fn is_endless(&self) -> bool {
         self.sent(LISTENERS)
             || self.has_word("logs,watch,-r,--stat,redis-server,valkey-server")
@@ -61,9 +62,9 @@ impl CommandInfo {
             || ["while true", "while :", "while sleep"].iter().any(|it| self.text.contains(it))
     }
 
-    /// Whether it prints the user's own text.
+    /// Whether its output is the user's own data, such as keys and values.
     pub(super) fn prints_data(&self) -> bool {
-        // The commands are then those of containers, and the output is their log.
+        // For `docker compose up`, the Redis commands come from containers, and the output is their log.
         if self.text.contains("compose ") && !self.text.contains("-cli") && self.has_word("up") {
             return false;
         }
@@ -94,7 +95,8 @@ impl CommandInfo {
             || [SETS, MAPS, "cluster slots,cluster shards,role"].iter().any(|it| self.sent_only(it))
     }
 
-    /// Whether the typed line expects an error that it does not print: it tests for it, counts it or prints a part.
+    /// Whether the command line expects `error` and does not print it: it tests for it, counts it or prints a part of
+    /// it.
     pub(super) fn filters(&self, error: &str, printed: &[String]) -> bool {
         let filter = self.text.split_once('|').map_or("", |(_, rest)| rest).to_ascii_lowercase();
         let is_used = |word: &str| {

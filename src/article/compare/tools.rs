@@ -1,15 +1,16 @@
-//! What varies in the output of Docker, `redis-cli --cluster`, `CLUSTER NODES` and a server's log.
+//! Removes the parts that vary between runs from the output of Docker, `redis-cli --cluster`, `CLUSTER NODES` and
+//! server logs, so that it can be compared with an article's.
 
 use super::notation::{is_hex, is_number, matches_wildcards, without_hex, without_numbers};
 
-/// How lines begin that report progress, or that only some versions print.
+/// Prefixes of lines that report progress, or that only some versions print.
 const PROGRESS_STARTS: &str = "[+] |WARN[|Attaching to |Creating network |Creating volume |\
     Removing network |Pulling |Unable to find image |Digest: sha256|Status: Downloaded|\
     Status: Image is up|nohup: |Waiting for the cluster to join|>>> Getting functions|\
     >>> Send FUNCTION";
 const PROGRESS_PARTS: &str = " level=warning |: Pulling from | Pull complete| Already exists|\
     \x20Download complete| Pulled| layers [";
-/// A log line with one of these is a claim about the cluster.
+/// A log line with one of these fragments reports a cluster event, which the simulation must confirm.
 const LOG_EVENTS: &str = "ailover|FAIL|failing|Cluster state|election|Connecting to MASTER|\
     Reconfiguring|Ready to accept|mode=|I'm ";
 const MAX_PORTS: usize = 200;
@@ -46,7 +47,7 @@ fn without_timestamp(line: &str) -> &str {
     }
 }
 
-/// Whether redis-cli prints a line beside a reply.
+/// Whether the line is a notice from redis-cli and not part of a reply.
 pub(super) fn is_cli_notice(line: &str) -> bool {
     line.starts_with("Warning: Using a password")
         || line.starts_with("Reading messages...")
@@ -63,7 +64,8 @@ pub(super) fn is_progress(line: &str) -> bool {
         || ["_._", "_.-", "`-.", ".-`", "( ' ,"].iter().any(|it| line.contains(it))
 }
 
-/// What a progress line of Compose is about, and whether that ends. Version 1 has `_` in names where later ones have `-`.
+/// The comparison key of a Compose progress line: the name of its subject, and whether that is being stopped or
+/// removed. Version 1 has `_` in names where later ones have `-`.
 pub(super) fn compose_subject(line: &str) -> Option<String> {
     let words: Vec<&str> = line.split(' ').skip_while(|it| it.chars().count() == 1).collect();
     let is_end = ["Stop", "Remov", "Kill"].iter().any(|it| line.contains(it));
@@ -112,7 +114,8 @@ pub(crate) fn is_log_event(line: &str) -> bool {
     LOG_EVENTS.split('|').any(|it| line.contains(it))
 }
 
-/// A line of `CLUSTER NODES` without its times, and its epoch, which depends on the order in which nodes met.
+/// Returns a line of `CLUSTER NODES` without its times and epoch, and the epoch separately, because it depends on the
+/// order in which nodes met.
 pub(super) fn node_line(line: &str) -> (String, String) {
     if line.starts_with("vars currentEpoch") {
         return (without_numbers(line), line.to_owned());
@@ -139,7 +142,7 @@ pub(super) fn node_line(line: &str) -> (String, String) {
     (without_hex(&words.join(" "), random), epoch.to_owned())
 }
 
-/// A row of `docker ps` without ids, ages, IPv6 and unpublished ports, and the start of its command.
+/// Returns a row of `docker ps` without ids, ages, IPv6 and unpublished ports, and separately the start of its command.
 pub(super) fn container_row(line: &str) -> (String, String) {
     let (before, rest) = line.split_once('"').unwrap_or((line, ""));
     let (command, after) = rest.rsplit_once('"').unwrap_or(("", rest));
@@ -162,7 +165,8 @@ pub(crate) fn is_v1_heading(line: &str) -> bool {
     line.split_whitespace().eq(["Name", "Command", "State", "Ports"])
 }
 
-/// What both versions of Compose list of a container: its name, state and published ports. None for a heading.
+/// The fields of a container that both Compose versions list: its name, state and published ports. `None` for a
+/// heading.
 pub(super) fn compose_row(line: &str) -> Option<String> {
     if is_v1_heading(line) || line.starts_with("NAME ") || line.starts_with("---") {
         return None;

@@ -1,4 +1,5 @@
-//! Finds the IP addresses that Docker gave the author's containers.
+//! Finds in an article's output the IP addresses that Docker gave the author's containers, so that the simulation can
+//! assign the same.
 
 use super::listing::ListedNode;
 use super::step::{Step, address};
@@ -45,7 +46,7 @@ pub(super) fn read(steps: &[Step], listings: &[Vec<ListedNode>], lab: &Spec) -> 
     }
 }
 
-/// The addresses in the first create, or else in the first listing without omissions.
+/// The addresses in the first `--cluster create`, or else in the first node listing without omissions.
 fn members(steps: &[Step], listings: &[Vec<ListedNode>]) -> Vec<Ipv4Addr> {
     const MIN_NODES: usize = 3;
     let created = steps.iter().map(|step| {

@@ -1,4 +1,4 @@
-//! Reads node ids, and completes those that an article has shortened.
+//! Reads the node ids in an article's commands and output, and completes those that the author has shortened.
 
 use super::step::Step;
 use crate::sim::World;

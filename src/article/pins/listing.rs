@@ -1,4 +1,5 @@
-//! Finds nodes in a command's output. Any line may be missing or have a prefix, so no listing is read as a whole.
+//! Finds nodes with their ids, addresses and roles in the output that an article shows. Any line may be missing or have
+//! a prefix, so no listing is parsed as a whole.
 
 use super::ids::KnownIds;
 use super::step::{DEFAULT_PORT, Step, address, name};

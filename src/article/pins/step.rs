@@ -1,4 +1,4 @@
-//! An article's command as words, with the server that it goes to.
+//! Splits an article's commands and their output into words, and determines the server that each command goes to.
 
 use crate::article::Command;
 use crate::article::compare::is_omission;
@@ -129,7 +129,8 @@ pub(super) fn address(word: &str) -> Option<ServerName> {
     Some(name(host, port.parse().ok()?))
 }
 
-/// A port other than the default one is enough, since a server has several host names.
+/// Whether two names refer to one server. An equal port other than the default is enough, because a server has several
+/// host names.
 pub(super) fn is_same_server(a: &ServerName, b: &ServerName) -> bool {
     let is_ip = |it: &ServerName| it.host.parse::<std::net::Ipv4Addr>().is_ok();
     let has_own_port = a.port.is_some_and(|port| port != DEFAULT_PORT);

@@ -1,4 +1,5 @@
-//! Reads what a comment says about waiting.
+//! Interprets a natural-language comment in an article's code block, such as `# wait 30 seconds`, as a wait before a
+//! command.
 
 use super::token::{self, Token};
 use crate::words::Millis;
@@ -124,7 +125,7 @@ fn length_of(token: &Token) -> Option<Millis> {
     Some(Millis((amount * unit).round() as u64))
 }
 
-/// The durations that a wait may exceed. Whoever waits for a timeout waits for its consequences too.
+/// The durations that are only lower bounds. Waiting for a timeout also means waiting for its consequences.
 fn lower_bounds(tokens: &[Token]) -> Vec<Millis> {
     use Token::{AtLeast, Before, Break, Check, Timeout, Until};
     let is_retried = tokens.windows(2).any(|it| matches!(it, [Check, Until] | [Until, Check]));
@@ -162,7 +163,7 @@ fn basic_tokens(tokens: &[Token]) -> Vec<Token> {
     (0..tokens.len()).map(basic).collect()
 }
 
-/// The longest duration, preferably one that the reader waits for, and whether it is such a one.
+/// Returns the longest duration, preferring one that the reader waits for, and whether the reader waits for it.
 fn duration(tokens: &[Token]) -> Option<(bool, Millis)> {
     let durations = tokens.iter().enumerate().filter_map(|(at, token)| {
         let length = length_of(token)?;

@@ -1,4 +1,4 @@
-//! Splits a comment into durations and the kinds of words that `words.txt` lists.
+//! Tokenises an article's comment about waiting into durations and the kinds of words that `words.txt` lists.
 
 use std::sync::LazyLock;
 
@@ -12,7 +12,7 @@ static WORDS: LazyLock<Vec<(&str, Token)>> = LazyLock::new(|| {
 pub(super) enum Token {
     /// A verb that tells the reader to wait.
     Wait,
-    /// A verb that does so only beside a duration, unlike in "pause the master for 5 seconds".
+    /// A verb that means waiting only beside a duration, unlike in "pause the master for 5 seconds".
     Pause,
     /// The verb of "count to 30", which is a noun in "set the count to 30".
     Count,
@@ -20,9 +20,9 @@ pub(super) enum Token {
     Give,
     /// A word that makes the next duration a time that has passed.
     After,
-    /// A word that does so for the previous duration.
+    /// A word that makes the previous duration a time that has passed.
     Later,
-    /// The same in languages that also use it for "expires after 5 seconds".
+    /// Like `Later`, in languages that also use the word for "expires after 5 seconds".
     AfterSuffix,
     /// A word that makes the next duration a time that has not passed.
     Before,
@@ -34,7 +34,7 @@ pub(super) enum Token {
     Recovery,
     /// A verb for stopping a server.
     Stop,
-    /// A verb for starting one.
+    /// A verb for starting a server.
     Start,
     /// A word that refers to running the command.
     Check,
@@ -62,9 +62,9 @@ pub(super) enum Token {
     Number(f64),
     /// A number in letters.
     Numeral(f64),
-    /// A unit, with its milliseconds.
+    /// A unit of time, with its length in milliseconds.
     Unit(f64),
-    /// An amount of a unit, with the milliseconds of that unit.
+    /// An amount, and the length of its unit in milliseconds.
     Duration(f64, f64),
     /// The end of a clause.
     Break,

@@ -1,27 +1,28 @@
-//! A function of the check language, and the types of its values.
+//! Defines the built-in functions of the check language, in which lessons state conditions on the cluster, and the
+//! types of their arguments and results.
 
 use super::Expression;
 use crate::teach::evaluated::Evaluated;
 use crate::teach::seen::CheckContext;
 use crate::teach::topology::NameKind;
 
-/// What a value is.
+/// The type of a value in a check expression.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ExpressionType {
-    /// Yes or no.
+    /// A boolean.
     Truth,
     /// A number.
     Number,
-    /// A span of time.
+    /// A duration.
     Span,
-    /// A text in quotes: a server, a key.
+    /// A quoted string, such as the name of a server or a key.
     Text,
     /// A key in quotes, or the number of a slot.
     Place,
 }
 
 impl ExpressionType {
-    /// As the locale files know it.
+    /// The type's name in the locale files.
     pub const fn key(self) -> &'static str {
         match self {
             ExpressionType::Truth => "truth",
@@ -33,20 +34,20 @@ impl ExpressionType {
     }
 }
 
-/// A row of the table.
+/// A built-in function of the check language, such as `master_of`.
 #[derive(Debug)]
 pub struct Predicate {
-    /// Its name.
+    /// The name by which a check calls it.
     pub name: &'static str,
-    /// What it is about.
+    /// The types of its arguments.
     pub args: &'static [ExpressionType],
-    /// What it gives.
+    /// The type of its result.
     pub gives: ExpressionType,
-    /// What it can be, if that is one of a few names.
+    /// The possible results, if they are a fixed set of names. Otherwise empty.
     pub values: &'static [&'static str],
-    /// Whether it can also be asked of an earlier moment (`within`).
+    /// Whether it can also be evaluated at an earlier time, as `within` requires.
     pub past: bool,
-    /// What it asks, in a sentence.
+    /// A one-sentence description for lesson authors.
     pub says: &'static str,
     /// Whether it counts or searches the history of operations, which may have dropped some.
     pub(crate) reads_history: bool,
@@ -54,11 +55,11 @@ pub struct Predicate {
     pub(crate) takes_node: bool,
     /// Whether its arguments are key patterns.
     pub(crate) takes_patterns: bool,
-    /// What its result is the name of.
+    /// The kind of name that it returns (node, host or zone), if it returns a name.
     pub(crate) result_name: Option<NameKind>,
     /// Whether its result is from a key's name or value, where case matters.
     pub(crate) gives_data: bool,
-    /// Its arguments, if any of them is computed. Empty in the rows of the table.
+    /// The argument expressions of a call that has a computed argument. Empty in the table of built-in functions.
     pub(crate) operands: &'static [Expression],
     pub(in crate::teach) evaluate: fn(&CheckContext<'_>, &[Evaluated]) -> Evaluated,
 }
@@ -79,7 +80,7 @@ impl Predicate {
         literals.iter().cloned().chain(self.operands.iter().map(|it| it.value(seen))).collect()
     }
 
-    /// `master_of("key" or slot)`
+    /// The signature as shown to lesson authors, such as `master_of("key" or slot)`.
     pub fn usage(&self) -> String {
         let arg = |kind: &ExpressionType| match kind {
             ExpressionType::Place => "\"key\" or slot",

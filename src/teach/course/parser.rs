@@ -1,4 +1,4 @@
-//! Reads the file of the course or of a class.
+//! Parses the file of the built-in course, or a teacher's class file, into a `Course`.
 
 use super::{Course, CourseChapter, CourseExercise, CourseStep, Screen, index_of};
 use crate::shapes::files::Upload;
@@ -24,7 +24,7 @@ pub(crate) const MAX_CLASS_BYTES: usize = 100_000;
 /// The most steps and your-turn screens in a class.
 pub(crate) const MAX_SCREENS: usize = 100;
 const MAX_MINUTES: usize = 600;
-/// An error quotes at most so many characters.
+/// The maximum number of characters that an error message quotes.
 const MAX_QUOTED: usize = 80;
 
 /// Whether a text is meant as a class, valid or not. A lesson starts with `---`, and an article has its examples in fences.
@@ -42,7 +42,8 @@ pub(crate) fn class_text(upload: &Upload) -> Option<&str> {
     upload.text.as_deref().ok().filter(|text| is_class_file(text))
 }
 
-/// Whether these are classes, perhaps with exercises. Among hand-ins or in a project, a class is just another file.
+/// Whether the uploads are class files, optionally with exercise files. A class file that is uploaded with hand-ins or
+/// a project does not count.
 #[inline(never)]
 pub(crate) fn are_classes(uploads: &[Upload]) -> bool {
     let is_exercise = |text: &str| matches!(Handout::read(text), Some(Handout::File(_)));
@@ -73,7 +74,7 @@ impl Course {
         Parser::read(&with_plain_spaces(text), lessons, true)
     }
 
-    /// The title in a file, which may be invalid.
+    /// The title of a course or class file, even if the rest of the file is invalid.
     pub(crate) fn title_in(text: &str) -> Option<String> {
         with_plain_spaces(text).lines().find_map(|line| title(line.trim())).map(str::to_owned)
     }

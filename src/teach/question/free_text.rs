@@ -4,13 +4,14 @@ use super::words::{
     Meaning, Unclear, Word, check_affirmative, has, normalize_characters, single, split,
 };
 
-/// The most words that are dropped before a text, or after it.
+/// The maximum number of filler words that are dropped on each side of the answer.
 const MAX_MARGIN: usize = 8;
 /// The most characters of quotes, particles and punctuation after a text.
 const MAX_ENDING: usize = 10;
 const QUOTES: [char; 3] = ['"', '\'', '`'];
 
-/// The text without the words around it, in each way that they can be removed. The shortest is last.
+/// The candidate answers in `typed`, one for each way to remove the filler words and punctuation around it. The
+/// shortest is last.
 pub(super) fn readings(typed: &str, is_one_word: bool) -> Result<Vec<String>, Unclear> {
     let typed = normalize_characters(typed);
     let words: Vec<&str> = typed.split_whitespace().collect();
@@ -46,14 +47,15 @@ fn only_word<'a>(words: &[&'a str]) -> Result<&'a str, Unclear> {
     if is_quoted { single(data) } else { single(words.iter().copied().filter(|it| !is_filler(it))) }
 }
 
-/// What stands in parentheses, or after a Korean label. An English one may be the start of a key, as in `key:1`.
+/// The text after a label, as in `label(text)` or `label:text`. The colon form needs a Korean label, because an English
+/// one may be the start of a key, as in `key:1`.
 fn without_label(word: &str) -> Option<&str> {
     let enclosed = word.strip_suffix(')').and_then(|it| it.split_once('('));
     let (label, text) = enclosed.or(word.split_once(':').filter(|it| !it.0.is_ascii()))?;
     is_filler(label).then_some(text)
 }
 
-/// Whether it says "the whole key" instead of spelling it.
+/// Whether this is the word "whole", as in the answer "the whole key".
 fn is_whole(word: &Word) -> bool {
     word.text == "whole"
 }
@@ -69,7 +71,7 @@ fn is_filler(word: &str) -> bool {
     !is_data(word) && split(word.trim_end_matches("'s")).iter().all(|it| says_nothing(it.meaning))
 }
 
-/// A text, and what remains of it without more and more of its ending.
+/// The text, followed by ever shorter versions without trailing quotes, punctuation and Korean particles.
 fn stems(text: &str) -> Vec<String> {
     let text = text.trim_start_matches(QUOTES);
     let may_end =

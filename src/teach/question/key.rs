@@ -1,7 +1,7 @@
 //! Judges typed answers, for the student's page and for grading.
 //!
-//! An answer is first read, and then compared. Reading depends on the kind of the right answer but not on its value,
-//! so a text that costs no try tells nothing about that value.
+//! An answer is first parsed into a canonical form, and then compared. Parsing depends on the kind of the right answer
+//! but not on its value, so input that is rejected without using a try reveals nothing about that value.
 
 use super::names::{NameIndex, ServerNames};
 use super::words::{Meaning, Unclear, has, single, split};
@@ -12,7 +12,7 @@ use crate::teach::topology::NameKind;
 use crate::words::order::Arrange;
 use std::cell::OnceCell;
 
-/// What a question is answered with.
+/// The kind of value that a question expects.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum AnswerKind {
     YesOrNo,
@@ -34,11 +34,11 @@ pub(crate) struct Verdict {
     /// contain.
     pub(crate) canonical: Option<String>,
     pub(crate) is_right: bool,
-    /// False if it names nothing, or the same as an earlier answer.
+    /// False if the answer cannot be parsed or repeats an earlier one.
     pub(crate) uses_try: bool,
 }
 
-/// A question with its right answer and its cluster.
+/// A question, its right answer, and the names of the servers that an answer may refer to.
 pub(crate) struct AnswerKey<'a> {
     pub(crate) question: &'a TypedQuestion,
     pub(crate) expected: &'a ExpectedAnswer,
@@ -73,7 +73,7 @@ impl<'a> AnswerKey<'a> {
         AnswerKey { question, expected, kind, servers, index: OnceCell::new() }
     }
 
-    /// The verdicts on a question's recorded answers, up to the one that uses the last of so many tries.
+    /// Judges a question's recorded answers in order, and stops when `tries` tries are used.
     #[inline(never)]
     pub(crate) fn judge<'t>(
         &self,
@@ -95,7 +95,7 @@ impl<'a> AnswerKey<'a> {
         verdicts
     }
 
-    /// What a text names, in one spelling.
+    /// Parses a typed answer into its canonical form, so that equivalent answers compare equal.
     pub(crate) fn read(&self, text: &str) -> Result<String, Unclear> {
         if self.question.choices.iter().any(|it| it == text) {
             return Ok(text.to_owned());
@@ -147,7 +147,7 @@ impl<'a> AnswerKey<'a> {
         self.accepts(named) || self.read(&self.expected.to_string()).is_ok_and(|it| it == named)
     }
 
-    /// A list in one spelling. Its order counts unless the right answer is written with `and`.
+    /// Joins list items into canonical form. Their order matters unless the right answer is written with `and`.
     fn joined(&self, mut items: Vec<String>) -> String {
         if has(&split(&self.expected.to_string()), Meaning::And) {
             items.arrange(Ord::cmp);
@@ -166,7 +166,8 @@ impl<'a> AnswerKey<'a> {
     }
 }
 
-/// A word of the check language knows what it gives. A quoted text is recognized by its form.
+/// Infers the kind of a textual answer: from the declared result of a check function, or else from the form of the
+/// text.
 fn kind_of_text(question: &TypedQuestion, text: &str, servers: &[ServerNames]) -> AnswerKind {
     let is_name = |kind, name: &str| servers.iter().any(|it| it.name_of(kind) == name);
     let items: Vec<&str> = text.split([',', ' ']).filter(|it| !["", "and"].contains(it)).collect();
@@ -194,7 +195,7 @@ fn kind_of_text(question: &TypedQuestion, text: &str, servers: &[ServerNames]) -
     }
 }
 
-/// A negation may follow a no, as in `No, it does not`.
+/// Parses a yes-or-no answer. A negation is allowed only after a leading no, as in `No, it does not`.
 fn yes_or_no(text: &str) -> Result<String, Unclear> {
     let words = split(text);
     if has(&words, Meaning::Unknown) {

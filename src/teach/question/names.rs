@@ -1,7 +1,8 @@
 //! Finds the nodes, hosts, zones or choices that a typed answer names.
 //!
-//! Each mention fits a set of them, and an answer names what fits all its mentions. Roles and slots are never
-//! consulted, so that reading an answer tells nothing that a question could ask.
+//! Each mention (a name, a port, an address or an ID) matches a set of candidates, and the answer is the one candidate
+//! that matches every mention. Roles and slots are never consulted, so parsing an answer cannot reveal anything that a
+//! question could ask.
 
 use super::NONE;
 use super::words::{Meaning, Unclear, Word, check_affirmative, has, single, split};
@@ -11,20 +12,20 @@ use crate::what_if::survival::hosts_of;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// A shorter start of a node ID is too likely an ordinary word or number.
+/// The minimum length of a node ID prefix. A shorter one is too likely to be an ordinary word or number.
 const MIN_ID_PREFIX: usize = 4;
 const MAX_NAME_WORDS: usize = 5;
 
-/// All that one server can be called.
+/// All the names, addresses and ports by which an answer can refer to one server.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct ServerNames {
-    /// As the page shows it.
+    /// The name that the page shows.
     name: String,
     service: String,
     container: String,
     host: String,
     zone: String,
-    /// Empty before its first start.
+    /// The node ID. Empty before the server's first start.
     id: String,
     /// IP addresses and DNS names.
     addresses: Vec<String>,
@@ -75,7 +76,8 @@ impl ServerNames {
     }
 }
 
-/// A spelling means only the things for which it has the lowest of these.
+/// The priority of a spelling, highest first. A spelling that matches several names refers only to those with the
+/// highest priority.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
     Name,
@@ -87,7 +89,7 @@ enum Rank {
     Suffix,
 }
 
-/// The things that a question can be answered with, by their spellings.
+/// Maps each accepted spelling to the nodes, hosts, zones or choices that it can refer to.
 #[derive(Default)]
 pub(super) struct NameIndex<'a> {
     names: Vec<&'a str>,
@@ -162,7 +164,7 @@ impl<'a> NameIndex<'a> {
         &self.names
     }
 
-    /// The one thing that a text names.
+    /// The single name that a text refers to.
     pub(super) fn one(&self, text: &str) -> Result<&'a str, Unclear> {
         if let Some(name) = self.names.iter().find(|it| **it == text) {
             return Ok(name);
@@ -170,7 +172,7 @@ impl<'a> NameIndex<'a> {
         let words = self.words(text)?;
         let mentions = self.mentions(&words)?;
         let first = mentions.first().ok_or(Unclear::Nothing)?;
-        // `7004/5` and `7004 and 7009`.
+        // Detects a second number, as in `7004/5` and `7004 and 7009`.
         let adds_number = |it: &[Word]| {
             matches!(it[1].meaning, Meaning::And | Meaning::To | Meaning::Operator)
                 && it[2].text.parse::<u16>().is_ok()
@@ -183,7 +185,7 @@ impl<'a> NameIndex<'a> {
         single(first.iter().copied().filter(fits_all)).map_err(|_| Unclear::Several)
     }
 
-    /// The things that a text lists, in its order. Adjacent mentions that agree are of one thing.
+    /// The names that a text lists, in order. Adjacent mentions that match the same name count as one item.
     pub(super) fn list(&self, text: &str) -> Result<Vec<&'a str>, Unclear> {
         let words = self.words(text)?;
         let mut items = Vec::<Vec<&str>>::new();
@@ -199,7 +201,7 @@ impl<'a> NameIndex<'a> {
         items.into_iter().map(single).collect()
     }
 
-    /// The words of a text, with addresses in their pieces, and `second master` as `master 2`.
+    /// Splits a text into words. Addresses are split into their parts, and `second master` becomes `master 2`.
     fn words(&self, text: &str) -> Result<Vec<Word>, Unclear> {
         let words = split(&without_node_details(text));
         check_affirmative(&words)?;
@@ -255,7 +257,7 @@ impl<'a> NameIndex<'a> {
         })
     }
 
-    /// What each mention fits.
+    /// For each mention in `words`, the names that it matches.
     fn mentions(&self, words: &[Word]) -> Result<Vec<Vec<&'a str>>, Unclear> {
         let (mut mentions, mut start) = (Vec::new(), 0);
         while start < words.len() {
@@ -282,7 +284,7 @@ impl<'a> NameIndex<'a> {
 /// Whether a word is used as a name, unlike those in `slot 7004`, `2 keys`, `this one` and `a majority`.
 fn is_name(before: &[Word], word: &Word, after: &[Word], rank: Rank) -> bool {
     let noun = before.last().filter(|it| it.meaning == Meaning::Noun);
-    // The verb after a name ends in s.
+    // Tells the article "a" from a name `a`: the verb after a name ends in "s".
     let follows_article = |it: &Word| {
         it.meaning == Meaning::Plain
             && it.text.is_ascii()
@@ -316,7 +318,7 @@ fn describes_another(before: &[Word], after: &[Word]) -> bool {
         })
 }
 
-/// Equal for `node-2`, `Node 2` and `server2`.
+/// The normalized lookup key of a spelling. It is equal for `node-2`, `Node 2` and `server2`.
 fn key<'a>(words: impl IntoIterator<Item = &'a str>) -> String {
     let is_digit = |c: char| c.is_ascii_digit();
     let pieces = words.into_iter().flat_map(|it| it.split(['-', '_'])).flat_map(letters_and_number);
@@ -327,7 +329,7 @@ fn key<'a>(words: impl IntoIterator<Item = &'a str>) -> String {
     })
 }
 
-/// `node2` in two pieces; any other word in one.
+/// Splits a word such as `node2` into its letters and its number. Any other word stays whole.
 fn letters_and_number(word: &str) -> Vec<&str> {
     let number = word.trim_start_matches(|c: char| c.is_ascii_alphabetic());
     if number.len() < word.len() && number.parse::<u32>().is_ok() {

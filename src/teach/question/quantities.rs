@@ -3,7 +3,7 @@
 use super::words::{Meaning, Unclear, Word, check_affirmative, has, single, split};
 use crate::teach::tokens::span;
 
-/// The one whole number in a text. That of a calculation is its result.
+/// The single integer in a text. For a calculation such as `2 + 1 = 3`, this is the result.
 pub(super) fn number(text: &str) -> Result<i64, Unclear> {
     let words = result_words(text)?;
     let is_calculation = |it: &[Word]| {

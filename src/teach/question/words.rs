@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-/// Why a text is no answer.
+/// The reason why a typed text cannot be read as an answer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Unclear {
     /// It contains no recognizable answer.
@@ -17,7 +17,7 @@ pub(crate) enum Unclear {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Meaning {
     Plain,
-    /// Says what the name or number beside it refers to.
+    /// Says what the name or number beside it refers to, such as `node` or `slot`.
     Noun,
     /// Makes the number before it a count.
     Counter,
@@ -61,18 +61,18 @@ const MEANINGS: [(&str, Meaning); 17] = [
     ("ordinal", Meaning::Ordinal),
 ];
 
-/// They keep an address, a key or a decimal number in one word.
+/// Punctuation that does not end a word, so that an address, a key or a decimal number stays whole.
 const JOINERS: [char; 5] = ['.', ':', '@', '_', '-'];
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Word {
-    /// In lowercase, or the term that it stands for.
+    /// The word in lowercase, or the canonical term for which it is a synonym.
     pub(super) text: String,
     pub(super) meaning: Meaning,
 }
 
 struct Entry {
-    /// Without spaces.
+    /// The spelling without spaces.
     spelling: String,
     /// The spelling with its spaces, if it has any.
     phrase: Option<&'static str>,
@@ -118,7 +118,7 @@ pub(super) fn check_affirmative(words: &[Word]) -> Result<(), Unclear> {
     }
 }
 
-/// The one value that all of these are.
+/// The value that all items share. Fails if there are no items or if they differ.
 pub(super) fn single<T: PartialEq>(all: impl IntoIterator<Item = T>) -> Result<T, Unclear> {
     let mut all = all.into_iter();
     let first = all.next().ok_or(Unclear::Nothing)?;
@@ -138,7 +138,7 @@ pub(super) fn normalize_characters(text: &str) -> String {
     text.chars().filter_map(narrow).collect()
 }
 
-/// The words of an answer, without a reason that follows it.
+/// Splits an answer into words, and drops a trailing explanation ("because ...").
 pub(super) fn split(text: &str) -> Vec<Word> {
     let mut text = normalize_characters(text).to_lowercase().replace("n't", " not");
     for unequal in ["!=", "<>", "\u{2260}"] {
@@ -159,7 +159,7 @@ pub(super) fn split(text: &str) -> Vec<Word> {
     words
 }
 
-/// Leaves a phrase alone that ends inside a word, as in `master node-2`.
+/// Replaces each occurrence of `phrase` with `joined`, unless it ends inside a word, as in `master node-2`.
 fn join_phrase(text: &str, phrase: &str, joined: &str) -> String {
     let mut pieces = text.split(phrase);
     let first = pieces.next().unwrap_or_default().to_owned();
@@ -169,7 +169,7 @@ fn join_phrase(text: &str, phrase: &str, joined: &str) -> String {
     })
 }
 
-/// Reads the start of `rest`, and returns how many bytes that took.
+/// Appends the word at the start of `rest` to `words`, and returns the number of bytes consumed.
 fn read_word(before: &str, rest: &str, words: &mut Vec<Word>) -> usize {
     let is_digit = |c: char| c.is_ascii_digit();
     let is_korean = |c: char| !c.is_ascii() && c.is_alphabetic();
@@ -204,14 +204,15 @@ fn read_word(before: &str, rest: &str, words: &mut Vec<Word>) -> usize {
     len
 }
 
-/// Whether the sign at the start of `rest` is none of `-> 7004`, `<7004>` and `7004 !`.
+/// Whether the sign at the start of `rest` is a comparison or negation, unlike those in `-> 7004`, `<7004>` and `7004
+/// !`.
 fn is_comparison(before: &str, rest: &str) -> bool {
     !before.ends_with(['-', '='])
         && !rest[1..].contains('>')
         && rest.contains(char::is_alphanumeric)
 }
 
-/// A comma belongs to a word only as a thousands separator.
+/// The length in bytes of the word at the start of `text`. A comma belongs to it only as a thousands separator.
 fn ascii_word_len(text: &str) -> usize {
     let is_separator = |at: usize| {
         let before = text[..at].bytes().rev().take_while(u8::is_ascii_digit).count();
@@ -229,7 +230,7 @@ fn ascii_word_len(text: &str) -> usize {
     text.char_indices().find(|it| !is_part(it)).map_or(text.len(), |it| it.0)
 }
 
-/// A word as a sequence of known ones, each as long as possible.
+/// Splits a Korean word into known words, taking the longest match each time. `None` if a part is unknown.
 fn segments(mut rest: &str) -> Option<Vec<Word>> {
     let mut words = Vec::new();
     while !rest.is_empty() {

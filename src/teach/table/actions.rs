@@ -1,4 +1,5 @@
-//! Checks that count what was done to the cluster. They read effects, so a menu, a prompt and a script count alike.
+//! Check functions that count the faults and admin commands applied to the cluster. They look at effects, so an action
+//! counts the same from a menu, the prompt or a script.
 
 use crate::internal::action::SimAction;
 use crate::internal::event::LogEvent;
@@ -140,7 +141,8 @@ fn admin_commands(seen: &CheckContext<'_>) -> usize {
     sent.count() + failovers.count() + new_masters(seen, ReplicaWhy::Told)
 }
 
-/// A `--cluster call` counts once, though it has an operation for each node. `calls` has those of each client's latest call.
+/// Whether `next` starts a new `--cluster call`, which counts once although it has an operation for each node. `calls`
+/// holds the operations of each client's latest call.
 fn begins_call<'a>(calls: &mut Vec<&'a Operation>, next: &'a Operation) -> bool {
     let node = |it: &Operation| it.attempts.first().and_then(|attempt| attempt.node);
     let mut own = calls.iter().filter(|it| it.client == next.client).peekable();

@@ -1,4 +1,4 @@
-//! Checks on all keys together: their states, and how evenly they and the slots are spread.
+//! Check functions about the whole keyspace: the states of the keys, and how evenly keys and slots are distributed.
 
 use crate::internal::key_census::{KeyState, find_key};
 use crate::internal::sim::key_moves;

@@ -1,4 +1,4 @@
-//! Checks on the requests of all clients: writes, errors, and reads that returned an overwritten value.
+//! Check functions about the requests of all clients: writes, errors, and reads that returned an overwritten value.
 
 use crate::sim::history::{Attempt, Operation, Outcome};
 use crate::teach::ask::predicate::ExpressionType::{Number, Place, Span, Text};
@@ -128,7 +128,7 @@ fn age(versions: &[Version], read: &Operation, value: &Value) -> Option<u64> {
 }
 
 fn add_versions(versions: &mut BTreeMap<Bytes, Vec<Version>>, write: &Operation) {
-    // Its source replicates MIGRATE as a deletion.
+    // The source node replicates `MIGRATE` as a deletion, which is not a new version of the key.
     if is_command(write, "migrate") {
         return;
     }

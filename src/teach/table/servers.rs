@@ -1,4 +1,5 @@
-//! Checks on the servers: their number, their settings, how far a replica is behind, and whether they recover.
+//! Check functions about the servers: their number, their settings, replication lag, and whether the cluster will
+//! recover.
 
 use crate::internal::diagnosis::{Diagnosis, Waiting};
 use crate::shapes::Fact;

@@ -1,4 +1,5 @@
-//! Evaluates a line of a `values` block. It has the tokens of a check, but runs before there is a cluster.
+//! Evaluates one formula of a lesson's `values` block. Formulas use the same tokens as checks, but are evaluated before
+//! the cluster exists.
 
 use super::{DrawnValues, MAX_VALUE_BYTES, ValueStatement, functions};
 use crate::teach::error::LessonError;

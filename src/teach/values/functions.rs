@@ -1,4 +1,4 @@
-//! The functions of a `values` block.
+//! The functions that formulas in a lesson's `values` block can call, such as `random`, `pick` and `slot`.
 
 use super::{MAX_VALUE_BYTES, too_long};
 use crate::manager::allocate::slot_ranges;
@@ -46,7 +46,7 @@ pub(super) fn call(
     }
 }
 
-/// None if the arguments have the wrong type or are out of range.
+/// Evaluates a call. `None` if the arguments have the wrong type or are out of range.
 fn result(name: &str, args: &[Evaluated], rng: &mut Rng) -> Option<Evaluated> {
     Some(match (name, args) {
         ("random", [Number(lowest), Number(highest)]) if lowest <= highest => {
@@ -78,7 +78,7 @@ fn pick<'a, T>(list: &'a [T], rng: &mut Rng) -> &'a T {
     &list[rng.below(list.len() as u64) as usize]
 }
 
-/// Counts from 1.
+/// The item at the 1-based `index`.
 fn nth<T: Clone>(list: &[T], index: i64) -> Option<T> {
     list.get(usize::try_from(index).ok()?.checked_sub(1)?).cloned()
 }

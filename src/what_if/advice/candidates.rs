@@ -1,4 +1,4 @@
-//! The client options that may shorten an outage, and the choice among them by simulation.
+//! Lists the client options that may shorten an outage, and picks the best combination by simulation.
 
 use crate::client::{ClientConfig, ClientOption, OptionKind, OptionValue};
 use crate::what_if::simulation::Simulation;

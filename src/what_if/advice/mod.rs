@@ -1,4 +1,5 @@
-//! Options that help a client which is stuck or slow: chosen on a few runs, then confirmed with every seed.
+//! Recommends options for a client library that recovers slowly or not at all. They are chosen on a few runs, then
+//! confirmed with every seed.
 
 pub(super) mod candidates;
 
@@ -32,13 +33,13 @@ pub(crate) struct Advice {
     finished_runs: u64,
 }
 
-/// Options, and what they achieved.
+/// The recommended client options, and their measured effect.
 pub(crate) struct Confirmed<'a> {
     pub(crate) client: &'a ClientConfig,
     /// The number of cases that needed advice, and of those in which the client now always recovers.
     pub(crate) cases: usize,
     pub(crate) recovered: usize,
-    /// The runs of the latter.
+    /// The runs of the cases in which the client recovers.
     pub(crate) runs: Tally,
     /// The limit on downtime, if the client still exceeds it in those runs.
     pub(crate) exceeded_limit: Option<Millis>,
@@ -106,7 +107,7 @@ impl Advice {
             Ok(Product::Outcomes(outcomes)) => {
                 outcomes.into_iter().for_each(|outcome| _ = self.after[index].add(seed, outcome));
             }
-            // The other runs are still awaited, and the missing one rules the options out.
+            // Keep waiting for the other runs. The missing result will rule out the options.
             Err(_) if matches!(self.stage, Stage::Confirming(_)) => {}
             _ => self.stage = Stage::NotFound,
         }

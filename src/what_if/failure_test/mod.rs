@@ -1,6 +1,7 @@
-//! "Test my design": each failure of a task, tried on copies of a world with its keys.
+//! Implements "Test my design": tries each failure that a task lists on copies of the student's world, including its
+//! keys.
 //!
-//! Invariants: the results depend only on that world, and not on how the work is sliced. One copy runs at a time.
+//! The results depend only on that world, and not on how the work is split across calls. One copy runs at a time.
 
 mod result;
 mod run;
@@ -16,7 +17,7 @@ use crate::internal::diagnosis::Diagnosis;
 use crate::sim::World;
 use run::{Run, Setup};
 
-/// A failure is survived if it is with each of this many seeds.
+/// A failure counts as survived only if the cluster survives it with this many seeds.
 const SEEDS: u64 = 5;
 
 /// A test in progress, or its results.
@@ -70,7 +71,7 @@ impl FailureTest {
         test.passed()
     }
 
-    /// Simulates at most so many events, of one copy. Returns whether a case got its result.
+    /// Simulates at most `events` events in one copy. Returns whether a case got its result.
     #[inline(never)]
     pub fn advance(&mut self, events: u32) -> bool {
         let mut open =
@@ -121,7 +122,7 @@ impl FailureTest {
         self.is_done() && self.first_failure().is_none()
     }
 
-    /// The moment that is tested.
+    /// The world under test, as it was when the test began.
     pub fn world(&self) -> &World {
         &self.world
     }

@@ -1,4 +1,4 @@
-//! How one failure ended, and the run that shows it.
+//! The result of testing one failure, with the actions that reproduce its run.
 
 use crate::internal::diagnosis::Diagnosis;
 use crate::say::{Arg, Lang, text};
@@ -10,13 +10,13 @@ use crate::words::{Millis, Time};
 pub enum Reason {
     /// Every slot was served throughout.
     StaysUp,
-    /// Everything holds after an outage.
+    /// The cluster recovers after an outage, and meets every requirement.
     Recovers,
     /// The cluster has no such host, zone or node.
     NoTarget,
     /// Some slots were not served before the failure.
     AlreadyDown,
-    /// The diagnosis says why.
+    /// The cluster does not recover. The result's diagnosis says why.
     StaysDown,
     /// The master with this name has fewer replicas than its clients wait for.
     WaitFails(String),
@@ -26,25 +26,25 @@ pub enum Reason {
     LostWrites(u32),
     /// A client had no write confirmed for too long.
     SlowWrites {
-        /// For how long.
+        /// The time without a confirmed write.
         outage: Millis,
-        /// What the task allows.
+        /// The longest outage that the task allows.
         limit: Millis,
     },
     /// The clients' history does not show that their writes resumed and survived.
     Unconfirmed,
 }
 
-/// The first run that failed, or else the last.
+/// The result of one failure case: its first run that failed, or else its last run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FailureResult {
     /// How it ended.
     pub reason: Reason,
-    /// Of the copy at `end`.
+    /// The diagnosis of the copy at `end`.
     pub diagnosis: Diagnosis,
-    /// It picked `fault_at`.
+    /// The seed from which `fault_at` was chosen.
     pub seed: u64,
-    /// Applied to the tested world, they give exactly this run.
+    /// The actions that reproduce this run exactly when they are applied to the tested world.
     pub actions: Vec<(Time, Action)>,
     /// The time of the first fault.
     pub fault_at: Time,
@@ -79,7 +79,7 @@ impl Reason {
 }
 
 impl FailureResult {
-    /// Whether everything held, with every seed.
+    /// Whether every requirement was met with every seed.
     pub fn passed(&self) -> bool {
         self.reason.passes()
     }
@@ -90,7 +90,7 @@ impl FailureResult {
         text(lang, id, &args)
     }
 
-    /// What went wrong, unless the diagnosis says it.
+    /// A description of what went wrong. `None` if the case passed, or if the diagnosis explains it.
     pub fn explanation(&self, lang: Lang) -> Option<String> {
         let is_diagnosed = matches!(self.reason, Reason::StaysDown | Reason::AlreadyDown);
         let (id, args) = self.reason.message();

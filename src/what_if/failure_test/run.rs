@@ -1,4 +1,4 @@
-//! One failure with one seed, as a trial that advances by a limited number of events.
+//! Runs one failure of a design test with one seed. The run advances by a limited number of events at a time.
 
 use super::result::{FailureResult, Reason};
 use super::spec::{FailureCase, FailureKind, FailureSpec};
@@ -16,16 +16,16 @@ use std::collections::BTreeMap;
 
 /// The time from the death of a master to that of its successor.
 const SUCCESSOR_DELAY: Millis = Millis::from_s(60);
-/// Once the cluster serves again, a writer's last attempts on a lost node have timed out after this long.
+/// The time after the cluster serves again by which a writer's last attempts on a lost node have timed out.
 const RECONNECT: Millis = Millis::from_s(3);
 const WRITE_INTERVAL: Millis = Millis(200);
 
-/// What all runs of a test start from.
+/// The state that all runs of a test share.
 #[derive(Clone, Debug)]
 pub(super) struct Setup {
     pub(super) cluster: Cluster,
     pub(super) spec: FailureSpec,
-    /// Each run updates a clone, which is faster than counting again.
+    /// The key counts of the tested world. Each run updates a clone, which is faster than counting again.
     keys: KeyCensus,
     /// Each seed's copy at the moment of its fault, which is the same for all cases.
     starts: BTreeMap<u64, Simulation>,
@@ -36,8 +36,8 @@ impl Setup {
         Setup { cluster, spec, keys: KeyCensus::of(world), starts: BTreeMap::new() }
     }
 
-    /// The seed picks the moment in the cycle of pings, and with it all later random numbers. Unlike a reseeded
-    /// world, that can be replayed.
+    /// A copy of `world`, advanced to this seed's fault time. The seed picks a moment in the ping cycle, which changes
+    /// all later random numbers. Unlike reseeding the world, this can be replayed.
     fn start(&mut self, world: &World, seed: u64) -> Simulation {
         let cycle = self.cluster.node_timeout().clamp(Millis::from_s(1), Millis::from_s(15));
         let start = self.starts.entry(seed).or_insert_with(|| {
@@ -54,7 +54,7 @@ impl Setup {
 enum Phase {
     /// The outcome of the last fault is not certain yet.
     Failing,
-    /// The cluster serves, and is judged at this time.
+    /// The cluster serves again, and the result is evaluated at this time.
     Recovered(Time),
     AwaitingSuccessor(Slot),
 }
@@ -193,7 +193,8 @@ impl Run {
     }
 }
 
-/// Starts a writer for each shard that loses a node, and returns those. An isolated master gets another beside it.
+/// Starts a writer for each shard that loses a node, and returns their ids. An isolated master gets a second writer on
+/// its side of the partition, which is not returned.
 fn start_writers(cluster: &Cluster, copy: &mut Simulation, case: &Case) -> Vec<ClientId> {
     let affected = case.affected(cluster);
     let outside = clients::outside(cluster, &copy.world, &affected);

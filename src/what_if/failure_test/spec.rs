@@ -1,4 +1,4 @@
-//! The failures that a task tries, and what must hold after each: the contents of a `failures` block.
+//! The contents of a task's `failures` block: the failures to try, and the requirements that must hold after each.
 
 use crate::design::Design;
 use crate::design::project::host_name;
@@ -8,10 +8,10 @@ use crate::what_if::{Case, Cluster, Fault, Scope};
 use crate::words::Millis;
 use crate::words::order::Arrange;
 
-/// After each failure, every slot and key must be served again.
+/// The failures that a design must survive. After each, every slot and key must be served again.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct FailureSpec {
-    /// In the order of their results.
+    /// The failures to try, in the order in which their results are listed.
     pub failures: Vec<(Target, FailureKind)>,
     /// For how long a client may go without a confirmed write.
     pub max_write_outage: Option<Millis>,
@@ -19,7 +19,7 @@ pub struct FailureSpec {
     pub keeps_writes: bool,
 }
 
-/// Each of these fails in turn.
+/// A kind of target. Each host, zone or node of this kind fails in turn.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Target {
     /// A host that has nodes.
@@ -32,12 +32,12 @@ pub enum Target {
     Master,
 }
 
-/// What happens to a target. It never returns.
+/// How a target fails. It never comes back.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FailureKind {
     /// A host or zone loses power, or a node is killed.
     Loss,
-    /// It keeps running, and so do the clients of its masters.
+    /// The target is partitioned from the rest but keeps running, as do the clients of its masters.
     Isolation,
     /// A master is killed, and a minute later the node that replaced it.
     LossWithSuccessor,
@@ -61,7 +61,7 @@ impl Target {
 }
 
 impl FailureSpec {
-    /// The cases that a test of this design will have. They are only good for their labels.
+    /// The cases that a test of this design will have. They have no nodes, and are usable only for their labels.
     pub fn cases(&self, design: &Design) -> Vec<FailureCase> {
         let is_used = |host: &usize| design.nodes.iter().any(|node| node.host == *host);
         self.expand(&|target| {
@@ -75,7 +75,8 @@ impl FailureSpec {
         })
     }
 
-    /// A line that matches nothing gets a case without nodes, which fails.
+    /// The cases for a running cluster. A line of the block that matches no target gets a case without nodes, which
+    /// fails.
     pub(super) fn cases_in(&self, cluster: Option<&Cluster>) -> Vec<FailureCase> {
         let is_master = |case: &Case| {
             cluster.is_some_and(|it| it.masters().any(|master| case.nodes == [master.ix]))
@@ -118,7 +119,7 @@ impl FailureCase {
         if is_power_loss { &self.case.nodes } else { &[] }
     }
 
-    /// Such as "host-3 loses power".
+    /// A short description, such as "host-3 loses power".
     pub fn label(&self, lang: Lang) -> String {
         let id = match self.kind {
             FailureKind::Loss if self.case.scope == Scope::Node => "failure-test-killed",

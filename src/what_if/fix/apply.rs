@@ -1,4 +1,4 @@
-//! Runs the script of a plan in a copy, or in the user's own run.
+//! Runs the script of a fix plan, either in a copy of the cluster or in the user's own simulation.
 
 use super::new_node::Launch;
 use super::plan::Plan;
@@ -41,7 +41,7 @@ pub(crate) fn apply(
     run(plan, &plan.text, driver).map(|_| ())
 }
 
-/// Runs a text of the plan to its end, and returns it with its variables.
+/// Runs the plan's `text` or `setup` script to its end, and returns it with its variables exported.
 pub(super) fn run(plan: &Plan, text: &str, driver: &mut dyn Driver) -> Result<Script, ScriptError> {
     let script = plan.script(text, driver.world())?;
     script.actions().into_iter().for_each(|action| driver.act(action));

@@ -1,4 +1,4 @@
-//! The bash functions that a fix is made of. They use nothing newer than bash 3.2.
+//! The bash functions from which the script of a fix is assembled. They use nothing newer than bash 3.2.
 
 pub(super) const HEADER: &str = r#"#!/usr/bin/env bash
 # Read the risks and prerequisites in the report first. If the nodes have a password, export REDISCLI_AUTH.
@@ -10,22 +10,23 @@ WAIT_SECONDS=${WAIT_SECONDS:-1800}  # the longest that a sync may take
 pub(super) const MASTER_AUTH: &str =
     "MASTER_AUTH=${MASTER_AUTH:-${REDISCLI_AUTH:-}}  # what replicas log in with\n";
 
-/// For a node `host:port`. Without `-e`, redis-cli exits with 0 after an error reply.
+/// The `cli` function for nodes named `host:port`. Without `-e`, redis-cli exits with 0 after an error reply.
 pub(super) const DIRECT_CLI: &str = r#"
 cli() { $REDIS_CLI -e -h "${1%:*}" -p "${1##*:}" "${@:2}"; }"#;
 
-/// For a node `container:port`.
+/// The `cli` function for nodes named `container:port`.
 pub(super) const DOCKER_CLI: &str = r#"
 cli() { docker exec -e REDISCLI_AUTH "${1%:*}" $REDIS_CLI -e -p "${1##*:}" "${@:2}"; }"#;
 
-/// For a node `container/ip:port`.
+/// The `cli` function for nodes named `container/ip:port`.
 pub(super) const BOUND_DOCKER_CLI: &str = r#"
 cli() {
   local address=${1#*/}
   docker exec -e REDISCLI_AUTH "${1%/*}" $REDIS_CLI -e -h "${address%:*}" -p "${1##*:}" "${@:2}"
 }"#;
 
-/// `run` names at most three words of a command, since the fourth may be a password.
+/// The helpers that every script uses. `run` prints at most three words of a failed command, since the fourth may be a
+/// password.
 pub(super) const COMMON: &str = r#"
 stop() { echo "Stopped: $*" >&2; exit 1; }
 run() { cli "$@" >/dev/null || stop "$1 did not accept: ${*:2:3}"; }
@@ -67,7 +68,8 @@ wait_for_replica() {
 has_offset() { [[ $(field "$1" replication master_repl_offset) -ge $2 ]]; }
 "#;
 
-/// The flag spreads by gossip, and a listing that still showed it would fail the next report.
+/// Waits for every node because the `nofailover` flag spreads by gossip, and a listing that still showed it would fail
+/// the next report.
 pub(super) const ALLOW_FAILOVER: &str = r#"
 # Lets $1 take over from its master, and waits until every node knows.
 allow_failover() {
@@ -101,13 +103,13 @@ failover() {
 }
 "#;
 
-/// A node's own line may have an old address.
+/// Asks another node for the address, because a node's own `CLUSTER NODES` line may have an old one.
 pub(super) const ADDRESS_OF: &str = r#"
 # Prints ip:port@bus-port of $2, if $1 is connected to it.
 address_of() { cli "$1" cluster nodes | grep "^$(id_of "$2") .* connected" | cut -d' ' -f2 | cut -d, -f1; }
 "#;
 
-/// The parts before and after the line that may resolve a name.
+/// The `meet` function, split where an optional line that resolves a hostname is inserted.
 pub(super) const MEET: [&str; 2] = [
     r#"
 # Connects $1 to $2, at the address that $3 has for it.
@@ -130,7 +132,7 @@ check_new() {
 }
 "#;
 
-/// The parts before and after the line that may copy ACL users.
+/// The `read_settings` function, split where optional lines that copy the ACL users are inserted.
 pub(super) const READ_SETTINGS: [&str; 2] = [
     r#"
 # Reads the settings that a new node takes from $1.

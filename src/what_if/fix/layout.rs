@@ -1,8 +1,12 @@
-//! Plans a layout from two rules: a majority of the masters must survive, and so must enough nodes of each shard.
+//! Plans changes to a cluster's layout so that, after any single failure, a majority of the masters and enough nodes of
+//! each shard survive.
 //!
-//! It is a greedy search. Each round takes the few moves that remove the most violations, of the first kind that removes
-//! any: commands that leave every shard its replicas, a node on an existing host, a new host, and any other commands.
-//! The result proves nothing: the report is run again on it.
+//! It is a greedy search. Each round picks the short sequence of moves that removes the most violations. The kinds of
+//! move are tried in this order: commands that leave every shard its replicas, a new node on an existing host, a new
+//! host, and any other commands. The result is only a proposal, which is verified by running the report again.
+//!
+//! Nodes, shards and domains are all indices. A domain is a set of nodes that fail together. The existing domains are
+//! numbered like the failure cases, and each new node reserves three more numbers after them.
 
 use super::new_node::{can_add_host, can_add_to, new_host};
 use super::step::{Setting, Shards, Step};
@@ -15,10 +19,10 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 const MAX_MOVES: usize = 60;
-/// In each round, moves are tried for so many of the shards that break a rule.
+/// The maximum number of rule-breaking shards for which moves are tried in each round.
 const MAX_SHARDS_PER_ROUND: usize = 4;
 
-/// Nodes are given by their container index, and shards by their position.
+/// One change to the layout. Nodes are identified by their container index, and shards by their position.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Move {
     AllowFailover(usize),
@@ -27,7 +31,7 @@ enum Move {
     Add { node: usize, shard: usize, site: Site },
 }
 
-/// The domains of a new node, beside its own.
+/// Where a new node runs: the failure domains that it shares with other nodes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct Site {
     host: usize,
@@ -35,7 +39,7 @@ struct Site {
     container: Option<usize>,
 }
 
-/// What the rules need of a cluster. A domain is a set of nodes that fail together.
+/// The model of a cluster that the search works on. A domain is a set of nodes that fail together.
 #[derive(Clone, Debug)]
 struct Layout {
     /// The nodes of each shard that have its data, the master first.
@@ -58,7 +62,7 @@ struct Layout {
 /// How a layout breaks the rules.
 #[derive(Default)]
 struct Violations {
-    /// Masters too many and nodes too few, over all domains.
+    /// The number of excess masters plus the number of missing nodes, summed over all domains.
     cost: usize,
     /// The domains whose loss takes the cluster down.
     fatal: Vec<bool>,
@@ -105,7 +109,9 @@ impl Layout {
         }
     }
 
-    /// A new node's own domain. The next two are for its host and its zone, if those are new.
+    /// Returns the domain that holds only this new node. The next two are for its host and its zone, if those are new.
+    /// Each new node thus takes three numbers after the `initial.1` existing domains, and the first new node is
+    /// `initial.0`.
     fn own_domain(&self, node: usize) -> usize {
         self.initial.1 + 3 * (node - self.initial.0)
     }
@@ -203,7 +209,7 @@ impl Layout {
                 self.domains.resize(node, Vec::new());
                 self.domains.push(own.into_iter().chain(site.zone).chain(site.container).collect());
                 self.shards[shard].push(node);
-                // Where no host can get a second node, a new one cannot either.
+                // If no existing host can take a second node, a new host cannot either.
                 if !self.sites.is_empty() && !self.sites.contains(&site) {
                     self.sites.push(site);
                 }
@@ -277,7 +283,7 @@ impl Layout {
         helpful.min_by_key(|(gain, moves)| (Reverse(*gain), moves.len())).map(|(_, moves)| moves)
     }
 
-    /// The moves without those that later ones have made needless. None if together they do not help.
+    /// Removes the moves that later ones have made unnecessary. `None` if the moves together do not help.
     fn shortened(&self, mut moves: Vec<Move>) -> Option<Vec<Move>> {
         let (layout, risks) = self.after(&moves)?;
         let fatal = Some(layout.fatal_domains()).filter(|fatal| *fatal < self.fatal_domains())?;
@@ -294,7 +300,7 @@ impl Layout {
     }
 }
 
-/// The steps to a better layout; none if no single failure would be survived that is not survived now.
+/// The steps to a better layout. Empty if they would not let the cluster survive any additional single failure.
 pub(super) fn steps(cluster: &Cluster, shards: &Shards, may_add: bool) -> Vec<Step> {
     let cases = Case::losses(cluster);
     let start = Layout::new(cluster, shards, &cases);
@@ -321,7 +327,8 @@ fn to_steps(
     mut layout: Layout,
     moves: &[Move],
 ) -> Option<Vec<Step>> {
-    // The cases begin with the hosts, so a host's position is its domain.
+    // The cases begin with the hosts, so a host's position is its domain. `gather` is `collect` without the sort that
+    // `collect` compiles in for a map.
     let mut hosts: BTreeMap<usize, Host> = cluster.hosts.iter().cloned().enumerate().gather();
     let mut zones: BTreeMap<usize, String> =
         layout.zones.iter().map(|domain| (*domain, cases[*domain].target.clone())).gather();

@@ -1,4 +1,5 @@
-//! Changes to a cluster: a fix for the cases that stay down or lose data, or another number of replicas.
+//! Plans and simulates changes to a cluster: a fix for the cases that stay down or lose data, or a different number of
+//! replicas.
 //!
 //! A change is planned from rules and written as a bash script. That script runs on a copy, which is then captured as a
 //! new [`Cluster`].
@@ -28,10 +29,11 @@ use crate::shapes::spec::{ContainerIx, Program};
 use plan::Plan;
 use serde::{Deserialize, Serialize};
 
-/// The number of replicas is changed by scripts of so many steps, which keeps each within the limits of a script.
+/// The number of steps in each script that changes the replica count. It keeps each script within the limits on
+/// scripts.
 const STEPS_PER_SCRIPT: usize = 10;
 
-/// A cluster after a plan.
+/// A cluster after a plan has been applied, with that plan.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct Changed {
     pub(super) cluster: Cluster,
@@ -96,7 +98,7 @@ fn change(cluster: &Cluster, copy: &mut Simulation, steps: Vec<Step>) -> Result<
     let script = apply::run(&plan, &plan.text, copy).map_err(failed)?;
     let mut changed = start.recapture(&copy.world)?;
     plan.new_nodes.iter().for_each(|node| _ = restore_users(&mut changed, node));
-    // The report says that it assumes them in the configuration.
+    // Make the settings survive a restart, since the report says that it assumes they are in the configuration file.
     for step in &plan.steps {
         if let Step::Set { setting, .. } = step {
             changed.runtime_settings.persist(setting.name());
@@ -109,7 +111,8 @@ fn is_user((name, _): &(String, String)) -> bool {
     name == USER
 }
 
-/// A new node gets its ACL users with hashed passwords, but the simulated clients need the plain ones.
+/// Copies the model node's ACL users to a new node. The script gives it hashed passwords, but the simulated clients
+/// need the plain ones.
 fn restore_users(cluster: &mut Cluster, node: &NewNode) -> Option<()> {
     let users = cluster.config(node.model)?.others.clone().into_iter().filter(is_user);
     let container = cluster.spec.containers.get_mut(usize::from(node.ix.0))?;
@@ -123,7 +126,7 @@ fn rejection(id: &str) -> Error {
     Error::Script(Lang::ALL.map(|lang| word(lang, id)).into())
 }
 
-/// The user does not get a script that fails, so this names no line of it.
+/// The error for a fix whose script failed. It names no line, because the user never sees a failing script.
 fn script_failure(cluster: &Cluster, error: &ScriptError) -> Error {
     let output = match error {
         ScriptError::Failed { output, .. } => Secrets::of(cluster).mask(output),

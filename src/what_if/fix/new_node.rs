@@ -1,4 +1,4 @@
-//! Where a new node can run, at which address, and who starts it.
+//! Decides where each node that a fix adds will run, which address and port it gets, and how it is started.
 
 use super::step::Step;
 use crate::hosts::{Host, Placement, free_name, namespace, network_owner};
@@ -199,19 +199,20 @@ fn uses_loopback(cluster: &Cluster) -> bool {
 pub(in crate::what_if) fn can_add_host(cluster: &Cluster) -> bool {
     match cluster.masters().next().and_then(|first| home(&cluster.spec, first.ix)) {
         Some(home) if home.owner.is_some() => !home.addresses.is_empty() && !uses_loopback(cluster),
-        // Servers that bind several loopback addresses stand for hosts already.
+        // Servers that bind different loopback addresses already stand in for separate hosts.
         _ => !cluster.spec.is_plain() && 1 < cluster.hosts.len(),
     }
 }
 
-/// Whether a host is a machine that the user can start a node on, and not a guess from one container.
+/// Whether the user can start a node on this host: it is a real machine, and was not merely guessed from one container.
 pub(super) fn can_add_to(cluster: &Cluster, host: &Host) -> bool {
     host.placement == Placement::Known
         || host.placement == Placement::OwnAddress && cluster.is_pasted()
         || !can_add_host(cluster)
 }
 
-/// A host beside these. Where loopback addresses stand for hosts, it is the next such address.
+/// A new host whose name differs from those of `hosts`. If loopback addresses stand in for hosts, its name is the next
+/// such address.
 pub(super) fn new_host(cluster: &Cluster, hosts: &[Host]) -> Host {
     let bound = cluster.members.iter().filter_map(|member| bound_address(cluster, member.ix));
     let next_address = bound.filter(Ipv4Addr::is_loopback).max().and_then(|highest| {

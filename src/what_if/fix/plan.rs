@@ -1,4 +1,5 @@
-//! Steps with their script, and what that script needs to run in a simulation.
+//! The plan of a fix: its steps, the bash script that performs them, and the setup that the script needs in a
+//! simulation.
 
 use super::new_node::{Launch, NewNode};
 use super::script::{AddressVariable, ScriptBuilder};
@@ -60,7 +61,8 @@ impl Plan {
         self.new_nodes.iter().any(|it| it.launch != Launch::Container && it.network.is_some())
     }
 
-    /// One of its texts, after the variables that the user would export. The lines keep their numbers.
+    /// Makes a `Script` from the plan's `text` or `setup`, preceded by the variables that the user would export. The
+    /// lines keep their numbers.
     pub(super) fn script(&self, text: &str, world: &World) -> Result<Script, ScriptError> {
         let known = self.variables.iter().filter(|it| world.server(it.node).is_some());
         let addresses =

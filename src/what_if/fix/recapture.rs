@@ -1,4 +1,4 @@
-//! The cluster that a script has made of a copy, with hosts and names for the nodes that it has added.
+//! Captures a copy of the cluster again after a script has changed it, and assigns hosts and names to the added nodes.
 
 use super::new_node::uses_docker;
 use crate::hosts::{Host, group, network_owner};
@@ -8,7 +8,7 @@ use crate::sim::World;
 use crate::what_if::{Cluster, Error, listing};
 
 impl Cluster {
-    /// The cluster in a copy of this one that was changed. Names and assumptions stay.
+    /// Captures `world`, a changed copy of this cluster. Node names and assumed settings are kept.
     pub(in crate::what_if) fn recapture(&self, world: &World) -> Result<Cluster, Error> {
         let mut changed = Cluster::capture(world, &self.hosts_in(world))?;
         for member in &mut changed.members {
@@ -57,7 +57,8 @@ impl Cluster {
         Some(known.cloned().unwrap_or_else(|| Host::new(own.to_string(), Vec::new())))
     }
 
-    /// What the user knows a new node by, which is never a simulated address. None if that is its usual name.
+    /// The name by which the user knows a new node, which is never a simulated address. `None` if the default name will
+    /// do.
     fn new_name(&self, world: &World, hosts: &[Host], ix: ContainerIx) -> Option<String> {
         let spec = world.spec();
         let alone = hosts.iter().find(|host| host.servers == [ix]);

@@ -1,4 +1,5 @@
-//! The steps that come before a change of the layout, and may make it needless: settings, addresses and open slots.
+//! Collects the steps of a fix. Repairs of settings, addresses and open slots come first, since they may make a layout
+//! change unnecessary.
 
 use super::layout;
 use super::step::{Setting, Shards, Step};
@@ -48,7 +49,7 @@ pub(super) fn steps(
     [steps, moves].concat()
 }
 
-/// A master needs it too, for when it becomes a replica.
+/// Whether a node lacks a working `masterauth`. A master needs one too, for when it becomes a replica.
 fn lacks_password(config: &Config) -> bool {
     let [user, own, sent] = ["masteruser", "requirepass", "masterauth"]
         .map(|name| config.get(name).unwrap_or_default());
@@ -56,7 +57,8 @@ fn lacks_password(config: &Config) -> bool {
     user.is_empty() && own != sent && !accepts
 }
 
-/// The step that gives a setting to the members that lack it, and then also to the new nodes, which copy theirs.
+/// The step that applies a setting to the members that lack it. If there are any, it also covers the new nodes, which
+/// copy their settings.
 fn set(
     cluster: &Cluster,
     moves: &[Step],

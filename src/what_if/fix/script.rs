@@ -1,6 +1,7 @@
-//! Steps as a bash script: a check of the cluster, the commands with their waits, and a final check.
+//! Generates the bash script for a fix: a check of the cluster, the commands of each step with their waits, and a final
+//! check.
 //!
-//! Invariant: the text has no password, and the user's text only as quoted words.
+//! The script never contains a password, and contains the user's text only as quoted words.
 
 use super::functions as bash;
 use super::new_node::{Launch, NewNode, home, uses_docker};
@@ -15,7 +16,8 @@ use std::net::{IpAddr, Ipv4Addr};
 
 const NODES_PER_LINE: usize = 6;
 
-/// A variable for the address of a node that has another one in a copy.
+/// A script variable that holds a node's address, for a node whose address in a simulated copy differs from its real
+/// one.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct AddressVariable {
     pub(crate) name: String,
@@ -29,7 +31,7 @@ pub(super) struct ScriptBuilder<'a> {
     world: &'a World,
     new_nodes: &'a [NewNode],
     cli: &'static str,
-    /// What the script calls each node.
+    /// The shell word by which the script refers to each node.
     words: BTreeMap<ContainerIx, String>,
     pub(super) variables: Vec<AddressVariable>,
 }
@@ -162,7 +164,8 @@ impl<'a> ScriptBuilder<'a> {
         all.into_iter().filter(|(is_used, _)| *is_used).map(|(_, text)| text).collect()
     }
 
-    /// `CLUSTER MEET` takes no name.
+    /// The script's `meet` function. `CLUSTER MEET` takes no hostname, so the function resolves one if any node
+    /// announces a name.
     fn meet(&self) -> String {
         let mut announced = self.cluster.configs().filter_map(|config| config.announce_ip.as_ref());
         let exec = if uses_docker(self.cluster) { "docker exec \"${1%%[:/]*}\" " } else { "" };
@@ -215,7 +218,7 @@ impl<'a> ScriptBuilder<'a> {
         )
     }
 
-    /// `shards` are those after the step.
+    /// The script lines for one step. `shards` is the layout after the step.
     fn step(&self, step: &Step, shards: &Shards, members: &mut Vec<ContainerIx>) -> String {
         match *step {
             Step::Set { ref nodes, setting } => self.set(nodes, setting),

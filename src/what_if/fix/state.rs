@@ -1,4 +1,4 @@
-//! The verification of a fix: a rehearsal of its script, then the same report on the changed cluster.
+//! Verifies a fix by rehearsing its script, and then running the same report on the changed cluster.
 
 use super::plan::Plan;
 use super::{Changed, rejection, script_failure};
@@ -6,20 +6,20 @@ use crate::what_if::job::{Work, total_time};
 use crate::what_if::{Analysis, Case, Cluster, Error, Job, Output, Rehearsal, Report, equivalence};
 use std::time::Duration;
 
-/// A script is rehearsed with as many of these seeds as fit into this time, and with at least one.
+/// The maximum number of seeds for a rehearsal. It uses as many as fit into `USUAL_TIME`, and at least one.
 const MAX_SEEDS: u128 = 3;
 const USUAL_TIME: Duration = Duration::from_secs(2);
 /// If one seed would take longer, the script is rehearsed only undisturbed.
 const MAX_TIME: Duration = Duration::from_secs(15);
-/// About so many times a step changes the state of a node.
+/// The approximate number of node state changes that one step causes.
 const CHANGES_PER_STEP: usize = 5;
 
-/// How far the search for a fix is.
+/// The progress of the search for a fix.
 #[derive(Debug)]
 pub(crate) enum FixState {
-    /// None is looked for.
+    /// No fix was requested.
     Off,
-    /// One is looked for if a case can stay down or lose data.
+    /// A fix will be searched for if a case can stay down or lose data.
     Wanted,
     Planning,
     /// No change helps, or the planned one did not work.
@@ -33,7 +33,7 @@ pub(crate) struct Fix {
     pub(crate) rehearsal: Rehearsal,
     /// The report on the cluster after the script.
     pub(crate) report: Report,
-    /// How many cases are fatal without it.
+    /// How many cases are fatal without the fix.
     fatal_before: usize,
 }
 
@@ -67,14 +67,14 @@ impl Fix {
             return self.report.next_job();
         }
         let mut job = self.rehearsal.next_job()?;
-        // A wait that times out ends the script, so none has to be followed that far.
+        // The script exits when one of its waits times out, so there is no need to simulate a wait that long.
         if let Work::Rehearse { waits_long, .. } = &mut job.work {
             *waits_long = false;
         }
         Some(job)
     }
 
-    /// An error says why the fix is not offered.
+    /// Records the output of a job. An error is the reason why the fix is not offered.
     pub(in crate::what_if) fn accept(&mut self, output: Output) -> Result<(), Error> {
         let Fix { rehearsal, report, .. } = self;
         if rehearsal.is_done() {
@@ -120,7 +120,7 @@ fn time_per_seed(cluster: &Cluster, plan: &Plan) -> Duration {
         changes += if step.master().is_some() { CHANGES_PER_STEP } else { step.nodes().len() };
     }
     let cases = [Case::losses(cluster), Case::crashes(cluster, false)].concat();
-    // Unlike a run of the report, each has a client for every shard, and the rest of the script.
+    // Unlike a run of the report, each run has a client for every shard, and also simulates the rest of the script.
     let weight = cluster.masters().count().max(4);
     total_time(
         cluster,

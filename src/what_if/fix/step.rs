@@ -1,4 +1,5 @@
-//! One change to a cluster's settings or layout, and the shards that such changes lead to.
+//! The steps of a fix, each one change to a cluster's settings or layout, and a model of the shards that tracks their
+//! effect.
 
 use crate::hosts::Host;
 use crate::shapes::spec::ContainerIx;
@@ -18,7 +19,7 @@ pub(crate) enum Step {
     Failover { node: ContainerIx, master: ContainerIx },
     /// `CLUSTER REPLICATE`.
     Replicate { node: ContainerIx, master: ContainerIx },
-    /// A new replica, with the next container index. `host` lists the servers that it has before.
+    /// Adds a replica, with the next container index. `host` lists the servers that it has before this step.
     Add { node: ContainerIx, master: ContainerIx, host: Host },
     /// A replica is reset and forgotten.
     Remove { node: ContainerIx },
@@ -132,8 +133,8 @@ impl Shards {
         }
     }
 
-    /// The replicas that Redis may move by itself to a master without one, during this step. A
-    /// promoted node has none until the other nodes have heard from its replicas.
+    /// The replicas that Redis may migrate by itself during this step, to a master that has none. A promoted node
+    /// appears to have none until the other nodes receive messages from its replicas.
     pub(super) fn migration_candidates(&self, step: &Step) -> impl Iterator<Item = ContainerIx> {
         let has_orphan = self.0.iter().any(|shard| shard.len() == 1);
         let donors = self.0.iter().filter(move |shard| {

@@ -1,4 +1,5 @@
-//! Adds to the diagnosis of a copy what only the pasted text shows, with causes before their consequences.
+//! Extends the diagnosis of a simulated copy with the faults that only the pasted text shows. Causes are listed before
+//! their consequences.
 
 use super::listed::{View, initial_view, listed};
 use crate::internal::diagnosis::{Cause, Diagnosis, Evidence, Finding, Statement, Waiting};
@@ -7,7 +8,7 @@ use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 
-/// The gaps that any outage brings with it.
+/// The gaps (reasons to withhold a verdict) that are a normal consequence of any outage.
 const CONSEQUENCES: [Gap; 6] = [
     Gap::Partitioned,
     Gap::Suspected,
@@ -17,12 +18,12 @@ const CONSEQUENCES: [Gap; 6] = [
     Gap::Down,
 ];
 
-/// The faults in a text, by their place among the findings.
+/// The faults in a pasted text, grouped by where they go in the list of findings.
 #[derive(Default)]
 struct Faults {
-    /// Those that explain what the copy shows.
+    /// Root causes, which explain what the copy shows.
     roots: Vec<Cause>,
-    /// Those that are independent of it.
+    /// Faults that are independent of what the copy shows.
     others: Vec<Finding>,
     partitioned: Vec<ContainerIx>,
     not_members: Vec<ContainerIx>,
@@ -80,7 +81,7 @@ pub(super) fn add(world: &World, views: &[View], diagnosis: &mut Diagnosis) {
     }
     let findings = &mut diagnosis.findings;
     findings.retain(|it| match &it.cause {
-        // The copy makes up the view of a node without an address.
+        // The copy invents the view of a node without an address, so that view is no evidence.
         Cause::NoAddress { node, .. } => !listed(spec, *node).has_no_address,
         Cause::OpenSlot { .. } | Cause::UncoveredSlots { .. } => true,
         Cause::FailingOver { .. } | Cause::NotReplaced { .. } => roots.is_empty(),
@@ -112,7 +113,7 @@ pub(super) fn add(world: &World, views: &[View], diagnosis: &mut Diagnosis) {
     findings.splice(..0, first);
 }
 
-/// Adds the reasons for no verdict that no finding explains.
+/// Adds a finding for each gap (a reason to withhold a verdict) that no other finding explains.
 pub(super) fn add_gaps(gaps: Vec<(Gap, String)>, diagnosis: &mut Diagnosis) {
     let has = |is_wanted: fn(&Cause) -> bool| diagnosis.causes().any(is_wanted);
     let has_outage = diagnosis.is_down || has(separates_nodes);
@@ -131,7 +132,7 @@ pub(super) fn add_gaps(gaps: Vec<(Gap, String)>, diagnosis: &mut Diagnosis) {
     }
 }
 
-/// Whether a pasted cluster has this cause from its text alone, so that no remedy for it can be tried on the copy.
+/// Whether this cause is known only from the pasted text, so that no remedy for it can be tried on the copy.
 pub(super) fn is_only_in_text(cause: &Cause) -> bool {
     separates_nodes(cause) || refuses_writes(cause)
 }

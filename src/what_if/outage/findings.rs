@@ -1,4 +1,4 @@
-//! All that is wrong before any failure is tried, as one list with causes before their consequences.
+//! Combines everything that is wrong before any failure is tried into one list, with causes before their consequences.
 
 use super::Outage;
 use crate::compose::Severity;
@@ -10,12 +10,12 @@ use crate::what_if::remedy::Remedies;
 use serde::Serialize;
 use serde_json::{Value, json};
 
-/// What is wrong with an input; nothing by default.
+/// The problems with an input. The default has none.
 #[derive(Debug, Default)]
 pub struct Findings {
     /// The errors in a project's files.
     pub errors: Vec<Diagnostic>,
-    /// What is wrong with the cluster.
+    /// The diagnosis of the cluster, if it is broken or at risk.
     pub outage: Option<Outage>,
     /// Why the analysis has stopped.
     pub no_verdict: Option<Error>,
@@ -30,7 +30,7 @@ pub(super) struct Entry {
     pub(super) evidence: Vec<Quote>,
 }
 
-/// What a node's reply to a command shows.
+/// A piece of evidence from a node's reply to a command.
 #[derive(Serialize)]
 pub(super) struct Quote {
     pub(super) node: String,
@@ -86,7 +86,7 @@ impl Findings {
         follows && (is_broken || !self.errors.is_empty())
     }
 
-    /// The field `diagnosis`. Its `remedies` are null if none were tried.
+    /// The value of the `diagnosis` field in the JSON output. Its `remedies` are null if none were tried.
     pub fn json(&self, remedies: Option<&Remedies>) -> Value {
         let (lang, outage) = (Lang::En, self.outage.as_ref());
         let (sentences, command) = outage.and_then(|it| it.instructions(lang)).unwrap_or_default();

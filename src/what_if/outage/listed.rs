@@ -1,4 +1,5 @@
-//! The evidence for a pasted cluster. It comes from the text, since the nodes of a copy have only just started.
+//! Collects the evidence for the findings about a pasted cluster. It comes from the pasted text, since the nodes of a
+//! copy have only just started.
 
 use crate::internal::diagnosis::{Cause, Evidence, Finding, Statement};
 use crate::internal::variables::{ListedLink, ListedServer};
@@ -12,7 +13,8 @@ use crate::what_if::listing;
 /// A node whose own `CLUSTER NODES` was pasted, with that view.
 pub(super) type View = (ContainerIx, Topology);
 
-/// `host:port` as listed, the start of the ID if no address is, or else the name of the service.
+/// A node's display name: `host:port` as listed, the start of its ID if it has no address, or else the name of its
+/// service.
 pub(crate) fn name(spec: &Spec, ix: ContainerIx) -> String {
     if listed(spec, ix).has_no_address
         && let Some(id) = initial_view(spec, ix).myself().map(|it| it.id.to_string())
@@ -42,11 +44,11 @@ pub(super) fn initial_view(spec: &Spec, ix: ContainerIx) -> Topology {
     Topology { nodes: lines.filter_map(|line| line.parse().ok()).collect() }
 }
 
-/// For each failure flag, the first view that gives it to nodes of a finding.
+/// For each failure flag, evidence from the first pasted view that sets the flag on nodes of the finding.
 fn flags(world: &World, views: &[View], finding: &Finding) -> Vec<Evidence> {
     let mut concerned = finding.cause.nodes();
     if let Cause::Partition { .. } = finding.cause {
-        // What one of the isolated nodes suspects is the other group.
+        // An isolated node suspects the nodes on the other side, so include those.
         let others = views.iter().map(|it| it.0).filter(|ix| !concerned.contains(ix));
         concerned.extend(Vec::from_iter(others));
     }
@@ -67,7 +69,8 @@ fn flags(world: &World, views: &[View], finding: &Finding) -> Vec<Evidence> {
     all.into_iter().flatten().collect()
 }
 
-/// A statement of the copy, from a node that makes it in the text too.
+/// Keeps a piece of evidence from the copy only if the pasted text confirms it, and attributes it to a node whose
+/// output shows it.
 fn confirmed(spec: &Spec, views: &[View], Evidence { node, says }: &Evidence) -> Option<Evidence> {
     let (own, mut says) = (listed(spec, *node), says.clone());
     let node = match says {

@@ -1,4 +1,5 @@
-//! A pasted cluster or a project that is broken before any fault: its diagnosis, in the user's addresses.
+//! Diagnoses a pasted cluster or a project that is broken before any fault is injected, and describes it with the
+//! user's addresses.
 
 mod faults;
 mod findings;
@@ -22,18 +23,18 @@ use crate::sim::World;
 use crate::words::{Millis, Slot};
 use next_step::NextStep;
 
-/// A master serves 2 s after its start, and counts a replica a second after its sync.
+/// The time for a copy to start up: a master serves 2 s after its start, and counts a replica a second after its sync.
 const STARTUP: Millis = Millis(2200);
 /// Enough for a first sync with the default delay.
 const SYNC_TIMEOUT: Millis = Millis::from_s(7);
 
-/// What is wrong with a cluster now.
+/// The diagnosis of a cluster that is currently broken or at risk.
 #[derive(Debug)]
 pub struct Outage {
     world: World,
     source: Source,
     diagnosis: Diagnosis,
-    /// None if remedies can be tried.
+    /// Advice for the user if remedies cannot be tried. `None` if they can.
     next_step: Option<NextStep>,
 }
 
@@ -64,12 +65,13 @@ impl Outage {
         self.diagnosis.is_down
     }
 
-    /// Whether the copy has the fault, and the input has the facts that decide between remedies.
+    /// Whether remedies can be tried: the copy reproduces the fault, and the input has the facts needed to choose
+    /// between them.
     pub fn can_try_remedies(&self) -> bool {
         self.next_step.is_none()
     }
 
-    /// The candidates, which are yet to be tried. None if a trial would rest on a guess.
+    /// The candidate remedies, not yet tried. `None` if trying them would rest on a guess.
     pub fn remedies(&self) -> Option<Remedies> {
         self.can_try_remedies().then(|| Remedies::new(&self.world, self.source))
     }
@@ -108,7 +110,8 @@ pub fn with_settings(spec: &Spec, settings: &[(String, String)]) -> Option<Spec>
     (configured != *spec).then_some(configured)
 }
 
-/// Lets the servers of a pasted cluster connect and sync, as the real ones have, unless that takes it past a failover.
+/// Lets the servers of a pasted cluster connect and sync, as the real ones already have. Returns the world unchanged if
+/// a failover would happen meanwhile.
 fn after_startup(world: World) -> World {
     let mut later = world.clone();
     wait_for(&mut later, SYNC_TIMEOUT, |it| !it.is_copying());

@@ -1,4 +1,5 @@
-//! What to do about a pasted cluster if remedies cannot be tried: its text lacks a deciding fact, or its copy the fault.
+//! Advises the user what to do about a pasted cluster when remedies cannot be tried, because the text lacks a deciding
+//! fact or the copy does not reproduce the fault.
 
 use super::faults::is_only_in_text;
 use super::listed::{initial_view, listed};
@@ -13,19 +14,20 @@ use crate::shapes::topology::NodeLine;
 use crate::what_if::listing;
 use crate::words::quote::for_shell;
 
-/// The body of the collecting command. A frozen server accepts the connection and never replies, so it needs `timeout`.
+/// The body of the shell loop that collects output from every node. A frozen server accepts the connection and never
+/// replies, so it needs `timeout`.
 const COLLECT: &str = r#"  echo "== $node"
   printf '%s\n' 'cluster nodes' 'cluster info' info \
     'config get cluster-* min-* repl-* append* save stop-*' |
     timeout 5 redis-cli -h "${node%:*}" -p "${node##*:}"
 done > cluster.txt 2>&1"#;
 
-/// What takes the place of tried remedies.
+/// The advice that is shown instead of tested remedies.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum NextStep {
-    /// Ask every node.
+    /// Collect the output of every node.
     Collect,
-    /// End the first cause, which the copy does not have.
+    /// Repair the first cause, which the copy does not reproduce.
     Repair,
     /// Find out whether the nodes that gave no reply still serve clients behind a partition.
     CheckSilentNodes,
@@ -164,8 +166,8 @@ pub(crate) fn is_listed_down(spec: &Spec, ix: ContainerIx) -> bool {
     spec.container(ix).is_some_and(|it| it.down)
 }
 
-/// The nodes whose output is needed. A majority of the masters speaks for the nodes that it cannot reach, because
-/// those cannot take writes. A minority does not: the others may be serving behind a partition.
+/// The nodes whose output is still needed. If a majority of the masters answered, the nodes that they cannot reach are
+/// not needed, because those cannot take writes. With only a minority, the others may be serving behind a partition.
 fn missing_output(spec: &Spec) -> Vec<ContainerIx> {
     let servers: Vec<_> = spec.servers().map(|(ix, _)| (ix, listed(spec, ix))).collect();
     let (mut masters, mut answering) = (0, 0);

@@ -1,4 +1,4 @@
-//! An outage in words, with the user's names and addresses.
+//! Formats an outage as localized text, with the user's names and addresses.
 
 use super::faults::is_only_in_text;
 use super::findings::{Entry, Quote};
@@ -14,7 +14,8 @@ use crate::words::Slot;
 use std::net::Ipv4Addr;
 
 impl Outage {
-    /// How much is down, the kinds of causes, and whether waiting helps. None if the text only allows no verdict.
+    /// A summary of how much is down, the kinds of causes, and whether waiting helps. `None` if the only findings are
+    /// reasons to withhold a verdict.
     pub(super) fn state(&self, lang: Lang) -> Option<String> {
         let wording = Wording { lang, name: &self.names() };
         let causes = self.diagnosis.causes().filter(|it| !matches!(it, Cause::Gap { .. }));
@@ -45,7 +46,7 @@ impl Outage {
         self.source != Source::Listing || !is_unlike_text
     }
 
-    /// Whether the text withholds a verdict.
+    /// Whether the pasted text has gaps that prevent a verdict.
     pub(super) fn has_gaps(&self) -> bool {
         !crate::paste::gaps(self.world.spec()).is_empty()
     }

@@ -1,4 +1,4 @@
-//! The diagnosis of a pasted cluster, which the page and the command line share.
+//! Diagnoses a pasted cluster, for both the page and the command line.
 
 use super::listed::{View, evidence, initial_view, listed};
 use super::{faults, next_step};

@@ -1,4 +1,4 @@
-//! The findings for a terminal: the causes and one next step, or everything.
+//! Formats the findings for a terminal: either briefly, with the causes and one next step, or in full.
 
 use super::findings::Entry;
 use super::{Findings, Outage};

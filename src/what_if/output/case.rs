@@ -1,4 +1,4 @@
-//! One case and its runs as sentences and as JSON.
+//! Formats one failure case and its runs as sentences, JSON and CSV.
 
 use super::client::{self, ClientJson};
 use super::{Spread, optional};
@@ -27,7 +27,7 @@ pub(crate) fn group(lang: Lang, case: &Case) -> String {
     word(lang, id)
 }
 
-/// `1 master, 1 replica`
+/// The roles of a case's nodes, such as `1 master, 1 replica`.
 pub(crate) fn roles(lang: Lang, cluster: &Cluster, case: &Case) -> String {
     let nodes =
         if case.scope == Scope::Container { case.affected(cluster) } else { case.nodes.clone() };
@@ -59,7 +59,7 @@ pub(crate) fn verdict(lang: Lang, verdict: Verdict) -> String {
     word(lang, id)
 }
 
-/// A recovery without a promotion is no failover.
+/// The verdict of one run. A recovery without a promotion is not called a failover.
 pub(super) fn run_verdict(lang: Lang, run: &Outcome) -> String {
     match Verdict::of(run) {
         Verdict::FailsOver if run.promotions == 0 => word(lang, "what-if-recovers"),
@@ -78,7 +78,7 @@ pub(super) fn causes(tally: &Tally) -> &[Cause] {
     tally.worst().map_or(&[], |(_, outcome)| &outcome.causes)
 }
 
-/// The id of a cause's label, whose attribute `why` explains it, and the arguments of that.
+/// The message id of a cause's label, and the arguments for the message's `why` attribute, which explains the cause.
 fn cause_text(cluster: &Cluster, cause: &Cause) -> (&'static str, Vec<(&'static str, Arg)>) {
     let master = |ix| vec![("master", cluster.name(ix).into())];
     match *cause {
@@ -124,7 +124,7 @@ pub(super) fn cause_label(lang: Lang, cluster: &Cluster, cause: &Cause) -> Strin
     word(lang, cause_text(cluster, cause).0)
 }
 
-/// What stands beside the verdict: the split of runs that disagree, and the first cause.
+/// The text beside the verdict: the number of runs with each verdict if they disagree, and the first cause.
 pub(crate) fn reason(lang: Lang, cluster: &Cluster, tally: &Tally) -> String {
     let part = |it: Verdict| {
         let args = [
@@ -248,7 +248,7 @@ const fn disk(case: &Case) -> Option<&'static str> {
     }
 }
 
-/// Unknown while the cluster is down, unless a loss was seen.
+/// Whether data was lost. `None` (unknown) if the cluster stays down and no loss was seen.
 fn data_lost(tally: &Tally) -> Option<bool> {
     Some(tally.can_lose_data())
         .filter(|is_lost| *is_lost || 0 < tally.runs() && !tally.can_stay_down())

@@ -1,4 +1,5 @@
-//! The results for the chosen client library as sentences, cells, JSON and CSV. All are empty without one.
+//! Formats the results for the chosen client library as sentences, table cells, JSON and CSV. All are empty if no
+//! library is chosen.
 
 use super::{Spread, count_range, exact_seconds, optional, seconds, time_range};
 use crate::client::{ClientConfig, OptionKind, OptionValue};
@@ -16,7 +17,7 @@ use std::collections::BTreeMap;
 const CSV_HEAD: &str = "client_downtime_min_ms client_downtime_median_ms client_downtime_max_ms \
     client_runs_not_recovered client_cause duplicated_writes_max failed_but_applied_writes_max";
 
-/// `Lettuce 6.8 (RedisURI.timeout=1s)`
+/// The library's name with its changed options, such as `Lettuce 6.8 (RedisURI.timeout=1s)`.
 pub(crate) fn label(client: &ClientConfig) -> String {
     let title = client.preset().title();
     let details: Vec<_> =
@@ -37,7 +38,7 @@ pub(super) fn title(cluster: &Cluster) -> &'static str {
     cluster.client.as_ref().map_or("", |client| client.preset().title())
 }
 
-/// The median and the range, or that it does not recover.
+/// The median and the range of the client's downtime, or a statement that it does not recover.
 pub(crate) fn downtime(lang: Lang, tally: &Tally) -> String {
     let args = [("count", tally.client.unrecovered_runs().into()), ("runs", tally.runs().into())];
     match tally.client_downtime() {
@@ -169,12 +170,13 @@ fn longest_downtime(tallies: &[&Tally]) -> Option<Millis> {
     tallies.iter().filter_map(|it| Some(it.client_downtime()?[2])).max()
 }
 
-/// Where the real library may behave differently if it were given just these values.
+/// Notes on how the real library may behave differently if it is given exactly these option values.
 pub(super) fn option_notes(lang: Lang, client: &ClientConfig) -> Vec<String> {
     notes(lang, client).into_iter().chain(deadline_note(lang, client)).collect()
 }
 
-/// Jedis derives a deadline that is not set from the timeout and the attempts; its model does not.
+/// A note for Jedis, which derives an unset retry deadline from the timeout and the number of attempts. The simulated
+/// client does not.
 fn deadline_note(lang: Lang, client: &ClientConfig) -> Option<String> {
     let timeout = client.value_of(OptionKind::SocketTimeout)?.duration()?;
     let attempts = client.value_of(OptionKind::MaxAttempts)?.count()?;
@@ -199,7 +201,7 @@ pub(super) fn assumption(lang: Lang, cluster: &Cluster) -> String {
 #[derive(Serialize)]
 pub(super) struct ConfigJson {
     name: &'static str,
-    /// Those that differ from the library's defaults.
+    /// The options that differ from the library's defaults.
     options: BTreeMap<&'static str, String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     requested: Option<String>,

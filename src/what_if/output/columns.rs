@@ -1,4 +1,4 @@
-//! Tables of results as text. What does not fit beside a row goes on a line below it.
+//! Lays out result tables as plain text. Fields that do not fit the terminal's width go on a line below their row.
 
 use super::table::{Row, Table, causes_text, joined};
 use super::wrap::{COMMAND_INDENT, wrap};
@@ -6,7 +6,7 @@ use super::{client, list, lost_writes, slots_down};
 use crate::say::{Lang, word};
 use crate::table_text::{aligned, width};
 
-/// A short table names no more targets of a failing row.
+/// The maximum number of targets that a short table names for a failing row.
 const MAX_TARGETS: usize = 4;
 
 /// How text is laid out.
@@ -26,7 +26,7 @@ impl Layout {
     }
 }
 
-/// A part of a row. They leave the table in this order.
+/// A field of a row. When the table is too wide, fields move out of it in this order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Field {
     Targets,
@@ -40,7 +40,8 @@ enum Field {
 }
 
 impl Field {
-    /// From left to right. One without a heading shares the cell of the one before.
+    /// All fields from left to right, with the message ids of their headings. A field without a heading shares the
+    /// previous field's cell.
     const ALL: [(Field, Option<&str>); 8] = [
         (Field::Verdict, Some("what-if-result")),
         (Field::Reason, None),
@@ -121,7 +122,8 @@ fn grid(layout: Layout, rows: &[&Row], first: Field) -> String {
     aligned(&lines)
 }
 
-/// The fields before `first`. A short table has them only for the rows that fail.
+/// The lines below a row, with the fields before `first` that did not fit. A short table has them only for failing
+/// rows.
 fn overflow(layout: Layout, row: &Row, first: Field) -> String {
     let part = |(field, heading): (Field, Option<&str>)| {
         let text = Some(field.text(layout, row)).filter(|it| field < first && !it.is_empty())?;

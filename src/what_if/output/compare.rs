@@ -1,4 +1,4 @@
-//! A comparison as sentences, text, JSON and CSV.
+//! Formats a comparison of setting values as sentences, plain text, JSON and CSV.
 
 use super::case::{CaseJson, case_json, reason, tally_verdict};
 use super::{
@@ -41,13 +41,13 @@ pub(crate) fn value(lang: Lang, comparison: &Comparison, row: &Row) -> String {
     }
 }
 
-/// The same, marked if the cluster has it now.
+/// A row's value with its unit, marked if it is the cluster's current value.
 pub(super) fn label(lang: Lang, comparison: &Comparison, row: &Row) -> String {
     let value = value(lang, comparison, row);
     if row.is_current { text(lang, "what-if-current", &[("value", value.into())]) } else { value }
 }
 
-/// `12 of 20`
+/// How many runs had an unnecessary failover, such as `12 of 20`.
 pub(super) fn needless_failovers(lang: Lang, row: &Row) -> String {
     text(
         lang,
@@ -84,13 +84,14 @@ pub(crate) fn table(lang: Lang, comparison: &Comparison) -> Vec<Vec<String>> {
         .collect()
 }
 
-/// What the table's columns were measured with.
+/// A caption that names the fault and the pause with which the table's columns were measured.
 pub(crate) fn caption(lang: Lang, comparison: &Comparison) -> String {
     let [fault, pause] = comparison.cases.each_ref().map(|case| case_title(lang, case));
     text(lang, "what-if-compare-caption", &[("fault", fault.into()), ("pause", pause.into())])
 }
 
-/// What the comparison assumes about its clients, unless its cluster says that already.
+/// The sentence on how clients are simulated. `None` without a client library, or if the cluster's own assumptions
+/// already include it.
 pub(crate) fn client_assumption(lang: Lang, comparison: &Comparison) -> Option<String> {
     (comparison.has_client() && comparison.cluster.client.is_none())
         .then(|| client::assumption(lang, &comparison.cluster))

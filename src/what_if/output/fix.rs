@@ -1,4 +1,4 @@
-//! A report's fix as sentences and as JSON.
+//! Formats a report's fix as sentences and as JSON.
 
 mod warnings;
 
@@ -16,20 +16,20 @@ use crate::what_if::{Cluster, Error, Fault, FixState, Report, Scope, Tally};
 use serde::Serialize;
 use warnings::{exposed_lines, warnings};
 
-/// So many cases or nodes are named in a sentence.
+/// The maximum number of cases or nodes that one sentence names.
 const MAX_NAMED: usize = 6;
 
-/// A fix, or the lack of one.
+/// The localized description of a fix, or of why there is none.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct FixText {
     pub(crate) title: String,
-    /// What to do, and what it does.
+    /// Each step's action and its effect.
     pub(crate) steps: Vec<(String, String)>,
-    /// What the verification showed, and what remains.
+    /// The results of the verification, and the problems that remain.
     pub(crate) result: Vec<String>,
-    /// The prerequisites and the exposure, which belong above the script.
+    /// The prerequisites and the risks, to be shown above the script.
     pub(crate) warnings: Vec<String>,
-    /// Empty until it is verified.
+    /// The bash script. Empty until the fix is verified.
     pub(crate) script: String,
 }
 
@@ -55,7 +55,8 @@ pub(crate) fn describe(lang: Lang, report: &Report) -> Option<FixText> {
     Some(FixText { steps, warnings, script, ..titled(title, verification(lang, fix)) })
 }
 
-/// The report has its verdict, so the error does not say that there is none.
+/// The sentence on why a fix was rejected. It omits the error's usual "no verdict" wording, since the report has its
+/// verdict.
 fn rejection(lang: Lang, error: &Error) -> String {
     let reason = match error {
         Error::Script(all) | Error::Differs(all) | Error::NoWrites(all) => all.get(lang as usize),
@@ -109,7 +110,7 @@ fn remaining(lang: Lang, report: &Report) -> Vec<String> {
     [vec![text(lang, "what-if-fix-remains", &args)], limits(lang, report)].concat()
 }
 
-/// What no step can change about the fatal cases.
+/// Sentences about the fatal cases that no step can fix.
 fn limits(lang: Lang, report: &Report) -> Vec<String> {
     let cluster = &report.cluster;
     let failing = || report.cases().filter(|(_, tally)| tally.is_fatal());
@@ -138,7 +139,7 @@ fn names(lang: Lang, cluster: &Cluster, nodes: &[ContainerIx]) -> String {
     list(lang, &nodes.iter().map(|ix| cluster.name(*ix).into()).collect::<Vec<_>>(), MAX_NAMED)
 }
 
-/// What to do in each step, and what it does. `fixed` is the cluster after them.
+/// Each step's action and its effect. `fixed` is the cluster after the steps.
 pub(crate) fn steps_text(lang: Lang, fixed: &Cluster, steps: &[Step]) -> Vec<(String, String)> {
     steps.iter().map(|step| step_text(lang, fixed, step)).collect()
 }
@@ -178,7 +179,8 @@ fn step_text(lang: Lang, fixed: &Cluster, step: &Step) -> (String, String) {
     (text(lang, what, &args), text(lang, effect, &args))
 }
 
-/// The script is shown only if the layout is verbose, and its warnings also if it `is_saved`.
+/// The fix as plain text. The script is shown only if the layout is verbose. Its warnings are also shown if the script
+/// `is_saved`.
 pub(super) fn to_text(layout: Layout, report: &Report, is_saved: bool, max_lines: usize) -> String {
     let Layout { lang, columns, is_verbose } = layout;
     let Some(fix) = describe(lang, report) else { return String::new() };
@@ -247,14 +249,14 @@ pub(super) struct FixJson<'a> {
     steps: Vec<StepJson<'a>>,
     /// Whether no case stays down or loses data after the steps.
     complete: bool,
-    /// The ids of the cases that do.
+    /// The ids of the cases that still do.
     remaining: Vec<String>,
-    /// The report after them; empty if there are no steps.
+    /// The cases of the report after the steps. Empty if there are no steps.
     after: Vec<CaseJson<'a>>,
     script: Option<&'a str>,
     notes: Vec<String>,
     warnings: Vec<String>,
-    /// None unless failures during the script were tried.
+    /// The script lines during which a failure is fatal. `None` unless failures during the script were tried.
     exposed_lines: Option<Vec<u32>>,
 }
 

@@ -1,4 +1,4 @@
-//! The first lines of a result: availability, data, limits, and what was guessed.
+//! Builds the first lines of a result: availability, data loss, exceeded limits, and what was guessed about the input.
 
 use super::{exact_seconds, list, seconds};
 use crate::paste::internal::{has_settings, provider, verdict_assumptions};
@@ -8,7 +8,7 @@ use crate::what_if::{Cluster, Placement, Tally, Thresholds};
 use crate::words::Millis;
 use crate::words::order::Arrange;
 
-/// So many guessed hosts are named.
+/// The maximum number of guessed hosts that a sentence names.
 const MAX_HOSTS: usize = 4;
 const TLS: [&str; 3] = ["tls-port", "tls-cluster", "tls-replication"];
 
@@ -33,7 +33,8 @@ pub(super) fn guessed_hosts(cluster: &Cluster) -> Vec<&str> {
     guessed.map(|host| host.name.as_str()).collect()
 }
 
-/// What a title must say of the input: guessed placement, and lines and directives that were left out.
+/// The caveats about the input that a title must mention, such as guessed placement and lines or directives that were
+/// left out.
 fn reservations(lang: Lang, cluster: &Cluster) -> Vec<String> {
     let guessed = (!guessed_hosts(cluster).is_empty()).then(|| word(lang, "what-if-title-guessed"));
     let skipped = skipped_lines(&cluster.spec)
@@ -57,7 +58,7 @@ pub(super) fn qualified(lang: Lang, cluster: &Cluster, title: String) -> String 
     }
 }
 
-/// What the input does not show, and what in it does not last.
+/// Sentences about what had to be guessed from the input, and about settings that would not survive a restart.
 pub(super) fn guesses(lang: Lang, cluster: &Cluster) -> Vec<String> {
     let placements = [
         (Placement::EntryNode, "what-if-guess-entry-node"),

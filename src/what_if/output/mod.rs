@@ -1,4 +1,5 @@
-//! Results as sentences and tables for the page and the command line, and as JSON, CSV and SVG.
+//! Formats analysis results as sentences and tables for the page and the command line, and as JSON, CSV and SVG. This
+//! file has the shared helpers.
 
 pub(crate) mod case;
 pub(crate) mod client;
@@ -25,7 +26,7 @@ use crate::words::{Millis, Slot};
 use serde::Serialize;
 use std::time::Duration;
 
-/// `7.5`
+/// A duration in seconds with one decimal, such as `7.5`.
 fn tenths(span: Millis) -> String {
     let tenths = (span.0 + 50) / 100;
     format!("{}.{}", tenths / 10, tenths % 10)
@@ -102,7 +103,7 @@ pub(crate) fn slots_down(lang: Lang, tally: &Tally) -> String {
     }
 }
 
-/// `a, b and 3 more`
+/// Joins at most `max` names, as in `a, b and 3 more`.
 pub(crate) fn list(lang: Lang, names: &[String], max: usize) -> String {
     let shown = names[..names.len().min(max)].join(", ");
     match names.len().saturating_sub(max) {
@@ -142,7 +143,7 @@ fn target_name(lang: Lang, case: &Case) -> String {
     }
 }
 
-/// `If host-1 fails`
+/// The title of a case, such as `If host-1 fails`.
 pub(crate) fn case_title(lang: Lang, case: &Case) -> String {
     let target = ("target", target_name(lang, case).into());
     match case.fault {
@@ -187,7 +188,7 @@ pub(crate) fn settings(lang: Lang, cluster: &Cluster) -> String {
         .join(" ")
 }
 
-/// What every result rests on.
+/// The sentences that state the assumptions behind every result.
 pub(crate) fn assumptions(lang: Lang, cluster: &Cluster) -> Vec<String> {
     let has_zones = cluster.hosts.iter().any(|host| !host.zone.is_empty());
     let ids = [
@@ -205,7 +206,7 @@ pub(crate) fn assumptions(lang: Lang, cluster: &Cluster) -> Vec<String> {
     ids.map(|id| word(lang, id)).chain(library).chain(ignored).collect()
 }
 
-/// The end of a text report.
+/// The section on settings and assumptions that ends a text report.
 fn assumptions_text(lang: Lang, cluster: &Cluster, own: &[String]) -> String {
     let lines =
         [settings(lang, cluster)].into_iter().chain(own.to_vec()).chain(assumptions(lang, cluster));

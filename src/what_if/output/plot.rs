@@ -1,4 +1,4 @@
-//! A comparison's dot plots, as shapes for the page and as an SVG file. Lengths are in pixels.
+//! Draws a comparison's dot plots, as shapes for the page and as an SVG file. Lengths are in pixels.
 
 use super::compare::{headline, label, needless_failovers, value};
 use super::{case_title, client, downtime, lost_writes, seconds};
@@ -13,7 +13,7 @@ use crate::words::Millis;
 use std::collections::BTreeMap;
 
 pub(crate) const RADIUS: f64 = 3.5;
-/// The distance between two dots, and the most that a stack of them may rise.
+/// The distance between two dots. `MAX_STACK` is the greatest height of a stack of dots.
 const PITCH: f64 = 8.0;
 const MAX_STACK: f64 = 40.0;
 const LINE: f64 = 20.0;
@@ -22,7 +22,7 @@ const MARGIN: f64 = 12.0;
 const GUTTER: f64 = 72.0;
 const FILE_WIDTH: f64 = 720.0;
 
-/// One run.
+/// The dot for one run.
 pub(crate) struct Dot {
     pub(crate) at: Point,
     pub(crate) is_bad: bool,
@@ -39,7 +39,7 @@ pub(crate) struct Plot {
     pub(crate) dots: Vec<Dot>,
 }
 
-/// What one plot shows.
+/// The quantity that one plot shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Measure {
     ClientDowntime,
@@ -50,7 +50,7 @@ enum Measure {
 }
 
 impl Measure {
-    /// In milliseconds, writes or promotions.
+    /// The quantity's value in a run, in milliseconds, writes or promotions.
     fn of(self, [outcome, paused]: &[Outcome; 2]) -> Option<u64> {
         match self {
             Measure::ClientDowntime => outcome.client.as_ref()?.downtime.ok().map(|span| span.0),
@@ -187,7 +187,8 @@ impl Plot {
         self.size.1 += MARGIN;
     }
 
-    /// Dots at the same place are stacked. Those of the pause stand side by side, the failovers first.
+    /// Adds the dots of one row. Dots with the same position are stacked. Those of the pause runs are placed side by
+    /// side, with the failovers first.
     fn add_dots(
         &mut self,
         lang: Lang,

@@ -1,4 +1,4 @@
-//! A rehearsal as sentences, tables, JSON and CSV.
+//! Formats the rehearsal of a script as sentences, tables, JSON and CSV.
 
 mod notes;
 
@@ -23,7 +23,7 @@ use serde::Serialize;
 use std::cmp::Reverse;
 use std::ops::Range;
 
-/// So many characters of a line are quoted.
+/// The maximum number of characters that are quoted from a script line.
 const MAX_QUOTED: usize = 100;
 
 const fn line_of(moment: Moment) -> Option<Line> {
@@ -38,7 +38,7 @@ const fn moment_name(moment: Moment) -> &'static str {
     }
 }
 
-/// The lines at which one failure is fatal that is not without the script.
+/// The script lines during which some single failure is fatal, although it is not fatal without the script.
 pub(super) fn exposed_lines(rehearsal: &Rehearsal) -> Vec<u32> {
     let exposed = rehearsal.runs.iter().filter(|(_, runs)| runs.is_exposed);
     numbers(exposed.filter_map(|((moment, _), _)| line_of(*moment)))
@@ -136,7 +136,7 @@ pub fn headline(lang: Lang, rehearsal: &Rehearsal) -> Headline {
     Headline { title: title(lang, rehearsal), details }
 }
 
-/// What removes the usual exposures.
+/// Advice for the usual reasons why a script leaves the cluster exposed: too few replicas, or no majority.
 fn advice(lang: Lang, rehearsal: &Rehearsal) -> Vec<String> {
     let (cluster, exposed) =
         (&rehearsal.cluster, rehearsal.runs.values().filter(|runs| runs.is_exposed));
@@ -152,7 +152,7 @@ fn advice(lang: Lang, rehearsal: &Rehearsal) -> Vec<String> {
     ids.iter().filter(|it| it.0).map(|(_, id)| word(lang, id)).collect()
 }
 
-/// What was run.
+/// The sentences that describe which runs were made.
 pub(crate) fn intro(lang: Lang, rehearsal: &Rehearsal) -> String {
     let Some(first) = &rehearsal.first else { return String::new() };
     let args = [
@@ -175,7 +175,7 @@ pub(crate) fn intro(lang: Lang, rehearsal: &Rehearsal) -> String {
     ids.iter().filter(|it| it.0).map(|(_, id)| text(lang, id, &args)).collect::<Vec<_>>().join(" ")
 }
 
-/// What a rehearsal rests on, beside what every result does.
+/// The assumptions of a rehearsal, in addition to those of every result.
 pub(crate) fn assumptions(lang: Lang) -> String {
     text(lang, "what-if-assume-script", &[("time", exact_seconds(lang, MAX_WAIT).into())])
 }
@@ -199,7 +199,8 @@ fn moment_title(lang: Lang, rehearsal: &Rehearsal, moment: Moment) -> String {
     )
 }
 
-/// A line may run many times, so its row shows the worst run. Roles change during a script, and are left out.
+/// Rewrites a row to show its worst run, since a line may run many times. Roles are left out because they change during
+/// a script.
 fn worst_of(lang: Lang, rehearsal: &Rehearsal, mut row: Row) -> Row {
     let Some((_, worst)) = row.tally.worst() else { return row };
     let (cluster, verdict) = (rehearsal.named(), Verdict::of(worst));
@@ -229,7 +230,8 @@ fn worst_of(lang: Lang, rehearsal: &Rehearsal, mut row: Row) -> Row {
     row
 }
 
-/// The undisturbed runs, the findings at each line, what is fatal without the script, and all that recovers.
+/// The tables: the undisturbed runs, the findings at each line, the failures that are fatal without the script, and
+/// those from which the cluster recovers.
 pub(crate) fn tables(lang: Lang, rehearsal: &Rehearsal) -> Vec<Table> {
     let builder = RowBuilder { lang, cluster: rehearsal.named(), thresholds: rehearsal.thresholds };
     let table = |title: String, entries: &[Entry<'_>]| {

@@ -1,4 +1,4 @@
-//! A report as sentences, tables, JSON and CSV.
+//! Formats a resilience report as sentences, tables, JSON and CSV.
 
 use super::case::{CSV_HEAD, CaseJson, case_json, csv_cells, group, roles};
 use super::columns::{self, Layout};
@@ -14,7 +14,7 @@ use serde::Serialize;
 use std::cmp::Reverse;
 use std::ops::Range;
 
-/// So many of the nodes that are down already are named.
+/// The maximum number of already stopped nodes that the headline names.
 const MAX_ABSENT: usize = 6;
 
 fn title(lang: Lang, report: &Report) -> String {
@@ -69,7 +69,7 @@ pub(super) fn advice(lang: Lang, report: &Report) -> Option<String> {
     report.advice.as_ref().map(|it| client::advice(lang, &report.cluster, it))
 }
 
-/// The kinds of failure that a pass rests on.
+/// The sentence that lists the kinds of failure that a passing report has tried.
 fn tried(lang: Lang, report: &Report) -> String {
     let mut kinds = Vec::new();
     for case in &report.cases {
@@ -106,7 +106,7 @@ pub(super) fn headline_with(lang: Lang, report: &Report, advice: Option<String>)
     Headline { title: title(lang, report), details }
 }
 
-/// What was run.
+/// The sentences that describe which runs were made.
 pub(crate) fn intro(lang: Lang, report: &Report) -> String {
     let args = [
         ("runs", report.seeds.end.saturating_sub(report.seeds.start).into()),

@@ -1,4 +1,4 @@
-//! A search's result as a story, as text and as JSON.
+//! Formats the result of a fault search as a list of timed steps, as plain text and as JSON.
 
 use super::{AssumptionsJson, assumptions_json, client, exact_seconds, json, seconds, settings};
 use crate::internal::client::Measurement;
@@ -22,7 +22,7 @@ pub(crate) fn headline(lang: Lang, search: &Search) -> String {
     text(lang, id, &[("runs", search.progress().0.into())])
 }
 
-/// What the result does and does not show.
+/// A note on what the result does and does not show.
 pub(crate) fn intro(lang: Lang, search: &Search) -> String {
     let id = match (&search.goal, &search.cluster.client) {
         _ if search.has_hit() => "what-if-found.note",
@@ -43,7 +43,7 @@ fn client_notes(lang: Lang, search: &Search) -> Vec<String> {
     search.cluster.client.iter().flat_map(|it| client::option_notes(lang, it)).collect()
 }
 
-/// A goal's name in words; a check stays as it is.
+/// A goal's localized name. A goal that is a lesson check is returned unchanged.
 pub(crate) fn goal_label(lang: Lang, name: &str) -> String {
     match name {
         Goal::LOST_WRITE => word(lang, "what-if-goal-lost-write"),
@@ -118,7 +118,7 @@ fn finding_text(lang: Lang, search: &Search, finding: &Finding) -> String {
     }
 }
 
-/// Each step with its time, and at last what they lead to.
+/// The time and description of each step, followed by those of the finding that the steps lead to.
 pub(crate) fn story(lang: Lang, search: &Search) -> Vec<(String, String)> {
     let Some(Hit { schedule, finding }) = &search.hit else { return Vec::new() };
     let steps = schedule

@@ -1,4 +1,4 @@
-//! The tables of a report or a rehearsal: cases with equal results share a row, and the worst come first.
+//! Builds the tables of a report or a rehearsal. Cases with equal results share a row, and the worst come first.
 
 use super::case::{causes, explanation, reason, roles, tally_verdict};
 use super::{case_title, downtime, list, scope, target_name};
@@ -9,7 +9,7 @@ use crate::what_if::{Case, Cluster, Placement, Scope, Tally, Thresholds, Verdict
 use crate::words::order::Arrange;
 use std::cmp::Reverse;
 
-/// A row that does not fail names no more targets.
+/// The maximum number of targets that a passing row names.
 const MAX_TARGETS: usize = 3;
 
 pub(crate) struct Table {
@@ -33,14 +33,15 @@ pub(crate) struct Row {
     pub(crate) explanation: String,
     /// The title of its worst case.
     case: String,
-    /// Whether its targets are guessed hosts of one node each, which has a row with the same result.
+    /// Whether the row is redundant: its targets are guessed hosts with one node each, and those nodes have a row with
+    /// the same result.
     pub(super) repeats_nodes: bool,
 }
 
 /// A case with its index and its runs.
 pub(super) type Entry<'a> = (usize, &'a Case, &'a Tally);
 
-/// What rows are made with.
+/// The context that is needed to build rows.
 #[derive(Clone, Copy)]
 pub(super) struct RowBuilder<'a> {
     pub(super) lang: Lang,
@@ -72,7 +73,7 @@ impl RowBuilder<'_> {
         rows
     }
 
-    /// What the cases of one row have in common.
+    /// The parts of a result that must be equal for cases to share a row.
     fn result(self, tally: &Tally) -> (Vec<&'static str>, bool, Option<ClientCause>, bool) {
         let causes: Vec<_> = causes(tally).iter().map(Cause::name).collect();
         let stays_up = tally.verdict() == Verdict::StaysUp;
@@ -146,7 +147,7 @@ impl Row {
     }
 }
 
-/// The parts that are not empty.
+/// Joins the parts that are not empty.
 pub(super) fn joined(parts: &[&str], separator: &str) -> String {
     parts.iter().copied().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(separator)
 }

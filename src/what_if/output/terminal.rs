@@ -1,4 +1,5 @@
-//! A report or a rehearsal for a terminal: the verdict, its cause and the next step, and then as much as fits.
+//! Formats a report or a rehearsal for a terminal: the verdict, its cause and the next step, and then as much detail as
+//! fits.
 
 use super::columns::{self, Layout};
 use super::headline::Headline;
@@ -9,14 +10,14 @@ use crate::say::{Lang, text, word};
 use crate::what_if::size::{MAX_AUTOMATIC, is_large_cluster};
 use crate::what_if::{Analysis, Cluster, FixState, Rehearsal, Report, Tally, Verdict};
 
-/// A short table has no more rows.
+/// The maximum number of rows in a short table.
 const MAX_ROWS: usize = 12;
-/// A short report explains no more causes.
+/// The maximum number of causes that a short report explains.
 const MAX_CAUSES: usize = 2;
 /// The lines that a short report leaves for its fix.
 const FIX_LINES: usize = 10;
 
-/// What a report is working on.
+/// The stage that a running report is in.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Stage {
     /// The runs that decide the verdict.
@@ -29,12 +30,12 @@ pub enum Stage {
     Rehearsal,
     /// The cases on the changed cluster.
     Verification,
-    /// Nothing.
+    /// The report is finished.
     Done,
 }
 
 impl Stage {
-    /// The present one.
+    /// The current stage of a report.
     pub fn of(report: &Report) -> Stage {
         match report.fix.found() {
             _ if report.is_done() => Stage::Done,
@@ -46,7 +47,7 @@ impl Stage {
         }
     }
 
-    /// What to show when a part of the search for a fix begins.
+    /// The message to show when this stage begins. Only the stages of the search for a fix have one.
     pub fn label(self, lang: Lang) -> Option<String> {
         let id = match self {
             Stage::Cases | Stage::Done => return None,
@@ -59,7 +60,7 @@ impl Stage {
     }
 }
 
-/// The parts of an answer.
+/// The parts of the terminal output for a report or a rehearsal.
 struct Answer<'a> {
     cluster: &'a Cluster,
     headline: Headline,
@@ -72,7 +73,8 @@ struct Answer<'a> {
 }
 
 impl Layout {
-    /// A report that has its verdict, without the fix. Unless it is verbose, it leaves room for that in `max_lines`.
+    /// Formats a report that has its verdict, without the fix. Unless the layout is verbose, it leaves room for the fix
+    /// within `max_lines`.
     pub fn report(self, report: &Report, max_lines: usize) -> String {
         let advice = report::advice(self.lang, report).filter(|_| report.is_done());
         self.answer(&Answer {
@@ -87,7 +89,7 @@ impl Layout {
         })
     }
 
-    /// A rehearsal. If it passes, it has at most `max_lines`.
+    /// Formats a rehearsal. If it passes, the text has at most `max_lines` lines.
     pub fn rehearsal(self, it: &Rehearsal, max_lines: usize) -> String {
         self.answer(&Answer {
             cluster: &it.cluster,
@@ -100,7 +102,7 @@ impl Layout {
         })
     }
 
-    /// What was found after the verdict: client options, and the fix. Only its script is not wrapped.
+    /// Formats the client options and the fix that were found after the verdict. All text but the script is wrapped.
     pub fn fix(self, report: &Report, is_saved: bool, max_lines: usize) -> String {
         let advice = report::advice(self.lang, report).map(|it| format!("\n{it}\n"));
         let advice = wrap(&advice.unwrap_or_default(), self.columns);
@@ -135,7 +137,8 @@ impl Layout {
             .unwrap_or_else(|| compose(&[], "", &end(details.len())))
     }
 
-    /// Ever shorter: all rows, those with downtime, and the failing or else the first of each table.
+    /// Progressively shorter versions of the tables: all rows, the rows with downtime, the failing rows and the first
+    /// of each table, and only the failing rows.
     fn short_tables(self, tables: &[Table]) -> impl Iterator<Item = String> {
         let rank = |position: usize, row: &Row| match row.tally.verdict() {
             _ if row.fails => 0,
@@ -166,7 +169,8 @@ impl Layout {
     }
 }
 
-/// It gives no advice on the cluster, since none has been tried yet.
+/// The message id of the suggested next step. It gives no advice on the cluster itself, since no fix has been tried
+/// yet.
 fn next_step(report: &Report) -> Option<&'static str> {
     let has_fix = report.has_fatal_case() || report.tallies.iter().any(Tally::has_stuck_client);
     match report.fix {

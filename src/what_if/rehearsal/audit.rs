@@ -1,4 +1,5 @@
-//! Follows the settings and files of the undisturbed run, and keeps the first change that a rehearsal cannot judge.
+//! Tracks how the undisturbed run of a script changes settings and files, and records the first change whose real
+//! effect a rehearsal cannot judge.
 
 use super::changes::{ChangeTracker, Line};
 use super::coverage::{
@@ -19,7 +20,7 @@ use crate::what_if::{Cluster, Error, Script};
 use crate::words::Time;
 use std::sync::Arc;
 
-/// Stands for the ACL users among the names of directives.
+/// A pseudo directive name that represents the ACL users.
 pub(super) const USERS: &str = "ACL";
 
 pub(super) struct Audit<'a> {
@@ -42,7 +43,7 @@ pub(super) struct Audit<'a> {
     pub(super) lines: Vec<(&'static str, u32)>,
     /// The last line after which a user's earlier password no longer works.
     pub(super) password_line: Option<u32>,
-    /// Why the script cannot pass.
+    /// The first change that cannot be judged, which prevents the script from passing.
     pub(super) untried: Option<Error>,
 }
 
@@ -97,7 +98,8 @@ impl<'a> Audit<'a> {
         check_endpoints(self.cluster, world)
     }
 
-    /// A new node may have the defaults, and whatever another node has.
+    /// Checks the settings of a node that the script has added. Default values, and values that another node has, are
+    /// accepted.
     fn check_new_node(&mut self, world: &World, line: u32, ix: ContainerIx, new: &Config) {
         let default = Config::default();
         let is_usual = |name: &str| self.cluster.configs().any(|it| it.get(name) == new.get(name));
@@ -109,7 +111,8 @@ impl<'a> Audit<'a> {
         }
     }
 
-    /// A change is judged against the node before the script, so that a script may undo its own changes.
+    /// Records the changed settings of a node. They are judged against the node before the script, so that a script may
+    /// undo its own changes.
     fn compare(
         &mut self,
         world: &World,
@@ -227,7 +230,7 @@ impl<'a> Audit<'a> {
         nodes
     }
 
-    /// The script has ended.
+    /// Runs the final checks, after the script has ended.
     pub(super) fn finish(&mut self, world: &World) -> Option<()> {
         let script = ScriptView::of(world)?;
         if let Some((line, what)) = script.unmodelled() {
@@ -254,7 +257,8 @@ impl<'a> Audit<'a> {
         Some(())
     }
 
-    /// The copy of a listing lacks the real ACL users, and has defaults for the settings that were not pasted.
+    /// Looks for changes to what a pasted listing does not show. Its copy lacks the real ACL users, and has defaults
+    /// for the settings that were not pasted.
     fn check_unseen(&mut self, world: &World) -> Option<()> {
         let users = self.cluster.configs().flat_map(Config::users);
         let users = users.map(|it| String::from_utf8_lossy(&it.name).into_owned()).collect();

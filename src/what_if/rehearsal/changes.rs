@@ -1,7 +1,8 @@
-//! Notices when a running script changes the cluster, and at which line, by comparing the nodes before and after.
+//! Detects when a running script changes the cluster, and at which line, by comparing snapshots of the nodes.
 //!
-//! What changes while a line's `redis-cli` talks to a node, or while Docker acts, belongs to that line. What follows by
-//! itself, such as an election or a sync, belongs to the last line that changed something.
+//! A change that happens while a line's `redis-cli` talks to a node, or while Docker acts, is attributed to that line.
+//! A change that follows by itself, such as an election or a sync, is attributed to the last line that changed
+//! something.
 
 use super::snapshot::NodeSnapshot;
 use crate::internal::procedure::ScriptView;
@@ -16,7 +17,8 @@ use crate::words::Time;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// Snapshots follow each answer that a program gets. After so many, as in a reshard, they follow each tick.
+/// Snapshots are taken after each reply that a program gets, up to this many replies. After that, as in a reshard, they
+/// are taken once per tick.
 const MAX_ANSWERS: u64 = 200;
 
 /// A line of the script, and the top-level line that called its function.
@@ -26,7 +28,7 @@ pub(crate) struct Line {
     pub(crate) caller: Option<u32>,
 }
 
-/// What tells the steps of a script apart.
+/// The state that distinguishes one step of a script from another.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct StepKey {
     /// The last line that changed something.
@@ -35,7 +37,8 @@ pub(super) struct StepKey {
     target: Option<ContainerIx>,
     /// How often settings or configuration files have changed.
     pub(super) revision: u32,
-    /// By container. Slots count as none or some, so that a reshard is a few steps and not thousands.
+    /// The state of each node, by container. Slot counts are reduced to none or some, so that a reshard is a few steps
+    /// and not thousands.
     states: Vec<Option<NodeState>>,
 }
 
@@ -45,7 +48,7 @@ pub(super) struct ChangeTracker {
     pub(super) changed_at: Time,
     /// The nodes that have changed, and their masters.
     pub(super) changed: Vec<ContainerIx>,
-    /// By container. A stopped node keeps its last one.
+    /// The snapshot of each node, by container. A stopped node keeps its last one.
     pub(super) snapshots: Vec<Option<Arc<NodeSnapshot>>>,
     snapshots_at: Time,
     start: Time,
@@ -126,7 +129,7 @@ impl ChangeTracker {
             && self.key == StepKey { revision: self.key.revision, ..earlier.key.clone() }
     }
 
-    /// A line has changed the files that these nodes start from.
+    /// Records that a line has changed the files from which these nodes start.
     pub(super) fn add_edit(&mut self, line: Line, nodes: &[ContainerIx]) {
         (self.key.line, self.key.revision) = (line, self.key.revision + 1);
         self.add_changed(nodes);

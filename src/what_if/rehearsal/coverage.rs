@@ -1,4 +1,4 @@
-//! Which changes a rehearsal can judge. Whatever is not listed here cannot pass.
+//! Lists the changes whose effect a rehearsal can judge. A script that makes any other change cannot pass.
 
 use crate::shapes::Config;
 use crate::shapes::config::{AclUser, AppendFsync};
@@ -13,16 +13,17 @@ const SIMULATED: &str = "appendonly save shutdown-* requirepass masterauth maste
     cluster-allow-* cluster-replica-* cluster-migration-barrier \
     cluster-manual-failover-timeout cluster-preferred-endpoint-type cluster-require-full-coverage \
     repl-diskless-sync repl-diskless-sync-delay replica-serve-stale-data";
-/// Those that have no such effect: logs, statistics, background work, and what a cluster ignores.
+/// Patterns of the directives that do not affect service or data: logs, statistics, background work, and settings that
+/// a cluster ignores.
 const HARMLESS: &str = "loglevel slowlog-* commandlog-* acllog-max-len latency-tracking* crash-* \
     hide-user-data-from-log always-show-logo *proc-title* hz dynamic-hz lazyfree-* replica-lazy-flush \
     activerehashing tcp-keepalive databases replica-priority replica-announced";
 /// Limits that only do harm if they are lowered.
 const LIMITS: &str = "maxclients repl-timeout repl-backlog-size tcp-backlog";
 const MEMORY: &str = "*maxmemory* *buf*-limit repl-backlog-size";
-/// Besides those, the directives whose return to the default can lose data or lock clients out.
+/// The directives, besides those in `MEMORY`, whose return to the default can lose data or lock clients out.
 const RISKY_DEFAULTS: &str = "appendonly save requirepass masterauth maxclients";
-/// The ACL rules that take something away.
+/// The ACL rules that remove permissions.
 const RESTRICTIONS: &str = "off reset* nocommands -*";
 /// Below this, the forks and slow commands of a real server cause failovers.
 const MIN_NODE_TIMEOUT: Millis = Millis(1000);
@@ -41,7 +42,7 @@ pub(super) fn is_covered(name: &str, old: &Config, new: &Config) -> bool {
         // Otherwise the link to an idle master times out, and a rehearsal's masters are never idle.
         "repl-ping-replica-period" => new.repl_ping_replica_period < new.repl_timeout,
         "protected-mode" => new.get(name).is_some_and(|it| it == "no"),
-        // A simulated disk loses nothing with its power.
+        // A simulated disk loses no data in a power loss, so a weaker setting cannot be judged.
         "appendfsync" => {
             old.appendfsync == AppendFsync::No || new.appendfsync == AppendFsync::Always
         }
@@ -67,7 +68,8 @@ pub(super) fn keeps_permissions(old: &AclUser, new: &AclUser) -> bool {
                 && has_all(old.channel_rules(), new.channel_rules()))
 }
 
-/// A client that sends a password is also refused by a server that has none.
+/// Whether every login of `old` still works with `new`. A client that sends a password is also refused by a server that
+/// has none.
 pub(super) fn has_logins(old: &AclUser, new: &AclUser) -> bool {
     new.enabled
         && (&old.name, old.nopass) == (&new.name, new.nopass)
@@ -111,8 +113,9 @@ pub(super) fn first_use_of_data(world: &World) -> Option<Time> {
     found.map(|it| it.started_at)
 }
 
-/// The first command that changes what a listing does not show, so that comparing the copy's nodes cannot find it:
-/// its time, the message, and the user or directive. `is_assumed` tells whether a directive had its default throughout.
+/// Finds the first command that changes something that a listing does not show, so that comparing the copy's nodes
+/// cannot detect it. Returns its time, a message id, and the user or directive. `is_assumed` tells whether a directive
+/// had its default throughout.
 pub(super) fn first_unseen_change(
     world: &World,
     mut users: Vec<String>,

@@ -1,4 +1,5 @@
-//! Harm that a script leaves behind, and that clients do not notice yet.
+//! Checks for damage that a script leaves behind but that clients do not notice yet, such as a replica that could not
+//! sync again.
 
 use crate::shapes::Config;
 use crate::shapes::spec::{ContainerIx, Port};
@@ -8,9 +9,9 @@ use crate::what_if::node_state::NodeState;
 use crate::what_if::simulation::wait_for;
 use crate::words::Millis;
 
-/// A replica sends an acknowledgement each second, which then meets the reset.
+/// How long connections are reset for. A replica sends an acknowledgement each second, so one of them hits the reset.
 const RESET_TIME: Millis = Millis(1200);
-/// How long a replica may take to sync again, beside its master's delay.
+/// How long a replica may take to sync again, not counting its master's sync delay.
 const SYNC_TIMEOUT: Millis = Millis::from_s(20);
 
 /// A replica that would not sync again if its connection ended, as after a change of the password. One that was not in

@@ -1,5 +1,5 @@
-//! The rehearsal of a procedure: a shell script under writing clients, undisturbed and with each single failure at each
-//! step that changes the cluster.
+//! Rehearses a user's shell script on copies of a cluster while clients write: once undisturbed, and then with each
+//! single failure at each step that changes the cluster.
 
 mod audit;
 pub(crate) mod changes;
@@ -23,7 +23,8 @@ use std::ops::Range;
 use std::sync::Arc;
 use std::time::Duration;
 
-/// If all failures at all steps are more runs than this, they are spread over up to [`MAX_PERIOD`] seeds.
+/// If trying every failure at every step takes more runs than this, the failures are spread over up to [`MAX_PERIOD`]
+/// seeds.
 const RUNS_PER_SEED: usize = 100;
 const MAX_PERIOD: u64 = 5;
 
@@ -56,7 +57,7 @@ pub struct Rehearsal {
     pub(crate) cases: Vec<Case>,
     /// How many failures are left out because an equivalent one is tried.
     pub(crate) shared_cases: usize,
-    /// By moment and index of the case.
+    /// The runs with a failure, by the moment of the failure and the index of its case.
     pub(crate) runs: BTreeMap<(Moment, usize), Runs>,
     pub(crate) has_failures: bool,
     shares_runs: bool,
@@ -170,7 +171,8 @@ impl Rehearsal {
         self.runs.keys().nth(index.checked_sub(1)?).copied()
     }
 
-    /// The worst of the runs with this index. None if it ends differently with other passwords.
+    /// A recording of the worst of the runs with this index. `None` if the run ends differently once its passwords are
+    /// replaced.
     pub(crate) fn recording(&self, index: usize) -> Option<Recording> {
         let key = self.key(index);
         let runs = key.and_then(|key| self.runs.get(&key));
@@ -204,8 +206,8 @@ impl Rehearsal {
         (0..self.cases.len() as u64).map(seeds).sum()
     }
 
-    /// Whether a wait times out hardly depends on the seed, and finding out takes long, so each failure does it once.
-    /// The same holds for the restarts after the script.
+    /// Whether the runs with this seed follow a script's waits until they time out. That is slow and hardly depends on
+    /// the seed, so each failure does it once. The same goes for the restarts after the script.
     fn waits_long(&self, seed: u64) -> bool {
         seed - self.seeds.start < self.period
     }
@@ -221,7 +223,7 @@ impl Rehearsal {
             });
             self.error = Some(Error::Script(messages.into()));
         }
-        // Harm that was seen is a verdict, whatever else is unknown.
+        // Observed harm is enough for a verdict, even if other effects could not be simulated.
         if first.untried.is_some()
             && !first.has_harm()
             && !self.thresholds.is_exceeded(&self.undisturbed)

@@ -1,4 +1,5 @@
-//! The line to write in place of `ssh`, `systemctl`, `service`, `kubectl` or `docker cp`, which are not simulated.
+//! Suggests a replacement for a script line that uses `ssh`, `systemctl`, `service`, `kubectl` or `docker cp`, which
+//! are not simulated.
 
 use crate::internal::variables::ListedServer;
 use crate::say::{Lang, text, word};
@@ -9,15 +10,16 @@ use crate::what_if::{Cluster, listing};
 use crate::words::order::Arrange;
 use crate::words::quote::for_shell;
 
-/// So many containers are named in a hint.
+/// The maximum number of containers that a hint names.
 const MAX_CONTAINERS: usize = 9;
 /// The options that are followed by a value.
 const SSH_OPTIONS: &str = "-b -c -E -F -i -J -l -o -p -S";
 const OTHER_OPTIONS: &str = "-n --namespace -c --container --context --kubeconfig --grace-period --timeout --for -l --selector -s --signal -u";
-/// Stands for a wait until a pod is ready.
+/// The replacement for a command that waits until a pod is ready.
 const WAIT: &str = "sleep 30";
 
-/// What follows the refusal of a program call. A line to write is last, and indented on a line of its own.
+/// The hint to append to the error for a program that is not simulated. The suggested line comes last, indented on a
+/// line of its own.
 #[inline(never)]
 pub(super) fn hint(
     lang: Lang,
@@ -70,7 +72,7 @@ pub(in crate::what_if) fn containers(lang: Lang, cluster: &Cluster) -> String {
     format!(" {}", text(lang, "what-if-script-containers", &[("names", names.join(", ").into())]))
 }
 
-/// A copy out of a container changes nothing in it.
+/// Replaces a copy out of a container with `true`, since it changes nothing in the container.
 fn copy_out(words: &[&str]) -> Option<String> {
     matches!(words, [.., from, to] if from.contains(':') && !to.contains(':'))
         .then(|| "true".into())
@@ -102,7 +104,7 @@ struct Mapper<'a> {
 }
 
 impl Mapper<'_> {
-    /// A command on the machine of these nodes, of which there is at least one.
+    /// Translates a command that runs on the machine of `nodes`, which must not be empty, into one that is simulated.
     fn command(&mut self, nodes: &[ContainerIx], words: &[&str]) -> Option<String> {
         let (name, args) = words.split_first()?;
         match (program(name), &operands(args)[..]) {
@@ -185,7 +187,7 @@ impl Mapper<'_> {
                 let nodes = self.named(pod);
                 self.command(&nodes, inner.get(1..)?)
             }
-            // A StatefulSet begins with its highest number.
+            // A StatefulSet restarts its pods from the highest ordinal down.
             ["rollout", "restart", ..] => {
                 let mut nodes = all.to_vec();
                 nodes.arrange_by(|ix| self.pod(*ix).map(|it| (it.len(), it)));
@@ -203,7 +205,8 @@ impl Mapper<'_> {
         }
     }
 
-    /// The nodes of a host or pod. If there is none, the first node stands in.
+    /// The nodes of the host or pod with this name. If there are none, returns the first node and marks the result as a
+    /// guess.
     fn named(&mut self, name: &str) -> Vec<ContainerIx> {
         let cluster = self.cluster;
         let is_called = |ix: &ContainerIx| {

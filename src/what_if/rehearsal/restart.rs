@@ -1,6 +1,7 @@
-//! After the script, each node is restarted from its files, on a copy of its own.
+//! Checks that each node survives a restart after the script, by restarting it from its files in a separate copy of the
+//! cluster.
 //!
-//! Harm that a restart in the same shard does without the script is not the script's.
+//! Harm that a restart in the same shard also causes without the script is not blamed on the script.
 
 use super::audit::USERS;
 use super::coverage::has_logins;
@@ -19,12 +20,12 @@ use std::mem::discriminant;
 
 /// A server stops within this time, and starts within it.
 const TIMEOUT: Millis = Millis::from_s(15);
-/// In a larger cluster, only the shards that the script changes are restarted.
+/// In a cluster with more nodes than this, only the shards that the script changes are restarted.
 const MAX_UNCHANGED: usize = 12;
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) enum Harm {
-    /// With the server's error.
+    /// The server does not start. Holds its error message.
     DoesNotStart(String),
     /// This user can no longer log in as before.
     Login(String),
@@ -48,7 +49,8 @@ pub(crate) struct Restarts {
 }
 
 impl Restarts {
-    /// `changed` are the nodes that the script has changed, and `lines` the settings.
+    /// Restarts each node in turn. `changed` has the nodes that the script changed, and `lines` the settings that it
+    /// changed, each with its line.
     pub(super) fn run(
         cluster: &Cluster,
         [before, after]: [&Simulation; 2],
@@ -116,7 +118,8 @@ fn restart(
     Some(login.into_iter().chain(lasting_harm(cluster, copy, world)).collect())
 }
 
-/// Redis 7.0 adds `sanitize-payload` to a default user that it reads from a file.
+/// The ACL users, normalized for comparison: Redis 7.0 adds `sanitize-payload` to a default user that it reads from a
+/// file.
 fn comparable_users(settings: &Settings) -> Vec<AclUser> {
     let mut users = settings.users.clone();
     for user in &mut users {
@@ -125,7 +128,7 @@ fn comparable_users(settings: &Settings) -> Vec<AclUser> {
     users
 }
 
-/// What does not return to the state of `before` in a world where a node has just started.
+/// The harm that remains after a node has restarted in `world`, compared with the state in `before`.
 fn lasting_harm(cluster: &Cluster, before: &Simulation, mut world: World) -> Vec<Harm> {
     let has_data = |world: &World, ix| {
         NodeState::of(world, ix).is_some_and(|it| it.is_synced || it.master.is_none())

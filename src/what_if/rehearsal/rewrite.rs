@@ -1,4 +1,5 @@
-//! `CONFIG REWRITE` in a rehearsal. No input shows who owns a file, so it is assumed to work where the mounts allow it.
+//! Models `CONFIG REWRITE` in a rehearsal. No input shows who owns a file, so the command is assumed to work wherever
+//! the mounts allow it.
 
 use super::snapshot::{Settings, changed_directives};
 use crate::compose::Files;
@@ -15,7 +16,8 @@ fn writable(script: &Script) -> Vec<(String, String)> {
     writable_configs(&files).unwrap_or_default()
 }
 
-/// Lets the servers rewrite their files. Those without a project stand for real servers, which have a file each.
+/// Lets the servers rewrite their configuration files. Servers without a project represent real servers, which each
+/// have their own file.
 pub(super) fn allow(cluster: &mut Cluster, script: &Script) {
     let has_project = !cluster.is_pasted() && !cluster.spec.is_plain();
     let services = has_project.then(|| writable(script));
@@ -28,7 +30,8 @@ pub(super) fn allow(cluster: &mut Cluster, script: &Script) {
     }
 }
 
-/// A directive that a real server would not start with as it was rewritten: the message, the server and its name.
+/// Finds a rewritten directive that a real server would not have after a restart, because a command-line option
+/// overrides it or the file is shared. Returns a message id, the server and the directive's name.
 pub(super) fn conflict(
     world: &World,
     script: &Script,

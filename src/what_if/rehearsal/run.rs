@@ -1,4 +1,5 @@
-//! The runs of a rehearsal: an undisturbed one with a snapshot at each step, and failures from those snapshots.
+//! Performs the runs of a rehearsal: an undisturbed run that takes a snapshot at each step, and runs that inject a
+//! failure into each snapshot.
 
 use super::audit::Audit;
 use super::changes::{ChangeTracker, Line};
@@ -18,7 +19,7 @@ use crate::what_if::{Case, Cluster, Error, Script, ScriptError, clients, data};
 use crate::words::{Millis, Slot, SlotSet, Time};
 use serde::{Deserialize, Serialize};
 
-/// Each step keeps a snapshot.
+/// The number of steps is limited because each keeps a snapshot.
 const MAX_STEPS: usize = 1000;
 /// Each range of slots has about this many keys, beside those in the slots that the script names.
 const KEYS_PER_RANGE: usize = 4;
@@ -43,7 +44,7 @@ struct ScriptTrial {
     changes: ChangeTracker,
 }
 
-/// What the run without a failure shows.
+/// The results of the run without a failure.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Undisturbed {
     pub(crate) outcome: Outcome,
@@ -74,7 +75,7 @@ pub(crate) struct Undisturbed {
     pub(super) untried: Option<Error>,
     /// Set if the script exits with an error.
     pub(crate) error: Option<ScriptError>,
-    /// The errors that it went past, by line.
+    /// The errors that the script ignored, each with its line.
     pub(crate) warnings: Vec<(u32, String)>,
 }
 
@@ -202,7 +203,7 @@ impl Baseline {
             self.longest_gap.0 + if waits_long { MAX_WAIT.max(detection).0 } else { detection.0 },
         );
         loop {
-            // What is lost stays lost, even if the script starts it.
+            // A lost node must stay lost, so kill it again if the script has started it.
             if run.trial.has_lost_node_returned() {
                 run.trial.inject(cluster, case);
             }
@@ -295,7 +296,8 @@ impl ScriptTrial {
     }
 }
 
-/// An exit with an error is a result. Any other error means that the script was not simulated to its end.
+/// The script's error if it exited with a nonzero code, which is a valid result. Any other error means that the script
+/// was not simulated to its end, and is returned as `Err`.
 fn exit_error(
     cluster: &Cluster,
     script: &Script,
@@ -332,7 +334,8 @@ fn too_many_steps() -> Error {
     Error::Script(Lang::ALL.map(|lang| text(lang, "what-if-too-many-steps", &args)).into())
 }
 
-/// A run for watching, with other passwords, and its outcome. `failure` has the arguments of [`Baseline::disturb`].
+/// Records a run for replay, with placeholders for its passwords, and returns it with its outcome. `failure` has the
+/// arguments of [`Baseline::disturb`].
 pub(super) fn record(
     cluster: &Cluster,
     script: &Script,

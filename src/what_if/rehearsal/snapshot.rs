@@ -1,4 +1,5 @@
-//! What a command can change in a running node. The clients' own writes change none of it.
+//! A snapshot of everything that a script's command can change in a running node. The simulated clients' own writes
+//! change none of it.
 
 use crate::internal::procedure::acl_users;
 use crate::node::Node;
@@ -17,7 +18,7 @@ use std::sync::Arc;
 pub(super) struct Settings {
     pub(super) config: Config,
     pub(super) users: Vec<AclUser>,
-    /// What `CONFIG REWRITE` has saved.
+    /// The configuration that `CONFIG REWRITE` has saved, if any.
     pub(super) rewritten: Option<Arc<Config>>,
 }
 
@@ -29,7 +30,7 @@ impl Settings {
         Settings { config: node.config().clone(), users: acl_users(node), rewritten }
     }
 
-    /// Those of a server that starts with this configuration.
+    /// The settings of a server that starts with this configuration.
     pub(super) fn at_start(config: &Config) -> Settings {
         Settings { config: config.clone(), users: config.users(), rewritten: None }
     }
@@ -62,7 +63,7 @@ pub(super) struct NodeSnapshot {
 }
 
 impl NodeSnapshot {
-    /// `start` is when the script began.
+    /// Takes a snapshot of a node. `start` is the time at which the script began.
     pub(super) fn of(world: &World, ix: ContainerIx, node: &Node, start: Time) -> NodeSnapshot {
         let view = node.cluster();
         NodeSnapshot {

@@ -1,6 +1,6 @@
-//! The remedies that are worth trying for a diagnosis, the tempting ones included.
+//! Lists the candidate remedies for a diagnosis, including tempting ones that may do harm.
 //!
-//! Absent: any judgement of whether one works. Their number does not grow with the cluster.
+//! This module does not judge whether a candidate works. The number of candidates does not grow with the cluster.
 
 use super::step::{Setting, Step};
 use crate::internal::diagnosis::{Cause, Diagnosis, master_of, replicas_of, running_node};
@@ -10,7 +10,7 @@ use crate::sim::{ContainerState, World};
 use crate::words::order::Arrange;
 use std::cmp::Reverse;
 
-/// The nodes of all findings, by what they need.
+/// The nodes that the findings name, grouped by the repair that they need.
 #[derive(Default)]
 struct Needs {
     /// The masters that have to return or be replaced.
@@ -32,7 +32,7 @@ struct Needs {
     has_uncovered_slots: bool,
 }
 
-/// Each candidate as its steps. Waiting is the last.
+/// The steps of each candidate. Waiting is the last candidate.
 pub(super) fn of(world: &World, diagnosis: &Diagnosis) -> Vec<Vec<Step>> {
     if diagnosis.causes().all(|cause| *cause == Cause::NotCreated) {
         return Vec::new();
@@ -137,7 +137,7 @@ impl Needs {
     /// Adds a master that refuses writes without its `lost` replicas.
     fn add_refusing(&mut self, world: &World, master: ContainerIx, lost: &[ContainerIx]) {
         add(&mut self.min_replicas, &[master]);
-        // A master that it has replaced returns as its replica.
+        // An old master that this one has replaced would return as its replica.
         add(&mut self.missed, &if lost.is_empty() { servers(world) } else { lost.to_vec() });
     }
 
@@ -153,7 +153,8 @@ impl Needs {
         replicas.filter_map(rank).max().map(|(.., Reverse(ix))| ix)
     }
 
-    /// Where the best replica has failover turned off, no worse one may stand: it wins once the best is stale.
+    /// The stale replicas that may be allowed to run for election. If a shard's best replica has failover turned off,
+    /// worse ones are left out, since one of them would win once the best is stale.
     fn stale_to_allow(&self, world: &World) -> Vec<ContainerIx> {
         select(&self.stale, &|ix| {
             let master = world.node(ix).and_then(|node| master_of(world, node));
@@ -162,7 +163,7 @@ impl Needs {
         })
     }
 
-    /// Ending all faults together, those of one kind, and starting a single node.
+    /// The candidates that undo the faults: all faults together, those of one kind, or starting a single node.
     fn ends_of_faults(&self, world: &World) -> Vec<Vec<Step>> {
         let can_start = |ix| !world.is_up(ix) && !has_no_address(world, ix);
         let is_frozen = |ix| world.state(ix) == ContainerState::Paused;
@@ -215,7 +216,8 @@ impl Needs {
     }
 }
 
-/// A replica cannot forget its master, so it still knows that master's slots.
+/// Whether this is a stopped master that still has replicas. A replica cannot forget its master, so it still knows that
+/// master's slots.
 fn is_forgotten_master(world: &World, ix: ContainerIx) -> bool {
     !world.is_up(ix) && !replicas_of(world, ix).is_empty()
 }

@@ -1,6 +1,6 @@
-//! A remedy as lines for a shell.
+//! Formats a remedy as shell commands.
 //!
-//! Invariant: the user's text appears only as quoted words or within a comment, and a password only as a variable.
+//! The user's text appears only as quoted words or within a comment, and a password only as a variable.
 
 use super::plan::{Line, Target, Word};
 use super::{Names, Remedy};
@@ -21,7 +21,8 @@ pub struct Shell<'a> {
 }
 
 impl Remedy {
-    /// The lines that carry it out. What has no command, such as starting a server without Docker, is a comment.
+    /// The shell lines that perform the remedy. A step without a command, such as starting a server without Docker,
+    /// becomes a comment.
     pub fn commands(&self, lang: Lang, names: Names<'_>, shell: &Shell<'_>) -> Vec<String> {
         let comment = |part: &str, node: String| {
             let id = ["remedy-comment", part].join(".");
@@ -103,7 +104,7 @@ impl Shell<'_> {
             }
             Word::IpAndPort(peer, _) => match self.address_of(*peer) {
                 (host, port) if host.parse::<IpAddr>().is_ok() => format!("{host} {port}"),
-                // `CLUSTER MEET` takes no name.
+                // `CLUSTER MEET` takes no hostname, so resolve it first.
                 (host, port) => format!(
                     "\"$(getent hosts {} | awk 'NR == 1 {{ print $1 }}')\" {port}",
                     for_shell(&host)

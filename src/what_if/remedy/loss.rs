@@ -1,4 +1,4 @@
-//! Which keys a remedy loses, beyond those that were lost before it.
+//! Determines which keys a remedy loses, beyond those that were already lost.
 //!
 //! A key also counts as lost if its slot is served without it: the copy on a replaced master is deleted when that returns.
 
@@ -32,14 +32,14 @@ pub(super) struct Baseline {
     pub(super) world: World,
     pub(super) service: Service,
     census: KeyCensus,
-    /// For a listing: a key that stands for the data of each shard.
+    /// For a listing: one probe key for each shard, which represents the shard's data.
     probes: Option<Vec<String>>,
 }
 
 /// The data at the end of a run.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Loss {
-    /// None for a listing.
+    /// The number of newly lost keys. `None` for a listing.
     pub(super) count: Option<u32>,
     pub(super) shards: Vec<(ContainerIx, LossCause)>,
     pub(super) keys: Vec<(Slot, KeyCounts)>,
@@ -94,7 +94,8 @@ impl Baseline {
         self.is_listing() || Some(keys.on_disk) < keys.had
     }
 
-    /// During an outage, the keys of an open slot may only be waiting for the other end.
+    /// The key counts of each slot. An unavailable key in a served slot counts as lost, except in an open slot during
+    /// an outage, where it may only be waiting for the other end of the migration.
     fn key_states(
         &self,
         world: &World,
@@ -150,7 +151,7 @@ fn insert_probes(world: &mut World, service: &Service) -> Vec<String> {
         for ix in replicas_of(world, master).into_iter().chain([master]) {
             let listed = world.spec().container(ix).map(ListedServer::of).unwrap_or_default();
             let may_be_empty = listed.link == Some(ListedLink::NeverUp) && !listed.has_data;
-            // One that has synced in the copy since would never be sent the key.
+            // A replica that has already synced in the copy would never be sent the key, so it gets one too.
             let is_synced = world.node(ix).is_some_and(|it| it.replication().link_is_up());
             // The master's append-only file has the writes that the replica has missed.
             let is_outdated =

@@ -1,9 +1,12 @@
-//! Remedies for a cluster that is broken now, each tried on copies of it before it is offered.
+//! Finds remedies for a cluster that is currently broken, and tries each on copies of the cluster before offering it.
 //!
 //! `candidates` makes steps from a diagnosis, `plan` turns them into actions, `run` applies those to a copy, and `outcome`
 //! sums up the seeds. If no candidate repairs everything, the most promising copies are diagnosed again and extended.
 //!
-//! Invariants: one copy exists at a time, and no result depends on how the work is sliced.
+//! Only one copy exists at a time, and no result depends on how the work is split across calls.
+//!
+//! A listing, which is a cluster rebuilt from pasted text, has no data. Its copies get one probe key in each shard to
+//! represent that shard's data, so its losses are counted in shards instead of keys.
 
 mod candidates;
 mod commands;
@@ -30,29 +33,29 @@ use plan::Plan;
 use run::Run;
 use step::Risk;
 
-/// A number of events that takes a few milliseconds in a browser.
+/// The number of events to simulate per call so that the call takes a few milliseconds in a browser.
 pub const SLICE: u32 = 2000;
 /// A cluster with more containers than this gets fewer seeds and combined remedies.
 const SMALL_CLUSTER: usize = 24;
 /// The time between a copy's last change and the next step of a combined remedy, in seconds.
 const SETTLING_S: u64 = 3;
 
-/// The caller's name for each node.
+/// A function that gives the display name of each node.
 pub type Names<'a> = &'a dyn Fn(ContainerIx) -> String;
 
-/// How much is known of a cluster.
+/// Where a cluster comes from, which determines how much is known about it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Source {
-    /// Everything.
+    /// A running simulation. Everything is known.
     Simulation,
-    /// Everything but the data: it stands for the real cluster of a project.
+    /// A simulation that represents a project's real cluster. Everything but the data is known.
     Project,
-    /// It was rebuilt from pasted text, which shows no data and no reason for a node's silence.
+    /// A cluster rebuilt from pasted text, which shows neither the data nor why a node does not reply.
     Listing,
 }
 
 impl Source {
-    /// For a running lab with these keys. A pasted cluster has no data until the user adds some.
+    /// The source of a running lab with these keys. A pasted cluster counts as a listing until the user adds data.
     pub fn of(world: &World, keys: &KeyCensus) -> Source {
         if super::is_pasted(world.spec()) && keys.slots().next().is_none() {
             Source::Listing
@@ -62,12 +65,12 @@ impl Source {
     }
 }
 
-/// Steps that may restore service, and what they did to the copies.
+/// A sequence of steps that may restore service, and its outcome on the copies.
 #[derive(Clone, Debug)]
 pub struct Remedy {
     /// A hash of the steps.
     pub id: u32,
-    /// What to do, in order.
+    /// The steps, in order.
     pub steps: Vec<Step>,
     /// None until it has been tried.
     pub outcome: Option<Outcome>,
@@ -77,19 +80,20 @@ pub struct Remedy {
     replaced: Vec<ContainerIx>,
     /// The slot owners that were stopped before it.
     stopped_masters: Vec<ContainerIx>,
-    /// For a project: those of them that have no append-only file.
+    /// For a project: the stopped masters that have no append-only file.
     unsaved_masters: Vec<ContainerIx>,
     /// For a listing: the replicas that may lack data, since a majority has not elected them.
     doubtful_replicas: Vec<ContainerIx>,
     was_down: bool,
     is_combined: bool,
-    /// Whether it also stands for waiting, which ends the same way.
+    /// Whether it also represents the remedy of just waiting, which has the same outcome.
     is_like_waiting: bool,
-    /// Itself with each candidate for what was still wrong in its first copy.
+    /// The combined remedies that begin with this one, each followed by a candidate for what was still wrong in its
+    /// first copy.
     extensions: Vec<Remedy>,
 }
 
-/// The search for remedies at one moment.
+/// The search for remedies for one state of a cluster.
 #[derive(Clone, Debug)]
 pub struct Remedies {
     world: World,
@@ -99,7 +103,7 @@ pub struct Remedies {
     /// The combined remedies, which are listed only if they turn out better.
     combined: Vec<Remedy>,
     run: Option<Run>,
-    /// The sum of the finished seeds of the remedy that is being tried.
+    /// The merged outcome of the finished seeds of the remedy that is being tried.
     partial: Option<Outcome>,
     seeds: u32,
     max_combined: usize,
@@ -107,7 +111,7 @@ pub struct Remedies {
 }
 
 impl Remedy {
-    /// The actions with their times since [`Remedies::world`]. They give exactly the result of the first copy.
+    /// The actions, with their times relative to [`Remedies::world`]. Applying them reproduces the first copy exactly.
     pub fn actions(&self) -> &[(Millis, Action)] {
         &self.plan.actions
     }
@@ -117,13 +121,14 @@ impl Remedy {
         self.restores() && self.loss() == 0
     }
 
-    /// A cluster that was serving is only helped if its findings are gone.
+    /// Whether service is restored in every seed. If the cluster was serving already, its findings must be gone too.
     fn restores(&self) -> bool {
         let outcome = self.outcome.as_ref();
         outcome.is_some_and(|it| it.is_restored() && (self.was_down || it.remaining.is_empty()))
     }
 
-    /// Probes show neither the moved keys that closing a slot strands, nor what an old copy lacks.
+    /// How much data is lost. It is at least 1 if the remedy risks a loss that probe keys cannot show: moved keys that
+    /// closing a slot strands, or keys that an outdated copy lacks.
     fn loss(&self) -> u32 {
         let may_strand =
             self.source == Source::Listing && self.has(|step| matches!(step, Step::CloseSlots(_)));
@@ -166,7 +171,7 @@ impl Remedy {
         risks.chain(elects.then_some(Risk::UnknownReplica)).max()
     }
 
-    /// Lower is better. Those that fail keep the order of the candidates.
+    /// The sort key, where lower is better. Remedies that fail keep the order of the candidates.
     fn rank(&self) -> (u8, u32, bool, Option<Risk>, usize) {
         // Class 0 restores service in every seed, class 1 might restore it, class 2 restores part of it, and class 3
         // holds the rest. `may_rejoin` means that a started server might become the replica that is missing.
@@ -180,7 +185,7 @@ impl Remedy {
         (class, self.loss(), !self.remaining().is_empty(), self.risk(), self.steps.len())
     }
 
-    /// Itself, followed by each candidate for `world`.
+    /// One new remedy for each candidate for `world`: this remedy's steps, followed by the candidate's.
     fn followed_by_candidates(&self, world: &World, diagnosis: &Diagnosis) -> Vec<Remedy> {
         let extend = |steps: Vec<Step>| {
             let mut next = self.clone();
@@ -206,7 +211,7 @@ impl Remedy {
         candidates::of(world, diagnosis).into_iter().filter_map(extend).collect()
     }
 
-    /// Keeps what could follow, since the copy itself is not kept.
+    /// Computes the remedies that could follow this one while its copy still exists, since the copy is not kept.
     fn prepare_extensions(&mut self, run: &Run, diagnosis: &Diagnosis) {
         let mut first = Remedy { is_combined: true, ..self.clone() };
         let busy_s = run.last_change.0.saturating_sub(self.plan.end.0).div_ceil(1000);
@@ -259,7 +264,7 @@ impl Remedies {
         }
     }
 
-    /// Tries all remedies.
+    /// Creates the search and runs it to its end.
     pub fn tried(world: &World, source: Source) -> Remedies {
         let mut remedies = Remedies::new(world, source);
         while !remedies.is_done {
@@ -268,7 +273,7 @@ impl Remedies {
         remedies
     }
 
-    /// Simulates at most so many events, of one copy. Returns whether the list has changed.
+    /// Simulates at most `events` events in one copy. Returns whether the list has changed.
     #[inline(never)]
     pub fn advance(&mut self, events: u32) -> bool {
         let mut all = self.list.iter_mut().chain(&mut self.combined);
@@ -285,7 +290,7 @@ impl Remedies {
             None => remedy.prepare_extensions(run, &after),
         }
         self.run = None;
-        // Further seeds could not make it advisable.
+        // If no run has restored service, more seeds could not make the remedy advisable.
         let seeds = if outcome.restored == 0 { 2 } else { self.seeds };
         if outcome.runs < seeds && (outcome.is_restored() || !remedy.is_combined) {
             self.partial = Some(outcome);
@@ -307,7 +312,7 @@ impl Remedies {
         self.is_done
     }
 
-    /// The moment that the remedies are for.
+    /// The state of the cluster that the remedies are for.
     pub fn world(&self) -> &World {
         &self.world
     }
@@ -327,18 +332,20 @@ impl Remedies {
         self.list.first().filter(|it| self.is_done && it.restores())
     }
 
-    /// An extension of the remedy that has come furthest, if that can still beat the best complete one.
+    /// The next combined remedy to try: an extension of the most promising remedy, if that can still beat the best
+    /// complete one.
     fn next_combined(&mut self) -> Option<Remedy> {
         if self.max_combined <= self.combined.len() {
             return None;
         }
         let all: Vec<&Remedy> = self.list.iter().chain(&self.combined).collect();
         let complete = all.iter().filter(|it| it.restores() && it.remaining().is_empty());
-        // A listing counts shards, so a start that may lose keys ties with a step that abandons them all.
+        // A listing counts its loss in shards, so starting a server that may lack a few keys counts as much as
+        // abandoning all keys of its shard. The second value breaks that tie against abandoning them.
         let harm =
             |it: &Remedy| (it.loss(), 0 < it.loss() && it.risk() == Some(Risk::AbandonsKeys));
         let least_harm = complete.map(|it| harm(it)).min().unwrap_or((u32::MAX, true));
-        // Of those that end alike, only the simplest is extended.
+        // Of the remedies that leave the same causes, only the simplest is extended.
         let effort = |it: &Remedy| (it.loss(), it.steps.len(), it.risk(), it.id);
         let is_simplest = |it: &Remedy| {
             all.iter()
@@ -378,8 +385,9 @@ impl Remedies {
     }
 }
 
-/// Without a majority, even a replica that has everything becomes stale.
-/// Where a master is `noaddr`, its replicas may have copied the new, empty server at its address.
+/// For a listing, the replicas that may lack data. Stale replicas count only if there is a majority, since without one
+/// even a complete replica becomes stale. Replicas of a `noaddr` master count because they may have synced from a new,
+/// empty server at its address.
 fn doubtful_replicas(world: &World, diagnosis: &Diagnosis, source: Source) -> Vec<ContainerIx> {
     let has_majority = !diagnosis.causes().any(|it| matches!(it, Cause::NoMajority { .. }));
     let replicas = |cause: &Cause| match cause {

@@ -1,4 +1,4 @@
-//! The result of a remedy, summed up over its seeds.
+//! Summarizes the result of a remedy over all its seeds.
 
 use super::loss::{Baseline, LossCause};
 use super::run::Run;
@@ -14,7 +14,7 @@ use crate::words::{Millis, Slot};
 pub enum Recovery {
     /// Every slot takes writes, in every seed.
     Restored {
-        /// The longest time from the first action.
+        /// The longest time from the first action until service returned.
         after: Millis,
     },
     /// Some requests still fail.
@@ -33,7 +33,7 @@ pub enum Recovery {
     },
 }
 
-/// What a remedy did to the copies.
+/// The effect of a remedy on the copies.
 #[derive(Clone, Debug)]
 pub struct Outcome {
     /// Whether service returns.
@@ -50,7 +50,7 @@ pub struct Outcome {
     pub total: KeyCounts,
     /// The owners and answers at the end of the first copy.
     pub slots: Service,
-    /// What is still wrong, in the first copy in which anything is.
+    /// The causes that remain, in the first copy that has any.
     pub remaining: Vec<Cause>,
     pub(super) loss_cause: Option<LossCause>,
     /// The replicas that became masters without a command, in the first copy.
@@ -145,7 +145,8 @@ impl Outcome {
     }
 }
 
-/// A replaced master is listed without slots. Its own file still has them, so it follows their new owner; its copy does not.
+/// Whether a started master without slots might rejoin as the missing replica. A replaced master is listed without
+/// slots, but its real `nodes.conf` still has them, so it would follow their new owner. Its simulated copy does not.
 fn may_rejoin(world: &World, steps: &[Step], after: &Diagnosis) -> bool {
     let owners = world.service().owners();
     let masters = world.nodes().filter(|(_, node)| !node.cluster().is_replica());
@@ -159,7 +160,8 @@ fn common_cause(a: LossCause, b: LossCause) -> LossCause {
     if a == b { a } else { LossCause::Other }
 }
 
-/// A master that returns without its keys before its replica is elected wipes that replica; a moment later it does not.
+/// Whether starting a master races with its failover. If it returns without its keys before its replica is elected, it
+/// wipes that replica; a moment later it does not.
 fn start_races_failover(baseline: &Baseline, steps: &[Step], before: &Diagnosis) -> bool {
     let is_started = |ix| steps.iter().any(|it| it.starts(ix));
     before.causes().any(|cause| {

@@ -1,6 +1,7 @@
-//! Steps as timed actions for a world, and as the lines that do the same on real servers.
+//! Translates a remedy's steps into timed actions for the simulation, and into the shell lines that do the same on real
+//! servers.
 //!
-//! Invariants: an action and its line are added together, and no line holds a password.
+//! An action and its shell line are always added together, and no line holds a password.
 
 use super::candidates::{has_no_address, running, select};
 use super::step::Step;
@@ -17,7 +18,7 @@ use std::net::SocketAddrV4;
 
 /// Enough for a container to start, or for an election to end.
 const PAUSE: Millis = Millis::from_s(2);
-/// A shell waits for each reply, and a simulated command does not.
+/// The time allowed for a reply. A shell waits for each reply, but a simulated command does not.
 const REPLY_TIME: Millis = Millis(100);
 /// With more pairs of nodes than this, one node meets all others.
 const MAX_MEETS: usize = 200;
@@ -27,7 +28,7 @@ const MAX_MEETS: usize = 200;
 pub(super) enum Word {
     Text(String),
     Password,
-    /// A node's IP address and port, with those of the simulation.
+    /// A node's IP address and port. Holds the node and its simulated address.
     IpAndPort(ContainerIx, SocketAddrV4),
     /// The `host:port` of the node that gets the command.
     OwnAddress,
@@ -120,7 +121,8 @@ impl Plan {
         }
     }
 
-    /// A container can only join the network of one that runs. A killed process leaves its network up.
+    /// Starts containers, and before them the stopped containers whose network they use, since a container can only
+    /// join the network of a running one. A killed process leaves its network up.
     fn start(&mut self, world: &World, nodes: &[ContainerIx]) {
         let uses = |ix, owner| ix != owner && network_owner(world.spec(), ix) == Some(owner);
         let running = running(world);
@@ -176,7 +178,8 @@ impl Plan {
         self.end.0 += REPLY_TIME.0;
     }
 
-    /// Gossip spreads a new address so slowly that failovers can happen, so in a small cluster every pair meets.
+    /// Sends `CLUSTER MEET` with the new address of `peer`. Gossip spreads an address so slowly that failovers can
+    /// happen, so in a small cluster every pair meets.
     fn meet(&mut self, world: &World, peer: ContainerIx, moved: &[ContainerIx]) {
         let running = running(world);
         let mut nodes = select(&running, &|ix| {
@@ -242,7 +245,8 @@ impl Plan {
         }
     }
 
-    /// `ADDSLOTS` works only on a master that knows no owner. Among those, one with keys of the slot comes first.
+    /// Assigns the slots that have no owner. `ADDSLOTS` works only on a master that knows no owner for the slot; of
+    /// those, one with keys in the slot is preferred.
     fn cover(&mut self, world: &World) {
         let masters = masters(world);
         let mut added: BTreeMap<ContainerIx, SlotSet> = BTreeMap::new();
@@ -279,7 +283,8 @@ impl Plan {
         Some(())
     }
 
-    /// The new epoch convinces the nodes that still know an earlier owner.
+    /// Assigns slots to a master and bumps its epoch, so that nodes which still know an earlier owner accept the
+    /// change.
     fn add_slots(&mut self, world: &World, master: ContainerIx, slots: &SlotSet) {
         let ends = slots.ranges().into_iter().flat_map(|(first, last)| [first, last]);
         let ends: Vec<String> = ends.map(|slot| slot.to_string()).collect();

@@ -1,4 +1,4 @@
-//! One remedy on one copy, as a trial that advances by a limited number of events.
+//! Runs one remedy on one copy of the cluster. The run advances by a limited number of events at a time.
 
 use super::plan::Plan;
 use crate::internal::diagnosis::{Diagnosis, Waiting};
@@ -24,15 +24,15 @@ pub(super) struct Run {
     next_tick: Time,
     next_diagnosis: Millis,
     limit: Millis,
-    /// By this, the last outage had ended.
+    /// When the last outage ended.
     pub(super) last_down: Millis,
-    /// The last change of an owner, or of what one answers.
+    /// When a slot's owner, or the answer that it gives to clients, last changed.
     pub(super) last_change: Millis,
     changes: u64,
 }
 
 impl Run {
-    /// Seed 0 is the world's own continuation.
+    /// Prepares a run. Seed 0 continues the world with its own random numbers; any other seed reseeds it.
     pub(super) fn new(mut world: World, plan: &Plan, seed: u32) -> Run {
         if 0 < seed {
             reseed(&mut world, Seed(seed.into()));

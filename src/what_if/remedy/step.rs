@@ -1,4 +1,4 @@
-//! What a remedy consists of, in the terms of its title.
+//! Defines the steps of a remedy, which are the operator actions named in its title, and ranks their risk.
 
 use crate::shapes::spec::ContainerIx;
 
@@ -112,7 +112,8 @@ impl Step {
         matches!(self, Step::Start(nodes) if nodes.contains(&node))
     }
 
-    /// A listing shows neither whether a server can be started, nor what its files hold.
+    /// The step's risk. Starting a server is riskier for a listing, which shows neither whether it can be started nor
+    /// what its files hold.
     pub(super) const fn risk(&self, is_listing: bool) -> Risk {
         match self {
             Step::Wait => Risk::None,
@@ -133,7 +134,8 @@ impl Step {
     }
 }
 
-/// Of remedies with the same result, that with the lower risk comes first.
+/// The risk of a step, from lowest to highest. Of remedies with the same result, the one with the lower risk comes
+/// first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Risk {
     None,

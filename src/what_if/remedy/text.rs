@@ -1,4 +1,4 @@
-//! Remedies and their results as sentences, as a numbered list, and as JSON.
+//! Formats remedies and their results as sentences, as a numbered list, and as JSON.
 
 use super::commands::Shell;
 use super::loss::LossCause;
@@ -17,7 +17,7 @@ fn part(lang: Lang, id: &str, part: &str, args: &[(&str, Arg)]) -> String {
     text(lang, &format!("{id}.{part}"), args)
 }
 
-/// The same, about these nodes.
+/// An attribute of a message, with the names and the number of `nodes` as its arguments.
 fn about(wording: Wording<'_>, id: &str, name: &str, nodes: &[ContainerIx]) -> String {
     let args = [("nodes", wording.names(nodes).into()), ("count", nodes.len().into())];
     part(wording.lang, id, name, &args)
@@ -28,7 +28,7 @@ fn count(name: &str, count: u32) -> (&str, Arg) {
 }
 
 impl Remedy {
-    /// `Start both masters`
+    /// The remedy's title, such as `Start both masters`.
     pub fn title(&self, lang: Lang, names: Names<'_>) -> String {
         let title = |step: &Step| {
             let stopped = &self.stopped_masters;
@@ -99,7 +99,7 @@ impl Remedy {
         self.detail_without(lang, names, &[])
     }
 
-    /// The same for a reader who has just been told these causes.
+    /// Like `detail`, but names the `known` causes only briefly, because the reader has just seen them.
     fn detail_without(&self, lang: Lang, names: Names<'_>, known: &[&Cause]) -> String {
         let Some(outcome) = &self.outcome else { return String::new() };
         let wording = Wording { lang, name: names };
@@ -205,7 +205,8 @@ impl Remedy {
         Some(part(wording.lang, "remedy-loss", name, &args))
     }
 
-    /// What the result rests on that a listing does not show, and what happens if that is wrong.
+    /// For a listing: the assumptions behind the result that the listing does not show, and what happens if they are
+    /// wrong.
     pub fn assumptions(&self, lang: Lang, names: Names<'_>) -> Vec<String> {
         let Some(outcome) = self.outcome.as_ref().filter(|_| self.source == Source::Listing) else {
             return Vec::new();

@@ -1,4 +1,4 @@
-//! What a search looks for.
+//! The goals that a fault search can look for, and the parsing of their names.
 
 use crate::say::Lang;
 use crate::teach::Expression;
@@ -22,7 +22,7 @@ impl Goal {
     pub(crate) const TWO_MASTERS: &str = "two-masters";
     pub(crate) const DUPLICATE_WRITE: &str = "duplicate-write";
 
-    /// One of these names, or a lesson check.
+    /// Parses the name of a built-in goal, or else a lesson check.
     pub(super) fn parse(text: &str) -> Result<Goal, Error> {
         match text.trim() {
             Goal::LOST_WRITE => Ok(Goal::LostWrite),

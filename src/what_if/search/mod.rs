@@ -1,4 +1,5 @@
-//! The search for a schedule of faults that reaches a goal. The hit is that of the lowest seed, whichever job ends first.
+//! Searches for a schedule of faults that reaches a goal, such as a lost write. The result is the hit with the lowest
+//! seed, whichever job finishes first.
 
 pub(crate) mod goal;
 pub(crate) mod run;

@@ -1,4 +1,4 @@
-//! Plays schedules on a copy until one reaches the goal, and shrinks that one.
+//! Runs random fault schedules on a copy of the cluster until one reaches the goal, and shrinks that one.
 
 use super::goal::Goal;
 use super::schedule::{self, Schedule, SearchFault, Step};
@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 pub(crate) const RUNS_PER_SEED: u64 = 10;
 /// The first of the RNG streams of a seed's schedules.
 const SCHEDULE_STREAM: u64 = 200;
-/// A run ends when the cluster has been well for this long after the last action.
+/// A run ends when the cluster has been healthy for this long after the last action.
 const CALM: Millis = Millis::from_s(3);
 
 /// How a goal was reached.
@@ -33,11 +33,11 @@ pub(crate) enum Finding {
         nodes: [ContainerIx; 2],
     },
     CheckHolds,
-    /// So many writes were applied more than once.
+    /// This many writes were applied more than once.
     Duplicates(u32),
 }
 
-/// A schedule from which nothing can be removed, and what it leads to when.
+/// A minimal schedule that reaches the goal, with the finding and its time.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct Hit {
     pub(crate) schedule: Schedule,
@@ -137,7 +137,7 @@ fn play(
     )
 }
 
-/// Lets time pass and looks for the goals that can be reached at any moment.
+/// Advances a copy, and checks for the goals that can be reached at any moment of the run.
 struct Watcher<'a> {
     cluster: &'a Cluster,
     copy: &'a mut Simulation,

@@ -1,4 +1,5 @@
-//! Random schedules of faults. The generator knows which nodes form a shard, and nothing about any goal.
+//! Generates random schedules of faults, and turns them into actions. The generator knows which nodes form a shard, but
+//! nothing about the goal.
 
 use crate::internal::fault::FaultKind;
 use crate::shapes::spec::ContainerIx;
@@ -95,7 +96,7 @@ pub(crate) enum Event {
     Disconnect(ContainerIx),
 }
 
-/// What is done to a copy at one moment.
+/// One operation on a copy of the cluster.
 pub(super) enum Step {
     Act(Action),
     /// Opens an operator's redis-cli with this action.
@@ -115,7 +116,8 @@ pub(super) fn generate(cluster: &Cluster, kinds: &[SearchFault], rng: &mut Rng) 
     let all: Vec<ContainerIx> = cluster.members.iter().map(|member| member.ix).collect();
     let node = |rng: &mut Rng| pick(if rng.below(4) == 0 { &all } else { &shard }, rng);
     let timeout = cluster.node_timeout().0;
-    // Shorter than any failure detection, or long enough for a failover. In steps of 100 ms, for the story.
+    // Shorter than any failure detection, or long enough for a failover. Multiples of 100 ms keep the printed steps
+    // readable.
     let span = |rng: &mut Rng| {
         Millis(
             100 + 100 * if rng.below(3) == 0 { rng.below(5) } else { rng.below(timeout / 40 + 30) },
@@ -190,7 +192,8 @@ pub(super) fn steps(cluster: &Cluster, world: &World, schedule: &Schedule) -> Ve
     steps
 }
 
-/// The node is paused until the clients' next commands and `CLIENT KILL` have arrived, so it reads them together.
+/// The steps that make a node execute its clients' commands and close their connections before it replies. It is paused
+/// until the next commands and `CLIENT KILL` have arrived, so that it reads them together.
 fn disconnect(
     cluster: &Cluster,
     world: &World,

@@ -13,9 +13,9 @@ const MAX_CONTEXT: usize = 4096;
 /// A word in the place of a password.
 #[derive(Debug)]
 pub(super) struct Candidate {
-    /// Without its quotes.
+    /// The word's byte range in the text, without its quotes.
     pub(super) range: Range<usize>,
-    /// With escapes resolved.
+    /// The word with its escapes resolved.
     pub(super) value: String,
     /// Whether the shell or Compose computes it, as in `$NAME`.
     pub(super) is_expanded: bool,
@@ -32,7 +32,7 @@ struct Keyword<'a> {
     after: &'a str,
 }
 
-/// `variables` are further names that are known to hold a password.
+/// Finds every word in `text` that may be a password. `variables` are further names that are known to hold one.
 pub(super) fn candidates(text: &str, variables: &[String]) -> Vec<Candidate> {
     let (mut found, mut start, mut line_start) = (Vec::new(), 0, 0);
     let is_separator = |c: char| !c.is_ascii_alphanumeric() && c != '_' && c != '-';
@@ -87,7 +87,8 @@ impl Keyword<'_> {
         found.into_iter().collect()
     }
 
-    /// In a comment only a keyword with one value counts: more words are a sentence.
+    /// Whether the keyword begins its line. In a comment it counts only if one value follows, since more words are a
+    /// sentence.
     fn begins_line(&self) -> bool {
         let before = self.before.trim_matches([' ', '\t', '-', '"', '\'', '\u{feff}']);
         before.is_empty()

@@ -4,9 +4,9 @@ use crate::client::{ClientConfig, ClientError, ClientOption, Library, Preset};
 use crate::say::{Lang, word};
 use crate::what_if::{Cluster, Error};
 
-/// A library and its version.
+/// The name of the setting that chooses a client library and its version.
 pub(crate) const CLIENT: &str = "client";
-/// One option of that library, as `NAME=VALUE`.
+/// The name of the setting that sets one option of that library, as `NAME=VALUE`.
 pub(crate) const CLIENT_OPTION: &str = "client-option";
 /// The setting `client.NAME` is the library's option `NAME`.
 const OPTION_PREFIX: &str = "client.";
@@ -53,7 +53,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// The client gets those of the assumed options that it has, unless `text` sets them itself.
+    /// Chooses the client library named in `text`. It gets the previously assumed options that it supports, unless
+    /// `text` sets them itself.
     fn choose_client(&mut self, text: &str) -> Result<(), Error> {
         let mut client = ClientConfig::parse(text)?;
         let assignments = text.split_whitespace().filter_map(|word| word.split_once('='));

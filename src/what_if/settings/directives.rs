@@ -17,7 +17,7 @@ const PER_NODE: &str = "port bind bind-source-addr cluster-port cluster-announce
     dir cluster-config-file dbfilename appendfilename appenddirname pidfile logfile syslog-* \
     daemonize supervised";
 
-/// What [`configure`] did.
+/// The result of [`configure`].
 #[derive(Debug, Default)]
 #[non_exhaustive]
 pub struct Configured {
@@ -64,7 +64,8 @@ pub fn configure(
     Ok(result)
 }
 
-/// A given directive settles what a pasted text left ambiguous, and `supervised` shows a supervisor.
+/// Updates what is known about pasted servers: a given directive is no longer ambiguous, and `supervised` shows that
+/// they have a supervisor.
 pub(super) fn override_pasted(spec: &mut Spec, key: &str, value: &str) {
     let is_supervised =
         key == "supervised" && !value.trim_matches(['"', '\'']).eq_ignore_ascii_case("no");
@@ -88,7 +89,8 @@ pub(super) fn is_listed(patterns: &str, name: &str) -> bool {
     patterns.split(' ').any(|it| matches(it.as_bytes(), name.as_bytes()))
 }
 
-/// False if a real server accepts the directive, but it has no effect here.
+/// Applies a directive to all servers. Returns false if a real server accepts it, but it has no effect in the
+/// simulation.
 fn apply_if_simulated(
     spec: &mut Spec,
     name: &str,
@@ -182,7 +184,7 @@ pub(super) fn configs(spec: &mut Spec) -> impl Iterator<Item = &mut Config> {
     })
 }
 
-/// What a line sets: a directive under its main name, or one user.
+/// The key under which a line is tracked: the directive's main name, or `user NAME` for an ACL user.
 pub(super) fn key(name: &str, value: &str) -> String {
     if name == USER {
         let user = words(value).and_then(|words| words.into_iter().next());

@@ -1,4 +1,5 @@
-//! What the directives that a copy leaves out mean for a verdict: some rule it out, and others qualify it.
+//! Checks the directives that are not applied to a copy of the cluster. Some rule out a verdict, and others must be
+//! mentioned with it.
 
 use super::directives::{is_listed, key};
 use crate::compose::gaps::REQUIRED_COMMANDS;
@@ -71,7 +72,7 @@ impl Cluster {
     }
 }
 
-/// `bind` marks an optional address with a dash.
+/// Whether a host is a loopback address. A leading dash, with which `bind` marks an optional address, is ignored.
 fn is_loopback(host: &str) -> bool {
     let host = host.trim_start_matches('-').trim_matches(['[', ']']);
     host == "localhost" || host.parse().is_ok_and(|ip: IpAddr| ip.is_loopback())

@@ -1,4 +1,5 @@
-//! Projects from a seed: variables in every notation, and services that are merged from several places.
+//! Generates random Compose projects from a seed, with variables in every notation and services merged from several
+//! places.
 
 use slotlab::compose::Files;
 use slotlab::words::{Rng, Seed};
@@ -7,7 +8,7 @@ use std::fmt::{self, Write};
 
 pub(super) struct Project {
     pub(super) files: Files,
-    /// The environment of whoever runs Compose.
+    /// The environment variables with which Compose is run.
     pub(super) variables: BTreeMap<String, String>,
 }
 
@@ -129,7 +130,8 @@ impl Generator {
         chosen.map(|port| format!("\n      - {}", port.replace('#', &prefix.to_string()))).collect()
     }
 
-    /// Keys of a service. `ports` is the beginning of its ports; `tags`: whether they are merged into other keys.
+    /// Random keys of a service. `ports` is the prefix of its port numbers, and `tags` allows the merge tags `!reset`
+    /// and `!override`.
     fn keys(&mut self, ports: Option<u32>, tags: bool) -> String {
         let mut keys = vec![
             ("environment", self.environment()),

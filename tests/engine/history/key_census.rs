@@ -1,4 +1,4 @@
-//! Which keys are served, unavailable and lost.
+//! Tests `KeyCensus`, which counts the keys that are served, unavailable and lost.
 
 use super::{Lab, MASTER, OTHER, REPLICA};
 use slotlab::internal::key_census::{KeyCensus, KeyState, NodeKeys, find_key};

@@ -1,4 +1,4 @@
-//! Attempts, outcomes and the limit of the history.
+//! Tests the history of client operations: their attempts and outcomes, and its size limit.
 
 use super::{Lab, MASTER, OTHER, REPLICA, text};
 use slotlab::shapes::ContainerIx;

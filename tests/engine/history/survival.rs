@@ -1,4 +1,4 @@
-//! Which writes are lost, and when.
+//! Tests which acknowledged writes the history reports as lost, and when.
 
 use super::{Lab, MASTER, OTHER, REPLICA};
 use slotlab::shapes::{ContainerIx, Profile};

@@ -1,4 +1,4 @@
-//! Random faults and commands from a seed, then peace.
+//! Runs a cluster through random faults and commands from a seed, then heals everything and checks that it converges.
 
 use crate::properties::rules::{Rules, converged};
 use crate::properties::truth;
@@ -23,12 +23,12 @@ struct Run {
     wanted: Option<String>,
 }
 
-/// Plays the run of a seed; what it breaks and how, if it breaks something.
+/// Runs one seed. Returns the violated invariant and the directives that reproduce it, if there is one.
 pub(crate) fn run(seed: u64) -> Option<String> {
     run_on(Profile::default(), seed)
 }
 
-/// The same on servers of this version.
+/// Like `run`, on servers of this version.
 pub(crate) fn run_on(profile: Profile, seed: u64) -> Option<String> {
     let mut rng = Rng::new(Seed(seed), 4242);
     let masters = 3 + rng.below(3) as u16;
@@ -74,7 +74,7 @@ impl Run {
         Err("it does not converge".into())
     }
 
-    /// Lets time pass, an event at a time, and asks the rules whenever something became true.
+    /// Runs for `us` microseconds, one event at a time, and checks the invariants whenever a fact is reported.
     fn pass(&mut self, us: u64) -> Result<(), String> {
         self.script.push(format!("run {us}us quiet"));
         let until = self.world.now().plus_micros(us);
@@ -154,7 +154,7 @@ impl Run {
         }
     }
 
-    /// As the directive `cli`: the script says the same thing to the same node.
+    /// Sends a command as the `cli` directive does, so that the printed script reproduces it.
     fn command(&mut self, node: ContainerIx, line: &str) -> Result<(), String> {
         let door = self.world.front_door(node);
         let (ip, port) = (door.ip().to_string(), door.port().to_string());

@@ -1,4 +1,4 @@
-//! The rules: what must hold after every event of every run.
+//! The invariants that must hold after every event of every random run.
 
 use slotlab::shapes::message::{Epoch, Flags};
 use slotlab::shapes::topology::NodeLine;
@@ -7,14 +7,14 @@ use slotlab::sim::{Entry, Life, What, Who, World};
 use slotlab::words::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What was seen of a run, as far as the rules need it.
+/// The history of a run that the invariant checks need.
 #[derive(Default)]
 pub(crate) struct Rules {
     /// The greatest current epoch of each process that runs.
     current: BTreeMap<ContainerIx, Epoch>,
     /// The greatest config epoch that each node claimed as a master.
     claimed: BTreeMap<NodeId, Epoch>,
-    /// Who voted in which epoch.
+    /// The votes cast so far, by voter and epoch.
     votes: BTreeSet<(NodeId, Epoch)>,
 }
 
@@ -40,8 +40,8 @@ impl Rules {
         one_master_a_slot_and_epoch(world)
     }
 
-    /// Epochs never go back: the current one while a process lives (it is not saved on its own), that
-    /// of a master's claim not even over a restart.
+    /// Checks that epochs never decrease: the current epoch within a process's lifetime (it is not always saved), and a
+    /// master's config epoch even across restarts.
     fn epochs_grow(&mut self, world: &World) -> Result<(), String> {
         for (ix, node) in world.nodes() {
             let cluster = node.cluster();

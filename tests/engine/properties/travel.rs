@@ -1,4 +1,4 @@
-//! Time travel is exact.
+//! Checks that seeking in a timeline gives exactly the state that a straight run reaches.
 
 use slotlab::script::fingerprint;
 use slotlab::shapes::{Config, ContainerIx};
@@ -14,7 +14,7 @@ fn origin(seed: u64) -> World {
     World::ready(START, 3, 2, &config, Seed(seed))
 }
 
-/// The moment `to`, reached without looking left or right.
+/// The state hash at time `to` of a straight run without seeking.
 fn direct(actions: &[(Time, Action)], to: Time, seed: u64) -> u64 {
     let mut world = origin(seed);
     let mut log = Vec::new();
@@ -26,7 +26,7 @@ fn direct(actions: &[(Time, Action)], to: Time, seed: u64) -> u64 {
     fingerprint(&world, &log)
 }
 
-/// Wanders about, acts now and then, and compares every moment.
+/// Seeks at random, sometimes applies an action, and compares each state with a straight run.
 pub(crate) fn run(seed: u64) {
     let mut rng = Rng::new(Seed(seed), 99);
     let mut timeline = Timeline::new(origin(seed));

@@ -1,13 +1,13 @@
-//! What the world says that clients get is what a client on the host gets.
+//! Checks that the availability that the world reports matches what a client on the host actually gets.
 
 use slotlab::sim::service::{Samples, Service, SlotAnswer};
 use slotlab::sim::{self, Action, ClientId, Entry, Log, World};
 use slotlab::words::{Millis, Reply, Slot};
 
-/// For so long a client waits for its answer. Packets of a program outside take no time.
+/// How long the client waits for a reply. Packets of an external client have no latency.
 const WAIT_TIMEOUT: Millis = Millis(100);
 
-/// What a client hears.
+/// Collects the replies to external clients.
 #[derive(Default)]
 struct ReplyCollector(Vec<(ClientId, Reply)>);
 
@@ -18,7 +18,7 @@ impl Log for ReplyCollector {
     }
 }
 
-/// Looks at the samples that were kept, and asks the owner of a slot, in a copy of the world.
+/// Checks the recorded availability samples, and sends a write to a slot's owner in a copy of the world.
 pub(crate) fn check(world: &World, samples: &Samples) -> Result<(), String> {
     let service = world.service();
     let last = samples.list.last().map(|(_, service)| service);
@@ -47,7 +47,7 @@ pub(crate) fn check(world: &World, samples: &Samples) -> Result<(), String> {
     }
 }
 
-/// The owner's answer to a write; None if what clients get changed meanwhile.
+/// The owner's reply to a write; `None` if the availability changed meanwhile.
 fn ask(
     world: &mut World,
     owner: slotlab::shapes::ContainerIx,
@@ -58,7 +58,7 @@ fn ask(
     let dial = Action::Dial { to: world.front_door(owner) };
     let client = world.apply(&dial, &mut ears).expect("anybody may try").client?;
     let bytes = format!("SET {key} 1\r\n").into();
-    // Whoever was refused already has no connection to say it on.
+    // Sending fails if the connection was already refused.
     _ = world.apply(&Action::Bytes { client, bytes }, &mut ears);
     let until = world.now() + WAIT_TIMEOUT;
     let stirs = world.stirs();

@@ -1,13 +1,12 @@
-//! A client that keeps books, and what an operator and random faults do to its cluster meanwhile.
+//! Checks that no acknowledged write is lost while a client writes during manual failovers or slot migrations.
 //!
-//! Masters are told to hand over, or slots move: nothing that was acknowledged may be gone. Not both in
-//! one run: 7.0.15 does not forget that a slot's owner stopped claiming it when the slot changes hands
-//! (`clusterAddSlot` leaves `owner_not_claiming_slot` alone), so a replica promoted soon after a reshard
-//! can lose a slot for good to the last claim of its former master. And nobody is asked to take over twice:
-//! within two retry times it still counts the votes of the first time, wins with the epoch of then, and
-//! serves until it is told better (a real 7.0.15 does that, too). In a second
-//! kind of run, nodes are killed as well, one at a time, each when its replicas have had time to
-//! catch up: then, too.
+//! One run never has both. Redis 7.0.15 does not clear `owner_not_claiming_slot` in `clusterAddSlot`, so a replica
+//! promoted soon after a reshard can permanently lose a slot to its former master's last claim. No replica is asked to
+//! fail over twice either: within two retry periods it still counts its earlier votes, wins with the old epoch, and
+//! serves until it is corrected, as a real 7.0.15 does.
+//!
+//! A second kind of run kills nodes one at a time, each after its replicas have caught up. That must lose nothing
+//! either.
 
 use crate::properties::rules::{Rules, converged};
 use slotlab::shapes::{Config, ContainerIx, Profile};
@@ -20,7 +19,7 @@ const MASTERS: u64 = 3;
 /// How long the cluster has to settle after each disruption.
 const SETTLE_TIMEOUT: Millis = Millis(60_000);
 
-/// What is done to the cluster.
+/// The kind of disruption in a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Disruption {
     /// Manual failovers, or reshards, under load.
@@ -60,9 +59,9 @@ struct Run {
     world: World,
     rules: Rules,
     script: Vec<String>,
-    /// Everything since the last load began.
+    /// The log since the last load began.
     log: Vec<Entry>,
-    /// Who was asked to take over.
+    /// The replicas that were already asked to fail over.
     asked: BTreeSet<ContainerIx>,
 }
 
@@ -135,7 +134,7 @@ impl Run {
         for _ in 0..2 + rng.below(3) {
             let load = self.begin_load(rng, 100, 1)?;
             self.check(load)?;
-            // The replicas have all of it.
+            // Let the replicas catch up.
             self.pass(1_200_000)?;
             let ix = ContainerIx(rng.below(MASTERS * 2) as u16);
             let name = self.world.name(ix).to_owned();
@@ -166,8 +165,8 @@ impl Run {
         self.act(&action, line)?.ok_or_else(|| "a load is a client".into())
     }
 
-    /// Waits for the end of a load and lets it read; an acknowledged value that is missing, or one too
-    /// many, is a broken rule.
+    /// Waits for a load to end and reads its values back. Fails if an acknowledged value is missing or there is an
+    /// extra one.
     fn check(&mut self, client: slotlab::sim::ClientId) -> Result<(), String> {
         while !self.reports().any(|report| matches!(report, Report::Written { .. })) {
             self.pass_quietly(100_000)?;

@@ -1,4 +1,4 @@
-//! A connection to a real server: a command out, the bytes of one answer back.
+//! A connection to a real server that sends a command and returns the raw bytes of one reply.
 
 use crate::dial;
 use slotlab::words::Argv;
@@ -21,7 +21,7 @@ impl Connection {
         self.0.get_mut().write_all(&bytes).expect("the server is up");
         self.next()
     }
-    /// Reads what the server says next.
+    /// Reads the next reply or pushed message.
     pub(crate) fn next(&mut self) -> Vec<u8> {
         let mut reply = Vec::new();
         self.read_value(&mut reply);

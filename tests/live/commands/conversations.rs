@@ -1,4 +1,5 @@
-//! Users, scripts and a full memory: conversations on several connections, and random ACL rules.
+//! Compares ACL users, scripts and out-of-memory behaviour with a real server, using scripted exchanges on several
+//! connections and random ACL rules.
 
 use super::connection::Connection;
 use super::value::Value;
@@ -13,8 +14,8 @@ use slotlab::sim::ClientId;
 use slotlab::words::{Argv, Rng, Seed, quote};
 use std::collections::BTreeMap;
 
-/// A reply without what differs by nature: the order of single commands in a rule list, which is that of a
-/// hash table, and the age and client line of an entry of ACL LOG.
+/// A reply without the parts that always differ: the hash table order of commands in a rule list, and the age and
+/// client info of an `ACL LOG` entry.
 fn comparable(argv: &Argv, reply: &[u8]) -> String {
     let text = String::from_utf8_lossy(reply);
     if argv.name() != "acl" {

@@ -1,4 +1,4 @@
-//! What a real server tells of its commands, as `crates/engine/src/node/commands/facts.txt` keeps it.
+//! Reads a real server's command metadata, in the format of `crates/engine/src/node/commands/facts.txt`.
 
 use super::real::Real;
 use super::value::Value;
@@ -54,7 +54,7 @@ fn note_page(name: &str, page: &Value, blocks: &mut Blocks) {
     let mut lines = String::new();
     for (field, value) in page.pairs() {
         match field.text() {
-            // Ours says that in its own words.
+            // The simulator has its own wording for summaries.
             "summary" => {}
             "subcommands" => {
                 value.pairs().iter().for_each(|(name, page)| note_page(name.text(), page, blocks));

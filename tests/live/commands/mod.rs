@@ -1,7 +1,7 @@
-//! Random commands for a real redis-server and for ours: the answers are the same.
+//! Sends the same commands, many of them random, to a real redis-server and a simulated one, and compares the replies.
 //!
-//! One node with all slots, keys of one slot, one connection. Answers in the order of a hash table are
-//! compared sorted. `SLOTLAB_COMMANDS=20000 SLOTLAB_SEED=1` plays more, and others.
+//! There is one node with all slots, keys in one slot, and one connection. Replies in hash table order are compared
+//! sorted. `SLOTLAB_COMMANDS=20000 SLOTLAB_SEED=1` runs more commands, and different ones.
 //!
 //! Most tests need Redis 7.0: the later profiles keep its command documentation, help, ACL descriptions, stream
 //! format, keyspace notifications and memory estimate. `differential` compares their replies.
@@ -28,7 +28,7 @@ const COMMANDS: u64 = 6000;
 /// How many differences are shown.
 const SHOWN: usize = 40;
 
-/// Our node, and a connection to it.
+/// The simulated node, and a connection to it.
 struct Ours {
     world: World,
     client: ClientId,
@@ -118,7 +118,8 @@ fn every_command_is_described_and_documented_as_by_a_real_server() {
         for (command, sub) in rows.iter().flat_map(|row| [(row, "INFO"), (row, "DOCS")]) {
             let argv = Argv::from(format!("COMMAND {sub} {}", command.name).as_str());
             let (real, simulated) = (theirs.ask(&argv), ours.ask(&argv));
-            // A flat array of RESP2 keeps the order of a hash table inside; RESP3 tells.
+            // RESP2's flat arrays expose the hash table order of subcommands, so only their size is compared. RESP3
+            // checks the contents.
             let is_flat = protocol == "HELLO 2" && !command.subcommands.is_empty();
             let size = |answer: &[u8]| Value::read(answer).without_summaries().size();
             if !(is_flat && size(&real) == size(&simulated)
@@ -244,7 +245,8 @@ fn random_commands_on_streams_get_the_answers_of_a_real_server() {
     }
 }
 
-/// What one of them dumps, the other reads and dumps again byte for byte: groups with all moments too.
+/// Checks that each side restores the other's stream dump and dumps it again byte for byte, including consumer groups
+/// and their times.
 fn check_payload(theirs: &mut Real, ours: &mut Ours) {
     let key = "{t}stream";
     let dump = Argv::new(["DUMP", key]);
@@ -306,7 +308,7 @@ fn compare_answers(hello: &Argv) {
     );
 }
 
-/// Commands that MONITOR shows in a way of its own, or not.
+/// Commands that `MONITOR` shows in a special way, or omits.
 const MONITORED: &str = include_str!("monitored.txt");
 
 /// A line of MONITOR without its time and address.

@@ -8,7 +8,7 @@ use std::process::{Child, Stdio};
 use std::thread::sleep;
 use std::time::Duration;
 
-/// The server; it ends with this value.
+/// The server, which is killed when this is dropped.
 pub(crate) struct Real {
     server: Child,
     folder: PathBuf,

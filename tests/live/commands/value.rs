@@ -1,11 +1,11 @@
-//! An answer as a tree.
+//! Parses a RESP reply into a tree, for inspecting and comparing command metadata.
 
-/// A value; a number is its text.
+/// A parsed reply. Numbers are kept as text.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum Value {
-    /// A string, a status, an error, a number or nothing, with the mark of its kind.
+    /// A string, status, error, number or null, with its RESP type character.
     Text(char, String),
-    /// An array or a set, with the mark of its kind.
+    /// An array or set, with its RESP type character.
     List(char, Vec<Value>),
     /// A map of RESP3.
     Map(Vec<(Value, Value)>),
@@ -19,7 +19,7 @@ impl Value {
         assert!(rest.is_empty(), "there is more than one answer");
         value
     }
-    /// The same without the sentences that say what a command does: ours has its own.
+    /// The reply without its command summaries, for which the simulator has its own wording.
     pub(crate) fn without_summaries(self) -> Value {
         let is_summary =
             |key: Option<&Value>| matches!(key, Some(Value::Text(_, key)) if key == "summary");
@@ -49,7 +49,7 @@ impl Value {
             }
         }
     }
-    /// How much it says, whatever the order.
+    /// A measure of the reply's size that does not depend on the order of its elements.
     pub(crate) fn size(&self) -> usize {
         format!("{self:?}").len()
     }
@@ -74,7 +74,7 @@ impl Value {
             _ => panic!("no map: {self:?}"),
         }
     }
-    /// What it has under a name.
+    /// The value under a key of a map.
     pub(crate) fn get(&self, name: &str) -> Option<&Value> {
         self.pairs().iter().find(|(key, _)| key.text() == name).map(|(_, value)| value)
     }

@@ -1,4 +1,4 @@
-//! What can be told of commands and answers before they are compared.
+//! Helpers that classify commands and replies before they are compared, and that format a difference.
 
 use super::value::Value;
 use slotlab::words::Argv;
@@ -55,7 +55,7 @@ pub(crate) fn commands_of_values(
     (all, after.into())
 }
 
-/// Whether it was published.
+/// Whether a value is a Pub/Sub message.
 fn is_message(value: &Value) -> bool {
     let kind = value.parts().first().and_then(Value::text).unwrap_or_default();
     [&b"message"[..], b"pmessage", b"smessage"].contains(&kind)

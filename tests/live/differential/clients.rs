@@ -1,4 +1,4 @@
-//! What the test remembers of each connection.
+//! Tracks the state of each connection in the differential test, such as whether it is blocked or in a transaction.
 
 use super::grammar::{CONNECTIONS, NODES, REPLICA};
 use super::value::Value;
@@ -10,7 +10,7 @@ pub(crate) const TOTAL_CONNECTIONS: usize = NODES * CONNECTIONS;
 /// How often a blocked connection is skipped before it is reopened.
 const PASSED_OVER: u32 = 12;
 
-/// How a server calls a connection.
+/// The ID and address by which a server identifies a connection.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct ClientIdentity {
     /// CLIENT ID.
@@ -46,21 +46,21 @@ pub(crate) fn filled(argv: &Argv, handles: &[ClientIdentity]) -> Argv {
     Argv::new(argv.iter().map(|word| known(word).map_or(word.clone(), Bytes::from)))
 }
 
-/// A connection.
+/// The state of one test connection.
 #[derive(Clone, Debug)]
 pub(crate) struct Client {
-    /// What it asked last: an answer that comes is to that.
+    /// The last command sent, to which the next reply belongs.
     pub(crate) asked: Argv,
-    /// What it queued.
+    /// The commands queued in its transaction.
     pub(crate) queue: Vec<Argv>,
     in_transaction: bool,
     waits: bool,
     passed_over: u32,
-    /// How many answers in a row said no more than that it is subscribed, or in a transaction.
+    /// The number of consecutive replies that only said that it is subscribed or in a transaction.
     stuck: u32,
-    /// How many answers CLIENT REPLY keeps back.
+    /// The number of upcoming replies that `CLIENT REPLY` suppresses.
     mute: u32,
-    /// EXEC has begun an answer that what is said next completes.
+    /// Whether `EXEC` has sent an incomplete array, which later replies will complete.
     is_owed: bool,
 }
 
@@ -80,7 +80,8 @@ impl Default for Client {
 }
 
 impl Client {
-    /// Whether a command for it is left out, for it waits; after a while it is `Some(true)`: give it up.
+    /// `None` if the connection can take a command, `Some(false)` to skip it, or `Some(true)` if it has been stuck for
+    /// so long that it must be reopened.
     pub(crate) fn is_busy(&mut self) -> Option<bool> {
         if PASSED_OVER < self.stuck {
             return Some(true);
@@ -96,7 +97,7 @@ impl Client {
     pub(crate) fn prepare_command(&mut self, argv: &Argv) -> Argv {
         let argv = match () {
             () if self.is_owed => Argv::from("PING"),
-            // When it stops to wait nobody could hear.
+            // With replies suppressed, the end of a blocking command could not be detected.
             () if self.mute != 0 && longest_wait(argv).is_some() => Argv::from("PING"),
             () if self.in_transaction => self.checkable(argv),
             () => argv.clone(),
@@ -104,8 +105,8 @@ impl Client {
         self.asked = argv.clone();
         argv
     }
-    /// In a transaction: a pick can be checked if all there is was told right before; what SPOP takes differs,
-    /// so that its key is left alone then.
+    /// Makes a queued command verifiable. A random pick is kept only if the whole collection was read just before it.
+    /// `SPOP` removes different members on each side, so its key is not used afterwards.
     fn checkable(&self, argv: &Argv) -> Argv {
         let key = argv.get(1);
         let is_spop =
@@ -122,15 +123,15 @@ impl Client {
     pub(crate) fn is_waiting(&self) -> bool {
         self.waits
     }
-    /// Whether EXEC has begun an answer to it that is not whole.
+    /// Whether the reply to its `EXEC` is incomplete.
     pub(crate) fn is_owed(&self) -> bool {
         self.is_owed
     }
-    /// Whether it queues what it asks.
+    /// Whether it is inside `MULTI`.
     pub(crate) fn in_transaction(&self) -> bool {
         self.in_transaction
     }
-    /// How long its answer may take; one that waits longer is left waiting.
+    /// How long to wait for the reply. A command that blocks for longer is left blocked.
     pub(crate) fn timeout(&self) -> Millis {
         const AT_ONCE: Millis = Millis(30);
         const USUAL: Millis = Millis(400);
@@ -152,7 +153,7 @@ impl Client {
         if self.is_owed && !answers.is_empty() {
             self.is_owed = false;
             self.asked = Argv::from("EXEC");
-            // What was kept back is made up for by what is said after.
+            // Later replies fill the places of the suppressed ones.
             let length = self.queue.len();
             self.queue = replied_commands(&self.queue);
             self.queue.resize(length, Argv::from("PING"));
@@ -192,11 +193,11 @@ impl Client {
         self.waits &= matches!(value, Value::Many(b'>', _));
     }
 
-    /// EXEC of CLIENT REPLY: some answers are kept back, and so may be the end of its own.
+    /// Whether this `EXEC` runs a `CLIENT REPLY` that suppresses replies, possibly including the end of its own.
     fn silences_itself(&self) -> bool {
         self.asked.name() == "exec" && self.queue.iter().any(|argv| silences(argv).is_some())
     }
-    /// CLIENT REPLY OFF, or SKIP.
+    /// The number of replies that the last command suppresses, if it is `CLIENT REPLY OFF` or `SKIP`.
     fn silences(&self) -> Option<u32> {
         silences(&self.asked)
     }
@@ -227,12 +228,12 @@ fn silences(argv: &Argv) -> Option<u32> {
     }
 }
 
-/// Whether a command may wait for something.
+/// Whether a command may block.
 pub(crate) fn may_wait(argv: &Argv) -> bool {
     longest_wait(argv).is_some()
 }
 
-/// The time that a command that may block is ready to wait; None if it never blocks.
+/// The timeout of a blocking command; `None` if it never blocks.
 fn longest_wait(argv: &Argv) -> Option<Millis> {
     let seconds = |word: Option<&Bytes>| {
         let text = String::from_utf8_lossy(word?).into_owned();
@@ -261,7 +262,7 @@ pub(crate) fn reads_whole_collection(argv: &Argv) -> bool {
     ["smembers", "hgetall"].contains(&argv.name().as_str()) && argv.len() == 2
 }
 
-/// All of a set or a hash instead of a pick, all of a table instead of a part.
+/// Rewrites a random pick or a partial scan so that it returns the whole collection.
 fn whole(argv: &Argv) -> Argv {
     let with = |count: &[&str]| {
         let words = argv.iter().take(2).cloned();
@@ -270,7 +271,7 @@ fn whole(argv: &Argv) -> Argv {
     match argv.name().as_str() {
         "spop" | "srandmember" | "hrandfield" if 1 < argv.len() => with(&["100"]),
         "scan" if 1 < argv.len() => with(&["COUNT", "10000"]),
-        // Several channels are several answers where one is counted.
+        // Several channels would give several replies where only one is expected.
         "subscribe" | "psubscribe" | "unsubscribe" | "punsubscribe" => {
             Argv::new([argv[0].clone(), argv.get(1).cloned().unwrap_or(Bytes::from_static(b"x"))])
         }
@@ -284,7 +285,7 @@ pub(crate) fn node_of(line: usize) -> usize {
     line / CONNECTIONS
 }
 
-/// Whether a node is at an end of the replication link: there, commands of the link count too.
+/// Whether a node is at one end of the replication link, whose commands also appear in its counters.
 pub(crate) fn has_link(node: usize) -> bool {
     node == 0 || node == REPLICA
 }

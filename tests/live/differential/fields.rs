@@ -1,4 +1,5 @@
-//! Fields of texts that may differ, by their names, each with the reason. All others must be equal.
+//! Masks the fields of `INFO`, `CLUSTER INFO`, `CLUSTER NODES` and `CLIENT LIST` that may differ between real and
+//! simulated servers. Each is listed with its reason; all others must be equal.
 
 use super::clients::has_link;
 use super::grammar::REPLICA;
@@ -13,7 +14,7 @@ const RETRY: &str = "a real replica sometimes needs a second attempt on a busy m
 const DRAWN: &str = "drawn at random";
 const SEQUENCES: &str = "goes on from one sequence to the next in a real server";
 
-/// Fields of INFO. One that ends in `*` is all that begin so.
+/// The `INFO` fields that may differ. A trailing `*` matches any suffix.
 const INFO: &[(&str, &str)] = &[
     ("redis_build_id", MACHINE),
     ("os", MACHINE),
@@ -73,18 +74,18 @@ const INFO: &[(&str, &str)] = &[
     ("io_threaded_total_prefetch_*", KERNEL),
 ];
 
-/// Of these, the ones that are equal where there is no replication link.
+/// The listed fields that must still be equal on nodes without a replication link.
 const BY_LINK: [&str; 1] = ["total_commands_processed"];
 
-/// Parts of a field that is made of several.
+/// The parts of compound fields that may differ.
 const PARTS: &[(&str, &[&str], &str)] = &[
     ("cmdstat_", &["usec", "usec_per_call"], "commands take no time here"),
     ("slave", &["offset", "lag"], LINK),
     ("db0", &["avg_ttl"], "sampled now and then"),
 ];
 
-/// Commands that come over the replication link: a master's own replica says how far it is, and a replica is
-/// asked that, and whether it is there.
+/// The commands that a node receives over the replication link: acknowledgements on the master, and pings and requests
+/// for acknowledgement on the replica.
 fn of_the_link(node: usize) -> &'static [&'static str] {
     match node {
         0 => &["replconf", "psync"],
@@ -93,7 +94,7 @@ fn of_the_link(node: usize) -> &'static [&'static str] {
     }
 }
 
-/// Fields of CLUSTER INFO: packets are a matter of time.
+/// The `CLUSTER INFO` fields that may differ, because packet counts depend on timing.
 const CLUSTER_INFO: &[(&str, &str)] = &[
     ("cluster_stats_messages_*", "packets go out and come in all the time"),
     ("cluster_stats_bytes_*", "likewise"),
@@ -130,7 +131,7 @@ fn is_listed(table: &[(&str, &str)], field: &str) -> bool {
     })
 }
 
-/// INFO, its masked fields without their values.
+/// `INFO` with the values of its masked fields removed.
 pub(crate) fn info(text: &str, node: usize) -> String {
     let mut sections: Vec<Vec<String>> = vec![Vec::new()];
     for line in text.split("\r\n") {
@@ -141,7 +142,7 @@ pub(crate) fn info(text: &str, node: usize) -> String {
         sections.last_mut().expect("it has one").extend(shown);
     }
     for section in &mut sections {
-        // Commands are in a hash table.
+        // These sections list commands in hash table order.
         if section
             .first()
             .is_some_and(|title| title.contains("Commandstats") || title.contains("Latencystats"))
@@ -166,7 +167,7 @@ fn info_line(line: &str, node: usize) -> Option<String> {
     }
     if name.starts_with("latency_percentiles") && has_link(node) {
         let command = name.rsplit('_').next().unwrap_or_default();
-        // A command that waits takes a time once it is served: WAIT may have been answered at once.
+        // A blocked command is timed when it is served, and WAIT may or may not have blocked.
         if of_the_link(node).contains(&command) || command == "wait" {
             return None;
         }
@@ -175,7 +176,7 @@ fn info_line(line: &str, node: usize) -> Option<String> {
     Some(if may_differ { format!("{name}:~") } else { line.to_owned() })
 }
 
-/// `calls=1,usec=~`
+/// Masks the `hidden` parts of a compound value, giving for example `calls=1,usec=~`.
 fn parts(value: &str, hidden: &[&str]) -> String {
     let part = |part: &str| match part.split_once('=') {
         Some((name, _)) if hidden.contains(&name) => format!("{name}=~"),
@@ -184,7 +185,7 @@ fn parts(value: &str, hidden: &[&str]) -> String {
     value.split(',').map(part).collect::<Vec<_>>().join(",")
 }
 
-/// CLUSTER INFO.
+/// `CLUSTER INFO` without the fields that may differ.
 pub(crate) fn cluster_info(text: &str) -> String {
     let line = |line: &str| match line.split_once(':') {
         // A kind of packet that was never sent has no line.
@@ -194,8 +195,8 @@ pub(crate) fn cluster_info(text: &str) -> String {
     text.split("\r\n").filter_map(line).collect::<Vec<_>>().join("\r\n")
 }
 
-/// A line of CLUSTER NODES: `<id> <address> <flags> <master> <ping sent> <pong received> ...`, of
-/// which two columns are moments.
+/// Masks the two timestamps in a `CLUSTER NODES` line: `<id> <address> <flags> <master> <ping sent> <pong received>
+/// ...`.
 pub(crate) fn cluster_node(line: &str) -> String {
     let mut words: Vec<&str> = line.split(' ').collect();
     if 8 <= words.len() {
@@ -204,16 +205,16 @@ pub(crate) fn cluster_node(line: &str) -> String {
     words.join(" ")
 }
 
-/// CLUSTER NODES: lines in the order of a hash table.
+/// `CLUSTER NODES` with its lines masked and sorted, since their order comes from a hash table.
 pub(crate) fn cluster_nodes(text: &str) -> String {
     let mut lines: Vec<String> = text.split('\n').map(cluster_node).collect();
     lines.sort();
     lines.join("\n")
 }
 
-/// CLIENT LIST, in the order in which clients came: that of connections made at once is random.
+/// `CLIENT LIST` with its lines masked and sorted, since connections made at the same time are listed in random order.
 pub(crate) fn client_list(text: &str) -> String {
-    // What MIGRATE opens stays for ten seconds, from one sequence to the next.
+    // A connection that MIGRATE opens lasts ten seconds, and so can outlive its sequence.
     let of_migrate = |line: &&str| line.contains(" cmd=restore-asking ");
     let mut lines: Vec<String> =
         text.split('\n').filter(|line| !of_migrate(line)).map(client).collect();
@@ -226,7 +227,7 @@ fn client(line: &str) -> String {
     let of_the_link = line.contains(" flags=S ") || line.contains(" flags=M ");
     let word = |word: &str| match word.split_once('=') {
         Some((name, _)) if is_listed(CLIENT, name) => format!("{name}=~"),
-        // Its last command depends on the moment; the port of one that went out is the kernel's.
+        // The replication link's last command depends on timing, and the kernel chooses an outgoing connection's port.
         Some((name @ ("cmd" | "laddr"), _)) if of_the_link => format!("{name}=~"),
         _ => word.to_owned(),
     };

@@ -1,12 +1,12 @@
-//! Ids of entries that a server makes of its clock: XADD with `*`.
+//! Normalises the stream entry IDs that `XADD *` generates from the clock.
 //!
-//! They differ, and nothing else may: the first that was made on one side is the first on the other, so
-//! that each is told by its number wherever it comes up.
+//! These IDs differ between the real and the simulated cluster, but are generated in the same order. Each is therefore
+//! replaced by its sequence number wherever it appears.
 
 use super::value::Value;
 use slotlab::words::Argv;
 
-/// The ids that were made, of the real cluster and of ours, in the same order.
+/// The generated IDs in order, each as a pair of the real and the simulated one.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct GeneratedIds {
     made: Vec<[Vec<u8>; 2]>,
@@ -53,7 +53,7 @@ impl GeneratedIds {
     }
 }
 
-/// `1700000000000-0`
+/// The value's text, if it is a clock-based ID such as `1700000000000-0`.
 fn id(value: &Value) -> Option<&[u8]> {
     const DIGITS: usize = 13;
     let Value::Text(_, text) = value else { return None };

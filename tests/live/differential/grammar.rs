@@ -1,8 +1,7 @@
-//! What random clients of a cluster ask, and where.
+//! Generates the random operations of the differential test: which command is sent, and on which connection.
 //!
-//! Commands come from the patterns of one node's test, from those of this one, from the table of
-//! commands, and in short stretches on one connection. Their keys are spread over hash tags, mostly one
-//! tag a command.
+//! Commands come from the single-node test's patterns, this test's own patterns, the command table, and short fixed
+//! sequences on one connection. Their keys are spread over several hash tags, usually one per command.
 
 use super::patterns::{BURSTS, CLUSTER, DATA, OWNERS};
 use super::wrong_arity;
@@ -10,55 +9,55 @@ use crate::random_commands;
 use bytes::Bytes;
 use slotlab::words::{Argv, NodeId, Rng};
 
-/// How many nodes there are: three masters, and a replica of the first.
+/// The number of masters.
 pub(crate) const MASTERS: u16 = 3;
-/// The replica's place.
+/// The index of the replica, which replicates the first master.
 pub(crate) const REPLICA: usize = 3;
 /// How many nodes in all.
 pub(crate) const NODES: usize = 4;
 /// Connections to each node.
 pub(crate) const CONNECTIONS: usize = 2;
 
-/// Something that happens on one connection.
+/// One operation on one connection.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Op {
     /// Which node: 0 is the first master.
     pub(crate) node: usize,
     /// Which of its connections.
     pub(crate) conn: usize,
-    /// What happens.
+    /// The operation.
     pub(crate) act: Act,
 }
 
-/// What happens.
+/// The kinds of operation.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Act {
     /// A command.
     Ask(Argv),
-    /// All nodes delete the keys that have expired; otherwise only those that somebody asks for are.
+    /// Runs active expiry on all nodes. Otherwise an expired key is deleted only when it is accessed.
     Expire,
 }
 
 impl Op {
-    /// Which of all connections.
+    /// The index among all connections.
     pub(crate) fn line(&self) -> usize {
         self.node * CONNECTIONS + self.conn
     }
 }
 
-/// Tags with their slots: the second is the first master's, and so on.
+/// The hash tags used in keys, with their slots.
 const TAGS: [(&str, &str); 4] = [("b", "3300"), ("c", "7365"), ("d", "11298"), ("t", "15891")];
-/// The slots of the tags and another one, and whose they are.
+/// The slots of the tags and one more, each with the index of its master.
 pub(crate) const SLOTS: [(u16, usize); 5] = [(5, 0), (3300, 0), (7365, 1), (11298, 2), (15891, 2)];
 
-/// What of the cluster the commands name.
+/// The cluster details that generated commands can refer to.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct TargetContext<'a> {
     /// The nodes' ids.
     pub(crate) ids: &'a [NodeId],
     /// The first node's port.
     pub(crate) first_port: u16,
-    /// Who is asked.
+    /// The index of the node that receives the command.
     pub(crate) node: usize,
 }
 
@@ -136,12 +135,11 @@ fn of_the_cluster(rng: &mut Rng, places: TargetContext<'_>, patterns: &[&str], t
     Argv::new(words)
 }
 
-/// Names of keys; the long ones hold what they say, unless something else was written there.
+/// Key names. A key named after a type holds that type, unless it was overwritten.
 const NAMES: &[&str] =
     &["a", "b", "c", "d", "e", "f", "str", "list", "set", "hash", "zset", "stream"];
 
-/// Gives the keys of a command another tag: all the same, or rarely each its own. Some get the name of a
-/// type.
+/// Gives a command's keys a random hash tag: usually the same one, rarely one each. Some keys are renamed after a type.
 fn spread(rng: &mut Rng, argv: &Argv) -> Argv {
     let one = tag(rng);
     let apart = rng.below(12) == 0;

@@ -1,7 +1,7 @@
-//! What may differ in two answers: moments, memory, and the order of hash tables, each by its name.
+//! Masks the parts of a real and a simulated reply that may differ: times, memory figures and hash table order.
 //!
-//! An answer is a tree; a rule says where in it something may differ, so that all the rest must be
-//! equal. The lengths of texts go with the texts.
+//! A reply is a tree, and each command's rule says where in it a difference is allowed. Everything else must be equal.
+//! A masked string's length is ignored with it.
 
 use super::fields;
 use super::order::{self, name_of};
@@ -10,19 +10,19 @@ use slotlab::words::Argv;
 
 /// How two answers to a command are compared.
 enum Rule {
-    /// Numbers may be so far apart; negative ones say something else and are equal.
+    /// Numbers may differ by this much. Negative ones are special values and must be equal.
     Near(i64, &'static str),
     /// A text is equal but for its masked fields.
     Text(fn(&str, usize) -> String),
-    /// All that is masked has a place.
+    /// The function masks fixed positions in each reply.
     Places(fn(&mut Value)),
-    /// Both sides are needed to say it.
+    /// The function needs both replies to mask them.
     Both(fn(&mut Value, &mut Value)),
 }
 
-/// How far apart two clocks may be that follow each other, in ms; a busy machine makes one wait.
+/// How far the real and simulated clocks may drift apart on a busy machine, in milliseconds.
 const MS: i64 = 1500;
-/// The same in seconds.
+/// The allowed clock drift in seconds.
 const SECONDS: i64 = 2;
 
 const RULES: &[(&str, Rule)] = &[
@@ -85,7 +85,7 @@ impl Rule {
             Rule::Text(mask) => {
                 for value in [real, ours] {
                     if let Value::Text(_, text) = value {
-                        // RESP3 says first what kind of text it is.
+                        // A RESP3 verbatim string starts with its format.
                         let said = String::from_utf8_lossy(text).into_owned();
                         let (kind, said) = match said.strip_prefix("txt:") {
                             Some(said) => ("txt:", said),
@@ -109,7 +109,7 @@ fn near(distance: i64, name: &'static str, real: &mut Value, ours: &mut Value) {
     }
 }
 
-/// Seconds and microseconds.
+/// Masks the reply to `TIME`: seconds and microseconds.
 fn time(real: &mut Value, ours: &mut Value) {
     if let ([real, micros], [ours, others]) = (real.parts_mut(), ours.parts_mut()) {
         near(SECONDS, "a second", real, ours);
@@ -118,7 +118,7 @@ fn time(real: &mut Value, ours: &mut Value) {
     }
 }
 
-/// Masks the value after a word, wherever that is.
+/// Masks the value that follows `word`, at any depth.
 fn after(answer: &mut Value, word: &[u8], name: &'static str) {
     let parts = answer.parts_mut();
     for at in 0..parts.len() {
@@ -131,8 +131,8 @@ fn after(answer: &mut Value, word: &[u8], name: &'static str) {
     }
 }
 
-/// `master`, its offset, and of each replica address, port and offset; or `slave`, the master's
-/// address and port, the link, and the offset.
+/// Masks the offsets in a `ROLE` reply. A master's has its offset and each replica's address, port and offset; a
+/// replica's has the master's address and port, the link state and the offset.
 fn role(answer: &mut Value) {
     match answer.parts_mut() {
         [_, offset, replicas] => {
@@ -174,8 +174,8 @@ fn idle(real: &mut Value, ours: &mut Value) {
     near(MS, "milliseconds idle", real, ours);
 }
 
-/// XINFO STREAM FULL: when a consumer was seen, and in the lists of pending entries when each was
-/// delivered. A group's list has the consumer before that.
+/// Masks the seen times and delivery times in `XINFO STREAM FULL`. In a group's pending list, the consumer's name
+/// precedes the time.
 fn stream(real: &mut Value, ours: &mut Value) {
     let moment = |real: &mut Value, ours: &mut Value| near(MS, "a moment", real, ours);
     both_after(b"seen-time", moment, real, ours);
@@ -189,7 +189,7 @@ fn stream(real: &mut Value, ours: &mut Value) {
     both_after(b"pending", deliveries, real, ours);
 }
 
-/// What comes after a word on both sides, wherever that is.
+/// Applies `mask` to the values that follow `word` in both replies, at any depth.
 fn both_after(word: &[u8], mask: fn(&mut Value, &mut Value), real: &mut Value, ours: &mut Value) {
     let (real, ours) = (real.parts_mut(), ours.parts_mut());
     for at in 0..real.len().min(ours.len()) {
@@ -202,8 +202,8 @@ fn both_after(word: &[u8], mask: fn(&mut Value, &mut Value), real: &mut Value, o
     }
 }
 
-/// The payload of a hash table is in its order: its type and length count. That of a stream has moments
-/// in it: when a consumer was seen, when an entry was delivered; its checksum goes with them.
+/// Masks a `DUMP` payload. A hash table's depends on its order, so only type and length are compared. A stream's has
+/// seen and delivery times, which are masked together with the checksum.
 fn payload(real: &mut Value, ours: &mut Value) {
     const TABLES: [u8; 2] = [2, 4];
     const STREAM: u8 = 19;

@@ -1,9 +1,12 @@
-//! Random clients of a real cluster and of ours: the answers are the same, but for `mask` and `known`.
+//! A differential test: sends the same random commands to a real cluster and a simulated one. The replies must match,
+//! except as allowed by `mask` and `known`.
 //!
-//! Three masters and a replica with the same ids, two connections to each; open slots, transactions,
-//! redirections and wrong words in any order. `SLOTLAB_COMMANDS=100000 SLOTLAB_SEED=1 cargo test --test
-//! live differential` plays more. A difference is shrunk and told as a transcript; with `SHOW_ALL=1` all are
-//! told as they are, and what follows may follow from them; `SLOTLAB_SKIP=41000` leaves so many out.
+//! Each cluster has three masters and a replica with the same IDs, and two connections to each node. The commands mix
+//! open slots, transactions, redirections and invalid arguments. `SLOTLAB_COMMANDS=100000 SLOTLAB_SEED=1 cargo test
+//! --test live differential` runs more.
+//!
+//! A difference is shrunk and printed as a transcript. `SHOW_ALL=1` prints all differences unshrunk, although later
+//! ones may result from earlier ones. `SLOTLAB_SKIP=41000` skips that many commands.
 
 mod classify;
 mod clients;
@@ -30,9 +33,9 @@ use grammar::TargetContext;
 use pair::Pair;
 use slotlab::words::{Rng, Seed};
 
-/// How many commands unless somebody says otherwise.
+/// The default number of commands.
 const COMMANDS: u64 = 5000;
-/// A sequence starts anew after so many, so that what fails is short to begin with.
+/// The clusters are reset after this many commands, so that a failing sequence is short even before shrinking.
 const SEQUENCE: u64 = 1000;
 
 /// A busy machine can stall a real server at any time. One in this many commands may therefore differ, provided that it

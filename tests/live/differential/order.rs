@@ -1,12 +1,13 @@
-//! Answers whose order is that of a hash table, by the name of their command, and why.
+//! Sorts the replies whose order comes from a hash table, so that they can be compared. The commands are listed with
+//! their reasons.
 //!
-//! A real server's tables have a seed of their own, so that nothing determines the order. All others
-//! are compared as they come.
+//! A real server seeds its hash tables randomly, so this order cannot be reproduced. All other replies are compared
+//! unsorted.
 
 use super::value::Value;
 use slotlab::words::Argv;
 
-/// What has no order in an answer.
+/// The part of a reply that is unordered.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Unordered {
     /// Its elements.
@@ -62,7 +63,7 @@ pub(crate) fn name_of(argv: &Argv) -> String {
     }
 }
 
-/// Sorts what has no order. `is_table` says whether the command's key holds a hash table.
+/// Sorts the unordered parts of a reply. `is_table` is whether the command's key holds a hash table.
 pub(crate) fn sort(argv: &Argv, answer: &mut Value, is_table: bool) {
     let name = name_of(argv);
     let loose =
@@ -94,7 +95,7 @@ pub(crate) fn sort(argv: &Argv, answer: &mut Value, is_table: bool) {
     }
 }
 
-/// Sorts by twos, or by ones where each is a pair already or there are no values.
+/// Sorts a flat list as pairs, or element by element if the pairs are nested or there are no values.
 fn sort_pairs(answer: &mut Value, argv: &Argv) {
     let Value::Many(_, parts) = answer else { return };
     let nested = parts.iter().any(|part| matches!(part, Value::Many(..)));
@@ -118,8 +119,8 @@ pub(crate) fn depends_on_encoding(argv: &Argv) -> bool {
     UNORDERED_REPLIES.iter().any(|(command, loose, _)| *command == name && by_encoding(loose))
 }
 
-/// Sorts values that came one after another: the channels that a client leaves all at once, and the
-/// messages that it gets for several patterns, are in the order of hash tables.
+/// Sorts consecutive values that come in hash table order: the confirmations of unsubscribing from everything, and
+/// messages for several patterns.
 pub(crate) fn of_values(asked: &Argv, values: &mut [Value]) {
     const LEAVING: [&str; 3] = ["unsubscribe", "punsubscribe", "sunsubscribe"];
     if LEAVING.contains(&asked.name().as_str()) && asked.len() == 1 {
@@ -131,7 +132,7 @@ pub(crate) fn of_values(asked: &Argv, values: &mut [Value]) {
     values.chunk_by_mut(|one, other| is_pattern(one) && is_pattern(other)).for_each(<[_]>::sort);
 }
 
-/// The counts stay where they are: they fall by one.
+/// Sorts only the channel names. The counts stay in place, since they decrease by one each.
 fn sort_names(values: &mut [Value]) {
     let mut names: Vec<Value> =
         values.iter().filter_map(|value| value.parts().get(1).cloned()).collect();

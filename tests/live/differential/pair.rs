@@ -1,4 +1,4 @@
-//! A real cluster and ours, side by side: what both say to a sequence of commands.
+//! Runs a sequence of commands on a real cluster and a simulated one in step, and compares their replies and counters.
 
 use super::classify::{
     commands_of_values, differing_lines, may_publish, may_yield_several_values, moves_slots,
@@ -28,9 +28,9 @@ pub(crate) struct Pair {
     handles: [Vec<ClientIdentity>; 2],
     /// The node whose clients were last paused, and when that pause is over.
     pauses: Option<(usize, Instant)>,
-    /// When MIGRATE may have opened connections that are still there.
+    /// The times at which `MIGRATE` may have opened connections that are still open.
     migrated: Vec<Instant>,
-    /// Whether the replica may not have heard of all yet.
+    /// Whether the replica may be lagging behind its master.
     behind: bool,
     /// The bytes that the nodes count in addition to the test's own traffic.
     untracked_traffic: UntrackedTraffic,
@@ -46,20 +46,20 @@ pub(crate) struct Pair {
     pub(crate) first_port: u16,
 }
 
-/// Where they differ.
+/// A difference between the real and the simulated replies.
 #[derive(Clone, Debug)]
 pub(crate) struct Difference {
-    /// After how many commands.
+    /// The index of the operation at which it occurred.
     pub(crate) at: usize,
-    /// On which connection.
+    /// The index of the connection.
     pub(crate) line: usize,
-    /// What the real one said, as it is compared.
+    /// The real cluster's reply after masking.
     pub(crate) real: Vec<String>,
-    /// What ours said.
+    /// The simulated cluster's reply after masking.
     pub(crate) ours: Vec<String>,
 }
 
-/// How long ours may take for what a real one has said already.
+/// How long to wait for a simulated reply that the real server has already sent.
 const WAIT_TIMEOUT: Millis = Millis(3000);
 /// How many preceding commands are printed with a difference.
 const CONTEXT_COMMANDS: usize = 8;
@@ -67,7 +67,7 @@ const CONTEXT_COMMANDS: usize = 8;
 const MAX_CLOCK_LEAD: Millis = Millis(60);
 /// The longest that a client pause lasts, in ms. A real server checks for its end ten times a second.
 const PAUSE: u64 = 125;
-/// By then every node has looked at the state of the cluster.
+/// The time within which every node has updated its cluster state, in ms.
 const CRON: u64 = 130;
 /// The time within which the cron has checked every blocked client, at five per 100 ms.
 const BLOCKED_CHECK_MS: u64 = 250;
@@ -106,7 +106,7 @@ impl Pair {
             first_port,
         }
     }
-    /// Plays commands from the beginning, up to the first different answer.
+    /// Resets both clusters and runs `ops` up to the first difference.
     pub(crate) fn play(&mut self, ops: &[Op]) -> Option<Difference> {
         self.reset();
         ops.iter().enumerate().find_map(|(at, op)| {
@@ -132,11 +132,11 @@ impl Pair {
         }
         different
     }
-    /// Whether a connection queues what it asks.
+    /// Whether a connection is inside `MULTI`.
     pub(super) fn is_in_transaction(&self, line: usize) -> bool {
         self.clients[line].in_transaction()
     }
-    /// Asks both on connections that the test's commands do not see.
+    /// Sends a command to both clusters on control connections, separate from the test connections.
     pub(super) fn control(&mut self, node: usize, line: &str) -> (Value, Value) {
         let argv = Argv::from(line);
         (self.real.control(node, &argv), self.ours.control(node, &argv))
@@ -175,7 +175,7 @@ impl Pair {
             self.migrated.push(Instant::now());
         }
         if argv.name() == "randomkey" {
-            // It deletes the expired keys that it meets by chance: here there are none.
+            // The command would delete the expired keys that it happens to meet, so a full scan deletes them all first.
             _ = self.control(node, "SCAN 0 COUNT 100000");
         }
         let argv =
@@ -184,7 +184,7 @@ impl Pair {
         if may_wait(&argv)
             && self.pauses.is_some_and(|(of, until)| of == node && Instant::now() < until)
         {
-            // Whether it waits for a key or for the end of the pause would be a moment.
+            // Otherwise it would depend on timing whether the client waits for a key or for the end of the pause.
             self.rest(PAUSE);
         }
         if argv.name() == "client"
@@ -202,12 +202,12 @@ impl Pair {
             self.settle_bus();
         }
         if migrates {
-            // A node that is its own target hears of that in its next rounds.
+            // A node that migrates to itself receives the command in its next event loop iterations.
             self.rest(2);
         }
         let (mut real, mut ours) = self.receive_all();
         if ours[line].is_empty() {
-            // What nobody answers has been heard once something else is answered.
+            // A command without a reply has been processed once a later one is answered.
             _ = self.control(node, "PING");
         }
         self.clients[line].on_replies(&ours[line]);
@@ -253,7 +253,7 @@ impl Pair {
         }
         let of_node = node * CONNECTIONS..(node + 1) * CONNECTIONS;
         if target.is_none() && self.clients[of_node].iter().any(Client::is_waiting) {
-            // Whether who waits there hears of the slot or of the cluster is a moment.
+            // Which error a client blocked there gets, about the slot or about the cluster, depends on timing.
             return true;
         }
         if target.is_none_or(|id| *id != self.ids[node].to_string()) {
@@ -265,7 +265,7 @@ impl Pair {
         self.is_in_transaction(line) || text.contains(&format!("[{slot}-<-"))
     }
 
-    /// What the node has counted by now: the command that is counted otherwise is the one before.
+    /// Compares the node's counters. This runs after each command, so a difference belongs to the last one.
     fn compare_counters(
         &mut self,
         line: usize,
@@ -290,7 +290,7 @@ impl Pair {
         if real == ours {
             return None;
         }
-        // What comes next can be told apart from this.
+        // Reset, so that a later difference is not confused with this one.
         self.reset_counters(node);
         let (real, ours) = (real.lines(), ours.lines());
         let is_known = self.known.covers(Subject::Counters, commands, [&real, &ours]);
@@ -357,7 +357,8 @@ impl Pair {
         (!is_known).then_some((line, real, ours))
     }
 
-    /// What the answers bring with them: closed connections are opened anew, brief keys end.
+    /// Handles the consequences of a command's replies: reopens closed connections and waits for short-lived keys to
+    /// expire.
     fn after(&mut self, line: usize, argv: &Argv, ours: &[Vec<Value>]) {
         for (line, values) in ours.iter().enumerate() {
             if values.contains(&Value::Closed) {
@@ -365,7 +366,7 @@ impl Pair {
             }
         }
         if argv.iter().any(|word| word == "cluster-require-full-coverage") {
-            // It is looked at when the state is looked at next: some nodes do so ten times a second.
+            // The change takes effect at the next cluster state update, which some nodes run ten times a second.
             self.rest(CRON);
         }
         let of_node = node_of(line) * CONNECTIONS..(node_of(line) + 1) * CONNECTIONS;
@@ -387,14 +388,14 @@ impl Pair {
         self.ours.rest(Millis(ms));
         sleep(Duration::from_millis(ms));
     }
-    /// Lets both delete what nobody asks for.
+    /// Enables active expiry on both clusters for long enough to delete all expired keys.
     fn expire(&mut self) {
         (0..NODES).for_each(|node| _ = self.control(node, "DEBUG SET-ACTIVE-EXPIRE 1"));
         self.rest(ACTIVE_EXPIRY_MS);
         (0..NODES).for_each(|node| _ = self.control(node, "DEBUG SET-ACTIVE-EXPIRE 0"));
     }
-    /// Waits until what was published has come everywhere over the bus: whoever subscribes after that hears
-    /// nothing of it. Both sides are asked as often.
+    /// Waits until published messages have crossed the bus to every node, so that a later subscriber gets none of them.
+    /// Both clusters are polled equally often.
     fn settle_bus(&mut self) {
         const TRIES: usize = 200;
         let mut missing = [0, 0];
@@ -412,8 +413,8 @@ impl Pair {
         }
         self.imbalance = missing;
     }
-    /// Connections of MIGRATE end after ten seconds and a little, which is a moment: while one is so old,
-    /// nobody asks.
+    /// `MIGRATE` connections close after slightly more than ten seconds, at an unpredictable time. This waits while any
+    /// connection is in that window.
     fn outlive_connections(&mut self) {
         const OLD: Duration = Duration::from_secs(10);
         const GONE: Duration = Duration::from_millis(12_500);
@@ -423,9 +424,9 @@ impl Pair {
             self.migrated.retain(|since| since.elapsed() < GONE);
         }
     }
-    /// A replica hears of a write a moment later; here it has always heard.
+    /// Waits until the replica has every write, so that replication lag causes no differences.
     fn catch_up(&mut self) {
-        // What a connection waits for is what was written before its last command.
+        // WAIT covers only the writes made before the connection's last command.
         _ = self.control(0, "PING");
         _ = self.control(0, "WAIT 1 5000");
         self.behind = false;
@@ -437,7 +438,7 @@ impl Pair {
         self.handles[0][line] = self.real.handle(line);
         self.handles[1][line] = self.ours.handle(line);
     }
-    /// No keys, no open slots, new connections.
+    /// Resets both clusters to no keys, no open slots and new connections.
     fn reset(&mut self) {
         self.fresh.follow();
         self.ours = self.fresh.clone();
@@ -458,7 +459,7 @@ impl Pair {
         }
         for (slot, owner) in SLOTS {
             _ = self.control(owner, &format!("CLUSTER SETSLOT {slot} STABLE"));
-            // It may be nobody's, or have been given away.
+            // The slot may be unassigned or have been given away.
             _ = self.control(owner, &format!("CLUSTER DELSLOTS {slot}"));
             _ = self.control(owner, &format!("CLUSTER ADDSLOTS {slot}"));
         }
@@ -469,10 +470,10 @@ impl Pair {
     }
 }
 
-/// What is asked after each command.
+/// The command that reads the counters after each test command.
 const COUNTERS: &str = "INFO stats clients persistence commandstats errorstats keyspace";
 
-/// What the patterns can change; a replica refuses what is not for it.
+/// The commands that undo what the patterns can change. A replica refuses those that do not apply to it.
 const RESET: &[&str] = &[
     "DEBUG SET-ACTIVE-EXPIRE 0",
     "CLIENT UNPAUSE",

@@ -1,9 +1,9 @@
-//! Patterns of this test's own, in the language of `talk`.
+//! The command patterns of the differential test, in the pattern syntax of `talk`.
 
-/// Commands on keys and on one node. Times to live are far from powers of ten, so that what is left of
-/// them has as many digits everywhere. `K` and `{t}...` are keys, and the other tokens are those of `talk`.
+/// Commands on keys and on a single node. Times to live are far from powers of ten, so that the remaining time has the
+/// same number of digits on both sides. `K` and `{t}...` are keys; the other tokens are those of `talk`.
 pub(crate) const DATA: &[&str] = &[
-    // Keys of every type, for commands of every other.
+    // Create keys of every type, so that commands also meet the wrong types.
     "SET {t}str V",
     "RPUSH {t}list M M M",
     "SADD {t}set a b c M",
@@ -56,7 +56,7 @@ pub(crate) const DATA: &[&str] = &[
     "SSCAN K|{t}set 0 COUNT 1",
     "HSCAN K|{t}hash 0 MATCH a*|b",
     "ZSCAN K|{t}zset 0 COUNT 2",
-    // Waiting.
+    // Blocking commands.
     "BLPOP K K 0",
     "BRPOP {t}list K 0",
     "BLPOP K 0.01|-1|x",
@@ -69,7 +69,7 @@ pub(crate) const DATA: &[&str] = &[
     "XREAD BLOCK 0 STREAMS K $",
     "XREAD BLOCK 0 STREAMS {t}stream 5-0",
     "XADD {t}stream 7-* f v",
-    // A stream of moments, which are told apart by their numbers. MIGRATE and DUMP never see it.
+    // A stream with clock-generated IDs, which are normalised. MIGRATE and DUMP never see it.
     "XADD {t}clock * f V",
     "XADD {t}clock * f V",
     "XADD {t}clock [ NOMKSTREAM ] MAXLEN|MINID [ ~ ] 3|7-0 * f V",
@@ -267,7 +267,7 @@ pub(crate) const CLUSTER: &[&str] = &[
     "CLIENT NOSUCH",
 ];
 
-/// What the owner of a slot is asked. What it gives up or away by itself, nobody else hears of.
+/// Commands sent to a slot's owner. Other nodes do not learn of a slot that it drops or reassigns by itself.
 pub(crate) const OWNERS: &[&str] = &[
     "CLUSTER DELSLOTS S",
     "CLUSTER SETSLOT S NODE N",
@@ -286,7 +286,7 @@ pub(crate) const OWNERS: &[&str] = &[
     "SET K v",
 ];
 
-/// Commands that mean something one after another, on one connection.
+/// Sequences of commands that are meaningful together on one connection.
 pub(crate) const BURSTS: &[&[&str]] = &[
     &["ASKING", "MULTI", "GET K", "EXEC"],
     &["MULTI", "ASKING", "GET K", "EXEC"],

@@ -1,4 +1,5 @@
-//! Random picks and scans: an answer must be possible, and afterwards both sides are the same again.
+//! Verifies random picks and scans, whose replies may differ: each reply must be possible, and both clusters must end
+//! up with the same data.
 
 use super::clients::{node_of, reads_whole_collection};
 use super::grammar::REPLICA;
@@ -8,7 +9,7 @@ use super::value::Value;
 use slotlab::words::{Argv, Millis};
 use std::collections::BTreeSet;
 
-/// A scan that takes longer goes round in a circle.
+/// The most calls for one scan; more would mean an endless loop.
 const ROUNDS: usize = 2000;
 const WAIT_TIMEOUT: Millis = Millis(5000);
 
@@ -46,7 +47,7 @@ impl Pair {
         }
     }
 
-    /// A pick in a transaction, from all that was told before it.
+    /// Checks a random pick in a transaction against the full listing queued before it.
     fn check_queued_pick(
         &mut self,
         node: usize,
@@ -126,7 +127,7 @@ impl Pair {
         }
     }
 
-    /// Whether what each side popped was there; then each loses what the other popped.
+    /// Checks that the members that each side popped existed, then removes from each side what the other popped.
     fn after_pop(&mut self, node: usize, key: &[u8], popped: &[BTreeSet<Vec<u8>>; 2]) -> bool {
         let (left, right) = self.ask_about(node, &["SMEMBERS"], key, &[]);
         let rest = [elements(&left), elements(&right)];
@@ -148,7 +149,7 @@ impl Pair {
         true
     }
 
-    /// Asks both about a key, also where its slot is on its way.
+    /// Sends a command about a key to both clusters, even if its slot is migrating.
     fn ask_about(
         &mut self,
         node: usize,
@@ -184,7 +185,7 @@ impl Pair {
             if ended == [true, true] {
                 break;
             }
-            // The side that has ended makes as many calls, for they are counted.
+            // The side that has finished keeps calling, because calls are counted.
             for side in 0..2 {
                 let mut words = argv.to_vec();
                 words[at] = next[side].clone().into();
@@ -209,7 +210,7 @@ impl Pair {
     }
 }
 
-/// A cursor and a list.
+/// The cursor of a scan reply, which consists of a cursor and a list.
 fn cursor(answer: &Value) -> Option<Vec<u8>> {
     match answer.parts() {
         [Value::Text(_, cursor), Value::Many(..)] => Some(cursor.clone()),
@@ -217,7 +218,7 @@ fn cursor(answer: &Value) -> Option<Vec<u8>> {
     }
 }
 
-/// More of a scan; if it is none, the scan ends there.
+/// Appends another scan reply to `answer`. Any other reply replaces it and ends the scan.
 fn join(answer: &mut Value, more: Value) {
     let Value::Many(mark, mut parts) = more else { return *answer = more };
     let (Some(Value::Many(_, mut found)), Some(cursor)) = (parts.pop(), parts.pop()) else {
@@ -230,7 +231,7 @@ fn join(answer: &mut Value, more: Value) {
     }
 }
 
-/// A table that grows or shrinks on the way may show an element twice.
+/// Removes duplicates, which a scan may return when the table is resized.
 fn without_repetitions(answer: &mut Value) {
     if let [_, Value::Many(_, found)] = answer.parts_mut() {
         let mut seen = BTreeSet::new();
@@ -247,7 +248,7 @@ fn elements(answer: &Value) -> BTreeSet<Vec<u8>> {
     answer.parts().iter().flat_map(elements).chain(own).collect()
 }
 
-/// Marks and numbers of parts.
+/// The RESP type bytes and element counts of a reply.
 fn shape(answer: &Value) -> Vec<(u8, usize)> {
     match answer {
         Value::Line(mark, _) | Value::Text(mark, _) => vec![(*mark, 0)],

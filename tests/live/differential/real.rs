@@ -1,4 +1,5 @@
-//! Four real redis-servers on loopback, with the ids and the nodes.conf of ours.
+//! The real side of the differential test: four redis-servers on loopback, with the IDs and `nodes.conf` of the
+//! simulated nodes.
 
 use super::clients::ClientIdentity;
 use super::grammar::{CONNECTIONS, NODES};
@@ -10,19 +11,19 @@ use std::process::{Child, Stdio};
 use std::thread::sleep;
 use std::time::Duration;
 
-/// How often something is asked again, every 100 ms, before the test gives up.
+/// How many times a condition is polled, 100 ms apart.
 const WAIT_TIMEOUT: usize = 200;
-/// How long an answer may take that ours has already.
+/// How long to wait for a real reply that the simulated server has already sent.
 const ANSWERED: Duration = Duration::from_secs(3);
 
-/// The servers; they end with this value.
+/// The servers, which are killed when this is dropped.
 pub(crate) struct Real {
     servers: Vec<Child>,
     folder: PathBuf,
     first_port: u16,
     lines: Vec<Socket>,
     control: Vec<Socket>,
-    /// Of connections that are no more, by node.
+    /// The traffic of closed connections, by node.
     past: [Traffic; NODES],
 }
 
@@ -57,16 +58,16 @@ impl Real {
     pub(crate) fn next(&mut self, line: usize) -> Option<Value> {
         self.lines[line].next(ANSWERED)
     }
-    /// A value that is here already.
+    /// A value that has already arrived, without waiting.
     pub(crate) fn early(&mut self, line: usize) -> Option<Value> {
         self.lines[line].early()
     }
-    /// Asks on a connection that the test's commands do not see.
+    /// Sends a command on a control connection, separate from the test connections, and returns the reply.
     pub(crate) fn control(&mut self, node: usize, argv: &Argv) -> Value {
         self.control[node].send(argv);
         self.control[node].next(ANSWERED).unwrap_or(Value::Closed)
     }
-    /// New connections, as after a start: those that MIGRATE left are closed too.
+    /// Replaces all connections with new ones, and closes those that `MIGRATE` left open.
     pub(crate) fn reconnect(&mut self) {
         self.lines.clear();
         self.past = Default::default();
@@ -78,12 +79,12 @@ impl Real {
         }
         self.lines = open(self.first_port, CONNECTIONS);
     }
-    /// A new connection in place of one.
+    /// Replaces one connection with a new one.
     pub(crate) fn reopen(&mut self, line: usize) {
         self.past[line / CONNECTIONS] += self.lines[line].traffic;
         self.lines[line] = Socket::open(self.first_port + (line / CONNECTIONS) as u16);
     }
-    /// What the test has said to a node and heard from it since [`Real::reconnect`].
+    /// The bytes that the test has sent to a node and received from it since [`Real::reconnect`].
     pub(crate) fn traffic(&self, node: usize) -> Traffic {
         let mut all = self.past[node];
         let lines = &self.lines[node * CONNECTIONS..(node + 1) * CONNECTIONS];
@@ -99,7 +100,7 @@ impl Real {
     fn wait_until_whole(&mut self) {
         let agreed = |real: &mut Real, node: usize| {
             let mut said = |line: &str| real.control(node, &Argv::from(line)).lines().join("\n");
-            // A replica is online for others once they heard of its offset.
+            // Other nodes show a replica as online once they know its offset.
             let (info, shards) = (said("CLUSTER INFO"), said("CLUSTER SHARDS"));
             info.contains("cluster_state:ok") && !shards.contains("loading")
         };

@@ -1,4 +1,4 @@
-//! The shortest sequence that still shows a difference, and how it is told.
+//! Shrinks a failing sequence to a short one that still shows a difference, and formats it as a transcript.
 
 use super::grammar::{Act, CONNECTIONS, NODES, Op};
 use super::pair::{Difference, Pair};
@@ -6,8 +6,8 @@ use slotlab::words::quote;
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
-/// Leaves out commands while some answer differs: halves, quarters, down to each. None if nothing differs
-/// when the same is played again.
+/// Removes halves, then quarters, down to single commands, as long as some reply still differs. `None` if the
+/// difference does not reproduce.
 pub(crate) fn shrink(pair: &mut Pair, mut ops: Vec<Op>) -> Option<(Vec<Op>, Difference)> {
     let mut found = pair.play(&ops)?;
     ops.truncate(found.at + 1);
@@ -62,7 +62,7 @@ pub(crate) fn transcript(pair: &Pair, ops: &[Op], difference: &Difference) -> St
     text
 }
 
-/// A transcript's nodes listen from 7001 on, and have other ids.
+/// Rewrites ports and node IDs to those of a transcript, whose nodes listen from 7001.
 fn in_a_transcript(pair: &Pair, line: &str) -> String {
     let mut line = line.to_owned();
     for (n, id) in pair.ids.iter().enumerate() {

@@ -1,4 +1,4 @@
-//! The same four nodes, simulated. Their clock goes with the real one.
+//! The simulated side of the differential test: four nodes whose clock follows the real one.
 
 use super::clients::ClientIdentity;
 use super::grammar::{CONNECTIONS, MASTERS, NODES};
@@ -11,7 +11,7 @@ use slotlab::words::{Argv, Millis, NodeId, Seed, Time};
 use std::collections::VecDeque;
 use std::time::{SystemTime, UNIX_EPOCH};
 
-/// By then everybody knows everybody, and the replica has its data.
+/// The startup time after which all nodes know each other and the replica is synchronized.
 const BOOT: Millis = Millis(40_000);
 /// How long a command of the test itself may take.
 const WAIT_TIMEOUT: Millis = Millis(20_000);
@@ -32,7 +32,7 @@ struct Connection {
     gone: bool,
 }
 
-/// The time of the machine.
+/// The machine's wall clock time.
 pub(crate) fn wall() -> Time {
     let since = SystemTime::now().duration_since(UNIX_EPOCH).expect("it is after 1970");
     Time(since.as_micros() as u64)
@@ -58,7 +58,7 @@ impl SimulatedCluster {
         ours.control = ours.open(1);
         ours
     }
-    /// New connections, as after a start.
+    /// Replaces all connections with new ones.
     pub(crate) fn reconnect(&mut self) {
         let old = self.lines.drain(..).map(|line| line.client);
         for client in old.chain(std::mem::take(&mut self.control)).collect::<Vec<_>>() {
@@ -68,13 +68,13 @@ impl SimulatedCluster {
         self.lines = self.open(CONNECTIONS).into_iter().map(fresh).collect();
         self.control = self.open(1);
     }
-    /// A new connection in place of one.
+    /// Replaces one connection with a new one.
     pub(crate) fn reopen(&mut self, line: usize) {
         self.world.hang_up(self.lines[line].client);
         let client = self.world.open(ContainerIx((line / CONNECTIONS) as u16));
         self.lines[line] = Connection { client, heard: VecDeque::new(), gone: false };
     }
-    /// Lets the machine's time pass here too; by how much this clock is ahead.
+    /// Advances the simulation to the wall clock time, and returns how far ahead of it the simulation is.
     pub(crate) fn follow(&mut self) -> Millis {
         let wall = wall();
         if self.world.now() < wall {
@@ -82,18 +82,18 @@ impl SimulatedCluster {
         }
         Millis(self.world.now().0.saturating_sub(wall.0) / 1000)
     }
-    /// Lets so much time pass.
+    /// Runs the simulation for `ms`.
     pub(crate) fn rest(&mut self, ms: Millis) {
         let until = self.world.now() + ms;
         self.world.run_until(until, &mut ());
     }
-    /// Sends on a connection of the test, and waits for something to be heard on it.
+    /// Sends a command on a test connection, and waits until something arrives on it.
     pub(crate) fn ask(&mut self, line: usize, argv: &Argv, timeout: Millis) {
         self.traffic[line / CONNECTIONS].sent += argv.encoded_len();
         self.world.send(self.lines[line].client, argv.clone());
         self.wait_for(line, timeout);
     }
-    /// Waits until something is heard on a connection.
+    /// Waits until something arrives on a connection.
     pub(crate) fn wait_for(&mut self, line: usize, timeout: Millis) {
         let deadline = self.world.now() + timeout;
         loop {
@@ -104,12 +104,12 @@ impl SimulatedCluster {
             }
         }
     }
-    /// All that was heard on a connection since.
+    /// Takes all values received on a connection so far.
     pub(crate) fn take(&mut self, line: usize) -> VecDeque<Value> {
         self.listen(line);
         std::mem::take(&mut self.lines[line].heard)
     }
-    /// Asks on a connection that the test's commands do not see.
+    /// Sends a command on a control connection, separate from the test connections, and returns the reply.
     pub(crate) fn control(&mut self, node: usize, argv: &Argv) -> Value {
         let client = self.control[node];
         self.traffic[node].sent += argv.encoded_len();
@@ -131,7 +131,7 @@ impl SimulatedCluster {
         self.ask(line, &Argv::from("CLIENT INFO"), WAIT_TIMEOUT);
         ClientIdentity::of(&self.take(line).pop_front().unwrap_or(Value::Closed))
     }
-    /// What the test has said to a node and heard from it.
+    /// The bytes that the test has sent to a node and received from it.
     pub(crate) fn traffic(&self, node: usize) -> Traffic {
         self.traffic[node]
     }
@@ -139,7 +139,7 @@ impl SimulatedCluster {
     pub(crate) fn ids(&self) -> Vec<NodeId> {
         (0..NODES as u16).filter_map(|n| self.world.node_id(ContainerIx(n))).collect()
     }
-    /// What a node's `nodes.conf` says.
+    /// The text of a `nodes.conf` with a node's current view.
     pub(crate) fn conf(&mut self, node: usize) -> String {
         let reply = self.control(node, &Argv::from("CLUSTER NODES"));
         let mut lines = String::from_utf8_lossy(reply.text().expect("a text")).into_owned();

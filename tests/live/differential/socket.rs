@@ -1,4 +1,4 @@
-//! A connection to a real server: commands out, values back, whether asked for or not.
+//! A connection to a real server that sends commands and reads values, including pushed ones.
 
 use super::value::{Value, read};
 use crate::dial;
@@ -15,14 +15,14 @@ pub(crate) struct Socket {
     stream: TcpStream,
     unread: Vec<u8>,
     gone: bool,
-    /// What was said and heard.
+    /// The bytes sent and received so far.
     pub(crate) traffic: Traffic,
 }
 
 /// Bytes to a server and from it.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(crate) struct Traffic {
-    /// What it was sent.
+    /// The bytes sent to the server.
     pub(crate) sent: u64,
     /// The bytes read from the server so far.
     pub(crate) received: u64,
@@ -36,7 +36,7 @@ impl std::ops::AddAssign for Traffic {
 }
 
 impl Socket {
-    /// Connects to a port of the loopback, as soon as somebody listens.
+    /// Connects to a loopback port, retrying until the server listens.
     pub(crate) fn open(port: u16) -> Socket {
         Socket {
             stream: dial::connect(port, POLL_INTERVAL),
@@ -52,7 +52,7 @@ impl Socket {
         // If the server closed the connection, reading will tell.
         _ = self.stream.write_all(&bytes);
     }
-    /// The next value, if one comes in time; the end of the connection is told once.
+    /// The next value, if one arrives in time. A closed connection is reported once.
     pub(crate) fn next(&mut self, timeout: Duration) -> Option<Value> {
         let began = Instant::now();
         loop {
@@ -67,7 +67,7 @@ impl Socket {
             }
         }
     }
-    /// A value that is here already.
+    /// A value that has already arrived, without waiting.
     pub(crate) fn early(&mut self) -> Option<Value> {
         if let Some(value) = self.whole() {
             return Some(value);
@@ -84,7 +84,7 @@ impl Socket {
         self.traffic.received += len as u64;
         Some(value)
     }
-    /// Reads what is there; whether it is the end.
+    /// Reads the available bytes, and returns whether the connection has ended.
     fn fill(&mut self) -> bool {
         let mut piece = [0; 16_384];
         match self.stream.read(&mut piece) {

@@ -1,17 +1,16 @@
-//! Bytes that a node counts as read and written, beside those that the test said and heard.
+//! Compares the nodes' network byte counters after subtracting the test's own traffic.
 //!
-//! Masked answers have lengths of their own; what is left when all that the test knows is taken away is the
-//! same: what MIGRATE sends from node to node. At an end of the replication link that is not so: the
-//! replica says how far it is, one time or more a second.
+//! Masked replies differ in length, so only the remainder, which is what `MIGRATE` sends between nodes, must be equal.
+//! That does not hold at either end of the replication link, where the replica acknowledges at least once a second.
 
 use super::clients::has_link;
 use super::grammar::NODES;
 use super::value::Value;
 
-/// Read and written.
+/// The bytes read and the bytes written.
 type Bytes = [i64; 2];
 
-/// How many there were at first, of the real cluster and of ours, by node.
+/// Each node's initial remainder, for the real and the simulated cluster.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct UntrackedTraffic {
     first: [Option<[Bytes; 2]>; NODES],
@@ -36,21 +35,21 @@ impl UntrackedTraffic {
         let told = |[read, written]: Bytes| vec![format!("{read} read, {written} written beside")];
         Some((told(since(0)), told(since(1))))
     }
-    /// Begins anew: what was counted is gone, or was told.
+    /// Forgets a node's baseline, after its counters were reset or a difference was reported.
     pub(crate) fn forget(&mut self, node: usize) {
         self.first[node] = None;
     }
 }
 
-/// A number of INFO.
+/// The value of a numeric `INFO` field.
 pub(crate) fn counted(info: &Value, name: &str) -> i64 {
     let text = String::from_utf8_lossy(info.text().unwrap_or_default()).into_owned();
     let of_name = |line: &str| line.strip_prefix(name)?.strip_prefix(':')?.trim().parse().ok();
     text.lines().find_map(of_name).unwrap_or_default()
 }
 
-/// How many messages more a node has published than heard, according to CLUSTER INFO; in all, those that
-/// are on their way.
+/// A node's published messages sent minus those received, from `CLUSTER INFO`. Summed over all nodes, it is the number
+/// in flight.
 pub(crate) fn published(info: &Value) -> i64 {
     let count =
         |kind: &str, way: &str| counted(info, &format!("cluster_stats_messages_{kind}_{way}"));

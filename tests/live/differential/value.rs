@@ -1,23 +1,23 @@
-//! Answers as trees: what may differ in them is found by its place and its name.
+//! Parses RESP replies into trees, in which the parts that may differ can be found and masked.
 
 use std::fmt::Write;
 
-/// What came on a connection.
+/// A value received on a connection.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum Value {
-    /// A line: its mark and text.
+    /// A single-line value: its type byte and text.
     Line(u8, Vec<u8>),
-    /// A string of bytes: its mark and text.
+    /// A length-prefixed string: its type byte and contents.
     Text(u8, Vec<u8>),
-    /// Values: their mark and what they are. A map's are its keys and values in turn.
+    /// An aggregate: its type byte and elements. A map's elements are its keys and values in turn.
     Many(u8, Vec<Value>),
-    /// Something that may differ: its name.
+    /// A masked value, with a description of what it was.
     Masked(&'static str),
     /// The other side closed the connection.
     Closed,
 }
 
-/// Reads one value at the start of `bytes`; how long it was. None if it is not whole yet.
+/// Parses one value at the start of `bytes`, and returns it with its length. `None` if it is incomplete.
 pub(crate) fn read(bytes: &[u8]) -> Option<(Value, usize)> {
     let end = bytes.windows(2).position(|pair| pair == b"\r\n")?;
     let (mark, text) = (bytes[0], &bytes[1..end]);
@@ -64,14 +64,14 @@ impl Value {
             _ => &[],
         }
     }
-    /// Its parts to be changed.
+    /// Mutable access to its elements.
     pub(crate) fn parts_mut(&mut self) -> &mut [Value] {
         match self {
             Value::Many(_, parts) => parts,
             _ => &mut [],
         }
     }
-    /// Whether it is the line `+OK` or another such.
+    /// Whether it is the single-line value with this type byte and text, such as `+OK`.
     pub(crate) fn is_line(&self, mark: u8, line: &str) -> bool {
         *self == Value::Line(mark, line.as_bytes().to_vec())
     }
@@ -79,12 +79,12 @@ impl Value {
     pub(crate) fn is_error(&self) -> bool {
         matches!(self, Value::Line(b'-', _))
     }
-    /// Hides it.
+    /// Replaces it with a masked value.
     pub(crate) fn mask(&mut self, name: &'static str) {
         *self = Value::Masked(name);
     }
 
-    /// For people, a line for each part.
+    /// Formats it readably, with one line per element.
     pub(crate) fn lines(&self) -> Vec<String> {
         let mut lines = Vec::new();
         self.tell(0, &mut lines);

@@ -1,10 +1,10 @@
-//! Every command of the table with too few words, or too many.
+//! Generates calls with too few or too many arguments, for every command in the command table.
 
 use crate::random_commands;
 use slotlab::node::commands::{COMMANDS, Command};
 use slotlab::words::{Argv, Rng};
 
-/// A command that no number of arguments lets run.
+/// A random command with the wrong number of arguments.
 pub(crate) fn wrong_arity(rng: &mut Rng) -> Argv {
     let families: Vec<&'static Command> =
         COMMANDS.iter().flat_map(|family| family.iter()).collect();

@@ -1,4 +1,4 @@
-//! A process that runs a snippet as printed, followed by a loop of calls.
+//! Starts a real client process that runs a configuration snippet as printed, followed by a loop of writes.
 
 use crate::support::programs;
 use slotlab::client::snippet::snippets;
@@ -58,7 +58,7 @@ impl Caller {
 
 impl Drop for Caller {
     fn drop(&mut self) {
-        // Whatever fails here has gone already.
+        // An error here only means that the process or file is already gone.
         _ = self.process.kill();
         _ = self.process.wait();
         _ = fs::remove_file(&self.stdout);

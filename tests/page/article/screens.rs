@@ -1,4 +1,5 @@
-//! Share's snippet opens the screen that its author saw, and a topic also applies to the file in `src`.
+//! Tests that an embed snippet opens the screen that its author saw, and that a topic also applies to the file in
+//! `src`.
 
 use super::{ask, pass};
 use base64::Engine;

@@ -1,4 +1,5 @@
-//! Challenges are solved at par with the buttons that they show, in the steps of `controls.txt`.
+//! Tests that each challenge can be solved at its par score with its own buttons, following the steps in
+//! `controls.txt`.
 
 use crate::side;
 use crate::tab::Tab;

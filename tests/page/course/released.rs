@@ -1,4 +1,5 @@
-//! The files in `tests/released/c3ae1202` show what their README says. `crates/cli/tests/released.rs` has the outputs.
+//! Tests that the files saved by an earlier release, in `tests/released/c3ae1202`, still open as their README
+//! describes. `crates/cli/tests/released.rs` checks the outputs.
 
 use super::{Tab, pairs};
 use crate::browser::{Browser, lessons};

@@ -1,4 +1,5 @@
-//! The files in `tests/released/3257ff94` show what their README says. `crates/cli/tests/released.rs` has the outputs.
+//! Tests that the files saved by an earlier release, in `tests/released/3257ff94`, still open as their README
+//! describes. `crates/cli/tests/released.rs` checks the outputs.
 
 use super::Tab;
 use crate::browser::Browser;

@@ -1,4 +1,4 @@
-//! What a learner sees of the progress that each release saved. The course came with c3ae1202.
+//! Tests how the course progress saved by each earlier release is shown. `c3ae1202` is the first release with a course.
 
 use super::Tab;
 use crate::browser::Browser;

@@ -22,7 +22,7 @@ impl Tab {
         self.session.page.still = true;
         self.class(ClassMsg::Search(String::new()));
         let mut view = slotlab::internal::page::view(&self.session);
-        // Nor is a passing event: while time runs, the narration may still be catching up with the run.
+        // Transient events are not restored either: while time runs, the narration may still be catching up.
         if view.transport.playing {
             (view.telling, view.lesson.time_button, view.main_card) = (None, None, None);
         }
@@ -47,7 +47,8 @@ impl Tab {
         (*self.browser.steps.last().expect("an entry"), query)
     }
 
-    /// A closing page stores what it was told in advance. The next one starts, reads its address and gets the lessons.
+    /// Simulates a reload: the closing page stores its prepared state, and the new one starts, reads its address and
+    /// fetches the lessons.
     pub(crate) fn reloaded(&mut self) -> Tab {
         let (noted, steps) = (self.browser.noted.clone(), self.browser.steps.clone());
         let mut browser = Browser { noted, steps, ..self.browser.window() };
@@ -103,7 +104,7 @@ impl Tab {
         format!("{:?}", (self.address(), at.stage, at.why, at.hints, cluster))
     }
 
-    /// Only frames pass, so a stopped clock fails.
+    /// Runs only frames until the step is solved, so a paused clock fails unless the step offers Play.
     fn wait_until_solved(&mut self) {
         self.session.playback.tempo = PlaybackSpeed::Fixed(REAL_TIME);
         if self.controls().awaits_play {

@@ -1,4 +1,5 @@
-//! A learning system's downloads become the file to upload: `tests/cases/moodle`, and seeded classes of its shapes.
+//! Tests turning downloads from a learning management system into the grade file to upload, with `tests/cases/moodle`
+//! and generated classes in the same formats.
 
 use super::{Teacher, set};
 use crate::browser::Browser;
@@ -113,7 +114,7 @@ fn an_anonymous_zip_asks_only_who_did_the_shared_work() {
     check(&mut teacher, "Bewertung");
 }
 
-/// The first two are namesakes.
+/// The students' names. The first two are identical.
 const NAMES: [(&str, &str); 8] = [
     ("Min", "Kim"),
     ("Min", "Kim"),

@@ -56,7 +56,8 @@ impl Page {
     }
 }
 
-/// The lesson `hashing` with this choice in both predictions, so many hints, and these lines in its task.
+/// An attempt at the lesson `hashing`, with `guess` in both predictions, `hints` hints opened, and `lines` run in its
+/// task.
 fn hashing(name: &str, guess: usize, hints: usize, lines: &[&str]) -> ExerciseAttempt {
     let (mut browser, mut session) = student("#exercise=hashing", name, Lang::En);
     let predict = [ClassMsg::Guess(guess), ClassMsg::Lock, ClassMsg::End, ClassMsg::Next];

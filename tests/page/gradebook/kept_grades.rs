@@ -1,4 +1,5 @@
-//! The grades that the page leaves as they are. `crates/cli/tests/grade/kept_grades.rs` has more kinds of input.
+//! Tests which existing grades the page leaves unchanged. `crates/cli/tests/grade/kept_grades.rs` covers more kinds of
+//! input.
 
 use super::downloads::roster_message;
 use super::{Teacher, set};

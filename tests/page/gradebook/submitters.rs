@@ -1,4 +1,5 @@
-//! Whose work a hand-in is when names, numbers and files disagree, and the teacher's choices. The students are invented.
+//! Tests matching hand-ins to students when names, numbers and files disagree, and the teacher's decisions. The
+//! students are invented.
 
 use super::downloads::{roster_message, uploaded};
 use super::{Teacher, file, hand, set};

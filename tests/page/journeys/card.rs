@@ -1,4 +1,5 @@
-//! Holds what the card says against commands on a copy, and against the card of the same moment from a link.
+//! Checks the status card against commands run on a copy of the world, and against the card shown when the same time is
+//! opened from a link.
 
 use super::findings::{Findings, number_before};
 use super::probe::{ALL_SLOTS, Answer, Cluster};
@@ -46,7 +47,7 @@ pub(super) fn check(tab: &Tab, cluster: &Cluster, findings: &mut Findings) {
     findings.require(holds, "card: subject", (title, &text), (own, &cluster.answers));
 }
 
-/// What must not depend on how the moment was reached.
+/// The parts of a card that must not depend on how its time was reached.
 fn wording(card: Card) -> (CardKind, String, String) {
     (card.kind, card.title, card.text.to_text())
 }

@@ -1,9 +1,9 @@
-//! The contradictions of one journey.
+//! Collects the contradictions between the page and the cluster that one test journey finds.
 
 use std::collections::BTreeMap;
 use std::fmt::{self, Debug};
 
-/// A journey goes on after a contradiction, so that one kind does not hide the others.
+/// The contradictions found so far. A journey continues after one, so that one kind does not hide the others.
 #[derive(Default)]
 pub(super) struct Findings {
     /// How many steps were taken.

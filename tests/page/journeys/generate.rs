@@ -1,4 +1,5 @@
-//! The journey of a seed: a lab, then a few faults, each followed by other steps and usually by its repair.
+//! Generates a random journey (a sequence of user steps) from a seed: a lab, then a few faults, each followed by other
+//! steps and usually by its repair.
 
 use super::controls::Control::*;
 use super::step::Step::{self, *};

@@ -53,7 +53,7 @@ impl KeyChecks {
         let shown: BTreeMap<_, _> =
             data.nodes.iter().filter_map(|it| Some((it.ix, it.keys?))).collect();
         findings.require(shown == found.dbsizes, "keys: DBSIZE", shown, &found.dbsizes);
-        // Bars have no names. So the drawing is held against a list of all keys, and that against the commands.
+        // Bars have no names, so the drawing is checked against a list of all keys, and that list against the commands.
         let states = listed(world);
         let all = totals(states.values());
         findings.require(data.totals == all, "keys: totals", data.totals, all);

@@ -1,9 +1,11 @@
-//! After every step of a journey through the session, the page agrees with what commands find in a copy of the world.
+//! Randomized consistency tests. A journey is a sequence of user steps; after each, the page must agree with what Redis
+//! commands find in a copy of the world.
 //!
-//! `SLOTLAB_JOURNEYS=500` plays that many seeds, and `SLOTLAB_JOURNEYS=7..8` a range of them. A failure prints a
+//! `SLOTLAB_JOURNEYS=500` runs that many seeds, and `SLOTLAB_JOURNEYS=7..8` a range of them. A failure prints a
 //! shortened journey for each kind of contradiction, which can be pasted into a test here.
 //!
-//! Absent: durations, which nodes are called isolated, and all but keys and roles once a journey has used a control.
+//! Not checked: durations, which nodes are called isolated, and, once a journey has used a control, anything but keys
+//! and roles.
 
 mod card;
 mod controls;

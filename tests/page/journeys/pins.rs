@@ -1,4 +1,4 @@
-//! Holds the pinned values against `KEYS` and `GET` on each node of a copy.
+//! Checks the values shown for pinned keys against `KEYS` and `GET` on each node, in a copy of the world.
 
 use super::findings::Findings;
 use super::key_probe::text;

@@ -136,7 +136,8 @@ impl Cluster {
         replies
     }
 
-    /// A server that answers speaks for itself; the claims of the others are those that it has heard.
+    /// Finds each slot's owner. A server that answers reports its own slots; those of the others come from the views of
+    /// servers that answer.
     fn find_owners(&self) -> Vec<Option<ContainerIx>> {
         let lines = self.tables.values().flatten().map(|line| (line, self.server_with(&line.id)));
         let mut claims: Vec<_> =

@@ -1,4 +1,4 @@
-//! What a user does in one step of a journey.
+//! The user actions that make up a test journey, and how each is performed on the page.
 
 use super::controls::{Control, Node, server};
 use crate::tab::Tab;

@@ -76,7 +76,7 @@ fn finish(browser: &mut Browser, session: &mut Session) {
     }
 }
 
-/// A hand-in ends as soon as the checks of its time hold, so a corrected check must hold that early too.
+/// A hand-in ends as soon as the checks of its lesson version hold, so a corrected check must also hold by then.
 #[test]
 fn correct_hand_ins_for_earlier_versions_stay_solved() {
     let text = std::fs::read_to_string("tests/page/lessons/earlier_hand_ins.txt").expect("a file");

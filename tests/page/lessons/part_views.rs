@@ -1,4 +1,4 @@
-//! The view and the followed key of a part.
+//! Tests the `view` block of a lesson's part, which chooses the diagram and the key to follow.
 
 mod pictures;
 mod positions;

@@ -1,4 +1,4 @@
-//! A sentence appears only if it holds at the moment on the screen.
+//! Tests that each sentence of the narration appears only if it is true at the time shown.
 
 use crate::tab::{Tab, assert_has};
 use slotlab::protocol::msg::partition::{PartitionMsg, Scope};

@@ -1,4 +1,4 @@
-//! Narration reads the diagnosis, and offers nothing that was not tried.
+//! Tests that the narration of an outage uses the diagnosis, and offers only remedies that were tried on a copy.
 
 use crate::tab::{Tab, assert_has};
 use slotlab::internal::page;

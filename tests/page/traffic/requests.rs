@@ -1,4 +1,4 @@
-//! Where the requests of the traffic go, and what they leave alone.
+//! Tests which nodes the generated traffic reaches, and that it changes no data.
 
 use super::{Lab, traffic};
 use slotlab::internal::traffic::request_counts;

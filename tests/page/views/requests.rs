@@ -1,4 +1,4 @@
-//! The view Requests draws what the history and the nodes say, at the playhead and at each hop.
+//! Tests that the Requests view matches the operation history and the nodes' state, at the playhead and at each hop.
 
 use crate::tab::{Tab, assert_has};
 use slotlab::client::{ApplicationSpec, ClientConfig, WorkloadKind};

@@ -1,4 +1,4 @@
-//! The tool Rehearse.
+//! Tests the Rehearse tool of "What if", which runs a script on copies of the cluster.
 
 use super::{choose, column, follow, frame, press, run, send, text_area, type_in};
 use crate::tab::{Tab, assert_has};

@@ -8,10 +8,10 @@ use anyhow::{Context, Result};
 use super::files;
 use crate::project;
 
-/// Its Markdown renderer, which only `npm ci` installs.
+/// The article's Markdown renderer, which only `npm ci` installs.
 const MARKED: &str = "node_modules/marked";
 
-/// The development page builds without Node, and then has no article.
+/// Whether the renderer is installed. A dev build works without Node, and then has no article.
 pub(super) fn can_write() -> bool {
     project::root().join(MARKED).is_dir()
 }

@@ -4,8 +4,8 @@ use std::process::Command;
 
 use crate::run;
 
-/// The packages that simulate, which `profile.release` builds for speed. In wasm they get level `s`: `z` saves under 3%
-/// and takes 10 to 18% more time.
+/// The simulation packages, which `profile.release` builds for speed. In wasm they get opt-level `s`: `z` saves under
+/// 3% of the size and takes 10 to 18% more time.
 const SIMULATING: &str = "common cluster engine clients data hall migrate persistence replication";
 
 /// LLVM inlines a function with one caller up to 3,000 instructions, which would pull rarely used code into the engine's

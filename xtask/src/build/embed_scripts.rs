@@ -1,6 +1,6 @@
-//! What articles load: beside index.html, and always under these names.
+//! Writes the scripts that articles load to embed Slotlab. They are beside index.html, and their names never change.
 //!
-//! A script is joined with its parts, because another site can load a classic script without CORS headers but
+//! Each script is concatenated with its parts, because another site can load a classic script without CORS headers, but
 //! not a module. The npm package imports the same parts (`embed/index.mjs`, `embed/blocks.mjs`).
 
 use std::fs;

@@ -1,4 +1,4 @@
-//! Folders: copied, emptied, replaced and listed.
+//! Helpers that list, copy, empty, remove and replace directories.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -39,7 +39,7 @@ pub(super) fn copy(from: &Path, to: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Makes sure that the folder is there and holds nothing.
+/// Creates the folder, or empties it if it exists.
 pub(super) fn empty(folder: &Path) -> Result<()> {
     if folder.exists() {
         fs::remove_dir_all(folder)?;
@@ -53,14 +53,14 @@ pub(super) fn remove(path: &Path) -> Result<()> {
     done.with_context(|| format!("cannot remove {}", path.display()))
 }
 
-/// Puts a finished folder in the place of an old one, so that nobody sees half a page for long.
+/// Replaces `old` with a finished folder in one move, so that a half-built page is hardly ever served.
 pub(super) fn replace(finished: &Path, old: &Path) -> Result<()> {
     if old.exists() {
         fs::remove_dir_all(old)?;
     }
     match fs::rename(finished, old) {
         Ok(()) => Ok(()),
-        // Another file system (a moved target directory): a copy does it too.
+        // Renaming fails across file systems, as with a relocated target directory, so copy instead.
         Err(_) => copy(finished, old),
     }
 }

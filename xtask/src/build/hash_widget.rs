@@ -1,4 +1,4 @@
-//! The standalone hashing widget: a page of its own in `hash/`, which shares no file with the simulator.
+//! Builds the standalone hashing widget: a page of its own in `hash/`, which shares no file with the simulator.
 
 use std::fs;
 use std::path::Path;
@@ -16,7 +16,7 @@ pub(super) const FOLDER: &str = "hash";
 /// The locale files that its messages come from.
 const LOCALE_FILES: [&str; 2] = ["hashing.ftl", "widget/hash.ftl"];
 
-/// Writes the widget into `page`. `built` is where cargo left its program.
+/// Writes the widget into `page`. `built` is Cargo's output directory.
 pub(super) fn write(built: &Path, page: &Path) -> Result<()> {
     let (root, folder) = (project::root(), page.join(FOLDER));
     files::copy(&root.join("embed/hash"), &folder)?;

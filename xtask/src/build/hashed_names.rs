@@ -1,8 +1,8 @@
-//! Names with a hash: a file that another file of the page names may be cached for ever.
+//! Puts content hashes into the names of referenced files, so that browsers can cache them forever.
 //!
-//! A file is renamed to `stem.hash.ext` and the files that name it follow. A file's own references come
-//! first, so that its hash covers everything it loads; index.html is named by nobody and keeps its name.
-//! Only references in quotes or brackets count, as in `href="./www/boot.js"` or `url(icon.svg)`.
+//! A file is renamed to `stem.hash.ext`, and all references to it are updated. Its dependencies are renamed first, so
+//! that its hash covers everything it loads. Nothing references index.html, so it keeps its name. Only references in
+//! quotes or parentheses count, as in `href="./www/boot.js"` or `url(icon.svg)`.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -13,7 +13,7 @@ use sha2::{Digest, Sha256};
 
 use super::files;
 
-/// Renames what is referenced under `folder`, and mends the references.
+/// Renames every referenced file under `folder`, and updates the references.
 pub(super) fn hash(folder: &Path) -> Result<()> {
     let mut page = BTreeMap::new();
     for path in files::under(folder)? {
@@ -69,7 +69,7 @@ fn fixed(bytes: &[u8], path: &Path, old: &Path, new: &Path) -> Vec<u8> {
     renamed(text, path, old, &relative(path, new)).into_bytes()
 }
 
-/// The text of the file at `path`, with `new` wherever it named the file `old`.
+/// The text of the file at `path`, with each reference to the file `old` replaced by `new`.
 pub(super) fn renamed(text: &str, path: &Path, old: &Path, new: &str) -> String {
     let old = relative(path, old);
     let mut fixed = text.to_owned();
@@ -79,7 +79,7 @@ pub(super) fn renamed(text: &str, path: &Path, old: &Path, new: &str) -> String 
     fixed
 }
 
-/// Files that can name others.
+/// The file's text, if it is of a type that can reference other files.
 fn text<'a>(path: &Path, bytes: &'a [u8]) -> Option<&'a str> {
     match path.extension()?.to_str()? {
         "html" | "js" | "css" | "webmanifest" => std::str::from_utf8(bytes).ok(),
@@ -94,13 +94,13 @@ fn reference_offsets(text: &str, name: &str) -> Vec<usize> {
         let after = &text[start + name.len()..];
         before.ends_with(['"', '\'', '(', '`'])
             && after.starts_with(['"', '\'', ')', '`', '?', '#'])
-            // A key: the name under which a wasm program asks for a module, which stays what it was.
+            // Skip object keys: these are wasm import module names, which must not change.
             && !after.starts_with("\":")
     };
     text.match_indices(name).map(|(start, _)| start).filter(|start| whole(*start)).collect()
 }
 
-/// How a file names another: the path from its folder.
+/// The path of `to` relative to the folder of `from`.
 fn relative(from: &Path, to: &Path) -> String {
     let from: Vec<_> = from.parent().into_iter().flat_map(Path::components).collect();
     let to: Vec<_> = to.components().collect();

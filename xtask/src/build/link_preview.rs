@@ -1,16 +1,16 @@
-//! What chats, boards and editors see of a link to the page: a picture, and a frame that they may show instead.
+//! Adds link preview metadata to the page: an Open Graph image, and an oEmbed iframe for editors that support it.
 //!
-//! Both need the page's whole address, which only whoever publishes it knows.
+//! Both need the page's absolute URL, which only the publisher knows.
 
 use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result};
 
-/// The frame's description for editors that know oEmbed.
+/// The oEmbed description of the iframe.
 const FILE: &str = "oembed.json";
 
-/// Writes the address `home` into the page in `folder`.
+/// Writes the metadata for the URL `home` into the page in `folder`.
 pub(super) fn write(folder: &Path, home: &str) -> Result<()> {
     let home = format!("{}/", home.trim_end_matches('/'));
     let index = folder.join("index.html");
@@ -20,7 +20,7 @@ pub(super) fn write(folder: &Path, home: &str) -> Result<()> {
     Ok(fs::write(index, addressed(&html, &home, image))?)
 }
 
-/// The picture, by its path from the page.
+/// The relative path of the page's `og:image`.
 fn image(html: &str) -> Option<&str> {
     html.split_once("\"og:image\" content=\"./")?.1.split('"').next()
 }

@@ -1,9 +1,9 @@
-//! From Rust to a folder of static files.
+//! Builds the site as a folder of static files, for the dev server or for publishing.
 //!
-//! cargo compiles page and engine to wasm, wasm-bindgen (a library here) writes the page's JavaScript, and the
-//! hand-written files come along as they are: index.html and www/. A published page goes on: wasm-opt, the
-//! first screens, the engine's parts, the service worker,
-//! names with a hash, sizes. Every path in the page is relative, so that it works under any address.
+//! Cargo compiles the page and the engine to wasm, wasm-bindgen (used as a library) generates the page's JavaScript,
+//! and index.html and www/ are copied. A release build also runs wasm-opt, prerenders the first screens, splits the
+//! engine, writes the service worker, puts content hashes into file names and checks sizes. Every path in the page is
+//! relative, so that it works under any URL.
 
 mod article;
 mod bind;
@@ -43,7 +43,7 @@ pub(crate) use files::under;
 /// Folders of `www/` that are not published, because they are compiled in or bundled into other files.
 const UNPUBLISHED_FOLDERS: [&str; 2] = ["labs", "locales"];
 
-/// How a build ended when nothing was wrong with the machine.
+/// The result of a dev build in which all tools could run.
 pub(crate) enum Outcome {
     Built,
     /// Compilation failed, with the compiler's output.
@@ -86,8 +86,8 @@ pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {
     dist(home.as_deref())
 }
 
-/// Builds the page into `dist/`. Where its address is known, chats and editors that look at a link are told what is
-/// behind it. Without `home` the address is `SLOTLAB_HOME`, so that a release tests the files that it deploys.
+/// Builds the site into `dist/`. If its public URL is known, link preview metadata is added. `home` defaults to
+/// `SLOTLAB_HOME`, so that a release tests the files that it deploys.
 pub(crate) fn dist(home: Option<&str>) -> Result<()> {
     let from_environment = std::env::var("SLOTLAB_HOME").ok().filter(|url| !url.is_empty());
     let home = home.or(from_environment.as_deref());
@@ -159,7 +159,7 @@ fn output_dir(profile: &str) -> PathBuf {
     project::target().join("wasm32-unknown-unknown").join(profile)
 }
 
-/// Puts the compiled page and the hand-written files together in `folder`.
+/// Puts the compiled programs and the static files together in `folder`.
 fn assemble(profile: &str, folder: &Path) -> Result<()> {
     files::empty(folder)?;
     all_programs().try_for_each(|program| program.bind(&output_dir(profile), folder))?;

@@ -17,7 +17,7 @@ use wasmparser::{CodeSectionReader, FunctionSectionReader, Parser, Payload, Type
 const WINDOW: usize = 16_000;
 /// A sequence that occurs in more functions says little about their similarity.
 const MAX_USERS: usize = 100;
-/// The next function has a sequence in common with one of this many before it.
+/// The next function must share a sequence with one of this many most recently placed functions.
 const RECENT: usize = 3;
 
 /// Reorders every program of the page in place.
@@ -98,14 +98,15 @@ fn by_similarity(bodies: &[&[u8]]) -> Vec<usize> {
     order
 }
 
-/// For a sample of the 8-byte sequences that several functions have, those functions. In no particular order.
+/// For each sampled 8-byte sequence that occurs in several functions, the indices of those functions. The sequences are
+/// in no particular order.
 fn shared_sequences(bodies: &[&[u8]]) -> Vec<Vec<usize>> {
     let mut users: HashMap<u64, Vec<usize>> = HashMap::new();
     for (function, body) in bodies.iter().enumerate() {
         let mut sequence = 0_u64;
         for &byte in *body {
             sequence = sequence << 8 | u64::from(byte);
-            // A multiplicative hash picks the same quarter in every function.
+            // A multiplicative hash samples the same quarter of all sequences in every function.
             if sequence.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 62 == 0 {
                 let users = users.entry(sequence).or_default();
                 if users.last() != Some(&function) {
@@ -120,7 +121,7 @@ fn shared_sequences(bodies: &[&[u8]]) -> Vec<Vec<usize>> {
 struct Permutation {
     /// The old positions of the bodies, in their new order.
     order: Vec<usize>,
-    /// By old function index, which counts imports too.
+    /// The new index for each old function index. Both include the imports.
     new_indices: Vec<usize>,
 }
 
@@ -163,7 +164,8 @@ mod tests {
 
     use super::reordered;
 
-    /// The exports `a` and `c` are similar and `b` lies between them. Each first calls the one before, `a` an import.
+    /// A program in which the exports `a` and `c` are similar, with `b` between them. `a` calls an import, `b` calls
+    /// `a`, and `c` calls `b`.
     fn program() -> Vec<u8> {
         let mut module = Module::default();
         let ty = module.types.add(&[], &[]);
@@ -182,7 +184,7 @@ mod tests {
         module.emit_wasm()
     }
 
-    /// Of `a`, `b` and `c`: its index, the index that it calls, and how many results it has.
+    /// For each of `a`, `b` and `c`: its index, the index that it calls, and its number of results.
     fn describe(program: &[u8]) -> [(usize, usize, usize); 3] {
         let module = Module::from_buffer(program).unwrap();
         ["a", "b", "c"].map(|name| {

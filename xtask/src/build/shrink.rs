@@ -1,4 +1,5 @@
-//! A smaller page, where Node is at hand: wasm-opt from the npm package `binaryen`, and esbuild.
+//! Makes the published page smaller if Node is installed: wasm-opt (npm package `binaryen`) for the wasm, and esbuild
+//! for scripts and styles.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,8 +13,8 @@ use crate::{progress, project, run, setup};
 
 const WASM_OPT: &str = "node_modules/binaryen/bin/wasm-opt";
 
-/// What every browser of the last years knows and rustc's output may use. `--all-features` would write
-/// encodings (compact imports) that today's browsers refuse.
+/// The wasm features that all recent browsers support and that rustc's output may use. `--all-features` would write
+/// encodings (compact imports) that today's browsers reject.
 const FEATURES: [&str; 6] = [
     "--enable-bulk-memory",
     "--enable-multivalue",
@@ -99,7 +100,8 @@ fn optimize(program: &Program, page: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Takes comments and blanks out of the page's own scripts and styles. Names stay: they are in the report of a panic.
+/// Removes comments and whitespace from the page's own scripts and styles. Identifiers are kept, because they appear in
+/// panic reports.
 pub(super) fn texts(page: &Path) -> Result<()> {
     if !setup::have_node() {
         return Ok(());
@@ -109,7 +111,7 @@ pub(super) fn texts(page: &Path) -> Result<()> {
         run::command("npx", &["--no", "--", "esbuild", "--minify-whitespace", "--charset=utf8"]);
     esbuild.args(["--allow-overwrite", "--log-level=warning"]);
     esbuild.args(["outbase", "outdir"].map(|option| format!("--{option}={}", page.display())));
-    // What lies at the top is for articles, whose authors may want to read it.
+    // Skip top-level files: they are for articles, whose authors may want to read them.
     let is_own = |path: &PathBuf| {
         1 < path.iter().count() && path.extension().is_some_and(|it| it == "js" || it == "css")
     };

@@ -1,8 +1,9 @@
-//! The whole page as one file that needs no server and no network: for a USB stick, a mail or a messenger.
+//! Packs the whole page into one HTML file that needs no server and no network, for a USB stick, an email or a
+//! messenger.
 //!
-//! Every published page has it beside its index.html, so that whoever reads there can take it along. Browsers let a
-//! file from a disk load no other file, so all of them are inside, packed, and `single/start.js` unpacks them. Its
-//! policy names these very texts by their hash and allows no connection at all.
+//! Every published site offers it beside index.html. A browser does not let a local file load other files, so all of
+//! them are embedded, compressed, and `single/start.js` unpacks them. Its Content Security Policy allows the inline
+//! script and style by their hashes, and allows no network connection.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -61,8 +62,7 @@ fn packed(page: &[Part]) -> Result<String> {
             Some(path) if line.contains("<script") || line.contains(" data-run") => {
                 starts.push(path.to_owned());
             }
-            // Nothing comes from elsewhere, so nothing can be fetched before it is needed; and a file has no address
-            // that a chat could show.
+            // Drop preloads, since nothing is fetched, and the preview image, since a local file has no URL to preview.
             Some(_) if line.contains("preload\"") || line.contains("og:image") => {}
             Some(_) if line.contains("\"icon\"") => {
                 head += "<link rel=\"icon\" href=\"data:,\" />\n"
@@ -70,7 +70,7 @@ fn packed(page: &[Part]) -> Result<String> {
             _ => head += &format!("{line}\n"),
         }
     }
-    // What lies beside index.html is for others: articles, search engines.
+    // Leave out the files beside index.html, which are for articles and search engines.
     let parts: Vec<&Part> = page
         .iter()
         .filter(|(path, _)| 1 < path.components().count() && !path.starts_with(hash_widget::FOLDER))
@@ -107,7 +107,7 @@ fn packed(page: &[Part]) -> Result<String> {
     Ok(head.replace("</body>", &format!("{data}<script>{START}</script>\n  </body>")))
 }
 
-/// `single:3` instead of the third part's name.
+/// Replaces each reference to an embedded file with `single:N`, where N is its index.
 fn numbered(text: &str, path: &Path, parts: &[&Part]) -> String {
     parts.iter().enumerate().fold(text.to_owned(), |text, (nth, (other, _))| {
         hashed_names::renamed(&text, path, other, &format!("single:{nth}"))

@@ -1,6 +1,6 @@
-//! Fails CI when `slotlab.html` exceeds its line in `docs/page-size.txt`.
+//! Fails CI when `slotlab.html` exceeds its size budget in `docs/page-size.txt`.
 //!
-//! The other lines are what a browser downloads, which `tests/browser/budgets.mjs` measures.
+//! That file's other budgets are for a browser's downloads, which `tests/browser/budgets.mjs` measures.
 
 use std::fs;
 

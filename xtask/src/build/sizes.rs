@@ -1,4 +1,4 @@
-//! What the page's programs weigh: raw, and as web servers send them.
+//! Reports the sizes of the page's wasm programs, raw and gzipped.
 
 use std::fs;
 use std::io::Write;
@@ -22,7 +22,7 @@ pub(super) fn print(folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// As web servers send it, and browsers unpack it.
+/// Compresses with gzip at the highest level.
 pub(super) fn gzipped(bytes: &[u8]) -> Result<Vec<u8>> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
     encoder.write_all(bytes)?;

@@ -1,4 +1,5 @@
-//! What the page fetches as text, each kind in one file: a language's sentences, its lessons, the ledger, the styles.
+//! Bundles the text files that the page fetches into one file per kind: each language's messages, its lessons,
+//! `ledger.json` and the style sheets.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -9,10 +10,10 @@ use anyhow::{Result, ensure};
 use super::files;
 use crate::project;
 
-/// Where the page's program can name a message.
+/// The source folders in which the page's program can use a message id.
 const PAGE_SOURCES: [&str; 3] = ["crates/ui", "crates/ui-protocol/src", "crates/common/src/say"];
 
-/// Puts together what lies in many files under `www`.
+/// Bundles the lessons and locale files under `www` by language.
 pub(super) fn gather(www: &Path) -> Result<()> {
     let (lessons, texts) = (www.join("lessons"), www.join("texts"));
     let named = |name: &str, text: &str| format!("=== {name}\n{}\n", text.trim_end());
@@ -30,12 +31,13 @@ pub(super) fn gather(www: &Path) -> Result<()> {
     by_language(&www.join("locales"), "ftl", &texts, uncommented)?;
     copy_page_messages(&texts)?;
     fs::rename(www.join("ledger.json"), texts.join("ledger.txt"))?;
-    // Until a browser has drawn some (`first`).
+    // Placeholders, until the prerendering step fills them in.
     fs::write(texts.join("rehearsal.txt"), "")?;
     Ok(fs::write(texts.join("posters.txt"), "{}")?)
 }
 
-/// Writes `en.txt`, `en-later.txt` and their like, one for each folder: what `piece` makes of the name and text of each file with this extension.
+/// Concatenates the files with extension `kind` into one file per folder, such as `en.txt` and `en-later.txt`. `piece`
+/// formats each file from its name and text.
 fn by_language(from: &Path, kind: &str, to: &Path, piece: fn(&str, &str) -> String) -> Result<()> {
     let mut all: BTreeMap<String, String> = BTreeMap::new();
     for path in files::under(from)?.iter().filter(|path| path.extension() == Some(kind.as_ref())) {
@@ -50,8 +52,8 @@ fn by_language(from: &Path, kind: &str, to: &Path, piece: fn(&str, &str) -> Stri
     Ok(())
 }
 
-/// The engine can wait for a language's later file, but a component that is being drawn cannot. So the first file also gets
-/// the later messages whose ids are string literals of the page's program.
+/// Copies each message whose id is a string literal in the page's sources from a language's lazily loaded file into its
+/// first file. The engine can wait for the lazy file, but a rendering component cannot.
 fn copy_page_messages(texts: &Path) -> Result<()> {
     let mut sources = String::new();
     for folder in PAGE_SOURCES.map(|folder| project::root().join(folder)) {
@@ -105,7 +107,7 @@ pub(super) fn list_files(folder: &Path) -> Result<()> {
     Ok(fs::write(index, html.replace(&list(""), &list(&entries.join(","))))?)
 }
 
-/// All style sheets of the page in `folder` as one: nothing is painted before the last of them has come.
+/// Joins the style sheets of the page in `folder` into one, because nothing is painted until the last has loaded.
 pub(super) fn join_styles(folder: &Path) -> Result<()> {
     const JOINED: &str = "www/page.css";
     let (mut html, mut styles) = (String::new(), String::new());
@@ -125,7 +127,7 @@ pub(super) fn join_styles(folder: &Path) -> Result<()> {
     Ok(fs::write(folder.join("index.html"), html)?)
 }
 
-/// The file of the page that a line of index.html names.
+/// The relative path that a line of index.html references.
 pub(super) fn reference(line: &str) -> Option<&Path> {
     let (_, rest) = line.split_once("\"./")?;
     Some(Path::new(rest.split('"').next()?))

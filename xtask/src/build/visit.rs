@@ -1,4 +1,4 @@
-//! A browser visits the page while it is built, for what only a browser knows.
+//! Runs build scripts that open the page in a browser, for prerendering and for tracing the engine.
 
 use std::path::Path;
 use std::process::Stdio;
@@ -7,7 +7,7 @@ use anyhow::{Result, ensure};
 
 use crate::{project, run, serve, setup};
 
-/// How `visit.mjs` ends on a machine without Chromium.
+/// The exit code of `visit.mjs` on a machine without Chromium.
 const NO_BROWSER: i32 = 3;
 
 /// The warning printed at the start and the end of a build without a browser.

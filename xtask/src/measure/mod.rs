@@ -1,4 +1,4 @@
-//! `cargo xtask measure`: what a reader waits for, measured in a browser (`measure.mjs`).
+//! `cargo xtask measure`: measures the page's load times and runtime cost in a browser, with `measure.mjs`.
 
 use std::ffi::OsString;
 

@@ -12,7 +12,7 @@ use serde_json::Value;
 use super::read_text;
 use crate::{build, run};
 
-/// How the names of licence files, or of their folders, begin.
+/// The prefixes of the names of licence files and their folders.
 pub(super) const FILE_NAMES: [&str; 5] = ["license", "licence", "copying", "copyright", "notice"];
 
 /// A third-party crate.
@@ -21,7 +21,7 @@ pub(super) struct Dependency {
     pub(super) name: String,
     /// The SPDX expression in its manifest, or empty.
     pub(super) license: String,
-    /// Whom to credit if its licence files have no copyright line.
+    /// The credit line to use if its licence files have no copyright line.
     pub(super) attribution: String,
     /// The path and text of each licence file.
     pub(super) files: Vec<(PathBuf, String)>,
@@ -46,7 +46,7 @@ pub(super) fn shipped() -> Result<Vec<Dependency>> {
     Ok(dependencies)
 }
 
-/// The notices say that no JavaScript library is shipped.
+/// Fails if the manifest has runtime dependencies, because the notices state that no JavaScript library is shipped.
 pub(super) fn refuse_npm_dependencies(manifest: &str) -> Result<()> {
     let manifest: Value = serde_json::from_str(manifest)?;
     for kind in ["dependencies", "optionalDependencies", "peerDependencies"] {

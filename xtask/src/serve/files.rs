@@ -1,4 +1,4 @@
-//! Static files with the right type.
+//! Serves static files from a folder, with their content types.
 
 use std::fs;
 use std::path::{Component, Path, PathBuf};
@@ -29,7 +29,7 @@ pub(super) fn page(html: String) -> Response {
 
 const HTML: &str = "text/html; charset=utf-8";
 
-/// The path below the folder; none if it tries to leave it.
+/// The relative file path for a URL path, or `None` if it would leave the folder.
 fn inside(url_path: &str) -> Option<PathBuf> {
     let path = PathBuf::from(url_path.strip_prefix('/')?);
     let stays = path.components().all(|part| matches!(part, Component::Normal(_)));

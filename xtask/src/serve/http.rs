@@ -1,6 +1,6 @@
-//! As much HTTP as a server for one person needs: GET, a thread and a connection for each request.
+//! A minimal HTTP server for development: GET and HEAD, with one thread and one connection per request.
 //!
-//! No keep-alive, so that a request which waits for a build never stands before another one.
+//! There is no keep-alive, so that a request which waits for a build never blocks another.
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{TcpListener, TcpStream};
@@ -32,7 +32,7 @@ impl Response {
     }
 }
 
-/// Answers requests for ever.
+/// Serves requests forever.
 pub(super) fn serve(
     listener: &TcpListener,
     answer: impl Fn(&str) -> Response + Send + Sync + 'static,

@@ -1,7 +1,7 @@
-//! `cargo xtask serve`: the page on this machine, rebuilt and reloaded on every change.
+//! `cargo xtask serve`: a local dev server that rebuilds and reloads the page on every change.
 //!
-//! The port is taken first, so that a taken port is said at once and the browser can be opened during
-//! the first build. A build that fails keeps the last good page and shows the compiler's words on it.
+//! It binds the port first, so that a port in use is reported at once and the browser can be opened during the first
+//! build. After a failed build it keeps serving the last good page, with the compiler's errors on top.
 
 mod files;
 mod http;
@@ -46,8 +46,8 @@ pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {
     }
 }
 
-/// Serves a finished folder from a free port and below a path, for the browser tests, so that a page
-/// which only works at the top of a host does not pass. Returns its URL.
+/// Serves a built folder for the browser tests on a free port, and returns its URL. The URL has a path prefix, so that
+/// a page which only works at the root of a host fails.
 pub(crate) fn folder(folder: PathBuf) -> Result<String> {
     const PREFIX: &str = "/some/where";
     let listener = open(0)?;
@@ -100,10 +100,10 @@ fn build_once(builds: &Builds, address: SocketAddr) -> Result<()> {
     Ok(())
 }
 
-/// What is served: a folder and, in development, the news of builds.
+/// The served site: a folder and, on the dev server, the build status.
 struct Page {
     folder: PathBuf,
-    /// What every path begins with, without a slash at its end.
+    /// The prefix of every URL path, without a trailing slash.
     prefix: &'static str,
     builds: Option<Arc<Builds>>,
 }
@@ -114,7 +114,7 @@ impl Page {
         match &self.builds {
             Some(builds) if path.starts_with(reload::PREFIX) => builds.answer(path, query),
             Some(_) if manual::contains(path) => manual::answer(path),
-            // A published page has it as a file; here it is packed when somebody wants it.
+            // A published site has this as a file; the dev server packs it on request.
             Some(_) if path.strip_prefix('/') == Some(single::NAME) => {
                 single::build_single_file(&self.folder)
                     .map_or_else(|_| Response::not_found(), files::page)

@@ -1,18 +1,18 @@
-//! The news of builds, and the script that brings it to an open page.
+//! Live reload for the dev server: tracks the build status and serves the script that reports it to open pages.
 //!
-//! The script asks for the first build after the one it knows (`/_dev/build?after=3`) and the answer
-//! waits until there is one: a number, and what the compiler said if it refused. The number starts
-//! anew with the server, so a page left open from yesterday learns at once that it is old.
+//! The script long-polls for the first build after the one it knows (`/_dev/build?after=3`). The response is the
+//! build's number, followed by the compiler's errors if it failed. Numbering restarts with the server, so a page left
+//! open from an earlier server learns at once that it is stale.
 
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use super::http::Response;
 
-/// Addresses that belong to the dev server and not to the page.
+/// The URL prefix of the dev server's own endpoints.
 pub(super) const PREFIX: &str = "/_dev/";
 
-/// What is shown until the first build is there.
+/// The placeholder page, shown until the first build finishes.
 pub(super) const NO_PAGE_YET: &str = "<!doctype html><html lang=\"en\"><head>\
     <meta charset=\"utf-8\" /><title>Slotlab is being built</title></head>\
     <body><p>Slotlab is being built. The page appears here by itself.</p></body></html>";
@@ -27,7 +27,7 @@ pub(super) fn inject(html: &str) -> String {
     html.replacen("</head>", &script, 1)
 }
 
-/// How many builds there were, and how the last one ended.
+/// The number of finished builds and the last one's result.
 pub(super) struct Builds {
     last: Mutex<LastBuild>,
     changed: Condvar,
@@ -86,7 +86,7 @@ impl Builds {
     }
 }
 
-/// The part of the compiler's words that a person needs first.
+/// The compiler's output from the first error on, limited to `MAX_LINES`.
 fn from_first_error(words: &str) -> String {
     let skipped = words.lines().take_while(|line| !line.starts_with("error")).count();
     let first = if skipped == words.lines().count() { 0 } else { skipped };

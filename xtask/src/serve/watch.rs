@@ -1,7 +1,7 @@
-//! Waits for a change of what the page is made of.
+//! Waits until a source file of the page changes.
 //!
-//! A look at all modification times a few times a second: a few hundred files cost a millisecond, it
-//! works on every file system, and a burst of writes (a branch switch) counts as one change.
+//! It polls all modification times a few times a second. A few hundred files take a millisecond, it works on every file
+//! system, and a burst of writes, such as a branch switch, counts as one change.
 
 use std::fs;
 use std::path::Path;
@@ -14,7 +14,7 @@ const WATCHED_FOLDERS: [&str; 5] = ["crates", "embed", "examples/article", "src"
 const WATCHED_FILES: [&str; 3] = ["index.html", "Cargo.toml", "Cargo.lock"];
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
-/// What the files looked like when they were last built.
+/// The state of the source files at the last build.
 pub(super) struct Watch {
     built: Snapshot,
 }
@@ -27,7 +27,7 @@ impl Watch {
         Watch { built: snapshot() }
     }
 
-    /// Returns when something is different and has been quiet for one look.
+    /// Returns when the files have changed and then stayed the same for one polling interval.
     pub(super) fn wait_for_a_change(&mut self) {
         let mut seen = self.built;
         loop {

@@ -86,11 +86,11 @@ const ORACLE: &str = "oracle";
 const LIVE: &str = "live";
 const SERVE: &str = "serve";
 
-/// The modules of the target `serve` that need no socket and no other program, and so run on every system.
+/// The modules of the `serve` test target that need no socket and no other program, and so run on every system.
 const CLI_MODULES: &str = "articles:: diagnosis:: encodings:: findings:: gaps:: grade:: pasted_settings:: picture:: \
     rehearsal:: released:: report:: usage:: verdicts:: what_if:: what_if_clients::";
 
-/// For tests that mostly wait for real clocks.
+/// The thread count for tests that mostly wait for real clocks.
 const WAITING_THREADS: &str = "--test-threads=6";
 
 /// The simulated versions after Redis 7.0, as conda-forge names them.
@@ -111,7 +111,7 @@ fn clippy(_: Tier) -> Result<Tally> {
 }
 
 fn doc(_: Tier) -> Result<Tally> {
-    // With the packages that Clippy had, the dependencies are checked already.
+    // Selecting the same packages as Clippy reuses its checked dependencies.
     let mut cargo = run::cargo(&["doc", "--quiet", "--workspace", "--lib", "--no-deps"]);
     cargo.env("RUSTDOCFLAGS", "-D warnings");
     check(cargo)
@@ -178,7 +178,7 @@ fn serve_part(tier: Tier) -> Result<Tally> {
     count(serve_tests(tier)?)
 }
 
-/// Clients that other people wrote, against simulated nodes.
+/// The tests that run third-party clients against simulated nodes.
 fn serve_tests(tier: Tier) -> Result<Command> {
     setup::npm_packages()?;
     if let Err(error) = setup::python_packages() {
@@ -213,14 +213,15 @@ fn versions(_: Tier) -> Result<Tally> {
 fn wasm(_: Tier) -> Result<Tally> {
     setup::wasm_target()?;
     let mut cargo = build::compile::release("test");
-    // With the other packages beside it, `serve` would add features, and the page's engine be of no use here.
+    // Select only this package: with the others, `serve` would add features and the page's compiled engine could not be
+    // reused.
     cargo.args(["--package=slotlab", "--test=everywhere"]);
     count(cargo)
 }
 
 /// The build runs in a process of its own, whose CPU time can be told apart from the other parts'.
 fn page(_: Tier) -> Result<Tally> {
-    // The lock around installations does not reach that process.
+    // Install first, because the lock around installations does not cover that process.
     setup::npm_packages()?;
     let mut xtask = Command::new(std::env::current_exe()?);
     xtask.arg("build");
@@ -229,7 +230,8 @@ fn page(_: Tier) -> Result<Tally> {
 
 fn browser(tier: Tier) -> Result<Tally> {
     setup::npm_packages()?;
-    // What the command line records opens in the page. It is built with its tests; alone it has other features.
+    // Some tests open the command line's recordings in the page. Build it with its tests, because on its own it gets
+    // other features.
     programs::COMMAND_LINE.programs()?;
     let mut node = run::command("node", &["node_modules/@playwright/test/cli.js", "test"]);
     node.env("SLOTLAB_URL", serve::folder(project::dist())?);

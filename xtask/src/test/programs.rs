@@ -77,8 +77,8 @@ impl Program {
         command
     }
 
-    /// The same for a program with Rust's test harness, which then prints each test's duration. That option is
-    /// unstable, so it is left out if this Rust refuses it.
+    /// Like `command`, but makes Rust's test harness print each test's duration. That option is unstable, so it is left
+    /// out if this Rust version rejects it.
     pub(super) fn timed_command(&self) -> Command {
         let timed = || {
             let mut command = self.command();

@@ -1,4 +1,4 @@
-//! The counts and durations that test programs print.
+//! Parses the test counts and durations that test programs print.
 
 use std::iter::Sum;
 
@@ -53,7 +53,8 @@ impl Tally {
         tally
     }
 
-    /// The same for Rust's test harness, which counts a test that returns early as passed.
+    /// Like `of_program`, for Rust's test harness. That counts a test which returns early as passed, so skipped tests
+    /// are subtracted.
     pub(super) fn of_cargo(succeeded: bool, output: &str) -> Tally {
         let mut tally = Tally::of_program(succeeded, output);
         let inapplicable = output.lines().filter(|line| line.starts_with("INAPPLICABLE ")).count();

@@ -1,4 +1,4 @@
-//! How much `cargo xtask test` runs.
+//! The test tiers, which set how much `cargo xtask test` runs.
 
 /// Each tier includes the ones before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -12,7 +12,7 @@ pub(super) enum Tier {
 }
 
 impl Tier {
-    /// The environment variables by which the tests learn the tier.
+    /// The environment variables that pass the tier to the tests.
     pub(super) fn variables(self) -> Vec<(&'static str, &'static str)> {
         match self {
             Tier::Quick | Tier::All => Vec::new(),

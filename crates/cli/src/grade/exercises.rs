@@ -1,4 +1,4 @@
-//! The exercises that `slotlab grade` knows: the built-in lessons, and what `--exercise` names.
+//! Finds the exercises for `slotlab grade`: the built-in lessons, and those that `--exercise` names.
 
 use super::inputs::text_of;
 use include_dir::{Dir, include_dir};

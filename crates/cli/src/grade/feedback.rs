@@ -44,7 +44,7 @@ impl FeedbackArgs {
         }
     }
 
-    /// What is printed instead of the gradebook, if anything.
+    /// The text to print instead of the gradebook, if these options ask for one.
     pub(super) fn output(
         &self,
         lang: Lang,
@@ -59,7 +59,7 @@ impl FeedbackArgs {
     }
 }
 
-/// Also accepts any link to the page, such as the assignment's.
+/// Parses the value of `--site`. Any link to the page, such as the assignment's, is accepted too.
 fn site(text: &str) -> Result<String, String> {
     let address = text.split(['?', '#']).next().unwrap_or_default();
     match address.split_once("://") {

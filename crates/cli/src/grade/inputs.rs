@@ -1,5 +1,5 @@
-//! The files that `slotlab grade` is given. One that cannot be read is an upload with the reason, so that it is
-//! accounted for and the others are graded.
+//! Reads the files that `slotlab grade` is given. An unreadable file becomes an upload that holds the reason, so that
+//! it is reported and the others are still graded.
 
 use slotlab::internal::submitters::names_submitter;
 use slotlab::protocol::workbook;
@@ -13,14 +13,14 @@ use std::path::{Path, PathBuf};
 /// More than a batch accepts, so that an endless pipe is refused as too large.
 const MAX_READ_BYTES: u64 = 257 << 20;
 
-/// Everything in these folders and files, folders by name, and then the links.
+/// Reads the folders and files among the arguments, with each folder's entries sorted by name. Links come last.
 pub(super) fn read(arguments: &[OsString]) -> Result<Vec<Upload>, String> {
     let (mut batch, mut visited, mut links) = (UploadBatch::default(), BTreeSet::new(), Vec::new());
     let folders = arguments.iter().filter(|it| Path::new(it).is_dir()).count();
     for argument in arguments {
         let (path, text) = (Path::new(argument), argument.to_string_lossy());
         if path.is_dir() {
-            // Of several folders, each may be one student's.
+            // If there are several folders, each may belong to one student.
             let is_named = 1 < folders || names_submitter(&shown_path(path));
             let prefix = if is_named { shown_path(path) + "/" } else { String::new() };
             read_folder(path, &prefix, &mut visited, &mut batch);
@@ -37,7 +37,8 @@ pub(super) fn read(arguments: &[OsString]) -> Result<Vec<Upload>, String> {
     Ok(batch.finish().into_iter().chain(links).collect())
 }
 
-/// An argument's name, with the folders from the one that a learning system named after the submitter.
+/// The path to display for an argument: its file name, or everything from the folder that a learning management system
+/// named after the submitter.
 fn shown_path(path: &Path) -> String {
     let names: Vec<String> = path.iter().map(name).collect();
     let first = names.iter().position(|it| names_submitter(it));
@@ -58,7 +59,7 @@ pub(super) fn text_of(path: &Path) -> Result<String, String> {
     decode_text(&bytes).map_err(|_| format!("{}: it is not a text file", path.display()))
 }
 
-/// `visited` keeps symbolic links from leading in a circle.
+/// Reads a folder recursively. `visited` prevents cycles through symbolic links.
 fn read_folder(
     folder: &Path,
     prefix: &str,
@@ -102,7 +103,7 @@ fn read_from(source: std::io::Result<impl Read>, shown: &str, batch: &mut Upload
     }
 }
 
-/// Unpacking a Korean Windows zip on another system leaves names in CP949.
+/// Decodes a file name, which may not be UTF-8: unpacking a Korean Windows zip on another system leaves names in CP949.
 fn name(name: &OsStr) -> String {
     let decode =
         || decode_text(name.as_encoded_bytes()).unwrap_or_else(|_| name.display().to_string());

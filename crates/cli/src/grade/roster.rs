@@ -14,12 +14,12 @@ use std::path::PathBuf;
 /// How the roster is read and written.
 #[derive(Clone, Debug)]
 pub(crate) struct RosterArgs {
-    /// None if it is among the hand-ins.
+    /// The roster's file, or `None` if the roster is among the hand-ins.
     pub(super) file: Option<PathBuf>,
     choices: Vec<RosterChoice>,
     /// Whether it is printed with scores, instead of the gradebook.
     pub(super) upload: bool,
-    /// Whether scores replace the different grades that it has.
+    /// Whether the scores replace existing grades in the roster that differ from them.
     pub(super) overwrite: bool,
 }
 

@@ -1,4 +1,4 @@
-//! What the `PATH` of `slotlab check` is.
+//! Recognizes whether the `PATH` argument of `slotlab check` is a cluster listing, a Compose file or a project.
 
 use crate::{project, text_file};
 use slotlab::compose::labs;
@@ -13,7 +13,7 @@ pub(super) enum Input {
     Project(String),
 }
 
-/// An error is a sentence.
+/// Classifies a path. An error is a sentence for the user.
 pub(super) fn recognize(name: &str) -> Result<Input, String> {
     let path = Path::new(name);
     match path.metadata() {
@@ -21,7 +21,7 @@ pub(super) fn recognize(name: &str) -> Result<Input, String> {
         Err(_) if labs::find(name).is_some() => Ok(Input::Project(name.into())),
         Err(error) => Err(format!("{name}: {error}")),
         Ok(it) if it.is_dir() => in_folder(path),
-        // A pipe can be read only once.
+        // Only a regular file is inspected, because a pipe can be read only once.
         Ok(it) if it.is_file() && (project::is_yaml(path) || has_services(path)) => {
             Ok(Input::ComposeFile(name.into()))
         }
@@ -41,7 +41,7 @@ fn in_folder(folder: &Path) -> Result<Input, String> {
     let mut names: Vec<String> = files.map(|path| path.display().to_string()).collect();
     names.sort();
     match &names[..] {
-        // A script of `--setup` may yet write one.
+        // A `--setup` script may still generate a Compose file.
         [] => Ok(whole),
         [only] => {
             crate::terminal::warn(&format!("reading {only}"));

@@ -11,7 +11,7 @@ use std::path::Path;
 /// The result of running an article.
 #[derive(Default)]
 pub(super) struct Findings<'a> {
-    /// Those of each cluster, in the order of their lines.
+    /// The mismatches of each cluster, in the order of their lines.
     pub(super) mismatches: Vec<Vec<Mismatch<'a>>>,
     /// Likely mistakes that fail no test, each with the index of its first line.
     pub(super) warnings: Vec<(usize, String)>,
@@ -70,7 +70,7 @@ pub(super) fn run<'a>(
                         ));
                     }
                 });
-                // What follows a failure may be only its consequence.
+                // Warnings after a failure may only be its consequence.
                 if has_failed {
                     findings.warnings.truncate(earlier_warnings);
                 }

@@ -1,4 +1,5 @@
-//! The cluster of a code block: the page's own session, driven by the requests that an article's script sends.
+//! Runs the cluster of an article's code block in the same session type as the page, with the requests that the
+//! article's script would send.
 
 use super::site::Site;
 use base64::Engine;
@@ -108,7 +109,8 @@ impl Cluster {
         self.pin_error().map_or(Ok(()), |error| Err(format!("{source}: {error}")))
     }
 
-    /// An article may be about a project's other errors. With this one, `--update` would replace its real node ids.
+    /// The project's error about `x-slotlab-create-output`, if any. Other errors may be an article's subject, but with
+    /// this one `--update` would replace its real node ids.
     fn pin_error(&self) -> Option<String> {
         let project = LoadedProject::read(self.session.bench.files());
         let diagnostic = project.diagnostics.iter().find(|it| it.arg("key") == Some(PIN_KEY))?;

@@ -17,13 +17,14 @@ pub(super) struct Mismatch<'a> {
     pub(super) edits: Vec<Edit>,
     /// The comment that `--update` puts above the command, to state the wait that it needed.
     pub(super) wait_comment: Option<String>,
-    /// What is wrong apart from the lines.
+    /// Problems other than differing output lines.
     problems: Vec<String>,
     /// Why `--update` must not replace the article's output, which may be the true one.
     pub(super) update_error: Option<&'static str>,
 }
 
-/// None if the article is true. `is_unshared` tells whether the block's cluster name may be mistyped.
+/// Compares a command's output with the article. `None` if they agree. `is_unshared` tells whether the block's cluster
+/// name may be mistyped.
 pub(super) fn check<'a>(
     command: &'a Command,
     reply: &BlockReply,
@@ -125,7 +126,7 @@ pub(super) fn missing_output<'a>(command: &'a Command, reply: &BlockReply) -> Op
     is_missing.then_some(Mismatch { edits, ..Mismatch::unchanged(command) })
 }
 
-/// What the test has assumed or could not check, each with the index of its line.
+/// Warnings about what the test assumed or could not check, each with the index of its line.
 pub(super) fn warnings(command: &Command, reply: &BlockReply) -> Vec<(usize, String)> {
     let name = command.first_line();
     let mut found = Vec::new();

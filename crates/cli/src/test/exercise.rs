@@ -7,7 +7,7 @@ use slotlab::internal::lesson::{ParsedLesson, parse_exercise, verify};
 use slotlab::verify::{DEFAULT_STUDENTS, ExerciseReport};
 use std::path::Path;
 
-/// Front matter does not tell, because articles have it too.
+/// The block languages that mark a file as an exercise. Front matter is not enough, because articles have it too.
 const TASK_BLOCKS: [&str; 4] = ["check", "answer", "solution", "predict"];
 
 pub(super) fn is_exercise(text: &str, document: &Document) -> bool {

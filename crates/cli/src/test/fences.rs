@@ -11,12 +11,12 @@ static FENCE: LazyLock<Regex> = LazyLock::new(|| {
         .expect("the pattern is valid")
 });
 const COMMENTS: [(&str, &str); 3] = [("<!--", "-->"), ("{/*", "*/}"), ("{% comment", "endcomment")];
-/// A fence that is indented so much more than the opening one is content.
+/// A fence that is indented this much more than the opening one is treated as content.
 const TAB_WIDTH: usize = 4;
 
 pub(super) struct Fence {
     pub(super) info: String,
-    /// Without the margin.
+    /// The block's content, without the margin.
     pub(super) code: String,
     /// The index of the line after the opening fence.
     pub(super) line: usize,

@@ -36,7 +36,7 @@ static HIGHLIGHT_TAG: LazyLock<Regex> = LazyLock::new(|| {
         r#"(?m)^([ >]*)\{(?:%-?|\{[<%]) *(?:highlight +"?([\w-]+)|(?:end|/ *)highlight)[^}\n]*\}+ *$"#,
     )
 });
-/// Jekyll needs these around `{{.Names}}`, and removes them.
+/// Jekyll's `raw` tags, which it needs around text such as `{{.Names}}` and removes from the page.
 static RAW_TAG: LazyLock<Regex> = LazyLock::new(|| regex(r"\{%-? *(?:end)?raw *-?%\}"));
 
 /// The text with `highlight` tags as fences. Every line keeps its number.

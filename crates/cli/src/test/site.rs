@@ -1,4 +1,5 @@
-//! The site around an article: where it keeps the files that it publishes, and which generator builds it.
+//! Inspects the static site that contains an article, to find the files that it publishes and the generator that builds
+//! it.
 
 use std::path::{Path, PathBuf};
 

@@ -78,7 +78,7 @@ fn command_margin(line: &str, command: &Command) -> String {
     line[..prompt.map_or(end, |(at, _)| at)].to_owned()
 }
 
-/// A wildcard keeps a line from being read as a command, a comment or the end of the block.
+/// Adds a wildcard to an output line that would otherwise be read as a command, a comment or the end of the block.
 fn escape(line: &str, is_last: bool) -> String {
     let text = line.trim_start();
     let is_fence = text.starts_with("```") || text.starts_with("~~~");
@@ -88,7 +88,7 @@ fn escape(line: &str, is_last: bool) -> String {
     line.to_owned()
 }
 
-/// A failed write leaves the article as it was.
+/// Replaces the file's contents so that a failed write leaves the article unchanged.
 fn replace(path: &Path, text: &str) -> std::io::Result<()> {
     let path = path.canonicalize()?;
     let permissions = path.metadata()?.permissions();

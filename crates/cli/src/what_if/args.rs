@@ -40,7 +40,7 @@ impl FixSearch {
     }
 }
 
-/// A command with its own flags.
+/// The analysis to run, with the flags that only it has.
 #[derive(Debug)]
 pub(super) enum Tool {
     Check { pairs: bool, isolates: bool, fix: FixSearch },
@@ -48,7 +48,7 @@ pub(super) enum Tool {
     Search { goal: String, faults: String, page: String },
 }
 
-/// What is analysed, and how.
+/// The options of `check`, `compare` and `search`.
 #[derive(Debug)]
 pub(crate) struct WhatIfOptions {
     pub(super) tool: Tool,
@@ -56,11 +56,11 @@ pub(crate) struct WhatIfOptions {
     pub(super) server: Option<slotlab::shapes::Profile>,
     pub(super) seeds: String,
     pub(super) threads: Option<NonZeroU8>,
-    /// What is assumed: directives, latency, and the clients' load and library.
+    /// The settings to assume: directives, latency, and the clients' load and library.
     pub(super) settings: Conf,
-    /// `NAME=ADDRESS,ADDRESS`
+    /// The values of `--host`, each `NAME=ADDRESS,ADDRESS`.
     pub(super) hosts: Vec<String>,
-    /// `NAME=HOST,HOST`
+    /// The values of `--zone`, each `NAME=HOST,HOST`.
     pub(super) zones: Vec<String>,
     pub(super) record: Option<PathBuf>,
     pub(super) format: Format,
@@ -81,7 +81,7 @@ pub(crate) struct WhatIfOptions {
     pub(super) also: Vec<String>,
     /// The IDs of the cases to try; all if there is none.
     pub(super) cases: Vec<String>,
-    /// In milliseconds, or with a unit.
+    /// The value of `--max-downtime`, in milliseconds or with a unit.
     pub(super) max_downtime: Option<String>,
     pub(super) max_lost_writes: Option<u32>,
     /// Whether equivalent cases are simulated and printed separately.
@@ -272,7 +272,7 @@ fn shared() -> impl Iterator<Item = Arg> {
     general.into_iter().chain(assumptions.map(|arg| arg.help_heading("Assumptions")))
 }
 
-/// An error is a sentence.
+/// Reads the options of `command`. An error is a sentence for the user.
 pub(crate) fn read(command: &str, flags: Flags<'_>) -> Result<WhatIfOptions, String> {
     let source = source::read(command, flags)?;
     let during: Option<PathBuf> = flags.get("during");

@@ -1,4 +1,4 @@
-//! The cluster that the flags describe, with its hosts and zones.
+//! Starts and captures the cluster that an analysis's flags describe, with its hosts and zones.
 
 use super::Failure;
 use super::args::{Tool, WhatIfOptions};

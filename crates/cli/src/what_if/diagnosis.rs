@@ -1,4 +1,4 @@
-//! Prints what is wrong before any failure is tried.
+//! Prints the problems that a cluster or project has before any failure is tried, with their remedies.
 
 use super::args::{FixSearch, Format, Tool, WhatIfOptions};
 use super::printing::{self, Answer};
@@ -9,7 +9,7 @@ use slotlab::internal::remedy::{Remedies, SLICE};
 use slotlab::say::text;
 use slotlab::what_if::Error;
 
-/// The findings, and what has been done with them.
+/// The findings, whether they have been printed, and their JSON.
 #[derive(Default)]
 pub(super) struct Diagnosed {
     pub(super) findings: Findings,
@@ -47,7 +47,7 @@ impl Diagnosed {
         self.is_printed = true;
     }
 
-    /// Says why there is no verdict, as one of the findings if there are others.
+    /// Prints why there is no verdict, as one of the findings if there are others.
     pub(super) fn print_error(&mut self, error: &Error, options: &WhatIfOptions) {
         if !self.is_printed && self.findings.outage.is_some() && error.no_verdict_reason().is_some()
         {

@@ -1,4 +1,5 @@
-//! The order on the terminal: the answer, then the remarks on the input that it has not made itself.
+//! Prints an analysis's output in order: first the result, and then the remarks on the input that the result does not
+//! already contain.
 
 use super::args::{Format, WhatIfOptions};
 use crate::notes::Note;
@@ -7,15 +8,15 @@ use slotlab::compose::Severity;
 use slotlab::internal::report::{Headline, Layout};
 use slotlab::say::text;
 
-/// The height of a terminal, which the default output exceeds only by its commands.
+/// The assumed height of a terminal. The default output fits in it, not counting its commands.
 const SCREEN_LINES: usize = 24;
 
-/// What a text report says.
+/// The kind of result that a text report shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Answer {
     Pass,
     Failure,
-    /// It goes to standard error, as all errors do.
+    /// Errors in the input, which are printed to standard error.
     InputErrors,
 }
 
@@ -39,8 +40,8 @@ pub(super) fn room() -> usize {
     SCREEN_LINES.saturating_sub(terminal::printed_lines())
 }
 
-/// Prints the text that `within` makes for a number of lines. The remarks are printed in full with `--verbose`, or after a
-/// pass that leaves room for them, and are otherwise counted.
+/// Prints the text that `within` produces for the number of lines available. The remarks are printed in full with
+/// `--verbose`, or after a pass that leaves room for them. Otherwise only their number is printed.
 pub(super) fn answer(options: &WhatIfOptions, kind: Answer, within: impl Fn(usize) -> String) {
     let rest =
         |count: usize| text(options.lang, "what-if-more.remarks", &[("count", count.into())]);
@@ -78,7 +79,7 @@ pub(super) fn headline(options: &WhatIfOptions, headline: &Headline) {
     remarks(options, &all);
 }
 
-/// Prints the remarks that are still held back, except those in the text that was `said`.
+/// Prints the remarks that are still held back, except those that `said`, the text printed so far, already contains.
 pub(super) fn remarks(options: &WhatIfOptions, said: &str) {
     let has_hints = options.verbose || options.format != Format::Text;
     for note in not_yet_printed(options.notes.take(), said) {

@@ -12,7 +12,7 @@ use std::time::Duration;
 /// An analysis that is expected to take longer than this prints its estimate first.
 const ESTIMATE_THRESHOLD: Duration = Duration::from_secs(60);
 
-/// An error is a sentence.
+/// Builds a pool with this many threads, or one per core. An error is a sentence for the user.
 pub(super) fn pool(threads: Option<NonZeroU8>) -> Result<ThreadPool, String> {
     let count = threads.map_or(0, |count| count.get().into());
     ThreadPoolBuilder::new()
@@ -21,7 +21,7 @@ pub(super) fn pool(threads: Option<NonZeroU8>) -> Result<ThreadPool, String> {
         .map_err(|error| format!("--threads: {error}"))
 }
 
-/// Runs it to its end, or for as long as it `goes_on`.
+/// Runs an analysis until it is done or `goes_on` returns false.
 pub(super) fn run_while<A: Analysis + Send>(
     pool: &ThreadPool,
     analysis: &mut A,

@@ -1,7 +1,8 @@
-//! `SLOTLAB` on any connection: the directives of the script language, and what only a server has.
+//! Executes the `SLOTLAB` command, which any connection can send: the directives of the script language, plus the
+//! subcommands that only `slotlab serve` has.
 //!
-//! A directive is done at the moment at which it came. Nothing here has a grammar of its own: the words
-//! after `SLOTLAB` are a line of a script, its first word in any case of letters.
+//! A directive is applied at the simulated time at which it arrives. There is no separate grammar: the words after
+//! `SLOTLAB` are parsed as a script line, and the first is case-insensitive.
 
 mod shell;
 mod story;
@@ -198,12 +199,12 @@ fn help() -> String {
     said
 }
 
-/// The error that says why.
+/// An `ERR` reply with this message on one line.
 pub(crate) fn error(trouble: &str) -> Reply {
     Reply::error(format!("ERR {}", trouble.trim_end().replace(['\r', '\n'], " ")))
 }
 
-/// One line is a status, more are an array of them.
+/// A status reply for one line of text, or an array of them for several.
 pub(crate) fn lines(text: &str) -> Reply {
     let mut all: Vec<Reply> =
         text.trim_end().lines().map(|line| Reply::Simple(line.to_owned().into())).collect();

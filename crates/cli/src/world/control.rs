@@ -30,7 +30,8 @@ impl ControlReader {
     }
 }
 
-/// The id under which a connection gets its replies. The world, which counts up from 0, has no such client.
+/// The client id under which a control connection gets its replies. These count down from `u32::MAX`, so they do not
+/// collide with the world's ids, which count up from 0.
 pub(super) fn client_id(socket: SocketId) -> ClientId {
     ClientId(u32::MAX - (socket.0 % (1 << 30)) as u32)
 }

@@ -1,4 +1,4 @@
-//! Keeps the real ports in step with the simulated servers.
+//! Opens and closes the real ports to match the simulated servers that accept connections.
 
 use super::Simulation;
 use crate::boot::{self, PortMap};
@@ -7,7 +7,8 @@ use std::net::SocketAddr;
 use std::sync::mpsc::{Receiver, channel};
 
 impl Simulation {
-    /// A node is about to get an address on which no real port listens.
+    /// Turns on address translation, if that is allowed, because a node is about to get an address on which no real
+    /// port listens.
     pub(super) fn translate_new_addresses(&mut self) {
         let Some(ip) = self.ports.first().map(|(port, _)| port.listen_address.ip()) else { return };
         if std::mem::take(&mut self.translates_new_addresses) {

@@ -1,5 +1,5 @@
-//! What runs before clients can connect, as fast as this machine can. In real time, Docker would take half a minute to
-//! create 600 containers.
+//! Starts and prepares the cluster before clients can connect, as fast as this machine can. In real time, Docker would
+//! take half a minute to create 600 containers.
 
 use super::{Collector, Simulation};
 use crate::boot::PortMap;
@@ -88,7 +88,7 @@ impl Simulation {
     }
 }
 
-/// What `redis-cli` prints while it joins the servers.
+/// A log sink that captures the output and exit code of the `redis-cli` that creates the cluster.
 struct Printed<'a> {
     text: String,
     code: Option<i32>,

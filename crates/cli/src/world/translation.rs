@@ -1,4 +1,5 @@
-//! Replies with node addresses wait until the end of the turn, when the world can be asked where those nodes are.
+//! Translates the node addresses in replies to real ports. Such replies are held until the end of the main loop's turn,
+//! when the world can be queried for the nodes' addresses.
 
 use super::Simulation;
 use crate::addresses::AddressMap;
@@ -6,13 +7,14 @@ use slotlab::sim::{Action, ClientId};
 use slotlab::words::Reply;
 use slotlab::words::resp::Protocol;
 
-/// The world is told of bytes that translation removed once there are this many: each report is a recorded action.
+/// The bytes that translation removed are reported to the world as written once there are this many. Reports are
+/// batched because each is a recorded action.
 const REPORT_BYTES: usize = 8 * 1024;
 
 /// A reply that is not translated yet.
 #[derive(Debug)]
 pub(super) struct PendingReply {
-    /// Where it belongs in the client's output.
+    /// The reply's byte offset in the client's output.
     pub(super) offset: usize,
     pub(super) reply: Reply,
     pub(super) protocol: Protocol,
@@ -30,8 +32,8 @@ impl Simulation {
         }
     }
 
-    /// Returns the bytes to report. A server waits for the socket to take all that it wrote, and the socket never
-    /// sees the bytes that translation removed.
+    /// Translates one client's pending replies. Returns the number of removed bytes to report as written, since a
+    /// server waits for all that it wrote and the socket never sees those bytes.
     fn translate_for(&mut self, client: ClientId, pending: Vec<PendingReply>) -> Option<u64> {
         let talk = self.connections.get_mut(self.sockets.get(&client)?)?;
         let map = AddressMap::new(

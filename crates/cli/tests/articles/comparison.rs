@@ -1,4 +1,5 @@
-//! Comparing by meaning, errors that an article does not show, pauses and `--update`.
+//! Tests how `slotlab test` compares output by meaning, and how it handles errors that an article does not show, pauses
+//! and `--update`.
 
 use super::{assert_failures, block, passes, test};
 

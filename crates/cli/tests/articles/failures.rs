@@ -1,4 +1,5 @@
-//! Events in the wrong order, prompts of absent nodes, and which failures a report shows.
+//! Tests `slotlab test` on events in the wrong order and on prompts of absent nodes, and which failures its report
+//! shows.
 
 use super::project::page;
 use super::{block, passes, test};

@@ -1,4 +1,5 @@
-//! Node ids, pairs and addresses that an article's cluster takes from its output.
+//! Tests that an article's cluster adopts the node ids, master-replica pairs and addresses that the article's output
+//! shows.
 
 use super::{block, passes, test};
 use serde_json::json;

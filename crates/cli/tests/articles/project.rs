@@ -1,4 +1,5 @@
-//! An article as its own project: the empty lab, file and output blocks, `src`, and the frame's requests.
+//! Tests articles that define their own project: the empty lab, file and output blocks, `src`, and the embedded frame's
+//! requests.
 
 use super::{passes, test};
 use crate::support::temporary_file;

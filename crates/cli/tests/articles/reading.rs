@@ -1,4 +1,4 @@
-//! Which blocks are live, how their lines are read, and the limits.
+//! Tests which code blocks of an article are run, how their lines are parsed, and the limits.
 
 use super::{block, passes, test};
 use crate::support::{slotlab, temporary_file};

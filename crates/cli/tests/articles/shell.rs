@@ -1,4 +1,5 @@
-//! What articles that start from nothing need of the shell and Docker. Docker's part follows its documentation.
+//! Tests the shell and Docker features that articles need to build a cluster from nothing. Docker's expected behaviour
+//! follows its documentation.
 
 use super::{block, passes, test};
 

@@ -1,4 +1,5 @@
-//! Habits of published tutorials, each with the false claims that must still fail. Docker's part follows its documentation.
+//! Tests patterns that are common in published tutorials, each with false claims that must still fail. Docker's
+//! expected behaviour follows its documentation.
 
 use super::{assert_failures, block, test};
 

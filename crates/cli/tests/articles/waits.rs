@@ -1,4 +1,4 @@
-//! Stated waits, joins, and the waits that `--update` writes.
+//! Tests the waits that an article states, waiting for nodes to join, and the waits that `--update` writes.
 
 use super::project::page;
 use super::{block, passes, test};

@@ -1,4 +1,5 @@
-//! What `--upload` leaves as it is or refuses: unknown scores, different grades, unreadable scales and groups.
+//! Tests the cases in which `slotlab grade --upload` leaves a cell unchanged or refuses: unknown scores, different
+//! grades, unreadable scales and groups.
 
 use super::moodle::cells;
 use super::{Action, ContainerIx, grade_with_status, hand_in};
@@ -11,7 +12,7 @@ fn solved(name: &str) -> String {
     hand_in(name, Some(Action::Start(ContainerIx(0))))
 }
 
-/// With this status and grade for Bob.
+/// A Moodle worksheet with this status and grade for Bob.
 fn worksheet(status: &str, grade: &str) -> String {
     format!(
         "Identifier,Full name,Status,Grade,Maximum grade,Grade can be changed,Submitted,Graded,Feedback comments\n\
@@ -20,7 +21,7 @@ fn worksheet(status: &str, grade: &str) -> String {
     )
 }
 
-/// Bob's row and stderr. Ada's work is always there.
+/// Runs `--upload`, and returns Bob's row and stderr. Ada's hand-in is always included.
 fn upload(
     status: i32,
     roster: &str,

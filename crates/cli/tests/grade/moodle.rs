@@ -1,4 +1,4 @@
-//! The class in `tests/cases/moodle`: each row of its README, and the options that a refusal names.
+//! Grades the class in `tests/cases/moodle`, to test each row of its README and the options that a refusal suggests.
 
 use super::{Action, ContainerIx, grade_with_status, hand_in};
 use slotlab::teach::{AnswerLog, ExerciseAttempt, HandIn, Handout, Homework, Submission};

@@ -1,4 +1,4 @@
-//! What the tests share: `slotlab serve` and real servers as child processes, and their ports.
+//! Shared test helpers that run `slotlab serve` and real servers as child processes, and talk to their ports.
 
 #[path = "../../../../tests/support/harness.rs"]
 pub(crate) mod harness;
@@ -20,16 +20,16 @@ use std::process::{Child, ChildStderr, ChildStdout, Command, Output, Stdio};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-/// How long a server may take to listen, and a connection to say something.
+/// How long a server may take to listen, or to reply on a connection.
 pub(crate) const WAIT_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// Past the capture of the test harness.
+/// Prints a line to standard error, bypassing the test harness's output capture.
 pub(crate) fn say(line: &str) {
-    // Nothing depends on it being read.
+    // A failed write does not matter.
     _ = writeln!(io::stderr(), "{line}");
 }
 
-/// A running `slotlab serve`; it ends with its value.
+/// A running `slotlab serve`, which is killed on drop.
 pub(crate) struct Served {
     process: Child,
     stderr: BufReader<ChildStderr>,
@@ -38,11 +38,11 @@ pub(crate) struct Served {
 }
 
 impl Served {
-    /// Serves so many nodes, with these arguments more, and waits until all are open.
+    /// Serves `nodes` nodes with the additional arguments `more`, and waits until all their ports are open.
     pub(crate) fn start(nodes: u16, more: &[&str]) -> Served {
         Served::spawn(nodes, more, Stdio::inherit())
     }
-    /// The same, and what it prints.
+    /// Like `start`, but also returns the process's standard output.
     pub(crate) fn printing(nodes: u16, more: &[&str]) -> (Served, ChildStdout) {
         let mut served = Served::spawn(nodes, more, Stdio::piped());
         let stdout = served.process.stdout.take().expect("it is piped");
@@ -75,7 +75,7 @@ impl Served {
         (port..port + nodes).for_each(|port| drop(connect(port)));
         served
     }
-    /// Ctrl-C, and what it said on standard error. Needs `Need::Shell`.
+    /// Sends Ctrl-C, and returns what the process printed on standard error. Needs `Need::Shell`.
     pub(crate) fn end(mut self) -> String {
         let kill = format!("kill -INT {}", self.process.id());
         let sent = Command::new("sh").args(["-c", &kill]).status();
@@ -98,13 +98,13 @@ impl Served {
 
 impl Drop for Served {
     fn drop(&mut self) {
-        // Whatever fails here has gone already.
+        // These fail only if the process is already gone.
         _ = self.process.kill();
         _ = self.process.wait();
     }
 }
 
-/// Real servers on consecutive ports; they end with their value.
+/// Real servers on consecutive ports, which are killed on drop.
 pub(crate) struct Real {
     processes: Vec<Child>,
     folder: PathBuf,
@@ -113,7 +113,7 @@ pub(crate) struct Real {
 }
 
 impl Real {
-    /// Starts so many, with cluster mode on or off, and waits until they answer.
+    /// Starts `count` servers, with cluster mode on or off, and waits until they answer.
     pub(crate) fn start(count: u16, cluster: bool) -> Real {
         let port = ports::free("127.0.0.1", count);
         let name = format!("slotlab-serve-{}-{port}", std::process::id());
@@ -139,7 +139,7 @@ impl Real {
 impl Drop for Real {
     fn drop(&mut self) {
         for process in &mut self.processes {
-            // Whatever fails here has gone already.
+            // These fail only if the process is already gone.
             _ = process.kill();
             _ = process.wait();
         }
@@ -185,12 +185,12 @@ pub(crate) fn redis_cli(words: &[&str]) -> Output {
     run.expect("redis-cli runs")
 }
 
-/// What a program printed.
+/// A program's output as text.
 pub(crate) fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
 }
 
-/// Connects as soon as somebody listens.
+/// Connects to a port, retrying until a server listens there.
 pub(crate) fn connect(port: u16) -> TcpStream {
     let began = Instant::now();
     loop {
@@ -202,15 +202,15 @@ pub(crate) fn connect(port: u16) -> TcpStream {
     }
 }
 
-/// Says `bytes` at `port` and reads until the other side closes.
+/// Sends `bytes` to `port`, and reads until the server closes the connection.
 pub(crate) fn talk(port: u16, bytes: &[u8]) -> Vec<u8> {
     let mut stream = connect(port);
     stream.set_read_timeout(Some(WAIT_TIMEOUT)).expect("a timeout can be set");
     let (mut write, bytes) = (stream.try_clone().expect("two halves"), bytes.to_vec());
-    // The other side may close before it has heard all.
+    // The server may close the connection before it has read everything.
     let writer = std::thread::spawn(move || _ = write.write_all(&bytes));
     let mut heard = Vec::new();
-    // A reset is an end, too.
+    // A reset also ends the connection.
     _ = stream.read_to_end(&mut heard);
     writer.join().expect("it wrote what it could");
     heard

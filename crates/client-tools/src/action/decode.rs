@@ -11,7 +11,7 @@ use crate::words::from_json;
 use crate::workload::keys::spec::AddKeys;
 
 impl SimAction {
-    /// What a stored action means. A log entry has its action decoded already.
+    /// Decodes a stored action. A log entry already holds its decoded action.
     pub fn decode(stored: &Action) -> SimAction {
         if let Action::OpenClient { at, .. } | Action::RunJob { at, .. } = stored
             && let Some(action) = decode_job(stored, *at)
@@ -74,7 +74,7 @@ fn decode_job(stored: &Action, at: Place) -> Option<SimAction> {
     })
 }
 
-/// For a job that adds keys, sets the traffic or holds pins: its action, or what is wrong with it.
+/// Decodes a job that adds keys, sets the traffic or holds pins. Returns `None` for any other job.
 fn decode_json_job(stored: &Action) -> Option<Result<SimAction, String>> {
     let &Action::RunJob { at, ref argv, .. } = stored else { return None };
     let decoded = match (argv.first()?.as_str(), &argv[1..]) {

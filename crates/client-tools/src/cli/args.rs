@@ -1,8 +1,8 @@
-//! The command line of `redis-cli`.
+//! Parses the command line of `redis-cli`.
 //!
-//! Options come first; the first word that is none is the command, except after `--cluster`, whose
-//! words may stand anywhere. In Redis: `parseOptions`, `createClusterManagerCommand`.
-//! Absent, and refused as "not simulated": TLS, sockets, `--eval`, and the modes that measure.
+//! Options come first, and the first word that is not an option starts the command. The arguments of `--cluster` may
+//! appear anywhere. In Redis: `parseOptions`, `createClusterManagerCommand`.
+//! TLS, Unix sockets, `--eval` and the measuring modes are refused as "not simulated".
 
 mod modes;
 mod uri;
@@ -14,7 +14,7 @@ use crate::words::Millis;
 
 /// The text of `redis-cli --help`.
 pub const USAGE: &str = include_str!("usage.txt");
-/// What `-a` provokes.
+/// The warning that `-a` and `-u` print.
 pub const PASSWORD_WARNING: &str = "Warning: Using a password with '-a' or '-u' option on the \
                                     command line interface may not be safe.\n";
 const WEIGHTS_TWICE: &str = "WARNING: you cannot use --cluster-weight more than once.\nYou can set \
@@ -22,7 +22,7 @@ const WEIGHTS_TWICE: &str = "WARNING: you cannot use --cluster-weight more than 
                              --cluster-weight n1=w n2=w\n";
 const VERSION: &str = "redis-cli 7.0.15\n";
 
-/// What the command line asks for.
+/// The parsed options of a `redis-cli` command line.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Options {
     /// `-h`
@@ -33,9 +33,9 @@ pub struct Options {
     pub auth: Option<String>,
     /// `--user`
     pub user: Option<String>,
-    /// Without `--no-auth-warning`.
+    /// Whether to warn about a password on the command line. `--no-auth-warning` turns it off.
     pub warn_of_auth: bool,
-    /// `-r`: how often the command is run; negative for ever.
+    /// `-r`: how many times the command is run. A negative number means forever.
     pub repeat: i64,
     /// `-i`: the pause after each run.
     pub interval: Millis,
@@ -64,9 +64,9 @@ pub struct Options {
 /// How replies are written.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ReplyFormat {
-    /// For people: types are shown, strings quoted.
+    /// The format for a terminal: types are shown, and strings are quoted.
     Standard,
-    /// For pipes: the bare bytes.
+    /// The format for a pipe: the raw bytes.
     Raw,
     /// Comma-separated values.
     Csv,
@@ -74,12 +74,12 @@ pub enum ReplyFormat {
     Json,
 }
 
-/// A `--cluster` command and its words.
+/// A `--cluster` subcommand and its arguments.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ClusterCommand {
-    /// `create`
+    /// The subcommand, such as `create`.
     pub name: String,
-    /// Up to the first option.
+    /// Its arguments, up to the next option.
     pub args: Vec<String>,
 }
 
@@ -185,7 +185,8 @@ impl Default for ClusterOptions {
     }
 }
 
-/// A command line that ends the program at once, with what it prints and its exit code.
+/// An immediate exit that the command line causes, such as for `--help` or an error: the text to print and the exit
+/// code.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct EarlyExit {
     /// Where the text goes.
@@ -212,7 +213,7 @@ impl EarlyExit {
     }
 }
 
-/// Whether a `redis-cli` with these arguments reads commands, rather than carrying out one.
+/// Whether a `redis-cli` with these arguments reads commands from its input, rather than running a single one.
 pub fn reads_commands(argv: &[String]) -> bool {
     parse_with_modes(argv).is_ok_and(|(options, modes)| {
         options.command.is_empty() && options.cluster.is_none() && !modes.is_scan_or_pipe()
@@ -245,7 +246,7 @@ pub(crate) fn parse_with_modes(argv: &[String]) -> Result<(Options, Modes), Earl
     Ok((options, modes))
 }
 
-/// How many words were used, or that the rest is the command.
+/// The result of parsing one option: the number of words consumed, or that the command starts here.
 enum Taken {
     Words(usize),
     CommandStarts,
@@ -296,8 +297,8 @@ fn take_weights(options: &mut Options, rest: &[String]) -> Result<Taken, EarlyEx
     Ok(Taken::Words(1 + weights.len()))
 }
 
-/// Words after an option: the arguments, if the command's name was followed by an option at once;
-/// later ones are silently ignored.
+/// Takes words that follow an option as the arguments of the `--cluster` subcommand, if it has none yet. Otherwise the
+/// word is silently ignored. Returns the number of words consumed.
 fn take_late_args(options: &mut Options, word: &str, rest: &[String]) -> usize {
     let Some(command) = options.cluster.as_mut().filter(|command| command.args.is_empty()) else {
         return 1;
@@ -370,7 +371,7 @@ fn set_value(options: &mut Options, name: &str, value: &str) -> bool {
     true
 }
 
-/// `0.1` seconds.
+/// Parses a number of seconds, such as `0.1`.
 fn milliseconds(seconds: &str) -> Millis {
     Millis((seconds.trim().parse::<f64>().unwrap_or(0.0).max(0.0) * 1000.0) as u64)
 }

@@ -1,7 +1,7 @@
-//! The modes for many keys: `--scan` lists them, `--pipe` sends the commands that standard input holds.
+//! The bulk modes of `redis-cli`: `--scan` lists keys, and `--pipe` sends the commands in standard input.
 //!
 //! In Redis: `scanMode`, `pipeMode`.
-//! Absent: pipelining. `--pipe` waits for each reply before it sends the next command.
+//! Pipelining is not simulated: `--pipe` waits for each reply before it sends the next command.
 
 use super::connection::{LINK, OnFailure};
 use super::format::{as_received, format};
@@ -15,7 +15,7 @@ use bytes::Bytes;
 
 const READ_SIZE: usize = 1 << 20;
 const DEFAULT_PIPE_TIMEOUT: Millis = Millis(30_000);
-/// What `--pipe` has echoed to recognise the last reply. The real one is random.
+/// The text that `--pipe` sends with `ECHO` to recognise the last reply. The real `redis-cli` uses a random one.
 const END_MARKER: &str = "slotlab-end-of-input";
 
 /// All of standard input.

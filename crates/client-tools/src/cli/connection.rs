@@ -1,4 +1,4 @@
-//! What `redis-cli` believes about its connection: where it leads, whether it is open, in which
+//! Opens the connection of `redis-cli`, and tracks the client's view of it: its address, whether it is open, and its
 //! database, protocol and transaction.
 //!
 //! In Redis: `cliConnect`, `cliAuth`, `cliSelect`, `cliSwitchProto`, `cliRefreshPrompt`.
@@ -12,29 +12,29 @@ use crate::words::{Argv, Reply};
 /// The only connection that a session has.
 pub const LINK: LinkId = LinkId(0);
 
-/// Whether a failure to connect is told.
+/// Whether a failure to connect is printed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum OnFailure {
-    /// The command will try again and tell.
+    /// Print nothing. The next command will try again and report the failure.
     Quiet,
-    /// It is told at once.
+    /// Print the error at once.
     Tell,
 }
 
 /// A session's connection.
 #[derive(Clone, PartialEq, Debug)]
 pub struct CliConnection {
-    /// Where it leads, or will.
+    /// The host that it is connected to, or will connect to next.
     pub host: String,
-    /// And at which port.
+    /// The port that it is connected to, or will connect to next.
     pub port: i32,
-    /// Whether it is open, as far as anybody has noticed.
+    /// Whether it is open, as far as the client has noticed.
     pub open: bool,
-    /// The database that is asked for.
+    /// The database to select.
     pub wanted_db: i64,
     /// The database that is selected.
     pub db: i64,
-    /// Between MULTI and EXEC.
+    /// Whether it is between `MULTI` and `EXEC`.
     pub in_multi: bool,
     /// The database before MULTI.
     pub db_before_multi: i64,
@@ -43,7 +43,7 @@ pub struct CliConnection {
 }
 
 impl CliConnection {
-    /// The closed connection to where the options say.
+    /// A closed connection to the host and port in `options`.
     pub fn new(options: &Options) -> CliConnection {
         CliConnection {
             host: options.host.clone(),
@@ -56,7 +56,7 @@ impl CliConnection {
             protocol: Protocol::Resp2,
         }
     }
-    /// `127.0.0.1:7001[2](TX)> `
+    /// The interactive prompt, such as `127.0.0.1:7001[2](TX)> `.
     pub fn prompt(&self) -> String {
         if !self.open {
             return "not connected> ".to_owned();
@@ -67,17 +67,18 @@ impl CliConnection {
         let transaction = if self.in_multi { "(TX)" } else { "" };
         format!("{host}:{}{db}{transaction}> ", self.port)
     }
-    /// The next connection goes elsewhere.
+    /// Sets the address for the next connection.
     pub fn move_to(&mut self, host: String, port: i32) {
         self.host = host;
         self.port = port;
     }
-    /// Forgets an open connection that broke.
+    /// Marks the connection as closed after it broke.
     pub fn lost(&mut self) {
         self.open = false;
     }
 
-    /// Connects anew, logs in, selects the database, switches the protocol; whether all worked.
+    /// Reconnects, authenticates, selects the database and switches the protocol. Returns whether all of that
+    /// succeeded.
     pub fn open(
         &mut self,
         tape: &mut Tape,
@@ -85,7 +86,7 @@ impl CliConnection {
         on_failure: OnFailure,
     ) -> Flow<bool> {
         if self.open {
-            // Whatever the old connection knew is gone; without one, what was believed stays.
+            // Replacing an open connection resets its database and transaction. Otherwise the recorded state is kept.
             self.db = 0;
             self.in_multi = false;
         }
@@ -113,7 +114,7 @@ impl CliConnection {
         let login = Argv::new(words.map(|word| word.as_bytes().to_vec()));
         self.prepare(tape, login, "AUTH failed: ")
     }
-    /// Selects the wanted database, if it is another.
+    /// Selects `wanted_db` unless it is already selected. Returns whether that succeeded.
     pub fn select(&mut self, tape: &mut Tape) -> Flow<bool> {
         let db = self.wanted_db;
         if db == self.db {
@@ -138,7 +139,8 @@ impl CliConnection {
         }
         Ok(switched)
     }
-    /// A command of the program's own, of which only an error is shown.
+    /// Sends a setup command that the user did not type. Prints only an error, after `complaint`, and returns whether
+    /// it succeeded.
     fn prepare(&mut self, tape: &mut Tape, argv: Argv, complaint: &str) -> Flow<bool> {
         match tape.call(LINK, argv)? {
             None => {
@@ -152,7 +154,8 @@ impl CliConnection {
             Some(_) => Ok(true),
         }
     }
-    /// Tells the node that the next command was sent here by another one; whether it took that.
+    /// Sends `ASKING`, which tells the node that the next command follows an `ASK` redirection. Returns whether it
+    /// succeeded.
     pub fn asking(&mut self, tape: &mut Tape) -> Flow<bool> {
         self.prepare(tape, Argv::from("ASKING"), "ASKING failed: ")
     }

@@ -1,4 +1,4 @@
-//! Replies as text: for people, for pipes, as CSV, as JSON.
+//! Formats replies as `redis-cli` prints them: for a terminal, raw for pipes, as CSV or as JSON.
 //!
 //! In Redis: `cliFormatReplyTTY`, `cliFormatReplyRaw`, `cliFormatReplyCSV`, `cliFormatReplyJson`.
 
@@ -101,7 +101,7 @@ fn numbered(items: &[Reply], mark: char, prefix: &str, out: &mut Vec<u8>) {
     let width = items.len().to_string().len();
     let deeper = deeper(prefix, width);
     for (i, item) in items.iter().enumerate() {
-        // The first one stands behind its parent's number.
+        // The first item continues the line of its parent's number.
         let prefix = if i == 0 { "" } else { prefix };
         out.extend(format!("{prefix}{:width$}{mark} ", i + 1).bytes());
         standard(item, &deeper, out);
@@ -119,7 +119,7 @@ fn map(pairs: &[(Reply, Reply)], prefix: &str, out: &mut Vec<u8>) {
         let prefix = if i == 0 { "" } else { prefix };
         out.extend(format!("{prefix}{:width$}# ", i + 1).bytes());
         standard(key, &deeper, out);
-        // The key's newline gives way to the arrow; a value of several lines starts its own.
+        // Replace the key's newline with the arrow. A value with several lines starts on a new line.
         out.pop();
         out.extend(b" => ");
         if has_items(value) {

@@ -1,7 +1,7 @@
-//! The commands of the console: their arguments, what they do, hints while typing, completion.
+//! Help text, argument hints and tab completion for the simulated `redis-cli`.
 //!
-//! One table (`commands.tsv`) for all of it; what a command does says `summary`. In Redis: `cliOutputHelp`,
-//! `hintsCallback`, `completionCallback`. Absent: the commands that no node here knows.
+//! All three read `commands.tsv`; the one-line descriptions come from the `summary` module. Commands that the simulated
+//! nodes do not know are left out. In Redis: `cliOutputHelp`, `hintsCallback`, `completionCallback`.
 
 use crate::words::{quote, summary};
 
@@ -12,16 +12,16 @@ To get help about Redis commands type:\n      \"help @<group>\" to get a list of
 \"quit\" to exit\n\nTo set redis-cli preferences:\n      \":set hints\" enable online hints\n      \
 \":set nohints\" disable online hints\nSet your preferences in ~/.redisclirc\n";
 
-/// A row of the table.
+/// The help entry of one command: a row of `commands.tsv`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct HelpRow {
-    /// `CLUSTER SETSLOT`
+    /// The command's name, such as `CLUSTER SETSLOT`.
     pub name: &'static str,
-    /// `key value [NX|XX]`
+    /// The argument syntax, such as `key value [NX|XX]`.
     pub arguments: &'static str,
-    /// The first version of Redis with it.
+    /// The Redis version that introduced the command.
     pub since: &'static str,
-    /// `string`
+    /// The command group, such as `string`.
     pub group: &'static str,
 }
 
@@ -38,7 +38,7 @@ pub fn commands() -> impl Iterator<Item = HelpRow> + Clone {
     })
 }
 
-/// What `help <words>` prints.
+/// Returns the output of `help <words>`.
 pub fn help(words: &[Vec<u8>]) -> String {
     let Some(first) = words.first() else { return GENERIC.to_owned() };
     let words: Vec<String> =
@@ -94,7 +94,7 @@ pub fn hint(line: &str) -> Option<String> {
     Some(format!("{gap}{rest}"))
 }
 
-/// What `line` may become with the Tab key, in the order of the key.
+/// Returns the completions of `line`, in the order in which the Tab key cycles through them.
 pub fn complete(line: &str) -> Vec<String> {
     let (before, start) = match line.get(..5) {
         Some(help) if help.eq_ignore_ascii_case("help ") => line.split_at(5),

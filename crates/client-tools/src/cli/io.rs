@@ -1,13 +1,12 @@
-//! What a terminal program asks of the world, what the world answers, and what it printed meanwhile.
+//! The I/O interface of simulated terminal programs: their requests, the answers to them, and their output.
 //!
-//! `redis-cli` does one thing at a time, so there is never more than one request open. Whoever
-//! drives a program (the world, a test) starts it, carries out the request, and resumes it with the
-//! answer until it exits:
+//! `redis-cli` does one thing at a time, so at most one request is outstanding. The driver (the simulated world or a
+//! test) starts the program, carries out each request, and resumes it with the answer until it exits:
 //!
 //! ```text
 //!   start(now) ──► Step { printed, then: Ask(request) } ──► the world ──► resume(now, answer) ──► ...
 //! ```
-//! Absent: time passing. Connecting takes as long as the network needs; a program only learns `now`.
+//! A program has no clock of its own. It only receives `now` when it is started or resumed.
 
 use crate::words::{Argv, Millis, Reply};
 use bytes::Bytes;
@@ -16,7 +15,7 @@ use bytes::Bytes;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct LinkId(pub u32);
 
-/// The one thing that a program waits for.
+/// An I/O operation that a program waits for.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Request {
     /// Open `link` to this address; an open connection of that number is closed first.
@@ -36,13 +35,13 @@ pub enum Request {
         /// The command.
         argv: Argv,
     },
-    /// Wait for a message that nobody asked for (pub/sub, MONITOR): [`CliAnswer::Reply`],
-    /// [`CliAnswer::Closed`], or [`CliAnswer::Interrupted`] by Ctrl-C.
+    /// Wait for a pushed message (pub/sub, MONITOR): [`CliAnswer::Reply`], [`CliAnswer::Closed`], or
+    /// [`CliAnswer::Interrupted`] by Ctrl-C.
     Listen {
         /// An open connection.
         link: LinkId,
     },
-    /// Do nothing for so long: [`CliAnswer::Done`].
+    /// Sleep for this duration: [`CliAnswer::Done`].
     Sleep(Millis),
     /// The IP address behind a host name: [`CliAnswer::Resolved`].
     Resolve {
@@ -51,40 +50,40 @@ pub enum Request {
     },
     /// Write a file: [`CliAnswer::Done`] or [`CliAnswer::NotWritten`].
     WriteFile {
-        /// As it was typed.
+        /// The path, as the user typed it.
         path: String,
-        /// All of it.
+        /// The complete contents of the file.
         bytes: Bytes,
     },
     /// A line of standard input: [`CliAnswer::Line`]. On a terminal `prompt` is shown before it (and
     /// belongs to the screen); it is empty when standard input is not a terminal.
     ReadLine {
-        /// `127.0.0.1:7001> `
+        /// The prompt, such as `127.0.0.1:7001> `.
         prompt: String,
     },
-    /// At most so many bytes of standard input, read at once as read(2) does: [`CliAnswer::Line`].
+    /// Read up to `most` bytes of standard input in one call, like read(2): [`CliAnswer::Line`].
     ReadBytes {
         /// The size of the buffer.
         most: usize,
     },
 }
 
-/// The world's answer to a [`Request`].
+/// The result of a [`Request`].
 #[derive(Clone, PartialEq, Debug)]
 pub enum CliAnswer {
     /// The connection is open.
     Connected,
-    /// It could not be opened; the system's words, as `Connection refused`.
+    /// The connection failed, with the system's error message, such as `Connection refused`.
     NotConnected(String),
-    /// What the node replied (or pushed).
+    /// The node's reply or pushed message.
     Reply(Reply),
     /// The connection closed before a reply came.
     Closed,
     /// The sleep is over, the file is written.
     Done,
-    /// The file could not be opened; the system's words, as `No such file or directory`.
+    /// The file could not be opened, with the system's error message, such as `No such file or directory`.
     NotWritten(String),
-    /// The address of a host name, unless nobody knows it.
+    /// The IP address of a host name, or `None` if the name is unknown.
     Resolved(Option<String>),
     /// A line without its newline, or the bytes that were there; `None` at the end of input.
     Line(Option<Bytes>),
@@ -101,19 +100,19 @@ pub enum OutputStream {
     Stderr,
 }
 
-/// Something printed. Newlines are `\n`; a terminal turns them into `\r\n`.
+/// A piece of a program's output. Lines end in LF, which a terminal turns into CRLF.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Output {
-    /// Where to.
+    /// The stream that it was written to.
     pub stream: OutputStream,
-    /// What.
+    /// The bytes that were written.
     pub bytes: Bytes,
 }
 
-/// What a program did until it had to wait or ended.
+/// The result of running a program until it blocks or exits.
 #[derive(Clone, PartialEq, Debug)]
 pub struct CliStep {
-    /// What it printed, in order, before `then`.
+    /// The output of this step, in order.
     pub printed: Vec<Output>,
     /// The request that the program waits for, or its exit code.
     pub then: StepOutcome,

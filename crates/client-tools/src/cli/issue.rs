@@ -1,4 +1,4 @@
-//! A command on its way: sent, followed through redirections, its reply printed.
+//! Runs one `redis-cli` command: sends it, follows `MOVED` and `ASK` redirections, and prints the reply.
 //!
 //! In Redis: `issueCommandRepeat`, `cliSendCommand`, `cliReadReply`.
 
@@ -135,7 +135,7 @@ fn redirection(reply: &Reply) -> Option<Redirected> {
     }
 }
 
-/// Turns to the node that `MOVED 3999 127.0.0.1:6381` names.
+/// Points the connection at the node named in an error such as `MOVED 3999 127.0.0.1:6381`.
 fn follow(state: &mut SessionState, tape: &mut Tape, error: &[u8]) {
     let text = String::from_utf8_lossy(error);
     let mut words = text.splitn(3, ' ').skip(1);

@@ -1,6 +1,6 @@
-//! `redis-cli` 7.0.15 as a terminal program that does no input or output itself.
+//! A simulation of `redis-cli` 7.0.15, as a terminal program that performs no I/O itself.
 //!
-//! [`io`] is the contract with whoever drives it: a process asks, the world answers. The
+//! [`io`] defines the interface to its driver: the program makes requests, and the simulated world answers them. The
 //! `--cluster` commands are in [`crate::manager`].
 
 pub mod args;

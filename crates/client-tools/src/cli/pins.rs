@@ -1,8 +1,9 @@
-//! What makes the random replica placement of `--cluster create` reproducible.
+//! Makes the random replica placement of `--cluster create` reproducible.
 //!
-//! `redis-cli` seeds its swaps with the time. A spec can name their outcome, or the offset of the clock that seeds
-//! them. Both are variables of the first server's container, so every copy of a spec has them. Programs do not see them.
-//! A transcript adds the pairs that it shows, and the order in which other commands consider nodes.
+//! `redis-cli` swaps replicas at random, seeded with the time. A spec can fix ("pin") the resulting replica-master
+//! pairs, or an offset for the clock that gives the seed. Both are stored as variables of the first server's container,
+//! so every copy of a spec has them. Programs do not see these variables. A replayed transcript adds the pairs that it
+//! shows, and the order in which other commands consider nodes.
 
 use crate::internal::variables::{Json, Variables};
 use crate::shapes::Spec;
@@ -11,7 +12,7 @@ use crate::words::{NodeId, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// What a spec fixes about `--cluster create`.
+/// The settings that fix the replica placement of `--cluster create`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct CreatePins {
     /// Each replica with its master.
@@ -38,17 +39,17 @@ impl CreatePins {
         CreatePins { shown_pairs: pairs.into(), order: order.into(), ..self }
     }
 
-    /// Whether the output of a create has pinned the spec.
+    /// Whether the spec fixes the replica-master pairs, as taken from the output of a create.
     pub fn is_pinned(&self) -> bool {
         self.pairs.is_some()
     }
 
-    /// The seed of the swaps of a create that makes its plan at `now`.
+    /// The seed for the random replica swaps of a create that plans its layout at `now`.
     pub fn swap_seed(&self, now: Time) -> u64 {
         Time(now.0.saturating_add_signed(self.clock_offset_us)).unix_s()
     }
 
-    /// The pinned master of each node, if swaps can lead there from `draft`.
+    /// The pinned master of each node, if swapping replicas in `draft` can produce that layout.
     pub(crate) fn masters(
         &self,
         ids: &[NodeId],
@@ -97,7 +98,7 @@ pub(crate) fn pin_pairs(spec: &mut Spec, pairs: &[(NodeId, NodeId)]) {
     set(spec, |it| it.create_pairs = Some(Json::new(&pairs.to_vec())));
 }
 
-/// Leaves the pairs to create's swaps again.
+/// Removes the pinned pairs, so that create places replicas by its random swaps.
 pub fn unpin_pairs(spec: &mut Spec) {
     for container in &mut spec.containers {
         Variables::update(&mut container.variables, |it| it.create_pairs = None);

@@ -1,11 +1,10 @@
-//! `redis-cli` talking: one command from its arguments, or line by line.
+//! A `redis-cli` session, which runs one command from its arguments or reads commands line by line.
 //!
-//! Between two requests a session is data: where it is connected, what it believes of the
-//! connection, and the stage it is in. A stage changes a copy of it, which is kept when the stage
-//! has got all its answers.
+//! Between two I/O requests a session is plain data: its address, the tracked connection state and its phase. Each
+//! phase runs on a copy of that state. The copy is kept once all requests of the phase have been answered.
 //!
-//! In Redis: `repl`, `noninteractive`, `issueCommandRepeat`, `cliConnect`.
-//! Absent: the `COMMAND DOCS` that a real one asks for at its start, history, preferences.
+//! In Redis: `repl`, `noninteractive`, `issueCommandRepeat`, `cliConnect`. Not simulated: the `COMMAND DOCS` request at
+//! startup, history and preferences.
 
 use super::args::{EarlyExit, Modes, Options, ReplyFormat, atoi};
 use super::bulk;
@@ -18,7 +17,7 @@ use crate::words::quote::split;
 use crate::words::{Argv, Time};
 use std::sync::Arc;
 
-/// A running `redis-cli`. A clone of it goes on separately.
+/// A running `redis-cli`. A clone continues independently.
 #[derive(Clone, Debug)]
 pub struct CliSession {
     state: Result<SessionState, EarlyExit>,
@@ -26,7 +25,7 @@ pub struct CliSession {
 }
 
 impl Setup {
-    /// Whether replies are written bare, as into a pipe.
+    /// Whether replies are printed in raw format, as when standard output is a pipe.
     pub fn format_is_raw(&self) -> bool {
         self.format == ReplyFormat::Raw
     }
@@ -37,7 +36,7 @@ impl CliSession {
     pub fn refused(ended: EarlyExit) -> CliSession {
         CliSession { state: Err(ended), tape: Tape::default() }
     }
-    /// A session with a command line that was read already.
+    /// A session with options that are already parsed.
     pub fn with_options(options: Options, env: CliEnv) -> CliSession {
         CliSession::with_modes(options, Modes::default(), env)
     }
@@ -59,11 +58,11 @@ impl CliSession {
         };
         CliSession { state: Ok(state), tape: Tape::default() }
     }
-    /// What it shows before the cursor: where it is connected.
+    /// The prompt, which shows the address of the connection.
     pub fn prompt(&self) -> String {
         self.state.as_ref().map_or(String::new(), |state| state.connection.prompt())
     }
-    /// Where it is connected, or was, or tries to be.
+    /// The host and port of the current, last or attempted connection.
     pub fn address(&self) -> Option<(&str, i32)> {
         let connection = &self.state.as_ref().ok()?.connection;
         Some((&connection.host, connection.port))
@@ -155,7 +154,7 @@ impl SessionState {
         Ok(CliPhase::Issue(PendingCommand::new(words, setup.options.repeat, tape.now())))
     }
 
-    /// A word of the command line; with `--quoted-input` it is read as a quoted one if it is.
+    /// Converts a command-line argument to bytes. With `--quoted-input`, a quoted argument is unquoted.
     fn argument(&self, word: &str) -> Option<Vec<u8>> {
         let quoted = self.setup.options.quoted_input && word.starts_with(['"', '\'']);
         if !quoted {
@@ -224,7 +223,7 @@ impl SessionState {
     }
 }
 
-/// A command that took so long is followed by its time.
+/// The elapsed time is printed after a command that took at least this long.
 const SLOW_MS: u64 = 500;
 
 enum Repeat {
@@ -233,7 +232,7 @@ enum Repeat {
     Invalid,
 }
 
-/// `5` in `5 PING`.
+/// Parses a leading repeat count, such as the `5` in `5 PING`.
 fn repeat_prefix(words: &[Vec<u8>]) -> Repeat {
     let first = std::str::from_utf8(&words[0]).unwrap_or("x").trim_start();
     let digits = first.strip_prefix(['-', '+']).unwrap_or(first);

@@ -1,4 +1,4 @@
-//! Where a session of `redis-cli` stands between two of its stages.
+//! The state that a `redis-cli` session keeps between its phases.
 
 use super::args::{Modes, Options, ReplyFormat};
 use super::connection::CliConnection;
@@ -6,7 +6,7 @@ use crate::words::Time;
 use bytes::Bytes;
 use std::sync::Arc;
 
-/// What does not change while a session runs.
+/// The settings of a session, which do not change while it runs.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Setup {
     /// The command line.
@@ -19,7 +19,7 @@ pub struct Setup {
     pub(super) modes: Modes,
 }
 
-/// What a session does next.
+/// The next phase of a session.
 #[derive(Clone, Debug)]
 pub enum CliPhase {
     /// Connects, before anything else.
@@ -39,12 +39,12 @@ pub enum CliPhase {
     },
 }
 
-/// A session between two stages.
+/// The state of a session between two phases.
 #[derive(Clone, Debug)]
 pub struct SessionState {
     /// The command line and the terminal.
     pub setup: Arc<Setup>,
-    /// What it is connected to.
+    /// The connection to the current node.
     pub connection: CliConnection,
     /// Whether SHUTDOWN was sent: a closed connection is then no error.
     pub shutdown_sent: bool,
@@ -52,18 +52,18 @@ pub struct SessionState {
     pub(super) bulk: Option<BulkProgress>,
 }
 
-/// How far `--scan` or `--pipe` has come.
+/// The progress of `--scan` or `--pipe`.
 #[derive(Clone, Debug)]
 pub(super) enum BulkProgress {
     Scan { cursor: Bytes },
     Pipe { input: Bytes, replies: u64, errors: u64 },
 }
 
-/// A command and what is left of its repetitions.
+/// A command that is being run, with its remaining repetitions.
 #[derive(Clone, PartialEq, Debug)]
 pub struct PendingCommand {
     pub(super) words: Vec<Vec<u8>>,
-    /// How often in all; a redirection starts the count again. Negative: for ever.
+    /// The total number of repetitions; negative means for ever. A redirection restarts the count.
     pub(super) repeat: i64,
     pub(super) left: i64,
     pub(super) since: Time,

@@ -1,13 +1,14 @@
-//! Straight-line procedures that can be stopped, cloned and resumed anywhere.
+//! A record-and-replay log that lets sequential procedures be suspended, cloned and resumed.
 //!
-//! A procedure is written top to bottom: connect, ask, print, ask again. When it asks something that
-//! has no recorded answer yet, it stops with [`Stop::Ask`]; once the answer is there it is run again
-//! from its start, and everything it had already heard comes from the tape and everything it had
-//! already printed is not printed twice. So its whole state is data: the answers so far.
+//! A procedure is ordinary sequential code: connect, send, print, send again. When a request has no recorded answer
+//! yet, the procedure returns [`Stop::Ask`]. Once the answer is recorded, the procedure runs again from its start.
+//! Earlier requests are then answered from the log (the tape), and earlier output is suppressed. Its whole state is
+//! therefore the list of answers so far.
 //!
-//! Invariant: a procedure asks and prints the same things when it hears the same answers.
-//! To keep re-runs short a finished part of a procedure can leave its result in place of what it heard
-//! ([`Tape::finish`]), or a procedure is cut into phases, and each ends with [`Tape::forget`].
+//! Invariant: given the same answers, a procedure makes the same requests and prints the same output.
+//!
+//! To keep replays short, a finished part of a procedure can replace its answers with its result ([`Tape::finish`]), or
+//! a procedure is split into phases that each end with [`Tape::start_phase`].
 
 use crate::cli::io::{CliAnswer, CliStep, LinkId, Output, OutputStream, Request, StepOutcome};
 use crate::cli::pins::CreatePins;
@@ -17,19 +18,19 @@ use bytes::Bytes;
 use std::any::Any;
 use std::sync::Arc;
 
-/// A procedure stopped before its end.
+/// The reason why a procedure returned early.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Stop {
-    /// It waits for this.
+    /// It waits for the answer to this request.
     Ask(Request),
     /// It has ended the program, with this exit code.
     Exit(i32),
 }
 
-/// What a procedure returns when it may have to stop on the way.
+/// The result of a procedure that may suspend or exit early.
 pub type Flow<T> = Result<T, Stop>;
 
-/// The answers heard and the output given since the last [`Tape::forget`].
+/// The replay log of a procedure: the answers received and the output printed since the last [`Tape::start_phase`].
 #[derive(Clone, Debug, Default)]
 pub struct Tape {
     entries: Vec<TapeEntry>,
@@ -53,14 +54,13 @@ pub struct Tape {
 /// One entry of a tape.
 #[derive(Clone, Debug)]
 enum TapeEntry {
-    /// What the world answered, and when.
+    /// The answer to a request, and the time at which it arrived.
     Answer(Time, CliAnswer),
-    /// A part of the procedure that is over: in how many others it lies, when it ended, how often it
-    /// printed, and its result.
+    /// A finished part of the procedure: its nesting depth, end time, number of print calls and result.
     Part { depth: usize, at: Time, said: usize, result: Arc<dyn Any + Send + Sync> },
 }
 
-/// Where a part of a procedure began.
+/// The position in the tape at which a part of a procedure began.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct TapeMark {
     played: usize,
@@ -90,12 +90,13 @@ impl Tape {
         self.profile = profile;
     }
 
-    /// Prints one of the program's own messages as its version words it. Data goes through [`Tape::print`].
+    /// Prints one of the program's own messages in the wording of its version. Data goes through [`Tape::print`].
     pub(crate) fn message(&mut self, stream: OutputStream, text: &str) {
         self.print(stream, self.reword(text));
     }
 
-    /// Only the first line is looked up, so a line break in a value starts no other message.
+    /// Translates a message to this version's wording. Only the first line is looked up, so that a line break inside a
+    /// value cannot start another message.
     pub(crate) fn reword(&self, message: &str) -> String {
         let (text, end) = message.split_at(message.find('\n').unwrap_or(message.len()));
         let lines = self.profile.translate(Section::Cli, text);
@@ -138,7 +139,7 @@ impl Tape {
         self.now
     }
 
-    /// Asks the world, or plays what it answered.
+    /// Returns the recorded answer to this request, or suspends the procedure if there is none yet.
     pub fn ask(&mut self, request: Request) -> Flow<CliAnswer> {
         match self.entries.get(self.played) {
             None => Err(Stop::Ask(request)),
@@ -150,13 +151,13 @@ impl Tape {
             Some(TapeEntry::Part { .. }) => panic!("a procedure asks what it did not ask before"),
         }
     }
-    /// The result of the part that begins here, if it is over: it is not played again.
+    /// Returns the stored result of the part that begins here, if it has finished, so that it need not run again.
     pub fn skip<T: Clone + 'static>(&mut self) -> Option<T> {
         let Some(TapeEntry::Part { depth, at, said, result }) = self.entries.get(self.played)
         else {
             return None;
         };
-        // One that lies deeper is the first part of this one, which is not over.
+        // A deeper entry is a finished sub-part. The part that begins here is still running.
         if *depth != self.depth {
             return None;
         }
@@ -170,7 +171,7 @@ impl Tape {
         self.depth += 1;
         TapeMark { played: self.played, print_count: self.print_count }
     }
-    /// Ends a part: its result stands for all it has heard.
+    /// Ends a part, replacing its recorded answers with its result.
     pub fn finish<T: Clone + Send + Sync + 'static>(&mut self, began: TapeMark, result: T) {
         self.depth -= 1;
         let said = self.print_count - began.print_count;

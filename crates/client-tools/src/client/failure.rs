@@ -1,4 +1,4 @@
-//! Why a try of a command failed, and how each library words that for its caller.
+//! The reasons why an attempt to run a command fails, and each client library's error messages for them.
 
 use super::address::NodeAddress;
 use crate::words::{Millis, Slot};
@@ -42,7 +42,7 @@ pub(super) struct Messages {
     pub(super) reply: &'static str,
     /// Error replies that have a message of their own, by error code.
     pub(super) replies: &'static [(&'static str, &'static str)],
-    /// In this and the following, `{last}` is the message of the last failure.
+    /// In this and the following templates, `{last}` is the message of the last failure.
     pub(super) no_retries: &'static str,
     pub(super) no_redirects: &'static str,
     pub(super) deadline: &'static str,

@@ -9,7 +9,7 @@ const MIN_TIMEOUT: Millis = Millis(10);
 const MIN_REFRESH_INTERVAL: Millis = Millis(100);
 const MAX_COUNT: u32 = 100;
 
-/// What an option controls, whatever its library calls it.
+/// The behaviour that an option controls, independent of its name in a library.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 #[non_exhaustive]
 pub enum OptionKind {
@@ -74,7 +74,7 @@ pub struct ClientOption {
     pub name: &'static str,
     /// Other accepted names.
     pub aliases: &'static [&'static str],
-    /// What it controls. No preset has two options with the same meaning.
+    /// The behaviour that it controls. No preset has two options with the same meaning.
     pub meaning: OptionKind,
     /// The library's default.
     pub default: OptionValue,
@@ -84,7 +84,7 @@ pub struct ClientOption {
     pub(super) unit: Millis,
     /// The library's own words for values. They take precedence over the common syntax.
     spellings: &'static [(&'static str, OptionValue)],
-    /// What `true` means.
+    /// The value that `true` stands for.
     pub(super) enabled: OptionValue,
 }
 

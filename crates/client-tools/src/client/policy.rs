@@ -18,13 +18,13 @@ pub struct Policy {
     pub(super) patches_on_moved: bool,
     pub(super) on_moved: Reaction,
     pub(super) on_ask: Reaction,
-    /// No connection could be opened.
+    /// The reaction when no connection could be opened.
     pub(super) on_refused: Reaction,
-    /// The connection ended or timed out before the reply.
+    /// The reaction when the connection ended or timed out before the reply.
     pub(super) on_closed: Reaction,
-    /// The connection was closed because its node left the slot map.
+    /// The reaction when the connection was closed because its node left the slot map.
     pub(super) on_removed: Reaction,
-    /// The map has no master for the slot. `None` sends the command to any node.
+    /// The reaction when the map has no master for the slot. `None` sends the command to any node.
     pub(super) on_uncovered: Option<Reaction>,
     /// Temporary errors, by their codes. Other error replies reach the caller.
     pub(super) on_error: &'static [(&'static [&'static str], Reaction)],
@@ -87,7 +87,7 @@ pub(super) struct ReloadTriggers {
     pub(super) moved_count: u32,
     /// A call pauses and reloads only after this many connection errors in a row.
     pub(super) error_count: u32,
-    /// Each reconnect from this one on reloads.
+    /// The slot map is reloaded on this reconnect attempt and on every later one.
     pub(super) reconnect_count: Option<u32>,
     pub(super) reconnect_time: Option<Millis>,
 }
@@ -95,11 +95,11 @@ pub(super) struct ReloadTriggers {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Timeouts {
     pub(super) connect: Option<Millis>,
-    /// Closes the connection.
+    /// The read timeout, which closes the connection.
     pub(super) read: Option<Millis>,
     /// Whether each command that is sent restarts `read`, as with an idle timeout.
     pub(super) restarts_on_send: bool,
-    /// Fails the call and keeps the connection.
+    /// The timeout of a call, which fails the call and keeps the connection.
     pub(super) call: Option<Millis>,
     /// Whether `call` also covers commands that were sent.
     pub(super) covers_sent: bool,
@@ -160,14 +160,14 @@ pub(super) enum Offline {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct RetryLimits {
     pub(super) retries: u32,
-    /// Counted anew after each retry.
+    /// The maximum number of redirections. The count restarts after each retry.
     pub(super) redirects: u32,
     pub(super) deadline: Option<Millis>,
     /// Whether the failure of the last try still updates the slot map.
     pub(super) learns_from_last: bool,
 }
 
-/// What follows a failed try: a pause, then a reload, then the next try.
+/// The reaction to a failed try: a pause, then a reload of the slot map, then the next try.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Reaction {
     /// The limit that the next try counts against. `None` fails the call.
@@ -187,9 +187,9 @@ pub(super) enum Limit {
 pub(super) enum Reload {
     No,
     Background,
-    /// The call waits for it.
+    /// The call waits for the reload.
     Blocking,
-    /// The next try of any call waits for it.
+    /// The next try of any call waits for the reload.
     Deferred,
 }
 
@@ -206,7 +206,7 @@ pub(super) enum Target {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Delay {
     Fixed(u64),
-    /// No pause for the first `free` ones.
+    /// No pause for the first `free` attempts.
     Late {
         free: u32,
         pause: u64,
@@ -271,7 +271,7 @@ impl Reaction {
     }
 }
 
-/// What presets start from: a client that never times out, retries or reloads.
+/// The policy that presets start from: a client that never times out, retries or reloads.
 pub(super) const BASE: Policy = Policy {
     routing: Routing::SlotMap,
     endpoints: Endpoints::Any,

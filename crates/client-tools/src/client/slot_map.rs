@@ -16,14 +16,14 @@ pub(super) struct SlotMap {
     pub(super) nodes: BTreeSet<NodeAddress>,
     /// The replicas that `CLUSTER SLOTS` lists for each master.
     pub(super) replicas: BTreeMap<NodeAddress, Vec<NodeAddress>>,
-    /// Whether the reply had any slots. `MOVED` can add ranges without that.
+    /// Whether the loaded reply assigned any slots. Ranges that `MOVED` adds do not set this.
     pub(super) is_loaded: bool,
     /// The number of nodes that the sender of `CLUSTER NODES` does not suspect.
     pub(super) healthy: usize,
 }
 
 impl SlotMap {
-    /// `None` if the reply is no slot map.
+    /// Parses a `CLUSTER SLOTS` or `CLUSTER NODES` reply. Returns `None` for any other reply.
     pub(super) fn read(reply: &Reply, from: &NodeAddress, endpoints: Endpoints) -> Option<SlotMap> {
         let mut map = SlotMap::default();
         match reply {

@@ -1,4 +1,4 @@
-//! What a running application believes and waits for.
+//! A snapshot of a running application: its cached slot map and the call that it waits for.
 
 use super::address::NodeAddress;
 use super::spec::ApplicationSpec;
@@ -72,7 +72,7 @@ pub enum WaitReason {
     Backoff,
     /// The slot map is being loaded.
     Refresh,
-    /// Its timeout: the client has discarded the command.
+    /// The call's timeout, because the client has discarded the command.
     Dropped,
 }
 

@@ -1,7 +1,7 @@
-//! Who calls `docker compose`: what their shell and their command line bring to the files.
+//! The shell environment and command-line options that `docker compose` is invoked with.
 //!
-//! Variables of the shell win over those of `.env`, options over variables. Absent: where any of it comes
-//! from; a web page has a caller without anything.
+//! Shell variables override those in `.env`, and options override variables. This module does not read the process's
+//! environment itself. The web page uses an empty `Caller`.
 
 use super::diagnostics::{Code, Diagnostics, FilePlace};
 use super::env::Env;
@@ -27,10 +27,10 @@ pub struct Caller {
 const COMPOSE_FILE_SEPARATOR: &str = "\n";
 
 impl Caller {
-    /// The variables that the compose files see.
+    /// Returns the variables for interpolating the Compose files.
     pub(super) fn env(&self, files: &Files, diagnostics: &mut Diagnostics) -> Env {
         let mut env = Env::default();
-        // An env file may use what the shell has, and never changes it.
+        // An env file can refer to shell variables, but never overrides them.
         let mut shell = Env::default();
         self.copy_variables_to(&mut shell);
         if self.env_files.is_empty() {

@@ -1,11 +1,11 @@
-//! Names the cause of an error where the parser's own words hide it: an invisible character, or what copying from a
-//! web page leaves behind.
+//! Replaces confusing parser errors with their root cause, such as an invisible character or a Markdown fence left over
+//! from copying a web page.
 
 use super::diagnostic::{Diagnostic, DiagnosticCode};
 use super::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::shapes::files::{Encoding, Files, split_encoding};
 
-/// What the message calls an invisible character.
+/// The name of an invisible character in diagnostics, or `None` for any other character.
 fn invisible(letter: char) -> Option<&'static str> {
     Some(match letter {
         '\u{feff}' => "bom",
@@ -52,13 +52,14 @@ pub(super) fn replace_with_root_causes(files: &Files, diagnostics: &mut Diagnost
         };
         Some(cause.unwrap_or(diagnostic))
     });
-    // Services that could not be read are not known to be without Redis.
+    // If the services could not be parsed, it is unknown whether any of them runs Redis.
     if diagnostics.has(Code::InvisibleCharacter) {
         diagnostics.refine(|diagnostic| Some(diagnostic).filter(|it| it.code != Code::NoRedis));
     }
 }
 
-/// A test for what only follows from a server that does not start, or from a command that has lost its arguments.
+/// Returns a predicate for follow-on diagnostics: those caused only by a server that does not start, or by a command
+/// that a line break cut off from its arguments.
 pub(super) fn consequences(diagnostics: &Diagnostics) -> impl Fn(&Diagnostic) -> bool + use<> {
     let split = diagnostics.places(DiagnosticCode::CommandSplit);
     let lacks_server = diagnostics.has(Code::ConfigFatal);
@@ -91,7 +92,8 @@ fn report_kubernetes_manifests(files: &Files, diagnostics: &mut Diagnostics) {
     });
 }
 
-/// What makes a whole YAML file unreadable.
+/// Finds a copy-and-paste mistake that breaks a whole YAML file: a Markdown fence, an invisible character, or a first
+/// line that lost its indentation.
 fn yaml_cause(text: &str, diagnostic: &Diagnostic) -> Option<Diagnostic> {
     let lines = || {
         (1..).zip(text.lines()).filter(|(_, line)| !line.trim_matches([' ', '\t']).starts_with('#'))

@@ -1,7 +1,9 @@
-//! `redis.conf` and the flags of a command line, as a starting server reads them.
+//! Loads a server's configuration from `redis.conf` and command-line flags, as a starting server does.
 //!
-//! Line by line, by Redis's own quoting rules; the first line that is refused ends the server, with
-//! the text that it prints. Flags are lines behind those of the file, as in Redis.
+//! Lines are split by Redis's quoting rules. The first invalid line makes the server exit, with Redis's error text. As
+//! in Redis, flags are treated as lines appended to the file. Modules and renamed commands are not simulated and
+//! produce a diagnostic.
+//!
 //! In Redis: `loadServerConfig`, `loadServerConfigFromString`, `sdssplitargs` (7.0.15).
 
 mod newer;
@@ -19,25 +21,25 @@ use std::collections::{BTreeMap, BTreeSet};
 /// A file that is included.
 pub(super) struct IncludedFile {
     pub(super) text: String,
-    /// Where it begins; a script's own files stand nowhere.
+    /// The position of its first line in the project; `None` for a file that a script wrote.
     pub(super) at: Option<FilePlace>,
 }
 
 /// Resolves the files that an `include` names. `None` means that they are missing, so the server exits.
 pub(super) type IncludeResolver<'a> = dyn Fn(&str) -> Option<Vec<IncludedFile>> + 'a;
 
-/// A server's configuration with the places of its directives.
+/// A server's configuration with the source positions of its directives.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LoadedConfig {
     pub(super) config: Config,
-    /// What the server prints instead of starting.
+    /// The fatal error that the server prints instead of starting.
     pub(super) fatal: Option<String>,
-    /// What it logs before it ends, if only its users are wrong.
+    /// The message that the server logs before it aborts because of an invalid user or an unresolved directive.
     pub(super) aborts: Option<String>,
     version: ServerVersion,
-    /// What only newer versions know, and has no effect here.
+    /// Directives that only newer versions support and that have no effect here.
     newer: Vec<(String, FilePlace)>,
-    /// What 7.0.15 knows, and has no effect here.
+    /// Directives that 7.0.15 supports and that have no effect here.
     unsimulated: Vec<(String, FilePlace)>,
     /// The commands that `rename-command` names, in upper case.
     pub(super) renamed: Vec<(String, FilePlace)>,
@@ -49,7 +51,7 @@ pub(super) struct LoadedConfig {
     bytes: usize,
     /// How many files were included.
     included: usize,
-    /// How many of them are open.
+    /// The current nesting depth of includes.
     depth: usize,
 }
 
@@ -57,7 +59,8 @@ pub(super) struct LoadedConfig {
 const MAX_DIRECTIVE_BYTES: usize = 32 << 10;
 /// The maximum number of files that a server includes.
 const MAX_INCLUDED: usize = 100;
-/// With more open files at that limit, one of them includes itself, which ends a real server too.
+/// If includes nest deeper than this when `MAX_INCLUDED` is reached, a file is assumed to include itself, which crashes
+/// a real server too.
 const MAX_USUAL_DEPTH: usize = 5;
 /// How many directives of newer versions one diagnostic names.
 const MAX_NAMED: usize = 20;
@@ -77,8 +80,8 @@ impl LoadedConfig {
         self.directives.get(directive)
     }
 
-    /// Reads the lines of a file; `at` is the place of its first line (of the scalar, if the text
-    /// stands inside a compose file). A file with too much in it is passed over as a whole.
+    /// Reads the lines of a file. `at` is the position of its first line, or of the YAML scalar if the text is inside a
+    /// Compose file. A file over the size limit is ignored entirely.
     pub(super) fn read_file(
         &mut self,
         text: &str,
@@ -200,7 +203,8 @@ impl LoadedConfig {
         Ok(())
     }
 
-    /// Reports what was accepted and has no effect. `reported` holds what other servers have reported already.
+    /// Reports directives that were accepted but have no effect. `reported` holds those already reported for other
+    /// servers.
     pub(super) fn report_ignored(
         &self,
         reported: &mut BTreeSet<String>,
@@ -230,7 +234,7 @@ impl LoadedConfig {
         }
     }
 
-    /// Reads other files where their name stands. Each has lines of its own.
+    /// Processes an `include` directive. Line numbers restart in each included file.
     fn include(
         &mut self,
         file: &str,
@@ -252,7 +256,7 @@ impl LoadedConfig {
                     diagnostics.add_limit(at, "includes", MAX_INCLUDED);
                     break;
                 }
-                // It reads itself until its stack ends.
+                // A real server would recurse until its stack overflows.
                 let args = [("text", "Segmentation fault".into()), ("line", line.to_owned())];
                 diagnostics.add(at, Code::ConfigFatal, args);
                 self.fatal = Some(String::new());
@@ -293,7 +297,7 @@ impl LoadedConfig {
             .translate_text(Section::Server, "\n*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***\n")
     }
 
-    /// An unknown directive that ends the server only once no module has claimed it.
+    /// Records an unknown directive, which aborts the server later unless a module is loaded that might claim it.
     fn defer(&mut self, line: &str, at: &FilePlace, diagnostics: &mut Diagnostics) {
         const FIRST: &str = "Unresolved Configuration(s) Detected:\n";
         const LAST: &str = "Module Configuration detected without loadmodule directive or no ApplyConfig call: aborting";
@@ -310,7 +314,7 @@ impl LoadedConfig {
         );
     }
 
-    /// The checks that a server makes when all is read.
+    /// Runs the checks that a server makes after reading its whole configuration.
     pub(super) fn finish(&mut self, at: &FilePlace, diagnostics: &mut Diagnostics) {
         if self.fatal.is_some() {
             return;
@@ -337,7 +341,7 @@ impl LoadedConfig {
     }
 }
 
-/// What a server prints that cannot read its file.
+/// The error that a server prints when it cannot open its configuration file.
 pub(super) fn cannot_read(path: &str) -> String {
     format!("Fatal error, can't open config file '{path}': No such file or directory\n")
 }

@@ -1,4 +1,5 @@
-//! The working form of a diagnostic. New codes go here, because the released [`Code`] cannot grow.
+//! The internal diagnostic type for Compose projects. New codes go here, because the released [`Code`] cannot get new
+//! variants.
 //!
 //! The text of a code is `remark-<name>` in `www/locales/*/remarks.ftl`.
 
@@ -100,7 +101,7 @@ impl Diagnostic {
         self.code.severity()
     }
 
-    /// `compose.yaml:12: warning`
+    /// The position and severity, such as `compose.yaml:12: warning`.
     pub fn label(&self) -> String {
         let severity = format!("{:?}", self.severity()).to_lowercase();
         match (&*self.at.file, self.at.line) {

@@ -1,15 +1,15 @@
-//! A diagnostic in words.
+//! Formats a Compose diagnostic as localized text: its message, consequence and fix.
 
 use super::diagnostic::Diagnostic;
 use super::diagnostics::Remark;
 use crate::say::{Arg, Lang, text};
 
-/// The sentences of a diagnostic.
+/// The localized text of a diagnostic.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct DiagnosticText {
-    /// What is wrong.
+    /// The message that states the problem.
     pub says: String,
-    /// What it means for the cluster, and how to mend it.
+    /// The consequence for the cluster and the suggested fix, where the code has them.
     pub more: Vec<String>,
 }
 

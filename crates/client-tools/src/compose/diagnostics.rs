@@ -60,16 +60,16 @@ pub enum Severity {
     Hint,
 }
 
-/// Diagnostics, as they are collected.
+/// A collector that removes duplicate diagnostics and limits their number.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct Diagnostics(Vec<Diagnostic>);
 
 impl Diagnostics {
-    /// A text with a mistake in every line must not become a list that nobody can read.
+    /// The limit on diagnostics, which keeps the list readable when every line has a mistake.
     const MAX: usize = 200;
 
-    /// What these say has one cause and one fix, however many services meet it.
+    /// Codes that are reported once per set of arguments, because one fix covers every affected service.
     const ONE_CAUSE: [Code; 9] = [
         Code::UnknownImage,
         Code::CommandNotUnderstood,
@@ -82,7 +82,7 @@ impl Diagnostics {
         Code::PathGuessed,
     ];
 
-    /// Adds one, unless it was said already.
+    /// Adds a diagnostic unless it is a duplicate.
     pub fn add<const N: usize>(
         &mut self,
         at: &FilePlace,
@@ -128,7 +128,7 @@ impl Diagnostics {
             self.0.push(Diagnostic { at: at.clone(), code, args });
         }
     }
-    /// Adds one unless its code was used already: what is true of every service is said of the first.
+    /// Adds a diagnostic unless one with this code exists, so that a problem shared by all services is reported once.
     pub fn add_once<const N: usize>(
         &mut self,
         at: &FilePlace,
@@ -143,7 +143,7 @@ impl Diagnostics {
     pub(super) fn places(&self, code: DiagnosticCode) -> Vec<FilePlace> {
         self.0.iter().filter(|it| it.code == code).map(|it| it.at.clone()).collect()
     }
-    /// Replaces each diagnostic by the one that `precise` makes of it, or drops it.
+    /// Replaces each diagnostic with the result of `precise`, or drops it on `None`.
     pub(super) fn refine(&mut self, mut precise: impl FnMut(Diagnostic) -> Option<Diagnostic>) {
         for diagnostic in std::mem::take(&mut self.0).into_iter().filter_map(&mut precise) {
             if !self.0.contains(&diagnostic) {
@@ -152,15 +152,15 @@ impl Diagnostics {
         }
     }
 
-    /// Whether one about this file as a whole was added.
+    /// Whether there is a diagnostic about this file as a whole.
     pub fn about(&self, file: &str) -> bool {
         self.0.iter().any(|diagnostic| diagnostic.at == FilePlace::file(file))
     }
-    /// Whether one with this code was added.
+    /// Whether there is a diagnostic with this code.
     pub fn has(&self, code: Code) -> bool {
         self.0.iter().any(|diagnostic| diagnostic.code == code)
     }
-    /// All of them in the order of files and lines.
+    /// The diagnostics that have a released code, sorted by file and line.
     pub fn sorted(self) -> Vec<Remark> {
         self.into_diagnostics().iter().filter_map(Diagnostic::to_released).collect()
     }

@@ -1,8 +1,8 @@
-//! `build:`: what a Dockerfile adds to an image.
+//! Simulates building a service's image from its Dockerfile (`build:`).
 //!
-//! FROM, ARG, ENV, COPY, ADD, WORKDIR, ENTRYPOINT and CMD in all stages; RUN by [`crate::shell`], on files that
-//! exist only here. What it installs is taken for installed. Absent: downloads; what a program does that is not
-//! known makes the image unclear, and that is said once.
+//! It supports FROM, ARG, ENV, COPY, ADD, WORKDIR, ENTRYPOINT and CMD in all stages. RUN is executed by
+//! [`crate::shell`] on in-memory files. Package installations are assumed to succeed, and downloads are not simulated.
+//! Running an unknown program marks the image as `unclear`, which is reported once.
 
 use super::diagnostics::{Code, Diagnostics, FilePlace};
 use super::env::{Env, shorten};
@@ -27,7 +27,7 @@ const STANDARD_DIRS: [&str; 8] =
 /// Finds an image that the project builds itself.
 pub(super) type ImageLookup<'a> = dyn Fn(&str, &mut Diagnostics) -> Option<ImageContents> + 'a;
 
-/// The image that comes of `build`; `caller` has the values of arguments that the file leaves open.
+/// Builds the image. `caller` supplies the build arguments that the Compose file lists without a value.
 pub(super) fn build(
     build: &Build,
     files: &Files,
@@ -42,7 +42,8 @@ pub(super) fn build(
             ..ImageContents::default()
         };
     };
-    // What an application's image copies and runs does not matter to a cluster, and is often not among the files.
+    // Discard diagnostics for an application's image: it does not affect the cluster, and its sources are often
+    // missing.
     let mut unsaid = Diagnostics::default();
     let matters =
         ["redis", "valkey", "keydb"].iter().any(|name| text.to_lowercase().contains(name));
@@ -109,7 +110,8 @@ fn source<'a>(
     found.map(|(path, text)| (FilePlace::file(path).line(1), text))
 }
 
-/// Instructions with the number of their line, from 0. What a here-document holds stands behind its line.
+/// Splits a Dockerfile into instructions: line number from 0, keyword and arguments. A here-document is appended to the
+/// arguments.
 fn instructions(text: &str) -> Vec<(u32, String, String)> {
     let mut found = Vec::new();
     let mut lines = (0..).zip(text.lines());
@@ -194,7 +196,7 @@ impl Builder<'_> {
             }
             "ENTRYPOINT" => {
                 stage.entrypoint = words(raw);
-                // The base's words were for its own entry point.
+                // The base image's CMD was meant for its own entrypoint.
                 if !self.has_command {
                     stage.command.clear();
                 }
@@ -294,7 +296,7 @@ impl Builder<'_> {
         }
     }
 
-    /// The files behind a source, by their path below it; a file itself has none.
+    /// The files that a COPY source matches, with paths relative to the source. A single file has an empty path.
     fn sources(&self, source: &str, from: Option<&str>) -> Vec<(String, String)> {
         if let Some(from) = from {
             let stage = self.stages.iter().find(|(name, _)| name == from);
@@ -398,7 +400,7 @@ impl Builder<'_> {
     }
 }
 
-/// `["a", "b"]`, or a line for the shell.
+/// Converts the exec form (`["a", "b"]`) or the shell form of an instruction to an argv.
 fn words(text: &str) -> Vec<String> {
     let listed = text.trim_start().starts_with('[').then(|| from_json(text.trim()).ok()).flatten();
     listed.unwrap_or_else(|| vec!["/bin/sh".into(), "-c".into(), text.to_owned()])

@@ -1,8 +1,8 @@
-//! Variables: env files, and `${NAME}` in the compose file.
+//! Compose variables: reads env files and interpolates `${NAME}` in Compose files.
 //!
-//! Rules are those of compose: `$NAME`, `${NAME}`, `${NAME:-d}`, `${NAME-d}`, `${NAME:?err}`,
-//! `${NAME?err}`, `${NAME:+x}`, `${NAME+x}`, `$$`; what stands behind the operator may hold variables
-//! again. Absent: the shell's own environment; a web page has none.
+//! It follows Compose's syntax: `$NAME`, `${NAME}`, `${NAME:-d}`, `${NAME-d}`, `${NAME:?err}`, `${NAME?err}`,
+//! `${NAME:+x}`, `${NAME+x}`, `$$`. The word after an operator may contain further variables. The process's own
+//! environment is never read, because a web page has none.
 
 mod file;
 
@@ -13,11 +13,12 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug)]
 pub(super) struct Env {
     values: BTreeMap<String, String>,
-    /// Where those stand that were read from a file.
+    /// The source positions of the variables that were read from a file.
     places: BTreeMap<String, FilePlace>,
-    /// How many more bytes may be put in: `A=$B$B`, `B=$C$C` and so on would fill any memory.
+    /// The number of bytes that interpolation may still insert. Without a limit, `A=$B$B`, `B=$C$C` and so on would
+    /// exhaust memory.
     budget: usize,
-    /// While a file is read: the variables that win over the file's own.
+    /// The variables that override those of the env file that is being read.
     outer: BTreeMap<String, String>,
 }
 
@@ -48,7 +49,7 @@ impl Env {
         self.values.remove(name);
     }
 
-    /// Sets all variables of another.
+    /// Copies all variables of `other`.
     pub(super) fn set_all(&mut self, other: &Env) {
         self.values.extend(other.values.clone());
         self.places.extend(other.places.clone());
@@ -142,7 +143,7 @@ impl Env {
         }
     }
 
-    /// What stands between the braces: a name, and perhaps an operator with its word.
+    /// Expands the contents of `${...}`: a name, optionally followed by an operator and its word.
     fn braced(
         &mut self,
         inside: &str,
@@ -185,14 +186,14 @@ pub(super) fn shorten(text: &str) -> String {
     }
 }
 
-/// How many bytes of `text` are a variable's name.
+/// The length in bytes of the variable name at the start of `text`.
 pub(super) fn name_len(text: &str) -> usize {
     let digit_first = text.starts_with(|c: char| c.is_ascii_digit());
     let end = text.find(|c: char| !(c.is_ascii_alphanumeric() || c == '_'));
     if digit_first { 0 } else { end.unwrap_or(text.len()) }
 }
 
-/// Where the brace closes that was opened just before `inside`.
+/// The index of the `}` that matches the `{` just before `inside`.
 fn closing_brace(inside: &str) -> Option<usize> {
     let mut open = 1;
     for (at, c) in inside.char_indices() {

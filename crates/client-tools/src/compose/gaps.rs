@@ -1,6 +1,8 @@
-//! What a project does to a server that the simulation does not. No verdict is given where such a gap matters.
+//! Simulation gaps: aspects of a server's setup that the simulation does not model. No verdict is given where a gap
+//! matters.
 //!
-//! The gaps are a variable of the server's container, so every copy of a spec has them. Programs do not see it.
+//! Gaps are stored in a hidden variable of the server's container, so every copy of a spec has them. Programs do not
+//! see that variable.
 
 use super::FilePlace;
 use crate::internal::variables::{SERVER_GAPS, server_gap};

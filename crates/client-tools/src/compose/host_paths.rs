@@ -1,22 +1,22 @@
-//! Absolute paths of the host, and where they lead among a project's files.
+//! Maps absolute paths on the Docker host to paths among a project's files.
 
 use super::caller::Caller;
 use crate::shapes::files::{Files, clean};
 
-/// The variable in which a caller says where its files are on the host. A page's project has no such place.
+/// The variable that holds the project's directory on the host. It is unset for a project in the web page.
 pub const ROOT_VARIABLE: &str = "SLOTLAB_ROOT";
 
-/// The folder of a project that holds the host's other files, by their absolute paths.
+/// The project directory that stores host files from outside the project, under their absolute paths.
 pub const HOST_FOLDER: &str = ".host";
 
 /// The home directory of the simulated host.
 pub const HOME: &str = "/home/slotlab";
 
-/// Where a project is on its host.
+/// The project directory and the home directory on the host.
 pub(super) struct HostPaths {
     root: String,
     home: String,
-    /// Whether the root is a real place, so that other paths are known to be elsewhere.
+    /// Whether `root` is a real directory, so that other paths are known to be outside the project.
     is_known: bool,
 }
 
@@ -59,12 +59,13 @@ impl HostPaths {
         }
     }
 
-    /// The file or folder that the end of a foreign path names: a post's paths are those of its author's machine.
+    /// Guesses the project file or directory that an absolute path means, by its suffix. A project copied from a blog
+    /// post has the paths of its author's machine.
     pub(super) fn guess(&self, path: &str, files: &Files) -> Option<String> {
         let path =
             Some(path.replace('\\', "/")).filter(|path| !self.is_known && !path.contains("://"))?;
         let ends = path.match_indices('/').map(|(at, _)| path[at + 1..].trim_end_matches('/'));
-        // A data folder must not be taken for the project's: all servers would share it.
+        // Do not match a data directory, because all servers would then share it.
         let is_setup = |path: &str| {
             path.ends_with(".sh") || path.ends_with(".conf") && !path.contains("nodes")
         };
@@ -85,7 +86,7 @@ fn exists(files: &Files, path: &str) -> bool {
     })
 }
 
-/// Where a project keeps a file that the user names: one with an absolute path is among the host's.
+/// The project path under which a user's file is stored. Absolute paths go under `HOST_FOLDER`.
 pub fn stored_path(path: &str) -> String {
     match path.strip_prefix("~/") {
         Some(rest) => format!("{HOST_FOLDER}{HOME}/{rest}"),

@@ -1,4 +1,4 @@
-//! Images: which version of Redis they bring.
+//! Derives the Redis or Valkey version from an image name, and checks RDB compatibility between versions.
 
 use super::diagnostics::{Code, Diagnostics};
 use super::image_contents::split;
@@ -6,17 +6,17 @@ use super::model::fields::PlacedText;
 use super::server_choice::ServerChoice;
 use crate::shapes::Profile;
 
-/// Whose configuration a server accepts. It behaves as its profile in any case.
+/// The release whose directives a server accepts. The server's behaviour always follows its profile.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub(super) enum ServerVersion {
-    /// Also older versions.
+    /// Redis 7.0 or older.
     #[default]
     Redis70,
     Redis72,
     Redis74,
     Redis8,
     Valkey,
-    /// The image does not tell, as when a Dockerfile installs Redis: it may be any.
+    /// The image name gives no version, as when a Dockerfile installs Redis, so any version is possible.
     Unknown,
 }
 

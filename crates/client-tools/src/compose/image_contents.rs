@@ -1,11 +1,11 @@
-//! What is in an image: how it starts, its variables and its files.
+//! Models the contents of Docker images: entrypoint, command, environment variables and files.
 //!
-//! The official images, and those that are set up by variables, whose scripts are told in `images/` in words of
-//! ours. Of any other image nothing is known but what a project adds to it.
+//! It covers the official images and those configured through environment variables, whose startup scripts are
+//! reimplemented in `images/`. Any other image contains only what the project adds to it.
 
 use std::collections::BTreeMap;
 
-/// An image, as far as a container is started from it.
+/// The parts of an image that matter for starting a container.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct ImageContents {
     /// The image's name, as it is written.
@@ -16,7 +16,7 @@ pub(super) struct ImageContents {
     pub(super) command: Vec<String>,
     pub(super) folder: String,
     pub(super) variables: BTreeMap<String, String>,
-    /// Text files by their whole path.
+    /// Text files by absolute path.
     pub(super) files: BTreeMap<String, String>,
     /// Whether the image was modified in a way that is not modelled.
     pub(super) has_unknown_changes: bool,
@@ -67,7 +67,7 @@ pub(super) fn of(name: &str) -> ImageContents {
         files.insert("/entrypoint.sh".to_owned(), script.to_owned());
     }
     if bitnami {
-        // By these names people call them in a command of their own.
+        // Users call the scripts by these paths in their own commands.
         for product in ["redis-cluster", "redis", "valkey-cluster", "valkey"] {
             let folder = format!("/opt/bitnami/scripts/{product}");
             files.insert(format!("{folder}/run.sh"), script.to_owned());

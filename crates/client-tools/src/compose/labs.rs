@@ -93,14 +93,13 @@ fn localize_line(line: &str, lang: Lang) -> String {
     }
 }
 
-/// The same files with comments in this language, if they are those of a ready lab that nobody has
-/// changed.
+/// Translates the comments of an unmodified built-in project. Returns `None` for any other files.
 #[doc(hidden)]
 pub fn translated(files: &Files, lang: Lang) -> Option<Files> {
     Some(find_unmodified(files)?.files_in(lang))
 }
 
-/// The ready lab whose files these are, in any language, if nobody has changed them.
+/// The built-in project that these files are an unmodified copy of, in any language.
 #[doc(hidden)]
 pub fn find_unmodified(files: &Files) -> Option<&'static ReadyLab> {
     let candidates = LABS.iter().filter(|lab| lab.has_lines_in(files));

@@ -1,4 +1,5 @@
-//! Which files of a folder belong to a project: those that Compose looks for, and those that they name.
+//! Finds the files of a directory that belong to a Compose project: those that Compose looks for, and those that they
+//! refer to.
 
 use crate::shapes::files::Files;
 use std::collections::BTreeSet;
@@ -45,7 +46,7 @@ fn words_of(text: &str) -> BTreeSet<String> {
     for word in text.split(|letter: char| !letter.is_alphanumeric() && !"._-*+".contains(letter)) {
         if !word.is_empty() && !words.contains(word) {
             words.insert(word.to_owned());
-            // `${FILE:-name}`
+            // Also match the default value in `${FILE:-name}`.
             words.insert(word.trim_start_matches('-').to_owned());
         }
     }

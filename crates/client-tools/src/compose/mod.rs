@@ -177,14 +177,14 @@ fn read_with(caller: &Caller, files: &Files, running: Option<&Spec>) -> LoadedPr
     causes::replace_with_root_causes(&files, &mut found_diagnostics);
     let mut diagnostics = found_diagnostics.into_diagnostics();
     let found_diagnostics = diagnostics.iter().filter_map(Diagnostic::to_released).collect();
-    // The released remarks keep the consequences, which may be their only errors.
+    // `Reading::remarks` keeps the follow-on diagnostics, because they may be its only errors.
     diagnostics.retain(|it| !is_consequence(it));
     let reading =
         Reading { spec, configs: configs.unwrap_or_default(), remarks: found_diagnostics, lab };
     LoadedProject { reading, diagnostics }
 }
 
-/// The compose files as written, and the variables that they saw.
+/// Parses the merged Compose files. Also returns the variables used for interpolation.
 fn project(
     caller: &Caller,
     files: &Files,
@@ -214,7 +214,7 @@ pub fn service_definitions(caller: &Caller, files: &Files) -> BTreeMap<String, S
     definitions
 }
 
-/// The compose files as one tree.
+/// Merges the Compose files into one YAML tree.
 fn merged(
     caller: &Caller,
     files: &Files,
@@ -231,7 +231,8 @@ fn merged(
     Some((root, env))
 }
 
-/// The files; one that is too large counts as empty. Only files that the project may use are remarked on.
+/// Copies the files, emptying those over the size limit. Oversized and non-text files are reported only if the project
+/// may use them.
 fn readable(files: &Files, named: &[String], diagnostics: &mut Diagnostics) -> Files {
     let mut readable = Files::new();
     let mut faults = Vec::new();

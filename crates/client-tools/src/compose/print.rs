@@ -14,7 +14,7 @@ use time::{OffsetDateTime, UtcOffset};
 /// The default terminal width, in columns.
 pub const COLUMNS: usize = 119;
 
-/// What turns in front of a row that is being worked on: a step each tenth of a second.
+/// The spinner frames of a row in progress, one for each tenth of a second.
 const SPINNER: [char; 10] = ['⠋', '⠙', '⠹', '⠸', '⠼', '⠴', '⠦', '⠧', '⠇', '⠏'];
 
 /// The state of a row in the progress table.
@@ -46,7 +46,7 @@ pub fn up(rows: &[UpRow], columns: usize) -> Vec<String> {
     progress("Running", rows, columns)
 }
 
-/// `format!` panics at a greater width, and a name is as long as its file says.
+/// The maximum padding width. `format!` panics above it, and names from the user's files can have any length.
 #[doc(hidden)]
 pub const MAX_PADDING: usize = u16::MAX as usize;
 
@@ -76,7 +76,7 @@ fn mark(row: &UpRow) -> char {
     }
 }
 
-/// A warning of compose, as its logger writes it.
+/// Formats a warning as Compose's logger does.
 #[doc(hidden)]
 pub fn warning(at: Time, offset_minutes: i32, message: &str) -> String {
     let at = local(at, offset_minutes);
@@ -109,7 +109,7 @@ pub fn warnings(reading: &Reading, spec: &Spec) -> Vec<String> {
     unset.chain(version).collect()
 }
 
-/// What compose says of a file that begins with `version:`.
+/// Compose's warning about a file with a top-level `version:`.
 #[doc(hidden)]
 pub fn version_obsolete(at: Time, offset_minutes: i32, file: &str) -> String {
     warning(at, offset_minutes, &format!("{file}: `version` is obsolete"))
@@ -121,7 +121,7 @@ pub fn log_line(container: &str, width: usize, line: &str) -> String {
     format!("{container:width$}  | {line}")
 }
 
-/// What Docker's daemon says when it does not do what it was asked.
+/// Formats an error from the Docker daemon.
 #[doc(hidden)]
 pub fn daemon_error(why: &str) -> String {
     format!("Error response from daemon: {why}")

@@ -147,7 +147,7 @@ pub(super) fn for_joining(files: &Files, running: Option<&Spec>) -> Option<Serve
     read(files).or_else(|| running.is_some_and(has_later_version).then_some(ServerChoice::Image))
 }
 
-/// Reports a value that names nothing, and servers of different versions.
+/// Reports an unknown `server` value, and servers of different versions.
 pub(super) fn check(files: &Files, spec: &Spec, diagnostics: &mut Diagnostics) {
     let line = files
         .get(LAB_FILE)

@@ -1,6 +1,6 @@
 //! Splits a line into words: a `command:` as Compose does, and the arguments of a Dockerfile's instruction.
 //!
-//! White space separates, quotes and backslashes keep together. No shell runs, so there are no variables or pipes.
+//! Whitespace separates words unless it is quoted or escaped. No shell runs, so there are no variables or pipes.
 
 /// The words of a `command:`, and the shell operator at which Compose stops reading; None if Compose refuses it.
 pub(super) fn command(line: &str) -> Option<(Vec<String>, Option<char>)> {
@@ -67,7 +67,7 @@ pub(super) fn words(line: &str) -> Option<Vec<String>> {
     Some(words)
 }
 
-/// Up to the closing `'`: nothing in it is special.
+/// Reads up to the closing `'`. No character inside is special.
 pub(super) fn single_quoted(chars: &mut impl Iterator<Item = char>) -> Option<String> {
     let mut text = String::new();
     loop {

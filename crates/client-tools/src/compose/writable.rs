@@ -1,4 +1,4 @@
-//! Which configuration files `CONFIG REWRITE` can replace, if the server's user is permitted to.
+//! Finds the configuration files that `CONFIG REWRITE` can replace, provided that the server's user has permission.
 
 use super::diagnostics::Diagnostics;
 use super::model::mounts::MountSource;

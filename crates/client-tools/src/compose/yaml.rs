@@ -1,9 +1,10 @@
-//! YAML as a tree that remembers where everything was written.
+//! Parses YAML into a tree that keeps the source position of every value.
 //!
-//! Invariants: a tree is no deeper than [`DEPTH`]; aliases share what they name, so that its size in
-//! memory is that of the file; walked, it has no more than [`WEIGHT`] values, however aliases are
-//! nested. Keys of a mapping differ; merge keys (`<<`) are already merged.
-//! Absent: types. A number is a text here, as the file has it.
+//! Invariants: a tree is no deeper than [`MAX_DEPTH`]. Aliases share their anchor's value, so memory use follows the size
+//! of the file. With all aliases expanded, a tree has at most [`MAX_VALUES`] values. The keys of a mapping are unique, and
+//! merge keys (`<<`) are already resolved.
+//!
+//! Scalars are untyped: a number is kept as the text in the file.
 
 mod reindent;
 
@@ -27,7 +28,7 @@ pub(super) struct YamlValue {
     pub(super) style: YamlStyle,
 }
 
-/// What a value's tag or quotes say about it.
+/// The effect of a value's tag or quoting.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum YamlStyle {
     Normal,
@@ -49,7 +50,7 @@ impl YamlStyle {
     }
 }
 
-/// What a value is.
+/// The type and contents of a value.
 #[derive(Clone, Debug)]
 pub(super) enum YamlKind {
     Null,
@@ -80,8 +81,8 @@ pub(super) struct YamlEntry {
     pub(super) value: YamlValue,
 }
 
-/// Reads the documents of `text`; none if one is broken. `say` is asked for the final text of every scalar that is
-/// not a key (variables are put in there).
+/// Parses the documents of `text`. Returns none if any is invalid. `say` maps every scalar that is not a key to its
+/// final text, which is where variables are interpolated.
 pub(super) fn read(
     file: &Arc<str>,
     text: &str,
@@ -100,7 +101,7 @@ pub(super) fn read(
     })
 }
 
-/// A tab in the indentation is the usual reason, and the parser's words hide it.
+/// Reports a syntax error. A tab in the indentation is the usual cause, and the parser's message does not mention it.
 fn report(
     file: &Arc<str>,
     text: &str,
@@ -157,7 +158,7 @@ struct Builder<'a> {
     diagnostics: &'a mut Diagnostics,
     interpolate: &'a mut dyn FnMut(&str, &FilePlace, &mut Diagnostics) -> String,
     open: Vec<Frame>,
-    /// What an anchor names, and how many values that is.
+    /// Each anchor's value, and the number of values that it expands to.
     anchors: BTreeMap<usize, (YamlValue, usize)>,
     /// The re-indented text that is parsed, with the mapping to its original columns.
     moved: &'a Reindented,
@@ -176,7 +177,7 @@ impl Builder<'_> {
         Ok(roots)
     }
 
-    /// Takes one event; the root value when it closes that.
+    /// Handles one parser event. Returns the root value if the event completes it.
     fn event(&mut self, event: Event<'_>, span: Span) -> Result<Option<YamlValue>, Stop> {
         let at = self.place(span);
         match event {
@@ -253,7 +254,7 @@ impl Builder<'_> {
         )
     }
 
-    /// An anchor that is not complete is its own alias's inside: it never ends.
+    /// Resolves an alias. An alias inside its own unfinished anchor would expand for ever, so it is an error.
     fn alias(&mut self, anchor: usize, at: FilePlace) -> Result<Option<YamlValue>, Stop> {
         let Some((value, weight)) = self.anchors.get(&anchor).cloned() else {
             self.diagnostics.add(&at, Code::YamlBomb, [("limit", MAX_VALUES.to_string())]);
@@ -290,7 +291,7 @@ impl Builder<'_> {
 }
 
 impl Diagnostics {
-    /// A value in the place of a key.
+    /// Converts a value to a mapping key, reporting one that is not a scalar.
     fn key(&mut self, value: YamlValue) -> Key {
         let text = match value.kind {
             YamlKind::Scalar(text) => Some(text),
@@ -305,7 +306,7 @@ impl Diagnostics {
     }
 }
 
-/// Adds an entry; of two with one key the later one stays, as a reader of the file would expect.
+/// Adds an entry. A duplicate key is reported, and its later value wins.
 fn insert(
     entries: &mut Vec<YamlEntry>,
     index: &mut BTreeMap<Arc<str>, usize>,
@@ -324,7 +325,7 @@ fn insert(
     entries.push(YamlEntry { key: text, at: key.at, value });
 }
 
-/// Puts the mappings under `<<` behind the entries, where these do not have the key themselves.
+/// Resolves merge keys: appends the entries under `<<` whose keys are not already present.
 fn merged(entries: Vec<YamlEntry>, index: &BTreeMap<Arc<str>, usize>) -> Vec<YamlEntry> {
     if !index.contains_key("<<") {
         return entries;
@@ -344,7 +345,7 @@ fn merged(entries: Vec<YamlEntry>, index: &BTreeMap<Arc<str>, usize>) -> Vec<Yam
 }
 
 impl YamlValue {
-    /// The mapping that this is, or the mappings in the list that this is.
+    /// Returns this mapping, or the mappings in this list.
     fn maps(&self) -> Vec<&[YamlEntry]> {
         match &self.kind {
             YamlKind::Map(entries) => vec![entries],

@@ -1,4 +1,4 @@
-//! What was measured of a client configuration, and the notes that say so.
+//! Re-exports the measurement status of client configurations, and the notes about it, for Slotlab's other crates.
 
 pub use crate::action::notes::*;
 pub use crate::client::config::{changed_options, requested_name};

@@ -1,4 +1,4 @@
-//! The reader of prompts, and what scripts can do to files.
+//! Shell helpers for Slotlab's other crates: prompt parsing, and queries about a script's effect on data files.
 
 pub use crate::compose::writable::writable_configs;
 pub use crate::shell::data_files::*;

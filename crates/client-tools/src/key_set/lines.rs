@@ -17,7 +17,7 @@ fn is_padding(letter: char) -> bool {
     letter.is_whitespace() || matches!(letter, '\u{feff}' | '\u{200b}')
 }
 
-/// A prompt with its command, a line in which redis-cli reports something, or the cursor in a reply to `SCAN`.
+/// Whether a line is not a key but a prompt with its command, a redis-cli status line, or the cursor of a `SCAN` reply.
 pub fn is_redis_cli_text(line: &str, next: Option<&str>) -> bool {
     let is_prompt = may_have_prompt(line)
         && split_prompt(line, false).is_some_and(|(prompt, command)| {

@@ -1,4 +1,4 @@
-//! `add-node`: an empty node joins a cluster, as a master without slots or as a replica.
+//! `redis-cli --cluster add-node`: adds an empty node to a cluster, as a master without slots or as a replica.
 //!
 //! In Redis: `clusterManagerCommandAddNode`.
 
@@ -15,7 +15,7 @@ use crate::manager::shell::{Failure, ManagerIo};
 use crate::words::{Argv, Millis, NodeId, Reply};
 use bytes::Bytes;
 
-/// Lets the join start before it is waited for.
+/// The pause after `CLUSTER MEET`, before polling for the join.
 const HEAD_START: Millis = Millis(1000);
 
 /// `--cluster add-node`.
@@ -37,7 +37,7 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     Ok(i32::from(added.is_none()))
 }
 
-/// The master that the new node is to replicate, if it is.
+/// The master that the new node will replicate, or `None` if it joins as a master.
 fn find_master(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Option<usize>> {
     let job = shell.job;
     let options = &job.options.cluster_options;
@@ -51,7 +51,7 @@ fn find_master(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Option<u
         }
         return Ok(master);
     };
-    // That it is a master is not looked at.
+    // The node is not checked for being a master.
     match cluster.find(id) {
         Some(master) => Ok(Some(master)),
         None => {
@@ -95,7 +95,7 @@ fn replicate(shell: &mut ManagerIo, node: &ManagedNode, master: NodeId) -> Attem
 /// Copies the functions of the cluster to a new master; a replica gets them from its master.
 fn copy_functions(shell: &mut ManagerIo, entry: &ManagedNode, node: &ManagedNode) -> Attempt<()> {
     let address = node.address();
-    // C prints a reply that never came so.
+    // This is redis-cli's text for a missing reply.
     let text = |failure: Failure| failure.unwrap_or_else(|| "NULL reply".to_owned());
     shell.info(">>> Getting functions from cluster\n");
     let functions = match shell.call(entry, "FUNCTION DUMP")? {

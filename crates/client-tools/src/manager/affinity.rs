@@ -20,7 +20,7 @@ use std::mem::take;
 
 /// The penalty for a replica on its master's host. Replicas that only share a host with each other cost 1 each.
 pub const SAME_HOST_AS_MASTER: u64 = 10_000;
-/// Ends the search where a score of 0 is impossible.
+/// The limit on swaps per node, which ends the search if a score of 0 is impossible.
 const SWAPS_PER_NODE: usize = 500;
 
 /// A node's index among the addresses given to `--cluster create`.
@@ -186,7 +186,8 @@ impl Colocated {
     }
 }
 
-/// Only saves time: six nodes on one host go through the same six placements for 3,000 swaps.
+/// Caches the offenders of each placement, for speed: six nodes on one host cycle through the same six placements for
+/// 3,000 swaps.
 #[derive(Default)]
 struct OffenderCache(Vec<CacheEntry>);
 
@@ -196,7 +197,7 @@ struct CacheEntry {
 }
 
 impl OffenderCache {
-    /// All placements of four replicas.
+    /// Enough for all placements of four replicas.
     const MAX_ENTRIES: usize = 24;
 
     fn offenders(&mut self, placement: &Placement) -> &[NodeIndex] {

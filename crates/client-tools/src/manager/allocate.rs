@@ -1,15 +1,15 @@
-//! Which nodes become masters, and which slots each gets.
+//! Chooses the masters of a new cluster and their slot ranges, for `--cluster create`.
 //!
-//! Nodes are taken in turns from each host, so that masters spread over the hosts; the slots are cut
-//! with the rounding of C's `float`, so that the pieces are those of `redis-cli` to the slot.
+//! Nodes are taken from each host in turn, so that masters spread over the hosts. Slots are split with C's `float`
+//! rounding, so that the ranges match those of `redis-cli` exactly.
 //!
 //! In Redis: the first half of `clusterManagerCommandCreate`.
 
 use crate::words::Slot;
 
-/// The nodes of each host, by their place among the arguments: hosts in order of first appearance.
+/// Groups node indices by host, with hosts in order of first appearance.
 ///
-/// Hosts are compared as texts: `localhost` and `127.0.0.1` are two.
+/// Hosts are compared as strings, so `localhost` and `127.0.0.1` are different hosts.
 pub fn group_by_host(hosts: &[&str]) -> Vec<Vec<usize>> {
     let mut groups: Vec<Vec<usize>> = Vec::new();
     for (node, host) in hosts.iter().enumerate() {
@@ -32,8 +32,8 @@ pub fn interleave(groups: &[Vec<usize>]) -> Vec<usize> {
 
 /// The slots of each of `masters` masters: first and last.
 ///
-/// Floats decide here because they do in `redis-cli`. A master without room left gets the slot
-/// after the last one, as there (with more masters than slots).
+/// It uses floats because `redis-cli` does. With more masters than slots, a surplus master gets the slot number after
+/// the previous range, as in `redis-cli`.
 pub fn slot_ranges(masters: usize) -> Vec<(u32, u32)> {
     let count = f32::from(Slot::COUNT);
     let per_master = count / masters as f32;

@@ -1,4 +1,5 @@
-//! Carrying out the plan of a create: slots, epochs, introductions, replicas.
+//! Applies the plan of `--cluster create`: assigns slots and config epochs, sends `CLUSTER MEET`, and attaches the
+//! replicas.
 //!
 //! In Redis: the last third of `clusterManagerCommandCreate`, `clusterManagerFlushNodeConfig`,
 //! `clusterManagerAddSlots`.
@@ -16,8 +17,8 @@ const BUS_PORT_OFFSET: i32 = 10_000;
 /// The pause after `CLUSTER MEET`, so that the nodes do not appear to agree before the join has begun.
 const HEAD_START: Millis = Millis(1000);
 
-/// Tells each node its part, then its epoch: its place in the list, so that no two collide. The nodes
-/// are returned with what they still have to be told.
+/// Sends each node its slots or its master, then a config epoch: its position in the list, so that no two collide.
+/// Returns the nodes, with `dirty` set where a step is still pending.
 ///
 /// Errors are not reported: a master that refuses its slots (it had some already) shows only in the
 /// final check.
@@ -26,7 +27,7 @@ pub fn configure(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<Vec<Manag
     shell.info(">>> Nodes configuration updated\n");
     shell.info(">>> Assign a different config epoch to each node\n");
     for (node, epoch) in nodes.iter().zip(1..) {
-        // Nobody reads the reply: a node with an epoch already keeps it.
+        // The reply is ignored: a node that already has an epoch keeps it.
         shell.once(|shell| {
             shell.call(node, format!("cluster set-config-epoch {epoch}").as_str()).map(|_| ())
         })?;
@@ -34,7 +35,7 @@ pub fn configure(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<Vec<Manag
     Ok(nodes)
 }
 
-/// Tells the replicas whom to follow, now that they know each other.
+/// Sends `CLUSTER REPLICATE` to the pending replicas, once the nodes know each other.
 pub fn replicate(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
     shell.each(nodes, |shell, node| flush_node_config(shell, node).map(Some)).map(|_| ())
 }
@@ -52,7 +53,7 @@ fn flush_node_config(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<ManagedN
             node.dirty = told.is_err();
         }
         None => {
-            // Its refusal is swallowed, as there.
+            // An error is ignored, as in redis-cli.
             let _ = shell.call(&node, add_slots(&node))?;
             node.dirty = false;
         }
@@ -62,7 +63,7 @@ fn flush_node_config(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<ManagedN
 
 fn add_slots(node: &ManagedNode) -> Argv {
     let words = [Bytes::from_static(b"CLUSTER"), Bytes::from_static(b"ADDSLOTS")];
-    // Thousands of words, in every cluster that is made: each is a piece of one text.
+    // Every new cluster needs thousands of slot numbers, so each is a slice of one static buffer.
     static NUMBERS: LazyLock<Vec<u8>> = LazyLock::new(|| {
         let digits = |slot: Slot| {
             [10_000, 1_000, 100, 10, 1].map(|place| b'0' + (slot.number() / place % 10) as u8)
@@ -76,7 +77,7 @@ fn add_slots(node: &ManagedNode) -> Argv {
     Argv::new(words.into_iter().chain(slots))
 }
 
-/// Introduces all nodes to the first one, and lets them have a second.
+/// Makes all nodes meet the first one, then sleeps for a second.
 pub fn introduce(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
     shell.info(">>> Sending CLUSTER MEET messages to join the cluster\n");
     for node in &nodes[1..] {
@@ -94,8 +95,8 @@ pub fn introduce(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
     shell.tape.ask(Request::Sleep(HEAD_START)).map(|_| ())
 }
 
-/// Has `node` meet `first`: with its IP address, since a name will not do, and with its bus port if that
-/// is an unusual one. `verb` is the command as it is written there.
+/// Sends `CLUSTER MEET` to `node` with the IP address of `first`, since hostnames are not accepted, and its bus port if
+/// that is not the default. `verb` is the command name in the case that redis-cli uses.
 pub fn meet(
     shell: &mut ManagerIo,
     node: &ManagedNode,

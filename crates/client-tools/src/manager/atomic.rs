@@ -10,7 +10,7 @@ pub(super) const OPTION: &str = "--cluster-use-atomic-slot-migration";
 
 const POLL: Millis = Millis(100);
 
-/// `0-2 7-7`
+/// Formats slots as ranges, such as `0-2 7-7`.
 pub(super) fn ranges(slots: &SlotSet) -> String {
     slots
         .ranges()
@@ -20,7 +20,7 @@ pub(super) fn ranges(slots: &SlotSet) -> String {
         .join(" ")
 }
 
-/// Moves the slots and prints `#` for each; if `verbose`, also what it does and a dot for each look at the job.
+/// Moves the slots and prints `#` for each. If `verbose`, it also prints a heading and a dot for each poll of the job.
 pub(super) fn move_slots(
     shell: &mut ManagerIo,
     [source, target]: [&ManagedNode; 2],

@@ -1,4 +1,4 @@
-//! Repairs: procedures that give up at the first step that does not work.
+//! Helpers for `redis-cli --cluster` procedures that stop at the first failed step, such as the repairs of `fix`.
 //!
 //! In Redis: the `goto cleanup` of the `clusterManagerFix*` functions.
 
@@ -8,16 +8,16 @@ use crate::manager::node::ManagedNode;
 use crate::manager::shell::ManagerIo;
 use crate::words::{Argv, Reply, Slot};
 
-/// Why a repair goes no further.
+/// The reason why a procedure returned early.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Halt {
     /// It waits for an answer, or the program has ended.
     Stop(Stop),
-    /// A step did not work, and that has been told.
+    /// A step failed, and the error has been printed.
     Failed,
 }
 
-/// What a repair returns.
+/// The result of a procedure that stops at the first failed step.
 pub type Attempt<T> = Result<T, Halt>;
 
 impl From<Stop> for Halt {
@@ -26,7 +26,7 @@ impl From<Stop> for Halt {
     }
 }
 
-/// The result of an attempt that is over: `None` if it failed.
+/// Converts a failed attempt to `None`, and passes a suspension or exit on.
 pub fn outcome<T>(attempt: Attempt<T>) -> Flow<Option<T>> {
     match attempt {
         Ok(result) => Ok(Some(result)),
@@ -58,7 +58,7 @@ impl ManagerIo<'_> {
             _ => Ok(0),
         }
     }
-    /// Closes an open slot of a node.
+    /// Clears a slot's migrating or importing state on a node.
     pub fn set_stable(&mut self, node: &ManagedNode, slot: Slot) -> Attempt<()> {
         self.call_or_fail(node, format!("CLUSTER SETSLOT {slot} STABLE").as_str()).map(|_| ())
     }
@@ -73,7 +73,7 @@ impl ManagerIo<'_> {
         let command = format!("CLUSTER SETSLOT {slot} {how} {}", other.id);
         self.call_or_fail(node, command.as_str()).map(|_| ())
     }
-    /// Makes a node forget the owner of a slot; that it has none already is no failure.
+    /// Sends `CLUSTER DELSLOTS`. A slot that is already unassigned is not an error.
     pub fn delete_slot(
         &mut self,
         cluster: &ManagedCluster,
@@ -97,8 +97,8 @@ impl ManagerIo<'_> {
             Err(None) => Err(Halt::Failed),
         }
     }
-    /// Gives a slot that nobody has to a node, under an epoch of its own. Of the commands in the
-    /// transaction only ADDSLOTS has to work.
+    /// Assigns a slot to `owner` and bumps its config epoch, in one transaction. Only the result of ADDSLOTS is
+    /// checked.
     pub fn set_owner(
         &mut self,
         cluster: &ManagedCluster,
@@ -126,7 +126,7 @@ impl ManagerIo<'_> {
             }
         }
     }
-    /// The master among `nodes` with the most keys of a slot, the first of equals.
+    /// The master among `nodes` with the most keys in a slot. The first one wins a tie.
     pub fn with_most_keys(
         &mut self,
         cluster: &ManagedCluster,

@@ -1,4 +1,4 @@
-//! `backup`: an RDB file of each master, and `nodes.json`.
+//! `redis-cli --cluster backup`: saves an RDB file from each master, and the topology as `nodes.json`.
 //!
 //! In Redis: `clusterManagerCommandBackup`, `clusterManagerNodeGetJSON`, `getRDB`, `sendSync`.
 
@@ -33,7 +33,7 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
         shell.tape.ask(Request::WriteFile { path: path.clone(), bytes })?
     {
         shell.error(format!("Could not save nodes to: {path}\n"));
-        // In the colour of a success, as there.
+        // redis-cli prints this error in the success colour too.
         shell.ok("[ERR] Failed to back cluster!\n");
         return Ok(1);
     }
@@ -52,7 +52,7 @@ fn in_folder(folder: &str, file: &str) -> String {
     format!("{folder}{slash}{file}")
 }
 
-/// Has a master send its dataset as to a new replica.
+/// Downloads a master's dataset with `SYNC`, as a new replica would, and writes it to a file.
 fn save_rdb(shell: &mut ManagerIo, node: &ManagedNode, folder: &str) -> Flow<()> {
     let file = format!("redis-node-{}-{}-{}.rdb", node.host, node.port, node.id);
     let path = in_folder(folder, &file);
@@ -104,7 +104,7 @@ fn json(node: &ManagedNode, errors: usize) -> String {
     text + "\n  }"
 }
 
-/// `"5": "<id>"`
+/// Formats open slots as JSON members, such as `"5": "<id>"`.
 fn open(slots: &[(Slot, NodeId)]) -> String {
     let pairs = slots.iter().map(|(slot, other)| format!("\"{slot}\": \"{other}\""));
     pairs.collect::<Vec<_>>().join(",")

@@ -1,20 +1,20 @@
-//! How many slots each master should give or take.
+//! Computes how many slots each master gives or receives in `--cluster rebalance`.
 //!
-//! Shares are C floats cut to whole numbers; what the cutting leaves over goes round those that take.
-//! In Redis: the middle of `clusterManagerCommandRebalance`.
+//! Shares are C floats truncated to integers. The remainder is distributed in turn among the receiving masters. In
+//! Redis: the middle of `clusterManagerCommandRebalance`.
 
 use crate::words::Slot;
 
-/// One master's part.
+/// A master's slot count, weight and balance.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct SlotShare {
-    /// The place of the master in the cluster.
+    /// The master's index in the cluster's node list.
     pub node: usize,
     /// Its slots now.
     pub slots: u32,
     /// Its weight.
     pub weight: f32,
-    /// Slots to give, or if it is negative to take.
+    /// The number of slots to give away; negative for slots to receive.
     pub balance: i32,
 }
 
@@ -41,7 +41,7 @@ fn to_int(number: f32) -> i32 {
     if number.is_nan() || number.abs() >= 2_147_483_648.0 { i32::MIN } else { number as i32 }
 }
 
-/// By how many per cent a share is wrong.
+/// The deviation from the expected share, in percent.
 fn error(expected: i32, slots: u32) -> f32 {
     (100.0 - 100.0 * f64::from(expected) / f64::from(slots)).abs() as f32
 }

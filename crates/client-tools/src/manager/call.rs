@@ -1,4 +1,4 @@
-//! `call`: the same command to every node.
+//! `redis-cli --cluster call`: sends one command to every node and prints the replies.
 //!
 //! In Redis: `clusterManagerCommandCall`.
 
@@ -30,7 +30,7 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     Ok(0)
 }
 
-/// Bare as in a pipe, even on a terminal.
+/// Formats a reply in raw mode, even on a terminal.
 fn raw(reply: Reply) -> String {
     let reply = as_received(reply, Protocol::Resp2);
     String::from_utf8_lossy(&format(&reply, ReplyFormat::Raw, true)).into_owned()

@@ -1,5 +1,5 @@
-//! Whether a cluster is in order: agreement, open slots, coverage, and single owners if asked; and `fix`,
-//! which is a check that repairs what it finds.
+//! `redis-cli --cluster check` and `fix`. The check covers agreement about slots, open slots, slot coverage and, on
+//! request, multiple owners. `fix` is a check that repairs what it finds.
 //!
 //! In Redis: `clusterManagerCommandCheck`, `clusterManagerCommandFix`, `clusterManagerCheckCluster`.
 
@@ -20,7 +20,7 @@ use crate::words::Slot;
 pub enum NodeListing {
     /// Print the list of nodes.
     Show,
-    /// It does not.
+    /// Omit the list of nodes.
     Hide,
 }
 
@@ -36,7 +36,7 @@ pub fn command(shell: &mut ManagerIo, fix: Fix) -> Flow<i32> {
     Ok(i32::from(!findings.in_order))
 }
 
-/// Looks whether a cluster is in order, and changes nothing.
+/// Checks a cluster without changing it.
 pub fn check(
     shell: &mut ManagerIo,
     cluster: &ManagedCluster,
@@ -85,7 +85,7 @@ fn check_agreement(
     Ok(())
 }
 
-/// The open slots, in the order of a hash table.
+/// Reports the open slots and returns them in the order of redis-cli's hash table.
 fn report_open_slots(
     shell: &mut ManagerIo,
     nodes: &[ManagedNode],
@@ -115,7 +115,7 @@ fn report_open_slots(
     open.iter().filter_map(|slot| Slot::new(slot.parse().ok()?)).collect()
 }
 
-/// Whether every slot is some node's, as each says of itself.
+/// Reports and returns whether every slot is claimed by some node.
 fn report_coverage(
     shell: &mut ManagerIo,
     cluster: &ManagedCluster,
@@ -126,7 +126,7 @@ fn report_coverage(
     if all {
         shell.ok("[OK] All 16384 slots covered.\n");
     } else {
-        // One newline is the message's, one is the log's.
+        // redis-cli prints two newlines: one in the message and one from its logger.
         findings.problem(shell, "[ERR] Not all 16384 slots are covered by nodes.\n\n");
     }
     all

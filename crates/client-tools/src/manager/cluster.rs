@@ -1,30 +1,30 @@
-//! The cluster as the manager has loaded it: its nodes, the one that was asked first.
+//! The cluster as `redis-cli --cluster` has loaded it: its reachable nodes, with the entry node first.
 //!
-//! Who owns a slot is what each node says of itself. In Redis: `cluster_manager`,
+//! Slot ownership comes from each node's own line in `CLUSTER NODES`. In Redis: `cluster_manager`,
 //! `clusterManagerNodeByName`, `clusterManagerNodeWithLeastReplicas`.
 
 use super::node::ManagedNode;
 use crate::cli::io::LinkId;
 use crate::words::{Slot, SlotSet};
 
-/// All nodes that could be asked.
+/// The reachable nodes of a cluster.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ManagedCluster {
     /// The entry node, then the others in the order in which it named them.
     pub nodes: Vec<ManagedNode>,
-    /// Nodes that were named, but could not be asked or are gone, and are no replicas.
+    /// The number of listed masters that are unreachable, failed or without an address.
     pub unreachable_masters: usize,
-    /// A number for the next connection.
+    /// The next unused connection ID.
     pub free_link: LinkId,
 }
 
 impl ManagedCluster {
-    /// The place of the node with this id, whatever the case of its digits.
+    /// The index of the node with this ID, ignoring case.
     pub fn find(&self, id: &str) -> Option<usize> {
         let id = id.to_ascii_lowercase();
         self.nodes.iter().position(|node| node.id.to_string() == id)
     }
-    /// The places of the masters.
+    /// The indices of the masters.
     pub fn masters(&self) -> impl Iterator<Item = usize> + '_ {
         (0..self.nodes.len()).filter(|&node| !self.nodes[node].is_slave)
     }
@@ -32,11 +32,11 @@ impl ManagedCluster {
     pub fn with_fewest_replicas(&self) -> Option<usize> {
         self.masters().min_by_key(|&node| self.nodes[node].replica_count)
     }
-    /// The slots that somebody has.
+    /// The slots that some node owns.
     pub fn covered(&self) -> SlotSet {
         SlotSet::of_ranges(self.nodes.iter().flat_map(|node| node.slots.ranges()).collect())
     }
-    /// The slots that nobody has, ascending.
+    /// The slots that no node owns, ascending.
     pub fn uncovered(&self) -> Vec<Slot> {
         let all: SlotSet = Slot::all().collect();
         all.without(&self.covered()).iter().collect()
@@ -47,13 +47,13 @@ impl ManagedCluster {
     }
 }
 
-/// A slot, and where it goes; nodes by their places in the cluster.
+/// The move of one slot between two nodes, given by their indices in the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Move {
-    /// Which slot.
+    /// The slot to move.
     pub slot: Slot,
-    /// Who has it.
+    /// The node that gives the slot away.
     pub source: usize,
-    /// Who gets it.
+    /// The node that receives the slot.
     pub target: usize,
 }

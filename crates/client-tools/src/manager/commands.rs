@@ -1,4 +1,4 @@
-//! The commands of `--cluster`: their names, how many words they take, and their procedures.
+//! Dispatches the subcommands of `redis-cli --cluster` by name, and checks their number of arguments.
 //!
 //! In Redis: `clusterManagerCommands`, `validateClusterManagerCommand`, `getClusterHostFromCmdArgs`.
 
@@ -15,18 +15,18 @@ use std::sync::Arc;
 
 /// The text of `redis-cli --cluster help`.
 const HELP: &str = include_str!("help.txt");
-/// What is printed for an address that is none.
+/// The error for an invalid address.
 pub const INVALID_HOST: &str = "[ERR] Invalid arguments: you need to pass either a valid address \
                                 (ie. 120.0.0.1:7000) or space separated IP and port (ie. 120.0.0.1 \
                                 7000)\n";
 
-/// How many words a command takes.
+/// The number of arguments that a subcommand takes.
 enum Arity {
     Exactly(usize),
     AtLeast(usize),
 }
 
-/// A row of the table of commands. A procedure ends with the exit code.
+/// A subcommand. `run` returns the exit code.
 struct Command {
     name: &'static str,
     arity: Arity,
@@ -49,7 +49,7 @@ const COMMANDS: [Command; 13] = [
     Command { name: "help", arity: Arity::AtLeast(0), run: help },
 ];
 
-/// Runs the command that the command line names, after the one question that comes before it.
+/// Runs the subcommand, after prompting for the import source's password if that was requested.
 pub fn run(shell: &mut ManagerIo) -> Flow<i32> {
     if !shell.job.options.cluster_options.from_askpass {
         return run_command(shell);
@@ -94,14 +94,14 @@ fn help(shell: &mut ManagerIo) -> Flow<i32> {
 }
 
 impl Job {
-    /// The words of the command.
+    /// The arguments of the subcommand.
     pub fn cluster_args(&self) -> &[String] {
         self.options.cluster.as_ref().map_or(&[], |command| &command.args)
     }
 }
 
 impl ManagerIo<'_> {
-    /// The host and port of the node to begin with, of one word or two.
+    /// Parses the entry node's address from `host:port` or `host port`. Exits if it is invalid.
     pub fn entry_address(&mut self, words: &[String]) -> Flow<(String, i32)> {
         let entry = match words {
             [address] => parse_address(address),

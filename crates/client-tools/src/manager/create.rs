@@ -1,4 +1,4 @@
-//! `create`: from lonely nodes to a cluster.
+//! `redis-cli --cluster create`: forms a cluster from empty nodes.
 //!
 //! In Redis: `clusterManagerCommandCreate`.
 
@@ -17,7 +17,7 @@ use crate::manager::shell::ManagerIo;
 pub fn create(shell: &mut ManagerIo) -> Flow<i32> {
     let nodes = shell.once(load_all)?;
     let nodes = shell.once(|shell| plan(shell, &nodes))?;
-    // Anything but yes ends the program, in peace.
+    // Any answer but yes exits with code 0.
     if !shell.job.yes && !confirm(shell, "Can I set the above configuration?")? {
         return Ok(0);
     }

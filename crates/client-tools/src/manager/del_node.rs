@@ -1,4 +1,4 @@
-//! `del-node`: all others forget a node, and it forgets them.
+//! `redis-cli --cluster del-node`: makes all other nodes forget a node, and resets that node.
 //!
 //! In Redis: `clusterManagerCommandDeleteNode`.
 
@@ -43,7 +43,7 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     Ok(i32::from(done.is_none()))
 }
 
-/// A node that does not answer, as the entry node lists it.
+/// Builds an unreachable node from its line in the entry node's `CLUSTER NODES`.
 fn as_listed(
     shell: &mut ManagerIo,
     cluster: &ManagedCluster,
@@ -72,7 +72,7 @@ fn forget(
         if node.replicates == Some(removed.id)
             && let Some(master) = cluster.with_fewest_replicas()
         {
-            // Nobody keeps it from being the node that goes.
+            // The chosen master may be the node that is being removed; nothing excludes it.
             let master = &cluster.nodes[master];
             let (replica, address) = (node.address(), master.address());
             shell.info(format!(">>> {replica} as replica of {address}\n"));

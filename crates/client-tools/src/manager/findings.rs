@@ -1,13 +1,13 @@
-//! What a check has found, and whether it repairs that.
+//! The result of `redis-cli --cluster check`, and the flag that turns a check into a `fix`.
 
 use super::shell::ManagerIo;
 
-/// What a check has found.
+/// The result of a cluster check.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct CheckFindings {
-    /// Whether the cluster is in order, perhaps since it was repaired.
+    /// Whether the cluster is healthy, possibly after a repair.
     pub in_order: bool,
-    /// How many problems were told, repaired or not.
+    /// The number of problems reported, whether or not they were repaired.
     pub errors: usize,
 }
 
@@ -19,11 +19,11 @@ impl CheckFindings {
     }
 }
 
-/// Whether what is found is to be repaired.
+/// Whether a check repairs the problems that it finds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Fix {
-    /// `check` and all that look before they act.
+    /// Only report, as `check` does and as other commands do before they act.
     No,
-    /// `fix`.
+    /// Repair, as `fix` does.
     Yes,
 }

@@ -1,7 +1,8 @@
-//! Repairing uncovered slots: each gets an owner, by where its keys are.
+//! The part of `--cluster fix` that assigns an owner to each uncovered slot, based on where its keys are.
 //!
-//! Each of three kinds of slots (keys nowhere, in one master, in several) is a question of its own, which
-//! `--cluster-yes` does not answer. Slots come in the order of a hash table.
+//! There are three kinds of slots: without keys, with keys in one master, and with keys in several. Each kind has its
+//! own confirmation prompt, which `--cluster-yes` does not answer. Slots are handled in the order of redis-cli's hash
+//! table.
 //!
 //! In Redis: `clusterManagerFixSlotsCoverage`, `clusterManagerNodeMasterRandom`.
 
@@ -20,12 +21,12 @@ use crate::words::{Reply, Slot, SlotSet};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// Where the keys of an uncovered slot are; masters by their places in the cluster.
+/// For each uncovered slot, the indices of the masters that have keys in it.
 type Holders = BTreeMap<Slot, Arc<[usize]>>;
-/// The same in the order of a hash table.
+/// The entries of `Holders` in the order of redis-cli's hash table.
 type Uncovered = Arc<[(Slot, Arc<[usize]>)]>;
 
-/// A kind of uncovered slots: what is said of it, what is asked, and how one is covered.
+/// A kind of uncovered slot, with its heading, its prompt, its test and its repair.
 struct Kind {
     title: &'static str,
     question: &'static str,
@@ -54,7 +55,7 @@ const KINDS: [Kind; 3] = [
     },
 ];
 
-/// Covers slots; whether any was, and none could not be.
+/// Covers the uncovered slots. Returns whether at least one was fixed and none failed.
 pub fn fix(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<bool> {
     refuse_if_unreachable(shell, cluster, "slots coverage")?;
     shell.info(">>> Fixing slots coverage...\n");
@@ -79,7 +80,7 @@ pub fn fix(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<bool> {
     Ok(fixed > 0)
 }
 
-/// The uncovered slots and who has keys of them; None if somebody did not say.
+/// The uncovered slots and the masters with keys in them; `None` if a node failed to answer.
 fn find(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Option<Uncovered>> {
     let slots: Arc<[Slot]> = shell.once(|_| Ok(cluster.uncovered().into()))?;
     let found = shell.each(&slots, |shell, slot| outcome(find_holders(shell, cluster, *slot)))?;
@@ -151,7 +152,7 @@ fn cover(shell: &mut ManagerIo, cluster: &ManagedCluster, slot: Slot, owner: usi
     shell.set_owner(cluster, owner, slot, false)
 }
 
-/// The one with the most keys gets it, and the keys of the others.
+/// Gives the slot to the master with the most keys, and moves the others' keys to it.
 fn cover_with_fullest(
     shell: &mut ManagerIo,
     cluster: &ManagedCluster,
@@ -163,7 +164,7 @@ fn cover_with_fullest(
     shell.info(format!(">>> Covering slot {slot} moving keys to {address}\n"));
     shell.set_owner(cluster, owner, slot, true)?;
     for &at in holders.iter().filter(|&&at| at != owner) {
-        // As an importer it is not redirected when its keys go.
+        // In the importing state, the node does not redirect the commands that move its keys.
         for state in ["NODE", "IMPORTING"] {
             shell.set_slot(&cluster.nodes[at], slot, state, &cluster.nodes[owner])?;
         }

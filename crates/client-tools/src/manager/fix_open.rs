@@ -1,8 +1,11 @@
-//! Repairing open slots, whatever left them open.
+//! The part of `--cluster fix` that repairs open slots: those left in the migrating or importing state.
 //!
-//! First it is settled who owns the slot, then one of four cases applies: it was on its way from one
-//! node to another (it goes on), only importers are left (their keys go to the owner), several import
-//! (the one that was meant gets it), only the migrating side is left (it is closed).
+//! It first determines the slot's owner, and then handles one of four cases:
+//!
+//! 1. One node migrates and one imports: the migration is completed.
+//! 2. Only importers remain: their keys move to the owner.
+//! 3. One node migrates and several import: the intended target gets the slot.
+//! 4. Only the migrating node remains: the slot is set stable.
 //!
 //! In Redis: `clusterManagerFixOpenSlot`.
 
@@ -14,7 +17,7 @@ use crate::cli::tape::Flow;
 use crate::words::{NodeId, Slot};
 use std::sync::Arc;
 
-/// Repairs the slots one by one, up to the first that cannot be; whether the last one could.
+/// Repairs the slots one by one, stopping at the first failure. Returns whether all were repaired.
 pub fn fix_all(shell: &mut ManagerIo, cluster: &mut ManagedCluster, slots: &[Slot]) -> Flow<bool> {
     for &slot in slots {
         let (fixed, now) = shell.once(|shell| {
@@ -30,7 +33,7 @@ pub fn fix_all(shell: &mut ManagerIo, cluster: &mut ManagedCluster, slots: &[Slo
     Ok(true)
 }
 
-/// Refuses to repair what unreachable masters may still have, unless the command line insists.
+/// Exits if any master is unreachable, unless `--cluster-fix-with-unreachable-masters` is given.
 pub fn refuse_if_unreachable(
     shell: &mut ManagerIo,
     cluster: &ManagedCluster,
@@ -49,14 +52,14 @@ pub fn refuse_if_unreachable(
     shell.exit(1)
 }
 
-/// An open slot: who claims it and in which state; nodes by their places in the cluster.
+/// The nodes involved in an open slot, by their indices in the cluster.
 #[derive(Debug, Default)]
 struct OpenSlot {
     /// Nodes that own it or have keys of it.
     owners: Vec<usize>,
     migrating: Vec<usize>,
     importing: Vec<usize>,
-    /// Both lists as they were found: addresses.
+    /// The addresses in `migrating` and `importing` as first found, for messages.
     migrating_text: String,
     importing_text: String,
 }
@@ -209,15 +212,15 @@ fn move_keys_to_owner(
         shell.info(format!(">>> Setting {slot} as STABLE in {address}\n"));
         shell.set_stable(&cluster.nodes[at], slot)?;
     }
-    // Nobody was told of the owner by a cold move.
+    // A cold move does not announce the owner, so do it here.
     for at in cluster.masters().filter(|&at| at != owner) {
         shell.set_slot(&cluster.nodes[at], slot, "NODE", to)?;
     }
     Ok(())
 }
 
-/// Case 3: one migrates it, several import it and have no keys; the one that was meant gets it, or it is
-/// closed everywhere.
+/// Case 3: one node migrates the slot, and several import it but have no keys. The intended target gets the slot, or
+/// else it is set stable everywhere.
 fn choose_target(
     shell: &mut ManagerIo,
     cluster: &ManagedCluster,
@@ -230,7 +233,7 @@ fn choose_target(
     let meant = from.migrating.iter().find(|(open, _)| *open == slot).map(|(_, id)| *id);
     let mut target = None;
     for &at in &open.importing {
-        // One that does not tell counts as empty.
+        // A node that fails to answer counts as empty.
         if outcome(shell.count_keys(&cluster.nodes[at], slot))?.is_some_and(|keys| keys > 0) {
             return give_up(shell, cluster, slot, owner, open);
         }
@@ -255,8 +258,8 @@ fn choose_target(
     Ok(())
 }
 
-/// Case 4: nobody imports it, and who migrates it owns it or has no keys: a reshard that was
-/// interrupted.
+/// Case 4: no node imports the slot, and the migrating node owns it or has no keys, as after an interrupted reshard.
+/// The slot is set stable.
 fn close(
     shell: &mut ManagerIo,
     cluster: &ManagedCluster,

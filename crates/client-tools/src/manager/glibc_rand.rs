@@ -1,4 +1,4 @@
-//! The C library's `rand()`, which decides the optimiser's swaps.
+//! Reimplements glibc's `rand()`, which decides redis-cli's anti-affinity swaps.
 //!
 //! glibc's default generator (`TYPE_3`): additive feedback over 31 words, seeded by a Lehmer
 //! generator. Same seed, same numbers, on every Linux with glibc.

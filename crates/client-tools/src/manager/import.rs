@@ -1,6 +1,6 @@
-//! `import`: the keys of a server outside, each to the master of its slot.
+//! `redis-cli --cluster import`: migrates each key of a standalone server to the master of its slot.
 //!
-//! In Redis: `clusterManagerCommandImport`. Absent: reconnecting to a source that was restarted.
+//! In Redis: `clusterManagerCommandImport`. Not simulated: reconnecting to a source that was restarted.
 
 use crate::cli::args::{ClusterOptions, atoi};
 use crate::cli::io::{CliAnswer, LinkId, Request};
@@ -14,7 +14,7 @@ use crate::manager::shell::{ManagerIo, info_number};
 use crate::words::{Argv, Reply, Slot};
 use bytes::Bytes;
 
-/// How many keys SCAN looks at.
+/// The `COUNT` of each `SCAN`.
 const SCAN_COUNT: usize = 1000;
 
 /// `--cluster import`.
@@ -61,7 +61,7 @@ fn source_address(shell: &mut ManagerIo, options: &ClusterOptions) -> Flow<(Stri
     }
 }
 
-/// The server outside.
+/// The standalone server that the keys come from.
 struct Source {
     link: LinkId,
     address: String,
@@ -124,7 +124,7 @@ fn log_in(shell: &mut ManagerIo, source: &Source) -> Attempt<()> {
     }
 }
 
-/// The keys of one SCAN; the next cursor.
+/// Imports the keys of one `SCAN` reply and returns the next cursor.
 fn import_some(
     shell: &mut ManagerIo,
     cluster: &ManagedCluster,

@@ -1,4 +1,4 @@
-//! `info`: a line for each master: keys, slots, replicas.
+//! `redis-cli --cluster info`: prints the number of keys, slots and replicas of each master.
 //!
 //! In Redis: `clusterManagerCommandInfo`, `clusterManagerShowClusterInfo`.
 
@@ -17,7 +17,7 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     Ok(0)
 }
 
-/// Shows the masters and the sum of their keys; stops at one that does not tell.
+/// Prints the masters and their total number of keys. Stops at a master that fails to answer.
 pub fn show_masters(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<()> {
     shell.once(|shell| {
         let (mut masters, mut keys) = (0, 0);

@@ -1,4 +1,4 @@
-//! Waiting until all nodes think the same about slots.
+//! Waits until all nodes agree about the slot configuration, as `--cluster create` and `add-node` do.
 //!
 //! In Redis: `clusterManagerWaitForClusterJoin`, `clusterManagerIsConfigConsistent`,
 //! `clusterManagerGetConfigSignature`, `clusterManagerGetLinkStatus`.
@@ -16,10 +16,10 @@ use std::sync::Arc;
 const POLL_INTERVAL: Millis = Millis(1000);
 /// The number of polls before possibly unreachable nodes are reported.
 const MAX_DOTS: usize = 20;
-/// More dots for each node.
+/// The additional polls allowed for each node.
 const MAX_DOTS_PER_NODE: f32 = 0.15;
 
-/// Looks at the nodes once a second until they agree.
+/// Polls the nodes once a second until they agree.
 pub fn wait_until_joined(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
     shell.plain("Waiting for the cluster to join\n");
     let timeout = MAX_DOTS + (nodes.len() as f32 * MAX_DOTS_PER_NODE) as usize;
@@ -39,7 +39,7 @@ pub fn wait_until_joined(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<(
     Ok(())
 }
 
-/// Whether all nodes think the same about slots; nobody is asked after the first that differs.
+/// Whether all nodes agree about slot ownership. Stops at the first node that differs.
 pub fn agree(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<bool> {
     // One node always agrees with itself.
     let [first, others @ ..] = nodes else { return Ok(true) };
@@ -66,7 +66,7 @@ fn ask_signature(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<Option<Arc<s
     Ok(text.and_then(|text| signature(&text)).map(Arc::from))
 }
 
-/// What a node thinks about slots: who has which. Nodes without slots do not show in it.
+/// A node's view of slot ownership as a comparable string. Nodes without slots are left out.
 fn signature(cluster_nodes: &str) -> Option<String> {
     let mut owners: Vec<String> = cluster_nodes.lines().filter_map(owner_and_slots).collect();
     owners.arrange(Ord::cmp);

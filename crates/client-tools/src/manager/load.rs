@@ -1,4 +1,5 @@
-//! Getting to know nodes: one by one from their addresses, or all from one of them.
+//! Loads node information for `redis-cli --cluster`: a new node from its address, or a whole cluster from one entry
+//! node.
 //!
 //! In Redis: `clusterManagerLoadInfoFromNode`, `clusterManagerNodeLoadInfo`,
 //! `clusterManagerNodeIsCluster`, `clusterManagerNodeIsEmpty`.
@@ -23,8 +24,8 @@ pub fn parse_address(text: &str) -> Option<(&str, i32)> {
     Some((host, atoi(port)))
 }
 
-/// Connects to a node that is to join a cluster: it must have cluster mode and be empty. `why_not` is
-/// printed as well if nobody answers.
+/// Connects to a node that will join a cluster, and checks that it is in cluster mode and empty. `why_not` is an
+/// additional error to print if the connection fails.
 pub fn load_newcomer(shell: &mut ManagerIo, node: ManagedNode, why_not: &str) -> Flow<ManagedNode> {
     shell.once(|shell| {
         let mut node = node;
@@ -57,7 +58,7 @@ fn must_be_cluster_node(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<()> {
     shell.exit(1)
 }
 
-/// Only that it knows nobody and has no key in database 0; slots and epochs are not looked at.
+/// Exits unless the node knows no other node and has no key in database 0. Slots and epochs are not checked.
 fn must_be_empty(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<()> {
     let why = match is_empty(shell, node)? {
         Ok(true) => return Ok(()),
@@ -97,7 +98,7 @@ fn invalid_reply<T>(shell: &mut ManagerIo) -> Result<T, Failure> {
     Err(None)
 }
 
-/// Connects to one node of a cluster and learns of the others from it.
+/// Connects to the entry node and loads the cluster from it.
 pub fn load_cluster(shell: &mut ManagerIo, host: &str, port: i32) -> Flow<ManagedCluster> {
     shell.once(|shell| {
         let entry = ManagedNode::new(LinkId(0), host, port, 0);
@@ -108,7 +109,7 @@ pub fn load_cluster(shell: &mut ManagerIo, host: &str, port: i32) -> Flow<Manage
     })
 }
 
-/// Learns of a cluster from a node whose connection is open.
+/// Loads the cluster from a node whose connection is open.
 pub fn load_from(shell: &mut ManagerIo, entry: ManagedNode) -> Flow<ManagedCluster> {
     shell.once(|shell| {
         must_be_cluster_node(shell, &entry)?;
@@ -155,7 +156,8 @@ fn load_friends(
     Ok(cluster)
 }
 
-/// A server lists its peers in a random order. Those that `order` does not cover keep their places.
+/// Sorts the nodes by a pinned order, because a server lists its peers in random order. Nodes that `order` does not
+/// cover keep their positions.
 #[inline(never)]
 fn reorder(nodes: &mut [ManagedNode], order: &[String]) {
     let position = |name: &str| order.iter().position(|it| it == name);
@@ -167,7 +169,7 @@ fn reorder(nodes: &mut [ManagedNode], order: &[String]) {
     }
 }
 
-/// Asks a friend about itself; one that cannot be asked, or is gone, is an error.
+/// Loads a peer ("friend" in redis-cli) from its own `CLUSTER NODES`. Returns `Err` if it is unreachable or failed.
 fn load_friend(
     shell: &mut ManagerIo,
     link: LinkId,

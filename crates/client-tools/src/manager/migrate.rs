@@ -1,4 +1,4 @@
-//! The keys of one slot, taken over in batches with MIGRATE.
+//! Moves the keys of one slot in batches with MIGRATE, and handles keys that already exist on the target.
 //!
 //! In Redis: `clusterManagerMigrateKeysInSlot`, `clusterManagerMigrateKeysInReply`,
 //! `clusterManagerCompareKeysValues`, `clusterManagerGetSlotOwner`.
@@ -14,18 +14,18 @@ use bytes::Bytes;
 /// The digest of a key that is not there.
 const NO_VALUE: &[u8] = b"0000000000000000000000000000000000000000";
 
-/// What has become of a batch.
+/// The outcome of one batch.
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Batch {
-    /// It went over.
+    /// The keys were moved.
     Moved,
-    /// There was none: all keys are gone.
+    /// No keys were left to move.
     None,
-    /// The error, if there was one.
+    /// The batch failed, with the node's error if it sent one.
     Failed(Failure),
 }
 
-/// Moves all keys of a slot; with `dots`, one for each key.
+/// Moves all keys of a slot. With `dots`, it prints a dot for each key.
 pub fn migrate_keys(
     shell: &mut ManagerIo,
     cluster: &ManagedCluster,
@@ -64,7 +64,7 @@ fn next_batch(
     let migrate = Migrate { cluster, source, target, slot, keys: &keys };
     match shell.call(source, migrate.command(&shell.job.options, false))? {
         Ok(_) => {}
-        // The closed connection shows with the next command.
+        // The next command will notice the closed connection.
         Err(None) => return Ok(Batch::Moved),
         Err(Some(error)) => {
             if let Err(failure) = migrate.retry(shell, &error)? {
@@ -78,7 +78,7 @@ fn next_batch(
     Ok(Batch::Moved)
 }
 
-/// The texts of a list.
+/// The strings in an array reply.
 pub fn texts(reply: &Reply) -> Vec<Bytes> {
     let Reply::Array(items) = reply else { return Vec::new() };
     let text = |item: &Reply| match item {
@@ -88,7 +88,7 @@ pub fn texts(reply: &Reply) -> Vec<Bytes> {
     items.iter().filter_map(text).collect()
 }
 
-/// A batch on its way.
+/// One batch of keys to migrate.
 struct Migrate<'a> {
     cluster: &'a ManagedCluster,
     source: &'a ManagedNode,
@@ -108,7 +108,7 @@ impl Migrate<'_> {
         Argv::new(words.into_iter().map(Bytes::from).chain(self.keys.iter().cloned()))
     }
 
-    /// Tries again if the error can be dealt with; the error that remains.
+    /// Retries after a recoverable error. Returns the error if one remains.
     fn retry(&self, shell: &mut ManagerIo, error: &str) -> Flow<Result<(), Failure>> {
         let busy = error.contains("BUSYKEY");
         if busy {
@@ -155,8 +155,7 @@ impl Migrate<'_> {
         Ok(())
     }
 
-    /// Whether keys that the target has already may be replaced: they are the same, or the command
-    /// line says so.
+    /// Whether keys that exist on the target may be replaced: their values are equal, or `--cluster-replace` is given.
     fn may_replace(&self, shell: &mut ManagerIo) -> Flow<bool> {
         shell.warn("\n*** Target key exists\n");
         if !shell.job.options.cluster_options.replace {
@@ -174,7 +173,7 @@ impl Migrate<'_> {
         Ok(true)
     }
 
-    /// The keys that both nodes have with different values, unless they do not tell.
+    /// The keys that have different values on the two nodes; `None` if the comparison failed.
     fn different_keys(&self, shell: &mut ManagerIo) -> Flow<Option<Vec<Bytes>>> {
         let words = [Bytes::from_static(b"DEBUG"), Bytes::from_static(b"DIGEST-VALUE")];
         let command = Argv::new(words.into_iter().chain(self.keys.iter().cloned()));
@@ -233,7 +232,7 @@ pub fn login(options: &Options) -> Vec<String> {
 }
 
 impl ManagerIo<'_> {
-    /// Whether a node knows an owner of the slot, and it is one that can be asked.
+    /// Whether, in this node's view, the slot is owned by a reachable node.
     pub fn is_served(
         &mut self,
         cluster: &ManagedCluster,

@@ -1,8 +1,7 @@
 //! `redis-cli --cluster`, as readable procedures, one file for each command.
 //!
-//! [`start`] makes a [`ManagerProcess`]; the world carries out what it asks ([`crate::cli::Request`]) one request at a
-//! time until it exits. Given the node ids and the second of the run, its transcript is a pure
-//! function of the answers.
+//! [`start`] creates a [`ManagerProcess`]. The simulation carries out its I/O requests ([`crate::cli::Request`]) one at
+//! a time until it exits. Given the node IDs and the current second, its output is a pure function of the answers.
 //!
 //! In Redis: `clusterManagerMode` and everything named `clusterManager*` in redis-cli.c.
 
@@ -53,7 +52,7 @@ use crate::words::Time;
 use shell::{Job, ManagerIo};
 use std::sync::Arc;
 
-/// A `redis-cli --cluster` command, running. A clone of it goes on separately.
+/// A running `redis-cli --cluster` command. A clone continues independently.
 #[derive(Clone, Debug)]
 pub struct ManagerProcess {
     job: Result<Job, EarlyExit>,
@@ -66,7 +65,7 @@ pub fn start(argv: &[String], env: CliEnv) -> ManagerProcess {
     ManagerProcess { job, tape: Tape::default() }
 }
 
-/// A run of a command line that was read already.
+/// Creates a run from options that are already parsed.
 pub fn with_options(options: Options, env: CliEnv) -> ManagerProcess {
     ManagerProcess { job: Ok(job(options, env)), tape: Tape::default() }
 }

@@ -1,7 +1,7 @@
-//! Moving one slot: both ends open it, the keys go over, all masters learn of the new owner.
+//! Moves one slot: sets it importing and migrating, moves the keys, and announces the new owner to all masters.
 //!
-//! The target is told first: if it died after the others were told, nobody would own the slot. When the
-//! program is interrupted on the way the slot stays open, for `fix` to close.
+//! The target gets `SETSLOT NODE` first: if it died after the others got it, no node would own the slot. If the program
+//! is interrupted, the slot stays open for `fix` to repair.
 //!
 //! In Redis: `clusterManagerMoveSlot`, `clusterManagerSetSlot`.
 
@@ -13,7 +13,7 @@ use crate::cli::tape::Flow;
 use crate::words::Slot;
 use std::sync::Arc;
 
-/// What the source says that has just given its last slot away and is a replica now.
+/// The error from a source that has just given away its last slot and become a replica.
 const ONLY_WITH_MASTERS: &str = "ERR Please use SETSLOT only with masters.";
 /// A source that waits for its replicas to run SETSLOT may become a replica meanwhile, or lose them to the target.
 const WHILE_REPLICATING: [&str; 2] = ["UNBLOCKED", "NOREPLICAS"];
@@ -21,13 +21,13 @@ const WHILE_REPLICATING: [&str; 2] = ["UNBLOCKED", "NOREPLICAS"];
 /// How a slot is moved, and what is shown of it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct MoveStyle {
-    /// The line `Moving slot ...` and its end.
+    /// Whether to print the line `Moving slot ...`.
     pub line: bool,
-    /// A dot for each key.
+    /// Whether to print a dot for each key.
     pub dots: bool,
-    /// Only the keys: the slot is not opened, nobody is told of an owner.
+    /// Whether to move only the keys, without opening the slot or announcing an owner.
     pub cold: bool,
-    /// Errors of SETSLOT are told at once; otherwise they are the caller's.
+    /// Whether SETSLOT errors are printed at once, instead of being returned to the caller.
     pub tell_errors: bool,
 }
 
@@ -38,13 +38,13 @@ impl MoveStyle {
     /// As `rebalance` does.
     pub const REBALANCE: MoveStyle =
         MoveStyle { line: false, dots: false, cold: false, tell_errors: false };
-    /// As `fix` does with a slot that was on its way.
+    /// As `fix` does to complete an interrupted migration.
     pub const FIX: MoveStyle = MoveStyle { line: true, dots: true, cold: false, tell_errors: true };
     /// As `fix` does with keys that are in the wrong place.
     pub const COLD: MoveStyle = MoveStyle { line: true, dots: true, cold: true, tell_errors: true };
 }
 
-/// Moves a slot; the error is that of the step that did not work, if it had one.
+/// Moves a slot. On failure it returns the error of the failed step, if there is one.
 pub fn move_slot(
     shell: &mut ManagerIo,
     cluster: &ManagedCluster,
@@ -131,7 +131,7 @@ fn set_slot(
 }
 
 impl ManagedCluster {
-    /// Writes down that a slot has moved. The numbers of slots stay what they were when they were read.
+    /// Records a moved slot. `slot_count` keeps the value that was loaded.
     pub fn moved(&mut self, what: Move) {
         Arc::make_mut(&mut self.nodes[what.source].slots).remove(what.slot);
         Arc::make_mut(&mut self.nodes[what.target].slots).insert(what.slot);

@@ -1,5 +1,4 @@
-//! A node as the cluster manager knows it: one address, one connection, and what the node said of
-//! itself.
+//! A node as `redis-cli --cluster` sees it: its address, its connection and its state from `CLUSTER NODES`.
 //!
 //! In Redis: `clusterManagerNode`, `clusterManagerNodeInfo`, `clusterManagerNodeSlotsString`.
 
@@ -15,35 +14,35 @@ use std::sync::Arc;
 pub struct ManagedNode {
     /// The connection to it.
     pub link: LinkId,
-    /// As it was typed, or as another node told it.
+    /// The host, as typed by the user or listed by another node.
     pub host: Arc<str>,
     /// The client port.
     pub port: i32,
-    /// The bus port that it told; 0 if it told none.
+    /// The bus port from `CLUSTER NODES`; 0 if it is unknown.
     pub bus_port: i32,
     /// Its id.
     pub id: NodeId,
     /// The flags of the last line that was read about it.
     pub flags: Flags,
-    /// Whether anybody called it a replica.
+    /// Whether any line has listed it as a replica.
     pub is_slave: bool,
-    /// Whether anybody said `noaddr` or `fail` of it.
+    /// Whether any line has flagged it `noaddr` or `fail`.
     pub is_lost: bool,
     /// The id of the node that it replicates, or will.
     pub replicates: Option<NodeId>,
     /// Its slots, and those that the plan gives it.
     pub slots: Arc<SlotSet>,
-    /// How many slots are announced for it; a plan counts only those that it gave.
+    /// The slot count that is printed. After planning, it counts only the planned slots.
     pub slot_count: u32,
     /// How many nodes replicate it.
     pub replica_count: usize,
-    /// Slots on their way out, with the id of the taker.
+    /// Its migrating slots, each with the target's ID.
     pub migrating: Vec<(Slot, NodeId)>,
-    /// Slots on their way in, with the id of the giver.
+    /// Its importing slots, each with the source's ID.
     pub importing: Vec<(Slot, NodeId)>,
-    /// Its config epoch, as it tells it.
+    /// Its config epoch.
     pub epoch: u64,
-    /// Whether the plan has something to tell it.
+    /// Whether it has planned changes that have not been sent to it yet.
     pub dirty: bool,
 }
 
@@ -69,7 +68,7 @@ impl ManagedNode {
             dirty: false,
         }
     }
-    /// A node that another one told about in `line`.
+    /// A peer ("friend" in redis-cli) from a line of another node's `CLUSTER NODES`.
     pub fn friend(link: LinkId, line: &NodeLine) -> ManagedNode {
         let address = &line.address;
         let (port, bus_port) = (i32::from(address.port), i32::from(address.bus_port));
@@ -77,7 +76,7 @@ impl ManagedNode {
         node.read_flags(line);
         node
     }
-    /// Takes over what the node says of itself.
+    /// Updates it from the `myself` line of its own `CLUSTER NODES`.
     pub fn read_own_line(&mut self, line: &NodeLine) {
         self.read_flags(line);
         self.bus_port = i32::from(line.address.bus_port);
@@ -91,7 +90,7 @@ impl ManagedNode {
         self.importing = open(SlotDirection::Importing);
         self.dirty = false;
     }
-    /// What has once been said of its role and its health stays said.
+    /// Reads the ID, flags and epoch. Once set, `is_slave` and `is_lost` are never cleared.
     fn read_flags(&mut self, line: &NodeLine) {
         self.id = line.id;
         self.flags = line.flags;
@@ -102,11 +101,11 @@ impl ManagedNode {
             self.replicates = line.master;
         }
     }
-    /// `127.0.0.1:7001`
+    /// Its address, such as `127.0.0.1:7001`.
     pub fn address(&self) -> String {
         format!("{}:{}", self.host, self.port)
     }
-    /// Gives it the slots `first..=last`, as a plan does: slots it had stay, uncounted.
+    /// Plans the slots `first..=last` for it. Slots that it already had are kept but not counted.
     pub fn give(&mut self, first: u32, last: u32) {
         let slots = Arc::make_mut(&mut self.slots);
         for number in first..=last {
@@ -118,7 +117,7 @@ impl ManagedNode {
         self.slot_count = last - first + 1;
         self.dirty = true;
     }
-    /// Its block in a list of nodes; `indent` spaces before each line, no newline at the end.
+    /// Formats its entry in a list of nodes, with `indent` spaces before each line and no final newline.
     pub fn describe(&self, indent: usize) -> String {
         let pad = " ".repeat(indent);
         let role = if self.is_slave { 'S' } else { 'M' };
@@ -147,7 +146,7 @@ impl ManagedNode {
     }
 }
 
-/// `[0-5460],[5462]`
+/// Formats slots as ranges, such as `[0-5460],[5462]`.
 pub fn bracketed(slots: &SlotSet) -> String {
     let runs = slots.ranges().into_iter().map(|(first, last)| {
         if first == last { format!("[{first}]") } else { format!("[{first}-{last}]") }

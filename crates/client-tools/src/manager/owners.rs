@@ -1,4 +1,4 @@
-//! Slots with more than one owner, looked for (and with `fix` settled) if the command line asks.
+//! Finds slots with several owners for `--cluster-search-multiple-owners`, and repairs them during `fix`.
 //!
 //! A master with keys of a slot counts as an owner. In Redis: the last part of
 //! `clusterManagerCheckCluster`, `clusterManagerFixMultipleSlotOwners`.
@@ -11,7 +11,7 @@ use super::shell::ManagerIo;
 use crate::cli::tape::Flow;
 use crate::words::Slot;
 
-/// Looks for slots with several owners, up to one that cannot be settled.
+/// Searches for slots with several owners, stopping at the first that cannot be repaired.
 pub fn search(
     shell: &mut ManagerIo,
     cluster: &ManagedCluster,
@@ -33,14 +33,14 @@ pub fn search(
     Ok(())
 }
 
-/// What was found of a slot.
+/// The result for one slot.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Found {
     /// One owner at most.
     Single,
-    /// Several.
+    /// Several owners.
     Several,
-    /// Several, of which one was made the owner.
+    /// Several owners, of which one was made the only owner.
     Settled,
 }
 
@@ -53,7 +53,7 @@ fn search_slot(
     let mut owners = Vec::new();
     for at in cluster.masters() {
         let node = &cluster.nodes[at];
-        // One that does not tell has no keys.
+        // A node that fails to answer counts as having no keys.
         let owns = node.slots.contains(slot)
             || outcome(shell.count_keys(node, slot))?.is_some_and(|keys| keys > 0);
         owners.extend(owns.then_some(at));
@@ -90,7 +90,7 @@ fn settle(
     for at in cluster.masters().filter(|&at| at != owner) {
         let node = &cluster.nodes[at];
         let keys = shell.count_keys(node, slot)?;
-        // That it has no such slot is as well.
+        // Ignore a failure: the node may not have the slot.
         outcome(shell.delete_slot(cluster, node, slot))?;
         shell.set_slot(node, slot, "node", &cluster.nodes[owner])?;
         if keys > 0 {

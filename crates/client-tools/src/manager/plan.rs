@@ -1,4 +1,4 @@
-//! The plan of a create: who is master, with which slots, and who replicates whom.
+//! Plans `--cluster create`: chooses the masters, their slots and their replicas.
 //!
 //! In Redis: the middle of `clusterManagerCommandCreate`.
 
@@ -13,7 +13,7 @@ const MIN_MASTERS: i64 = 3;
 /// The exit of a process that divided by zero.
 const SIGFPE: i32 = -8;
 
-/// Makes the plan, prints it and shows the nodes; they are returned as they will be.
+/// Computes and prints the plan. Returns the nodes with their planned roles and slots.
 pub fn plan(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<Vec<ManagedNode>> {
     let replicas = i64::from(shell.job.options.cluster_options.replicas);
     let masters_count = count_masters(shell, nodes.len(), replicas)?;
@@ -40,7 +40,7 @@ pub fn plan(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<Vec<ManagedNod
 }
 
 fn count_masters(shell: &mut ManagerIo, nodes: usize, replicas: i64) -> Flow<usize> {
-    // Nobody checks for `--cluster-replicas -1`.
+    // redis-cli does not reject `--cluster-replicas -1`, and divides by zero.
     let Some(masters) = (nodes as i64).checked_div(replicas + 1) else {
         return shell.exit(SIGFPE);
     };
@@ -87,7 +87,7 @@ fn optimise(shell: &mut ManagerIo, nodes: &mut [ManagedNode], hosts: &[&str]) {
         let best = affinity::optimise(&mut placement, shell.tape.pins.swap_seed(shell.tape.now()));
         let shown = shell.tape.pins.follow_transcript(&ids, Vec::from_iter(placement.masters()));
         let shown = Placement::new(hosts, &ids, &shown);
-        // The swaps do not stop at a placement that they can improve.
+        // Use the transcript's placement only if it scores no worse than the search's result.
         if shown.score() <= best {
             placement = shown;
         }

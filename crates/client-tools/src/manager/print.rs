@@ -1,16 +1,16 @@
-//! Where the manager's lines go and in which colour.
+//! Prints the coloured log lines of `redis-cli --cluster`.
 //!
-//! Colours depend on TERM alone, not on a terminal. The newline is inside the coloured text, so that
+//! Colours depend only on TERM, not on whether the output is a terminal. The newline is inside the coloured text, so
 //! the reset comes at the start of the next line. In Redis: `clusterManagerLog`.
 
 use crate::cli::tape::Tape;
 
-/// How loud a line is.
+/// The level of a log line, which determines its colour.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PrintLevel {
-    /// What is going on: bold.
+    /// Progress: bold.
     Info,
-    /// A caution: yellow.
+    /// A warning: yellow.
     Warn,
     /// A failure: red.
     Error,

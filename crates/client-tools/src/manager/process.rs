@@ -1,4 +1,4 @@
-//! The whole of `redis-cli`, whichever way it was called.
+//! The entry point of the simulated `redis-cli`, which runs either a session or a `--cluster` command.
 
 use crate::cli::args::parse_with_modes;
 use crate::cli::io::{CliAnswer, CliEnv, CliStep};
@@ -9,7 +9,7 @@ use crate::manager::ManagerProcess;
 use crate::shapes::Profile;
 use crate::words::Time;
 
-/// A `redis-cli` process. A clone of it goes on separately.
+/// A `redis-cli` process. A clone continues independently.
 #[derive(Clone, Debug)]
 pub enum Process {
     /// It talks to one node at a time.
@@ -45,7 +45,7 @@ impl Process {
         process
     }
 
-    /// Passes on what the spec fixes about `--cluster create`. Only `--cluster` commands call `pins`.
+    /// Sets the pins that make `--cluster create` reproducible. `pins` is called only for `--cluster` commands.
     #[doc(hidden)]
     #[must_use]
     pub fn with_pins(mut self, pins: impl FnOnce() -> CreatePins) -> Process {

@@ -1,8 +1,8 @@
-//! Questions and what is typed in answer.
+//! Prompts of `redis-cli --cluster`, and reading their answers from standard input.
 //!
-//! Answers are read with read(2), and the rest of a line that did not fit is thrown away through the
-//! buffer of `getchar`. On a terminal that is one line a question; from a pipe one read may take
-//! several lines, and what got into the buffer on the way is lost to the next question, as there.
+//! As in redis-cli, answers are read with read(2), and the rest of an overlong line is discarded through `getchar`. On
+//! a terminal each prompt gets one line. From a pipe, one read may take several lines, and input that ends up in the
+//! buffer of `getchar` is lost to the next prompt.
 //!
 //! In Redis: `confirmWithYes`, the prompts of `clusterManagerCommandReshard`.
 
@@ -14,7 +14,7 @@ use bytes::Bytes;
 /// How much `getchar` reads at once.
 const STDIO_BUFFER: usize = 4096;
 
-/// What has got into the buffer of `getchar`, and stays there.
+/// Models the stdio buffer of `getchar`, whose contents read(2) does not see.
 #[derive(Debug, Default)]
 pub struct Stdin {
     buffer: Vec<u8>,
@@ -26,7 +26,7 @@ impl Stdin {
         loop {
             shell.plain(question);
             if let Some(mut line) = read(shell, most)?.map(Vec::from) {
-                // Its last byte, usually the newline, makes room for the end of the string.
+                // The last byte, usually the newline, is overwritten by C's string terminator.
                 if line.pop() != Some(b'\n') {
                     self.skip_line(shell)?;
                 }
@@ -58,7 +58,7 @@ pub fn is_yes(shell: &mut ManagerIo, question: &str) -> Flow<bool> {
     Ok(read(shell, 4)?.is_some_and(|bytes| bytes.starts_with(b"yes")))
 }
 
-/// As [`is_yes`], with the usual end of a question.
+/// As [`is_yes`], with the suffix `(type 'yes' to accept):`.
 pub fn confirm(shell: &mut ManagerIo, question: &str) -> Flow<bool> {
     is_yes(shell, &format!("{question} (type 'yes' to accept): "))
 }

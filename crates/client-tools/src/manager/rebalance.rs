@@ -1,4 +1,4 @@
-//! `rebalance`: to every master its share of the slots, by weight.
+//! `redis-cli --cluster rebalance`: redistributes the slots among the masters by weight.
 //!
 //! In Redis: `clusterManagerCommandRebalance`.
 
@@ -91,7 +91,7 @@ fn apply_transfers(
     Ok(())
 }
 
-/// Moves the lowest slots of a giver, each with its `#`; the moves.
+/// Moves the source's lowest slots, printing `#` for each, and returns the moves.
 fn give(
     shell: &mut ManagerIo,
     cluster: &ManagedCluster,
@@ -124,7 +124,7 @@ fn give(
     } else {
         shell.each(&moves, |shell, &what| {
             if let Err(failure) = move_slot(shell, cluster, what, MoveStyle::REBALANCE)? {
-                // C prints a missing text so.
+                // C's `printf` prints a null string this way.
                 let error = failure.unwrap_or_else(|| "(null)".to_owned());
                 shell.error(format!("*** clusterManagerMoveSlot: {error}\n"));
                 return shell.exit(1);

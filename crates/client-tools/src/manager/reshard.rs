@@ -1,7 +1,6 @@
-//! `reshard`: so many slots from some masters to one other.
+//! `redis-cli --cluster reshard`: moves a number of slots from some masters to another.
 //!
-//! What the options do not say is asked. In Redis: `clusterManagerCommandReshard`,
-//! `clusterNodeForResharding`.
+//! It prompts for whatever the options leave out. In Redis: `clusterManagerCommandReshard`, `clusterNodeForResharding`.
 
 use super::atomic;
 use super::check::{NodeListing, check};
@@ -158,7 +157,7 @@ fn find_sources(
     }
 }
 
-/// Adds a source, unless it is the target, which is told.
+/// Adds a source, or prints an error if it is the target.
 fn add_source(
     shell: &mut ManagerIo,
     cluster: &ManagedCluster,

@@ -1,4 +1,4 @@
-//! Which slots leave which sources: in proportion to what they have, the lowest first.
+//! Chooses the slots that a reshard moves: each source gives its lowest slots, in proportion to how many it has.
 //!
 //! The shares are C floats, the first (largest) source's rounded up and the others' down, so a plan may
 //! have a few slots less than were asked for. In Redis: `clusterManagerComputeReshardTable`.
@@ -7,7 +7,7 @@ use crate::manager::cluster::ManagedCluster;
 use crate::words::Slot;
 use crate::words::order::Arrange;
 
-/// Slots and the places of the nodes that they leave, in the order of the moves.
+/// The slots to move, each with the index of its source node, in order.
 pub fn plan(cluster: &ManagedCluster, sources: &[usize], wanted: i32) -> Vec<(Slot, usize)> {
     let count = |node: usize| cluster.nodes[node].slot_count;
     let total: u32 = sources.iter().map(|&source| count(source)).sum();
@@ -25,7 +25,7 @@ pub fn plan(cluster: &ManagedCluster, sources: &[usize], wanted: i32) -> Vec<(Sl
 
 fn share(wanted: i32, total: u32, count: u32, first: bool) -> usize {
     let share = wanted as f32 / total as f32 * count as f32;
-    // Nothing of nothing is no number in C, which becomes a negative one.
+    // With no slots at all the share is NaN, which C casts to a negative number. Here it becomes 0.
     (if first { share.ceil() } else { share.floor() }) as usize
 }
 

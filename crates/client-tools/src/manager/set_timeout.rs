@@ -1,4 +1,4 @@
-//! `set-timeout`: another node timeout for every node, and into its configuration file.
+//! `redis-cli --cluster set-timeout`: sets `cluster-node-timeout` on every node and rewrites its configuration file.
 //!
 //! In Redis: `clusterManagerCommandSetTimeout`.
 
@@ -41,7 +41,7 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     Ok(0)
 }
 
-/// A node without a configuration file has the new timeout all the same.
+/// Sends `CONFIG SET` and `CONFIG REWRITE`. The new timeout applies even if the rewrite fails.
 fn configure(shell: &mut ManagerIo, node: &ManagedNode, timeout: i32) -> Flow<Result<(), Failure>> {
     let set = format!("CONFIG SET cluster-node-timeout {timeout}");
     for command in [set.as_str(), "CONFIG REWRITE"] {

@@ -1,7 +1,7 @@
-//! What every manager procedure does: connect, call, print.
+//! The I/O helpers of every `redis-cli --cluster` procedure: connecting, sending commands and printing.
 //!
-//! A procedure is played again from its start with every answer ([`crate::cli::tape`]), so whatever is
-//! long goes into [`ManagerIo::once`] or [`ManagerIo::each`].
+//! A procedure is replayed from its start after every answer ([`crate::cli::tape`]), so long-running parts go into
+//! [`ManagerIo::once`] or [`ManagerIo::each`], which cache their results.
 //!
 //! In Redis: `clusterManagerNodeConnect`, `clusterManagerCheckRedisReply`, `clusterManagerLog`.
 
@@ -13,75 +13,75 @@ use crate::manager::print::{PrintLevel, log};
 use crate::words::{Argv, Reply};
 use std::sync::Arc;
 
-/// What the whole run knows from its start.
+/// The fixed settings of a `--cluster` run.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Job {
     /// The command line.
     pub options: Arc<Options>,
     /// Whether lines are coloured.
     pub colour: bool,
-    /// Whether the questions are answered with yes before they are asked.
+    /// Whether confirmation prompts are skipped.
     pub yes: bool,
 }
 
 impl Job {
-    /// Whether what is found is to be repaired.
+    /// Whether the subcommand is `fix`.
     pub fn is_fix(&self) -> bool {
         self.options.cluster.as_ref().is_some_and(|command| command.name == "fix")
     }
 }
 
-/// A run's hands: its command line and its tape.
+/// The context of a `--cluster` procedure: its settings and its replay log.
 #[derive(Debug)]
 pub struct ManagerIo<'a> {
-    /// What does not change.
+    /// The settings of the run.
     pub job: &'a Job,
-    /// What was heard and said.
+    /// The log of the answers and output so far.
     pub tape: &'a mut Tape,
 }
 
-/// How many items are done before they are remembered as one.
+/// The number of items whose results are cached as one tape entry.
 const BATCH: usize = 64;
 
-/// Why a command has no good reply: the node's error, or nothing if the connection broke.
+/// The failure of a command: the node's error, or `None` if the connection broke.
 pub type Failure = Option<String>;
 
 impl ManagerIo<'_> {
-    /// A line of the `>>>` kind.
+    /// Prints a progress line, such as those that begin with `>>>`.
     pub fn info(&mut self, text: impl AsRef<str>) {
         log(self.tape, self.job.colour, PrintLevel::Info, text);
     }
-    /// A caution.
+    /// Prints a warning.
     pub fn warn(&mut self, text: impl AsRef<str>) {
         log(self.tape, self.job.colour, PrintLevel::Warn, text);
     }
-    /// A failure.
+    /// Prints an error.
     pub fn error(&mut self, text: impl AsRef<str>) {
         log(self.tape, self.job.colour, PrintLevel::Error, text);
     }
-    /// A success.
+    /// Prints a success message.
     pub fn ok(&mut self, text: impl AsRef<str>) {
         log(self.tape, self.job.colour, PrintLevel::Success, text);
     }
-    /// An uncoloured message that some version words differently.
+    /// Prints an uncoloured message in the wording of this version.
     pub(crate) fn message(&mut self, text: impl AsRef<str>) {
         self.plain(self.tape.reword(text.as_ref()));
     }
-    /// Text that is neither coloured nor reworded.
+    /// Prints text that is neither coloured nor reworded.
     pub fn plain(&mut self, text: impl Into<String>) {
         self.tape.out(text.into());
     }
-    /// The blocks of all nodes, without indentation.
+    /// Prints the entries of all nodes, without indentation.
     pub fn show_nodes(&mut self, nodes: &[ManagedNode]) {
         for node in nodes {
             self.plain(format!("{}\n", node.describe(0)));
         }
     }
-    /// The error of a node, in two lines.
+    /// Prints a node's error reply, in two lines.
     pub fn node_error(&mut self, node: &ManagedNode, error: &str) {
         self.error(format!("Node {} replied with error:\n{error}\n", node.address()));
     }
-    /// Does a part of a procedure; when it is over, only its result is remembered.
+    /// Runs a part of a procedure and caches its result, so that replays skip it.
     pub fn once<T: Clone + Send + Sync + 'static>(
         &mut self,
         part: impl FnOnce(&mut ManagerIo) -> Flow<T>,
@@ -94,7 +94,8 @@ impl ManagerIo<'_> {
         self.tape.finish(began, result.clone());
         Ok(result)
     }
-    /// Does the same with each item, in order, up to the first that has no result; the results.
+    /// Runs `act` on each item in order, caching as `once` does. Stops at the first `None` and returns the results so
+    /// far.
     pub fn each<T, R: Clone + Send + Sync + 'static>(
         &mut self,
         items: &[T],
@@ -148,7 +149,7 @@ impl ManagerIo<'_> {
             self.node_error(node, &error);
         }
     }
-    /// Sends a command and sorts the reply.
+    /// Sends a command. An error reply or a closed connection gives `Err`.
     pub fn call(
         &mut self,
         node: &ManagedNode,
@@ -160,7 +161,7 @@ impl ManagerIo<'_> {
             Some(reply) => Ok(reply),
         })
     }
-    /// Sends a command whose good reply is a text.
+    /// Sends a command whose successful reply is a string.
     pub fn call_for_text(
         &mut self,
         node: &ManagedNode,

@@ -1,12 +1,13 @@
-//! The order in which `redis-cli` walks a hash table of texts.
+//! Reproduces the iteration order of `redis-cli`'s hash tables of strings.
 //!
-//! Redis's dict: chained buckets, a power of two of them, new entries at the head of their chain,
-//! and growth that moves one bucket with each operation. `redis-cli` never seeds the hash function,
-//! so the order depends on the keys and the order of the operations only; and since the optimiser
-//! picks offenders by their place in it, it decides which replica goes where.
+//! It models Redis's dict: a power-of-two number of chained buckets, insertion at the head of a chain, and incremental
+//! rehashing of one bucket per operation. `redis-cli` never seeds the hash function, so the order depends only on the
+//! keys and the sequence of operations. The anti-affinity search picks replicas by their position in this order, so it
+//! decides replica placement.
 //!
-//! Invariant: keys are distinct. In Redis: dict.c (`dictFind`, `dictReplace`, `_dictExpandIfNeeded`,
-//! `dictRehash`). Absent: values, deletion, shrinking; the caller keeps values beside the keys.
+//! Invariant: keys are distinct. Values, deletion and shrinking are not modelled; the caller stores the values.
+//!
+//! In Redis: dict.c (`dictFind`, `dictReplace`, `_dictExpandIfNeeded`, `dictRehash`).
 
 /// SipHash-1-2 of `text` with a key of zeros.
 pub fn siphash_1_2(text: &[u8]) -> u64 {
@@ -60,7 +61,7 @@ impl SipState {
     }
 }
 
-/// A dict of keys that are known by a number and their hash.
+/// A dict whose keys are identified by a number and a hash.
 #[derive(Clone, Debug, Default)]
 pub struct Dict {
     entries: Vec<Entry>,
@@ -68,7 +69,7 @@ pub struct Dict {
     growth: Option<Rehash>,
 }
 
-/// A key, and the entry behind it in its chain.
+/// A key, and the index of the next entry in its chain.
 #[derive(Clone, Copy, Debug)]
 struct Entry {
     key: usize,
@@ -76,14 +77,14 @@ struct Entry {
     next: Option<usize>,
 }
 
-/// The heads of the chains: places in `entries`.
+/// The head of each bucket's chain, as an index into `entries`.
 #[derive(Clone, Debug, Default)]
 struct Table {
     heads: Vec<Option<usize>>,
     used: usize,
 }
 
-/// The table that entries are moving to, and the first bucket that has not moved yet.
+/// An ongoing rehash: the new table, and the first bucket that has not moved yet.
 #[derive(Clone, Debug)]
 struct Rehash {
     table: Table,
@@ -95,11 +96,11 @@ const FIRST_SIZE: usize = 4;
 const EMPTY_VISITS: usize = 10;
 
 impl Dict {
-    /// An empty one.
+    /// An empty dict.
     pub fn new() -> Dict {
         Dict::default()
     }
-    /// Looks `key` up, which moves a bucket if the table grows; whether it is there.
+    /// Returns whether `key` is present. During a rehash, the lookup also moves one bucket.
     pub fn find(&mut self, key: usize, hash: u64) -> bool {
         if self.len() == 0 {
             return false;
@@ -122,7 +123,7 @@ impl Dict {
         };
         table.push(&mut self.entries, entry);
     }
-    /// Its keys, in the order of a walk.
+    /// Its keys, in iteration order.
     pub fn keys(&self) -> impl Iterator<Item = usize> + '_ {
         let tables = std::iter::once(&self.table).chain(self.growth.iter().map(|g| &g.table));
         let chains = tables.flat_map(|table| table.heads.iter().copied());
@@ -185,7 +186,7 @@ impl Table {
     fn of_size(size: usize) -> Table {
         Table { heads: vec![None; size], used: 0 }
     }
-    /// Where keys of this hash are; nowhere in a table without buckets.
+    /// The bucket for this hash; `None` if the table has no buckets.
     fn bucket(&self, hash: u64) -> Option<usize> {
         Some(hash as usize & self.heads.len().checked_sub(1)?)
     }
@@ -197,8 +198,7 @@ impl Table {
     }
 }
 
-/// The distinct texts among `keys`, in the order in which a walk meets them after `dictReplace` of
-/// each in turn.
+/// The distinct strings among `keys`, in the dict's iteration order after a `dictReplace` of each in turn.
 pub fn order_after_replacing<'a>(keys: impl IntoIterator<Item = &'a str>) -> Vec<&'a str> {
     let mut known: Vec<&str> = Vec::new();
     let mut dict = Dict::new();

@@ -1,7 +1,8 @@
-//! Where the nodes of a pasted cluster live here, and what they are called.
+//! Maps the addresses of a pasted cluster to addresses in the simulated network, and gives the nodes display names.
 //!
-//! IPv4 addresses stay as they are. IPv6, masked and missing ones, and loopback among others, get a new one, and a note
-//! says which. Nodes that share an address share a machine. A name stays a name, unless it is too long for Redis.
+//! IPv4 addresses are kept. IPv6, masked and missing addresses, and loopback mixed with other addresses, are replaced,
+//! and a note lists them. Nodes that share an address share a machine. A hostname is kept unless it is too long for
+//! Redis.
 
 use super::Pasted;
 use super::note::{PasteNote, list, shortened};
@@ -11,12 +12,12 @@ use crate::words::order::{Arrange, Gather};
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 
-/// What a machine has for an address.
+/// The address of a simulated machine.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum MachineAddress {
-    /// This one.
+    /// A fixed IP address.
     Ip(Ipv4Addr),
-    /// Its loopback only: all nodes are on one machine.
+    /// Only loopback, because all nodes are on one machine.
     Loopback,
     /// One of several loopback addresses of the host. The node binds to it.
     Bound(Ipv4Addr),
@@ -177,14 +178,15 @@ fn can_stay(ip: &Ipv4Addr) -> bool {
     !matches!(ip.octets(), [0 | 127 | 224..=239 | 255, ..] | [_, 0, 0, 0] | [_, 255, 255, 255])
 }
 
-/// The smallest network that has these ascending addresses of one /8, a gateway, and space for `count` addresses in all.
+/// The smallest subnet that contains `fixed` (ascending, within one /8), a gateway, and room for `count` addresses in
+/// total.
 fn subnet(fixed: &[Ipv4Addr], count: usize) -> Subnet {
     let (first, last) = (fixed[0].to_bits(), fixed[fixed.len() - 1].to_bits());
     let common = (first ^ last).leading_zeros().min(24) as u8;
     let fits = |bits: &u8| {
         let mask = u32::MAX << (32 - u32::from(*bits));
         let (base, end) = (first & mask, first | !mask);
-        // The network's own address, its gateway and its broadcast belong to nobody.
+        // No node may have the network, gateway or broadcast address.
         fixed.iter().all(|ip| ![base, base + 1, end].contains(&ip.to_bits()))
             && (count == fixed.len() || count + 10 < !mask as usize)
     };
@@ -204,7 +206,7 @@ pub(super) fn is_name(text: &str) -> bool {
     text.starts_with(|letter: char| letter.is_ascii_alphabetic()) && text.chars().all(fine)
 }
 
-/// What the nodes are called: by their ports where these differ, else by where they are.
+/// A unique display name for each node: its port, else its IP address, else both, with an ID prefix as a last resort.
 pub(super) fn names(pasted: &Pasted) -> BTreeMap<NodeId, String> {
     let mut nodes: BTreeMap<NodeId, &NodeLine> = BTreeMap::new();
     for node in pasted.views.iter().flat_map(|view| &view.known.nodes) {

@@ -51,7 +51,8 @@ fn separate_unjoined(pasted: &mut Pasted) {
     }
 }
 
-/// A node has moved if it answered at another IP address than the one at which all its peers miss it.
+/// Updates the address of each node that answered at a new IP address while all its peers flag it as failing. Returns
+/// those nodes.
 fn follow_moved(listing: &Listing, pasted: &mut Pasted) -> Vec<NodeId> {
     let mut is_missed: BTreeMap<NodeId, bool> = BTreeMap::new();
     for node in lines(pasted).filter(|node| !node.flags.has(Flags::MYSELF)) {
@@ -90,12 +91,12 @@ fn place_masters_without_address(pasted: &mut Pasted) {
     }
 }
 
-/// Whether a node has such a placeholder.
+/// Whether a node's address is the placeholder for a missing address.
 pub(super) fn is_unknown(node: &NodeLine) -> bool {
     node.address.ip.split_once('#').is_some_and(|(shown, _)| shown == UNKNOWN)
 }
 
-/// Stands for the unknown address of one node. The end of an id differs even where its start was masked.
+/// A placeholder for a node's unknown address. It uses the end of the ID, which is unique even if the start was masked.
 pub(super) fn placeholder(shown: &str, id: NodeId) -> String {
     format!("{shown}#{}", &id.to_string()[32..])
 }

@@ -1,4 +1,4 @@
-//! Which members a reply may be from.
+//! Works out which cluster members a pasted `INFO` or `CONFIG GET` reply may have come from.
 
 use super::address_map::{is_local, listed_host};
 use super::listing::Listing;
@@ -20,7 +20,8 @@ pub(super) fn attribute<'a>(listing: &'a Listing, members: &[Member<'_>]) -> Vec
     listing.replies.iter().map(one).collect()
 }
 
-/// Each clue narrows the choice, unless no member fits it, as with a forwarded port.
+/// The members that may have given a reply. Each clue narrows the set unless no member fits it, as with a forwarded
+/// port.
 fn candidates(
     listing: &Listing,
     members: &[Member<'_>],
@@ -79,7 +80,7 @@ fn is_called(node: &NodeLine, name: &str) -> bool {
     hosts.into_iter().flatten().any(|host| host == name || is_short_for(host))
 }
 
-/// Of these replies, those that are most specific about a member, in the order of the text.
+/// The replies that may be from `member` and have the fewest candidates, in text order.
 pub(super) fn closest<'a, 'b>(
     replies: &[&'a Attributed<'b>],
     member: usize,

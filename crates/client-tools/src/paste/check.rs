@@ -1,4 +1,4 @@
-//! What `redis-cli --cluster check`, `create`, `fix` and their like print of a cluster, also redis-trib of old.
+//! Parses the node list that `redis-cli --cluster check`, `create`, `fix` and the older redis-trib print.
 //!
 //! ```text
 //! M: <id> 127.0.0.1:7001
@@ -8,7 +8,7 @@
 //!    replicates <id>
 //! [WARNING] Node 127.0.0.1:7001 has slots in migrating state 5460.
 //! ```
-//! A node that is told again replaces itself: `create` shows what it plans, and then what is.
+//! A later entry for a node replaces an earlier one, because `create` prints its plan and then the result.
 
 use super::ids::Ids;
 use super::note::{self, PasteNote};
@@ -51,7 +51,7 @@ pub(super) fn read(text: &str, notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
     let (mut last, mut used) = (None, BTreeSet::new());
     for at in 0..words.len() {
         if let Some(flags) = role(words[at].text) {
-            // The details of an entry that cannot be read are not those of the one before.
+            // Do not attach the details of an unreadable entry to the previous node.
             last = None;
             let Some(node) = entry(flags, &words[at..], &ids, at) else { continue };
             used.extend(words[at..at + 3].iter().map(|word| word.line));
@@ -100,7 +100,7 @@ fn cut_lines(words: &[PastedWord<'_>], has_full_ids: bool) -> BTreeSet<u32> {
 
 /// `M:` or `S:`.
 fn role(word: &str) -> Option<Flags> {
-    // A colour may have lost its first letter on the way: `[0mM:`.
+    // A colour code may have lost its escape character: `[0mM:`.
     match word.rsplit_once("[0m").map_or(word, |(_, kind)| kind) {
         "M:" => Some(Flags::MASTER),
         "S:" | "R:" => Some(Flags::REPLICA),
@@ -128,8 +128,8 @@ fn detail(node: &mut NodeLine, words: &[PastedWord<'_>], ids: &Ids) -> Option<()
     runs.map(|run| run.map(drop)).collect()
 }
 
-/// `Node 127.0.0.1:7001 has slots in migrating state 5460,5461.` Who is at the other end is told by nobody: the one
-/// that has the same slot open the other way.
+/// Parses `Node 127.0.0.1:7001 has slots in migrating state 5460,5461.` The output does not name the peer, so it is
+/// taken to be the node with the same slot open in the other direction.
 fn open_slots(words: &[PastedWord<'_>], view: &mut PastedView, notes: &mut Vec<PasteNote>) {
     let mut open: BTreeMap<Slot, [Option<usize>; 2]> = BTreeMap::new();
     for at in (0..words.len()).filter(|at| words[*at].text == "state") {

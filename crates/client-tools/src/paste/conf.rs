@@ -1,4 +1,4 @@
-//! What each node of a pasted cluster finds on its disk: a `nodes.conf` as its own view tells, or else as others do.
+//! Generates the initial `nodes.conf` of each node of a pasted cluster, from its own view or else from another node's.
 
 use super::address_map::AddressMap;
 use super::{PasteSource, PastedView};
@@ -11,8 +11,8 @@ use std::collections::BTreeMap;
 /// gossip corrects it.
 const CLOSED_PORT: u16 = 1;
 
-/// The file that a node finds. `is_told` says that others tell of it: then it has no open slots of its own but those
-/// whose other end is told.
+/// The `nodes.conf` of one node. `is_told` means that `view` is another node's, so open slots are inferred from the
+/// peers at their other end.
 ///
 /// Only one node should have `keeps_suspicions`, because `fail?` flags are a node's own opinion; the others time out by
 /// themselves. If all agreed at once, the election would run before the servers are connected, and the next one would
@@ -51,14 +51,14 @@ pub(super) fn node_conf(
             node.open.clone_from(&mirrored);
         }
     } else {
-        // Redis writes itself among the others; a node that nobody else knows is alone.
+        // Redis always lists itself, so add the node if the view lacks it.
         nodes.push(NodeLine { flags: line.flags.with(Flags::MYSELF), ..line.clone() });
     }
     let voted = view.last_vote_epoch.filter(|_| !is_told).unwrap_or_default();
     format_conf(view, nodes, voted)
 }
 
-/// One file for all who know what this view tells; nobody is `myself` in it ([`as_own`]).
+/// A `nodes.conf` that all nodes with this view share. No node is `myself` in it ([`as_own`]).
 ///
 /// [`as_own`]: crate::shapes::topology::as_own
 pub(super) fn shared_conf(view: &PastedView, homes: &AddressMap) -> String {
@@ -96,7 +96,7 @@ fn format_conf(view: &PastedView, nodes: Vec<NodeLine>, voted: Epoch) -> String 
     format!("{}vars currentEpoch {current} lastVoteEpoch {voted}\n", Topology { nodes })
 }
 
-/// What a node's open slots are for the one at their other end.
+/// The open slots of `node` with the peer `end`, as that peer sees them.
 fn mirror(node: &NodeLine, end: NodeId) -> impl Iterator<Item = OpenSlot> {
     node.open.iter().filter(move |open| open.peer == end).map(|open| OpenSlot {
         slot: open.slot,

@@ -1,4 +1,4 @@
-//! The forms in which a text shows directives: replies to `CONFIG GET`, lines of `redis.conf` and command lines.
+//! Parses configuration directives in pasted text: replies to `CONFIG GET`, lines of `redis.conf` and command lines.
 
 use super::origin::Origin;
 use crate::shapes::config::{ConfigDirective, Shape};
@@ -10,7 +10,7 @@ use std::sync::OnceLock;
 
 /// The directives that are also fields of `CLUSTER SHARDS`.
 const SHARD_FIELDS: [&str; 3] = ["port", "tls-port", "availability-zone"];
-/// So many directives of modules or other versions may precede the first known one.
+/// The maximum number of unknown directives, of modules or other versions, before the first known one.
 const MAX_UNKNOWN: usize = 16;
 
 /// A name and its value.
@@ -18,7 +18,7 @@ pub(super) type Pair = (String, String);
 
 /// The directive with this name in the newest version that has it.
 pub(super) fn known(name: &str) -> Option<&'static ConfigDirective> {
-    // Every word of a text may be looked up.
+    // Cached, because every word of a text may be looked up.
     static BY_NAME: OnceLock<BTreeMap<&str, &ConfigDirective>> = OnceLock::new();
     let by_name = BY_NAME.get_or_init(|| {
         let all = Profile::ALL.iter().flat_map(|profile| profile.directives());

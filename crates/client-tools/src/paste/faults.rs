@@ -1,4 +1,5 @@
-//! The faults that a text shows of single servers, and that their restarted copies do not have.
+//! Detects faults of individual servers in pasted output, such as a failed save or a wrong announced address. They are
+//! recorded because a freshly started simulated server would not have them.
 
 use super::address_map::is_local;
 use super::attribution::{Attributed, is_at};
@@ -19,9 +20,9 @@ const VOLATILE_POLICIES: [&str; 4] =
 const BUS_PORT_OFFSET: u64 = 10_000;
 const MAX_ADDRESS_BYTES: usize = 255;
 
-/// Call it after `servers::record_reachability`.
+/// Records each member's faults. Call it after `servers::record_reachability`.
 pub(super) fn record(listing: &Listing, replies: &[Attributed<'_>], members: &mut [Member<'_>]) {
-    // For each node that a peer lists, whether any of those peers misses it.
+    // For each node that a peer lists, whether any of those peers cannot reach it.
     let mut is_missed: BTreeMap<NodeId, bool> = BTreeMap::new();
     let lines = listing.pasted.views.iter().flat_map(|view| &view.known.nodes);
     for node in lines.filter(|node| !node.flags.has(Flags::MYSELF)) {
@@ -97,7 +98,7 @@ fn pause(reply: &Reply) -> Option<ListedFault> {
     Some(ListedFault::WritesPaused(format!("paused_actions:{actions}")))
 }
 
-/// What a server announces, if that is not where it has answered.
+/// The address that a server announces, if it differs from the one at which it answered.
 fn wrong_address(reply: &Reply) -> Option<ListedFault> {
     let (host, port) = (reply.origin.host.as_deref()?, u64::from(reply.origin.port?));
     let ip = reply.field("cluster-announce-ip").filter(|ip| !ip.is_empty()).unwrap_or(host);

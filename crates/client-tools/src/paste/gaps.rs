@@ -1,6 +1,7 @@
-//! What a listing leaves open, or shows but a restarted copy cannot have. A gap withholds the verdict, or is stated with it.
+//! Finds the gaps of a pasted listing: facts that it leaves open, or that the simulated copy of the cluster cannot
+//! reproduce. A gap either blocks the verdict or is stated with it as an assumption.
 //!
-//! The gaps are a variable of the lab's first server, so links and saved labs keep them.
+//! Gaps are stored in a variable of the lab's first server, so share links and saved labs keep them.
 
 use super::address_map::listed_address;
 use super::addresses::is_unknown;
@@ -19,7 +20,7 @@ use crate::words::order::Gather;
 use crate::words::{NodeId, Slot, SlotSet};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Every link to the lab carries the details.
+/// The size limit for a gap's details, which every share link includes.
 const MAX_DETAIL_BYTES: usize = 200;
 
 /// The gaps of the listing that a spec was made from; empty if it was not pasted.
@@ -69,7 +70,7 @@ impl Gaps {
         gaps
     }
 
-    /// The variables that hold them.
+    /// The container variables that store the gaps.
     pub(super) fn stored(&self) -> Variables<'static> {
         let gaps: Vec<(Gap, String)> = self.details().collect();
         Variables {
@@ -78,9 +79,9 @@ impl Gaps {
         }
     }
 
-    /// The diagnostics for whoever opens the lab, except those that reading the text has made.
+    /// The notes to show when the lab is opened, except those that parsing has already produced.
     pub(super) fn notes(&self) -> Vec<PasteNote> {
-        // An assumption about the same nodes says more than the gap.
+        // Skip a gap if a more informative assumption covers the same nodes.
         let is_repeated = |gap| match gap {
             Gap::Suspected => self.found.get(&gap) == self.found.get(&Gap::AssumedStopped),
             Gap::Partitioned => self.has(Gap::CutOff),
@@ -217,7 +218,7 @@ impl Gaps {
                     }
                 }
             }
-            // One view is enough to name, and there may be thousands.
+            // One disagreeing view is enough, and there may be thousands.
             if self.has(Gap::Disagreement) {
                 return;
             }

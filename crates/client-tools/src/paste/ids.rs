@@ -1,4 +1,4 @@
-//! Node ids that an author has shortened (`40b25eac...`) or replaced (`<id-1>`, `xxxx`).
+//! Reconstructs node IDs that an author has shortened (`40b25eac...`) or replaced (`<id-1>`, `xxxx`).
 //!
 //! Such a node gets a full id that begins with the digits that are left. The same text always gives the same ids.
 
@@ -9,9 +9,9 @@ use sha1::{Digest, Sha1};
 use std::collections::BTreeMap;
 use std::ops::Bound;
 
-/// Fewer digits are no prefix of an id.
+/// The minimum number of hex digits that count as an ID prefix.
 const MIN_DIGITS: usize = 3;
-/// A made-up id keeps at most so many, so that the rest tells equal prefixes apart.
+/// A generated ID keeps at most this many digits, so that the rest can distinguish equal prefixes.
 const MAX_DIGITS: usize = 32;
 
 /// The entries that begin with one [`stem`].
@@ -68,7 +68,8 @@ impl<'a> Ids<'a> {
         }
     }
 
-    /// The node that a word refers to, if there is exactly one. It may be shortened otherwise than in its own entry.
+    /// The node that a word refers to, if it is unambiguous. The word may be shortened differently from the node's own
+    /// entry.
     pub(super) fn referred_to(&self, word: &str) -> Option<NodeId> {
         if let Some(id) = words::id(word).filter(|_| !self.has_incomplete) {
             return Some(id);

@@ -1,8 +1,8 @@
-//! A pasted cluster as a project: a service for each node, which finds its own `nodes.conf`, so that it starts as a
-//! real server would after a restart. Who had failed is made and not started.
+//! Generates a Compose project from a pasted cluster. Each node becomes a service with its own `nodes.conf`, so it
+//! starts as a real server would after a restart. Failed nodes are created but not started.
 //!
-//! Each node knows what its own view says, or else what the best one does. Everything that is not in the text (keys,
-//! timeouts, passwords) is as a fresh server has it, and the compose file says so.
+//! A node's file comes from its own view, or else from the best view. Whatever the text does not show (keys, timeouts,
+//! passwords) has a fresh server's defaults, and the Compose file says so.
 
 use super::address_map::{AddressMap, MachineAddress, Subnet, is_local, is_name, stored_host};
 use super::gaps::Gaps;
@@ -27,19 +27,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::mem::take;
 
-/// The most nodes that are played: more than Redis is made for.
+/// The maximum number of nodes to simulate, which is more than Redis is designed for.
 pub const MAX_NODES: usize = 1000;
-/// Up to so many nodes each has a file of its own, with a line about each; more share one.
+/// Up to this many nodes, each gets its own `nodes.conf`. Larger clusters share one.
 const MAX_FILES: usize = 100;
 /// The name of the shared `nodes.conf`.
 const SHARED_NODES_CONF: &str = "nodes.conf";
 
-/// A project, and what of the text it does not show.
+/// A generated project, with notes on how it differs from the pasted text.
 #[derive(Clone, PartialEq, Debug)]
 pub struct PastedProject {
-    /// Its files; none if there is nothing to play, and a note says why.
+    /// Its files; `None` if nothing can be simulated, in which case a note says why.
     pub files: Option<Files>,
-    /// What is otherwise than in the text.
+    /// The ways in which it differs from the text.
     pub notes: Vec<PasteNote>,
 }
 
@@ -123,7 +123,8 @@ impl Listing {
     }
 }
 
-/// What the nodes without a view of their own know. A lost address (`noaddr`) is only lost to the node that shows it.
+/// The view for nodes without one of their own. Running nodes get their address back, because `noaddr` applies only to
+/// the node that shows it.
 fn common_view(best: &PastedView, members: &[Member<'_>]) -> PastedView {
     let mut view = best.clone();
     for node in view.known.nodes.iter_mut().filter(|node| node.flags.has(Flags::NOADDR)) {
@@ -210,13 +211,13 @@ fn note_missing_details(
     }
 }
 
-/// `shared`: whether the nodes find one file, each as its own.
+/// Generates `lab.json`. `shared` means that the nodes use one common `nodes.conf`.
 fn lab(pasted: &Pasted, members: &[Member<'_>], shared: bool) -> String {
     let stopped: Vec<String> =
         members.iter().filter(|it| it.is_down).map(|it| it.service.clone()).collect();
-    // Docker leaves them out; here they are made, so that somebody can start them.
+    // Plain Docker skips this profile. Here its containers are created, so that the user can start them.
     let profiles = if stopped.is_empty() { Vec::new() } else { vec!["down".into()] };
-    // Time goes on where the text stands, if that is a moment.
+    // Start just after the latest pong in the text, if that is a plausible time.
     let pongs = pasted.views.iter().flat_map(|view| &view.known.nodes).map(|it| it.pong_received);
     let last = pongs.max().filter(|ms| PLAUSIBLE_UNIX_MS.contains(ms));
     let start_ms = last.map_or(LabFile::default().start_ms, |ms| ms + 1000);
@@ -278,7 +279,7 @@ fn header(pasted: &Pasted, shared: bool, notes: &[PasteNote], lang: Lang) -> Str
     text
 }
 
-/// The first server gets the `gaps`.
+/// Generates the `services:` section. The `gaps` are stored in the first server's variables.
 fn services(
     members: &[Member<'_>],
     profile: Profile,
@@ -354,7 +355,7 @@ fn ports(inside: &[&Member<'_>], published: &mut BTreeSet<u16>) -> String {
     format!("    ports:\n{}", inside.iter().map(pair).collect::<String>())
 }
 
-/// How a machine is reached.
+/// The network settings for the services of one machine.
 fn network(inside: &[&Member<'_>]) -> String {
     let listed = Some(&*inside[0].line.address.ip).filter(|name| is_name(name));
     let names = inside.iter().filter_map(|member| hostname(member.line)).chain(listed);

@@ -1,4 +1,5 @@
-//! All that a pasted text shows: the views of the cluster, a table of pods, and the servers' status and version.
+//! Collects everything that a pasted text shows: the views of the cluster, a table of pods, and the servers' status and
+//! version.
 
 use super::origin::Origin;
 use super::platform::KUBERNETES;
@@ -114,7 +115,7 @@ impl Listing {
             .or_else(|| pods::at(&self.pods, node.address.hostname.as_deref()?))
     }
 
-    /// What restarts a crashed server, if the text shows it.
+    /// The supervisor that restarts a crashed server, if the text shows one.
     pub(super) fn supervisor(&self) -> Option<&str> {
         let named = self.status.iter().find_map(|status| match status {
             Status::Supervisor(name) => Some(*name),
@@ -128,7 +129,8 @@ impl Listing {
         self.has_pods().then_some(KUBERNETES).or(named).or(reported)
     }
 
-    /// The versions that the text shows, as image names. Only without `INFO` does the client count.
+    /// The versions that the text shows, as image names. The use of `valkey-cli` counts only if no `INFO` gives a
+    /// version.
     pub(super) fn versions(&self) -> Vec<&str> {
         let mut versions = Vec::new();
         for status in &self.status {

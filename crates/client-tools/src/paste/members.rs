@@ -1,4 +1,4 @@
-//! Which nodes of a listing get a container, whether each is started, and what its service is called.
+//! Decides which nodes of a pasted listing get a container, whether each is started, and what its service is called.
 
 use super::address_map::{AddressMap, MachineAddress, is_long_name, is_name};
 use super::note::{PasteNote, list};
@@ -24,7 +24,7 @@ pub(super) struct Member<'a> {
     pub(super) unreachable: Vec<NodeId>,
     /// Whether it has the flag `nofailover`: in its own view, or without that in any.
     pub(super) no_failover: bool,
-    /// The `nodes.conf` that it alone has.
+    /// Its own `nodes.conf`, unless it uses the shared one.
     pub(super) conf: Option<String>,
 }
 

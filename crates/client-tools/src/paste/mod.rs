@@ -1,14 +1,14 @@
-//! Paste: from what somebody copied out of a terminal to the cluster that it tells of.
+//! Parses pasted terminal output into a description of the cluster that it shows.
 //!
-//! [`read`] is total: whatever the text, it answers with what could be understood and with [`PasteNote`]s about the
-//! rest. It takes `CLUSTER NODES`, `nodes.conf`, `CLUSTER SLOTS`, `CLUSTER SHARDS` (as a terminal, a pipe or JSON
-//! shows them) and what `redis-cli --cluster check` and `create` print, of any version, with prompts, time stamps
-//! and other lines between. [`lab::project`] makes a project of it that starts where the text stands.
-//! [`Listing`] does both, and also uses a table of pods, and the `replies` to `INFO` and `CONFIG GET`.
+//! [`read`] never fails: it returns what it understood, and [`PasteNote`]s about the rest. It accepts `CLUSTER NODES`,
+//! `nodes.conf`, `CLUSTER SLOTS`, `CLUSTER SHARDS` (in terminal, raw or JSON format) and the output of `redis-cli
+//! --cluster check` and `create`, of any version, mixed with prompts, timestamps and other lines. [`lab::project`]
+//! turns the result into a Compose project that starts in that state. [`Listing`] does both, and also uses a table of
+//! pods and the `replies` to `INFO` and `CONFIG GET`.
 //!
-//! The text is cleaned (`clean`) and its wrapped lines are joined (`wrap`). It becomes words (`words`) or values
-//! (`values`), these a [`PastedView`] (`nodes`, `check`, `shards`, `slots`).
-//! Absent: anything that runs; what cannot be known from a text is named in a note.
+//! The text is cleaned (`clean`) and its wrapped lines are joined (`wrap`). It is split into words (`words`) or values
+//! (`values`), which are parsed into a [`PastedView`] (`nodes`, `check`, `shards`, `slots`). Nothing is simulated here,
+//! and a note names whatever the text leaves unknown.
 
 mod address_map;
 mod addresses;
@@ -74,36 +74,36 @@ pub const MAX_TEXT_BYTES: usize = 5 << 20;
 pub use self::MAX_TEXT_BYTES as LARGEST;
 /// The maximum number of node entries that are kept, over all views.
 const MAX_NODES: usize = 100_000;
-/// The longest text in which wrapped lines are looked for, since that reads it several times.
+/// The size limit for trying to join wrapped lines, which parses the text several times.
 const MAX_WRAPPED_BYTES: usize = 1 << 20;
 /// The range of plausible Unix times in milliseconds: 2009 to 2100.
 const PLAUSIBLE_UNIX_MS: std::ops::Range<u64> = 1_230_768_000_000..4_102_444_800_000;
 
-/// What a text is.
+/// The format that a view was read from.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PasteSource {
-    /// `CLUSTER NODES` or `nodes.conf`: all that a node knows.
+    /// `CLUSTER NODES` or `nodes.conf`, which show a node's complete state.
     Nodes,
     /// `CLUSTER SHARDS`.
     Shards,
     /// `CLUSTER SLOTS`.
     Slots,
-    /// What `redis-cli --cluster` prints of a cluster.
+    /// The node list that `redis-cli --cluster` prints.
     Check,
 }
 
 /// A cluster as one node, or one command, sees it.
 #[derive(Clone, PartialEq, Debug)]
 pub struct PastedView {
-    /// What was read.
+    /// The format that it was read from.
     pub source: PasteSource,
     /// Its first line in the text, from 1.
     pub line: u32,
-    /// Every node, as far as it is told.
+    /// The listed nodes, with the details that the text gives.
     pub known: Topology,
-    /// The cluster's epoch, if it is told.
+    /// The cluster's current epoch, if the text shows it.
     pub current_epoch: Option<Epoch>,
-    /// The epoch of the node's last vote, if it is told.
+    /// The epoch of the node's last vote, if the text shows it.
     pub last_vote_epoch: Option<Epoch>,
 }
 
@@ -127,22 +127,22 @@ impl PastedView {
     }
 }
 
-/// What a text tells.
+/// The result of parsing a pasted text.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Pasted {
-    /// The cluster, once for each node that tells of it.
+    /// The views of the cluster, one for each listing in the text.
     pub views: Vec<PastedView>,
-    /// What could not be read.
+    /// Notes about the parts that could not be read.
     pub notes: Vec<PasteNote>,
 }
 
 impl Pasted {
-    /// The view that knows most: the one with the highest epoch, and of those the one with most nodes.
+    /// The most current view: the one with the highest epoch, and among those the most nodes.
     pub fn best(&self) -> Option<&PastedView> {
         let rank = |view: &&PastedView| (view.epoch(), view.known.nodes.len());
         self.views.iter().rev().max_by_key(rank)
     }
-    /// Further views of the same cluster.
+    /// Appends further views of the same cluster.
     pub fn join(&mut self, other: Pasted) {
         self.views.extend(other.views);
         self.notes.extend(other.notes);
@@ -212,7 +212,8 @@ fn read_any_format(text: &str, emptied: &BTreeSet<u32>) -> Pasted {
         if views.is_empty() {
             views = slots::read(&values);
         }
-        // A line of these replies has one value, or is JSON. Without a cluster, only what looks like an entry is named.
+        // Each line of these replies has one value or is JSON. If no view was found, report only lines that look like
+        // node entries.
         let is_word = |word: &&str| word.chars().all(char::is_alphabetic);
         let is_prose = |line: &str| 2 < line.split_whitespace().filter(is_word).count();
         notes.extend(note::skipped(text, |_, line| match views[..] {
@@ -223,7 +224,7 @@ fn read_any_format(text: &str, emptied: &BTreeSet<u32>) -> Pasted {
     Pasted { views, notes }
 }
 
-/// How well a text was read: by the slots with exactly one owner, the nodes with their masters and open slots, and the
+/// Scores a parse by, in order: the slots with exactly one owner; the nodes, their masters and open slots; and fewest
 /// incomplete entries.
 fn quality(pasted: &Pasted) -> (usize, usize, Reverse<usize>) {
     let owned_once = |view: &PastedView| {
@@ -259,7 +260,7 @@ fn separate_masked_addresses(view: &mut PastedView) {
     }
 }
 
-/// An address whose bus port nobody tells.
+/// An address with the default bus port.
 fn address(ip: &str, port: u16) -> Address {
     Address { ip: ip.to_owned(), port, bus_port: port.saturating_add(10_000), hostname: None }
 }

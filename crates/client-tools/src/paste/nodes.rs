@@ -1,9 +1,8 @@
-//! `CLUSTER NODES` and `nodes.conf`: a line a node, since 3.0.
+//! Parses pasted `CLUSTER NODES` output and `nodes.conf` files, of Redis 3.0 and later.
 //!
-//! A node is found by its id, an address and flags that follow each other, wherever that is in a line: so it does
-//! not matter what stands before, nor whether the ends of lines are still there. A new view begins where a node is
-//! told a second time, or where a second one says `myself`; in that case already below a command, a heading
-//! or other output.
+//! An entry is recognized by an ID, an address and flags in sequence anywhere in a line, so prefixes and lost line
+//! breaks do not matter. A new view begins when a node is listed again or a second node is `myself`. In the second case
+//! the view begins right below the preceding command, heading or other output.
 
 use super::ids::Ids;
 use super::note::{self, PasteNote};
@@ -45,7 +44,7 @@ pub(super) fn read(
     while at < words.len() {
         let len = reader.take_epoch(at).or_else(|| reader.take_node(at)).unwrap_or(0);
         used.extend(words[at..at + len].iter().map(|word| word.line));
-        // What is left of an entry in a line that holds others too.
+        // A leftover fragment of an entry, in a line that also has complete entries.
         if len == 0 && is_link_state(words[at].text) && used.contains(&words[at].line) {
             reader.broken.insert(words[at].line);
         }
@@ -71,7 +70,7 @@ struct Reader<'a> {
     words: &'a [PastedWord<'a>],
     ids: Ids<'a>,
     views: Vec<PastedView>,
-    /// Who is in the last view.
+    /// The nodes in the last view.
     in_view: BTreeSet<NodeId>,
     /// The line of the first entry below each command or heading that a `myself` follows.
     starts: BTreeSet<u32>,
@@ -84,7 +83,7 @@ struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    /// `vars currentEpoch 6 lastVoteEpoch 0` at the end of a file; how many words that takes.
+    /// Reads one epoch of `vars currentEpoch 6 lastVoteEpoch 0`. Returns the number of words consumed.
     fn take_epoch(&mut self, at: usize) -> Option<usize> {
         let view = self.views.last_mut()?;
         let field = match self.words[at].text {
@@ -96,7 +95,7 @@ impl<'a> Reader<'a> {
         Some(2)
     }
 
-    /// Reads the entry that begins here; how many words it takes. What is cut off is taken as unknown.
+    /// Reads the entry that begins here and returns the number of words consumed. Missing fields are left unknown.
     fn take_node(&mut self, at: usize) -> Option<usize> {
         let words = is_entry_start(self.words, at).then(|| &self.words[at..])?;
         let address = self.address(words[1].text)?;
@@ -123,7 +122,7 @@ impl<'a> Reader<'a> {
         Some(len)
     }
 
-    /// Behind the address later versions tell more: `host,shard-id=…,tls-port=6379`.
+    /// Parses an address. Later versions append further fields: `host,shard-id=…,tls-port=6379`.
     fn address(&mut self, text: &str) -> Option<Address> {
         let mut address: Address = text.parse().ok()?;
         let more = address.hostname.take().unwrap_or_default();
@@ -137,7 +136,7 @@ impl<'a> Reader<'a> {
         Some(address)
     }
 
-    /// Reads slots from the word `at` on; where they end.
+    /// Reads slots from the word at `at`, and returns the index after them.
     fn take_slots(&mut self, mut at: usize, node: &mut NodeLine) -> usize {
         let (words, mut ranges) = (self.words, Vec::new());
         while let Some(word) = words.get(at).filter(|_| !is_entry_start(words, at)) {
@@ -195,7 +194,8 @@ impl<'a> Reader<'a> {
         nodes.push(node);
     }
 
-    /// With nothing between two replies, a node that lists only itself has taken the next view's lines above `myself`.
+    /// Fixes views that follow each other directly: if the first node lists only itself, the lines above the next
+    /// `myself` belong to the next view.
     fn separate_lone_nodes(&mut self) {
         let has_no_role = |node: &NodeLine| node.slots.is_empty() && node.master.is_none();
         for index in 1..self.views.len() {
@@ -213,7 +213,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// A replica shows its master's config epoch, which tells the master even where all ids are masked alike.
+    /// Finds unresolved masters by config epoch. A replica shows its master's epoch, which works even if all IDs are
+    /// masked alike.
     fn find_masters_by_epoch(&mut self) {
         let mut masters: BTreeMap<(usize, Epoch), Option<NodeId>> = BTreeMap::new();
         for (at, view) in self.views.iter().enumerate() {
@@ -258,7 +259,7 @@ pub(super) fn slot_range(word: &str) -> Option<(Slot, Slot)> {
     words::run(word).filter(|(first, last)| first <= last)
 }
 
-/// The flags. One that a later version brought is passed over.
+/// Parses the flags, skipping unknown ones of later versions.
 pub(super) fn flags(text: &str) -> Option<Flags> {
     let mut flags = Flags::default();
     let mut known = text == "noflags";

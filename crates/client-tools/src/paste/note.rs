@@ -1,4 +1,4 @@
-//! What could not be read or not be had, as data with a sentence.
+//! Notes about a pasted text, such as lines that could not be read. Each is a message ID with arguments.
 
 use super::words;
 use crate::say::{Arg, Lang, text};
@@ -7,11 +7,11 @@ use crate::shell::prompt::is_typed_in_listing;
 /// A diagnostic about a pasted text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PasteNote {
-    /// The line that it is about, from 1; 0 if it is about all.
+    /// The line that it is about, from 1; 0 for the whole text.
     pub line: u32,
-    /// Its sentence in the locale files.
+    /// The ID of its message in the locale files.
     pub id: &'static str,
-    /// What the sentence speaks of.
+    /// The arguments of its message.
     pub args: Vec<(&'static str, String)>,
 }
 
@@ -27,7 +27,7 @@ impl PasteNote {
     pub fn message(&self, lang: Lang) -> String {
         let mut args: Vec<(&str, Arg)> = vec![("line", u64::from(self.line).into())];
         args.extend(self.args.iter().map(|(name, value)| {
-            // A number decides between one and many.
+            // Pass numbers as counts, so that the message can choose singular or plural.
             let arg = value.parse::<u64>().map_or_else(|_| Arg::from(value.as_str()), Arg::Count);
             (*name, arg)
         }));
@@ -39,7 +39,7 @@ impl PasteNote {
     }
 }
 
-/// Some things by name: all of a few, else the first of them and how many more.
+/// Joins up to six names with commas, followed by the number of those left out.
 pub fn list(names: impl IntoIterator<Item = String>) -> String {
     const SHOWN: usize = 6;
     let mut names = names.into_iter();

@@ -1,11 +1,11 @@
-//! Which server a command was sent to, as its prompt, its options or a heading says.
+//! Determines which server a pasted command was sent to, from its prompt, its options or a heading.
 
 use super::words;
 use crate::shell::prompt::{Prompt, split_prompt};
 
 pub(super) const DEFAULT_PORT: u16 = 6379;
 
-/// What the text says of the server that answered. Any part may be missing.
+/// The server that a command was sent to. Any part may be missing.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(super) struct Origin {
     pub(super) host: Option<String>,
@@ -15,7 +15,7 @@ pub(super) struct Origin {
 }
 
 impl Origin {
-    /// That of a line with redis-cli or its prompt.
+    /// Parses a line with a redis-cli command or prompt.
     pub(super) fn of_command(line: &str) -> Option<Origin> {
         let Some((before, args)) = line.split_once("-cli ") else {
             return match line.contains('>').then(|| split_prompt(line, false))?? {
@@ -40,7 +40,7 @@ impl Origin {
         Some(Origin { host, port, places })
     }
 
-    /// That of `10.0.0.1:6379`, `== 7001 ==` or `--- cache-1`, as a loop prints before each reply.
+    /// Parses a heading that a loop prints before each reply, such as `10.0.0.1:6379`, `== 7001 ==` or `--- cache-1`.
     pub(super) fn of_heading(line: &str) -> Option<Origin> {
         const MARKS: [char; 8] = ['=', '-', '#', '*', '>', '<', ':', ' '];
         let name = line.trim_matches(MARKS);

@@ -1,4 +1,5 @@
-//! Leaves out what a text shows of an earlier moment, so that two moments are not read as one state.
+//! Removes views and replies that later ones in the pasted text supersede, so that two moments are not read as one
+//! state.
 
 use super::address_map::is_local;
 use super::members::reporting_node_id;

@@ -1,4 +1,4 @@
-//! What runs the servers: a supervisor that restarts them, or a managed service.
+//! Detects from pasted text whether the servers run under a supervisor that restarts them, or in a managed service.
 
 pub(super) const KUBERNETES: &str = "Kubernetes";
 

@@ -1,6 +1,6 @@
-//! Where several views of one cluster disagree: who has a slot, who is master, who has failed, who is known at all.
+//! Finds disagreements between several views of one cluster: about slot owners, roles, failures, epochs and membership.
 //!
-//! A sentence names what is seen differently; behind it stands who sees what, as `7001, 7002 → master`.
+//! Each note names the subject and then lists which nodes see what, such as `7001, 7002 → master`.
 
 use super::address_map::names;
 use super::note::{PasteNote, list};
@@ -11,7 +11,7 @@ use crate::words::order::Gather;
 use crate::words::{NodeId, Slot};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most views that are compared.
+/// The maximum number of views that are compared.
 const MAX_VIEWS: usize = 60;
 /// The maximum number of notes.
 const MAX_NOTES: usize = 40;
@@ -60,7 +60,7 @@ pub fn disagreements(pasted: &Pasted) -> Vec<PasteNote> {
             let failed = failed.iter().find(|(flag, _)| node.flags.has(*flag));
             Some(failed.map_or("ok", |(_, says)| says).into())
         });
-        // A replica shows its master's.
+        // Compare only masters, because a replica shows its master's epoch.
         compare("quarrel-epoch", &|node| {
             node.master.is_none().then(|| node.config_epoch.to_string())
         });
@@ -128,7 +128,7 @@ fn slots(
 
 fn owners(view: &PastedView) -> Vec<Option<NodeId>> {
     let mut owners = vec![None; usize::from(Slot::COUNT)];
-    // A text may give every slot to everybody.
+    // Bound the work, because a text may assign every slot to every node.
     let mut work = 4 * owners.len();
     for node in &view.known.nodes {
         work = work.saturating_sub(usize::from(node.slots.len()));

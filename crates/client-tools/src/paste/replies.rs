@@ -1,4 +1,4 @@
-//! The replies to `INFO` and `CONFIG GET` in a text, each with what is said of the server that gave it.
+//! Extracts the replies to `INFO` and `CONFIG GET` from pasted text, each with the server that it came from.
 
 use super::directives::{self, Pair};
 use super::origin::Origin;
@@ -36,7 +36,7 @@ const FIELDS: [&str; 20] = [
 /// Three for each node of the largest cluster. The lines of further ones count as unread.
 const MAX_REPLIES: usize = 3000;
 
-/// What one server said.
+/// The `INFO` fields and settings that one server returned.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(super) struct Reply {
     pub(super) origin: Origin,
@@ -139,7 +139,7 @@ impl Reader {
         self.current.is_from_loop = true;
     }
 
-    /// Reads what begins with the first line; how many lines need no further reading.
+    /// Reads the output that begins at the first line. Returns the number of lines consumed.
     fn read(&mut self, lines: &[&str]) -> usize {
         let line = lines[0].trim();
         if line.is_empty() {

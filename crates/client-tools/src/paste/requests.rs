@@ -1,4 +1,4 @@
-//! Which servers a text has asked: where each view came from, and which requests had no answer.
+//! Finds the commands in a pasted text, to tell which server each view came from and which requests got no answer.
 
 use super::address_map::is_local;
 use super::nodes::is_link_state;

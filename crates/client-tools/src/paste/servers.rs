@@ -1,4 +1,5 @@
-//! The state of each pasted server that its files cannot hold, and what is assumed where the text does not show it.
+//! Records the state of each pasted server that its files cannot hold, such as memory use and replication links, and
+//! the assumptions made where the text does not show it.
 
 use super::addresses;
 use super::attribution::{Attributed, closest};
@@ -17,7 +18,7 @@ use crate::words::NodeId;
 /// The times in a view and in `INFO` may differ by this much, because they are rounded and read one after the other.
 const CLOCK_TOLERANCE_S: u64 = 3;
 
-/// Records memory use and key counts, and the replies that show a server unlike its copy.
+/// Records memory use and key counts, and adds a gap for each reply that the simulated copy cannot match.
 pub(super) fn record_info(replies: &[Attributed<'_>], members: &mut [Member<'_>], gaps: &mut Gaps) {
     let largest = |at: usize, read: &dyn Fn(&Reply) -> Option<u64>| {
         let showing: Vec<&Attributed<'_>> =
@@ -54,7 +55,7 @@ pub(super) fn record_info(replies: &[Attributed<'_>], members: &mut [Member<'_>]
     }
 }
 
-/// Completes the links of the replicas whose master is down.
+/// For the replicas of a master that is down, fills in the link state that the text does not show.
 pub(super) fn record_outage(
     pasted: &Pasted,
     members: &mut [Member<'_>],
@@ -88,7 +89,8 @@ pub(super) fn record_outage(
             } else if master.flags.has(Flags::FAIL) {
                 (Gap::Unexplained, ListedLink::Unexplained)
             } else {
-                // A majority would have agreed on a long silence, so the others still heard the master.
+                // After a long silence a majority would have marked it as failed, so the others could still reach the
+                // master.
                 (Gap::AssumedInSync, ListedLink::AssumedDownFor(0))
             };
             replica.listed.link = Some(link);
@@ -97,7 +99,7 @@ pub(super) fn record_outage(
     }
 }
 
-/// For how long no view has had a pong from a node; 0 if the text has no times.
+/// The seconds since any view had a pong from the node; 0 if the text has no times.
 fn silence_s(pasted: &Pasted, id: NodeId) -> u64 {
     let lines = || pasted.views.iter().flat_map(|view| &view.known.nodes);
     let pong =
@@ -106,7 +108,7 @@ fn silence_s(pasted: &Pasted, id: NodeId) -> u64 {
     lines().filter_map(pong).max().zip(heard).map_or(0, |(now, heard)| (now - heard) / 1000)
 }
 
-/// Records who answered, who has no address or a new one, and who cannot reach whom.
+/// Records which nodes answered, which have no address or a new one, and which cannot reach each other.
 pub(super) fn record_reachability(
     pasted: &Pasted,
     moved: &[NodeId],

@@ -1,4 +1,4 @@
-//! Gives each member the settings that the text shows for it, or else those of the nodes that it shows.
+//! Gives each member of a pasted cluster the settings that the text shows for it, or infers them from the other nodes.
 
 use super::attribution::{Attributed, closest};
 use super::directives::applied;
@@ -74,7 +74,8 @@ pub(super) fn assign(
     drop_defaults(profile, members);
 }
 
-/// `nofailover` is on the command line, as it is without any pasted setting.
+/// Drops settings with default values, and moves `cluster-replica-no-failover` to `no_failover`, which goes on the
+/// command line.
 fn drop_defaults(profile: Profile, members: &mut [Member<'_>]) {
     for member in members {
         member.no_failover = member

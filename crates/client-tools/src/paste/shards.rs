@@ -1,4 +1,4 @@
-//! `CLUSTER SHARDS`, since 7.0: names and values, so that new ones do no harm.
+//! Parses pasted `CLUSTER SHARDS` output (Redis 7.0 and later). Fields are read by name, so unknown ones are ignored.
 
 use super::address_map::listed_address;
 use super::note::PasteNote;
@@ -8,7 +8,7 @@ use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;
 use crate::words::{NodeId, Slot, SlotSet};
 
-/// Names that a node's values have; what follows one is no value if it is another.
+/// The field names of the reply. A name that directly follows another is not that one's value.
 const NAMES: [&str; 11] = [
     "id",
     "port",
@@ -130,8 +130,8 @@ impl Shard {
         }
     }
 
-    /// All of it was read. The slots are the master's; of several masters, one that works.
-    /// Returns that master if it has replaced a failed one and the shard shows no slots.
+    /// Finishes the shard, giving its slots to its master, preferably one that has not failed. Returns that master if
+    /// it has replaced a failed one and the shard shows no slots.
     fn end(&mut self, view: &mut PastedView) -> Option<NodeId> {
         let Shard { runs, mut nodes } = std::mem::take(self);
         // Later versions give the shard an id as well.

@@ -1,9 +1,9 @@
-//! `CLUSTER SLOTS`: runs of slots, each with its master and the replicas that work.
+//! Parses pasted `CLUSTER SLOTS` output: slot ranges, each with its master and its working replicas.
 //!
 //! ```text
 //! <first> <last> <address> <port> [<id> [hostname <name>]] [<address> <port> ...]
 //! ```
-//! Before version 4 nobody told ids: then a node gets one that is made from its address.
+//! Before Redis 4 the reply has no node IDs, so they are derived from the addresses.
 
 use super::values::{PastedValue, ValueAtLine};
 use super::{MAX_NODES, PasteSource, PastedView, address, ids, minimal_node};
@@ -46,13 +46,13 @@ pub(super) fn read(values: &[ValueAtLine<'_>]) -> Vec<PastedView> {
 
 struct Found {
     nodes: Vec<NodeLine>,
-    /// The slots of each.
+    /// The slot ranges of each node.
     runs: Vec<Vec<(Slot, Slot)>>,
     places: BTreeMap<NodeId, usize>,
 }
 
 impl Found {
-    /// The place of a node, old or new; none if there are too many.
+    /// The index of a node, which is added if it is new. `None` if there are too many.
     fn place(&mut self, mut node: NodeLine, master: Option<NodeId>) -> Option<usize> {
         if let Some(&place) = self.places.get(&node.id) {
             return Some(place);

@@ -1,4 +1,5 @@
-//! What a text shows beside the layout: fields of `INFO` and `CLUSTER INFO`, the version, and errors of redis-cli.
+//! Extracts status information from pasted text: fields of `INFO` and `CLUSTER INFO`, versions, and errors of
+//! redis-cli.
 
 use super::{platform, words};
 use std::collections::BTreeSet;
@@ -9,10 +10,10 @@ const WRITE_ERRORS: [&str; 5] = ["CLUSTERDOWN", "LOADING", "MISCONF", "NOREPLICA
 /// A replica acknowledges every second, and a master pings it every 10 s by default.
 const MAX_LAG_S: u64 = 2;
 const MAX_IDLE_S: u64 = 12;
-/// What a busy master may write between two acknowledgements.
+/// The number of bytes that a busy master may write between two acknowledgements.
 const MAX_LAG_BYTES: u64 = 16 << 20;
 
-/// One statement about the cluster.
+/// One fact about the cluster's status.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Status {
     /// A server's version, as an image name: `redis:7.2.5`.
@@ -33,7 +34,7 @@ pub(super) enum Status {
     Unreachable(String),
     /// `--cluster check` found that the nodes disagree.
     Disagreement,
-    /// What restarts the servers.
+    /// The supervisor that restarts the servers.
     Supervisor(&'static str),
     /// The managed service that runs them.
     Provider(&'static str),
@@ -48,7 +49,7 @@ pub(super) fn clear_restart_policies(lines: &mut [&str]) {
     }
 }
 
-/// Reads the statements.
+/// Collects the status facts in these lines.
 pub(super) fn read(lines: &[&str]) -> BTreeSet<Status> {
     let mut all = BTreeSet::new();
     for line in lines {

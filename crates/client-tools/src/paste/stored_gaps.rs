@@ -1,4 +1,5 @@
-//! What a lab remembers of the text that it was made from. No part of the API.
+//! Reads the gaps and assumptions that a lab stores about the pasted text that it was made from. Not part of the public
+//! API.
 
 use super::note::PasteNote;
 use crate::internal::variables::{ListingGap as Gap, Variables};
@@ -23,12 +24,12 @@ const VERDICT_ASSUMPTIONS: [Gap; 7] = [
     Gap::Supervisor,
 ];
 
-/// What the diagnosis of a pasted cluster assumes.
+/// The assumptions behind the outage diagnosis of a pasted cluster.
 pub fn outage_assumptions(spec: &Spec) -> Vec<PasteNote> {
     notes(spec, &|gap| OUTAGE_ASSUMPTIONS.contains(&gap))
 }
 
-/// What a verdict on a pasted cluster assumes.
+/// The assumptions behind a verdict on a pasted cluster.
 pub fn verdict_assumptions(spec: &Spec) -> Vec<PasteNote> {
     notes(spec, &|gap| VERDICT_ASSUMPTIONS.contains(&gap))
 }

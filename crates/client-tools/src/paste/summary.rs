@@ -1,4 +1,4 @@
-//! What was recognised, in one line: what somebody who pastes reads at once.
+//! A one-line summary of a pasted cluster, which shows the user at once what was recognized.
 
 use super::note::list;
 use super::{PasteSource, Pasted, PastedView};
@@ -9,31 +9,31 @@ use crate::words::order::{Arrange, Gather};
 use crate::words::{Slot, SlotSet};
 use std::collections::BTreeSet;
 
-/// A cluster in numbers.
+/// The key figures of a pasted cluster.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Summary {
-    /// What was read.
+    /// The format of the best view.
     pub source: PasteSource,
-    /// How many nodes tell of it.
+    /// The number of views.
     pub views: usize,
-    /// All nodes.
+    /// The number of nodes.
     pub nodes: usize,
-    /// Masters.
+    /// The number of masters.
     pub masters: usize,
     /// Nodes that failed, or are suspected, by name.
     pub failed: Vec<String>,
-    /// Slots that are on the move.
+    /// Slots that are migrating or importing.
     pub open: BTreeSet<Slot>,
-    /// Slots of masters that failed.
+    /// The number of slots of failed masters.
     pub lost: u16,
-    /// Slots that nobody has.
+    /// The number of unassigned slots.
     pub free: u16,
-    /// Masters that serve without a replica that is well, where others have one, by name.
+    /// The names of the masters without a healthy replica, if other masters have one.
     pub alone: Vec<String>,
 }
 
 impl Summary {
-    /// What a text tells, if there is a cluster in it.
+    /// Summarizes a pasted text; `None` if it has no cluster.
     pub fn of(pasted: &Pasted) -> Option<Summary> {
         let best = pasted.best()?;
         let nodes = &best.known.nodes;
@@ -121,7 +121,7 @@ impl Summary {
         self.message(lang)
     }
 
-    /// What is said where nothing was recognised.
+    /// The message for a text in which nothing was recognized.
     pub fn nothing(lang: Lang) -> String {
         word(lang, "paste-nothing")
     }

@@ -1,9 +1,9 @@
-//! The values of a reply in the order in which they are shown, whether a terminal numbers and quotes them, a pipe puts
-//! each into a line, or `--json` puts all into one.
+//! Flattens a pasted reply into its values, in order. It accepts redis-cli's terminal format (numbered and quoted), its
+//! raw format (one value per line) and `--json`.
 //!
-//! Absent: how they are nested. The replies that are read here can be told apart without.
+//! Nesting is discarded, because the replies that are read here can be parsed without it.
 
-/// A value.
+/// An integer or a string in a reply.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum PastedValue<'a> {
     Int(u64),
@@ -22,7 +22,7 @@ pub(super) fn of(text: &str) -> Vec<ValueAtLine<'_>> {
     values
 }
 
-/// Where `1) 2) ` or `1# ` begins: a log's time stamp may stand before.
+/// The offset at which numbering such as `1) 2)` or `1#` begins. A log's timestamp may precede it.
 fn numbering(line: &str) -> usize {
     let mut at = 0;
     for word in line.split_inclusive(char::is_whitespace) {
@@ -55,7 +55,7 @@ fn take<'a>(line: &'a str, mut add: impl FnMut(PastedValue<'a>)) {
             rest = after.strip_prefix(':').unwrap_or(after);
             continue;
         }
-        // `(integer)`, `(empty array)`, `(nil)`: what a terminal says of a value.
+        // Skip redis-cli's annotations: `(integer)`, `(empty array)`, `(nil)`.
         if rest.starts_with('(') {
             rest = rest.split_once(')').map_or("", |(_, after)| after);
             continue;

@@ -1,5 +1,5 @@
-//! A text as words with their lines. What stands around a reply (prompts, time stamps, names of containers) is
-//! words as well; who looks for a node finds it behind them.
+//! Splits pasted text into words with line numbers. Prompts, timestamps and container names become words too, and the
+//! parsers skip them.
 
 use crate::words::{NodeId, Slot};
 use std::borrow::Cow;
@@ -44,19 +44,19 @@ pub fn without_colours(text: &str) -> Cow<'_, str> {
     Cow::Owned(plain)
 }
 
-/// A node's id, also in capitals.
+/// Parses a full node ID, in either case.
 pub(super) fn id(text: &str) -> Option<NodeId> {
     (text.len() == 40).then(|| text.to_ascii_lowercase().parse().ok())?
 }
 
-/// `5`, `0-5460`.
+/// Parses a slot or a range, such as `5` or `0-5460`.
 pub(super) fn run(text: &str) -> Option<(Slot, Slot)> {
     let (first, last) = text.split_once('-').unwrap_or((text, text));
     let slot = |text: &str| Slot::new(text.parse().ok()?);
     Some((slot(first)?, slot(last)?))
 }
 
-/// `127.0.0.1:7001`, with whatever stands behind the port.
+/// Whether the text is `host:port`, optionally followed by `@` or `,` and further fields.
 pub(super) fn is_address(text: &str) -> bool {
     let place = text.split([',', '@']).next().unwrap_or_default();
     place.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok())

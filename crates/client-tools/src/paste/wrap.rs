@@ -50,7 +50,7 @@ fn continues(line: &str, next: &str) -> bool {
     if last.is_empty() || first.is_empty() || is_field_boundary(last, first) {
         return false;
     }
-    // Slots are the last field, so that the line may be full by chance.
+    // Slots are the last field, so the line may have ended at this width by chance.
     let other = before.take(3).find(|word| !looks_like_slots(word));
     if !looks_like_slots(last) || !other.is_none_or(nodes::is_link_state) {
         return true;

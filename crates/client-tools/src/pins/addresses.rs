@@ -13,9 +13,9 @@ use std::net::Ipv4Addr;
 pub struct AddressPins {
     /// An address in the first network that is created.
     pub network: Option<Ipv4Addr>,
-    /// Those whose server is known.
+    /// The addresses whose server is known.
     pub named: Vec<(ServerName, Ipv4Addr)>,
-    /// Those of all members of the cluster, ascending.
+    /// The addresses of all cluster members, ascending.
     pub members: Vec<Ipv4Addr>,
 }
 
@@ -38,7 +38,8 @@ impl AddressPins {
 
     /// Reads the project of `spec` again, with the pinned addresses. `None` if it has them already.
     ///
-    /// The reader keeps the addresses of running containers unless a file says otherwise, so they are passed as such.
+    /// The pinned addresses are passed as those of running containers, which the Compose reader keeps unless a file
+    /// overrides them.
     #[inline(never)]
     pub fn read(
         &self,

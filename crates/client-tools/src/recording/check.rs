@@ -1,7 +1,7 @@
-//! What a recording that came from elsewhere must keep to, so that playing it ends and fits.
+//! Validates an untrusted recording, so that replaying it takes bounded time and memory.
 //!
-//! Limits are named here; [`crate::recording::link`] has those of the text. What cannot be known
-//! beforehand (an action that the world refuses, memory) comes out when it is played.
+//! The limits on its contents are here, and those on its text are in [`crate::recording::link`]. Problems that cannot
+//! be foreseen, such as a refused action or memory use, appear during playback.
 
 use crate::action::{SimAction, check_encoding};
 use crate::recording::Recording;
@@ -10,12 +10,12 @@ use crate::shapes::recording_error::RecordingError;
 use crate::shapes::spec::Latency;
 use crate::words::Millis;
 
-/// The most containers, as a compose project may have them: a thousand nodes, and the machines they are on.
+/// The maximum number of containers, as in a Compose project: a thousand nodes and their machines.
 pub const MAX_CONTAINERS: usize = 2000;
-/// The most servers: a thousand are played about as fast as the clock goes, and what a world takes grows with the
-/// square of their number.
+/// The maximum number of servers. A thousand are simulated at about real time, and the cost grows with the square of
+/// their number.
 pub const MAX_SERVERS: usize = 1000;
-/// The most actions: as many commands as `redis-benchmark` sends in its usual two tests.
+/// The maximum number of actions: as many commands as `redis-benchmark` sends in its usual two tests.
 pub const MAX_ACTIONS: usize = 200_000;
 /// The maximum length of a run, in days.
 pub const MAX_DAYS: u64 = 7;
@@ -29,7 +29,7 @@ const MAX_DURATION_MS: u64 = MAX_DURATION_US / 1000;
 const MAX_DRIFT: u32 = 500_000;
 
 impl Recording {
-    /// Whether it can be played, as far as can be seen without playing it.
+    /// Checks that the recording can be replayed, as far as that is possible without running it.
     pub fn check(&self) -> Result<(), RecordingError> {
         let adds = |(_, action): &&(u64, Action)| matches!(action, Action::AddServer { .. });
         let added = self.actions.iter().filter(adds).count();
@@ -77,9 +77,9 @@ impl Recording {
     }
 }
 
-/// Whether its durations are such that a sum of moments stays one.
+/// Whether the action's durations are small enough that adding them to a time cannot overflow.
 fn is_bounded(action: &Action) -> bool {
-    // Without a rest or a wait its writes would take no time, and there would be no end of them.
+    // With a zero interval or timeout, its writes would take no time and never end.
     if let Action::StartApplication { application, .. } = action {
         let spans = [application.every.0, application.patience.0];
         return spans.iter().all(|span| (1..=MAX_DURATION_MS).contains(span));

@@ -1,18 +1,22 @@
-//! A recording as text that travels: JSON in a file, and the same behind the `#` of the page's address.
+//! Serializes a recording as JSON for a file, or as compressed JSON in the fragment of a share link.
 //!
-//! `#run=1.` and then the JSON, packed by zlib, in the letters of base64url. What stands behind the `#`
-//! is never sent to a server, and zlib's checksum finds a link that lost or changed a letter. The number
-//! is the link's version. In version 2, `"lab": [name, revision]` stands for the spec of a built-in lab.
-//! In version 3, `"switched"` stands for the spec and the files of one on another server version.
-//! The JSON has a version of its own, `"version"`, which is 1 when absent. Version 2 has shell scripts or
-//! writers among its actions, version 3 a server that is not Redis 7.0.15, and version 4 a restart at a
-//! new address or an application with a client library. Version 5 has pins for `--cluster create`, and
-//! version 6 a client configuration that earlier builds would misread. Version 7 has key sets or traffic.
-//! An article's pins need version 8.
+//! A link is `#run=1.` followed by the JSON, compressed with zlib and encoded as base64url. The fragment is never sent
+//! to a server, and zlib's checksum detects a damaged link. The caller adds the page's URL. The number is the link's
+//! version. In version 2, `"lab": [name, revision]` replaces the spec of a built-in lab. In version 3, `"switched"`
+//! replaces the spec and files of a built-in lab on another server version.
 //!
-//! Invariant: reading is total. Whatever the text, the answer is a recording that has passed
-//! [`Recording::check`], or a [`RecordingError`]; what it takes is bounded by [`MAX_JSON`] and [`MAX_ACTIONS`].
-//! Absent: the page's own address.
+//! The JSON has its own `"version"`, which is 1 when absent. Each later version adds a feature:
+//!
+//! - 2: shell scripts or writers among the actions
+//! - 3: a server that is not Redis 7.0.15
+//! - 4: a restart at a new address, or an application with a client library
+//! - 5: pins for `--cluster create`
+//! - 6: a client configuration that earlier builds would misread
+//! - 7: key sets or traffic
+//! - 8: an article's pins
+//!
+//! Invariant: for any text, reading returns a recording that has passed [`Recording::check`], or a [`RecordingError`].
+//! Its cost is bounded by [`MAX_JSON`] and [`MAX_ACTIONS`].
 
 use crate::action::recording_version;
 use crate::cli::pins::CreatePins;
@@ -34,8 +38,8 @@ use serde::Deserialize;
 use serde::de::{Deserializer, IgnoredAny, SeqAccess, Visitor};
 use std::fmt;
 
-/// Letters of the longest link that is worth sharing: two fit into an issue of GitHub (65,536) with
-/// words around them, and browsers still show such an address. Longer runs travel as files.
+/// The maximum length of a link worth sharing, in characters. Two fit into a GitHub issue (65,536) with some text, and
+/// browsers still show such a URL. Longer runs are shared as files.
 pub const LONGEST_LINK: usize = 32_000;
 /// Some chats refuse longer messages: Discord's limit, in characters.
 pub const MAX_CHAT_LINK: usize = 2_000;
@@ -47,7 +51,7 @@ const JSON_VERSION: u32 = 8;
 const COMPRESSION_LEVEL: u8 = 7;
 
 impl Recording {
-    /// As a file has it.
+    /// Serializes it as the JSON of a recording file.
     pub fn to_json(&self) -> String {
         let json = serde_json::to_string(self).unwrap_or_default();
         let of_spec = if self.spec.containers.iter().any(|it| ListedServer::of(it).link.is_some()) {
@@ -66,11 +70,11 @@ impl Recording {
             _ => json,
         }
     }
-    /// The end of an address: what follows the page's own, from the `#` on. Version 1, with the whole spec.
+    /// The URL fragment of a version 1 link, including the `#`. It contains the whole spec.
     pub fn to_link(&self) -> String {
         format!("{MARK}{}", pack(&self.to_json()))
     }
-    /// The link to pass on: version 2 or 3 for a built-in lab, else [`Recording::to_link`].
+    /// The link to share: version 2 or 3 for a built-in lab, else [`Recording::to_link`].
     pub fn to_short_link(&self) -> String {
         let built_in = || {
             let (name, revision) = revisions::identify(&self.spec)?;
@@ -93,7 +97,7 @@ impl Recording {
         Some(format!("{MARK}{}", pack_version(version, &json)))
     }
 
-    /// Reads a link (the address, or its end from `#run=` on) or a file, and checks what it says.
+    /// Parses and validates a link (the URL, or its end from `#run=` on) or the contents of a file.
     pub fn read(text: &str) -> Result<Recording, RecordingError> {
         if MAX_JSON < text.len() {
             return Err(RecordingError::TooLarge { most: MAX_JSON });
@@ -141,7 +145,7 @@ pub fn split_version(text: &str) -> Option<(u32, &str)> {
     Some((digits.parse().ok().filter(|version| is_number && 0 < *version)?, packed))
 }
 
-/// Words may follow, or mail has broken it into lines.
+/// Unpacks a link that other text follows, or that an email has broken into lines.
 fn unpack_lines(packed: &str) -> Result<Vec<u8>, RecordingError> {
     let first = packed.split_whitespace().next().unwrap_or_default();
     match decode_payload(first) {
@@ -162,7 +166,7 @@ fn decode_payload(text: &str) -> Result<Vec<u8>, RecordingError> {
     })
 }
 
-/// A recording whose actions are counted while they are read: a short text can hold many.
+/// A recording being deserialized. Its actions are capped while they are read, because a short link can expand to many.
 #[derive(Deserialize)]
 struct RawRecording {
     version: Option<u32>,
@@ -228,7 +232,7 @@ fn check_version(version: Option<u32>) -> Result<(), RecordingError> {
     newer.map_or(Ok(()), |version| Err(RecordingError::OtherForm { form: version.to_string() }))
 }
 
-/// One action more than are played shows that there are too many; what follows is not kept.
+/// Deserializes at most one action more than `MAX_ACTIONS`, which is enough to show that there are too many.
 fn few<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<(u64, Action)>, D::Error> {
     struct Few;
     impl<'de> Visitor<'de> for Few {

@@ -1,7 +1,7 @@
-//! A moment as it can be told to others: spec, seed, and actions.
+//! A recording: the spec, seed and actions from which a moment of a simulation can be replayed.
 //!
-//! A shared link, a bug report and a student's submission are all the same thing. How it becomes text is
-//! `link`'s business, and what one from elsewhere must keep to `check`'s. Absent: playing it (`timeline`).
+//! Shared links, bug reports and students' submissions are all recordings. `link` converts them to and from text, and
+//! `check` validates untrusted ones. Playback is in `timeline`.
 
 pub mod check;
 pub mod link;
@@ -15,24 +15,24 @@ use crate::shapes::action::Action;
 use crate::words::Seed;
 use serde::{Deserialize, Serialize};
 
-/// Everything a moment depends on.
+/// Everything needed to reproduce a moment of a run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Recording {
-    /// What was built.
+    /// The containers and networks of the run.
     pub spec: Spec,
-    /// The randomness of the run.
+    /// The seed of the run's randomness.
     pub seed: Seed,
-    /// What was done, and when: microseconds since the start.
+    /// The actions, each with its time in microseconds since the start.
     pub actions: Vec<(u64, Action)>,
-    /// The moment itself: microseconds since the start.
+    /// The recorded moment, in microseconds since the start.
     pub at: u64,
-    /// What the moment looked like to whoever recorded it: another Slotlab may come to another one.
+    /// A fingerprint of the state at that moment. Another version of Slotlab may reach a different state.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fingerprint: Option<u64>,
-    /// What the page's clock counts from: microseconds since the start.
+    /// The origin of the page's clock, in microseconds since the start.
     #[serde(default, skip_serializing_if = "is_start")]
     pub zero: u64,
-    /// What lay around it, if somebody told that, too.
+    /// The project files and page state, if they were shared too.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub setting: Option<Box<Setting>>,
 }
@@ -43,7 +43,7 @@ fn is_start(zero: &u64) -> bool {
 }
 
 impl Recording {
-    /// Of a run in which nothing was done yet.
+    /// A recording without any actions.
     pub fn new(spec: Spec, seed: Seed) -> Recording {
         let (actions, at) = (Vec::new(), 0);
         Recording { spec, seed, actions, at, fingerprint: None, zero: 0, setting: None }

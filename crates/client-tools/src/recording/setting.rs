@@ -1,24 +1,25 @@
-//! What lay around a run when it was told: the files it was built from, and how its teller's page stood.
+//! The context that is shared with a recording: the project's files, and the state of the sender's page.
 //!
-//! A moment does not depend on any of it. It travels so that whoever opens a link sees the sender's files,
-//! and boots those. Invariant: what was read is bounded, and its paths are clean.
+//! Replaying does not depend on it. It lets the recipient of a link see and start the sender's files.
+//!
+//! Invariant: a setting that was read is bounded in size, and its paths are normalized.
 
 use crate::compose::Files;
 pub use crate::shapes::history::MAX_FILES;
 use crate::shapes::recording_error::RecordingError;
 use serde::{Deserialize, Serialize};
 
-/// What lay around a run.
+/// The project files and page state that accompany a recording.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Setting {
-    /// The lab's name, if somebody gave it one.
+    /// The lab's name; empty if it has none.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub name: String,
-    /// The ready lab whose files they are; empty if they are somebody's own.
+    /// The name of the built-in lab that the files are from; empty for the user's own files.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub ready: String,
-    /// The files, unless they are those of a ready lab.
+    /// The files, unless they are those of a built-in lab.
     #[serde(skip_serializing_if = "Files::is_empty")]
     pub files: Files,
     /// The page's language, as a tag.
@@ -29,7 +30,7 @@ pub struct Setting {
     pub panels: Vec<String>,
 }
 
-/// The most bytes in all files, with their paths.
+/// The limit on the total size of the files and their paths, in bytes.
 pub const MAX_BYTES: usize = 2 << 20;
 /// The maximum length of a name, in bytes.
 const MAX_NAME_BYTES: usize = 400;
@@ -37,7 +38,7 @@ const MAX_NAME_BYTES: usize = 400;
 const MAX_PANELS: usize = 16;
 
 impl Setting {
-    /// Whether it is such that a page can hold it.
+    /// Checks its size limits.
     pub(super) fn check(&self) -> Result<(), RecordingError> {
         let bytes: usize = self.files.iter().map(|(path, text)| path.len() + text.len()).sum();
         if MAX_BYTES < bytes {

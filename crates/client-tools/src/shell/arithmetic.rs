@@ -1,17 +1,17 @@
-//! `$(( ... ))`: whole numbers, as C counts.
+//! Evaluates shell arithmetic, `$(( ... ))`, on integers with C's operators.
 //!
-//! Absent: assignments inside of an expression but `i++`, `i--`, `i += 1` and the like as a whole.
+//! Assignments such as `i++`, `i--` and `i += 1` are supported only as a whole expression, not inside one.
 
 use super::budget::check;
 use super::limit::Limit;
 use super::state::ShellState;
 use super::tape::ShellFlow;
 
-/// Each comma and each assignment is a level of the stack.
+/// The limit on commas and assignments, each of which adds a level of recursion.
 const MAX_PARTS: usize = 100;
 const MAX_DEPTH: u32 = 50;
 
-/// The value of an expression; `None` if it is none. It may change a variable.
+/// Evaluates an expression, which may assign to a variable. Returns `None` if it is invalid.
 pub(super) fn value(state: &mut ShellState, text: &str) -> ShellFlow<Option<i64>> {
     check(text.matches([',', '=']).count() <= MAX_PARTS, Limit::Levels(MAX_PARTS as u32))?;
     let mut depth = 0;
@@ -74,7 +74,7 @@ fn number(state: &ShellState, name: &str) -> i64 {
     state.get(name).and_then(|text| text.trim().parse().ok()).unwrap_or(0)
 }
 
-/// Operators from the loosest to the tightest; of two that begin alike the longer one first.
+/// Binary operators from lowest to highest precedence. Of two with the same prefix, the longer comes first.
 const LEVELS: [&[&str]; 10] = [
     &["||"],
     &["&&"],

@@ -1,10 +1,10 @@
-//! Braces of bash: one word that stands for many.
+//! Bash's brace expansion, which turns one word such as `n{1..3}` into several.
 
 use super::budget::{check_bytes, check_words, checked_width};
 use super::syntax::{Word, WordPart};
 use super::tape::ShellFlow;
 
-/// `n{1..3}`, `{a,b}`: the words that one with braces stands for.
+/// Expands the braces in a word, such as `n{1..3}` or `{a,b}`.
 pub(super) fn braces(word: &Word) -> ShellFlow<Vec<Word>> {
     let (mut open, mut done, mut bytes) = (vec![word.clone()], Vec::new(), 0);
     while let Some(word) = open.pop() {
@@ -30,12 +30,12 @@ pub(super) fn braces(word: &Word) -> ShellFlow<Vec<Word>> {
     Ok(done)
 }
 
-/// About so many bytes a copy takes, the same on every machine.
+/// The approximate size of a copy in bytes, which is the same on every platform.
 fn weight(part: &WordPart) -> usize {
     if let WordPart::Text { text, .. } = part { 8 + text.len() } else { 64 }
 }
 
-/// Where the first braces are that mean a choice, and what there is to choose from.
+/// The byte range of the first expandable braces, and their alternatives.
 fn braced(text: &str) -> Option<(usize, usize, ShellFlow<Vec<String>>)> {
     for (open, _) in text.match_indices('{') {
         let close = open + text[open..].find('}')?;
@@ -54,7 +54,7 @@ fn braced(text: &str) -> Option<(usize, usize, ShellFlow<Vec<String>>)> {
     None
 }
 
-/// `01..30`, `a..f`, `0..10..2`
+/// Expands a range such as `01..30`, `a..f` or `0..10..2`.
 fn range(from: &str, to: &str) -> Option<ShellFlow<Vec<String>>> {
     let (to, step) = to.split_once("..").unwrap_or((to, "1"));
     let step = step.parse::<i64>().ok()?.checked_abs()?.max(1);

@@ -1,4 +1,4 @@
-//! How much a script may do, make and nest, so that none fills the memory or the stack.
+//! Limits on a script's work, output and nesting, so that no script can exhaust the memory or the stack.
 
 use super::limit::Limit;
 use super::tape::{ShellFlow, ShellStop};
@@ -8,9 +8,9 @@ pub(super) const MAX_STEPS: u64 = 400_000;
 /// The steps of one text program or pattern.
 pub(super) const MAX_WORK: u64 = 50_000;
 pub(super) const TOO_MUCH_WORK: ShellStop = ShellStop::Exceeded(Limit::Work(MAX_WORK));
-/// A typed line may do this much more for each wait.
+/// The additional steps that a typed line gets after each wait.
 pub(super) const STEPS_PER_WAIT: u64 = 200;
-/// A procedure may do this much in all, and [`MAX_STEPS`] between two waits.
+/// The total step limit of a procedure. Between two waits, [`MAX_STEPS`] applies.
 pub(super) const MAX_PROCEDURE_STEPS: u64 = 5_000_000;
 /// A copy that replaces its original takes no more memory, so it is much cheaper than new text.
 pub(super) const COPIED_BYTES_PER_STEP: usize = 16 << 10;
@@ -24,7 +24,8 @@ pub(super) const MAX_NESTING: u32 = 150;
 pub(super) const MAX_PADDING: usize = 1000;
 /// The most that `format!` accepts as a width or precision.
 const MAX_COLUMNS: usize = 65_535;
-/// A pipe is filled before it is read, so `yes` has to end. No program asks more questions than this.
+/// The number of lines that `yes` prints. A pipe is filled before it is read, so `yes` must end, and no program prompts
+/// more often than this.
 pub(super) const YES_LINES: usize = 16;
 
 /// Ends the script unless it is within the limit.

@@ -1,4 +1,4 @@
-//! What a shell does itself: variables, folders, and the way through a script.
+//! The shell's builtins, such as `cd`, `export`, `read`, `exit` and `source`.
 
 use super::parse::is_name;
 use super::print;
@@ -7,7 +7,7 @@ use super::tape::{ShellFlow, ShellStop, Syscall};
 use std::sync::Arc;
 
 impl Shell<'_> {
-    /// The exit code of a command of the shell's own; `None` if it is none.
+    /// Runs a builtin and returns its exit code; `None` if `name` is not a builtin.
     #[expect(clippy::too_many_lines, reason = "a table: what each of them does")]
     pub(super) fn builtin(&mut self, name: &str, words: &[String]) -> ShellFlow<Option<i32>> {
         let first = words.first().map_or("", String::as_str);

@@ -1,7 +1,7 @@
-//! `date`: the moment at which a script asks, in UTC, as containers have it.
+//! The `date` command, which prints the simulated time in UTC, as in a container.
 //!
-//! In Redis's images: GNU coreutils 9.1. Absent: setting the clock, time zones, and moments in words but `now`;
-//! whoever asks for one of those runs a program that is not known here.
+//! It follows GNU coreutils 9.1, which Redis's images have. Setting the clock, time zones, and dates in words other
+//! than `now` are not simulated, and are treated like an unknown program.
 
 use super::run::Shell;
 use super::tape::{ShellFlow, Syscall, SyscallResult};
@@ -30,7 +30,7 @@ const DAYS: [&str; 7] =
 const DEFAULT_FORMAT: &str = "%a %b %e %H:%M:%S UTC %Y";
 
 impl Shell<'_> {
-    /// What the clock says.
+    /// The current simulated time.
     pub(super) fn now(&mut self) -> ShellFlow<Time> {
         match self.ask(Syscall::Now)? {
             SyscallResult::At(now) => Ok(now),
@@ -38,7 +38,7 @@ impl Shell<'_> {
         }
     }
 
-    /// Its exit code; None if it is asked for what is not known here.
+    /// Runs `date` and returns its exit code; `None` for an unsupported option.
     pub(super) fn date(&mut self, words: &[String]) -> ShellFlow<Option<i32>> {
         let now = self.now()?;
         // `-Iseconds`: the only short option whose value may be missing.
@@ -126,7 +126,7 @@ fn strftime(at: Time, format: &str) -> String {
 mod tests {
     use super::*;
 
-    /// What `date -u -d @1726896968 +...` prints.
+    /// The expected values are the output of `date -u -d @1726896968 +...`.
     #[test]
     fn a_moment_is_written_as_date_writes_it() {
         let at = Time(1_726_896_968_123_456);

@@ -1,10 +1,10 @@
-//! What differs when a person types: no program is assumed to succeed, and input comes from the terminal.
+//! The shell's behaviour in an interactive terminal: no program is assumed to succeed, and input comes from the user.
 
 use super::run::Shell;
 use super::session::is_incomplete;
 use super::tape::ShellFlow;
 
-/// Programs that the caller runs, although a container's script gets an answer from the shell itself.
+/// Programs that the caller runs in a terminal. In a container's script, the shell handles them itself.
 const CALLER_PROGRAMS: [&str; 22] = [
     "redis-cli",
     "redis-server",
@@ -30,7 +30,7 @@ const CALLER_PROGRAMS: [&str; 22] = [
     "pip",
 ];
 
-/// What begins every line that the simulator itself prints into a terminal.
+/// The prefix of every line that the simulator itself prints in a terminal.
 pub const NOTE_PREFIX: &str = "slotlab: ";
 
 /// A line that stands for a localized message: its id and arguments, separated by tabs.

@@ -1,12 +1,13 @@
-//! The shell: what `command`, `entrypoint`, a mounted script or a Dockerfile does beside Redis.
+//! A simulated shell that runs a container's `command`, `entrypoint`, mounted scripts and Dockerfile steps.
 //!
-//! [`ScriptRun`] asks for one thing at a time and is resumed with the answer: by the world in virtual time, or by
-//! who reads a project and only wants to know which servers it starts. Everything else it does itself, on
-//! files that exist only here.
+//! [`ScriptRun`] makes one system call at a time and is resumed with its result. The caller is either the simulation,
+//! in virtual time, or the Compose reader, which only needs to know which servers a script starts. Everything else is
+//! done internally, on in-memory files.
 //!
-//! Invariants: pure and deterministic; what it may do is bounded, however the script goes on; a program or a
-//! construct that is not known is asked about ([`Syscall::Unknown`]), so that nobody takes a guess for a fact.
-//! Absent: two things at a time. What is put into the background runs to its end first; servers are others'.
+//! Invariants: it is pure and deterministic, and its work is bounded for any script. An unknown program or construct is
+//! passed to the caller ([`Syscall::Unknown`]), so that a guess is never taken for a fact.
+//!
+//! There is no concurrency: a background job runs to its end first, and servers are run by the caller.
 
 mod arithmetic;
 mod awk;
@@ -62,24 +63,24 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use tape::{ShellStop, ShellTape};
 
-/// Why a script does not go on by itself.
+/// The reason why a script stopped running.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Pause {
-    /// It needs this.
+    /// It waits for the result of this system call.
     Ask(Syscall),
     /// It has ended with this exit code.
     Ended(i32),
-    /// It has done more than is allowed here.
+    /// It has exceeded a limit of the simulated shell.
     Spent,
 }
 
-/// A script that runs. A clone of it goes on separately.
+/// A running script. A clone continues independently.
 #[derive(Clone, Debug)]
 pub struct ScriptRun {
     start: Arc<Start>,
     first: ShellState,
     tape: ShellTape,
-    /// Whether its answers are guesses.
+    /// Whether the results of its system calls are guesses, as in a dry run.
     guesses: bool,
     /// Its state when it last stopped.
     last: ShellSession,
@@ -87,9 +88,9 @@ pub struct ScriptRun {
     interactive: bool,
     /// How many steps it may take.
     max_steps: u64,
-    /// How many it has taken.
+    /// The number of steps that it has taken.
     steps: u64,
-    /// What it runs in place of `start.argv`.
+    /// The parsed script that it runs in place of `start.argv`.
     procedure: Option<syntax::CommandList>,
 }
 
@@ -100,7 +101,7 @@ pub fn check_syntax(text: &str) -> Result<bool, u32> {
 }
 
 impl ScriptRun {
-    /// What a container starts with.
+    /// Prepares to run a container's start command.
     pub fn new(start: Start) -> ScriptRun {
         let first = ShellState::new(&start);
         ScriptRun {
@@ -147,13 +148,13 @@ impl ScriptRun {
         self.extend_budget();
     }
 
-    /// Where it last stopped, and what happened on the way.
+    /// The position at which it last stopped, and its errors and unsupported features so far.
     #[doc(hidden)]
     pub fn observation(&self) -> &Observation {
         &self.tape.observation
     }
 
-    /// What it learns with the next answer.
+    /// The side effects to deliver to the script with the next result.
     #[doc(hidden)]
     pub fn side_effects(&mut self) -> &mut SideEffects {
         &mut self.tape.effects
@@ -189,7 +190,7 @@ impl ScriptRun {
     pub(crate) fn crlf_scripts(&self) -> &[String] {
         &self.tape.crlf_scripts
     }
-    /// The same, for somebody who answers with guesses: loops that wait end in time.
+    /// Marks it as a dry run whose results are guesses, so that waiting loops are cut short.
     #[must_use]
     pub fn guessing(mut self) -> ScriptRun {
         self.guesses = true;
@@ -244,7 +245,7 @@ impl ScriptRun {
     pub fn take_printed(&mut self) -> Vec<(bool, String)> {
         std::mem::take(&mut self.tape.pending_output)
     }
-    /// All files as it has left them so far, by path.
+    /// The current files, by path.
     pub fn files(&self) -> &BTreeMap<String, Arc<str>> {
         self.last.files()
     }

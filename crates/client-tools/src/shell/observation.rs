@@ -1,4 +1,5 @@
-//! What the caller of a script can know beyond its output: where it is, its errors, and what was not simulated.
+//! Information about a running script beyond its output: its position, its errors, and the features that were not
+//! simulated.
 
 /// A place in a procedure's text.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

@@ -88,7 +88,7 @@ impl Shell<'_> {
         Ok(())
     }
 
-    /// A command has failed, and nothing tests its status.
+    /// Handles a failed command whose status is not tested: runs the `ERR` trap, and exits under `set -e`.
     pub(super) fn command_failed(&mut self) -> ShellFlow<()> {
         let trap = self.state.options.error_trap.take();
         self.run_trap(trap.as_deref())?;

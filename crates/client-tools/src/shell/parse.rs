@@ -1,8 +1,8 @@
-//! From words and operators to commands.
+//! Parses a shell script into commands.
 //!
-//! What POSIX and the usual parts of bash have: lists, pipelines, compound commands, functions, arrays,
-//! redirections. Absent: `select`, `coproc`. A script with one of them, or one that is
-//! broken, is an error as a whole, as it is for a real shell.
+//! It covers POSIX and the common parts of bash: lists, pipelines, compound commands, functions, arrays and
+//! redirections. `select` and `coproc` are not supported. A script that uses them or has a syntax error is rejected as
+//! a whole.
 
 mod lex;
 
@@ -14,7 +14,7 @@ use super::syntax::{
 use lex::{Lexer, ShellToken};
 use std::sync::Arc;
 
-/// A script that cannot be read.
+/// A syntax error.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct SyntaxError;
 

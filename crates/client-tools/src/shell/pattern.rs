@@ -1,4 +1,4 @@
-//! Patterns of the shell: `*`, `?`, `[a-z]`; a backslash makes a letter mean itself.
+//! Matches shell glob patterns: `*`, `?` and `[a-z]`, with backslash escapes.
 
 use super::budget::{MAX_TEXT_BYTES, MAX_WORK, TOO_MUCH_WORK};
 use super::tape::ShellFlow;
@@ -7,8 +7,9 @@ use std::cell::Cell;
 /// The number of character comparisons that count as one step of a script.
 const COMPARISONS_PER_STEP: usize = 512;
 
-/// A pattern, and how much it has looked at. Matching takes up to the product of both lengths, and replacing matches
-/// every part of a text: once that is more than a script could pay for, nothing matches, and its bill ends the script.
+/// A glob pattern that counts its character comparisons. Matching costs up to the product of both lengths, and
+/// replacing tries every substring. Once the work limit is exceeded nothing matches, and `bill` returns an error that
+/// ends the script.
 pub(super) struct Glob {
     signs: Vec<char>,
     comparisons: Cell<usize>,
@@ -32,7 +33,7 @@ impl Glob {
         self.comparisons.get() / COMPARISONS_PER_STEP < MAX_WORK as usize
     }
 
-    /// Whether a whole text matches. There is one way back, to the last star.
+    /// Whether the whole text matches. It backtracks only to the last star.
     pub(super) fn matches(&self, text: &str) -> bool {
         let (mut signs, mut rest) = (&self.signs[..], text.chars());
         let mut star = None;
@@ -57,7 +58,8 @@ impl Glob {
         self.charge(stars) && stars == signs.len()
     }
 
-    /// What is left of `text` when the part that matches is cut off its beginning or its end.
+    /// Removes a matching prefix of `text`, or a suffix if `back` is set. `long` selects the longest match instead of
+    /// the shortest.
     pub(super) fn cut<'a>(&self, text: &'a str, back: bool, long: bool) -> &'a str {
         let mut places: Vec<usize> =
             text.char_indices().map(|(at, _)| at).chain([text.len()]).collect();
@@ -99,7 +101,7 @@ impl Glob {
     }
 }
 
-/// How much of the pattern stands for this letter, if its beginning does.
+/// If the first element of the pattern matches this character, returns that element's length.
 fn one(pattern: &[char], letter: char) -> Option<usize> {
     match pattern {
         ['?', ..] => Some(1),
@@ -113,7 +115,8 @@ fn one(pattern: &[char], letter: char) -> Option<usize> {
     }
 }
 
-/// `[a-z]`, `[!0-9]`, `[[:digit:]]`: how long it is, and whether the letter is in it.
+/// Matches a bracket expression such as `[a-z]`, `[!0-9]` or `[[:digit:]]`. Returns its length and whether the
+/// character is in it.
 pub(super) fn set(pattern: &[char], letter: char) -> Option<(usize, bool)> {
     let negated = matches!(pattern.get(1), Some('!' | '^'));
     let mut at = 1 + usize::from(negated);
@@ -158,7 +161,7 @@ pub(super) fn set(pattern: &[char], letter: char) -> Option<(usize, bool)> {
     }
 }
 
-/// A text as a pattern that matches only itself.
+/// Appends `text` to a pattern, escaped so that it matches only itself.
 pub(super) fn literal(text: &str, into: &mut String) {
     for letter in text.chars() {
         if "*?[]\\".contains(letter) {

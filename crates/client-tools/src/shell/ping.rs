@@ -1,6 +1,6 @@
-//! `ping`, as BusyBox has it: Redis's Alpine images bring that one, those of Debian none.
+//! The `ping` command. It follows BusyBox, which Redis's Alpine images include; the Debian images have no `ping`.
 //!
-//! Whether a machine answers is found out as a connection finds it: who refuses one is there.
+//! Reachability is tested like a connection attempt: a host that refuses the connection counts as reachable.
 
 use super::run::Shell;
 use super::tape::{ShellFlow, Syscall, SyscallResult};
@@ -11,7 +11,7 @@ use crate::words::Millis;
 pub(super) const IPUTILS: &str = "/usr/share/doc/iputils-ping/copyright";
 
 impl Shell<'_> {
-    /// Its exit code: 0 if anybody answered.
+    /// Runs `ping` and returns its exit code, which is 0 if there was any reply.
     pub(super) fn ping(&mut self, words: &[String]) -> ShellFlow<i32> {
         let (options, others) = split(words, "cswWiItpm");
         let quiet = options.iter().any(|(option, _)| *option == 'q');

@@ -4,7 +4,7 @@ use super::budget::{check_bytes, checked_width};
 use super::syntax::unescaped;
 use super::tape::ShellFlow;
 
-/// What `echo` prints. That of `sh` knows backslashes by itself, that of bash with `-e`.
+/// The output of `echo`. In `sh` it always interprets backslash escapes, and in bash only with `-e`.
 pub(super) fn echo(mut words: &[String], bash: bool) -> String {
     let (mut newline, mut escapes) = (true, !bash);
     while let [first, rest @ ..] = words {
@@ -23,7 +23,7 @@ pub(super) fn echo(mut words: &[String], bash: bool) -> String {
     if newline { text + "\n" } else { text }
 }
 
-/// `\n` and its like.
+/// Replaces backslash escapes with the characters that they stand for.
 fn escaped(text: &str) -> String {
     let mut out = String::new();
     let mut letters = text.chars().peekable();
@@ -67,7 +67,7 @@ fn hex_bytes(letters: &mut std::iter::Peekable<std::str::Chars<'_>>) -> String {
     }
 }
 
-/// What `printf` prints: the format again and again until all words are used.
+/// The output of `printf`, which repeats the format until all arguments are used.
 pub(super) fn printf(words: &[String]) -> ShellFlow<String> {
     let words = words.strip_prefix(&["--".to_owned()]).unwrap_or(words);
     let Some((format, mut words)) = words.split_first() else { return Ok(String::new()) };
@@ -104,7 +104,7 @@ fn once(format: &str, words: &mut &[String]) -> ShellFlow<String> {
     Ok(out + rest)
 }
 
-/// `%-10s`, `%02d`, `%.2f`
+/// Formats one conversion, such as `%-10s`, `%02d` or `%.2f`.
 fn padded(flags: &str, letter: &str, word: &str) -> ShellFlow<String> {
     let (width, digits) = flags.split_once('.').unwrap_or((flags, ""));
     let digits: Option<usize> = digits.parse().ok();

@@ -1,6 +1,6 @@
-//! The names of programs.
+//! Normalizes program names, so that Valkey's and KeyDB's programs are treated as Redis's.
 
-/// The program behind a path, under the name that Redis gives it.
+/// The file name of a program, with Valkey and KeyDB names mapped to the Redis ones.
 pub fn program(path: &str) -> &str {
     match path.rsplit('/').next().unwrap_or(path) {
         "valkey-server" | "keydb-server" => "redis-server",
@@ -10,7 +10,7 @@ pub fn program(path: &str) -> &str {
     }
 }
 
-/// Whether a project's copy of this program is not run as a script.
+/// Whether the simulator has its own implementation of this program, so that a project's copy is not run as a script.
 pub(super) fn is_replaced(name: &str) -> bool {
     matches!(name, "redis-trib.rb" | "redis-trib")
 }

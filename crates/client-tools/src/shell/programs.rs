@@ -1,4 +1,4 @@
-//! What the words of a command call: a function, something of the shell's own, a program, a script.
+//! Dispatches a command to a shell function, a builtin, a simulated program or a script.
 
 use super::parse;
 use super::program_name::program;
@@ -10,7 +10,7 @@ use super::tape::{ShellFlow, ShellStop, Syscall, SyscallResult};
 use crate::internal::variables::Variables;
 use std::sync::Arc;
 
-/// Programs that only start what follows, with so many words of their own before it.
+/// Programs that only run the command after them, each with the number of its own arguments before that command.
 const WRAPPERS: [(&str, usize); 17] = [
     ("command", 0),
     ("builtin", 0),
@@ -75,7 +75,7 @@ const NO_OP_PROGRAMS: [&str; 40] = [
     "locale-gen",
 ];
 
-/// Those of them that a procedure may skip.
+/// The programs in `NO_OP_PROGRAMS` that can be skipped without being noted as unsupported.
 const HARMLESS: [&str; 8] = ["chmod", "chown", "chgrp", "sync", "umask", "hash", "stty", "logger"];
 
 pub(super) const DEFAULT_PATH: &str =
@@ -88,7 +88,7 @@ const MAX_PARSED: usize = 8;
 const DAEMON_START: crate::words::Millis = crate::words::Millis(50);
 
 impl Shell<'_> {
-    /// Calls what `argv` names.
+    /// Runs the command in `argv`.
     pub(super) fn call(&mut self, argv: &[String]) -> ShellFlow<()> {
         self.nested(|shell| shell.dispatch(argv))
     }
@@ -154,12 +154,12 @@ impl Shell<'_> {
         Ok(())
     }
 
-    /// A program that is not known here.
+    /// Passes an unknown program to the caller, without arguments.
     pub(super) fn unknown(&mut self, name: &str) -> ShellFlow<()> {
         self.external(name, &[name.to_owned()])
     }
 
-    /// Leaves a program to the caller. A container's script takes it for done.
+    /// Passes a program to the caller to run. A container's script assumes that it succeeded.
     pub(super) fn external(&mut self, name: &str, argv: &[String]) -> ShellFlow<()> {
         if name.contains('\r') {
             return self.fail(127, &format!("sh: {name}: not found\n"));
@@ -203,7 +203,7 @@ impl Shell<'_> {
         text.to_owned()
     }
 
-    /// A script that cannot be parsed: broken, or with syntax that is not known here.
+    /// Handles a script that is invalid or uses unsupported syntax.
     fn unreadable(&mut self, name: &str, text: &str) -> ShellFlow<()> {
         parse::check_depth(text).map_err(ShellStop::Exceeded)?;
         let place = parse::parse_procedure(text)
@@ -230,7 +230,7 @@ impl Shell<'_> {
         Some(parsed[0].1.clone())
     }
 
-    /// The whole path of a script that is called by its name.
+    /// Finds the absolute path of a script, searching `PATH` if the name has no slash.
     fn find(&self, name: &str) -> Option<String> {
         let state = &self.state;
         if name.contains('/') {
@@ -241,7 +241,7 @@ impl Shell<'_> {
         paths.into_iter().find(|path| state.files.contains_key(path))
     }
 
-    /// Whether there is something of this name.
+    /// Whether a program, script or function with this name exists.
     pub(super) fn is_known(&self, name: &str) -> bool {
         let is_tool = super::tools::NAMES.contains(&name) || NO_OP_PROGRAMS.contains(&name);
         let is_other = ["redis-cli", "redis-server", "sh", "bash", "env", "xargs"]
@@ -315,7 +315,7 @@ impl Shell<'_> {
         self.run_text(&text, name, rest.to_vec(), stops)
     }
 
-    /// Runs a text as a shell of its own does.
+    /// Runs a script in a child shell.
     pub(super) fn run_text(
         &mut self,
         text: &str,
@@ -332,7 +332,7 @@ impl Shell<'_> {
         let is_caller_testing = self.state.is_tested();
         self.in_subshell(|inner| {
             inner.state.args = Arc::new(args);
-            // Posts are written on machines whose `sh` is bash, too.
+            // Blog posts are also written on machines whose `sh` is bash.
             inner.state.bash = shell == "bash"
                 || shell == "zsh"
                 || inner.interactive && inner.start.hostname == "localhost";
@@ -391,7 +391,7 @@ impl Shell<'_> {
         let mut argv = vec![name.to_owned()];
         argv.extend(words.iter().cloned());
         if let Some(dash) = argv.get_mut(1).filter(|word| *word == "-") {
-            // What it reads from its input is a file like any other.
+            // Treat a configuration from standard input as a file.
             *dash = "/tmp/.input.conf".into();
             let text = self.state.input.clone();
             self.state.write("/tmp/.input.conf", &text, false);
@@ -405,7 +405,7 @@ impl Shell<'_> {
         let background = self.state.background || flag || file.lines().any(set);
         let folder = self.state.folder.clone();
         let answer = self.ask(Syscall::Serve { argv, folder, background })?;
-        // A real one listens before the next program has connected; with `&` it does not.
+        // A real daemonized server listens before the next program connects. One started with `&` does not.
         if background
             && !self.state.background
             && Variables::read(&self.start.variables).awaits_daemon

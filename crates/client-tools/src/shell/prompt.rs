@@ -1,6 +1,7 @@
-//! The prompt at the start of a copied line, for the console, pasted listings and articles.
+//! Recognizes the shell or `redis-cli` prompt at the start of a copied line, for the console, pasted listings and
+//! articles.
 //!
-//! The patterns run on the shell's regular expressions, which the page has already.
+//! The patterns use the simulated shell's regex engine, which the page already includes.
 
 use super::regex::{Dialect, Extent, Regex, Syntax};
 use std::sync::OnceLock;
@@ -32,16 +33,16 @@ static INFO_SECTION: Pattern = Pattern::new(
 /// for that part of the page to load.
 const SIGNS: &str = "$#%>?@/❯➜┌";
 
-/// What stands before a command.
+/// The kind of prompt before a command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Prompt<'a> {
-    /// That of `redis-cli`, with its `host:port` or port.
+    /// A `redis-cli` prompt, with its `host:port` or port.
     Redis(&'a str),
-    /// That of a shell.
+    /// A shell prompt.
     Shell,
     /// `$` without a space, which may also begin a variable.
     Unspaced,
-    /// `>` or `name>`, which says nothing about its program.
+    /// `>` or `name>`, which does not identify its program.
     Plain,
 }
 

@@ -11,7 +11,7 @@ pub(super) use compile::{class, escape};
 use super::budget::{MAX_TEXT_BYTES, MAX_WORK, TOO_MUCH_WORK};
 use super::tape::ShellFlow;
 
-/// Work is counted in characters looked at; so many cost a script one step.
+/// The number of examined characters that count as one step of a script.
 pub(super) const WORK_PER_STEP: usize = 512;
 
 /// Takes `cost` from the remaining `work`, and ends the script if there is not enough.
@@ -112,13 +112,13 @@ impl Regex {
         Search::new(self, text, 0).longest_at(0, &mut work).ok()?
     }
 
-    /// Whether a line has a match, paid from `work`.
+    /// Whether a line has a match. The cost is deducted from `work`.
     pub(super) fn matches(&self, text: &str, work: &mut usize) -> ShellFlow<bool> {
         charge(work, text.len())?;
         Ok(self.search(&text.chars().collect::<Vec<_>>(), 0, work)?.is_some())
     }
 
-    /// [`Regex::find`], paid from `work`.
+    /// Like [`Regex::find`], deducting the cost from `work`.
     pub(super) fn search(
         &self,
         text: &[char],
@@ -176,7 +176,7 @@ impl Regex {
     }
 }
 
-/// What is left to do when a path has ended.
+/// An entry of the backtracking stack.
 enum Backtrack {
     Resume { pc: usize, at: usize },
     Restore { slot: usize, before: Option<usize> },
@@ -221,7 +221,7 @@ impl<'a> Search<'a> {
         Ok(best.map(|(_, captures)| captures))
     }
 
-    /// Follows one path; where it ends, if it matches.
+    /// Follows one path through the instructions. Returns the end position if it matches.
     fn follow(
         &mut self,
         mut pc: usize,

@@ -1,7 +1,7 @@
-//! Commands, one after the other: lists, conditions, loops, functions, pipes and where output goes.
+//! The shell's interpreter: runs lists, conditions, loops, functions and pipelines.
 //!
-//! A pipe's commands run one after the other, and so does what is put into the background: each to its end.
-//! Only servers go on while others run.
+//! The commands of a pipeline and background jobs run one after another, each to its end. Only servers keep running
+//! concurrently.
 
 mod expand;
 mod simple;
@@ -27,7 +27,7 @@ pub(super) struct Shell<'a> {
     pub(super) state: ShellState,
     pub(super) tape: &'a mut ShellTape,
     pub(super) start: &'a Start,
-    /// Whether answers are guesses: then a loop that waits for one ends in time.
+    /// Whether this is a dry run with guessed results, in which waiting loops are cut short.
     pub(super) guesses: bool,
     /// The current nesting depth: see [`Shell::nested`].
     pub(super) depth: u32,
@@ -43,7 +43,7 @@ impl Shell<'_> {
         let is_late = self.state.options.deadline_us.is_some_and(|at| at <= self.state.elapsed_us);
         if is_late { Err(ShellStop::TimedOut) } else { Ok(answer) }
     }
-    /// Counts what is done.
+    /// Counts steps, and ends the script if it exceeds its limit.
     pub(super) fn spend(&mut self, steps: usize) -> ShellFlow<()> {
         self.state.steps += steps as u64;
         check(self.state.steps < self.max_steps, Limit::Steps(self.max_steps))
@@ -52,7 +52,7 @@ impl Shell<'_> {
     pub(super) fn check_call_depth(&self) -> ShellFlow<()> {
         check(self.state.calls <= MAX_CALL_DEPTH, Limit::Levels(MAX_CALL_DEPTH))
     }
-    /// Works with a pattern, and pays for it.
+    /// Runs `work` with a glob pattern, and counts the cost of matching as steps.
     pub(super) fn matching<T>(
         &mut self,
         pattern: &str,
@@ -198,7 +198,7 @@ impl Shell<'_> {
             && let [only] = words.as_slice()
             && only.literal() == Some("exec")
         {
-            // From here on, for all that follows.
+            // `exec` without a command applies its redirections to the rest of the script.
             return self.redirect(&command.redirects).map(|_| ());
         }
         self.nested(|shell| {
@@ -301,7 +301,7 @@ impl Shell<'_> {
         }
     }
 
-    /// Whether a list ends well; nothing in it ends the script.
+    /// Runs a list as a condition, so that `set -e` does not apply, and returns whether it succeeded.
     fn holds(&mut self, list: &CommandList) -> ShellFlow<bool> {
         let before = std::mem::replace(&mut self.state.tested, true);
         let result = self.list(list);
@@ -332,7 +332,7 @@ impl Shell<'_> {
         Ok(())
     }
 
-    /// Does something again and again until it says that it is over.
+    /// Runs the iterations of a loop until `round` returns false, handling `break`, `continue` and checkpoints.
     pub(super) fn repeat(
         &mut self,
         mut round: impl FnMut(&mut Self, usize) -> ShellFlow<bool>,

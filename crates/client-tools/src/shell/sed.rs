@@ -80,7 +80,7 @@ impl Space {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Range {
     Unused,
-    /// Since this line.
+    /// The range has been active since this line.
     Open(usize),
     Closed,
 }
@@ -102,7 +102,7 @@ struct Editor<'a> {
     /// The number of the current line.
     number: usize,
     ranges: Vec<Range>,
-    /// What the empty regular expression stands for.
+    /// The last regular expression used, which an empty one stands for.
     last_regex: Option<&'a Regex>,
     has_replaced: bool,
     has_quit: bool,
@@ -212,7 +212,7 @@ impl<'a> Editor<'a> {
         Ok(Cycle::Print)
     }
 
-    /// Runs a command without arguments; how the cycle ends, if it does.
+    /// Runs a command without arguments. Returns how the cycle ends, if the command ends it.
     fn simple(&mut self, letter: char, lines: &[&str]) -> ToolResult<Option<Cycle>> {
         match (letter, self.pattern.text.find('\n')) {
             ('d', _) | ('D', None) => return Ok(Some(Cycle::Delete)),

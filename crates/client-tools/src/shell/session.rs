@@ -1,4 +1,4 @@
-//! An interactive shell: what it keeps from line to line, and the programs that it leaves to its caller.
+//! The state that an interactive shell keeps between lines, and the program calls that it passes to its caller.
 //!
 //! In a session nothing is assumed to succeed. Every program that the shell does not have, `redis-cli` and `docker`
 //! among them, stops it with [`Syscall::Unknown`](super::Syscall::Unknown) and a [`ProgramCall`].

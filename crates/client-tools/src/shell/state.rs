@@ -1,6 +1,6 @@
-//! All that changes while a script runs: variables, files, streams.
+//! The mutable state of a running script: its variables, files and streams.
 //!
-//! It is cloned at every point from which a script may have to go on, so what is large is shared.
+//! It is cloned at every checkpoint, so large parts are shared through `Arc`.
 
 use super::observation::Position;
 use super::syntax::ShellCommand;
@@ -17,7 +17,7 @@ pub(super) struct Variable {
     pub(super) exported: bool,
 }
 
-/// Where something is written to.
+/// The destination of an output stream.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum OutputTarget {
     /// The container's standard output, or its standard error.
@@ -54,7 +54,7 @@ pub(super) struct ShellOptions {
     pub(super) deadline_us: Option<u64>,
 }
 
-/// Files by their whole path.
+/// Files by absolute path.
 pub(super) type ShellFiles = BTreeMap<String, Arc<str>>;
 
 #[derive(Clone, Debug)]
@@ -65,7 +65,7 @@ pub(super) struct ShellState {
     pub(super) args: Arc<Vec<String>>,
     pub(super) files: Arc<ShellFiles>,
     pub(super) folders: Arc<BTreeSet<String>>,
-    /// The folder that one is in.
+    /// The working directory.
     pub(super) folder: String,
     pub(super) status: i32,
     pub(super) out: OutputTarget,
@@ -82,31 +82,31 @@ pub(super) struct ShellState {
     pub(super) first_local: Option<usize>,
     /// `set -o pipefail`
     pub(super) pipefail: bool,
-    /// `echo` knows backslashes although the shell is bash, as in `sh` of macOS.
+    /// Whether `echo` interprets backslashes although the shell is bash, as in macOS's `sh`.
     pub(super) xpg_echo: bool,
     /// The stack of buffers that capture output for pipes and substitutions.
     pub(super) captures: Vec<String>,
     /// The number of pieces of output shown so far.
     pub(super) shown: usize,
-    /// How many lists and loops were entered: a number for the next one.
+    /// The number of lists and loops entered so far, which identifies their checkpoints.
     pub(super) entered: u64,
-    /// The same for the parts of commands that can have a checkpoint.
+    /// The number of command parts entered so far, which identifies their checkpoints.
     pub(super) parts: u64,
     /// How many system calls were answered.
     pub(super) answers: u64,
     /// What `yes` printed last. As an input, this very allocation stands for an endless stream.
     pub(super) yes_output: Option<Arc<str>>,
-    /// How much was done, in commands and in kilobytes.
+    /// The number of steps used so far.
     pub(super) steps: u64,
-    /// How many functions and scripts are open.
+    /// The call depth of functions and scripts.
     pub(super) calls: u32,
-    /// Whether the shell is bash, which knows more.
+    /// Whether bash's extensions are enabled.
     pub(super) bash: bool,
     /// `set -e`
     pub(super) stops_at_errors: bool,
-    /// Whether somebody looks at what fails now: then it does not end the script.
+    /// Whether the current command is part of a condition, so that its failure does not end the script.
     pub(super) tested: bool,
-    /// Whether what runs now was put into the background.
+    /// Whether the current command runs in the background.
     pub(super) background: bool,
     /// How many servers run in the background.
     pub(super) servers: u32,
@@ -218,7 +218,7 @@ impl ShellState {
         let path = self.absolute_path(path);
         Arc::make_mut(&mut self.folders).insert(path);
     }
-    /// Removes a file, or a folder with all that is in it; whether it was there.
+    /// Removes a file, or a directory with its contents. Returns whether it existed.
     pub(super) fn remove(&mut self, path: &str) -> bool {
         let path = self.absolute_path(path);
         let inside = format!("{path}/");
@@ -273,7 +273,7 @@ impl ShellState {
     pub(super) fn export(&mut self, name: &str) {
         Arc::make_mut(&mut self.variables).entry(name.to_owned()).or_default().exported = true;
     }
-    /// What programs see.
+    /// The exported variables.
     pub(super) fn environment(&self) -> BTreeMap<String, String> {
         let exported = self.variables.iter().filter(|(_, variable)| variable.exported);
         let first = |variable: &Variable| variable.values.first().cloned();

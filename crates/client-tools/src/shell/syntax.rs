@@ -1,9 +1,8 @@
-//! What a shell script is made of: lists of pipelines of commands, and words that are put together when
-//! they are needed.
+//! The syntax tree of a shell script: lists, pipelines, commands, and words that are expanded at run time.
 
 use std::sync::Arc;
 
-/// Commands, one after the other.
+/// A sequence of commands.
 pub(super) type CommandList = Arc<[AndOrList]>;
 
 /// `a && b || c`, perhaps in the background.
@@ -39,7 +38,7 @@ pub(super) struct ShellCommand {
     pub(super) line: u32,
 }
 
-/// What a command is.
+/// The kind of a command, with its parts.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum CommandKind {
     Simple {
@@ -52,13 +51,13 @@ pub(super) enum CommandKind {
         branches: Vec<(CommandList, CommandList)>,
         otherwise: Option<CommandList>,
     },
-    /// `while`, or `until` if that is true.
+    /// A `while` loop, or an `until` loop if `until` is set.
     Loop {
         until: bool,
         test: CommandList,
         body: CommandList,
     },
-    /// Over the words, or over the arguments.
+    /// A `for` loop over `words`, or over the positional arguments if there are none.
     For {
         name: String,
         words: Option<Vec<Word>>,
@@ -98,11 +97,11 @@ pub(super) enum AssignedValue {
     Many(Vec<Word>),
 }
 
-/// A word, not put together yet.
+/// An unexpanded word.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Word(pub(super) Vec<WordPart>);
 
-/// A piece of a word. What is quoted is neither split nor a pattern.
+/// A part of a word. Quoted parts are exempt from word splitting and globbing.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum WordPart {
     Text {
@@ -131,7 +130,7 @@ pub(super) enum WordPart {
     },
 }
 
-/// What `${...}` makes of a variable.
+/// The operator of a parameter expansion, `${...}`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum ParameterOp {
     Plain,
@@ -139,7 +138,7 @@ pub(super) enum ParameterOp {
     Length,
     /// `${!name}`
     Indirect,
-    /// `-`, `=`, `?`, `+`; `empty`: with a colon, so that an empty one counts as unset.
+    /// `-`, `=`, `?` or `+`. `empty` is set for the forms with a colon, in which an empty value counts as unset.
     Unless {
         sign: char,
         empty: bool,
@@ -169,7 +168,7 @@ pub(super) enum ParameterOp {
     },
 }
 
-/// Where a stream goes or comes from.
+/// A redirection of the file descriptor `stream`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Redirect {
     pub(super) stream: u8,
@@ -194,7 +193,7 @@ impl Word {
         self.0.iter().any(|part| matches!(part, WordPart::Variable { name, .. } if name == "?"))
     }
 
-    /// A word of letters that nothing is done with.
+    /// A word of unquoted literal text.
     pub(super) fn plain(text: &str) -> Word {
         Word(vec![WordPart::Text { text: text.into(), quoted: false }])
     }
@@ -207,7 +206,7 @@ impl Word {
     }
 }
 
-/// What a backslash makes of a letter in `$'...'`, `printf` and `echo -e`.
+/// The character that a backslash escape stands for in `$'...'`, `printf` and `echo -e`.
 pub(super) fn unescaped(letter: char) -> char {
     match letter {
         'n' => '\n',

@@ -1,11 +1,11 @@
-//! A script that can be stopped, cloned and resumed anywhere.
+//! The system calls of a script, and the replay log that lets it be suspended, cloned and resumed.
 //!
-//! As in [`crate::cli::tape`]: a script runs from its start until it asks something that has no answer yet,
-//! and runs again when it has one. So that this stays short, a list or a loop leaves a point behind after each
-//! of its commands: the whole state, from which the next run goes on. Hence what is kept is one point for each
-//! level, however long a script runs.
+//! As in [`crate::cli::tape`], a script runs from its start until it makes a system call without a recorded result, and
+//! runs again once that result is recorded. To keep replays short, lists and loops save a checkpoint of the whole state
+//! after their commands, from which the next run continues. The log therefore holds one checkpoint per nesting level,
+//! however long the script runs.
 //!
-//! Invariant: a script asks and prints the same things when it hears the same answers.
+//! Invariant: given the same results, a script makes the same calls and prints the same output.
 
 use super::limit::Limit;
 use super::observation::Observation;
@@ -18,51 +18,51 @@ use std::sync::Arc;
 /// Work of more steps is saved in a checkpoint. Repeating `seq 16384` for each round of a loop would take quadratic time.
 const MAX_REPEATED_STEPS: u64 = 100;
 
-/// What a script cannot do by itself.
+/// An operation that a script needs its caller to perform.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Syscall {
     /// Run `redis-cli` to its end.
     Cli {
-        /// Its words, without its name.
+        /// Its arguments, without the program name.
         argv: Vec<String>,
-        /// What it can read.
+        /// Its standard input.
         input: String,
-        /// REDISCLI_AUTH.
+        /// The value of `REDISCLI_AUTH`.
         password: Option<String>,
-        /// Whether its output is shown as it comes, and its errors: else they are in the answer.
+        /// For standard output and standard error, whether it is shown directly instead of returned in the result.
         shown: [bool; 2],
     },
-    /// Run a server; in the background the script goes on.
+    /// Run a server.
     Serve {
-        /// `redis-server`, or `redis-sentinel`, and its words.
+        /// The program name, `redis-server` or `redis-sentinel`, and its arguments.
         argv: Vec<String>,
         /// The folder in which it starts.
         folder: String,
-        /// Whether the script goes on.
+        /// Whether the script continues while the server runs.
         background: bool,
     },
-    /// Wait so long.
+    /// Sleep for this duration.
     Sleep(Millis),
-    /// The address behind a name.
+    /// Resolve a hostname.
     Resolve(String),
-    /// What the clock says.
+    /// Read the clock.
     Now,
-    /// Whether the machine with this address answers at all.
+    /// Test whether the host with this address is reachable.
     Reach(String),
-    /// Whether somebody listens at a port.
+    /// Test whether a TCP port accepts connections.
     Knock {
         /// An address or a name.
         host: String,
         /// A port.
         port: u16,
     },
-    /// A program that is not known: what it would do is not known either.
+    /// Run a program that the shell does not implement.
     Unknown(String),
-    /// Nothing more happens here.
+    /// Block for ever.
     Forever,
 }
 
-/// The answer to a [`Syscall`].
+/// The result of a [`Syscall`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SyscallResult {
     /// A program ended.
@@ -76,9 +76,9 @@ pub enum SyscallResult {
     },
     /// The addresses, separated by spaces, if there are any.
     Found(Option<String>),
-    /// The clock says this.
+    /// The current time.
     At(Time),
-    /// It is so, or done.
+    /// The outcome of a test, or true for a completed operation.
     Done(bool),
 }
 
@@ -93,7 +93,7 @@ impl SyscallResult {
     }
 }
 
-/// Why a script does not go on with its next command.
+/// The reason why a script does not continue with its next command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum ShellStop {
     Ask(Syscall),
@@ -108,7 +108,7 @@ pub(super) enum ShellStop {
 
 pub(super) type ShellFlow<T> = Result<T, ShellStop>;
 
-/// What changed while a script waited for an answer.
+/// The changes that happened while a script waited for a result.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct SideEffects {
@@ -131,7 +131,7 @@ enum TapeEntry {
     },
 }
 
-/// What was heard, and what was shown.
+/// The replay log of a script: system call results, checkpoints and output.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ShellTape {
     entries: Vec<TapeEntry>,
@@ -146,19 +146,19 @@ pub(super) struct ShellTape {
     /// Whether supervisord has started a server with `autorestart`.
     pub(super) has_supervisor: bool,
     pub(super) observation: Observation,
-    /// What comes with the next answer.
+    /// The side effects to record with the next result.
     pub(super) effects: SideEffects,
     /// The texts that were parsed last. Every resumption passes through them again.
     pub(super) parsed: Vec<(Arc<str>, CommandList)>,
 }
 
-/// A list or a loop that runs.
+/// The checkpoint bookkeeping of a running list or loop.
 pub(super) struct RunningBlock {
     of: u64,
     began: usize,
-    /// How much was heard at the last point.
+    /// The position in the log just after the last checkpoint.
     left: usize,
-    /// The steps taken up to the last point.
+    /// The steps taken up to the last checkpoint.
     steps: u64,
 }
 
@@ -174,7 +174,7 @@ impl ShellTape {
         self.played = 0;
         self.observation.errors.clear();
     }
-    /// What was answered to this before; without that the run ends here.
+    /// Returns the recorded result of this call, or suspends the script if there is none yet.
     pub(super) fn ask(&mut self, ask: Syscall, state: &mut ShellState) -> ShellFlow<SyscallResult> {
         match self.entries.get(self.played) {
             Some(TapeEntry::Answer(answer, effects)) => {
@@ -198,12 +198,12 @@ impl ShellTape {
             }
         }
     }
-    /// A list or a loop begins: perhaps where an earlier run has left it.
+    /// Enters a list or loop, restoring its checkpoint if there is one. Also returns the index at which to continue.
     pub(super) fn enter(&mut self, state: &mut ShellState) -> (RunningBlock, usize) {
         state.entered += 1;
         self.resume(state.entered, state)
     }
-    /// The same for a part of a command. Parts are numbered apart, because `entered` also seeds `$RANDOM`.
+    /// Like `enter`, for a part of a command. Parts are numbered separately, because `entered` also seeds `$RANDOM`.
     pub(super) fn enter_part(&mut self, state: &mut ShellState) -> (RunningBlock, usize) {
         state.parts += 1;
         self.resume(u64::MAX - state.parts, state)
@@ -220,14 +220,14 @@ impl ShellTape {
         }
         (RunningBlock { of, began, left: self.played, steps: state.steps }, from)
     }
-    /// So far it has come: what was heard on the way is not needed any more.
+    /// Replaces the results since the last checkpoint with a new checkpoint, if there were any.
     pub(super) fn mark(&mut self, place: &mut RunningBlock, at: usize, state: &ShellState) {
         if self.played != place.left {
             self.checkpoint(place, at, state);
         }
     }
 
-    /// The same, also if nothing was heard but much was computed.
+    /// Like `mark`, but also saves a checkpoint after many steps without any system call.
     pub(super) fn save_work(&mut self, place: &mut RunningBlock, at: usize, state: &ShellState) {
         if self.played != place.left || place.steps + MAX_REPEATED_STEPS < state.steps {
             self.checkpoint(place, at, state);

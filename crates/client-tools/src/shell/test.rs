@@ -1,4 +1,4 @@
-//! `test`, `[ ... ]` and `[[ ... ]]`.
+//! Evaluates the conditions of `test`, `[ ... ]` and `[[ ... ]]`.
 
 use super::arithmetic;
 use super::regex::Regex;
@@ -15,9 +15,9 @@ impl Shell<'_> {
     }
 
     fn in_brackets(&mut self, words: &[String]) -> ShellFlow<bool> {
-        // The loosest operator comes first.
+        // Split at the operator with the lowest precedence first.
         for (sign, or) in [("-o", true), ("-a", false)] {
-            // As the first word it would be something else.
+            // As the first word, it is not a binary operator.
             let at = words.iter().skip(1).position(|word| word == sign).map(|at| at + 1);
             if let Some(at) = at.filter(|at| 3 < words.len() && at + 1 < words.len()) {
                 let left = self.test(&words[..at])?;
@@ -79,7 +79,7 @@ impl Shell<'_> {
         })
     }
 
-    /// `matches`: the right side may be a pattern.
+    /// Evaluates a binary test. With `matches`, the right side may be a glob pattern.
     fn two_words(&mut self, left: &str, sign: &str, right: &str, matches: bool) -> ShellFlow<bool> {
         Ok(match sign {
             "=" | "==" | "!=" if matches => {
@@ -132,7 +132,7 @@ impl Shell<'_> {
         Ok(found.is_some())
     }
 
-    /// `[[ ... ]]`: words are not split, and signs are words.
+    /// Evaluates `[[ ... ]]`, in which words are not split and operators are passed as words.
     pub(super) fn test_words(&mut self, words: &[Word]) -> ShellFlow<bool> {
         self.nested(|shell| shell.in_double_brackets(words))
     }
@@ -173,7 +173,7 @@ impl Shell<'_> {
     }
 }
 
-/// Where a sign stands outside of parentheses.
+/// The index of the first `sign` outside of parentheses.
 fn outside(words: &[Word], sign: &str) -> Option<usize> {
     let mut open = 0;
     words.iter().position(|word| {

@@ -1,10 +1,10 @@
-//! The programs that cluster projects call: files, names, ports, time. Those that work on text are in `text`.
+//! Simulates the utilities that cluster projects call for files, DNS, ports and time. Text utilities are in `text`.
 
 use super::run::Shell;
 use super::tape::{ShellFlow, Syscall, SyscallResult};
 use crate::words::Millis;
 
-/// All of them.
+/// The names of all simulated utilities.
 pub(super) const NAMES: [&str; 55] = [
     "sleep", "date", "hostname", "getent", "dig", "nslookup", "host", "nc", "ncat", "ping", "cat",
     "cp", "mv", "rm", "rmdir", "mkdir", "touch", "ls", "mktemp", "tee", "install", "find",
@@ -16,7 +16,7 @@ pub(super) const NAMES: [&str; 55] = [
 /// A sleep of this many seconds (about a year) or more lasts for ever.
 const MAX_SLEEP_S: f64 = 3e7;
 
-/// Words of a command line: its options, and the others.
+/// Splits arguments into options and operands. `with_value` lists the options that take a value.
 pub(super) fn split<'a>(
     words: &'a [String],
     with_value: &str,
@@ -74,7 +74,7 @@ pub fn is_program(name: &str) -> bool {
 }
 
 impl Shell<'_> {
-    /// The exit code of a program; `None` if it is not known.
+    /// Runs a utility and returns its exit code; `None` if it is not simulated.
     #[expect(clippy::too_many_lines, reason = "a table: what each of them does")]
     pub(super) fn tool(&mut self, name: &str, words: &[String]) -> ShellFlow<Option<i32>> {
         if !NAMES.contains(&name) {
@@ -200,12 +200,12 @@ impl Shell<'_> {
         Ok(0)
     }
 
-    /// The first address behind a name.
+    /// The first address of a hostname.
     pub(super) fn resolve(&mut self, name: &str) -> ShellFlow<Option<String>> {
         Ok(self.resolve_all(name)?.into_iter().next())
     }
 
-    /// The addresses behind a name: a scaled service has one for each container.
+    /// The addresses of a hostname. A scaled service has one for each container.
     fn resolve_all(&mut self, name: &str) -> ShellFlow<Vec<String>> {
         if name == self.start.hostname && !name.is_empty() {
             return Ok(self.start.addresses.iter().take(1).cloned().collect());
@@ -252,7 +252,7 @@ impl Shell<'_> {
                 self.out(&text)?;
             }
         }
-        // dig ends well whatever it finds.
+        // dig exits with 0 even if it finds nothing.
         Ok(if program == "dig" { 0 } else { code })
     }
 
@@ -267,7 +267,7 @@ impl Shell<'_> {
         self.is_open(host, port).map(|open| Some(i32::from(!open)))
     }
 
-    /// Whether somebody listens at a port.
+    /// Whether a TCP port accepts connections.
     pub(super) fn is_open(&mut self, host: &str, port: u16) -> ShellFlow<bool> {
         let answer = self.ask(Syscall::Knock { host: host.to_owned(), port })?;
         Ok(answer == SyscallResult::Done(true))

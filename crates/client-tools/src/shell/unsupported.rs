@@ -19,7 +19,7 @@ impl Shell<'_> {
             .get_or_insert_with(|| (self.state.position, what.to_owned()));
     }
 
-    /// Names an exceeded limit. No redirection hides that.
+    /// Reports an exceeded limit on the terminal, regardless of redirections.
     #[inline(never)]
     pub(super) fn report_limit(&mut self, limit: Limit) {
         let (max, variant, unit) = limit.parts();
@@ -36,7 +36,7 @@ impl Shell<'_> {
         self.tape.show(self.state.shown, true, text);
     }
 
-    /// Reads the standard input to its end, which that of a real `yes` does not have.
+    /// Takes all of standard input. A pipe from `yes` would never end, so that is reported as a limit.
     pub(super) fn take_input(&mut self) -> Arc<str> {
         if self.state.has_endless_input() {
             self.report_limit(Limit::YesLines(YES_LINES));
@@ -44,7 +44,7 @@ impl Shell<'_> {
         std::mem::take(&mut self.state.input)
     }
 
-    /// Background commands run in sequence, which would hide that they overlap.
+    /// Notes a blocking call in the background as unsupported, because running it in sequence would hide the overlap.
     pub(super) fn check_background(&mut self, call: &Syscall) {
         let returns_at_once = match call {
             Syscall::Unknown(name) => name == "redis-server",

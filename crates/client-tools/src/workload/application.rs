@@ -65,11 +65,11 @@ enum Stage {
     Reading { key: String },
 }
 
-/// What the replies said of a list.
+/// The state of a list, as inferred from the replies.
 #[derive(Clone, Copy, Debug, Default)]
 struct ListState {
     length: Option<i64>,
-    /// For how many more pushes a read would reach a value that got no reply.
+    /// The number of further pushes during which a read would still include a value whose write got no reply.
     uncertain_for: u32,
 }
 
@@ -79,7 +79,7 @@ impl ApplicationProcess {
         Self::with_policy(&spec.config.policy(), spec, number, seeds, seed)
     }
 
-    /// The same for a [`Writer`].
+    /// Like `new`, for a [`Writer`].
     #[inline(never)]
     pub fn of_writer(writer: Writer, number: u32, seeds: &[SocketAddrV4]) -> Self {
         let spec = ApplicationSpec {
@@ -158,7 +158,7 @@ impl ApplicationProcess {
         }
     }
 
-    /// What it believes and waits for.
+    /// A snapshot of its cached slot map and its pending call.
     #[inline(never)]
     pub fn state(&self, place: Place, node_at: NodeLookup<'_>) -> ClientState {
         let (loads, loaded_at) = self.client.loads();

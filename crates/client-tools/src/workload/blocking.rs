@@ -1,6 +1,6 @@
 //! Slotlab's own clients as programs that make one request at a time.
 //!
-//! Their policies never wait for two things at once. Whoever drives such a program applies its timeout.
+//! Their policies never wait for two things at once. The driver of such a program applies its timeout.
 
 use super::application::{ApplicationEffect, ApplicationProcess};
 use super::compat::LossDetector;
@@ -14,7 +14,7 @@ use crate::shapes::writer::Writer;
 use crate::words::{Argv, Millis, Time};
 use std::net::SocketAddrV4;
 
-/// What the next answer refers to.
+/// The connection or timer that the next answer belongs to.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Awaited {
     Link(LinkId),

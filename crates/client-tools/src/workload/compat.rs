@@ -1,4 +1,5 @@
-//! Lost writes for a client that is driven directly. A world finds them in its history of operations.
+//! Detects lost writes for a client that is driven without a `World`. A `World` finds them in its history of operations
+//! instead.
 
 use super::application::{MAX_KEY_WRITES, READ_LEN};
 use super::ledger::is_value;

@@ -1,12 +1,12 @@
-//! The books of a workload: what was pushed where, and what came of it.
+//! Records the values that a workload pushed to each list, and compares them with the lists that are read back.
 //!
-//! A list must hold every acknowledged value once, in the order of the acknowledgements; a value
-//! without an answer may be there or not. Everything else is a loss, or worse.
+//! A list must hold every acknowledged value once, in the order of the acknowledgements. A value whose write got no
+//! reply may or may not be present. Anything else is reported as lost or unexpected.
 
 use crate::words::Reply;
 use std::collections::BTreeMap;
 
-/// A value of a list, as the books have it.
+/// A value that was pushed, and whether the push was acknowledged.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Written {
     value: u32,
@@ -55,14 +55,14 @@ impl WriteLedger {
         let acknowledged = all().filter(|written| written.acknowledged).count();
         (acknowledged as u32, (all().count() - acknowledged) as u32)
     }
-    /// The list at a place in the books' order.
+    /// The key number and written values of the list with this index, in key order.
     pub(super) fn list(&self, place: usize) -> Option<(u32, &[Written])> {
         self.lists.iter().nth(place).map(|(key, list)| (*key, list.as_slice()))
     }
 }
 
 impl Findings {
-    /// Holds the values of a list against the books.
+    /// Compares the values found in a list with those that were written, and adds the results.
     pub(super) fn compare(&mut self, key: &str, written: &[Written], found: &[Reply]) {
         self.lists += 1;
         let mut next = 0;

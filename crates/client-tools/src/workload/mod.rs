@@ -61,40 +61,40 @@ pub enum Report {
     Checked(Findings),
 }
 
-/// A running workload. A clone of it goes on separately.
+/// A running `Load`. A clone continues independently.
 #[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct Workload {
     load: Load,
     rng: Rng,
-    /// Its lists have this in front, so that two workloads never share one.
+    /// The prefix of its list names, so that two workloads never share a list.
     prefix: String,
     pushed: u32,
     refused: u32,
     ledger: WriteLedger,
     client: ClusterClient,
     stage: Stage,
-    /// What the client waits for, during a call.
+    /// The connection or timer that the client waits for during a call.
     awaited: Option<Awaited>,
-    /// What was reported and not taken yet.
+    /// Reports that have not been taken yet.
     reports: Vec<Report>,
 }
 
-/// What it does next.
+/// The current activity of a workload.
 #[derive(Clone, Debug)]
 enum Stage {
     /// Pushes this value to this list.
     Push { key: u32, value: u32, command: Argv },
-    /// Rests, then goes on.
+    /// Sleeps between two writes.
     Rest,
     /// Waits for the word `check`.
     Wait,
-    /// Reads the list of this place among those it wrote to.
+    /// Reads back the list with the index `place` among those that it wrote to.
     Read { place: usize, tries: u32, findings: Findings },
 }
 
 impl Workload {
-    /// One that begins at a server it was told of.
+    /// Creates a workload whose seed node is at `door`. `number` makes its list names unique.
     pub fn new(load: &Load, number: u32, door: SocketAddrV4) -> Workload {
         let rng = Rng::new(load.seed, WORKLOAD_STREAM);
         Workload {
@@ -141,7 +141,7 @@ impl Workload {
     pub fn command(&self) -> Option<&Argv> {
         if let Stage::Push { command, .. } = &self.stage { Some(command) } else { None }
     }
-    /// Takes what it has to report.
+    /// Takes the pending reports.
     pub fn take_reports(&mut self) -> Vec<Report> {
         std::mem::take(&mut self.reports)
     }
@@ -207,16 +207,16 @@ impl Workload {
     }
 }
 
-/// The RNG stream of workloads, in their own seeds.
+/// The RNG stream that a workload uses with its own seed.
 const WORKLOAD_STREAM: u64 = 5;
 
 /// The prompt of a [`Load`] that has finished writing and is waiting for the line `check`.
 pub const PROMPT: &str = "load> ";
 
-/// A read whose connection was closed is asked again, as often as this.
+/// The maximum number of attempts to read a list when the connection closes.
 const READ_ATTEMPTS: u32 = 5;
 
-/// The word at which it reads all lists.
+/// The input line that makes it read all lists back.
 const CHECK: &[u8] = b"check";
 
 const SCRIPT: &str = "return redis.call('rpush',KEYS[1],ARGV[1])";

@@ -1,4 +1,4 @@
-//! Working types that Slotlab's crates share. No part of the API: they can change in any release.
+//! Internal types that Slotlab's crates share. They are not part of the API, and can change in any release.
 
 pub mod variables;
 

@@ -1,7 +1,7 @@
-//! The locale files, parsed once for each language.
+//! Loads the locale files, and parses them once for each language.
 //!
-//! Natively they are compiled in. A page fetches the language that is read, and of that first what a first minute needs: in wasm
-//! nothing is said before [`fetch_with`] has told from where.
+//! Native builds have the files compiled in. The page fetches only the language in use, beginning with the messages
+//! that its first minute needs. In wasm, [`fetch_with`] must be called before any message is formatted.
 
 use super::{Lang, particle};
 use fluent_bundle::FluentResource;
@@ -31,10 +31,11 @@ macro_rules! files {
     };
 }
 
-/// What the two texts of each language are called: what comes first, and what is read only behind a door.
+/// The names of each language's two bundles: the one that is needed at startup, and the one that is loaded on demand.
 const NAMES: [[&str; 2]; Lang::ALL.len()] = [["en", "en-later"], ["ko", "ko-later"]];
 
-/// The files of the text with this name. A program that does not call this does not carry them.
+/// The compiled-in Fluent source of the bundle with this name. A program that never calls this does not include the
+/// files.
 pub fn built_in(name: &str) -> String {
     match name {
         "en" => files!("en" first),
@@ -48,7 +49,8 @@ pub fn built_in(name: &str) -> String {
 
 static FETCH: OnceLock<fn(&str) -> String> = OnceLock::new();
 
-/// Says where a text of [`built_in`] comes from when it is first needed. The first call counts.
+/// Sets the function that fetches a bundle's source, by its name in [`built_in`], when it is first needed. Only the
+/// first call has an effect.
 pub fn fetch_with(fetch: fn(&str) -> String) {
     FETCH.get_or_init(|| fetch);
 }
@@ -73,14 +75,14 @@ pub(super) fn of(lang: Lang, id: &str) -> Option<&'static Bundle> {
     bundles.find(|bundle| bundle.has_message(id))
 }
 
-/// All languages, those that were spoken first: who tries one after the other may be spared to fetch the rest.
+/// All languages, with the already loaded ones first. A caller that tries them in order may avoid fetching the rest.
 pub fn nearest_first() -> impl Iterator<Item = Lang> {
     let (here, away): (Vec<_>, Vec<_>) =
         Lang::ALL.into_iter().partition(|lang| BUNDLES[*lang as usize][0].get().is_some());
     here.into_iter().chain(away)
 }
 
-/// The ids of a language's sentences, in the order of the files.
+/// The ids of a language's messages, in the order of the files.
 pub fn ids(lang: Lang) -> Vec<String> {
     let id = |line: &str| {
         let (id, _) = line.split_once(" =")?;

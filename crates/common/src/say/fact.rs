@@ -1,7 +1,8 @@
-//! A fact's sentence: `fact-<variant>` with its fields as arguments.
+//! Formats a `Fact` as a localized sentence, using the message `fact-<variant>` with the fact's fields as arguments.
 //!
-//! serde names variant and fields; a field that is an enum itself (why, role, mode, from, class) becomes the
-//! sentence `<field>-<variant>`, with its own fields as arguments. A node id becomes the node's name.
+//! The names of variants and fields come from serde. A field that is itself an enum (`why`, `role`, `mode`, `from`,
+//! `class`) becomes the message `<field>-<variant>`, with its own fields as arguments. A node id becomes the node's
+//! name.
 
 use super::{Arg, Lang, text};
 use crate::shapes::Fact;
@@ -12,7 +13,7 @@ use serde_json::{Map, Value};
 /// Fields whose value is an enum with sentences of its own.
 const ENUM_FIELDS: &[&str] = &["why", "role", "mode", "from", "class"];
 
-/// The plain sentence for what became true of `who`; `names` gives the name of a node.
+/// The sentence for an event on the node `who`. `names` gives the name of a node.
 ///
 /// `7002 marks 7001 FAIL: 2 masters report it, 2 needed`
 pub fn fact(lang: Lang, who: &str, fact: &Fact, names: &dyn Fn(NodeId) -> String) -> String {
@@ -20,7 +21,7 @@ pub fn fact(lang: Lang, who: &str, fact: &Fact, names: &dyn Fn(NodeId) -> String
     sentence(lang, "fact", who, &value, names)
 }
 
-/// Why a master does not vote, as part of a sentence.
+/// The reason why a master denied its vote, as part of a sentence.
 pub fn why(lang: Lang, who: &str, denial: &Denial) -> String {
     let value = serde_json::to_value(denial).expect("facts are plain data");
     sentence(lang, "why", who, &value, &|id| id.to_string())

@@ -1,12 +1,12 @@
 //! Localized messages, read from the locale files.
 //!
-//! No text that a person reads is in code; it is in `www/locales/<language>/*.ftl` (Project Fluent),
-//! under an id, with arguments. A fact's sentence is the log line, the caption, the screen reader's
-//! text and the transcript: one source.
+//! User-facing text is not in the code. It is in `www/locales/<language>/*.ftl` (Project Fluent), under an id, with
+//! arguments. One message for each fact serves as the log line, the caption, the screen reader's text and the
+//! transcript.
 //!
-//! Invariants: every id exists in every language and is used; a missing id shows itself as the id,
-//! never as an empty string (`tests/page/locales.rs`). Texts of Redis, redis-cli and Docker are not
-//! translated and not here: they are interface. Absent: HTML. What comes out is plain text.
+//! Every id exists in every language and is used, and a missing id is shown as the id itself, never as an empty string
+//! (`tests/page/locales.rs`). The texts of Redis, redis-cli and Docker are part of their interfaces, so they are not
+//! translated and are not here. The output is plain text, never HTML.
 
 mod bundle;
 mod clock;
@@ -28,7 +28,7 @@ use serde::{Deserialize, Serialize};
 /// A language of the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum Lang {
-    /// English; also what transcripts are written in.
+    /// English, which is also the language of transcripts.
     #[default]
     En,
     /// Korean.
@@ -36,29 +36,29 @@ pub enum Lang {
 }
 
 impl Lang {
-    /// All of them, in the order of the switch.
+    /// All languages, in the order of the page's language switch.
     pub const ALL: [Lang; 2] = [Lang::En, Lang::Ko];
 
-    /// Its tag, as HTML's `lang` and the folder's name.
+    /// The language tag, as used in HTML's `lang` attribute and as the name of the locale folder.
     pub const fn tag(self) -> &'static str {
         match self {
             Lang::En => "en",
             Lang::Ko => "ko",
         }
     }
-    /// The language that a browser asks for, from a tag such as `ko-KR`; English if it is not ours.
+    /// The language for a tag such as `ko-KR`, or English if that language is not supported.
     pub fn of_tag(tag: &str) -> Lang {
         let primary = tag.split(['-', '_']).next().unwrap_or_default();
         Lang::ALL.into_iter().find(|lang| primary == lang.tag()).unwrap_or_default()
     }
 }
 
-/// An argument of a sentence.
+/// An argument of a message.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Arg {
-    /// A name, an address, a duration already written out.
+    /// Text that is inserted as it is, such as a name, an address or a formatted duration.
     Text(String),
-    /// A count: languages choose a plural form by it. Written without grouping.
+    /// A count, which selects the plural form. It is written without digit grouping.
     Count(u64),
 }
 
@@ -86,12 +86,12 @@ impl From<usize> for Arg {
     }
 }
 
-/// A piece of a text.
+/// A piece of a failure's story, which may link to a moment of the run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct StoryPiece {
-    /// What it says.
+    /// The piece's text.
     pub text: String,
-    /// The moment that it leads to.
+    /// The simulated time that the piece links to, if any.
     pub at: Option<Time>,
 }
 
@@ -113,8 +113,8 @@ pub fn word(lang: Lang, id: &str) -> String {
     text(lang, id, &[])
 }
 
-/// The sentence `id` with these arguments; the id itself if there is no such sentence. `id.part` is
-/// an attribute of `id`.
+/// The localized message `id` with these arguments, or the id itself if there is no such message. `id.part` selects an
+/// attribute of `id`.
 pub fn text(lang: Lang, id: &str, args: &[(&str, Arg)]) -> String {
     let (name, part) = id.split_once('.').map_or((id, None), |(name, part)| (name, Some(part)));
     let Some(bundle) = bundle::of(lang, name) else { return id.to_owned() };
@@ -127,7 +127,7 @@ pub fn text(lang: Lang, id: &str, args: &[(&str, Arg)]) -> String {
     for (name, arg) in args {
         fluent.set(*name, value(arg));
     }
-    // Errors (an argument that is missing) stay visible in the text as `{$name}`, and end every test that meets one.
+    // A missing argument stays visible in the text as `{$name}`, and panics in debug builds so that tests catch it.
     let mut errors = Vec::new();
     let text = bundle.format_pattern(pattern, Some(&fluent), &mut errors).into_owned();
     debug_assert!(errors.is_empty(), "{id} in {lang:?}: {errors:?}");

@@ -1,4 +1,4 @@
-//! Korean particles: a word and the form of the particle that its last sound asks for.
+//! Chooses the form of a Korean particle, which depends on the last sound of the word before it.
 //!
 //! `{ JOSA($peer, "이", "가") }` writes `7001이` and `7002가`. Fluent has no such function of its own.
 

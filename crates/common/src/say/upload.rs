@@ -1,4 +1,4 @@
-//! Why a file that a user brought could not be read, in words.
+//! Formats the reason why an uploaded file could not be read.
 
 use super::{Lang, text};
 use crate::shapes::files::UploadError;

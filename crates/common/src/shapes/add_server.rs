@@ -1,12 +1,12 @@
-//! A fresh server beside the others, in their manner: what `docker run`, or another entry of the compose
-//! file, would say if the reader had thought of it from the start.
+//! Adds a new, empty server to a `Spec`, modelled on an existing one, as another `docker run` or Compose service would
+//! define it.
 //!
-//! Where servers share one network namespace, or a machine's loopback, the new one takes the next port;
-//! where each has an address of its own, it takes the next address, and its model's port if the others
-//! have that, too. It is published as its model is.
+//! If the servers share a network namespace or a machine's loopback interface, the new one takes the next port. If each
+//! has its own address, it takes the next address, and its model's port if all servers use that port. Its ports are
+//! published if its model's are.
 //!
-//! Invariant: containers, namespaces and networks keep their places; the new ones come last. Real Docker
-//! publishes a port only when it creates a container; here the port of a shared namespace is there at once.
+//! Existing containers, namespaces and networks keep their indices, and the new ones come last. Real Docker publishes a
+//! port only when it creates a container, but here a port in a shared namespace is published at once.
 
 use crate::shapes::spec::{
     Container, ContainerIx, Namespace, NamespaceIx, NetworkIx, Program, Publish, Server,
@@ -15,7 +15,7 @@ use crate::shapes::variables::Variables;
 use crate::shapes::{Config, Spec};
 use std::net::{IpAddr, Ipv4Addr};
 
-/// The highest client port whose bus port is one, too.
+/// The highest client port whose bus port (10000 higher) is also a valid port.
 const LAST_PORT: u16 = u16::MAX - 10_000;
 
 impl Spec {
@@ -57,7 +57,7 @@ impl Spec {
         Some(ix)
     }
 
-    /// Whether a server lives where others do, or on the host itself.
+    /// Whether a server shares its network namespace with another server, or uses the host's.
     fn is_shared(&self, like: ContainerIx) -> bool {
         let home = self.container(like).map(|container| container.namespace);
         let owner = home.and_then(|ix| self.namespaces.get(usize::from(ix.0))?.owner);
@@ -83,7 +83,7 @@ impl Spec {
         above.chain(1024..=LAST_PORT).find(|&port| !taken(port))
     }
 
-    /// The port that all have, or else the next one.
+    /// `port` if all servers use it, or else the next free port.
     fn usual_port(&self, port: u16) -> Option<u16> {
         let same = self.servers().all(|(_, server)| server.config.port == port);
         if same { Some(port) } else { self.next_port() }
@@ -93,7 +93,8 @@ impl Spec {
         self.namespaces.iter().flat_map(|namespace| &namespace.published)
     }
 
-    /// What servers are called up to their numbers, and the next number; a port where names are ports.
+    /// The service and container names of a new server: the servers' common prefix with the next number. Servers
+    /// without Docker are named by their port.
     fn fresh_name(&self, model: &Container, port: u16) -> (String, String) {
         if self.is_plain() {
             let ip = model.name.rsplit_once(':').map_or("127.0.0.1", |(ip, _)| ip);
@@ -127,7 +128,8 @@ impl Spec {
         let addresses = addresses?;
         let before = theirs.first().zip(addresses.first());
         let address = before.map(|((_, old), (_, new))| (*old, *new));
-        // The host's own namespace is one past the last, if none is the host's: it keeps that place.
+        // If no namespace is the host's, the index one past the last means the host's. Add it, so that this index stays
+        // valid.
         if self.namespaces.iter().all(|namespace| namespace.owner.is_some()) {
             self.namespaces.push(Namespace::host());
         }
@@ -139,7 +141,7 @@ impl Spec {
         Some(Home { namespace, address })
     }
 
-    /// The first free address behind `ip` in a network.
+    /// The first free address after `ip` in a network.
     fn next_address(&self, net: NetworkIx, ip: Ipv4Addr) -> Option<Ipv4Addr> {
         let network = self.networks.get(usize::from(net.0))?;
         let all = || self.namespaces.iter().flat_map(|namespace| &namespace.addresses);
@@ -149,7 +151,8 @@ impl Spec {
         (ip.to_bits().saturating_add(1)..last).map(Ipv4Addr::from_bits).find(free)
     }
 
-    /// Publishes what the model has published of its client port and its bus port; gives the new ones.
+    /// Publishes the new server's client port and bus port if its model's are published. Returns the model's and the
+    /// new host port for each.
     fn publish(
         &mut self,
         model: &Container,
@@ -172,10 +175,10 @@ impl Spec {
     }
 }
 
-/// Where the new server lives.
+/// The network location of the new server.
 struct Home {
     namespace: NamespaceIx,
-    /// Its model's address and its own, if it has one.
+    /// The model's address and the new server's, if it gets its own.
     address: Option<(Ipv4Addr, Ipv4Addr)>,
 }
 
@@ -237,7 +240,7 @@ impl Config {
     }
 }
 
-/// What all names begin with, up to the last hyphen before their numbers; `redis` if that is nothing.
+/// The common prefix of the names, up to the last hyphen before their numbers. `redis` if there is none.
 fn stem(names: &[&str]) -> String {
     let Some((first, rest)) = names.split_first() else { return "redis".into() };
     let same = |name: &&str| first.bytes().zip(name.bytes()).take_while(|(a, b)| a == b).count();

@@ -83,7 +83,7 @@ pub enum ConfigFile {
 /// assert_eq!(config.get("maxmemory").as_deref(), Some("1048576"));
 /// ```
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-// A recording of an earlier version does not say all of them.
+// A recording from an earlier version may lack some fields.
 #[serde(default)]
 pub struct Config {
     /// `port`: the client port.
@@ -284,7 +284,7 @@ impl Config {
     /// If this version has no such directive, or the arguments are invalid.
     pub fn apply(&mut self, name: &str, args: &[&str]) -> Result<(), Complaint> {
         if let (true, [user, rules @ ..]) = (name.eq_ignore_ascii_case(acl::USER), args) {
-            // `declare_user` tells why a rule is refused.
+            // Callers that need to know why a rule is refused use `declare_user`.
             return self.declare_user(user, rules).map_err(|_| Complaint::Unknown);
         }
         let unknown = match args {
@@ -293,7 +293,7 @@ impl Config {
         };
         let directive = self.profile().directive(name).ok_or(unknown)?;
         let value = directive.shape.check(args)?;
-        // The lines of `save` add up; the first one of a file replaces what is built in.
+        // `save` lines accumulate, but the first one replaces the built-in default.
         if directive.shape == Shape::SavePoints && !value.is_empty() {
             let built_in = self.save == Config::default().save;
             let before = if built_in { String::new() } else { self.read(directive) };

@@ -1,4 +1,4 @@
-//! The events that the released `Fact` and `Life` have no variant for. New events go here.
+//! Log events for which the released enums `Fact` and `Life` have no variant. Add new events here.
 
 use serde::Serialize;
 use std::net::Ipv4Addr;

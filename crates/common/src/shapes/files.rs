@@ -33,7 +33,7 @@ pub struct Files(BTreeMap<String, String>);
 const COMPOSE_NAMES: [&str; 4] =
     ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
 
-/// Names of the file that is laid over it, in the order in which compose looks for them.
+/// Names of the override file, in the order in which `docker compose` looks for them.
 const OVERRIDE_NAMES: [&str; 4] = [
     "compose.override.yml",
     "compose.override.yaml",
@@ -116,8 +116,7 @@ impl Files {
     }
 }
 
-/// Whether a file lies in many folders and belongs to no project: what version control, package managers and file
-/// managers leave.
+/// Whether a path is clutter left by version control, a package manager or a file manager, and not part of a project.
 #[doc(hidden)]
 pub fn is_noise(path: &str) -> bool {
     const NOISE: [&str; 7] = [

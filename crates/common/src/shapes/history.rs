@@ -1,4 +1,4 @@
-//! Identifiers for the branches of a timeline.
+//! Identifiers for the branches of a timeline, and the limits and URL marker of recorded runs.
 
 use serde::{Deserialize, Serialize};
 
@@ -6,13 +6,13 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct BranchId(pub usize);
 
-/// What stands before a run in an address.
+/// The text that precedes a recorded run in a URL.
 #[doc(hidden)]
 pub const MARK: &str = "#run=";
-/// The most bytes of JSON that are read.
+/// The maximum size of a recording, in bytes of JSON.
 #[doc(hidden)]
 pub const MAX_JSON: usize = 32 << 20;
-/// The most files that travel.
+/// The maximum number of project files in a recording.
 #[doc(hidden)]
 pub const MAX_FILES: usize = 200;
 

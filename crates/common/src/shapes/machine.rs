@@ -1,8 +1,8 @@
-//! A guess at which containers run on one machine, for labs that were saved without `hosts` in their `lab.json`.
+//! Guesses which containers run on the same machine, for labs that were saved without `hosts` in their `lab.json`.
 //!
-//! Compose knows one host only. But who shares a network namespace shares a machine in any case; and a lab
-//! that plays several hosts writes them into its addresses (10.10.1.11, 10.10.1.12, 10.10.2.11), as people do
-//! with racks. Where all addresses are of one such row, each container stands for a machine of its own.
+//! Compose knows only one host. But containers that share a network namespace always share a machine, and a lab that
+//! imitates several hosts gives each its own /24 subnet (10.10.1.11, 10.10.1.12, 10.10.2.11), as is common with racks.
+//! If all addresses are in one such subnet, each container represents a separate machine.
 
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;

@@ -1,4 +1,5 @@
-//! The actions of the terminal's shell. They are `bash -c` commands, so [`Action`] needs no variants for them.
+//! Builds and recognizes the actions that run shell lines or copy files in the simulation. They are `bash -c` commands,
+//! so [`Action`] needs no variants for them.
 
 use super::action::{Action, Place};
 

@@ -84,7 +84,7 @@ impl Wait {
         }
         let drawn = rng.next_u64() | 1;
         let halvings = u64::from(drawn.leading_zeros());
-        // What is below the first one bit says how far between two halvings.
+        // The bits below the leading one interpolate between two halvings.
         let below = drawn.wrapping_shl(halvings as u32).wrapping_shl(1) >> 44;
         let steps = ((halvings + 1) << 20) - below;
         Some(self.base_us + ((self.half_us * steps) >> 20))
@@ -308,7 +308,7 @@ impl Spec {
     /// Whether the servers are host processes without Docker, as from [`Spec::loopback`]. False for
     /// containers that use the host's network.
     pub fn is_plain(&self) -> bool {
-        // No container may be called so.
+        // A Docker container's name cannot contain a colon.
         self.networks.is_empty() && self.containers.iter().all(|own| own.name.contains(':'))
     }
     /// The container with this index.

@@ -1,8 +1,8 @@
-//! Whether a spec that somebody wrote can be built.
+//! Validates a `Spec` before a world is built from it, and provides queries about its servers.
 //!
-//! The compose layer makes none that cannot; one that came in a link may hold anything. Checked is what
-//! the world relies on: that indices lead somewhere, that durations add up, that settings are such as
-//! Redis takes. Whether a cluster comes of it is the world's business.
+//! The Compose reader only produces valid specs, but one from a link may hold anything. The checks cover what the
+//! simulation relies on: indices are in range, durations cannot overflow, and settings have values that Redis accepts.
+//! They do not cover whether a cluster will form.
 
 use super::action::Place;
 use super::profile::Profile;
@@ -105,7 +105,7 @@ impl Spec {
     }
 
     fn check_container(&self, container: &Container) -> Result<(), String> {
-        // One past the last: the host's own, if no namespace is.
+        // The index one past the last is valid: it means the host's namespace, if none is listed.
         if self.namespaces.len() < usize::from(container.namespace.0) {
             return Err("namespace".into());
         }

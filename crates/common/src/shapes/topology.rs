@@ -33,7 +33,8 @@ impl Topology {
     }
 }
 
-/// The `nodes.conf` of a node that knows what this text tells, in which nobody is `myself`; none if it is not in it.
+/// Derives the `nodes.conf` of the node `me` from a shared one in which no line is marked `myself`. `None` if that has
+/// no line for `me`.
 #[doc(hidden)]
 pub fn as_own(known: &str, me: NodeId) -> Option<String> {
     let id = format!("{me} ");
@@ -42,7 +43,7 @@ pub fn as_own(known: &str, me: NodeId) -> Option<String> {
     let flags = address + known[address..].find(' ')? + 1;
     let (before, rest) = known.split_at(flags);
     let (flags, after) = rest.split_once(' ')?;
-    // Nobody says of itself that it has failed.
+    // A node never flags itself as failed or without an address.
     let own = flags.split(',').filter(|flag| !["fail", "fail?", "noaddr"].contains(flag));
     let own: Vec<&str> = std::iter::once("myself").chain(own).collect();
     Some(format!("{before}{} {after}", own.join(",")))
@@ -232,7 +233,7 @@ impl FromStr for Address {
             Some((place, name)) => (place, Some(name.to_owned()).filter(|name| !name.is_empty())),
             None => (text, None),
         };
-        // Before version 4 nobody told of another bus port.
+        // Redis versions before 4 print no bus port.
         let (client, bus_port) = match place.rsplit_once('@') {
             Some((client, bus_port)) => (client, Some(field("bus port", bus_port)?)),
             None => (place, None),

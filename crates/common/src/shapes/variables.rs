@@ -1,4 +1,5 @@
-//! What Slotlab keeps in the `SLOTLAB_*` variables of a container, so that every copy of a spec has it.
+//! Reads and writes the `SLOTLAB_*` environment variables of a container. Slotlab stores its own metadata in them, so
+//! that every copy of a spec has it.
 //!
 //! Only this file knows their names and encodings, which are part of labs and recordings.
 
@@ -39,23 +40,23 @@ pub struct Variables<'a> {
     pub host: Option<&'a str>,
     /// That host's zone.
     pub zone: Option<&'a str>,
-    /// Whether that host is a guess. The error is an unknown name.
+    /// Whether that host is known or guessed. An `Err` holds an unrecognized placement name.
     pub placement: Option<Result<Placement, &'a str>>,
     /// The host and port that a server had in a pasted listing.
     pub listed_address: Option<(&'a str, u16)>,
-    /// What else that text shows of it.
+    /// Other facts that the pasted text shows about the server.
     pub listed: Option<Json<'a, ListedServer>>,
     /// Whether the input shows a supervisor outside the simulation, such as systemd or Kubernetes.
     pub is_supervised: bool,
-    /// On the first server: the gaps of that listing, each with its details.
+    /// On the first server only: the gaps of the listing (what it leaves unclear), each with its details.
     pub listing_gaps: Option<Json<'a, Vec<(ListingGap, String)>>>,
-    /// What the project does to this server and the simulation does not.
+    /// The gaps of this server: things that the project does to it but that are not simulated.
     pub server_gaps: Option<Json<'a, Vec<ServerGap>>>,
     /// On the first server: each replica with the master that `--cluster create` is to give it.
     pub create_pairs: Option<Json<'a, Vec<(NodeId, NodeId)>>>,
     /// On the first server: the offset of the clock that seeds the swaps of `--cluster create`.
     pub create_offset_us: Option<i64>,
-    /// Whether a script's carriage returns are characters, as in a real shell.
+    /// Whether a script's carriage returns are kept as ordinary characters, as in a real shell.
     pub keeps_cr: bool,
     /// Whether a shell without a script waits for input, as with `tty` or `stdin_open`.
     pub is_stdin_open: bool,
@@ -64,12 +65,12 @@ pub struct Variables<'a> {
 }
 
 impl<'a> Variables<'a> {
-    /// Those of a container.
+    /// Reads the variables of a container.
     pub fn of(container: &'a Container) -> Self {
         Variables::read(&container.variables)
     }
 
-    /// Those in an environment.
+    /// Reads the variables from an environment.
     pub fn read(environment: &'a BTreeMap<String, String>) -> Self {
         let mut found = Variables::default();
         for (name, value) in environment {
@@ -97,7 +98,7 @@ impl<'a> Variables<'a> {
         found
     }
 
-    /// The names and values of those that are set.
+    /// The names and encoded values of the variables that are set.
     pub fn entries(self) -> Vec<(String, String)> {
         let Variables {
             host,

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 const PROGRAM: &str = "slotlab-writer";
 const MAX_INTERVAL: Millis = Millis::from_s(3600);
 
-/// What the client does.
+/// The parameters of the writing client.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Writer {
     /// The hash tag of its list, which decides the shard.

@@ -1,16 +1,16 @@
-//! Sorting, and gathering into sorted tables, with code that is made once.
+//! Sorting and collecting into `BTreeMap` and `BTreeSet` with less generated code, to keep the wasm download small.
 //!
-//! The standard library's is made anew for every type and every comparison, some 8 KB each time: that was a twelfth of
-//! the page. What is sorted here is short and sorted seldom.
+//! The standard library's sort is instantiated for every type and comparison, at some 8 KB each, which would be a
+//! twelfth of the page's size. These versions suit short slices that are seldom sorted.
 
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Sorting a slice by places.
+/// Stable sorts that share one compiled copy of the sorting algorithm, by sorting indices.
 pub trait Arrange<T> {
-    /// Sorts by `compare`; equals stay in their order.
+    /// Sorts by `compare`, like `sort_by`. Equal items keep their order.
     fn arrange(&mut self, compare: impl FnMut(&T, &T) -> Ordering);
-    /// Sorts by what `key` says of each; equals stay in their order.
+    /// Sorts by `key`, like `sort_by_key`. Equal items keep their order.
     fn arrange_by<K: Ord>(&mut self, key: impl Fn(&T) -> K) {
         self.arrange(|a, b| key(a).cmp(&key(b)));
     }
@@ -29,7 +29,7 @@ impl<T> Arrange<T> for [T] {
     }
 }
 
-/// Where each of `count` things belongs.
+/// The sorted position of each of `count` items, which `compare` compares by index.
 fn places(count: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
     let mut order: Vec<usize> = (0..count).collect();
     order.sort_by(|&a, &b| compare(a, b));
@@ -40,14 +40,14 @@ fn places(count: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Ve
     places
 }
 
-/// A sorted table, which `collect` would sort first.
+/// A `BTreeMap` or `BTreeSet`, for which `collect` would instantiate a sort.
 pub trait Sorted<I>: Default + Extend<I> {}
 impl<K: Ord, V> Sorted<(K, V)> for BTreeMap<K, V> {}
 impl<K: Ord> Sorted<K> for BTreeSet<K> {}
 
-/// `collect` for sorted tables.
+/// A replacement for `collect` into a `BTreeMap` or `BTreeSet` that instantiates no sort.
 pub trait Gather: Iterator + Sized {
-    /// Puts everything into a table, one by one; of equal keys the last one stays.
+    /// Inserts the items one by one. For equal keys, the last value is kept.
     fn gather<C: Sorted<Self::Item>>(self) -> C {
         let mut all = C::default();
         all.extend(self);

@@ -127,20 +127,20 @@ pub fn quoted(text: &[u8], out: &mut Vec<u8>) {
     out.push(b'"');
 }
 
-/// Bytes as text in JSON: quoted, so that what people can read stays readable.
+/// A serde adapter that stores bytes as a quoted and escaped string, so that readable bytes stay readable in JSON.
 #[doc(hidden)]
 pub mod serde_bytes {
     use bytes::Bytes;
     use serde::de::Error;
     use serde::{Deserialize, Deserializer, Serializer};
 
-    /// Writes them.
+    /// Serializes bytes as a quoted string.
     pub fn serialize<S: Serializer>(bytes: &Bytes, to: S) -> Result<S::Ok, S::Error> {
         let mut text = Vec::with_capacity(bytes.len() + 8);
         super::quoted(bytes, &mut text);
         to.serialize_str(&String::from_utf8_lossy(&text))
     }
-    /// Reads them.
+    /// Deserializes bytes from a quoted string.
     pub fn deserialize<'a, D: Deserializer<'a>>(from: D) -> Result<Bytes, D::Error> {
         let text = String::deserialize(from)?;
         match super::split(text.as_bytes()).as_deref() {

@@ -15,7 +15,7 @@ use std::fmt;
 const MAX_LINE_BYTES: usize = 64 * 1024;
 /// The most words of a request.
 const MAX_WORDS: i64 = i32::MAX as i64;
-/// What a client may send before it has logged in.
+/// The limits on a request from a client that has not authenticated.
 const MAX_WORDS_BEFORE_LOGIN: i64 = 10;
 const LARGEST_BULK_BEFORE_LOGIN: usize = 16_384;
 
@@ -90,7 +90,7 @@ impl fmt::Display for Malformed {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Requests {
     buffer: Vec<u8>,
-    /// How much of the buffer was read.
+    /// The number of bytes in `buffer` that have been parsed.
     read: usize,
     /// An array request whose length has been parsed, but not all of its elements.
     partial: Option<PartialRequest>,
@@ -107,7 +107,7 @@ struct PartialRequest {
     bulk: Option<usize>,
 }
 
-/// Nothing can be said yet.
+/// The result of a parsing step. `Ok(None)` means that more bytes are needed.
 type Found<T> = Result<Option<T>, Malformed>;
 
 impl Requests {
@@ -145,7 +145,7 @@ impl Requests {
             };
             match words {
                 None => return Ok(None),
-                // An empty line and an empty array are no requests, nor is a count alone.
+                // An empty line, an empty array, and an array's length alone are not requests, so keep parsing.
                 Some(words) if words.is_empty() => {}
                 Some(words) => return Ok(Some(Argv::new(words))),
             }
@@ -162,7 +162,7 @@ impl Requests {
         Ok(Some(words.into_iter().map(Bytes::from).collect()))
     }
 
-    /// `*3`; the words come after.
+    /// Parses an array's length line, such as `*3`. Returns no words yet.
     fn take_count(&mut self, limits: Limits) -> Found<Vec<Bytes>> {
         let Some(end) = self.find_end_of_count() else { return self.wait(Malformed::CountTooBig) };
         let count = int(&self.rest()[1..end]).filter(|count| *count <= MAX_WORDS);
@@ -181,7 +181,7 @@ impl Requests {
         Ok(Some(Vec::new()))
     }
 
-    /// Bulk strings, as many as have come.
+    /// Parses the bulk strings that have arrived. Returns the words once the array is complete.
     fn take_words(&mut self, limits: Limits) -> Found<Vec<Bytes>> {
         while let Some(PartialRequest { words, count, bulk }) = &self.partial
             && words.len() < *count
@@ -209,7 +209,7 @@ impl Requests {
         Ok(self.partial.take().map(|begun| begun.words))
     }
 
-    /// `$5`.
+    /// Parses a bulk string's length line, such as `$5`.
     fn take_bulk_len(&mut self, limits: Limits) -> Found<usize> {
         let Some(end) = self.find_end_of_count() else {
             return self.wait(Malformed::BulkCountTooBig);
@@ -228,18 +228,19 @@ impl Requests {
         Ok(Some(len))
     }
 
-    /// Without its end a line waits, but not for ever.
+    /// Waits for the rest of a line, or fails with `too_big` if the line is already too long.
     fn wait<T>(&self, too_big: Malformed) -> Found<T> {
         if MAX_LINE_BYTES < self.rest().len() { Err(too_big) } else { Ok(None) }
     }
 
-    /// Where `byte` is, unless a zero byte comes first.
+    /// The position of `byte` in the unparsed input, unless a NUL byte comes first.
     fn find(&self, byte: u8) -> Option<usize> {
         let end = self.rest().iter().position(|&b| b == byte || b == 0)?;
         (self.rest()[end] == byte).then_some(end)
     }
 
-    /// Where the carriage return is; the byte after it, whatever it is, must have come too.
+    /// The position of the carriage return that ends a length line. The byte after it, whatever it is, must have
+    /// arrived too.
     fn find_end_of_count(&self) -> Option<usize> {
         self.find(b'\r').filter(|end| end + 1 < self.rest().len())
     }

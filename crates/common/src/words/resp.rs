@@ -39,13 +39,13 @@ pub enum Reply {
     Push(Vec<Reply>),
 }
 
-/// What is written at once, in bytes.
+/// One piece of an encoded reply that Redis appends to a client's buffer at once, with its size in bytes.
 #[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RespChunk {
-    /// The head or the end of something.
+    /// A one-line reply, a length header or a final line ending.
     Small(usize),
-    /// A string.
+    /// The contents of a bulk string.
     Whole(usize),
 }
 

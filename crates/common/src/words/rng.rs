@@ -35,7 +35,7 @@ impl Rng {
         debug_assert!(bound > 0, "there is no number below 0");
         let random = self.0.next_u64();
         if bound >> 32 == 0 {
-            // The same in two halves: wasm has no wider product but through a call.
+            // The same product in two 32-bit halves, because wasm needs a function call for a 128-bit multiplication.
             return ((random >> 32) * bound + (((random & 0xFFFF_FFFF) * bound) >> 32)) >> 32;
         }
         ((u128::from(random) * u128::from(bound)) >> 64) as u64

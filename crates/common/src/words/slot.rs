@@ -66,7 +66,7 @@ pub fn hash_tag(key: &[u8]) -> &[u8] {
     }
 }
 
-/// A run of neighbouring slots, both bounds in it.
+/// An inclusive range of consecutive slots.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 struct Run {
     first: u16,
@@ -117,7 +117,7 @@ impl SlotSet {
     }
     /// Adds `slot`. Returns `false` if it was already present.
     pub fn insert(&mut self, Slot(slot): Slot) -> bool {
-        // Slots come in their order, thousands at a time.
+        // Fast path: slots are usually inserted in ascending order, thousands at a time.
         if let Some(run) = self.runs.last_mut().filter(|run| run.last + 1 == slot) {
             (run.last, self.len) = (slot, self.len + 1);
             return true;
@@ -195,7 +195,7 @@ impl SlotSet {
         self.runs.iter().map(|run| (Slot(run.first), Slot(run.last))).collect()
     }
 
-    /// The first run that does not end before `slot`.
+    /// The index of the first run that does not end before `slot`.
     fn reaching(&self, slot: u16) -> usize {
         self.runs.partition_point(|run| run.last < slot)
     }

@@ -1,9 +1,9 @@
-//! What each command does, in a line of our own.
+//! Looks up Slotlab's own one-line summary of each Redis command.
 //!
-//! The sentences of Redis's documentation belong to others; these are shown while a command is typed, and
-//! stand where HELP and COMMAND DOCS have theirs. Invariant: every command has one (`commands::facts`).
+//! The summaries in Redis's documentation belong to others, so they are not copied. These are shown while a command is
+//! typed, and in the replies of `HELP` and `COMMAND DOCS`. Every command has one (`commands::facts`).
 
-/// The English ones; other languages have a file of the same form.
+/// The English summaries, one `name: sentence` per line. Other languages have a file of the same form.
 const ENGLISH: &str =
     include_str!(concat!("../../", env!("SLOTLAB_ASSETS"), "/www/locales/en/commands.txt"));
 
@@ -12,12 +12,12 @@ pub fn of(name: &str) -> &'static str {
     find(ENGLISH, name).unwrap_or_default()
 }
 
-/// The sentence about a command in a file of them.
+/// Finds a command's summary in the text of a summaries file.
 pub fn find(file: &'static str, name: &str) -> Option<&'static str> {
     let sentence = |wanted: &str| {
         file.lines().filter_map(|line| line.split_once(": ")).find(|(own, _)| same(own, wanted))
     };
-    // Each container has a HELP, and all of them do the same.
+    // Every command with subcommands has a `HELP` subcommand, and they all share one summary.
     let help = || name.to_ascii_lowercase().ends_with("help").then(|| sentence("help")).flatten();
     sentence(name).or_else(help).map(|(_, does)| does)
 }

@@ -1,29 +1,29 @@
-//! A word of the program's own, such as a class or an id, on its way to another program.
+//! Serde support for `&'static str` fields, such as classes and ids, that one of Slotlab's programs sends to another.
 //!
-//! `#[serde(with = "token")]` reads it back: each different word is allocated once and lives for ever. That is
-//! bounded because only literals are tokens; never use it for a text that comes from outside.
+//! `#[serde(with = "token")]` interns such a string when it is deserialized: each distinct one is allocated once and
+//! never freed. The memory is bounded only because tokens are string literals, so never use it for text from outside.
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::sync::{Mutex, PoisonError};
 
-/// A literal. Under this name serde does not try to borrow it from what it reads.
+/// A string literal. With this alias, serde does not try to borrow it from the input.
 pub type Token = &'static str;
 
 /// A value that may hold tokens.
 pub trait Tokens {
-    /// The same with a `String` for each.
+    /// The type to deserialize first, with a `String` in place of each token.
     type Read: DeserializeOwned;
-    /// The value that was written.
+    /// Converts the deserialized value, interning its tokens.
     fn of(read: Self::Read) -> Self;
 }
 
-/// Writes a value as it is.
+/// Serializes a value unchanged.
 pub fn serialize<T: Serialize, S: Serializer>(value: &T, to: S) -> Result<S::Ok, S::Error> {
     value.serialize(to)
 }
 
-/// Reads a value with tokens in it.
+/// Deserializes a value, interning its tokens.
 pub fn deserialize<'de, T: Tokens, D: Deserializer<'de>>(from: D) -> Result<T, D::Error> {
     T::Read::deserialize(from).map(T::of)
 }

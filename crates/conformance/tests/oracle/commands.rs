@@ -1,7 +1,7 @@
-//! The family `commands`: scenes of requests and answers on one small cluster, played in order.
+//! Replays the `commands` recordings: scenes of requests and replies on one small cluster, in order.
 //!
-//! `exact` rows are compared byte for byte after the ids are normalised; `unordered` ones as sets of
-//! elements or lines, without the moments in them; `volatile` ones by their type and length.
+//! `exact` rows are compared byte for byte after normalising node IDs. `unordered` rows are compared as sets of
+//! elements or lines, without timestamps. `volatile` rows are compared by type and length.
 
 use crate::Case;
 use crate::help;

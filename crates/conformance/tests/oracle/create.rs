@@ -1,5 +1,5 @@
-//! Family create: `redis-cli --cluster create`, its plans for 1,829 seconds, its transcripts, its
-//! errors.
+//! Replays the recordings of `redis-cli --cluster create`: its plans for 1,829 different seconds (which seed its random
+//! choices), its full runs and its errors.
 
 use crate::Case;
 use crate::initial_servers::InitialServers;
@@ -34,7 +34,7 @@ fn cases(name: &str, recording: &Value) -> Vec<Case> {
     }
 }
 
-/// The plans of a topology: the answer to the question was no.
+/// Compares the plans for one topology, from runs in which the prompt was answered with no.
 fn plans(name: &str, recording: &Value) -> Vec<Case> {
     let runs = &recording["plan_runs"];
     let nodes = InitialServers::fresh(&ids(&runs["ids"])).scripted();

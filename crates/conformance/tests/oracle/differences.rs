@@ -1,4 +1,4 @@
-//! The list of cases that cannot match, with their reasons.
+//! Reads `differences.txt`, the list of recorded cases that are known not to match, with their reasons.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 pub(crate) struct Differences(BTreeMap<&'static str, &'static str>);
 
 impl Differences {
-    /// Those of `differences.txt`.
+    /// Parses `differences.txt`.
     pub(crate) fn read() -> Differences {
         let lines = include_str!("../../../../tests/oracle/differences.txt").lines();
         let rows = lines.filter(|line| !line.starts_with('#') && !line.is_empty());

@@ -1,7 +1,7 @@
-//! The servers as they were before a recorded command, on paper and in the engine.
+//! Reconstructs the state of the servers before a recorded command, either as scripted stand-ins or in the engine.
 //!
-//! Some of it is recorded (`cluster_nodes_before`); the rest can be told from the error that it led
-//! to: that a server has a key, wants a password, or is no cluster node.
+//! Part of the state is recorded (`cluster_nodes_before`). The rest is inferred from the command's error: that a server
+//! has a key, requires a password, or is not in cluster mode.
 
 use crate::recording::{arguments, text};
 use crate::support::engine::{Engine, ServerSpec, recorded_config};
@@ -14,10 +14,10 @@ use std::collections::BTreeMap;
 
 /// How long before the command the servers are started.
 const PREPARATION: Millis = Millis::from_s(15);
-/// How long nodes take to know each other, or a cluster of one to be well.
+/// How long nodes need to know each other, or a one-node cluster to become ok.
 const SETTLED: Millis = Millis::from_s(4);
 
-/// One server.
+/// The initial state of one server.
 #[derive(Clone, Debug)]
 struct InitialServer {
     address: String,
@@ -31,7 +31,7 @@ struct InitialServer {
     knows: Vec<String>,
 }
 
-/// All servers.
+/// The initial state of all servers.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct InitialServers(Vec<InitialServer>);
 
@@ -114,7 +114,7 @@ impl InitialServers {
         cluster
     }
 
-    /// The servers in the engine, brought to their state by commands; the time is `at`.
+    /// The servers in the engine, brought to their state by commands, with the clock at `at`.
     pub(crate) fn engine(&self, at: Time) -> Engine {
         let planned = |existing: &InitialServer| ServerSpec {
             address: existing.address.clone(),
@@ -151,7 +151,7 @@ fn prepare(engine: &mut Engine, existing: &InitialServer) {
     }
 }
 
-/// The password of a server: the one that was given, unless an error says something else.
+/// A server's password: the one on the command line, unless the recorded error implies otherwise.
 fn password(recording: &Value, address: &str, said: &str) -> Option<String> {
     let argv = arguments(recording);
     let given = argv.iter().position(|word| ["-a", "--pass"].contains(&word.as_str()));
@@ -175,7 +175,7 @@ fn with_recorded_state(mut existing: InitialServer, view: &str, said: &str) -> I
         existing.kind = Kind::Locked;
     }
     existing.knows = addresses_in(view).filter(|known| *known != existing.address).collect();
-    // Whether it knows others is recorded; otherwise it must have had a key.
+    // "is not empty" means that it knows other nodes or has a key, and only the former is recorded.
     existing.has_key = error("is not empty") && existing.knows.is_empty();
     if let Some(own) = view.lines().find(|line| line.contains("myself")) {
         // The recording has a name in place of the id.
@@ -194,13 +194,13 @@ fn addresses_in(view: &str) -> impl Iterator<Item = String> {
     addresses.filter(|address| !address.starts_with(':')).map(str::to_owned)
 }
 
-/// `host:port` of `host:port@bus port`, with the name that the recordings use resolved.
+/// Reduces `host:port@bus port` to `host:port`, with `localhost` resolved.
 fn plain(word: &str) -> String {
     let address = word.split('@').next().unwrap_or(word);
     address.replace("localhost", "127.0.0.1")
 }
 
-/// The ids in the blocks of a transcript, by address.
+/// The node IDs in the `M:` and `S:` blocks of redis-cli's output, by address.
 fn ids_said(said: &str) -> BTreeMap<String, NodeId> {
     let block = |line: &str| {
         let line = line.strip_prefix("\x1b[0m").unwrap_or(line).trim_end();

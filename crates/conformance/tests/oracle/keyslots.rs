@@ -1,4 +1,4 @@
-//! Family keyslots: keys of every kind and the slot that `CLUSTER KEYSLOT` gave them.
+//! Replays the `keyslots` recordings: many kinds of keys, and the slot that `CLUSTER KEYSLOT` returned for each.
 
 use crate::Case;
 use crate::support::folder::Folder;

@@ -1,9 +1,8 @@
-//! Recordings of real servers, replayed: `cargo test -p slotlab-conformance --test oracle`.
+//! Replays recordings of real servers against the simulator: `cargo test -p slotlab-conformance --test oracle`.
 //!
-//! Reads `tests/oracle/`, or the folder named in `SLOTLAB_ORACLE` with the same layout
-//! (`keyslots/ create/ commands/ ...`, files plain or compressed with gzip). Prints one line a
-//! family, as `create: 29/29`. A case that cannot match is listed with its reason in
-//! `differences.txt`; it fails the test when it starts to match, as any other does when it stops.
+//! It reads `tests/oracle/`, or the folder in `SLOTLAB_ORACLE` with the same layout (`keyslots/ create/ commands/ ...`,
+//! plain or gzipped). It prints one line per family of recordings, such as `create: 29/29`. A case that cannot match is
+//! listed with its reason in `differences.txt`. The test fails if a listed case matches, or an unlisted one does not.
 
 mod commands;
 mod create;
@@ -29,7 +28,7 @@ use support::folder::Folder;
 
 /// One recorded case, replayed.
 struct Case {
-    /// `create/errors/too_few_2_nodes`
+    /// The case's name, such as `create/errors/too_few_2_nodes`.
     id: String,
     /// What differed, if anything did.
     outcome: Result<(), String>,
@@ -41,7 +40,7 @@ impl Case {
     }
 }
 
-/// A folder of recordings, the least number of cases that it gives, and what replays them.
+/// A folder of recordings, the minimum number of cases that it must yield, and the function that replays it.
 type Family = (&'static str, usize, fn(&Folder) -> Vec<Case>);
 
 const FAMILIES: [Family; 8] = [
@@ -55,14 +54,14 @@ const FAMILIES: [Family; 8] = [
     ("versions/valkey-9.1", 2407, |folder| version(folder, Profile::Valkey91)),
 ];
 
-/// Replies on the wire, and what redis-cli makes of them.
+/// Replays the `commands` folder: the raw replies, and how redis-cli prints them.
 fn commands(folder: &Folder) -> Vec<Case> {
     let mut cases = commands::replay(folder, Profile::Redis70);
     cases.extend(folder.recording("redis_cli_output").iter().flat_map(redis_cli::replay));
     cases
 }
 
-/// All that was recorded of a version in `versions/`.
+/// Replays all recordings of one server version in `versions/`.
 fn version(folder: &Folder, profile: Profile) -> Vec<Case> {
     let cases = Some(folder.sub("commands"))
         .filter(Folder::exists)
@@ -98,12 +97,12 @@ fn main() -> ExitCode {
         wrong += report(family, minimum, &cases, &differences);
         println!("TIME {:.1} recordings of {family}", started.elapsed().as_secs_f64());
     }
-    // `cargo xtask test` counts by this line.
+    // `cargo xtask test` reads its counts from this line.
     println!("recorded cases: {matching} match, {known} differ as listed, {wrong} wrong");
     if wrong == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-/// Prints the family's line and what is wrong; how many cases are.
+/// Prints a family's summary and its failures, and returns the number of failures.
 fn report(family: &str, minimum: usize, cases: &[Case], differences: &Differences) -> usize {
     let matching = cases.iter().filter(|case| case.outcome.is_ok()).count();
     println!("{family}: {matching}/{}", cases.len());
@@ -121,7 +120,7 @@ fn report(family: &str, minimum: usize, cases: &[Case], differences: &Difference
             }
         }
     }
-    // A log line or a field of INFO that no longer differs may have no case at all.
+    // A listed log line or `INFO` field that matches may produce no case at all.
     let group = |id: &str| id.split('/').take(2).collect::<Vec<_>>().join("/");
     for id in differences.ids().filter(|id| id.contains(' ')) {
         let was_played = cases.iter().any(|case| group(&case.id) == group(id));

@@ -1,8 +1,8 @@
-//! The family `manager`: all other commands of `redis-cli --cluster`, word for word.
+//! Replays the `manager` recordings: every `redis-cli --cluster` command other than `create`.
 //!
-//! What each printed, its exit code, and who has which slots and how many keys afterwards. Put aside are
-//! the dots of a join and the sizes of RDB files; covering slots with a random node is played in a second
-//! that has the recorded random choice, and where several seconds were needed, the node is left out.
+//! It compares the output, the exit code, and each node's slots and key count afterwards. The progress dots of a join
+//! and the sizes of RDB files are ignored. A command that covers slots with a random node runs in a second whose seed
+//! gives the recorded choice; if it took several seconds, the chosen node is not compared.
 
 use crate::Case;
 use crate::recorded_cluster::{RecordedCluster, outside, slots_in};
@@ -16,16 +16,16 @@ use slotlab_engine::manager::glibc_rand::GlibcRand;
 use slotlab_engine::shapes::Profile;
 use slotlab_engine::words::{Millis, SlotSet, Time};
 
-/// So long after the turn of the second a command begins.
+/// The offset within its second at which a command starts.
 const INTO_THE_SECOND: Millis = Millis(50);
-/// In how many seconds a recorded random choice must come.
+/// How many seconds are searched for one that gives the recorded random choice.
 const SECONDS: u64 = 60;
 
 /// Every command of the folder.
 pub(crate) fn replay(folder: &Folder) -> Vec<Case> {
     let recordings = folder.recordings();
     let each = recordings.iter().flat_map(|(_, recording)| match recording {
-        // Several in a file; the index of all has no servers.
+        // A file may hold several recordings. The index file has no server IDs and is skipped.
         Value::Array(all) => all.iter().filter(|one| one["ids"].is_object()).collect(),
         one => vec![one],
     });
@@ -54,14 +54,14 @@ fn play(recording: &Value) -> Result<(), String> {
     same_settings(recording, &mut house)
 }
 
-/// The terminals of these recordings had colours.
+/// The environment for redis-cli, with an xterm if the recorded output has colours.
 fn environment_of(recording: &Value) -> slotlab_engine::cli::CliEnv {
     let mut env = environment(recording);
     env.term_xterm = text(recording, "tty_output_esc").contains("\\x1b[");
     env
 }
 
-/// The second in which a node was last heard of, before the command.
+/// The last second in which a node had a pong before the command.
 fn last_seen(recording: &Value) -> u64 {
     let views = recording["views_before"].as_object().into_iter().flatten();
     let lines = views.filter_map(|(_, view)| view.as_str()).flat_map(str::lines);
@@ -69,7 +69,7 @@ fn last_seen(recording: &Value) -> u64 {
     pongs.max().unwrap_or(0) / 1000
 }
 
-/// What was typed line by line, or piped at once.
+/// The recorded standard input: one chunk per typed line, or a single piped one.
 fn typed(recording: &Value) -> Vec<Vec<u8>> {
     let piped = with_ids(recording, text(recording, "stdin_norm"));
     let chunk = |row: &Value| with_ids(recording, row[1].as_str().unwrap_or("")).into_bytes();
@@ -80,7 +80,7 @@ fn typed(recording: &Value) -> Vec<Vec<u8>> {
     }
 }
 
-/// The answers on a terminal's screen, each behind its question.
+/// The typed answers, read from the recorded screen after each prompt.
 fn on_screen(screen: &str) -> Vec<Vec<u8>> {
     let answer = |line: &str| {
         let ends = ["16384)? ", "node ID? ", "(yes/no)? "];
@@ -104,7 +104,7 @@ fn second_with_recorded_choice(recording: &Value, since: u64) -> Option<u64> {
     let at = said.find("with a random node?")?;
     let (_, covered) = said[at..].split_once(" with 127.0.0.1:")?;
     let chosen = format!("127.0.0.1:{}", covered.lines().next()?);
-    // Masters in the order of the first list.
+    // The masters, in the order in which the output first lists them.
     let blocks = said.lines().filter_map(|line| line.strip_prefix("M: ")?.split(' ').nth(1));
     let masters: Vec<&str> = blocks.collect();
     (since..since + SECONDS).find(|second| {
@@ -138,7 +138,7 @@ fn takes_seconds(recording: &Value) -> bool {
 }
 
 fn without_randomness(said: &str) -> String {
-    // The first stands behind the question.
+    // The first such message is on the same line as the prompt.
     let line = |line: &str| match line.split_once(">>> Covering slot ") {
         Some((before, rest)) => format!("{before}{}\n", rest.split(' ').next().unwrap_or("")),
         None => format!("{line}\n"),

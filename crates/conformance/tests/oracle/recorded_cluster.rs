@@ -1,8 +1,8 @@
-//! The servers of the recorded `--cluster` commands: three masters, their replicas, three spares and one
-//! server without cluster mode, brought to where a recording began.
+//! The servers for replaying recorded `redis-cli --cluster` commands, set up as they were when a recording began: three
+//! masters, their replicas, three spares and one server without cluster mode.
 //!
-//! Node ids are the recorded ones. The order in which a node names the others, and in which a server
-//! names its keys, is that of hash tables seeded at random: here it is the recorded one.
+//! Node IDs are the recorded ones. Real servers list nodes and keys in the order of randomly seeded hash tables, so the
+//! recorded order is imposed here.
 
 use crate::recording::{ids, strings, text};
 use crate::support::drive::Cluster;
@@ -18,7 +18,7 @@ use std::net::SocketAddr;
 /// The interval at which a condition is polled.
 const POLL_INTERVAL: Millis = Millis(100);
 const WAIT_TIMEOUT: Millis = Millis::from_s(30);
-/// After this the cluster was looked at again.
+/// How long the recorder waited after a command before it inspected the cluster.
 const SETTLED: Millis = Millis::from_s(3);
 
 /// The simulated servers of one recording, with their recorded IDs and orders.
@@ -61,7 +61,7 @@ impl RecordedCluster {
         house
     }
 
-    /// Slots, epochs, introductions, replicas, as the recorder did it.
+    /// Forms the cluster as the recorder did: assigns slots and epochs, sends MEET and attaches replicas.
     fn join(&mut self, recording: &Value) {
         let masters = strings(&recording["masters"]);
         let replicas: Vec<Vec<String>> =
@@ -87,7 +87,8 @@ impl RecordedCluster {
         self.engine.wait(SETTLED);
     }
 
-    /// Equal shares, unless nobody but the recorder made them unequal.
+    /// The masters' initial slots: the recorded ones, or equal shares if the recording's preparation steps change them
+    /// later.
     fn shares(&self, recording: &Value, masters: &[String]) -> Vec<SlotSet> {
         let before = |master: &String| slots_in(&recording["slots_before"][master]);
         let recorded: Vec<SlotSet> = masters.iter().map(before).collect();
@@ -161,7 +162,7 @@ impl RecordedCluster {
     pub(crate) fn ordered(&mut self) -> Ordered<'_> {
         Ordered { engine: &mut self.engine, orders: &self.orders }
     }
-    /// Lets time pass until then.
+    /// Runs the simulation until `at`.
     pub(crate) fn wait_until(&mut self, at: Time) {
         self.engine.wait_until(at);
     }
@@ -169,7 +170,7 @@ impl RecordedCluster {
     pub(crate) fn settle(&mut self) {
         self.engine.wait(SETTLED);
     }
-    /// The text that a server replies to a command; empty if it is none.
+    /// A server's text reply to a command; empty for any other reply.
     pub(crate) fn ask(&mut self, address: &str, command: &str) -> String {
         match self.engine.send(address, command) {
             Some(Reply::Bulk(text) | Reply::Verbatim(text)) => {
@@ -183,7 +184,7 @@ impl RecordedCluster {
             _ => String::new(),
         }
     }
-    /// What a node thinks of all.
+    /// A node's parsed `CLUSTER NODES`.
     pub(crate) fn view(&mut self, address: &str) -> Topology {
         self.ask(address, "CLUSTER NODES").parse().unwrap_or_default()
     }
@@ -193,7 +194,7 @@ impl RecordedCluster {
         known.map(|(address, _)| address.as_str())
     }
 
-    /// Whether the masters think what they thought when they were recorded.
+    /// Whether the masters' views match their recorded ones.
     fn looks_like(&mut self, views: &BTreeMap<String, Topology>, masters: &[String]) -> bool {
         views.iter().filter(|(address, _)| masters.contains(address)).all(|(address, theirs)| {
             let ours = self.view(address);
@@ -203,7 +204,8 @@ impl RecordedCluster {
     }
 }
 
-/// The server that is no cluster node, if the recording has one: the command names it, it has no id, and it answered.
+/// The address of the server without cluster mode, if any: the command names it, it has no node ID, and it was
+/// reachable.
 pub(crate) fn outside(recording: &Value) -> Option<String> {
     strings(&recording["argv"]).into_iter().find(|word| {
         let refused = text(recording, "stderr").contains(&format!("connect to Redis at {word}:"));
@@ -220,7 +222,7 @@ fn roles_and_slots(view: &Topology) -> BTreeMap<NodeId, String> {
     view.nodes.iter().map(|line| (line.id, belief(line))).collect()
 }
 
-/// The recorded views, ids in place of names.
+/// The recorded `CLUSTER NODES` views, with IDs in place of their placeholders.
 fn views(recording: &Value, ids: &BTreeMap<String, NodeId>) -> BTreeMap<String, Topology> {
     let rows = recording["views_before"].as_object().into_iter().flatten();
     let view = |(address, view): (&String, &Value)| {

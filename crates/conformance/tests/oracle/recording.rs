@@ -1,4 +1,4 @@
-//! Reading the fields of a recording.
+//! Helpers for reading the JSON fields of a recording.
 
 use serde_json::Value;
 use slotlab_engine::cli::CliEnv;
@@ -27,7 +27,7 @@ pub(crate) fn ids(value: &Value) -> BTreeMap<String, NodeId> {
     rows.filter_map(|(address, id)| Some((address.clone(), id.as_str()?.parse().ok()?))).collect()
 }
 
-/// What the program found around it.
+/// The recorded environment of redis-cli: its variables, and whether it ran on a terminal.
 pub(crate) fn environment(recording: &Value) -> CliEnv {
     let variable = |name: &str| recording["env"][name].as_str().unwrap_or("");
     let tty = recording["tty"].as_bool().unwrap_or(false);
@@ -39,7 +39,7 @@ pub(crate) fn environment(recording: &Value) -> CliEnv {
     }
 }
 
-/// Whether a field is what it was.
+/// Checks that our value equals the recorded one.
 pub(crate) fn same(what: &str, theirs: &Value, ours: &Value) -> Result<(), String> {
     if theirs == ours { Ok(()) } else { Err(format!("{what} is {theirs}, ours {ours}")) }
 }

@@ -1,8 +1,9 @@
-//! What `redis-cli` prints: in a pipe and on a terminal, with redirections, errors and dead nodes.
+//! Compares the output of `redis-cli` with recordings: in a pipe and on a terminal, with redirections, errors and dead
+//! nodes.
 //!
-//! The rows of `commands/redis_cli_output.json` are played in order, on one cluster of the engine.
-//! What was done to the real cluster between them is not recorded; it is told from the rows: an ASK
-//! means that a slot was being moved, a refused connection to a node that it had been killed.
+//! The rows of `commands/redis_cli_output.json` are replayed in order on one simulated cluster. What happened to the
+//! real cluster between them is not recorded, so it is inferred: an `ASK` means that a slot was migrating, and a
+//! refused connection that the node had been killed.
 
 use crate::Case;
 use crate::initial_servers::InitialServers;
@@ -17,9 +18,9 @@ use std::collections::BTreeMap;
 
 /// The recordings begin at about this second.
 const AT: Time = Time::from_unix_s(1_795_385_611);
-/// What lies between two rows, as the recorder needed it.
+/// The time that the recorder took between two rows.
 const BETWEEN_ROWS: Millis = Millis(40);
-/// Meeting, and then synchronising replicas.
+/// The time allowed for the nodes to meet, and again for the replicas to synchronize.
 const JOINING: Millis = Millis::from_s(3);
 /// Longer than a failover takes.
 const FAILOVER: Millis = Millis::from_s(12);
@@ -40,7 +41,8 @@ pub(crate) fn replay(recording: &Value) -> Vec<Case> {
     cases
 }
 
-/// Masters with equal shares of the slots and epochs from 1, then replicas, all met by the first.
+/// Builds the cluster: masters with equal shares of the slots and epochs from 1, then replicas. All nodes meet the
+/// first.
 fn cluster(recording: &Value, ids: &BTreeMap<String, NodeId>) -> Engine {
     let (masters, replicas) = (strings(&recording["masters"]), strings(&recording["replicas"]));
     let mut engine = InitialServers::fresh(ids).engine(AT);
@@ -108,7 +110,7 @@ fn asked(said: &str) -> Option<(Slot, String)> {
     Some((slot, words.next()?.to_owned()))
 }
 
-/// The keys that a TRYAGAIN row found at the source: all but the first that it asks for.
+/// The keys that were still on the source in the `TRYAGAIN` row: all that it names except the first.
 fn keys_that_stayed<'a>(rows: &[&'a Value]) -> impl Iterator<Item = String> + 'a {
     let row = rows.iter().find(|row| text(row, "stdout").starts_with("TRYAGAIN")).copied();
     let argv = row.map(arguments).unwrap_or_default();
@@ -164,7 +166,7 @@ fn varies(row: &Value) -> bool {
     varying.iter().any(|word| line.contains(&format!("CLUSTER {word}"))) || line.ends_with("ROLE")
 }
 
-/// The lines in order, times, counters and offsets masked.
+/// The sorted lines, with times, counters and offsets masked.
 fn shape(text: &str) -> String {
     let masked = |line: &str| {
         let words = line.split_inclusive([' ', ':']);

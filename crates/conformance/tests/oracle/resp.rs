@@ -1,21 +1,21 @@
-//! Answers as they were on the wire, read again to be compared.
+//! Parses raw RESP replies, so that recorded and simulated ones can be compared by structure.
 
 use std::fmt::Write;
 
-/// A value on the wire.
+/// A parsed RESP value.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) enum Value {
-    /// A line: its mark and text.
+    /// A single-line value: its type byte and text.
     Line(u8, Vec<u8>),
-    /// A string of bytes: its mark and text.
+    /// A length-prefixed string: its type byte and contents.
     Text(u8, Vec<u8>),
-    /// Values: their mark and how they are.
+    /// An aggregate: its type byte and elements.
     Many(u8, Vec<Value>),
-    /// Nothing was said.
+    /// There was no reply.
     Nothing,
 }
 
-/// What a volatile answer has in common with another: its type, and how many parts.
+/// The type byte and element count of a reply, which is all that is compared for a volatile one.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Shape(u8, usize);
 
@@ -42,7 +42,7 @@ fn value(rest: &mut &[u8]) -> Value {
     let number: Option<usize> = std::str::from_utf8(&text).ok().and_then(|text| text.parse().ok());
     match (mark, number) {
         (b'$' | b'=', Some(_)) => {
-            // Lengths were recorded before the ids were replaced: the end is where a new value begins.
+            // The recorded length predates replacing the IDs, so the string ends where the next value begins.
             let text = take_text(rest);
             Value::Text(mark, text)
         }
@@ -54,7 +54,7 @@ fn value(rest: &mut &[u8]) -> Value {
     }
 }
 
-/// The text up to the line end after which a value begins, or nothing does.
+/// Takes the text up to the first CRLF that is followed by another value or by the end of the input.
 fn take_text(rest: &mut &[u8]) -> Vec<u8> {
     let begins = |bytes: &[u8]| bytes.first().is_none_or(|mark| b"$=*~>%:+-_,".contains(mark));
     let mut from = 0;
@@ -71,7 +71,7 @@ fn take_text(rest: &mut &[u8]) -> Vec<u8> {
 }
 
 impl Value {
-    /// Its elements or lines in order, without the moments in them.
+    /// The sorted elements or lines, without timestamps.
     pub(crate) fn unordered(&self) -> Vec<String> {
         let mut parts: Vec<String> = match self {
             Value::Many(_, parts) => match parts.as_slice() {
@@ -105,7 +105,7 @@ impl Value {
                     // A shard's id, after its slots and nodes, is random.
                     let is_shard_id = nth == 5 && parts[0].shown() == "$slots";
                     let part = if is_shard_id { "<shard>".into() } else { part.shown() };
-                    // An offset is a clock too: keepalives make it grow. Zero means never synced.
+                    // An offset depends on time, since pings advance it. Zero is kept: it means never synchronized.
                     let hidden = offset && part != ":0";
                     offset = part == "$replication-offset";
                     let _ = write!(text, " {}", if hidden { ":N" } else { &part });

@@ -1,8 +1,7 @@
-//! Whole runs of `redis-cli --cluster create`, errors and special cases among them, against the
-//! engine.
+//! Replays complete runs of `redis-cli --cluster create`, including errors and special cases, against the engine.
 //!
-//! The second of a run is only bracketed by its recording. A run on paper, which costs nothing,
-//! finds the second whose plan is the recorded one; the engine then runs in that second.
+//! The current second seeds the plan, but a recording only gives a range for it. Cheap runs against scripted servers
+//! find the second that yields the recorded plan, and the engine then runs in that second.
 
 use crate::Case;
 use crate::initial_servers::InitialServers;
@@ -12,12 +11,12 @@ use crate::support::transcript::{canonical, compare, unescape};
 use serde_json::Value;
 use slotlab_engine::words::{Millis, Time};
 
-/// So long after the turn of the second a run begins: the plan is made in the same second.
+/// The offset within its second at which a run starts, so that the plan is made in the same second.
 const INTO_THE_SECOND: Millis = Millis(50);
 
 const ANY_SECOND: u64 = 1_795_384_940;
 
-/// The runs of a topology, with `--cluster-yes`, to the final check.
+/// Replays a topology's runs with `--cluster-yes`, through to the final check.
 pub(crate) fn full_runs(name: &str, recording: &Value) -> Vec<Case> {
     let runs = recording["full_runs"].as_array().into_iter().flatten().enumerate();
     let play = |(i, run): (usize, &Value)| {

@@ -1,5 +1,5 @@
-//! The stage of the recorded command scenes: six nodes in a cluster, two spares, a server without
-//! cluster mode and one with DEBUG, in one world.
+//! The simulated servers on which the recorded command scenes run: a six-node cluster, two spares, a server without
+//! cluster mode and one with `DEBUG` enabled.
 
 use serde_json::Value;
 use slotlab_engine::shapes::Profile;
@@ -11,8 +11,8 @@ use slotlab_engine::words::{Argv, Millis, NodeId, Reply, Seed, Time};
 use std::collections::BTreeMap;
 use std::net::{Ipv4Addr, SocketAddrV4};
 
-/// When the servers of the recordings started, about; and how old they were in the first scene with
-/// a cluster: their masters had just sent the keepalive that they send every ten seconds.
+/// The approximate start time of the recorded servers. `AGE` is their uptime in the first scene with a cluster, just
+/// after the masters had sent their ten-second replication ping.
 const START: Time = Time::from_unix_s(1_795_385_438);
 const AGE: Millis = Millis(11_000);
 
@@ -50,8 +50,8 @@ impl SceneCluster {
         stage
     }
 
-    /// All scenes were played on the same processes: after the views of a new cluster (05) the
-    /// masters had produced some stream, but for M1, which 15 killed and which was a new process then.
+    /// Reproduces the effect of earlier scenes, which were all recorded on the same processes. After scene 05 the
+    /// masters had a non-zero replication offset, except M1 once scene 15 had killed and restarted it.
     fn age(&mut self, scene: &str, masters: &[String]) {
         if scene < "06" {
             return;
@@ -97,7 +97,7 @@ impl SceneCluster {
         }
     }
 
-    /// As `build_cluster` of the recording: slots, epochs, MEET to the first, REPLICATE.
+    /// Forms the cluster like the recorder's `build_cluster`: slots, epochs, MEET to the first node, REPLICATE.
     fn join(&mut self, layout: &Value) {
         let masters: Vec<String> = keys(&layout["masters"]);
         let replicas: Vec<String> = keys(&layout["replicas"]);
@@ -162,7 +162,7 @@ impl SceneCluster {
         }
     }
 
-    /// `127.0.0.1:7001`
+    /// A node's address, such as `127.0.0.1:7001`.
     pub(crate) fn address(&self, node: &str) -> &str {
         &self.addresses[&self.nodes[node]]
     }
@@ -173,7 +173,7 @@ impl SceneCluster {
         self.world.run_until(until, &mut ());
     }
 
-    /// SIGKILL.
+    /// Kills a node with SIGKILL.
     pub(crate) fn kill(&mut self, node: &str) {
         let action = Action::Crash(self.nodes[node]);
         self.world.apply(&action, &mut ()).expect("it runs");
@@ -210,7 +210,7 @@ impl SceneCluster {
         client
     }
 
-    /// The id that a node has now; it is remembered for [`Stage::normalise`].
+    /// Remembers each node's current ID for [`SceneCluster::normalise`].
     fn learn_ids(&mut self) {
         for (ix, address) in &self.addresses {
             if let Some(id) = self.world.node_id(*ix) {

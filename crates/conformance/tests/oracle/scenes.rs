@@ -1,7 +1,8 @@
-//! The scenes of `versions/`: failovers, migrations, views and tools of the later versions, step by step.
+//! Replays the step-by-step scenes in `versions/`: failovers, migrations, cluster views and tools on later server
+//! versions.
 //!
-//! A real run is one of many that can happen, so a scene is played with several seeds. All replies must come from one
-//! run. A recorded log line matches if some seed gives it, and a line that every seed logs must have been recorded.
+//! A real run is one of many possible ones, so each scene runs with several seeds. All replies must match within one
+//! run. A recorded log line matches if any seed produces it, and a line that every seed logs must be in the recording.
 
 mod info;
 mod masks;
@@ -27,7 +28,7 @@ pub(crate) fn replay(folder: &Folder, profile: Profile) -> Vec<Case> {
     .into_iter()
     .unzip();
     let constants = Case::new("info-constants", info::check_constants(&results.concat()));
-    // The few scenes of 7.0 leave too many fields idle; the later versions have all its fields.
+    // The few scenes of 7.0 leave too many `INFO` fields at zero, and the later versions cover all of its fields.
     cases.into_iter().flatten().chain((profile != Profile::Redis70).then_some(constants)).collect()
 }
 
@@ -67,7 +68,7 @@ fn compare(name: &str, scene: &Value, runs: &[Vec<String>]) -> Vec<Case> {
     replies.into_iter().min_by_key(failures).into_iter().flatten().chain(logs).collect()
 }
 
-/// A case for each different line.
+/// Compares the logs, with one case for each distinct line.
 fn compare_logs(id: &str, real: &[String], ours: &[Vec<String>]) -> Vec<Case> {
     let always = ours[0].iter().filter(|line| ours.iter().all(|run| run.contains(line)));
     let case = |line: &String| {

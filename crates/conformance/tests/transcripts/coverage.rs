@@ -1,17 +1,17 @@
-//! Which facts a reader of the transcripts has seen: every kind, and every reason, has to be among them.
+//! Tracks which facts appear in the transcripts' output, to check that every kind of fact and every reason is covered.
 
 use slotlab_engine::internal::sim::{EntryExt, EntryKind};
 use slotlab_engine::script::{Runner, line};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
-/// Facts by the ids of their sentences (`fact-vote-denied`, `why-no-slots`).
+/// The facts covered so far, by the IDs of their messages (`fact-vote-denied`, `why-no-slots`).
 #[derive(Default)]
 pub(crate) struct FactCoverage {
     ids: BTreeSet<String>,
-    /// Lines of the log that would show something new.
+    /// The log lines that would cover new IDs if they were printed, with those IDs.
     lines: BTreeMap<String, Vec<String>>,
-    /// How much of the log was looked at.
+    /// The number of log entries processed so far.
     read: usize,
 }
 
@@ -56,7 +56,8 @@ impl FactCoverage {
     }
 }
 
-/// A variant is its name, or an object with its name and its fields; a field may be a variant again.
+/// Collects the message IDs of a serialized fact. A variant is a name, or an object with its fields, which may be
+/// variants too.
 fn collect(field: &str, value: &serde_json::Value, ids: &mut Vec<String>) {
     const NAMED: [&str; 6] = ["fact", "why", "role", "mode", "from", "class"];
     if !NAMED.contains(&field) {

@@ -1,4 +1,5 @@
-//! Every file in `tests/testdata` is a conversation with the simulator; `REWRITE=1` records what it says now.
+//! Replays each transcript in `tests/testdata`, a script of simulator commands with their expected output. `REWRITE=1`
+//! records the current output.
 //!
 //! `cargo test -p slotlab-conformance --test transcripts -- failover` plays only the files whose path has the word.
 
@@ -48,7 +49,7 @@ fn played(path: &Path, wanted: &[String]) -> Option<(Result<(), String>, FactCov
     let name = path.display().to_string();
     let text = fs::read_to_string(path).expect("a transcript is text");
     let is_wanted = wanted.is_empty() || wanted.iter().any(|word| name.contains(word.as_str()));
-    // Without a question it is what redis-cli printed, for another test.
+    // A file without a `----` separator is redis-cli output that another test uses.
     if !is_wanted || !text.lines().any(|line| line == "----") {
         return None;
     }

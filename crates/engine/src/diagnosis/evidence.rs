@@ -1,4 +1,5 @@
-//! What nodes say about a cause. A statement is read from a node that would answer now.
+//! Collects the evidence for a cause: the parts of `CLUSTER NODES`, `CLUSTER INFO` or `INFO` that show it. Only running
+//! nodes are used.
 
 use super::links::has_address;
 use super::nodes::{has_never_synced, select};
@@ -11,12 +12,12 @@ use serde::{Deserialize, Serialize};
 
 const MAX_STATEMENTS: usize = 3;
 
-/// Which node says what.
+/// A node, and the part of its reply that shows a cause.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Evidence {
     /// The node to ask.
     pub node: ContainerIx,
-    /// What its answer shows.
+    /// The relevant part of its reply.
     pub says: Statement,
 }
 
@@ -49,7 +50,7 @@ pub enum Statement {
     NeverSynced,
     /// `min_slaves_good_slaves`
     GoodReplicas(u32),
-    /// Its view has an owner for so many slots.
+    /// The number of slots that have an owner in its view.
     ListsSlots(u16),
     /// A field of a pasted `INFO`, with its value.
     Reports(String),

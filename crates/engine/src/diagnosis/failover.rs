@@ -27,7 +27,8 @@ impl Survey<'_> {
         self.is_majority(select(&self.masters, is_offline).len())
     }
 
-    /// What keeps the replicas of a lost master from standing for election, the root cause first. Empty if one can.
+    /// The causes that keep a lost master's replicas from standing for election, root cause first. Empty if one can
+    /// stand.
     pub fn obstacles(&self, master: ContainerIx) -> Vec<Cause> {
         let all = self.available_replicas(master);
         if all.is_empty() {

@@ -1,4 +1,4 @@
-//! Which running nodes hear each other on the cluster bus, once gossip has spread their addresses.
+//! Computes which running nodes can reach each other on the cluster bus, once gossip has spread their addresses.
 
 use super::nodes::{FAILING, holder, running_node};
 use crate::node::io::Port;
@@ -101,7 +101,7 @@ pub(super) fn has_address(world: &World, from: ContainerIx, to: ContainerIx) -> 
         || node.cluster().bus_address(&id).is_some_and(leads_there)
 }
 
-/// An address that a node is set to announce, and that leads nobody to it.
+/// An address that a node is configured to announce, but at which no peer or client can reach it.
 pub(super) fn wrong_announcement(
     world: &World,
     running: &[ContainerIx],

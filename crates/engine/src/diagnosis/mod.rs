@@ -1,8 +1,10 @@
-//! Why a cluster is down: the causes, what the nodes say, and whether waiting helps.
+//! Diagnoses why a cluster is down: the causes, the evidence in the nodes' replies, and whether waiting helps.
 //!
-//! Causes come from the true state, so they are known before any node notices. Evidence is only what a node would
-//! answer now. Invariants: an outage has a finding, if only [`Cause::Unknown`]; [`Waiting::Yes`] and [`Waiting::No`]
-//! hold under any seed, if no user or script acts. Absent: remedies, which are tried on copies.
+//! Causes come from the simulation's true state, so they are known before any node notices. Evidence is only what a
+//! node would reply now. Remedies are not part of this module; they are tried on copies of the world.
+//!
+//! Invariants: every outage has a finding, even if only [`Cause::Unknown`]. [`Waiting::Yes`] and [`Waiting::No`] hold
+//! under any seed, if no user or script acts.
 
 mod cause;
 mod evidence;
@@ -40,7 +42,7 @@ pub struct Diagnosis {
 /// One cause and its evidence.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Finding {
-    /// What is wrong.
+    /// The cause of the problem.
     pub cause: Cause,
     /// Empty while no node has noticed.
     pub evidence: Vec<Evidence>,
@@ -55,7 +57,7 @@ pub enum Waiting {
     Yes,
     /// It depends on timing, or on something that the diagnosis does not follow.
     Uncertain,
-    /// Somebody has to act.
+    /// It needs an operator's action.
     No,
 }
 
@@ -74,7 +76,7 @@ impl Waiting {
     }
 }
 
-/// What the checks have found so far.
+/// The findings that the checks have collected so far.
 #[derive(Default)]
 struct CheckResults {
     outages: Vec<(Cause, Waiting)>,

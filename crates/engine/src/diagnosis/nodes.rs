@@ -1,4 +1,4 @@
-//! Questions about a single node and its view of the cluster.
+//! Helper queries for the diagnosis about a single node and its view of the cluster.
 
 use crate::internal::variables::ListedServer;
 use crate::node::Node;
@@ -53,7 +53,7 @@ pub(super) fn has_never_synced(world: &World, ix: ContainerIx) -> bool {
     world.node(ix).is_some_and(|node| node.replication().data_age_ms(now) == now.unix_s() * 1000)
 }
 
-/// What a pasted listing says of a server.
+/// The state that a pasted listing recorded for a server.
 pub(super) fn listed(world: &World, ix: ContainerIx) -> Option<ListedServer> {
     world.spec().container(ix).map(ListedServer::of)
 }

@@ -1,4 +1,4 @@
-//! Outages that end by themselves, and those that nothing explains.
+//! Diagnoses outages that end by themselves, such as restarts and pauses, and those that no other check explains.
 
 use super::links::admits_clients;
 use super::nodes::{holder, select};

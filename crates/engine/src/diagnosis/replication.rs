@@ -1,4 +1,4 @@
-//! Why replicas cannot synchronize, and which masters therefore refuse writes.
+//! Diagnoses replicas that cannot synchronize, and masters that refuse writes because they have too few replicas.
 
 use super::links::passes;
 use super::nodes::select;
@@ -99,7 +99,8 @@ pub(super) fn has_spare_replica(survey: &Survey<'_>) -> bool {
     survey.available.iter().any(|ix| is_spare(survey, *ix))
 }
 
-/// Whether a replica believes that its master can do without it.
+/// Whether, in this replica's view, its master has more working replicas than `cluster-migration-barrier`, so that the
+/// replica may migrate.
 fn is_spare(survey: &Survey<'_>, ix: ContainerIx) -> bool {
     let (view, config) = (survey.node(ix).cluster(), survey.node(ix).config());
     let Some(master) = view.me().master().map(|master| view.peer(master)) else { return false };

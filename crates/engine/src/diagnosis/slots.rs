@@ -1,4 +1,4 @@
-//! Slots without an owner, and migrations that were left unfinished.
+//! Diagnoses slots without an owner, and slot migrations that were left unfinished.
 
 use super::nodes::{holder, running_node, select};
 use super::{Cause, CheckResults, Survey, Waiting};
@@ -8,7 +8,8 @@ use crate::sim::{Service, World};
 use crate::words::{Slot, SlotSet};
 
 impl Survey<'_> {
-    /// A slot that a lost master had just taken over, which neither its source nor its promoted replica has learnt.
+    /// A slot that the lost `master` owns but that an available node is still migrating: neither the migration's source
+    /// nor the promoted replica has learnt that it finished.
     pub fn interrupted_import(&self, master: ContainerIx) -> Option<Slot> {
         let migrating =
             self.available.iter().flat_map(|ix| self.node(*ix).cluster().all_migrating());
@@ -16,7 +17,8 @@ impl Survey<'_> {
     }
 }
 
-/// The open slots whose moved keys clients cannot get: `ASK` leads to a lost node, or the new owner does not send it.
+/// The migrating or importing slots whose moved keys are unreachable for clients: `ASK` points to a lost node, or the
+/// slot's new owner does not send `ASK`. Nodes in `gone` count as lost.
 pub fn broken_migrations(world: &World, service: &Service, gone: &[ContainerIx]) -> SlotSet {
     let is_master = |ix: ContainerIx| {
         !gone.contains(&ix)
@@ -62,7 +64,7 @@ fn check_coverage(survey: &Survey<'_>, found: &mut CheckResults) {
     let ranges: Vec<(Slot, Slot)> = unowned.map(|span| (span.first, span.last)).collect();
     let views = || survey.available.iter().map(|ix| survey.node(*ix).cluster());
     if !ranges.is_empty() {
-        // DELSLOTS does not spread, so a replica that takes over claims the slots again.
+        // `DELSLOTS` is not propagated to other nodes, so a promoted replica claims the slots again.
         let may_be_claimed = |&(slot, _): &(Slot, Slot)| {
             let owner = views().find_map(|view| Some(view.peer(view.owner(slot)?).id()));
             let owner = owner.and_then(|id| holder(survey.world, id));
@@ -80,7 +82,7 @@ fn check_coverage(survey: &Survey<'_>, found: &mut CheckResults) {
     let mut refusing = views().filter(|view| view.me().owns_slots() && !view.state_ok());
     if let Some(view) = refusing.find(|view| view.assigned() < Slot::COUNT) {
         let missing: SlotSet = Slot::all().filter(|slot| view.owner(*slot).is_none()).collect();
-        // The slots have owners, which this master may yet hear from.
+        // The slots have owners, and this master may still receive their claims.
         found.add(Cause::UncoveredSlots { ranges: missing.ranges() }, Waiting::Uncertain);
     }
 }
@@ -115,7 +117,8 @@ fn check_migrations(survey: &Survey<'_>, found: &mut CheckResults) {
     }
 }
 
-/// Whether the owner answers `ASK` for a target that does not import the slot, and so answers `MOVED`.
+/// Whether clients are redirected in a loop: the owner answers `ASK`, but the target is not importing the slot and
+/// answers `MOVED`.
 fn redirects_back(survey: &Survey<'_>, slot: Slot) -> bool {
     let world = survey.world;
     let target = survey.service.of(slot).owner.and_then(|owner| {

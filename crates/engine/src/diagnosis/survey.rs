@@ -1,4 +1,4 @@
-//! What all checks start from: the masters, their replicas, and which nodes are lost.
+//! Collects the facts that all diagnosis checks use: the masters, their replicas, and which nodes are lost.
 
 use super::links::{Links, admits_clients, passes, wrong_announcement};
 use super::nodes::{FAILING, holder, master_of, running_node, select};
@@ -18,21 +18,22 @@ pub struct Survey<'a> {
     pub(super) service: Service,
     /// The owners of slots, including those in `former_ids`.
     pub(super) masters: Vec<ContainerIx>,
-    /// The node IDs that own slots, and that their servers no longer have.
+    /// Node IDs that still own slots although their server no longer has that ID, each with that server.
     pub(super) former_ids: Vec<(ContainerIx, NodeId)>,
     /// The members that run and have a network, in ascending order.
     pub(super) running: Vec<ContainerIx>,
-    /// Those of them that are not cut off.
+    /// The nodes in `running` that are on the main side of any network partition.
     pub(super) available: Vec<ContainerIx>,
     /// The servers that are about to start.
     pub(super) starting: Vec<ContainerIx>,
     pub(super) links: Links,
-    /// By container: its replicas that have a process.
+    /// Each container's replicas that have a process, indexed by container.
     replicas: Vec<Vec<ContainerIx>>,
 }
 
 impl<'a> Survey<'a> {
-    /// For a caller that caused the failure, and so knows which nodes are lost for good.
+    /// Builds a survey from known `masters` and `gone` nodes, for a caller that caused the failure and so knows which
+    /// nodes are permanently lost.
     pub fn assuming(world: &'a World, masters: &[ContainerIx], gone: &[ContainerIx]) -> Survey<'a> {
         let all: Vec<ContainerIx> = world.container_ixs().collect();
         let running = select(&all, &|ix| running_node(world, ix).is_some());
@@ -69,7 +70,8 @@ impl<'a> Survey<'a> {
         survey
     }
 
-    /// The nodes that hear a majority of the masters. If no master does, those around the one that clients reach.
+    /// The nodes that can reach a majority of the masters over the bus. If no master can, the nodes connected to the
+    /// best master, preferring one that clients can reach.
     fn main_side(&self) -> Vec<ContainerIx> {
         let voters = self.voters();
         let hears = |a, b| {
@@ -85,7 +87,7 @@ impl<'a> Survey<'a> {
         select(&self.running, &|ix| best.is_none_or(|best| hears(ix, *best)))
     }
 
-    /// The masters that run or are about to, on whichever side.
+    /// The masters that are running or about to start, on any side of a partition.
     pub(super) fn voters(&self) -> Vec<ContainerIx> {
         select(&self.masters, &|ix| {
             self.former_id(ix).is_none() && (self.runs(ix) || self.starting.contains(&ix))
@@ -119,7 +121,7 @@ impl<'a> Survey<'a> {
         select(&self.masters, &|ix| self.is_available(ix))
     }
 
-    /// A node that is known to have a process.
+    /// Returns a node that is known to have a process. Panics if it has none.
     pub(super) fn node(&self, ix: ContainerIx) -> &'a Node {
         self.world.node(ix).expect("it was chosen among the running nodes")
     }
@@ -128,7 +130,7 @@ impl<'a> Survey<'a> {
         self.former_ids.iter().find(|(own, _)| *own == ix).map(|(_, id)| *id)
     }
 
-    /// What one node knows of another.
+    /// The entry for `ix` in the `observer`'s node table.
     pub(super) fn peer(&self, observer: ContainerIx, ix: ContainerIx) -> Option<Peer<'a>> {
         let view = self.world.node(observer)?.cluster();
         Some(view.peer(view.find(&self.former_id(ix).or(self.world.node_id(ix))?)?))
@@ -159,7 +161,7 @@ impl<'a> Survey<'a> {
         lost
     }
 
-    /// Whether an available node takes another for the owner of this master's slots, so that roles may still change.
+    /// Whether an available node believes that another node owns this master's slots, so that roles may still change.
     pub(super) fn is_disputed(&self, master: ContainerIx) -> bool {
         let mut spans = self.service.spans.iter().filter(|span| span.owner == Some(master));
         spans.any(|span| {
@@ -177,7 +179,7 @@ impl<'a> Survey<'a> {
         !replicas.is_empty() && (self.is_erratic() || self.available.iter().any(is_suspected))
     }
 
-    /// Whether something is under way, or disturbs the bus, whose effect only a simulation can tell.
+    /// Whether the cluster is changing or the bus is disturbed, so that only a simulation can predict the outcome.
     pub(super) fn is_erratic(&self) -> bool {
         let world = self.world;
         let is_changing = |&ix: &ContainerIx| {

@@ -1,4 +1,4 @@
-//! A diagnosis as sentences, with the caller's names for nodes.
+//! Formats a diagnosis as localized sentences, using the caller's names for nodes.
 
 use super::{Cause, Diagnosis, Evidence, Statement, Waiting};
 use crate::paste::internal::gap_note;
@@ -6,25 +6,25 @@ use crate::say::{Arg, Lang, text, word};
 use crate::shapes::spec::ContainerIx;
 use crate::words::Slot;
 
-/// How many findings, nodes or slot ranges are listed before the rest is counted.
+/// Maximum number of findings, nodes or slot ranges in a list. The rest is shown as a count.
 const MAX_LISTED: usize = 6;
 
 /// Writes the parts of a diagnosis as plain text.
 #[derive(Clone, Copy)]
 pub struct Wording<'a> {
-    /// The language.
+    /// The language of the text.
     pub lang: Lang,
-    /// The name of a server.
+    /// Returns the display name of a server.
     pub name: &'a dyn Fn(ContainerIx) -> String,
 }
 
 impl Wording<'_> {
-    /// `No majority`
+    /// The short title of a cause, such as `No majority`.
     pub fn title(&self, cause: &Cause) -> String {
         word(self.lang, &format!("{}.title", cause.message()))
     }
 
-    /// One or two sentences.
+    /// Describes a cause in one or two sentences.
     pub fn cause(&self, cause: &Cause) -> String {
         let (node, others) = cause.parts();
         let mut args = self.args(node, others);
@@ -59,7 +59,7 @@ impl Wording<'_> {
         text(self.lang, cause.message(), &args)
     }
 
-    /// `7003 suspects 7001 and 7002 (fail?).`
+    /// Formats one piece of evidence, such as `7003 suspects 7001 and 7002 (fail?).`
     pub fn evidence(&self, evidence: &Evidence) -> String {
         let one = std::slice::from_ref;
         let (id, peers, value): (_, &[ContainerIx], _) = match &evidence.says {
@@ -84,7 +84,7 @@ impl Wording<'_> {
         text(self.lang, id, &args)
     }
 
-    /// `Waiting does not help.`
+    /// The sentence that says whether waiting helps, such as `Waiting does not help.`
     pub fn waiting(&self, waiting: Waiting) -> String {
         text(self.lang, "diagnosis-waiting", &[("helps", waiting.name().into())])
     }
@@ -109,7 +109,7 @@ impl Wording<'_> {
         lines
     }
 
-    /// `7001 and 7002`
+    /// Formats node names as a list, such as `7001 and 7002`.
     pub fn names(&self, nodes: &[ContainerIx]) -> String {
         self.list(nodes.iter().map(|ix| (self.name)(*ix)).collect())
     }

@@ -1,4 +1,4 @@
-//! Servers that no file described, as a compose file: plain processes on one machine.
+//! Generates a Compose file for a run that has no project files. Its servers all use the host network.
 
 use crate::shapes::Spec;
 use std::fmt::Write;

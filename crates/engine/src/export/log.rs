@@ -1,4 +1,4 @@
-//! The log for other programs: a moment, who, what kind, and the sentence.
+//! Exports the event log as JSON and CSV, with the time, source, kind and text of each entry.
 
 use crate::internal::event::LogEvent;
 use crate::internal::sim::{EntryExt, EntryKind};
@@ -8,9 +8,9 @@ use serde::Serialize;
 
 #[derive(Serialize)]
 struct Row {
-    /// Microseconds since the first moment.
+    /// Microseconds since the start of the run.
     at_us: u64,
-    /// The same moment in milliseconds since 1970.
+    /// The Unix time in milliseconds.
     unix_ms: u64,
     who: String,
     kind: &'static str,
@@ -40,13 +40,13 @@ fn rows<'a>(world: &'a World, entries: &'a [Entry]) -> impl Iterator<Item = Row>
     })
 }
 
-/// An array with an object a line.
+/// The log as a JSON array with one object per line.
 pub(super) fn json(world: &World, entries: &[Entry]) -> String {
     let rows = rows(world, entries).filter_map(|row| serde_json::to_string(&row).ok());
     format!("[\n{}\n]\n", rows.collect::<Vec<_>>().join(",\n"))
 }
 
-/// As RFC 4180 has it, so that a sheet opens it.
+/// The log as CSV according to RFC 4180, for spreadsheets.
 pub(super) fn csv(world: &World, entries: &[Entry]) -> String {
     let mut text = String::from("at_us,unix_ms,who,kind,says\r\n");
     for Row { at_us, unix_ms, who, kind, says } in rows(world, entries) {
@@ -55,8 +55,8 @@ pub(super) fn csv(world: &World, entries: &[Entry]) -> String {
     text
 }
 
-/// A cell of a table. What begins as a formula is none: anybody may have chosen these letters, and a spreadsheet runs
-/// them.
+/// Quotes a CSV cell. Text that begins like a formula gets a leading `'`, because it may be untrusted and a spreadsheet
+/// would run it.
 pub fn cell(text: &str) -> String {
     let guard = if text.starts_with(['=', '+', '-', '@', '\t']) { "'" } else { "" };
     format!("\"{guard}{}\"", text.replace('"', "\"\""))

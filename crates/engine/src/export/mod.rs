@@ -1,8 +1,8 @@
-//! Export: a lab as a folder that works without this simulator.
+//! Exports a lab as a folder that works without the simulator.
 //!
-//! The project's files as they are; `lab.sh`, which plays what was done on real containers (`steps`); the log for
-//! other programs (`log`); a README. [`zip()`] packs them. Absent: pictures, which only a page has, and the run as one
-//! reads it ([`TRANSCRIPT`]), which needs to know who typed what.
+//! It contains the project's files, `lab.sh`, which replays the run's actions on real containers (`steps`), the log for
+//! other programs (`log`), and a README. [`zip()`] packs them. Pictures and the transcript ([`TRANSCRIPT`]) are not
+//! made here: only the page has pictures, and the transcript needs to know who typed what.
 
 mod compose_file;
 mod log;
@@ -17,11 +17,11 @@ use crate::compose::Files;
 use crate::say::{Lang, text, word};
 use crate::sim::{Entry, World};
 
-/// The file that tells the run as text.
+/// The file name of the run's transcript.
 pub const TRANSCRIPT: &str = "transcript.md";
 
-/// The folder of a run: paths and texts. `files` are those that it was built from; a run without any gets a compose
-/// file that starts the same servers.
+/// Returns the paths and contents of the exported files. `files` are the project's. If there are none, a Compose file
+/// that starts the same servers is generated.
 pub fn folder(
     files: &Files,
     world: &World,

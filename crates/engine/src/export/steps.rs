@@ -1,7 +1,7 @@
-//! `lab.sh`: what was done in a run, for a shell beside real containers, each thing at its moment.
+//! Generates `lab.sh`, a shell script that replays a run's actions on real containers with the same timing.
 //!
-//! What Docker and redis-cli can do is done by them. The network is cut with iptables in the containers' namespaces,
-//! which needs root. What has no counterpart on a real machine stands there as a comment.
+//! It uses Docker and redis-cli where possible. Network faults use iptables in the containers' namespaces, which needs
+//! root. An action without a real equivalent becomes a comment.
 
 use super::node_ids::NodeIds;
 use super::typed::TypedLines;
@@ -20,7 +20,7 @@ use crate::words::quote::for_shell;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-/// What the steps lean on.
+/// The shell functions that the generated steps call.
 const HELPERS: &str = r#"cd "$(dirname "$0")" || exit 1
 began=$(date +%s)
 
@@ -69,7 +69,7 @@ fn image(world: &World) -> &'static str {
     world.spec().tool_profile(Place::Host).image()
 }
 
-/// The script.
+/// Generates the text of `lab.sh`.
 pub(super) fn script(world: &World, entries: &[Entry], lang: Lang) -> String {
     let header = format!(
         "#!/bin/sh\n# {}\n# Containers are called after the project, whatever the folder is called.\n\
@@ -83,7 +83,7 @@ pub(super) fn script(world: &World, entries: &[Entry], lang: Lang) -> String {
     let mut terminals: BTreeMap<EntryId, String> = BTreeMap::new();
     let mut rules = Vec::new();
     for (index, entry) in entries.iter().enumerate() {
-        // What a script does is done by its line.
+        // Skip actions that a script caused, because replaying the script's own line repeats them.
         let Some(action) = entry.action().filter(|_| entry.cause.is_none()) else { continue };
         let told = match action {
             SimAction::Script { at, line, .. } => {
@@ -301,7 +301,7 @@ fn shell_line(world: &World, at: Place, line: &str) -> String {
     }
 }
 
-/// What Docker calls it.
+/// The container's name in Docker.
 fn name(world: &World, ix: ContainerIx) -> &str {
     world.spec().container(ix).map_or("", |container| &container.name)
 }
@@ -313,7 +313,8 @@ fn port(world: &World, ix: ContainerIx) -> String {
     }
 }
 
-/// redis-cli with these words, where it runs. A script of the container's own shell is one as well.
+/// The command that runs redis-cli with these arguments at `at`. In a container, an `argv` that begins with `sh` runs
+/// the shell instead.
 fn cli(world: &World, at: Place, argv: &[String]) -> String {
     let words: Vec<String> = argv.iter().map(|word| for_shell(word)).collect();
     let program = if argv.first().is_some_and(|word| word == "sh") { "" } else { "redis-cli " };

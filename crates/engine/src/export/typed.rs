@@ -1,4 +1,4 @@
-//! Which redis-cli was typed to: whoever types the same again starts it with all of its lines at once.
+//! Collects the lines that were typed into each redis-cli of a run, so that `lab.sh` can pipe them into that program.
 
 use crate::cli::args::reads_commands;
 use crate::internal::action::{ScriptMode, SimAction};
@@ -6,7 +6,7 @@ use crate::internal::sim::EntryExt;
 use crate::sim::{ClientId, Entry, EntryId, Who};
 use std::collections::BTreeMap;
 
-/// What was typed to each redis-cli that somebody started, by the entry that tells of its start.
+/// The lines typed into each program that the user started, by the log entry of its start.
 #[derive(Default)]
 pub(super) struct TypedLines {
     started: BTreeMap<ClientId, EntryId>,
@@ -14,11 +14,12 @@ pub(super) struct TypedLines {
 }
 
 impl TypedLines {
-    /// A program that carries out a command tells whose it is with its first output; one that reads commands says
-    /// nothing before the first line, which goes to the oldest that has heard none.
+    /// Matches clients to the entries that started them. A program that runs a command is identified by its first
+    /// output. An interactive one prints nothing before its first line, so that line goes to the oldest one that has
+    /// had no input.
     pub(super) fn read(entries: &[Entry]) -> TypedLines {
         let mut typed = TypedLines::default();
-        // Those to whom nobody has typed yet.
+        // The interactive programs that have had no input yet.
         let mut fresh: Vec<EntryId> = Vec::new();
         let mut programs: Vec<EntryId> = Vec::new();
         for entry in entries {
@@ -51,11 +52,11 @@ impl TypedLines {
         }
         typed
     }
-    /// The start of a client, if somebody started it.
+    /// The entry that started a client, if the user started it.
     pub(super) fn start_of(&self, client: ClientId) -> Option<EntryId> {
         self.started.get(&client).copied()
     }
-    /// All that was typed to who was started there.
+    /// All lines typed into the program that this entry started.
     pub(super) fn answers(&self, start: EntryId) -> &[String] {
         self.answers.get(&start).map_or(&[], Vec::as_slice)
     }

@@ -1,4 +1,4 @@
-//! What a rehearsal observes of a running script.
+//! Re-exports the types that report a running script's state and errors, for rehearsing a procedure.
 
 pub use crate::sim::terminal::observed::{ScriptView, acl_users};
 pub use crate::sim::terminal::script_errors::{ScriptError, script_errors};

@@ -1,4 +1,5 @@
-//! The working view of the event log and the history, and changes to a copy that are no actions.
+//! Internal access to the event log and the history of operations, and changes to a copy of a world that are not
+//! recorded as actions.
 
 pub use crate::sim::access::*;
 pub use crate::sim::entry::kind::{EntryExt, EntryKind};

@@ -1,3 +1,3 @@
-//! The parts of a story's text that stand beside a diagnosis.
+//! Re-exports the parts of a failover story's text that are shown next to a diagnosis.
 
 pub use crate::story::present::{events, has_failure, still_down};

@@ -1,9 +1,9 @@
-//! The clock of this node's machine was set: what is measured by it, and what is not.
+//! Handles a jump of the wall clock on a node's machine.
 //!
-//! Nearly all moments that a node keeps are readings of the wall clock, and stay as they were read. Only
-//! work that takes its time whatever a clock says (reading files, receiving and loading a dataset) ends at
-//! a moment that moves with the clock.
-//! In Redis: nothing; `mstime` just gives another answer.
+//! Nearly all timestamps that a node stores are wall-clock readings and stay unchanged. Only the end times of work with
+//! a fixed duration (reading files, receiving and loading a dataset) shift with the clock.
+//!
+//! Redis has no counterpart: `mstime` just returns a different value.
 
 use crate::node::Node;
 use crate::words::Time;

@@ -1,6 +1,6 @@
-//! What a node did with its clients' requests, for the world's history of operations.
+//! Records how a node handled its clients' requests, for the world's history of operations.
 //!
-//! Nothing that a node does depends on it. A node outside of a world keeps no journal.
+//! The journal never affects the node's behaviour. A node outside of a world keeps no journal.
 
 use super::Node;
 use super::io::ConnId;
@@ -15,9 +15,9 @@ use bytes::Bytes;
 pub(crate) enum JournalEvent {
     /// The node begins to process the next request of a connection.
     Request { conn: ConnId, argv: Argv, transaction: Option<TransactionState> },
-    /// That request gets no reply, because of `CLIENT REPLY`.
+    /// The connection's current request gets no reply, because of `CLIENT REPLY`.
     ReplySuppressed { conn: ConnId },
-    /// That request changed the dataset by these commands.
+    /// The connection's current request changed the dataset with these commands.
     Applied { conn: ConnId, id: WriteId, commands: Vec<Argv> },
     /// `MIGRATE` deleted keys that its target has stored.
     KeysMigrated { keys: Vec<Bytes> },
@@ -25,7 +25,7 @@ pub(crate) enum JournalEvent {
     SlotsImported { slots: SlotSet, id: WriteId },
 }
 
-/// The open transaction of a client.
+/// The state of a client's open transaction.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum TransactionState {
     Open,
@@ -37,9 +37,9 @@ pub(crate) enum TransactionState {
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Journal {
-    /// None while the journal is off.
+    /// The ID of the next write. `None` while the journal is off.
     next_write: Option<WriteId>,
-    /// The world takes them after each round.
+    /// Events that the world has not collected yet. It takes them after each event loop iteration.
     pub(crate) events: Vec<JournalEvent>,
 }
 
@@ -58,7 +58,7 @@ impl Journal {
 }
 
 impl Node {
-    /// The keys that this node has created or deleted. It is taken out while the node copies or hands over keys.
+    /// The log of keys that this node has created or deleted. It is taken out while the node copies or migrates keys.
     #[inline]
     pub(crate) fn key_changes(&mut self) -> &mut Option<Vec<KeyChange>> {
         self.keyspace.change_log()

@@ -25,8 +25,8 @@ pub use compat::*;
 const MAX_EXPIRED_PER_TICK: usize = 1000;
 
 impl Node {
-    /// A replica is one from its first moment on, before it has a link to its master: what it loaded is
-    /// not its own to delete. In Redis: `iAmMaster`.
+    /// Whether this node may expire keys. A replica counts as one from startup, before it has a link to its master, so
+    /// it does not delete the keys that it loaded. In Redis: `iAmMaster`.
     fn is_a_master(&self) -> bool {
         if self.config.cluster_enabled {
             !self.cluster.is_replica()

@@ -107,7 +107,7 @@ pub use stance::Stance;
 #[derive(Clone, Debug)]
 pub struct Node {
     config: Config,
-    /// That of its configuration.
+    /// The server version's profile, copied from `config`.
     profile: Profile,
     pub(crate) rng: Rng,
     started: Time,
@@ -127,10 +127,10 @@ pub struct Node {
     users: Users,
     acl_log: AclLog,
     scripts: Scripts,
-    /// Only with `maxmemory` or a policy.
+    /// Memory tracking state. Present only if `maxmemory` or an eviction policy is set.
     memory: Option<Box<Memory>>,
     shutdown: Option<Shutdown>,
-    /// How it writes its log as a master.
+    /// The log filter for the master role. `speak` adjusts it for a replica.
     log_filter: LogFilter,
     /// Inputs queued while `MIGRATE` waits for its target or the node loads its files at startup.
     queued_inputs: VecDeque<Input>,
@@ -207,7 +207,7 @@ impl Node {
         goes_on
     }
 
-    /// Completes the log lines that name nodes, before they are taken from the outbox.
+    /// Fills in node names in the pending log lines. Call it before the lines are taken from the outbox.
     #[inline]
     pub(crate) fn fill_in_node_names(&self, out: &mut Outbox) {
         if !out.log.lines.is_empty() && self.profile.has_catalog() {
@@ -227,7 +227,7 @@ impl Node {
         if self.slot_migrations.is_active {
             self.migration_before_sleep(now, out);
         }
-        // What the cluster has deleted with a lost slot.
+        // Propagate the deletions of keys in slots that this node has lost.
         if !self.clients.effects.is_empty() && self.profile.rules().replicates_lost_slots {
             let deletions = std::mem::take(&mut self.clients.effects);
             deletions.iter().for_each(|command| self.propagate(now, command, out));
@@ -244,7 +244,7 @@ impl Node {
         goes_on
     }
 
-    /// Whether the end of a round leaves anything for that of the next, or for its beginning.
+    /// Whether a subsystem other than the cluster has work pending for the next event loop iteration.
     #[inline]
     fn has_pending_work(&self) -> bool {
         self.migrations.is_running()
@@ -259,19 +259,20 @@ impl Node {
             || self.clients.ends_round_with_work()
     }
 
-    /// What is logged next is logged by this node, as what it is now.
+    /// Sets the outbox's log filter to that of this node in its current role.
     #[inline]
     fn apply_log_filter(&self, out: &mut Outbox) {
         out.log.filter = self.log_filter.replicating(self.replication.master().is_some());
     }
 
-    /// `loglevel` may have changed.
+    /// Rebuilds the log filter from the configuration, since `loglevel` may have changed.
     fn renew_log_filter(&mut self, out: &mut Outbox) {
         self.log_filter = LogFilter::new(&self.config);
         self.apply_log_filter(out);
     }
 
-    /// In Redis: `processEventsWhileBlocked`, in which `clusterAcceptHandler` does nothing.
+    /// Whether `input` is handled while the node loads its files. In Redis: `processEventsWhileBlocked`, in which
+    /// `clusterAcceptHandler` does nothing.
     fn concerns_clients(&self, input: &Input) -> bool {
         match input {
             Input::Accepted { port, .. } => *port == Port::Client,
@@ -381,7 +382,7 @@ impl Node {
 
     /// In Redis: `serverCron`. `replicationCron` runs every tenth time, before `clusterCron`.
     fn cron(&mut self, now: Time, out: &mut Outbox) {
-        // While it reads a dataset it looks at its sockets now and then, but at no timer.
+        // While loading a dataset, Redis polls its sockets occasionally but runs no timers.
         if self.is_loading_from_master(now, out) {
             return;
         }

@@ -110,7 +110,7 @@ impl fmt::Display for Route {
     }
 }
 
-/// What the keys of a query have in common, and how many are here.
+/// The slot that a query's keys share, its state, and how many of the keys this node has.
 struct Keys {
     slot: Slot,
     owner: PeerIx,
@@ -151,7 +151,7 @@ pub fn route(
     let slot = keys.slot;
     if let Some(target) = keys.migrating.filter(|_| 0 < keys.missing) {
         return match keys.present {
-            // A slot may migrate to the node that has it; then there is nobody to ask.
+            // A slot may be migrating to its own owner, in which case there is no other node to redirect to.
             0 if target == PeerIx::MYSELF => Route::Here,
             0 => Route::Ask { slot, to: endpoint(cluster, config, target) },
             _ => Route::TryAgain,

@@ -1,8 +1,9 @@
-//! An orderly end: SIGTERM and SHUTDOWN.
+//! Graceful shutdown on `SIGTERM` and `SHUTDOWN`.
 //!
-//! A master lets its replicas catch up first: writes pause, and it waits until all have acknowledged
-//! all, at most `shutdown-timeout`. Then files are written and the process ends. Nobody is promoted
-//! for it, unless Valkey is told FAILOVER; the others find out as they do of a crash.
+//! A master first lets its replicas catch up: it pauses writes and waits up to `shutdown-timeout` until they have
+//! acknowledged the whole stream. Then it writes its files and exits. No replica is promoted, except with Valkey's
+//! `FAILOVER` option; the other nodes detect the exit as they would a crash.
+//!
 //! In Redis: `prepareForShutdown`, `isReadyToShutdown`, `finishShutdown`. Spec: replication 9.
 
 use crate::node::Node;
@@ -16,7 +17,7 @@ use crate::shapes::fact::ManualMode;
 use crate::shapes::stream::ClientData;
 use crate::words::{Argv, Millis, Reply, Time};
 
-/// What SHUTDOWN was told.
+/// The options of `SHUTDOWN`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) struct ShutdownFlags {
     /// `SAVE`: a snapshot even without save points.
@@ -31,24 +32,24 @@ pub(super) struct ShutdownFlags {
     pub failover: bool,
 }
 
-/// Where an orderly end stands.
+/// The state of a shutdown in progress.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Shutdown {
-    /// SIGTERM came; the next cron looks.
+    /// `SIGTERM` was received; the next cron tick starts the shutdown.
     Signalled,
-    /// Replicas are waited for, until then.
+    /// Waiting for replicas to catch up, at most until `until`.
     Waiting { until: Time, flags: ShutdownFlags, asked_by: Option<ConnId> },
 }
 
 impl Node {
-    /// SIGTERM. In Redis: `sigShutdownHandler`.
+    /// Handles `SIGTERM`. In Redis: `sigShutdownHandler`.
     pub(in crate::node) fn shutdown_requested(&mut self, out: &mut Outbox) {
         let text = "Received SIGTERM scheduling shutdown...";
         out.log.write_as(LogWriter::Signal, Warning, text);
         self.shutdown.get_or_insert(Shutdown::Signalled);
     }
 
-    /// SHUTDOWN. There is no answer when it works: the connection closes with the process.
+    /// Handles `SHUTDOWN`. On success there is no reply: the connection closes when the process exits.
     pub(in crate::node) fn shutdown_command(
         &mut self,
         now: Time,
@@ -68,7 +69,7 @@ impl Node {
         None
     }
 
-    /// Whoever asked for it learns that it did not come; whoever aborts it, that it worked.
+    /// Handles `SHUTDOWN ABORT`. The client that requested the shutdown gets an error, and the aborting client `OK`.
     fn abort_shutdown(&mut self, now: Time, out: &mut Outbox) -> Reply {
         let Some(shutdown) = self.shutdown.take() else {
             return Reply::error("ERR No shutdown in progress.");

@@ -1,7 +1,7 @@
-//! What a node does with a plain write to a slot that it owns: the gate's answer, before anybody asks.
+//! Predicts how a node would handle a plain write to a slot that it owns, without sending a request.
 //!
-//! The world looks at it to know what clients get; no client is needed for it, and nothing changes.
-//! Absent: whose slot it is (`route`), and whether the question arrives (`sim`).
+//! The world uses this to report what clients would get. It changes nothing. It does not check slot ownership (see
+//! `route`) or whether a request would reach the node (see `sim`).
 
 use crate::node::Node;
 use crate::node::clients::PauseKind;
@@ -23,7 +23,7 @@ pub enum Stance {
 }
 
 impl Stance {
-    /// Whether this refusal is one of writes alone.
+    /// Whether this refusal applies only to writes, so that reads still succeed.
     pub(crate) fn allows_reads(self) -> bool {
         [Some(FEW_REPLICAS), Route::DownForWrites.plain()]
             .map(|text| text.map(Stance::Refuses))
@@ -55,7 +55,7 @@ impl Node {
         if self.writes_are_paused(now) { Stance::Holds } else { Stance::Serves }
     }
 
-    /// Whether it would execute a read of one of its own keys at once.
+    /// Whether the node would immediately execute a read of one of its own keys.
     pub(crate) fn serves_reads(&self, now: Time) -> bool {
         let is_down = self.config.cluster_enabled && !self.cluster.state_ok();
         (!is_down || self.config.allow_reads_when_down)
@@ -70,7 +70,7 @@ impl Node {
             || self.slot_migrations.pauses_writes
     }
 
-    /// Whether it reads a dataset into memory: most commands are refused with LOADING.
+    /// Whether the node is loading a dataset into memory, during which most commands get `LOADING`.
     pub(in crate::node) fn is_loading(&self, now: Time) -> bool {
         self.persistence.is_starting(now) || self.replication.is_loading()
     }

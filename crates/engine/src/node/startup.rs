@@ -1,4 +1,4 @@
-//! The start of a process.
+//! Starts a server process: builds a `Node` from its configuration and files, and loads its dataset.
 //!
 //! In Redis: `main` (server.c).
 
@@ -23,7 +23,8 @@ use crate::words::{ReplId, Rng, Seed, Time};
 use slotlab_context::internal::OutboxExt;
 use std::collections::VecDeque;
 
-/// The configuration that it runs with. The version is the image's, also for a file that another has rewritten.
+/// The configuration that the server runs with. The version is always that of the image, even if another version
+/// rewrote `redis.conf`.
 fn effective_config(server: &Server, disk: &Disk) -> Config {
     let profile = server.config.profile();
     let mut config =
@@ -45,7 +46,8 @@ impl Node {
         Node::boot_with(now, server, disk, None, seed, out)
     }
 
-    /// As [`Node::boot`]; `read` is what its `nodes.conf` says, if that was read before for all who have the same.
+    /// Like [`Node::boot`]. `read` is the already parsed `nodes.conf`, if the caller parsed it once for all nodes with
+    /// the same file.
     #[doc(hidden)]
     pub fn boot_with(
         now: Time,
@@ -92,7 +94,7 @@ impl Node {
             config,
             rng,
             started: now,
-            // From a stream of its own, so that it changes no other random choice.
+            // Uses a separate RNG stream, so that it affects no other random choice.
             run_id: ReplId::random(&mut Rng::new(seed, 1)),
             cron_count: 0,
             cluster,
@@ -129,7 +131,8 @@ impl Node {
         node
     }
 
-    /// A pasted replica was running before its master stopped, so its data is not that of a restarted one.
+    /// Restores the offset and link downtime of a replica imported from pasted output. It was running before its master
+    /// stopped, so it must not look freshly restarted.
     #[inline(never)]
     pub(crate) fn continue_listed(&mut self, listed: &ListedServer) {
         if let Some(ListedLink::DownFor(age) | ListedLink::AssumedDownFor(age)) = listed.link {

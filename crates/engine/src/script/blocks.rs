@@ -1,7 +1,7 @@
-//! Transcripts as text: blocks of comment, directive and output.
+//! Parses transcripts into blocks of comment, directive and output, and regenerates their output.
 //!
-//! The output ends at a blank line; one that contains blank lines stands between doubled lines of
-//! dashes, as in cockroachdb/datadriven. Only the text of a `file` may contain blank lines.
+//! The output ends at a blank line. Output that contains blank lines is enclosed in doubled `----` lines, as in
+//! cockroachdb/datadriven. Of the directives, only the body of `file` may contain blank lines.
 
 const RULE: &str = "----";
 
@@ -73,7 +73,8 @@ pub fn rewritten(text: &str, mut say: impl FnMut(&str) -> String) -> String {
         if !block.input.is_empty() {
             let said = say(&block.input);
             let said = said.trim_end_matches('\n');
-            // A reader takes a line of INFO that is only its end for an empty one.
+            // A line of `INFO` that consists of only `\r
+            // ` also reads back as blank.
             let doubled = said.lines().any(str::is_empty) || said.is_empty();
             let (open, close) =
                 if doubled { ("----\n----\n", "\n----\n----\n") } else { ("----\n", "\n") };

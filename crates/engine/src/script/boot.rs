@@ -1,4 +1,4 @@
-//! Directives that make something to work with.
+//! Directives that start a simulation or set up its files: `servers`, `cluster`, `ready`, `file`, `lab` and `up`.
 
 use crate::compose::labs::{self, LABS};
 use crate::internal::diagnostic::{Diagnostic, LoadedProject};
@@ -11,9 +11,10 @@ use crate::timeline::Timeline;
 use crate::words::{Seed, Time};
 use std::net::Ipv4Addr;
 
-/// When transcripts begin, unless files say otherwise: the second of the tutorial's own transcript.
+/// The start time of a transcript unless its files set one. It matches the second at which the tutorial's transcript
+/// starts.
 const START: Time = Time::from_unix_s(1_726_896_960);
-/// The first server's port; the next has the next.
+/// The first server's port. Further servers use consecutive ports.
 const FIRST_PORT: u16 = 7001;
 /// More servers than this take too long for a test.
 const MAX_SERVERS: u64 = 1000;
@@ -82,7 +83,7 @@ fn apply(config: &mut Config, name: &str, value: &str) -> Result<(), ScriptError
     config.apply(name, &args).map_err(|complaint| format!("{name} {value}: {complaint}"))
 }
 
-/// `server valkey:9.1`, if those are the next words.
+/// Parses an optional server version, such as `server valkey:9.1`.
 fn profile(words: &mut Words) -> Result<Profile, ScriptError> {
     if words.eat("server") {
         words.need()?.parse().map_err(|error| format!("{error}"))
@@ -91,7 +92,7 @@ fn profile(words: &mut Words) -> Result<Profile, ScriptError> {
     }
 }
 
-/// `3+3`: masters and replicas.
+/// Parses the numbers of masters and replicas, such as `3+3`.
 fn shape(text: &str) -> Result<(u64, u64), ScriptError> {
     let (masters, replicas) = text.split_once('+').unwrap_or((text, "0"));
     match (masters.parse(), replicas.parse()) {

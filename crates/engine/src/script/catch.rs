@@ -11,9 +11,9 @@ pub const WAIT_TIMEOUT: Millis = Millis::from_s(60);
 /// A pending `drop` or `delay` directive: which packet to wait for, and what to do to it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Catch {
-    /// Its description has all of these.
+    /// Words that the packet's description must all contain.
     words: Vec<String>,
-    /// It is held for so long; None: it is lost.
+    /// How long to delay the packet. `None` drops it.
     delay: Option<Millis>,
 }
 
@@ -42,7 +42,7 @@ pub(super) fn delay_packet(words: &mut Words) -> Result<Catch, ScriptError> {
 }
 
 impl Runner {
-    /// Lets time pass until the packet is there.
+    /// Advances time until a matching packet is in flight, then drops or delays it.
     pub(super) fn catch(&mut self, catch: &Catch) -> Result<String, ScriptError> {
         let history = self.history()?;
         let limit = history.now() + WAIT_TIMEOUT;

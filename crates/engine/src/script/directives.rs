@@ -1,4 +1,4 @@
-//! The table of directives.
+//! The table of script directives: each one's name, syntax, help text and handler.
 
 use crate::internal::fault::FaultKind;
 use crate::script::words::Words;
@@ -21,11 +21,11 @@ pub struct Directive {
 pub(super) enum DirectiveHandler {
     /// Needs the runner, for example to start a simulation or move through its timeline.
     Runs(fn(&mut Runner, &mut Words) -> Result<String, ScriptError>),
-    /// Does something to the world.
+    /// Returns actions to apply to the world.
     Acts(fn(&World, &mut Words) -> Result<Vec<Action>, ScriptError>),
-    /// Waits for a packet, and does something to it.
+    /// Waits for a packet, then drops or delays it.
     Catches(fn(&mut Words) -> Result<catch::Catch, ScriptError>),
-    /// Shows something of the world, and changes nothing.
+    /// Inspects the world without changing it.
     Looks(fn(&World, &mut Words) -> Result<String, ScriptError>),
 }
 use DirectiveHandler::{Acts, Catches, Looks, Runs};

@@ -1,4 +1,4 @@
-//! Directives that are actions: faults of processes and of the network.
+//! Directives that inject process, clock and network faults. Each parses its arguments into actions.
 
 use crate::internal::fault::{CLOCK_JUMP_MS, REPLICATION_DELAY_US};
 use crate::node::io::Port;
@@ -62,7 +62,7 @@ pub(super) fn lose_disk(world: &World, words: &mut Words) -> Actions {
     each(world, words, Action::LoseDisk)
 }
 
-/// `new-address 7001 7002`, `new-address all no-disk`.
+/// Parses `new-address 7001 7002` or `new-address all no-disk`.
 pub(super) fn new_address(world: &World, words: &mut Words) -> Actions {
     let mut names = words.rest();
     let keeps_disk = names.pop_if(|last| last.eq_ignore_ascii_case("no-disk")).is_none();
@@ -80,7 +80,7 @@ pub(super) fn new_address(world: &World, words: &mut Words) -> Actions {
     }
 }
 
-/// `lose-power 7001`: all that share a machine with one of them go, too.
+/// Parses `lose-power 7001`. All servers on the same host as a named one lose power too.
 pub(super) fn lose_power(world: &World, words: &mut Words) -> Actions {
     let mut all = nodes(world, words)?;
     for ix in all.clone().into_iter().filter_map(|ix| world.declared_host(ix)).flatten() {
@@ -91,7 +91,7 @@ pub(super) fn lose_power(world: &World, words: &mut Words) -> Actions {
     Ok(vec![Action::LosePower(all)])
 }
 
-/// `clock 7001 ahead 30s`, `back 30s`, `fast 10`, `slow 10`, `right`.
+/// Parses `clock 7001` followed by `ahead 30s`, `back 30s`, `fast 10`, `slow 10` or `right`.
 pub(super) fn clock(world: &World, words: &mut Words) -> Actions {
     let node = words.container(world)?;
     let how = words.need()?;
@@ -113,10 +113,10 @@ pub(super) fn clock(world: &World, words: &mut Words) -> Actions {
     Ok(vec![Action::Clock { node, change }])
 }
 
-/// No clock runs at less than half speed, in percent.
+/// Maximum clock drift in percent, so that no clock runs at less than half speed.
 const MAX_DRIFT: i32 = 50;
 
-/// A server like the first one, or like the one that is named.
+/// Adds a server configured like the named one, or by default like the first.
 pub(super) fn add(world: &World, words: &mut Words) -> Actions {
     let like = match words.next() {
         Some(name) => container(world, &name)?,
@@ -190,7 +190,7 @@ pub(super) fn heal(_: &World, words: &mut Words) -> Actions {
     Ok(vec![Action::Heal])
 }
 
-/// Takes the latest rule away.
+/// Removes the latest network rule.
 pub(super) fn lift(world: &World, words: &mut Words) -> Actions {
     words.done()?;
     let latest = world.rules().next().ok_or("the network has no rule")?;
@@ -203,7 +203,8 @@ pub(super) fn latency(_: &World, words: &mut Words) -> Actions {
     Ok(vec![Action::Latency(Latency { base_us, jitter_us })])
 }
 
-/// `a b | c d`, `a | rest`, with `bus` or `clients` at the end.
+/// Parses the two sides of a network rule, such as `a b | c d` or `a | rest`, optionally followed by `bus` or
+/// `clients`.
 fn sides(
     world: &World,
     mut words: Vec<String>,

@@ -1,7 +1,7 @@
-//! Directives for a world whose time nobody here moves: it follows a clock.
+//! Interprets directives for a world whose time the caller advances, for example in real time.
 //!
-//! The same table and the same words as in a transcript. What moves in time or in history has no
-//! meaning there and says so.
+//! The directives and their syntax are those of transcripts. Directives that advance time or move through the timeline
+//! return an error.
 
 use crate::script::catch::Catch;
 use crate::script::directives::DirectiveHandler;

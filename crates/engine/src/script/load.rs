@@ -1,4 +1,4 @@
-//! Directives for a workload: begin it, and ask it what was lost.
+//! The `load` and `check` directives: start a write workload, and report which of its writes were lost.
 
 use crate::say::Lang;
 use crate::script::log_lines::load_report;
@@ -8,7 +8,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Load, Report, What, Who};
 use crate::words::{Millis, Seed};
 
-/// A workload that takes longer than this is left alone.
+/// How long to wait for a workload, in simulated time.
 const WAIT_TIMEOUT: Millis = Millis(600_000);
 
 impl Runner {
@@ -52,7 +52,7 @@ impl Runner {
         Ok(format!("{written}{checked}"))
     }
 
-    /// Lets time pass until a report is in the log after its first `since` entries.
+    /// Advances time until the log has a `wanted` report from `client` after its first `since` entries, and formats it.
     fn report(
         &mut self,
         client: ClientId,

@@ -1,4 +1,4 @@
-//! Lines of the log.
+//! Formats log entries, application writes and workload reports as lines of text.
 
 use crate::cli::io::Output;
 use crate::internal::action::SimAction;
@@ -36,7 +36,7 @@ pub fn sentence(world: &World, entry: &Entry) -> String {
         EntryKind::Logged(own) => format!("{who} | {}", own.shown(entry.at)),
         EntryKind::Action(action) => format!("{who}: {}", describe(world, action)),
         EntryKind::Event(event) => match entry.what {
-            // Scripts wait for these words.
+            // Scripts match on this exact wording.
             What::Life(life) => format!("{who}: {}", describe_life(life)),
             _ => event.sentence(Lang::En, &who, &|id| world.name_of(id)),
         },

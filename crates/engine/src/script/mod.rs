@@ -83,9 +83,9 @@ pub struct Runner {
     files: Files,
     /// The terminal that `type` types into.
     terminal: Option<ClientId>,
-    /// The terminals with names, and how much of the log each was shown from.
+    /// The named terminals, each with the log length at which its output was last shown.
     terminals: BTreeMap<String, (ClientId, usize)>,
-    /// The workload that `check` asks.
+    /// The workload client that the `check` directive verifies.
     load: Option<ClientId>,
     /// The last entry that was shown.
     shown: Option<EntryId>,
@@ -131,7 +131,7 @@ impl Runner {
         said.map_err(|trouble| directive.or_usage(trouble))
     }
 
-    /// Does actions in turn and shows what came of them at once.
+    /// Applies the actions in order, and returns the log lines that they produce immediately.
     fn act_each(&mut self, actions: Vec<Action>) -> Result<String, ScriptError> {
         let mut said = directive_notes(&actions);
         for action in actions {
@@ -140,7 +140,7 @@ impl Runner {
         Ok(if said.is_empty() { "ok\n".into() } else { said })
     }
 
-    /// Does an action and shows what came of it at once.
+    /// Applies an action, and returns the log lines that it produces immediately.
     fn act(&mut self, action: Action) -> Result<String, ScriptError> {
         let history = self.history()?;
         let before = history.log().last().map(|entry| entry.id);
@@ -155,13 +155,13 @@ impl Runner {
 }
 
 impl Directive {
-    /// What to say of a trouble; without a sentence of its own it is how the directive is used.
+    /// Returns the error message, or the directive's usage if the message is empty.
     fn or_usage(&self, trouble: ScriptError) -> ScriptError {
         if trouble.is_empty() { format!("usage: {} {}", self.name, self.args) } else { trouble }
     }
 }
 
-/// The directive that a text begins with, and its words.
+/// Finds the directive that `input` names, and returns it with its arguments.
 fn named(input: &str) -> Result<(&'static Directive, Words), ScriptError> {
     let (first, body) = input.split_once('\n').unwrap_or((input, ""));
     let mut words = Words::of(first, body)?;
@@ -192,7 +192,7 @@ pub fn refused(world: &World, refusal: &Refusal) -> ScriptError {
     }
 }
 
-// Names from the first release.
+// Aliases that keep the names of the first release working.
 #[doc(hidden)]
 pub use self::{
     ScriptError as Trouble, ScriptRequest as Deed, WAIT_TIMEOUT as PATIENCE,

@@ -1,4 +1,4 @@
-//! Directives that move the cursor.
+//! Directives that advance time or navigate the timeline, such as `run`, `until`, `settle`, `seek` and `switch`.
 
 use crate::script::log_lines::line;
 use crate::script::words::{Words, span_us};

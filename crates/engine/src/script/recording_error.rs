@@ -1,11 +1,11 @@
-//! What is wrong with a recording, and what to do about it, in sentences.
+//! Formats recording errors and refused actions as localized sentences.
 
 use crate::say::{Arg, Lang, text};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Refusal;
 use crate::timeline::RecordingError;
 
-/// What is wrong, and what to do.
+/// Formats a recording error as two texts in `lang`: the problem, and how to fix it.
 #[doc(hidden)]
 pub fn recording_error(lang: Lang, error: &RecordingError) -> (String, String) {
     let count = |count: usize| Arg::from(count);

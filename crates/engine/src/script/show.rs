@@ -1,4 +1,4 @@
-//! Directives that show something and change nothing.
+//! Read-only directives that print the log, a node's view of the cluster, or the packets in flight.
 
 use crate::internal::sim::{EntryExt, EntryKind};
 use crate::script::fingerprint::fingerprint;
@@ -10,7 +10,8 @@ use crate::words::Reply;
 use crate::words::order::Arrange;
 
 impl Runner {
-    /// The lines of the log that were not shown yet, up to the cursor: those with one of `words`.
+    /// Formats the log entries up to the current time that have not been shown yet. If `words` is not empty, keeps only
+    /// lines that contain one of them.
     pub(super) fn show_new(&mut self, words: &[String]) -> Result<String, ScriptError> {
         let shown = self.shown;
         let history = self.history()?;
@@ -179,7 +180,7 @@ fn truth_line(world: &World, ix: crate::shapes::ContainerIx) -> String {
     format!("{name} {state}, {role}, epoch {epoch}, offset {offset}, knows {known}, sees {sees}\n")
 }
 
-/// A packet as a line.
+/// Formats a packet as one line.
 pub(super) fn packet(world: &World, note: &PacketNote) -> String {
     let (from, to) = (place(world, note.from), place(world, note.to));
     format!("{:?} {from} -> {to}\n", note.kind)

@@ -1,4 +1,4 @@
-//! Directives that tell what clients get, and the stories of failures.
+//! The `service` and `story` directives: show which slots clients can use, and summarize each failure.
 
 use crate::diagnosis::{Diagnosis, Waiting, Wording};
 use crate::say::Lang;
@@ -23,7 +23,8 @@ impl Runner {
     }
 }
 
-/// The stories up to now, one a paragraph; with their chapters, one a line. Then what is wrong now.
+/// Formats a summary paragraph for each failure so far, preceded by one line per chapter if `chapters` is set. Ends
+/// with a diagnosis of any current problem.
 #[doc(hidden)]
 pub fn told(world: &World, stories: &Stories, lang: Lang, chapters: bool) -> String {
     let name = |ix: ContainerIx| world.name(ix).to_owned();
@@ -37,7 +38,7 @@ pub fn told(world: &World, stories: &Stories, lang: Lang, chapters: bool) -> Str
         said.push('\n');
     }
     let diagnosis = Diagnosis::of(world);
-    // The story of a failover that takes its course says it all.
+    // While a failover is proceeding normally, its summary is enough and no diagnosis is added.
     let is_told = diagnosis.waiting == Waiting::Yes && stories.all().any(is_in_progress);
     if present::has_failure(stories, &diagnosis, world.now()) && !is_told {
         let causes = Wording { lang, name: &name }.lines(&diagnosis);

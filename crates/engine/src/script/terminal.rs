@@ -5,7 +5,7 @@ use crate::script::{Runner, ScriptError};
 use crate::sim::{Action, ClientId, Place, What, Who, World};
 use crate::words::Millis;
 
-/// A job that takes longer than this is left alone.
+/// How long to wait for a job to exit, in simulated time.
 const WAIT_TIMEOUT: Millis = Millis(600_000);
 /// How long `type` waits for the prompt.
 const PROMPT_TIMEOUT: Millis = Millis(10_000);
@@ -40,7 +40,7 @@ impl Runner {
         Ok(Place::Container(container(world, &words.need()?)?))
     }
 
-    /// Runs a job to its end; what it printed, and its exit code if that is not 0.
+    /// Runs a job until it exits. Returns its output, followed by its exit code if that is not 0.
     pub(super) fn job(&mut self, action: Action) -> Result<String, ScriptError> {
         let history = self.history()?;
         let seen = history.log().len();
@@ -63,8 +63,8 @@ impl Runner {
         }
     }
 
-    /// What a program printed since the log had so many entries; the byte that begins a terminal's order
-    /// is `\e` here, so that a transcript stays a text.
+    /// A program's output after the first `since` log entries. The escape byte is written as `\e`, so that transcripts
+    /// stay plain text.
     fn printed(&mut self, client: ClientId, since: usize) -> Result<String, ScriptError> {
         let mut text = String::new();
         for entry in &self.history()?.log()[since..] {
@@ -176,7 +176,7 @@ impl Runner {
     }
 }
 
-/// `cli`, but nobody waits for it.
+/// Like `cli`, but does not wait for the command to finish.
 pub(super) fn begin(world: &World, words: &mut Words) -> Result<Vec<Action>, ScriptError> {
     cli_action(world, words).map(|action| vec![action])
 }
@@ -191,7 +191,7 @@ fn cli_action(world: &World, words: &mut Words) -> Result<Action, ScriptError> {
     Ok(Action::RunJob { at: Place::Container(ix), argv, stdin: None })
 }
 
-/// The word with every `<id:7002>` replaced by that node's id, and every `<x:100>` by so many x.
+/// Replaces each `<id:7002>` in `word` with that node's ID, and each `<x:100>` with that many `x` characters.
 fn with_ids(world: &World, word: &str) -> Result<String, ScriptError> {
     let with_ids = replaced(word, "<id:", |name| {
         let ix = container(world, name)?;
@@ -204,7 +204,7 @@ fn with_ids(world: &World, word: &str) -> Result<String, ScriptError> {
     })
 }
 
-/// The word with `what` replaced wherever it is between `mark` and `>`.
+/// Replaces each placeholder that starts with `mark` and ends with `>` with the result of `by` on its content.
 fn replaced(
     word: &str,
     mark: &str,

@@ -1,4 +1,4 @@
-//! The words of a directive, and what they can mean: places, spans of time, numbers.
+//! Splits a directive into arguments, and parses them as container names, durations and numbers.
 
 use crate::internal::duration;
 use crate::script::ScriptError;
@@ -10,12 +10,12 @@ use std::collections::VecDeque;
 /// About 35 years, so that adding it to a time cannot overflow.
 const MAX_DURATION_US: u64 = 1 << 50;
 
-/// The words that are left, and the lines under the directive.
+/// A directive's unparsed arguments and its body.
 pub(super) struct Words {
     left: VecDeque<String>,
     /// The lines under the directive.
     pub(super) body: String,
-    /// What follows the directive's name, as it stands.
+    /// The raw text after the directive's name.
     pub(super) line: String,
 }
 
@@ -30,7 +30,7 @@ impl Words {
     pub(super) fn next(&mut self) -> Option<String> {
         self.left.pop_front()
     }
-    /// The next word; without one the directive shows its usage.
+    /// Takes the next word. If there is none, returns an empty error, which makes the directive show its usage.
     pub(super) fn need(&mut self) -> Result<String, ScriptError> {
         self.next().ok_or_else(String::new)
     }
@@ -46,7 +46,7 @@ impl Words {
     pub(super) fn rest(&mut self) -> Vec<String> {
         self.left.drain(..).collect()
     }
-    /// Nothing may be left.
+    /// Fails if any argument is left.
     pub(super) fn done(&self) -> Result<(), ScriptError> {
         match self.left.front() {
             None => Ok(()),
@@ -66,7 +66,7 @@ impl Words {
     }
 }
 
-/// `2s`, `1.5s`, `100ms`, `30us` in microseconds.
+/// Parses a duration such as `2s`, `1.5s`, `100ms` or `30us` into microseconds.
 pub(super) fn span_us(text: &str) -> Result<u64, ScriptError> {
     let bad = || format!("{text:?} is not a span of time such as 2s, 1.5s, 100ms or 30us");
     duration::parse_micros(text, None).filter(|us| *us < MAX_DURATION_US).ok_or_else(bad)

@@ -1,8 +1,8 @@
-//! A fresh server in a world that runs already.
+//! Adds a new server to a running world.
 //!
-//! The world's spec grows by it, so that whoever looks at a moment finds the servers of that moment: in a
-//! branch of history where nobody added it, it does not exist. What it is like is the spec's business
-//! ([`Spec::add_beside`](crate::shapes::Spec::add_beside)).
+//! The server is appended to the world's own spec, so each snapshot lists the servers that exist at its time, and a
+//! timeline branch without the action does not have it. [`Spec::add_beside`](crate::shapes::Spec::add_beside)
+//! determines its configuration.
 
 use super::entry::{Life, Log, Trace};
 use super::ids::EntryId;

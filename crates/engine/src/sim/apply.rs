@@ -1,6 +1,6 @@
-//! Actions: checked first, then carried out, then in the log whatever came of them.
+//! Applies actions to the world: validates each one, logs it, then executes it.
 //!
-//! Invariant: an action that is refused changes nothing, not even the log.
+//! Invariant: a refused action changes nothing, not even the log.
 
 use super::World;
 use super::entry::kind::EntryExt;
@@ -28,7 +28,8 @@ impl World {
         Ok(done)
     }
 
-    /// The same for a script. Its actions are in no recording, and their entries have a cause.
+    /// Applies an action on behalf of a shell script. Such actions are not recorded, and their log entries have a
+    /// cause.
     pub(in crate::sim) fn apply_for_script(
         &mut self,
         action: &Action,
@@ -301,7 +302,7 @@ impl World {
         }
     }
 
-    /// The kernel notices the loss and sends it again; all behind it waits.
+    /// Drops a packet by delaying it, and all later ones on its connection, until the kernel retransmits.
     fn drop_packet(&mut self, id: PacketId) {
         let Some(packet) = self.network.packets.iter().find(|packet| packet.id == id) else {
             return;

@@ -29,7 +29,7 @@ use program::ClientProgram;
 use std::collections::{BTreeMap, VecDeque};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddrV4};
 
-/// What a client hears on a connection.
+/// An event that a client receives on a connection.
 #[derive(Clone, Debug)]
 pub(in crate::sim) enum ClientEvent<'a> {
     Connected,
@@ -51,16 +51,16 @@ pub enum DialState {
     Closed,
 }
 
-/// A connection without a program.
+/// A direct connection: one that the caller drives, with no simulated program behind it.
 #[derive(Clone, Debug)]
 pub(in crate::sim) struct DirectConnection {
     pub(in crate::sim) conn: ConnId,
     node: ContainerIx,
     pub(in crate::sim) line: DialState,
-    /// What is sent once the connection is open.
+    /// Commands queued until the connection is open.
     waiting: Vec<Argv>,
     pub(in crate::sim) replies: VecDeque<(Reply, Protocol)>,
-    /// Whether its first reply goes to the log and ends it.
+    /// Whether the connection is for a single command: the first reply is logged and ends the client.
     once: bool,
 }
 
@@ -83,7 +83,7 @@ pub(in crate::sim) struct PlacedClient {
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct PlacedClients {
     pub(in crate::sim) all: BTreeMap<ClientId, PlacedClient>,
-    /// The script that started a client, and gets its output and its exit code.
+    /// Maps a client to the script that started it, which receives its output and exit code.
     pub(in crate::sim) parents: BTreeMap<ClientId, ClientId>,
     key_writers: KeyWriters,
     traffic: Option<RunningTraffic>,
@@ -94,7 +94,7 @@ impl PlacedClients {
     pub(in crate::sim) fn is_open(&self, client: ClientId) -> bool {
         self.all.contains_key(&client)
     }
-    /// The container whose own program a client is.
+    /// The container whose main program is this client, if any.
     pub(in crate::sim) fn owner(&self, client: ClientId) -> Option<ContainerIx> {
         match &self.all.get(&client)?.kind {
             ClientKind::Program(program) => program.owner,
@@ -105,7 +105,7 @@ impl PlacedClients {
         }
     }
 
-    /// The program that a script waits for, however deep; the client itself if there is none.
+    /// The most deeply nested program that a script is waiting for, or the client itself if there is none.
     pub(in crate::sim) fn innermost(&self, client: ClientId) -> ClientId {
         let child = self.parents.iter().find(|(_, parent)| **parent == client);
         child.map_or(client, |(child, _)| self.innermost(*child))
@@ -259,7 +259,7 @@ impl World {
         }
     }
 
-    /// The address behind a host, or the system's error message.
+    /// Resolves a host name as seen from `place`, or returns the system's error message.
     fn resolve_for_client(
         &self,
         place: Place,
@@ -268,7 +268,7 @@ impl World {
     ) -> Result<SocketAddrV4, &'static str> {
         match self.resolve(place, host) {
             Some(ip) => Ok(SocketAddrV4::new(ip, port)),
-            // Nobody listens on IPv6 here.
+            // No simulated server listens on IPv6.
             None if host.parse::<Ipv6Addr>().is_ok() => Err("Connection refused"),
             None => Err("Name or service not known"),
         }
@@ -314,7 +314,7 @@ impl World {
         self.transmit(conn.other(), Payload::from(ClientData::Request(argv)), because, log);
     }
 
-    /// One command on a connection of its own; the reply goes to the log.
+    /// Sends one command on a new connection. The reply is written to the log.
     pub(in crate::sim) fn send_command(
         &mut self,
         node: ContainerIx,
@@ -412,7 +412,7 @@ impl World {
         }
     }
 
-    /// A place is gone, and whoever was there.
+    /// Ends all clients that run in `place`, because it has stopped.
     pub(in crate::sim) fn end_clients_in(&mut self, place: Place, log: &mut dyn Log) {
         let there = self.clients.all.iter().filter(|(_, client)| client.place == place);
         let gone: Vec<ClientId> = there.map(|(id, _)| *id).collect();
@@ -428,6 +428,6 @@ impl World {
     }
 }
 
-// Names from the first release.
+// Alias that keeps the name of the first release working.
 #[doc(hidden)]
 pub use self::DialState as Line;

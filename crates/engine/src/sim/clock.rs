@@ -1,30 +1,30 @@
-//! The clock of a container's machine, which may be wrong.
+//! A container's wall clock, which can be offset or drift to simulate clock faults.
 //!
-//! Redis reads the wall clock for nearly all that it decides: silence of peers, the age of reports, the
-//! end of an election, the age of a replica's data, the expiry of keys. So a clock that jumps forwards can
-//! make a healthy cluster look old, and one that was set back makes a node patient for as long as the jump
-//! was wide. Its event loop counts on the monotonic clock, which nobody can set: `serverCron` goes on ten
-//! times a second whatever happens here.
+//! Redis uses the wall clock for nearly all decisions: peer timeouts, the age of failure reports, election timeouts,
+//! the age of a replica's data, and key expiry. A forward jump can therefore make healthy peers look timed out, and a
+//! backward jump delays timeouts by the size of the jump. The event loop uses the monotonic clock, which cannot be set,
+//! so `serverCron` always runs ten times a second.
 //!
-//! Invariant: a clock that nobody touched shows the time of the world.
-//! In Redis: `mstime` and `updateCachedTime` (server.c), `getMonotonicUs` (monotonic.c).
-//! Absent: machines. Each container has a clock of its own, as with libfaketime; those of one real machine
-//! share theirs, and whoever wants that changes them all.
+//! Invariant: an unmodified clock shows the world's time. In Redis: `mstime` and `updateCachedTime` (server.c),
+//! `getMonotonicUs` (monotonic.c).
+//!
+//! Each container has its own clock, as with libfaketime. Containers on one real machine share a clock; to simulate
+//! that, change all of them.
 
 use crate::shapes::action::ClockChange;
 use crate::words::Time;
 
-/// A clock: what it was wrong by at a moment, and how it has run since.
+/// A wall clock, stored as its offset at the time `since` and its drift from then on.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(in crate::sim) struct Clock {
     ahead_us: i64,
-    /// Parts in a million that it runs too fast.
+    /// How much too fast it runs, in parts per million.
     drift: i32,
     since: Time,
 }
 
 impl Clock {
-    /// What it shows at a moment.
+    /// The clock's reading when the true time is `now`.
     #[inline]
     pub(super) fn at(self, now: Time) -> Time {
         if self.ahead_us == 0 && self.drift == 0 {

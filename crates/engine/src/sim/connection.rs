@@ -1,8 +1,10 @@
-//! Connections: two ends, ordered delivery in each direction.
+//! The table of simulated TCP connections.
 //!
-//! Invariants: a connection is known until both of its ends are gone; what is sent later never
-//! arrives earlier. A thousand nodes hold a million connections, so snapshots share them until one
-//! changes: in chapters, of which there are few to count, and those in pages, which are short to copy.
+//! Invariants: a connection stays in the table until both of its endpoints are gone; data arrives in order in each
+//! direction.
+//!
+//! A thousand nodes have a million connections, so snapshots share the table copy-on-write, on two levels: a few large
+//! `PageBlock`s keep reference counting cheap, and small `Page`s keep each copy short.
 
 use super::ids::{ClientId, Pid};
 use super::route::NamespaceRef;
@@ -11,10 +13,10 @@ use crate::shapes::action::Place;
 use std::net::SocketAddrV4;
 use triomphe::Arc;
 
-/// Who holds an end of a connection.
+/// The owner of one endpoint of a connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::sim) enum End {
-    /// Nobody (yet, or any more).
+    /// The endpoint has not been accepted yet, or is closed.
     Nobody,
     /// A process.
     Process(Pid),
@@ -22,12 +24,12 @@ pub(in crate::sim) enum End {
     Client(ClientId),
 }
 
-/// How far the handshake is.
+/// The state of the TCP handshake.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::sim) enum Phase {
     /// SYN sent.
     Opening,
-    /// Both kernels agree.
+    /// The handshake is complete.
     Open,
 }
 
@@ -36,12 +38,12 @@ pub(in crate::sim) enum Phase {
 pub(in crate::sim) struct Connection {
     pub(in crate::sim) ends: [End; 2],
     pub(in crate::sim) places: [Place; 2],
-    /// Which network it belongs to: the bus or the clients'.
+    /// Whether it connects to a cluster bus port or a client port.
     pub(in crate::sim) port: Port,
     pub(in crate::sim) phase: Phase,
-    /// Whether a program outside opened it: its packets take no time here.
+    /// Whether an external program opened it. Its packets have no simulated latency.
     pub(in crate::sim) from_outside: bool,
-    /// Whether something waits on the way to an end.
+    /// For each endpoint, whether packets to it are waiting for retransmission.
     pub(in crate::sim) held: [bool; 2],
     /// The opener's own address.
     pub(in crate::sim) local: SocketAddrV4,
@@ -55,19 +57,18 @@ pub(in crate::sim) struct Connection {
     pub(in crate::sim) crosses_namespaces: bool,
 }
 
-/// Bytes a connection, and a thousand nodes have a million.
+/// Keeps a connection small, since a thousand nodes have a million of them.
 const _: () = assert!(size_of::<Connection>() <= 64);
 
-/// Which of the two ends `conn` is.
+/// The index of the endpoint `conn`: 0 for the opener, 1 for the acceptor.
 pub(in crate::sim) fn side(conn: ConnId) -> usize {
     (conn.0 & 1) as usize
 }
 
 const PAGE: usize = 16;
 
-/// Up to 16 neighbouring connections. Most attempts to connect to a server that is not up yet leave
-/// nothing behind, so only what is there takes room; and what is there is one piece of memory, since every
-/// packet looks for its connection.
+/// Up to 16 connections with consecutive numbers. Storage is sparse, because most attempts to connect to a server that
+/// is not up yet leave no connection behind. It is one allocation, because every packet looks up its connection.
 #[derive(Clone, Debug, Default)]
 struct Page {
     /// A bitmap of the occupied slots.
@@ -75,12 +76,12 @@ struct Page {
     /// Four bits per slot: the number of occupied slots before it. Cached because counting bits is slow without a
     /// hardware instruction.
     places: u64,
-    /// Those, ascending.
+    /// The connections of the occupied slots, in ascending order.
     held: Option<Arc<[Connection]>>,
 }
 
 impl Page {
-    /// Its place among those that are there, and whether it is there itself.
+    /// A slot's index in the dense array, and whether the slot is occupied.
     #[inline]
     fn place(&self, slot: usize) -> (usize, bool) {
         ((self.places >> (4 * slot) & 15) as usize, self.occupied >> slot & 1 == 1)
@@ -126,26 +127,27 @@ impl Page {
         let held: Vec<Connection> = before.iter().chain(&rest[1..]).cloned().collect();
         self.held = if held.is_empty() { None } else { Some(held.into()) };
     }
-    /// All with their slots, ascending.
+    /// The connections with their slots, in ascending order.
     fn iter(&self) -> impl Iterator<Item = (usize, &Connection)> {
         (0..PAGE).filter(|slot| self.occupied >> slot & 1 == 1).zip(self.held())
     }
 }
 
-/// Takes a page away from the snapshots that share it.
+/// Copies a page's connections so that no snapshot shares them.
 #[cold]
 fn copy(held: &mut Arc<[Connection]>) {
     *held = held.iter().cloned().collect();
 }
 
-/// So many pages are a chapter.
+/// The number of pages in a `PageBlock`.
 const PAGES: usize = 32;
 
-/// 512 neighbouring connections: what a snapshot counts a reference to.
+/// 512 connections with consecutive numbers. A snapshot holds one reference to each such block.
 #[derive(Clone, Debug, Default)]
 struct PageBlock {
     pages: Arc<[Page; PAGES]>,
-    /// How often something came back to each opener, as far as it matters (`nagle`). A page is too much to copy for that.
+    /// The number of packets that each opener has received, capped at what `nagle` needs. Stored apart so that counting
+    /// does not copy a page.
     answers: Option<Arc<[u8; PAGE * PAGES]>>,
 }
 
@@ -157,7 +159,7 @@ pub(in crate::sim) struct Connections {
     pub(in crate::sim) next: u32,
 }
 
-/// Chapter, page and slot of a connection.
+/// The `PageBlock`, page and slot indices of a connection.
 fn locate(conn: ConnId) -> (usize, usize, usize) {
     let number = conn.connection() as usize;
     (number / PAGE / PAGES, number / PAGE % PAGES, number % PAGE)
@@ -175,7 +177,7 @@ impl Connections {
         let chapter = self.blocks.get_mut(chapter)?.as_mut()?;
         Arc::make_mut(&mut chapter.pages)[page].get_mut(slot)
     }
-    /// How many answers were counted for the opener of a connection.
+    /// The capped number of packets that the opener of a connection has received.
     #[inline]
     pub(in crate::sim) fn answers(&self, conn: ConnId) -> u8 {
         let (chapter, page, slot) = locate(conn);
@@ -193,7 +195,7 @@ impl Connections {
         let (chapter, page, slot) = locate(conn);
         self.page_mut(chapter, page).insert(slot, connection);
     }
-    /// As [`Connections::insert`] for each of these, which are ascending: a page is made once.
+    /// Inserts connections given in ascending order, like [`Connections::insert`] but allocating each page only once.
     pub(in crate::sim) fn insert_all(&mut self, all: &[(ConnId, Connection)]) {
         let page_of = |conn: ConnId| conn.connection() as usize / PAGE;
         for run in all.chunk_by(|a, b| page_of(a.0) == page_of(b.0)) {
@@ -222,12 +224,12 @@ impl Connections {
             self.blocks[at] = None;
         }
     }
-    /// A number for a connection that the world opens for a client.
+    /// Allocates the ID of a connection that the world opens for a client.
     pub(in crate::sim) fn fresh(&mut self) -> ConnId {
         self.next += 1;
         ConnId((self.next - 1) << 1)
     }
-    /// The ends that match, in order of number.
+    /// The endpoints whose owner satisfies `pick`, ordered by connection number.
     pub(in crate::sim) fn ends(&self, mut pick: impl FnMut(End) -> bool) -> Vec<ConnId> {
         let mut found = Vec::new();
         for (conn, connection) in self.iter() {
@@ -239,7 +241,7 @@ impl Connections {
         }
         found
     }
-    /// All of them by the end that opened them, in order of number.
+    /// All connections with the ID of their opening endpoint, ordered by number.
     pub(in crate::sim) fn iter(&self) -> impl Iterator<Item = (ConnId, &Connection)> {
         let chapters = self.blocks.iter().enumerate();
         let chapters = chapters.filter_map(|(n, chapter)| Some((n, chapter.as_ref()?)));

@@ -1,9 +1,10 @@
-//! Containers: starts, ends, and what Docker does about them.
+//! The container lifecycle: starting, exiting, killing, and Docker's restart policy.
 //!
-//! When its process ends, the restart policy decides; the back-off doubles from 100 ms to a minute and
-//! begins anew after ten seconds of running. When the owner of a namespace stops, those that share
-//! it keep only their loopback, even if the owner comes back.
-//! Absent: images, volumes, health checks; how containers are made (`up`) and removed (`removal`).
+//! When a container's process exits, the restart policy decides whether it restarts. The back-off doubles from 100 ms
+//! up to a minute, and resets after ten seconds of running. When the owner of a network namespace stops, the containers
+//! that share it keep only their loopback, even if the owner restarts.
+//!
+//! Images and volumes are not handled here. Creation and health checks are in `up`, removal is in `removal`.
 
 use super::World;
 use super::connection::End;
@@ -123,7 +124,7 @@ impl World {
         self.start_inside(ix, log);
     }
 
-    /// The container's own `redis-cli` starts; the container ends with it.
+    /// Starts the container's `redis-cli` or shell command. The container exits when it does.
     pub(in crate::sim) fn job_starts(&mut self, pid: Pid, log: &mut dyn Log) {
         let ix = pid.ix;
         if self.runtime(ix).incarnation != pid.incarnation || !self.runtime(ix).is_up() {
@@ -143,7 +144,8 @@ impl World {
         }
     }
 
-    /// A container's process ended: its disk stays, its kernel says goodbye, Docker decides.
+    /// Handles the exit of a container's main process: keeps its disk, closes its connections, and applies the restart
+    /// policy.
     pub(in crate::sim) fn process_ended(
         &mut self,
         pid: Pid,
@@ -163,8 +165,8 @@ impl World {
         self.plan_dependents(ix);
     }
 
-    /// SIGKILL of the server alone, in a container whose first process is another and stays: so do
-    /// its network and those that share it, and Docker sees nothing to restart.
+    /// Sends `SIGKILL` to only the server, as if another process were the container's main one. The container's network
+    /// stays up, also for those that share it, and Docker restarts nothing.
     pub(in crate::sim) fn kill_process(
         &mut self,
         ix: ContainerIx,
@@ -205,7 +207,7 @@ impl World {
         Some(exited)
     }
 
-    /// The owner of a namespace is gone, and so are the cables.
+    /// Takes down the network namespace that `ix` owns, if any. Containers that share it lose their network.
     pub(in crate::sim) fn tear_down_namespace(
         &mut self,
         ix: ContainerIx,
@@ -264,7 +266,7 @@ impl World {
         }
     }
 
-    /// SIGKILL. `by_person`: Docker leaves it down.
+    /// Kills a container with `SIGKILL`. If `by_person` is set, the restart policy does not apply.
     pub(in crate::sim) fn kill(
         &mut self,
         ix: ContainerIx,

@@ -1,4 +1,5 @@
-//! What Docker remembers of a container for `ps`, `inspect` and `logs`. Nothing that is simulated depends on it.
+//! Records each container's status and output for `docker ps`, `inspect` and `logs`. Nothing that is simulated depends
+//! on it.
 
 use super::World;
 use super::entry::{Entry, Life, What, Who};
@@ -9,7 +10,7 @@ use std::sync::Arc;
 
 /// Output is kept in chunks, so that a snapshot shares all but the last one.
 const CHUNK_ENTRIES: usize = 32;
-/// So many chunks are kept: about 2,000 lines.
+/// Maximum number of chunks kept, which is about 2,000 lines.
 const MAX_CHUNKS: usize = 64;
 
 /// The history of one container.
@@ -39,7 +40,7 @@ impl ContainerRecord {
         }
     }
 
-    /// What it has printed, line by line.
+    /// The container's output as timestamped lines.
     pub(in crate::sim) fn lines(&self) -> Vec<(Time, String)> {
         let (mut lines, mut open) = (Vec::new(), String::new());
         for entry in self.output.iter().flat_map(|chunk| chunk.iter()) {
@@ -61,7 +62,7 @@ impl ContainerRecord {
 }
 
 impl World {
-    /// Takes what Docker would notice of a log entry.
+    /// Updates the affected container's record from a log entry.
     pub(in crate::sim) fn record(&mut self, entry: &Entry) {
         match (&entry.what, entry.who) {
             (What::Logged(_), Who::Container(ix)) => self.record_output(ix, entry),

@@ -1,7 +1,8 @@
-//! Arrival: what a kernel does by itself, and what it hands to whoever holds the end.
+//! Delivers arriving packets: handles TCP handshakes as a kernel would, and passes data to the process or client that
+//! owns the endpoint.
 //!
-//! A frozen or sleeping process has a kernel that goes on: it completes handshakes and keeps what
-//! comes. Invariant: a process hears of a connection's end after everything that came before it.
+//! The kernel of a frozen or sleeping process keeps working: it completes handshakes and buffers data. Invariant: a
+//! process learns that a connection closed only after all data that preceded the close.
 
 use super::World;
 use super::client::ClientEvent;
@@ -17,7 +18,7 @@ use crate::words::Time;
 use std::net::SocketAddr;
 
 impl World {
-    /// A packet's time has come (or was put off).
+    /// Delivers the packet in `slot`, or reschedules it if it has been delayed.
     #[inline(never)]
     pub(in crate::sim) fn deliver(&mut self, slot: u32, turn: u64, log: &mut dyn Log) {
         let Some(packet) = self.network.packets.get_for_event(slot, turn) else { return };
@@ -46,7 +47,7 @@ impl World {
         self.may_have_room(to);
     }
 
-    /// What is no packet of the bus.
+    /// Delivers a packet that is not a cluster bus message.
     #[inline(never)]
     fn deliver_other(&mut self, slot: u32, log: &mut dyn Log) {
         let Some(packet) = self.network.packets.take(slot) else { return };
@@ -57,7 +58,8 @@ impl World {
         }
     }
 
-    /// A packet reaches the end `to`, unless the connection is gone: who holds that, and what follows goes back to.
+    /// Registers a packet's arrival at the endpoint `to`. Returns the endpoint's owner and the cause for resulting log
+    /// entries, or `None` if the connection is gone.
     #[inline(always)]
     fn reach_end(
         &mut self,
@@ -86,7 +88,7 @@ impl World {
         self.network.remember(&note);
     }
 
-    /// The process that holds an end, if it reads at once what comes: its kernel has nothing to do.
+    /// The process that owns an endpoint, if it reads arriving data immediately, with no need for buffering.
     #[inline]
     fn reader(&mut self, holder: End) -> Option<Pid> {
         let End::Process(pid) = holder else { return None };
@@ -94,7 +96,7 @@ impl World {
         (is_live && self.spec.wake_up == Wait::none()).then_some(pid)
     }
 
-    /// What the receiving kernel does.
+    /// Handles a packet in the receiving kernel: performs handshake steps, and passes anything else on.
     #[inline(never)]
     fn arrive(
         &mut self,
@@ -133,7 +135,7 @@ impl World {
         self.transmit(to.other(), Payload::SynAck, because, log);
     }
 
-    /// A connection that was being opened will not be.
+    /// Removes a connection whose handshake failed, and notifies its opener.
     pub(in crate::sim) fn connect_failed(
         &mut self,
         conn: ConnId,
@@ -199,7 +201,7 @@ impl World {
         }
     }
 
-    /// The input that a payload is to the process that holds the end `to`, which it still must.
+    /// Converts a payload to a node input. `None` if `mine` no longer owns the endpoint `to`.
     pub(in crate::sim) fn as_input(
         &mut self,
         to: ConnId,

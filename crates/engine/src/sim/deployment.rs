@@ -31,7 +31,7 @@ fn is_server(container: &Container) -> bool {
     matches!(container.program, Program::Server(_))
 }
 
-/// Whether two programs start alike. What they find on their disks does not count.
+/// Whether two programs have the same start configuration. The node ID and `nodes.conf` are ignored.
 fn is_same_program(old: &Program, new: &Program) -> bool {
     match (old, new) {
         (Program::Server(old), Program::Server(new)) => {
@@ -47,13 +47,13 @@ fn is_same_program(old: &Program, new: &Program) -> bool {
 }
 
 impl World {
-    /// The container that has the name of `new`'s container `ix`, unless it was removed.
+    /// The existing container with the same name as container `ix` of `new`, unless it was removed.
     pub(in crate::sim) fn deployed(&self, new: &Spec, ix: ContainerIx) -> Option<ContainerIx> {
         let old = named(&self.spec, &new.container(ix)?.name)?;
         (!matches!(self.runtime(old).state, RuntimeState::Absent)).then_some(old)
     }
 
-    /// Whether `new` defines its container `ix` otherwise than the container of that name that exists.
+    /// Whether container `ix` of `new` differs from the existing container of the same name.
     pub(in crate::sim) fn is_outdated(&self, new: &Spec, ix: ContainerIx) -> bool {
         let Some(old_ix) = self.deployed(new, ix) else { return false };
         let (old, own) =
@@ -88,7 +88,8 @@ impl World {
             && visible_variables(old).eq(visible_variables(own)))
     }
 
-    /// Defines the `chosen` containers of `new`, and returns their indices here. Those that run stay as they are.
+    /// Adds or redefines the `chosen` containers of `new`, and returns their indices in this world. Running containers
+    /// are left unchanged.
     pub(in crate::sim) fn install(
         &mut self,
         new: &Spec,
@@ -107,7 +108,7 @@ impl World {
         defined.extend(inner.map(|(ix, _)| ix).collect::<Vec<_>>());
         let places: Vec<ContainerIx> =
             defined.iter().map(|&ix| reserve(&mut spec, new, ix)).collect();
-        // Owners first: the others take their namespace.
+        // Define namespace owners first, because the other containers refer to their namespaces.
         for owners in [true, false] {
             for (&ix, &place) in defined.iter().zip(&places) {
                 let own = &new.containers[usize::from(ix.0)];
@@ -130,11 +131,12 @@ impl World {
         chosen.iter().filter_map(|ix| named(&self.spec, &new.container(*ix)?.name)).collect()
     }
 
-    /// Takes a spec that has grown.
+    /// Replaces the world's spec with one that may have more containers and namespaces, and rebuilds the derived
+    /// tables.
     pub(in crate::sim) fn replace_spec(&mut self, spec: Spec) {
         for ix in self.containers.len()..spec.containers.len() {
             let mut runtime = Runtime::new(Rng::new(self.seed, CONTAINERS_STREAM + ix as u64));
-            // As after a removal: it is created and started on its own.
+            // Treat it like a removed container, so that it is created and started individually.
             runtime.forget();
             self.containers.push(runtime);
         }
@@ -148,18 +150,18 @@ impl World {
         self.spec_revision += 1;
     }
 
-    /// Grows whenever a script or a change of address alters the spec.
+    /// A counter that increases whenever a script or an address change alters the spec.
     #[doc(hidden)]
     pub fn spec_revision(&self) -> u64 {
         self.spec_revision
     }
 }
 
-/// The index of a container of `new`: that of its name, or the next one.
+/// Finds the index in `spec` for container `ix` of `new`: that of the container with the same name, or a new one.
 fn reserve(spec: &mut Spec, new: &Spec, ix: ContainerIx) -> ContainerIx {
     let own = &new.containers[usize::from(ix.0)];
     if let Some(place) = named(spec, &own.name) {
-        // Its inner programs are defined again, if it still has them.
+        // Detach its additional programs. They are redefined if the new spec still has them.
         for inner in spec.containers.iter_mut().filter(|inner| inner.inside == Some(place)) {
             inner.inside = None;
         }
@@ -175,7 +177,7 @@ fn reserve(spec: &mut Spec, new: &Spec, ix: ContainerIx) -> ContainerIx {
     ContainerIx(spec.containers.len() as u16 - 1)
 }
 
-/// Writes `own` of `new` into its place, with the indices of `spec`.
+/// Stores the container `own` of `new` at `place` in `spec`, translating its indices to those of `spec`.
 fn define(spec: &mut Spec, new: &Spec, own: &Container, place: ContainerIx, host: NamespaceIx) {
     let here = |spec: &Spec, ix: ContainerIx| named(spec, &new.container(ix)?.name);
     let owner = namespace(new, own).and_then(|space| here(spec, space.owner?));

@@ -1,10 +1,11 @@
-//! What `docker compose up -d` has done by a moment, read from the log.
+//! Reconstructs the progress of `docker compose up -d` from the event log, for display.
 //!
-//! Compose works through a list of tasks: the networks, then each container, which it creates and, once
-//! its dependencies allow, starts. A task's clock runs from its first step to its last one so far; a
-//! dependency that others wait for (`service_healthy`, `service_completed_successfully`) is worked on
-//! again until the first of them starts. Compose ends when all is started, or at its first error.
-//! Absent: what it prints ([`crate::compose::print`]), and images that must be pulled.
+//! Compose creates the networks, then creates each container and starts it once its dependencies allow. A task's
+//! elapsed time runs from its first step to its latest. A dependency that others wait for (`service_healthy`,
+//! `service_completed_successfully`) is shown as in progress again until the first of them starts. Compose exits when
+//! everything has started, or at the first error.
+//!
+//! The output is formatted by [`crate::compose::print`]. Pulling images is not simulated.
 
 use crate::compose::print::{self, RowProgress, UpRow};
 use crate::shapes::Spec;
@@ -13,35 +14,35 @@ use crate::shapes::spec::{Container, ContainerIx, Until};
 use crate::sim::entry::{Entry, Life, What, Who};
 use crate::words::Time;
 
-/// A container's place in the list of compose.
+/// The state of one container's task in Compose's progress table.
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Task {
     /// Compose has not reached this container yet.
     Pending,
     /// A step is in progress.
     Working { since: Time, status: &'static str },
-    /// Something was done.
+    /// The latest step has finished.
     Done { since: Time, until: Time, status: &'static str },
-    /// It cannot be done.
+    /// The task failed.
     Failed { since: Time, until: Time, status: String },
 }
 
-/// `docker compose up -d` at a moment.
+/// The progress of `docker compose up -d` at one point in time.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ComposeUp {
     tasks: Vec<Task>,
-    /// Which containers have been started, whatever became of them.
+    /// Which containers have been started, even if they have exited since.
     started: Vec<bool>,
     start: Time,
     over: Option<Time>,
     error: Option<String>,
 }
 
-/// How long the networks take, in microseconds: less than the quickest container (`sim::up`).
+/// How long creating the networks takes, in microseconds. It is less than the fastest container creation in `sim::up`.
 const NETWORKS_US: u64 = 15_000;
 
 impl ComposeUp {
-    /// Nothing is done yet.
+    /// The state at the start of `spec`, before anything has been created.
     pub fn new(spec: &Spec) -> ComposeUp {
         let mut up = ComposeUp {
             tasks: vec![Task::Pending; spec.containers.len()],
@@ -57,7 +58,7 @@ impl ComposeUp {
     pub fn over(&self) -> Option<Time> {
         self.over
     }
-    /// What it says at its end, if it ended for an error.
+    /// The final error message, if Compose failed.
     pub fn error(&self) -> Option<&str> {
         self.error.as_deref()
     }
@@ -106,7 +107,7 @@ impl ComposeUp {
             Life::NoNetworkToJoin | Life::AddressInUse | Life::PortAllocated { .. }
                 if !self.started[n] =>
             {
-                // The row stays as it is: compose ends in the midst of its work.
+                // The row keeps its status, because Compose exits in the middle of the step.
                 self.error = refusal(life);
                 self.over = Some(at);
             }
@@ -137,7 +138,7 @@ impl ComposeUp {
         true
     }
 
-    /// The rows of its table, in the order in which compose came to them.
+    /// The rows of the progress table, in the order in which Compose reached them.
     pub fn rows(&self, spec: &Spec, now: Time) -> Vec<UpRow> {
         let made = NETWORKS_US <= now.micros_since(self.start);
         let network = |name: &str| UpRow {
@@ -152,7 +153,7 @@ impl ComposeUp {
         networks.chain(containers.filter_map(|(own, task)| row(own, task, now))).collect()
     }
 
-    /// Compose creates one container after the other.
+    /// Marks container `n` as being created. Compose creates containers one at a time.
     fn begin(&mut self, n: usize, at: Time) {
         if let Some(task @ Task::Pending) = self.tasks.get_mut(n) {
             *task = Task::Working { since: at, status: "Creating" };
@@ -181,7 +182,8 @@ impl ComposeUp {
         }
     }
 
-    /// Now that `ix` runs, somebody may wait for more than that, of it or of others.
+    /// After `ix` has started, marks as `Waiting` the containers that its dependents need to become healthy or to
+    /// complete.
     fn wait_for_dependencies(&mut self, spec: &Spec, ix: ContainerIx, at: Time) {
         let of = |own: &&Container| own.depends_on.iter().any(|dependency| dependency.on == ix);
         for own in spec.containers.iter().filter(of) {
@@ -195,7 +197,7 @@ impl ComposeUp {
         }
     }
 
-    /// The container `n` starts: what it waited for is so.
+    /// Marks the dependencies of container `n` as `Healthy` or `Exited`, since `n` is starting.
     fn release_dependencies(&mut self, spec: &Spec, n: usize, at: Time) {
         for dependency in &spec.containers[n].depends_on {
             let on = usize::from(dependency.on.0);
@@ -208,7 +210,7 @@ impl ComposeUp {
     }
 }
 
-/// What the daemon says when it does not start a container.
+/// The Docker daemon's error message if `life` is a failure to start.
 pub fn refusal(life: Life) -> Option<String> {
     let why = match life {
         Life::NoNetworkToJoin => "cannot join network of a non running container".into(),
@@ -232,7 +234,7 @@ pub fn refusal(life: Life) -> Option<String> {
     Some(print::daemon_error(&why))
 }
 
-/// Whether some container waits for `ix` to be so far.
+/// Whether any container depends on `ix` with a condition that satisfies `so_far`.
 fn is_awaited(spec: &Spec, ix: ContainerIx, so_far: impl Fn(Until) -> bool) -> bool {
     let mut dependencies = spec.containers.iter().flat_map(|own| &own.depends_on);
     dependencies.any(|dependency| dependency.on == ix && so_far(dependency.until))
@@ -252,7 +254,7 @@ fn row(container: &Container, task: &Task, now: Time) -> Option<UpRow> {
         }
     };
     let ms = until.micros_since(since) / 1000;
-    // What begins later is not there yet: the cursor stands before it.
+    // Omit a task that begins after the time being shown.
     (since <= now).then(|| UpRow {
         what: format!("Container {}", container.name),
         status,
@@ -261,6 +263,6 @@ fn row(container: &Container, task: &Task, now: Time) -> Option<UpRow> {
     })
 }
 
-// Names from the first release.
+// Alias that keeps the name of the first release working.
 #[doc(hidden)]
 pub use self::ComposeUp as Up;

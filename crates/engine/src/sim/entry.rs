@@ -21,7 +21,7 @@ use crate::words::{NodeId, Reply, Time};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// The exit code that Docker finds after a loss of power.
+/// The exit code that Docker reports for a container after a power loss.
 pub(crate) const POWER_LOSS_EXIT_CODE: i32 = 255;
 
 /// The subject of a log entry.
@@ -140,7 +140,7 @@ pub struct Entry(triomphe::Arc<Record>);
 
 struct Record {
     noted: Noted,
-    /// Present for every action and [`LogEvent`]. `noted.what` is then its released form.
+    /// The structured form of an action or [`LogEvent`]. `noted.what` then holds its equivalent in the released API.
     payload: Option<Box<Payload>>,
 }
 
@@ -335,7 +335,7 @@ pub trait Log {
     fn packet(&mut self, _at: Time, _event: PacketEvent<'_>) {}
 }
 
-/// What the world is reacting to, and who hears of what follows from it.
+/// The cause of the event being handled, and the log that receives the resulting entries.
 pub(in crate::sim) struct Trace<'a> {
     pub(in crate::sim) cause: Option<Cause>,
     pub(in crate::sim) log: &'a mut dyn Log,
@@ -345,11 +345,11 @@ impl<'a> Trace<'a> {
     pub(in crate::sim) fn of(cause: Option<Cause>, log: &'a mut dyn Log) -> Trace<'a> {
         Trace { cause, log }
     }
-    /// What follows from an entry.
+    /// A trace for events that `entry` causes.
     pub(in crate::sim) fn after(entry: EntryId, log: &'a mut dyn Log) -> Trace<'a> {
         Trace::of(Some(Cause::Entry(entry)), log)
     }
-    /// The entry that a packet which leaves now goes back to.
+    /// The log entry to record as the cause of a packet sent now.
     pub(in crate::sim) fn because(&self) -> Option<EntryId> {
         self.cause.and_then(Cause::because)
     }
@@ -366,7 +366,7 @@ impl Log for () {
     fn entry(&mut self, _: Entry) {}
 }
 
-// Names from the first release.
+// Aliases that keep the names of the first release working.
 #[doc(hidden)]
 pub use self::OutsideReply as Answer;
 #[doc(hidden)]

@@ -1,6 +1,6 @@
-//! What happens when.
+//! The simulation's event queue: timers and packet arrivals, ordered by time.
 //!
-//! Invariants: the agenda never runs backwards; equal times come in the order they were scheduled.
+//! Invariants: time never runs backwards; events with equal times run in the order in which they were scheduled.
 
 use super::ids::{ClientId, Pid};
 use super::wheel::Wheel;
@@ -10,7 +10,7 @@ use crate::words::Time;
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;
 
-/// Something that will happen.
+/// A scheduled event other than a packet arrival.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::sim) enum Event {
     /// A server that was already running before the simulation began gets its bus links restored.
@@ -21,23 +21,23 @@ pub(in crate::sim) enum Event {
     Wake(Pid),
     /// A server has read its files.
     Ready(Pid),
-    /// Ten seconds after SIGTERM.
+    /// The grace period after `SIGTERM` (ten seconds) has ended, so the process is killed.
     KillStopped(Pid),
-    /// Docker makes a container.
+    /// Docker creates a container.
     Create { ix: ContainerIx },
     /// Docker begins to start a container.
     Start(Pid),
-    /// Compose starts whatever waits for nothing any more.
+    /// Compose starts the containers whose dependencies are now met.
     StartWaiting,
     /// A health check is due.
     HealthCheck(Pid),
-    /// The shell in a container has slept and runs `redis-cli`.
+    /// A container's initial sleep is over, and it runs its `redis-cli` or shell command.
     JobStarts(Pid),
-    /// Docker has started it.
+    /// Docker has finished starting a container.
     Started(Pid),
-    /// A kernel sends again what a network swallowed on the way to this end.
+    /// The sender's kernel retransmits lost packets to the endpoint `to`. `round` counts the earlier retransmissions.
     Retransmit { to: ConnId, round: u32 },
-    /// A delayed acknowledgement of what was sent to this end comes back.
+    /// The delayed ACK for data sent to the endpoint `to` reaches the sender.
     Acknowledged { to: ConnId },
     /// Data sent to the endpoint `to` was acknowledged, so the sender's buffer may have space again.
     SendBufferSpace { to: ConnId },
@@ -47,7 +47,7 @@ pub(in crate::sim) enum Event {
     ProgramWakes { client: ClientId, turn: u32 },
 }
 
-/// What comes next.
+/// An item of the event queue.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::sim) enum QueueItem {
     /// The packet in this slot of `PacketsInFlight` arrives. Ignored if the slot has been reused since.
@@ -55,14 +55,14 @@ pub(in crate::sim) enum QueueItem {
     Event(Event),
 }
 
-/// A time, and a turn among all that has that time.
+/// An item's position in the queue: its time, then `turn`, a sequence number that orders items with equal times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::sim) struct QueuePosition {
     pub(in crate::sim) at: Time,
     pub(in crate::sim) turn: u64,
 }
 
-/// An event, or an arrival that the wheel does not take.
+/// An item of the heap: an event, or an arrival that does not fit in the timing wheel.
 #[derive(Clone, Copy, Debug)]
 struct HeapItem {
     when: QueuePosition,
@@ -91,7 +91,7 @@ impl PartialEq for HeapItem {
 
 impl Eq for HeapItem {}
 
-/// All that is scheduled.
+/// The queue of all scheduled events and packet arrivals.
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct EventQueue {
     /// Packet arrivals in the near future, which are most of the items. Timers are further away and go into the heap.
@@ -107,7 +107,7 @@ impl EventQueue {
         self.turns += 1;
         self.add_other(at, QueueItem::Event(event));
     }
-    /// The packet at this place among those in flight arrives at `at`.
+    /// Schedules the arrival of the packet in `slot` at `at`.
     #[inline]
     pub(in crate::sim) fn add_arrival(&mut self, at: Time, slot: u32) {
         self.turns += 1;
@@ -119,17 +119,17 @@ impl EventQueue {
     fn add_other(&mut self, at: Time, what: QueueItem) {
         self.others.push(HeapItem { when: QueuePosition { at, turn: self.turns }, what });
     }
-    /// The turn of what is added next.
+    /// The sequence number that the next scheduled item will get.
     #[inline]
     pub(in crate::sim) fn next_turn(&self) -> u64 {
         self.turns + 1
     }
-    /// When the next is due.
+    /// The time of the earliest item.
     pub(in crate::sim) fn next_time(&self) -> Option<Time> {
         let near = self.wheel.first().map(|(at, _)| at);
         near.into_iter().chain(self.others.peek().map(|due| due.when.at)).min()
     }
-    /// Whose timer is the next of all that is no arrival, if that is a server's.
+    /// The server process whose timer is the earliest item of the heap, if that item is such a timer.
     #[inline]
     pub(in crate::sim) fn next_to_wake(&self) -> Option<Pid> {
         match self.others.peek()?.what {
@@ -137,7 +137,7 @@ impl EventQueue {
             _ => None,
         }
     }
-    /// Takes the next, unless it is due later than `until`.
+    /// Removes and returns the earliest item, unless it is due after `until`.
     #[inline]
     pub(in crate::sim) fn take(&mut self, until: Time) -> Option<(QueuePosition, QueueItem)> {
         if let Some((at, arrival)) = self.wheel.first()

@@ -1,7 +1,7 @@
-//! A packet that nothing holds up: when it arrives, and that it will.
+//! Sends packets that nothing blocks: computes their arrival time and schedules their delivery.
 //!
-//! Invariant: in each direction of a connection, what is sent later never arrives earlier.
-//! Absent: what may hold it up (`transport`, `nagle`), and its arrival (`delivery`).
+//! Invariant: packets arrive in order in each direction of a connection. Blocked packets are handled in `transport` and
+//! `nagle`, and arrival in `delivery`.
 
 use super::World;
 use super::connection::{Connection, side};
@@ -14,11 +14,11 @@ use crate::shapes::Message;
 use crate::words::Time;
 use triomphe::Arc;
 
-/// What a connection means to a packet for one of its ends.
+/// The properties of a connection that affect a packet sent to the endpoint `to`.
 #[derive(Clone, Copy)]
 pub(in crate::sim) struct SendPath {
     pub(in crate::sim) to: ConnId,
-    /// No earlier packet is held, there is no rule, and no cable is gone.
+    /// No earlier packet awaits retransmission, there are no network rules, and both namespaces are connected.
     pub(in crate::sim) is_clear: bool,
     is_nagled: bool,
     takes_time: bool,
@@ -36,7 +36,7 @@ impl World {
         }
     }
 
-    /// As [`World::transmit`] for a packet of the bus, of which most have nothing in their way.
+    /// Like [`World::transmit`], with a fast path for the common case of a bus packet that nothing blocks.
     #[inline(always)]
     pub(in crate::sim) fn transmit_packet(
         &mut self,
@@ -54,7 +54,7 @@ impl World {
         }
     }
 
-    /// A packet that will arrive, so much later than usual.
+    /// Sends a packet that is certain to arrive, with `after_us` of extra delay.
     pub(in crate::sim) fn launch(
         &mut self,
         to: ConnId,
@@ -70,7 +70,8 @@ impl World {
         }
     }
 
-    /// When a packet that leaves now arrives. None if `may_wait` and Nagle's algorithm has to be asked first.
+    /// The arrival time of a packet sent now. `None` if `may_wait` is set and Nagle's algorithm may hold the packet
+    /// back.
     #[inline(always)]
     fn arrival(&mut self, passage: SendPath, after_us: u64, may_wait: bool) -> Option<Time> {
         let NetworkState { recent, latency, rng, .. } = &mut self.network;

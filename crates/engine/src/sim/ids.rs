@@ -1,4 +1,4 @@
-//! The numbers by which the world names what comes and goes.
+//! Identifiers of log entries, processes, clients and packets, and the result of applying an action.
 
 use crate::shapes::ContainerIx;
 pub use crate::shapes::action::{ClientId, PacketId};
@@ -8,9 +8,9 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct EntryId(pub u64);
 
-/// One process of a container: what was meant for it does not reach the one that runs there next.
+/// Identifies one run of a container's process, so that events meant for it do not reach a restarted one.
 ///
-/// Packed, since each of a million connections names two.
+/// Packed, because each of up to a million connections stores two.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[repr(Rust, packed(2))]
 pub(in crate::sim) struct Pid {

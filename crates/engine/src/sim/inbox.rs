@@ -1,28 +1,29 @@
-//! What waits in the kernel for a process that does not read.
+//! Buffers the input of a process that is not reading, and returns it in the order in which Redis would read it.
 //!
-//! Invariants: sockets are read in the order in which each first had something, and a socket to its
-//! end; a connection is accepted in one round and read in the next.
-//! In Redis: `aeApiPoll`, `clusterReadHandler`, `clusterAcceptHandler`; in the kernel, the ready list of
-//! epoll. Absent: that a client's socket is read 16 KB at a time.
+//! Invariants: sockets are read in the order in which they became readable, and each is drained before the next; a
+//! connection is accepted in one event loop iteration and read in the next.
+//!
+//! In Redis: `aeApiPoll`, `clusterReadHandler`, `clusterAcceptHandler`; in the kernel, epoll's ready list. Not
+//! simulated: reading a client's socket 16 KB at a time.
 
 use crate::node::io::{ConnId, Input, Port};
 use crate::sim::entry::Cause;
 use crate::sim::packet::Payload;
 
-/// Something that waits for a process.
+/// One buffered input of a process.
 #[derive(Clone, Debug)]
 pub(in crate::sim) enum Pending {
     /// A packet for one of its connections.
     Packet(ConnId, Payload, Option<Cause>),
-    /// Something without a connection, or about one that is gone.
+    /// An input that needs no open connection, such as a signal or a failed connection attempt.
     Input(Input, Option<Cause>),
 }
 
-/// All that waits, in the order in which it came.
+/// A process's buffered inputs, in arrival order.
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct Inbox(Vec<Pending>);
 
-/// What one round reads at a stretch.
+/// An event source whose pending inputs are read consecutively.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Source {
     Socket(ConnId),
@@ -31,11 +32,11 @@ enum Source {
 }
 
 impl Inbox {
-    /// Something came.
+    /// Buffers an input.
     pub(in crate::sim) fn push(&mut self, pending: Pending) {
         self.0.push(pending);
     }
-    /// Whether nothing waits.
+    /// Whether no input is buffered.
     pub(in crate::sim) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
@@ -46,7 +47,7 @@ impl Inbox {
             Pending::Packet(..) | Pending::Input(..) => None,
         })
     }
-    /// Takes what is ready in one round, in the order in which it is read.
+    /// Removes the inputs that one event loop iteration reads, and returns them in reading order.
     pub(in crate::sim) fn take_ready(
         &mut self,
         port_of: impl Fn(ConnId) -> Option<Port>,

@@ -1,8 +1,8 @@
-//! What runs beside the first program of a container: it begins and ends with it.
+//! Starts and stops the additional programs that run in a container beside its main program.
 //!
-//! Each is a container to the world, so that all that can be done to a server can be done to it alone; but
-//! Docker does not know of it. Where the first program is a shell, servers are beside it, and where it is a
-//! server, the shell that does something more.
+//! The world models each as a container of its own, so that any action can target it alone, but Docker does not list
+//! it. If the main program is a shell, the additional programs are the servers that it starts. If it is a server, the
+//! additional program is the shell that runs further commands.
 
 use super::World;
 use super::entry::Log;
@@ -11,14 +11,14 @@ use super::runtime::RuntimeState;
 use crate::shapes::spec::{ContainerIx, Program};
 
 impl World {
-    /// Those that run beside the first program of `ix`.
+    /// The additional programs that run in container `ix`.
     pub(in crate::sim) fn inside(&self, ix: ContainerIx) -> Vec<ContainerIx> {
         let all = self.spec.containers.iter().enumerate();
         let beside = all.filter(|(_, own)| own.inside == Some(ix));
         beside.map(|(n, _)| ContainerIx(n as u16)).collect()
     }
 
-    /// The container was started: so is all that is in it.
+    /// Starts the additional programs of a container that has just started.
     pub(in crate::sim) fn start_inside(&mut self, ix: ContainerIx, log: &mut dyn Log) {
         for inner in self.inside(ix) {
             let runtime = self.runtime_mut(inner);
@@ -29,7 +29,7 @@ impl World {
         }
     }
 
-    /// The container's first program has ended, and nothing in it goes on.
+    /// Kills the additional programs of a container whose main program has exited.
     pub(in crate::sim) fn end_inside(
         &mut self,
         ix: ContainerIx,
@@ -42,7 +42,7 @@ impl World {
         }
     }
 
-    /// Whether a container's server serves, be it its first program or not.
+    /// Whether a container's main program is a serving server, or all its additional servers are serving.
     pub(in crate::sim) fn serves(&self, ix: ContainerIx) -> bool {
         let is_serving =
             |ix: ContainerIx| matches!(self.runtime(ix).state, RuntimeState::Serving(_));

@@ -181,7 +181,7 @@ impl World {
     pub fn job_of(&self, ix: ContainerIx) -> Option<ClientId> {
         self.containers.get(usize::from(ix.0))?.job
     }
-    /// How much a snapshot of it takes, roughly: views that nodes have of each other, and keys.
+    /// A rough measure of a snapshot's size, based on how many nodes each node knows.
     #[doc(hidden)]
     pub fn weight(&self) -> u64 {
         let views: usize = self.nodes().map(|(_, node)| 20 + node.cluster().known()).sum();
@@ -227,7 +227,7 @@ impl World {
                 ClientKind::Program(program) => ClientView {
                     prompt: match &program.waiting {
                         Some(Request::ReadLine { prompt }) => Some(prompt.as_str()),
-                        // The question was printed.
+                        // The program has already printed its question.
                         Some(Request::ReadBytes { .. }) => Some(""),
                         _ => None,
                     },

@@ -1,10 +1,10 @@
-//! A container's network, as it starts: it makes its own, or joins that of another.
+//! Connects a starting container to its network: brings up its own namespace, or joins another container's.
 //!
-//! Docker hands out addresses and ports of the host when a container starts, so that of two which want
-//! the same one the first to start gets it, and the second stays down until somebody starts it again.
-//! An address that no file names is drawn: a container that comes back gets the lowest one that is free, which
-//! may be another's from before. At its first start it has the one that the spec foresees.
-//! Absent: the order in which one `docker compose up` happens to start containers.
+//! Docker assigns addresses and host ports at container start. If two containers want the same one, the first gets it
+//! and the second stays down until it is started again. A container without a fixed address gets the one in the spec at
+//! its first start. On a restart it gets the lowest free one, which another container may have had before.
+//!
+//! Not simulated: the arbitrary order in which one `docker compose up` starts containers.
 
 use crate::shapes::spec::{ContainerIx, Namespace, NetworkIx, Publish};
 use crate::sim::World;
@@ -15,7 +15,7 @@ use std::net::Ipv4Addr;
 use std::sync::Arc;
 
 impl World {
-    /// Joins the network; or why that cannot be.
+    /// Attaches a container to its network. On failure, returns the lifecycle event that gives the reason.
     pub(in crate::sim) fn join_network(&mut self, ix: ContainerIx) -> Result<(), Life> {
         let namespace = usize::from(self.spec.containers[usize::from(ix.0)].namespace.0);
         if self.namespace_owner(ix) == Some(ix) {
@@ -70,7 +70,7 @@ impl World {
         held.filter(|(of, _)| *of == net).map(|(_, ip)| *ip).gather()
     }
 
-    /// Whether nobody who is up has what this namespace needs.
+    /// Checks that no running namespace uses this namespace's addresses or published ports.
     fn check_free(&self, namespace: usize) -> Result<(), Life> {
         let wanted = &self.spec.namespaces[namespace];
         let is_up = |ix: usize| ix != namespace && self.network.namespaces[ix].up;

@@ -1,15 +1,15 @@
-//! Links that were there before the world began.
+//! Restores the bus links of a large cluster that was already running before the simulation began.
 //!
-//! A cluster of many nodes that somebody pasted goes on where its text stands; it does not begin with a restart of all
-//! its servers at once. A thousand that look for each other open a million connections, and each greets all others
-//! with a tenth of the cluster: that takes minutes, and teaches nothing. So servers that find a common `nodes.conf`
-//! ([`Spec::known`](crate::shapes::Spec::known)) come up in one moment, and have their links to each other then.
+//! A pasted cluster should continue from the state in its text, not restart all its servers. A thousand nodes would
+//! open a million connections, each starting with gossip about a tenth of the cluster, which takes minutes and teaches
+//! nothing. So servers that share a `nodes.conf` ([`Spec::known`](crate::shapes::Spec::known)) start at the same
+//! instant, with their links already established.
 //!
-//! The first makes the connections of all. Then each is an event of its own, which touches only its own tables, and
-//! those of servers that came up before it: whoever plays them in pieces can stop in between.
+//! The first server's event creates the connections of all. Each server then has its own event, which changes only its
+//! own tables and those of servers restored before it, so a caller can pause between these events.
 //!
-//! Invariant: a link is there only if it could have been made: it takes the way that a connection attempt takes.
-//! Absent: whoever was down when the text was written, or is restarted later: it connects as always.
+//! Invariant: a link is restored only if a normal connection attempt would have succeeded. A server that was down in
+//! the pasted text, or that restarts later, connects normally.
 
 use super::World;
 use super::connection::{Connection, End, Phase};
@@ -22,19 +22,19 @@ use crate::words::NodeId;
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
 
-/// How long Docker takes to start one of these servers, and the server to read its files, in microseconds: as long as
-/// others take on average.
+/// How long Docker takes to start one of these servers, and the server to load its files, in microseconds. Both are the
+/// averages for other servers.
 pub(in crate::sim) const STARTING_US: u64 = 300_000;
 pub(in crate::sim) const READING_US: u64 = 8000;
 
-/// How far they are with it.
+/// The progress of link restoration.
 #[derive(Clone, Debug)]
 pub(in crate::sim) struct LinkRestore {
     /// The first of the reserved connection numbers. There is one for each ordered pair of containers.
     first: u32,
-    /// How many containers there were then: whoever is added later has no part in it.
+    /// The number of containers when restoration began. Those added later are not included.
     count: u32,
-    /// Who has all links to those who were up then.
+    /// The servers whose links have been restored.
     done: BTreeSet<ContainerIx>,
 }
 
@@ -44,7 +44,7 @@ impl LinkRestore {
     }
 }
 
-/// A link of one server and that of another to it.
+/// A server's outbound and inbound link with one peer.
 struct Pair {
     peer: NodeId,
     out: Option<ConnId>,
@@ -52,7 +52,7 @@ struct Pair {
 }
 
 impl World {
-    /// Whether this is a server that was up, among others that were, before the world began.
+    /// Whether this is the first start of a server that was already running before the simulation began.
     pub(in crate::sim) fn was_up_before(&self, ix: ContainerIx) -> bool {
         let is_known = |ix| self.server(ix).is_some_and(|server| server.node_id.is_some());
         let is_first = self.runtime(ix).incarnation == 1 && self.spec.known.is_some();
@@ -116,7 +116,7 @@ impl World {
         reunion
     }
 
-    /// The connection of the bus that one server opened to another, if there is a way.
+    /// Builds the established bus connection from one server to another, if the network allows it.
     fn restored(&self, from: ContainerIx, to: ContainerIx, conn: ConnId) -> Option<Connection> {
         let ends = [from, to].map(|ix| End::Process(self.pid(ix)));
         let peer = self.runtime(to).node_id;
@@ -131,7 +131,8 @@ impl World {
         listens.then_some(Connection { ends, phase: Phase::Open, ..connection })
     }
 
-    /// What there is between a server and this one: `out` is what it opened, `back` what came from there.
+    /// Collects a server's links with the peer `with`. `out` is the connection that the server opened, `back` the one
+    /// that the peer opened.
     fn pair(&self, with: ContainerIx, out: ConnId, back: ConnId) -> Option<Pair> {
         let ends = |own: &Connection| [own.seen, own.at].map(SocketAddr::V4);
         Some(Pair {

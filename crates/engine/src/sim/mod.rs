@@ -143,7 +143,7 @@ pub struct World {
     now: Time,
     agenda: EventQueue,
     containers: Vec<Runtime>,
-    /// The files of servers that do not run.
+    /// The files of stopped servers, by data directory.
     disks: BTreeMap<String, Disk>,
     /// The parsed [`Spec::known`], cached on first use. The inner `None` means that it cannot be parsed.
     shared_conf: Option<Option<Arc<LoadedConf>>>,
@@ -155,15 +155,15 @@ pub struct World {
     kernels: Kernels,
     connections: Connections,
     clients: PlacedClients,
-    /// How many entries were noted.
+    /// The number of log entries so far.
     entries: u64,
-    /// How many answers programs outside were given.
+    /// The number of replies sent to external clients so far.
     answers: u64,
     /// How many server processes were started.
     processes: u32,
     /// How many events were handled.
     handled: u64,
-    /// Every node id that a server had, and whose it was.
+    /// Every node ID that a server has ever had, with its container.
     ids: Arc<BTreeMap<NodeId, ContainerIx>>,
     /// The random outcomes that a transcript fixes.
     pins: Option<Arc<Pins>>,
@@ -171,33 +171,36 @@ pub struct World {
     stopped_claims: Arc<BTreeMap<NodeId, (ContainerIx, ServingState)>>,
     /// A counter that increases whenever slot availability may have changed.
     stirs: u64,
-    /// How many rounds processes have ended: what one sends at the end of one is one `write` a socket.
+    /// The number of event loop iterations finished by all processes. The output of one iteration counts as a single
+    /// `write` per socket.
     rounds: u64,
-    /// Empty between rounds, but for what the packets' numbers of cards mean.
+    /// The outbox that all nodes share. Between iterations it is empty, except for the table of node cards that gossip
+    /// entries refer to.
     outbox: Outbox,
     /// The servers of each host, if the lab names them. Nothing that is simulated depends on it.
     hosts: Option<Arc<[Vec<ContainerIx>]>>,
     /// Data that a higher layer passes along with the world. Nothing that is simulated depends on it.
     annotation: Option<Arc<dyn Any + Send + Sync>>,
-    /// What shells keep between two lines.
+    /// Shell state that persists between command lines.
     terminal: Arc<terminal::TerminalState>,
-    /// The exit code of the last `redis-cli` that a person ran without a shell: the next line's `$?`.
+    /// The exit code of the last `redis-cli` that the user ran without a shell. It is the next line's `$?`.
     last_exit_code: Option<i32>,
     /// How often a script has changed the spec.
     spec_revision: u64,
-    /// The operations of clients, and the state that derives them. Nothing that is simulated depends on these.
+    /// The history of client operations, and the state used to build it. Nothing that is simulated depends on these
+    /// fields.
     history: History,
     client_connections: ClientConnections,
     tracker: SurvivalTracker,
     expected_keys: ExpectedKeys,
 }
 
-/// The RNG streams that belong to the world; containers have the ones after.
+/// The world's own RNG streams. Container streams start at `CONTAINERS_STREAM`.
 const NETWORK_STREAM: u64 = 1;
 const DOCKER_STREAM: u64 = 2;
 const CONTAINERS_STREAM: u64 = 1000;
 
-/// A world can go to another thread: a Web Worker, or one of many that search for faults.
+/// Asserts that a world is `Send`, so that it can move to a Web Worker or to a thread that searches for faults.
 const _: fn() = || {
     fn is_send<T: Send>() {}
     is_send::<World>();
@@ -270,7 +273,7 @@ impl World {
     pub fn seed(&self) -> Seed {
         self.seed
     }
-    /// Each new stream depends on the old one, so that no node ID is drawn a second time.
+    /// Reseeds all RNG streams. Each new stream also depends on the old one, so that no node ID is generated twice.
     pub(crate) fn reseed(&mut self, Seed(seed): Seed) {
         let reseed = |rng: &mut Rng| *rng = Rng::new(Seed(rng.next_u64()), seed);
         reseed(&mut self.network.rng);
@@ -354,12 +357,12 @@ impl World {
         }
     }
 
-    /// Adds an entry to the log and gives its number.
+    /// Appends an entry to the log and returns its ID.
     fn note(&mut self, who: Who, what: What, trace: &mut Trace<'_>) -> EntryId {
         self.append(self.next_entry(who, what, trace.cause), trace.log)
     }
 
-    /// Adds an event to the log and gives its number.
+    /// Appends a `LogEvent` to the log and returns the entry's ID.
     fn emit(&mut self, who: Who, event: LogEvent, trace: &mut Trace<'_>) -> EntryId {
         let entry = Entry::of_event(EntryId(self.entries + 1), self.now, who, event, trace.cause);
         self.append(entry, trace.log)
@@ -387,7 +390,7 @@ impl World {
     }
 }
 
-// Names from the first release.
+// Aliases that keep the names of the first release working.
 #[doc(hidden)]
 pub use self::{DialState as Line, OutsideReply as Answer};
 

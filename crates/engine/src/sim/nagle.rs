@@ -1,18 +1,19 @@
-//! Why a broadcast of the bus may come 40 ms late: Nagle's algorithm meets a delayed acknowledgement.
+//! Simulates Nagle's algorithm and delayed ACKs, which together can delay a bus broadcast by 40 ms.
 //!
-//! A node leaves Nagle's algorithm on for the links it opens: while something it sent is not
-//! acknowledged, its kernel keeps the next small packet. The other side's kernel acknowledges with the
-//! next data it sends on that link, but to most messages there is no answer on it; then it waits 40 ms.
-//! So the winner's PONG, right behind its request for votes, reaches the others 40 ms later, and a
-//! manual failover takes 50 ms. Seen in recordings of the bus; pings, which are answered, never wait,
-//! and what a process sends at the end of one round is one `write`: a request for votes that goes with a
-//! ping is acknowledged by the answer to that, and the news right behind it do not wait.
-//! Later versions write each message by itself, so in a manual failover the request for votes reaches the old master
-//! 40 ms late, behind the answer to its ping.
+//! A node leaves Nagle's algorithm on for the links that it opens, so its kernel holds back a small packet while
+//! earlier data is unacknowledged. The peer's kernel sends the ACK with its next data on that link, but most messages
+//! get no reply there, so the ACK is delayed by 40 ms. An election winner's `PONG`, sent right after its vote request,
+//! therefore arrives 40 ms late, and a manual failover takes 50 ms. This was observed in recordings of the bus.
 //!
-//! In Redis: `clusterAcceptHandler` sets TCP_NODELAY, `clusterLinkConnectHandler` (7.0.15) does not;
-//! `clusterWriteHandler` writes all that `clusterSendMessage` gathered.
-//! Absent: the quick acknowledgements of a young connection are a count of answers here.
+//! Pings never wait, because they get replies. All output of one event loop iteration is a single `write`, so a vote
+//! request sent together with a ping is acknowledged by the pong, and the next message is not delayed. Later versions
+//! write each message separately, so in a manual failover the vote request reaches the old master 40 ms late, behind
+//! the reply to its ping.
+//!
+//! In Redis: `clusterAcceptHandler` sets `TCP_NODELAY`, `clusterLinkConnectHandler` (7.0.15) does not;
+//! `clusterWriteHandler` writes everything that `clusterSendMessage` has buffered.
+//!
+//! Simplification: the quick ACKs of a new connection are modelled by counting its replies.
 
 use super::World;
 use super::connection::{Connection, End, side};
@@ -24,13 +25,13 @@ use super::timing::{ConnectionTiming, DELAYED_ACK};
 use crate::node::io::{ConnId, Port};
 use crate::words::Time;
 
-/// The timer of a delayed acknowledgement is late by up to so much, in microseconds (bound, exclusive).
+/// Exclusive upper bound on how late the delayed ACK timer fires, in microseconds.
 const TIMER_SLACK_US: u64 = 5000;
-/// How many answers make a kernel expect that there will be one.
+/// The number of replies after which a kernel expects further ones and starts delaying its ACKs.
 const ANSWERS_UNTIL_DELAY: u8 = 3;
 
 impl World {
-    /// Keeps a packet in the sender's kernel if Nagle's algorithm says so.
+    /// Holds a packet in the sender's kernel if Nagle's algorithm applies. Returns whether it did.
     pub(in crate::sim) fn corks(
         &mut self,
         to: ConnId,
@@ -71,7 +72,8 @@ impl World {
         self.node(pid.ix).is_some_and(|node| node.config().profile().rules().writes_messages_singly)
     }
 
-    /// Something came back to the opener of a bus connection: it acknowledges all that had arrived when it was sent.
+    /// Handles a packet arriving at the opener of a bus connection. It acknowledges all data that had reached the peer
+    /// by `sent_at`.
     #[inline(never)]
     pub(in crate::sim) fn answered(&mut self, at: ConnId, sent_at: Time, log: &mut dyn Log) {
         if self.connections.answers(at) < ANSWERS_UNTIL_DELAY {
@@ -88,7 +90,7 @@ impl World {
         }
     }
 
-    /// What waits is sent, as one segment.
+    /// Sends the packets that Nagle's algorithm held back, as one segment.
     pub(in crate::sim) fn uncork(&mut self, to: ConnId, log: &mut dyn Log) {
         let Some(waiting) = self.network.corked.remove(&to) else { return };
         let lately = self.network.recent.of(to, self.now);
@@ -100,7 +102,8 @@ impl World {
 }
 
 impl Connection {
-    /// Whether packets to the end `to` are subject to it: those of the opener of a bus connection.
+    /// Whether Nagle's algorithm applies to packets for the endpoint `to`. It does for those that the opener of a bus
+    /// connection sends.
     #[inline]
     pub(in crate::sim) fn is_nagled(&self, to: ConnId) -> bool {
         self.port == Port::Bus && side(to) == 1

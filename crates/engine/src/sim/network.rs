@@ -1,6 +1,6 @@
-//! The network's own state: addresses, who listens, rules, randomness.
+//! The state of the simulated network: namespaces, addresses, listening sockets, fault rules and its RNG.
 //!
-//! Absent: the way a packet takes through it (`route`, `transport`).
+//! Routing is in `route`, and packet transmission in `transport`.
 
 use super::entry::PacketNote;
 use super::packet::{PacketsInFlight, Unsent};
@@ -14,8 +14,8 @@ use std::collections::{BTreeMap, VecDeque};
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
-/// A namespace as it is now. `generation` counts how often it was torn down: who joined an earlier
-/// one has only its loopback left.
+/// The current state of a network namespace. `generation` counts how often it was torn down; a container that joined an
+/// earlier generation has only its loopback left.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::sim) struct NamespaceState {
     pub(in crate::sim) generation: u32,
@@ -25,30 +25,30 @@ pub(in crate::sim) struct NamespaceState {
 /// Where a process listens: namespace, its generation, address (unspecified: all), port.
 pub(in crate::sim) type Socket = (u16, u32, Ipv4Addr, u16);
 
-/// What waits in a sender's kernel because the network swallows it.
+/// Data that a sender's kernel holds for retransmission because the network drops it.
 #[derive(Clone, Debug)]
 pub(in crate::sim) struct RetransmitQueue {
     /// When acknowledgements stopped arriving.
     pub(in crate::sim) since: Time,
-    /// How often it was sent again.
+    /// The number of retransmissions so far.
     pub(in crate::sim) round: u32,
-    /// Whether the way there is open and only the acknowledgements are lost.
+    /// Whether data still gets through and only the acknowledgements are lost.
     pub(in crate::sim) one_way: bool,
-    /// What waits.
+    /// The packets waiting to be retransmitted.
     pub(in crate::sim) queue: VecDeque<Unsent>,
 }
 
 #[derive(Clone, Debug)]
 pub(in crate::sim) struct NetworkState {
     pub(in crate::sim) namespaces: Vec<NamespaceState>,
-    /// The host's own namespace: one past the last if the spec has none.
+    /// The host's own namespace. If the spec has none for it, this is the index after the last one.
     pub(in crate::sim) host: NamespaceIx,
     pub(in crate::sim) listeners: BTreeMap<Socket, (ContainerIx, Port)>,
     /// Which servers are configured to use a port, for clients or for the bus.
     pub(in crate::sim) configured: Arc<BTreeMap<u16, Vec<ContainerIx>>>,
-    /// Which namespaces are given an address, and in which network.
+    /// The namespaces that each IP address is assigned to.
     pub(in crate::sim) holders: Arc<Holders>,
-    /// The latest made first.
+    /// The active fault rules, newest first.
     pub(in crate::sim) rules: VecDeque<Rule>,
     pub(in crate::sim) latency: Latency,
     pub(in crate::sim) packets: PacketsInFlight,
@@ -57,7 +57,7 @@ pub(in crate::sim) struct NetworkState {
     /// The packets that Nagle's algorithm holds back, by receiving endpoint.
     pub(in crate::sim) corked: BTreeMap<ConnId, VecDeque<Unsent>>,
     pub(in crate::sim) rng: Rng,
-    /// The packets that arrived last, if somebody watches.
+    /// The most recently delivered or dropped packets. `None` unless packet watching is on.
     pub(in crate::sim) arrived: Option<VecDeque<PacketNote>>,
 }
 
@@ -85,18 +85,19 @@ impl NetworkState {
     pub(in crate::sim) fn namespace(&self, ix: NamespaceIx) -> NamespaceState {
         self.namespaces[usize::from(ix.0)]
     }
-    /// What the rules say of a packet; the first that matches decides.
+    /// The verdict of the first rule that matches a packet.
     pub(in crate::sim) fn verdict(&self, from: Place, to: Place, port: Port) -> Verdict {
         let matching = |rule: &&Rule| rule.matches(from, to, port);
         self.rules.iter().find(matching).map_or(Verdict::Pass, |rule| rule.verdict)
     }
-    /// How long a packet takes, in microseconds.
+    /// Draws a random packet latency, in microseconds.
     pub(in crate::sim) fn draw_latency(&mut self) -> u64 {
         draw_latency(self.latency, &mut self.rng)
     }
-    /// How long until a packet gets through that is lost with chance `per_mille`, in microseconds.
+    /// Draws the total retransmission delay, in microseconds, of a packet whose every attempt is lost with chance
+    /// `per_mille`.
     pub(in crate::sim) fn draw_losses(&mut self, per_mille: u16) -> u64 {
-        /// Later is as good as never, and a sum of such waits is still a time.
+        /// Caps the delay. A year is effectively never, and sums of such delays do not overflow.
         const YEAR_US: u64 = 365 * 86_400 * 1_000_000;
         let mut wait = 0;
         let mut timeout = FIRST_RETRANSMISSION_US;
@@ -106,7 +107,7 @@ impl NetworkState {
         }
         wait
     }
-    /// Remembers a packet that arrived, if somebody watches.
+    /// Records a delivered or dropped packet, if packet watching is on.
     pub(in crate::sim) fn remember(&mut self, note: &PacketNote) {
         const KEPT: usize = 256;
         if let Some(arrived) = &mut self.arrived {
@@ -123,10 +124,10 @@ pub(in crate::sim) fn draw_latency(Latency { base_us, jitter_us }: Latency, rng:
     base_us + if jitter_us == 0 { 0 } else { rng.below(jitter_us) }
 }
 
-/// By address: in which network, and who.
+/// Maps an IP address to the networks and namespaces that it is assigned in.
 pub(in crate::sim) type Holders = BTreeMap<Ipv4Addr, Vec<(NetworkIx, NamespaceIx)>>;
 
-/// Read for every connection that is opened: with a thousand namespaces nobody looks through all.
+/// Builds the address index, so that opening a connection need not search up to a thousand namespaces.
 pub(in crate::sim) fn holders(spec: &Spec) -> Holders {
     let mut holders = Holders::new();
     for (n, namespace) in spec.namespaces.iter().enumerate() {
@@ -148,7 +149,7 @@ pub(in crate::sim) fn configured(spec: &Spec) -> BTreeMap<u16, Vec<ContainerIx>>
     ports
 }
 
-/// The kernel's first retransmission of data.
+/// The delay before the first retransmission of data.
 pub(in crate::sim) const FIRST_RETRANSMISSION_US: u64 = 200_000;
 /// The delay before the first retransmission of a SYN.
 pub(in crate::sim) const FIRST_SYN_RETRY_US: u64 = 1_000_000;

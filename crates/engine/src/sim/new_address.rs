@@ -3,9 +3,10 @@
 //! A server that is alone in its network namespace gets new addresses for it. One that shares a namespace moves to its
 //! own. One that the cluster knows by a loopback address gets another loopback address.
 //!
-//! Invariants: a new address is none that a server has or had; the old one stays silent, except that clients still
+//! Invariants: no server has or ever had a new address; the old address does not respond, except that clients still
 //! reach a server at 127.0.0.1, as through a forwarded port.
-//! Absent: another pod that takes the old address, and DNS caches.
+//!
+//! Not simulated: another pod taking the old address, and DNS caches.
 
 use super::World;
 use super::connection::End;
@@ -28,7 +29,7 @@ use std::sync::Arc;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum AddressObstacle {
-    /// It is no server, its container was removed, or the one whose network it uses is down.
+    /// It is not a server, its container was removed, or the container whose network it uses is down.
     Unavailable,
     /// Its address or name also belongs to the host or to other servers, and it cannot leave them.
     Shared,
@@ -152,7 +153,7 @@ impl World {
         config.announce_ip.as_ref().is_some_and(|text| !text.parse().is_ok_and(is_own))
     }
 
-    /// Where a server is now that was at `ip`.
+    /// The current address of the server `ix`, given one that it had earlier.
     pub(in crate::sim) fn current_ip(&self, ix: ContainerIx, ip: Ipv4Addr) -> Ipv4Addr {
         self.address_changes(ix).iter().fold(ip, |ip, it| if ip == it.old { it.new } else { ip })
     }
@@ -256,7 +257,8 @@ impl World {
         attached.chain(of_host).chain(former).map(IpAddr::V4).chain(of_servers).gather()
     }
 
-    /// What `CONFIG REWRITE` saved replaces the spec's configuration at the next start.
+    /// Updates the addresses in a configuration saved by `CONFIG REWRITE`, since it overrides the spec's at the next
+    /// start.
     fn update_rewritten_config(&mut self, ix: ContainerIx, changes: &[AddressChange]) {
         let disk = self.server(ix).map(|server| server.disk.clone()).unwrap_or_default();
         if let Some(config) = self.disks.get_mut(&disk).and_then(|it| it.redis_conf.as_mut()) {

@@ -1,7 +1,7 @@
-//! Packets in flight.
+//! Packet payloads, and the slab that stores the packets in flight.
 //!
-//! Each has a place in a slab; an event of the agenda names the place. One that was planned before the packet came there was
-//! meant for another, which was hurried, and means nothing.
+//! An arrival event refers to its packet by slab slot. An event scheduled before the slot's current packet was inserted
+//! is stale and is ignored: it belonged to an earlier packet that was delivered ahead of time.
 
 use super::entry::PacketKind;
 use super::ids::{EntryId, PacketId};
@@ -16,17 +16,17 @@ use triomphe::Arc;
 pub(in crate::sim) enum Payload {
     /// Opens a connection.
     Syn,
-    /// Accepts it: goes back to the opener.
+    /// Accepts a connection. It is sent back to the opener.
     SynAck,
-    /// The third step: the acceptor hears of the connection.
+    /// The final step of the handshake, after which the acceptor sees the connection.
     Ack,
     /// A packet of the bus.
     Bus(Arc<Message>),
-    /// Data of a client port. Boxed, so that a packet of the bus is moved about in two registers.
+    /// Data on a client port. Boxed, so that a payload fits in two registers.
     Client(Box<ClientData>),
-    /// No more will come.
+    /// The sender has closed the connection.
     Fin,
-    /// There is nobody.
+    /// The connection is refused or aborted.
     Reset,
 }
 
@@ -37,7 +37,7 @@ impl From<ClientData> for Payload {
 }
 
 impl Payload {
-    /// What it is.
+    /// The packet's type as the log reports it.
     #[inline]
     pub(in crate::sim) fn kind(&self) -> PacketKind {
         match self {
@@ -65,7 +65,7 @@ impl Payload {
     }
 }
 
-/// What a kernel has to send.
+/// A packet that a kernel has yet to send: its ID, its payload and the log entry that caused it.
 pub(in crate::sim) type Unsent = (PacketId, Payload, Option<EntryId>);
 
 /// A packet on its way to an end.
@@ -82,7 +82,7 @@ pub(in crate::sim) struct Packet {
 /// All packets in flight.
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct PacketsInFlight {
-    /// Each with the turn of its first event.
+    /// Each slot's packet, with the sequence number of its first arrival event.
     slots: Vec<(u64, Option<Packet>)>,
     free: Vec<u32>,
     sent: u64,
@@ -98,13 +98,13 @@ impl PacketsInFlight {
     pub(in crate::sim) fn sent(&self) -> u64 {
         self.sent
     }
-    /// Adds a packet whose first event has this turn; gives its place.
+    /// Stores a packet whose first arrival event has the sequence number `turn`. Returns its slot.
     #[inline(always)]
     pub(in crate::sim) fn insert(&mut self, packet: Packet, turn: u64) -> u32 {
         let slot = self.free.pop().unwrap_or_else(|| self.grow());
         let (since, place) = &mut self.slots[slot as usize];
         *since = turn;
-        // There was none; to say so spares every packet the code that would drop it.
+        // The slot was empty. Forgetting the old `None` avoids running drop code for every packet.
         std::mem::forget(place.replace(packet));
         slot
     }
@@ -117,7 +117,7 @@ impl PacketsInFlight {
     pub(in crate::sim) fn get(&self, slot: u32) -> Option<&Packet> {
         self.slots.get(slot as usize)?.1.as_ref()
     }
-    /// The same, if it is the one that the event of this turn means.
+    /// The packet at `slot`, unless the event with the sequence number `turn` was meant for an earlier one.
     #[inline]
     pub(in crate::sim) fn get_for_event(&self, slot: u32, turn: u64) -> Option<&Packet> {
         let (since, packet) = self.slots.get(slot as usize)?;
@@ -130,11 +130,11 @@ impl PacketsInFlight {
         self.free.push(slot);
         Some(packet)
     }
-    /// All of them, in no particular order.
+    /// All packets in flight, in no particular order.
     pub(in crate::sim) fn iter(&self) -> impl Iterator<Item = &Packet> {
         self.slots.iter().filter_map(|(_, packet)| packet.as_ref())
     }
-    /// All of them with their places, to be changed.
+    /// All packets in flight with their slots, mutably.
     pub(in crate::sim) fn iter_mut(&mut self) -> impl Iterator<Item = (u32, &mut Packet)> {
         (0..).zip(&mut self.slots).filter_map(|(slot, (_, packet))| Some((slot, packet.as_mut()?)))
     }

@@ -1,4 +1,5 @@
-//! Applies a transcript's pins to the servers and containers that start.
+//! Applies pins to servers and containers as they start. Pins are node IDs, addresses and replica assignments taken
+//! from a pasted transcript, which replace random choices.
 
 use super::World;
 use crate::cli::pins::CreatePins;
@@ -30,7 +31,8 @@ impl World {
         let first_unused =
             |events: &[IdEvent]| events.iter().filter_map(|it| it.id()).find(is_unused);
         let current = periods.next().unwrap_or_default();
-        // The id was taken too early, by a process that the transcript does not show and no node remembers.
+        // Reuse the ID if an earlier process took it, provided that the transcript does not show that process and no
+        // node remembers it.
         let repeated = self.node_id(ix).filter(|id| {
             current.contains(&IdEvent::ShownAfterRemoval(*id))
                 && self.nodes().all(|(_, node)| node.cluster().find(id).is_none())
@@ -51,7 +53,7 @@ impl World {
         }
     }
 
-    /// Reads a project whose containers join those that exist.
+    /// Reads a Compose project whose containers are added to the existing ones, applying any pinned addresses.
     pub(in crate::sim) fn read_beside(&self, caller: &Caller, files: &Files) -> LoadedProject {
         let project = LoadedProject::read_for(caller, files, Some(&self.spec));
         let pinned = self.pins.as_ref().zip(project.reading.spec.as_ref());

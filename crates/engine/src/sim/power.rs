@@ -1,12 +1,12 @@
-//! A machine loses its power: its processes are gone, and no kernel is left to say so.
+//! Simulates a power loss: a machine's processes stop without their connections being closed.
 //!
-//! That is the failure that clusters are built for, and the only one that takes as long as it says in the
-//! books: a killed process closes its connections, so its peers know at once that something is wrong, and
-//! clients are refused; a machine that is gone is only silent, and whoever connects waits. When it is back,
-//! its kernel knows none of the old connections and answers what still comes on them with a reset.
+//! This is the failure that clusters are designed for, and the only one that is detected purely by timeouts. A killed
+//! process closes its connections, so peers notice at once and clients are refused. A powered-off machine just stays
+//! silent, and connection attempts hang. After it restarts, its kernel answers packets on the old connections with a
+//! reset.
 //!
-//! Invariant: who shares a network namespace shares its machine. Absent: what the kernel had not yet
-//! written to the disk.
+//! Invariant: containers that share a network namespace are on the same machine. Not simulated: the loss of data that
+//! the kernel had not yet written to disk.
 
 use super::World;
 use super::connection::{End, side};
@@ -22,20 +22,20 @@ use crate::shapes::spec::ContainerIx;
 const DISCONNECTED_GENERATION: u32 = u32::MAX;
 
 impl World {
-    /// The same world, with these servers on each host.
+    /// A copy of the world in which each element of `hosts` lists the servers of one host.
     #[doc(hidden)]
     #[must_use]
     pub fn with_hosts(&self, hosts: Vec<Vec<ContainerIx>>) -> World {
         World { hosts: Some(hosts.into()), ..self.clone() }
     }
 
-    /// The servers on the host of this one, itself among them.
+    /// The servers on the same host as `ix`, including `ix`.
     #[doc(hidden)]
     pub fn servers_beside(&self, ix: ContainerIx) -> Vec<ContainerIx> {
         self.declared_host(ix).cloned().unwrap_or_else(|| self.spec.machine_of(ix))
     }
 
-    /// The same without a guess: None unless [`World::with_hosts`] has listed the server.
+    /// The servers on the same host as `ix`, only if [`World::with_hosts`] has listed it.
     pub(crate) fn declared_host(&self, ix: ContainerIx) -> Option<&Vec<ContainerIx>> {
         self.hosts.as_ref()?.iter().find(|host| host.contains(&ix))
     }
@@ -92,7 +92,7 @@ impl World {
         self.emit(Who::Container(ix), LogEvent::PowerLost, &mut Trace::after(because, log));
     }
 
-    /// Nobody holds its ends any more; only those on other machines do not know.
+    /// Disconnects a powered-off container's endpoints without notifying peers on other machines.
     fn cut_connections(&mut self, ix: ContainerIx, machine: &[ContainerIx]) {
         for conn in self.held_by(ix) {
             let Some(connection) = self.connections.get_mut(conn) else { continue };
@@ -118,7 +118,7 @@ impl World {
         self.connections.ends(mine)
     }
 
-    /// The machine is back: its kernel does not know what was before.
+    /// After a power loss, marks a restarted container's old endpoints as closed, so that packets to them get a reset.
     pub(in crate::sim) fn forget_old_connections(&mut self, ix: ContainerIx) {
         if !std::mem::take(&mut self.runtime_mut(ix).lost_power) {
             return;

@@ -1,7 +1,8 @@
-//! Reading ahead what the packets of one round or the next tick will need, only so that it is in the cache.
+//! Prefetches the data that the next packets or the next cron tick will need into the CPU cache.
 //!
-//! A tick pings many. Each packet needs its connection, and its receiver the rows of its sender: misses of the cache, one
-//! waiting for the other. In a short loop those of all packets are under way at once. It changes nothing but the time.
+//! One tick pings many nodes. Each packet needs its connection, and its receiver needs its table rows for the sender,
+//! which would be a chain of dependent cache misses. Reading them for all packets in a tight loop overlaps the misses.
+//! This affects only speed.
 
 use super::World;
 use super::connection::{End, side};
@@ -18,8 +19,8 @@ const PREFETCH_MIN_NODES: usize = 200;
 const CACHE_LINE_BYTES: usize = 64;
 
 impl World {
-    /// A tick looks into every room of its node. The processor is asked for the next one, and need not wait for it; wasm
-    /// has no way to ask.
+    /// Prefetches the node whose timer is next, because a tick touches all of its subsystems. Does nothing on wasm,
+    /// which has no prefetch instruction.
     #[inline]
     pub(in crate::sim) fn warm_next_to_wake(&self) {
         if !cfg!(target_arch = "wasm32")
@@ -41,7 +42,7 @@ impl World {
         }
     }
 
-    /// First it is found out where a kind of row is for each packet, then all those are read.
+    /// Prefetches for one batch. For each kind of data, it first locates it for every packet, then reads all of it.
     #[inline(never)]
     fn warm_for_some(&self, effects: &[Effect]) {
         let (mut ends, mut rows) = ([None; BATCH_SIZE], [None; BATCH_SIZE]);

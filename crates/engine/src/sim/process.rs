@@ -1,7 +1,7 @@
-//! A process and its kernel buffers: alive, frozen, or busy with something else than its sockets.
+//! Connects a server process to the simulation: passes input to it, and performs the effects that it produces.
 //!
-//! Invariant: what arrives while a process does not read waits in its kernel, by socket.
-//! In Redis: `aeProcessEvents`, `debugCommand` (SLEEP). What it does once it reads again is `round`.
+//! Invariant: input that arrives while a process is frozen or busy is buffered per socket. `round` handles it once the
+//! process reads again. In Redis: `aeProcessEvents`, `debugCommand` (`SLEEP`).
 
 use super::World;
 use super::connection::{Connection, End, side};
@@ -21,12 +21,12 @@ use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 use triomphe::Arc;
 
 impl World {
-    /// This process, if it is still there.
+    /// The server process `pid`, if it is still running.
     #[inline]
     pub(in crate::sim) fn process_mut(&mut self, pid: Pid) -> Option<&mut ServerProcess> {
         self.with_outbox(pid).map(|(process, _)| process)
     }
-    /// The same, and where it leaves what it wants.
+    /// The server process `pid`, if it is still running, and the outbox for its effects.
     #[inline(always)]
     pub(in crate::sim) fn with_outbox(
         &mut self,
@@ -50,7 +50,7 @@ impl World {
         }
     }
 
-    /// Gives a payload to a process, now or when it runs again.
+    /// Passes a payload to a process, or buffers it until the process reads again.
     pub(in crate::sim) fn receive(
         &mut self,
         pid: Pid,
@@ -78,7 +78,7 @@ impl World {
         self.step(pid, input, trace);
     }
 
-    /// Whether what comes for a process now has to wait: it does something else, or it has to wake up.
+    /// Whether input for a process must be buffered, because it is busy, frozen or has yet to wake up.
     fn reads_later(&mut self, pid: Pid) -> bool {
         let mode = self.process_mut(pid).map(|process| process.mode);
         match mode {
@@ -129,7 +129,7 @@ impl World {
         }
     }
 
-    /// A process writes a packet to an end that it still holds.
+    /// Sends a bus message on a connection, if the process still owns that endpoint.
     #[inline(never)]
     pub(in crate::sim) fn send_bus(
         &mut self,
@@ -146,7 +146,8 @@ impl World {
         }
     }
 
-    /// The connection that a process wants; None to an address that no network here has.
+    /// Builds the connection attempt that a process requests. `None` for an IPv6 address, which no simulated network
+    /// has.
     pub(in crate::sim) fn dial_of(
         &self,
         pid: Pid,
@@ -164,12 +165,12 @@ impl World {
             Host::Ip(IpAddr::V6(_)) => return None,
             Host::Name(name) => self.resolve(place, name.as_str()),
         };
-        // To a name that nobody knows there is no way.
+        // An unresolvable name becomes the broadcast address, which has no route.
         let to = SocketAddrV4::new(ip.unwrap_or(Ipv4Addr::BROADCAST), to.port());
         Some(Dial { conn, end: End::Process(pid), place, source, to, port })
     }
 
-    /// As [`World::takes`], for what is answered and replicated; what is asked always fits.
+    /// Like [`World::accepts_write`], for a client port. Replies and replication data can block; requests always fit.
     fn takes_from_client_port(&mut self, to: ConnId, payload: &Payload) -> bool {
         match payload.kind() {
             PacketKind::Reply | PacketKind::Stream => {

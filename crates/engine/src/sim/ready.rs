@@ -1,6 +1,6 @@
-//! Clusters that were made before the world begins: every server finds a `nodes.conf`.
+//! Creates worlds with an already formed cluster, by giving every server a `nodes.conf`.
 //!
-//! For tests and benchmarks that are not about joining; a thousand nodes join in minutes.
+//! It is for tests and benchmarks that are not about joining, which takes minutes for a thousand nodes.
 
 use crate::shapes::message::{Epoch, Flags};
 use crate::shapes::spec::Program;
@@ -10,7 +10,7 @@ use crate::sim::World;
 use crate::words::{NodeId, Rng, Seed, Slot, SlotSet, Time};
 use std::net::Ipv4Addr;
 
-/// Ids of a ready cluster are drawn in this stream.
+/// The RNG stream for the node IDs of a ready cluster.
 const IDS_STREAM: u64 = 3;
 /// Up to this many servers each get their own `nodes.conf` and connect to each other normally. For more, connecting
 /// would take a minute and the files 130 MB of a recording, so they share one file and start with their links
@@ -54,7 +54,7 @@ impl World {
         World::ready_with(first_port, start, &ranges, replicas, config, seed)
     }
 
-    /// As [`World::ready_at`], with a master for each range of slots: first and last.
+    /// Like [`World::ready_at`], with one master for each inclusive slot range in `ranges`.
     #[doc(hidden)]
     pub fn ready_with(
         first_port: u16,

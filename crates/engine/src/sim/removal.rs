@@ -1,8 +1,8 @@
-//! `docker compose down`: containers that are gone, and what goes with them.
+//! Removes containers and their files, as `docker compose down` does.
 //!
-//! A volume without a name, as every Redis container has one, is its container's: a new container begins
-//! empty. Named volumes stay unless somebody says otherwise (`-v`), and folders of the host always do.
-//! Absent: networks. A spec names all addresses, so that a new network is as the old one was.
+//! Every Redis container has an anonymous volume, which is removed with it, so a new container starts empty. Named
+//! volumes are kept unless `-v` is given, and host directories are always kept. Networks are not removed: a spec fixes
+//! all addresses, so a recreated network would be identical.
 
 use super::World;
 use super::entry::{Life, Log, Trace};
@@ -32,7 +32,7 @@ impl World {
             self.runtime_mut(ix).removing = Some(volumes);
             self.terminate(ix, true, because, log);
         }
-        // Nothing had to end first.
+        // The container is not running, so it can be removed at once.
         if let RuntimeState::Created | RuntimeState::Exited(_) = self.runtime(ix).state {
             self.removed(ix, volumes, because, log);
         }
@@ -46,7 +46,7 @@ impl World {
         log: &mut dyn Log,
     ) {
         self.runtime_mut(ix).forget();
-        // A killed server's container may have been up still, and its network with it.
+        // If only the server process was killed, the container's network may still be up.
         let namespace = usize::from(self.spec.containers[usize::from(ix.0)].namespace.0);
         if self.network.namespaces.get(namespace).is_some_and(|own| own.up) {
             self.tear_down_namespace(ix, because, log);
@@ -67,7 +67,7 @@ impl World {
         }
     }
 
-    /// Where no container is left, nobody remembers what servers claimed whose files are gone.
+    /// Once no container is left, drops the slot claims of the servers whose files were deleted.
     fn forget_claims(&mut self) {
         if self.containers.iter().any(|own| !matches!(own.state, RuntimeState::Absent)) {
             return;
@@ -77,7 +77,7 @@ impl World {
         };
         let left = self.stopped_claims.iter().filter(|(_, (ix, _))| !gone(*ix));
         let left = left.map(|(id, claim)| (*id, claim.clone())).gather();
-        // An article's ids hold again when its project starts from nothing.
+        // Node IDs pinned from an article apply again when its project starts from scratch.
         let restores_ids =
             CreatePins::of(&self.spec).is_pinned() && self.spec.servers().all(|(ix, _)| gone(ix));
         if restores_ids {

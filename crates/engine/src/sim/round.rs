@@ -1,14 +1,16 @@
-//! Rounds of a process's event loop: read what is ready, run timers that are due, settle, write, sleep.
+//! Runs iterations ("rounds") of a server's event loop: read ready input, run due timers, call `before_sleep`, write
+//! output.
 //!
-//! Mostly one thing is ready, and that is a round. Where several have waited, for a process that was
-//! frozen, slept in a command or waited for its disk, all of them are read before it settles once:
-//! two votes that came meanwhile are counted together. Work that had piled up takes time, so that
-//! answers to the first of it can come before the last of it is read.
+//! Usually one input makes one round. If several have accumulated because the process was frozen, sleeping in a command
+//! or waiting for its disk, all are read before a single `before_sleep`, so two votes that arrived meanwhile are
+//! counted together. Reading a backlog takes time, so replies to its first part can arrive before its last part is
+//! read.
 //!
-//! Invariants: within a round sockets come before timers, and nothing leaves before the files are on
-//! disk; after a freeze or a sleep in a command the timers come first, in a round of their own.
-//! In Redis: `aeProcessEvents` (ae.c), `beforeSleep` (server.c). The wait for packets that SIGSTOP
-//! interrupts brings none; DEBUG SLEEP is in the middle of a round whose sockets were chosen before it.
+//! Invariants: within a round, sockets are read before timers run, and nothing is sent until files are on disk. After a
+//! freeze or a sleep in a command, timers run first, in a round of their own. That is because a poll interrupted by
+//! `SIGSTOP` returns no events, and `DEBUG SLEEP` runs in a round whose ready sockets were determined before it.
+//!
+//! In Redis: `aeProcessEvents` (ae.c), `beforeSleep` (server.c).
 
 use super::World;
 use super::connection::End;
@@ -28,14 +30,14 @@ use triomphe::Arc;
 
 /// The period of `serverCron` at hz 10.
 const CRON_PERIOD: Millis = Millis(100);
-/// A run of `serverCron` is late by up to so much, in microseconds (bound, exclusive).
+/// Exclusive upper bound on how late `serverCron` runs, in microseconds.
 const CRON_DRIFT_US: u64 = 2000;
-/// How long one thing takes of all that has piled up, in microseconds. In the recordings of thawed
-/// masters, whose logs tell of every packet, the first sixty took 12 and 20 ms.
+/// The time to read one input of a backlog, in microseconds. In recordings of resumed masters that logged every packet,
+/// the first sixty packets took 12 and 20 ms.
 const READING_US: u64 = 250;
 
 impl World {
-    /// `serverCron` is due.
+    /// Runs `serverCron` and schedules the next run, or marks it overdue if the process is not running.
     pub(in crate::sim) fn cron_due(&mut self, pid: Pid, log: &mut dyn Log) {
         let Some(process) = self.process_mut(pid) else { return };
         if process.mode != Mode::Live {
@@ -53,13 +55,13 @@ impl World {
         self.agenda.add(at, Event::Cron(pid));
     }
 
-    /// A round of a live process in which one thing is ready.
+    /// Runs one round of a live process with a single input.
     pub(in crate::sim) fn step(&mut self, pid: Pid, input: Input, trace: &mut Trace<'_>) {
         self.read_one(pid, input);
         self.finish_round(pid, trace);
     }
 
-    /// Gives whether another round follows at once.
+    /// Passes one input to a node and calls `before_sleep`. Returns whether another round must follow at once.
     #[inline(always)]
     fn read_one(&mut self, pid: Pid, input: Input) -> bool {
         let now = self.begin_round(pid);
@@ -70,7 +72,7 @@ impl World {
         process.needs_another_round
     }
 
-    /// As [`World::step`] for a packet of the bus, which mostly leads to one answer or to nothing.
+    /// Like [`World::step`], with a fast path for a bus packet that produces at most one reply.
     #[inline(always)]
     pub(in crate::sim) fn step_packet(
         &mut self,
@@ -90,7 +92,7 @@ impl World {
         self.return_unsent_data(pid, trace.log);
     }
 
-    /// A round in which several things are ready.
+    /// Runs one round with several inputs.
     fn read_all(&mut self, pid: Pid, ready: Vec<(Input, Option<Cause>)>, log: &mut dyn Log) {
         let (now, mut trace) = (self.begin_round(pid), Trace::of(None, log));
         let (mut effects, mut aborted) = (Vec::new(), Vec::new());
@@ -123,21 +125,21 @@ impl World {
         self.write(pid, effects.into_iter(), syncs, log);
     }
 
-    /// The process may name connections from now on; gives what its clock shows.
+    /// Lets the process allocate connection IDs for this round, and returns the time on its clock.
     #[inline(always)]
     fn begin_round(&mut self, pid: Pid) -> Time {
         self.outbox.next_connection = self.connections.next;
         self.clock(pid.ix)
     }
 
-    /// The world names connections again; says how often the process waits for its disk.
+    /// Takes back the allocation of connection IDs, and returns the number of disk syncs that the round requested.
     #[inline]
     fn end_round(&mut self) -> u32 {
         self.connections.next = self.outbox.next_connection;
         take(&mut self.outbox.disk_syncs)
     }
 
-    /// Notes what became true and what was logged; what the process does because of that inherits the last of it.
+    /// Logs the facts and log lines in the outbox. Returns the entry to record as the cause of the process's effects.
     #[inline]
     fn note_facts(&mut self, ix: ContainerIx, trace: &mut Trace<'_>) -> Option<EntryId> {
         let out = &mut self.outbox;
@@ -167,7 +169,7 @@ impl World {
         because
     }
 
-    /// Notes the facts of a round and does what it asks for.
+    /// Logs the facts of a round and performs its effects.
     #[inline(never)]
     pub(in crate::sim) fn finish_round(&mut self, pid: Pid, trace: &mut Trace<'_>) {
         let because = self.note_facts(pid.ix, trace);
@@ -179,7 +181,7 @@ impl World {
         self.outbox.effects = effects;
     }
 
-    /// The end of a round: what it wants is done, at once or when its files are on disk.
+    /// Performs a round's effects, either at once or after its disk syncs have finished.
     #[inline]
     fn write(
         &mut self,
@@ -206,7 +208,7 @@ impl World {
         }
     }
 
-    /// Whether the round has to wait until its files are on disk: nothing leaves before.
+    /// Puts the process to sleep for its disk syncs, during which nothing is sent. Returns whether they take any time.
     /// In Redis: `fsync` in `clusterSaveConfig`, before the sockets are written.
     fn wait_for_disk(&mut self, pid: Pid, syncs: u32) -> bool {
         let disk = self.spec.disk_sync;
@@ -219,8 +221,8 @@ impl World {
         !spans.is_empty()
     }
 
-    /// Whether a process that waits for whatever comes reads later what came now, and what comes until then
-    /// in the same round: first it needs a processor.
+    /// Applies scheduling latency to an idle process that receives input. Returns true if it now sleeps, and so reads
+    /// this input and any later ones in one round.
     pub(in crate::sim) fn wakes_up_later(&mut self, pid: Pid) -> bool {
         let rng = &mut self.containers[usize::from(pid.ix.0)].rng;
         let Some(span) = self.spec.wake_up.draw(rng) else { return false };
@@ -236,7 +238,7 @@ impl World {
         }
     }
 
-    /// What a process slept for is over.
+    /// Wakes a process whose sleep has ended, unless it is frozen.
     pub(in crate::sim) fn sleep_over(&mut self, pid: Pid, log: &mut dyn Log) {
         let now = self.now;
         let Some(process) = self.process_mut(pid) else { return };
@@ -252,7 +254,7 @@ impl World {
         }
     }
 
-    /// The process runs again: first it finishes what it was doing, then it reads what waits.
+    /// Resumes a process: performs its deferred effects, then reads its buffered input.
     pub(in crate::sim) fn run_again(&mut self, pid: Pid, timers_first: bool, log: &mut dyn Log) {
         let Some(process) = self.process_mut(pid) else { return };
         process.mode = Mode::Live;
@@ -289,7 +291,7 @@ impl World {
         self.charge_backlog_time(pid, count, log);
     }
 
-    /// What is ready in a process's sockets.
+    /// Takes the buffered inputs that the process reads in this round.
     fn take_ready(&mut self, pid: Pid) -> Vec<(Input, Option<Cause>)> {
         let Some(process) = self.process_mut(pid) else { return Vec::new() };
         let mut inbox = take(&mut process.inbox);

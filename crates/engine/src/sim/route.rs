@@ -1,8 +1,7 @@
-//! From an address to whoever has it, seen from where one stands.
+//! IP routing and name resolution: finds where a connection attempt from a given network namespace goes.
 //!
-//! Pure: decides where a connection attempt goes, changes nothing. Docker's bridges as they are:
-//! containers on one network reach each other, the host reaches them all, published ports are
-//! forwarded and the peer then sees the gateway.
+//! It changes no state. It models Docker's bridge networks: containers on one network reach each other, the host
+//! reaches all of them, and published ports are forwarded, in which case the peer sees the gateway's address.
 
 use crate::node::io::Port;
 use crate::shapes::action::Place;
@@ -11,7 +10,7 @@ use crate::sim::World;
 use std::net::Ipv4Addr;
 use std::net::SocketAddrV4;
 
-/// Where one stands: a namespace, and which generation of it.
+/// A network namespace, in one particular generation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::sim) struct NamespaceRef {
     pub(in crate::sim) namespace: NamespaceIx,
@@ -26,9 +25,9 @@ pub(in crate::sim) enum NetworkRoute {
     To { there: NamespaceRef, at: SocketAddrV4, local: Ipv4Addr, seen: Ipv4Addr, wired: bool },
     /// There is no route, so it fails immediately.
     Nowhere,
-    /// Nobody answers for the address: fails after a while.
+    /// No host has the address, so it fails after a delay.
     Unreachable,
-    /// It vanishes.
+    /// The packets are silently dropped, so it times out.
     Silence,
 }
 
@@ -44,7 +43,7 @@ impl World {
         }
     }
 
-    /// The way to `to` from `here`; `source` is the address that the opener insists on.
+    /// Routes a connection from `here` to `to`. `source` is the address that the opener binds to, if any.
     pub(in crate::sim) fn route(
         &self,
         here: NamespaceRef,
@@ -129,7 +128,7 @@ impl World {
         }
     }
 
-    /// From a container to the host's address: to a published port, or to what runs on the host.
+    /// Routes from a container to an address of the host: to a published port, or else to the host itself.
     fn to_host(&self, to: SocketAddrV4, own: Ipv4Addr) -> NetworkRoute {
         let host = NamespaceRef { namespace: self.network.host, generation: 0 };
         match self.published_on_host(host, to) {
@@ -192,8 +191,8 @@ impl World {
         Some((holder, self.spec.networks[usize::from(net.0)].gateway))
     }
 
-    /// The namespace with an address, in one network or in any. Of two that are given one address the one that is up
-    /// has it.
+    /// The namespace that has `ip`, in the given network or in any. If two are assigned the address, prefers the one
+    /// that is up.
     fn holder(&self, ip: Ipv4Addr, network: Option<NetworkIx>) -> Option<NamespaceIx> {
         let holders = self.network.holders.get(&ip)?.iter();
         let fitting = holders.filter(|(own, _)| network.is_none_or(|network| network == *own));
@@ -205,7 +204,7 @@ impl World {
         self.spec.networks.iter().any(|network| has_address(network, ip))
     }
 
-    /// Who listens at an address of a namespace.
+    /// The server that listens on an address in a namespace, and which of its ports that is.
     pub(in crate::sim) fn listener(
         &self,
         there: NamespaceRef,
@@ -216,12 +215,12 @@ impl World {
         exact.or_else(|| self.network.listeners.get(&socket(Ipv4Addr::UNSPECIFIED))).copied()
     }
 
-    /// The address behind a name, as a resolver in `place` answers.
+    /// Resolves a name to its first address, as a resolver in `place` would.
     pub(in crate::sim) fn resolve(&self, place: Place, name: &str) -> Option<Ipv4Addr> {
         self.resolve_all(place, name).first().copied()
     }
 
-    /// All addresses behind a name: a scaled service has one for each container that runs.
+    /// Resolves a name to all its addresses. A scaled service has one for each running container.
     pub(in crate::sim) fn resolve_all(&self, place: Place, name: &str) -> Vec<Ipv4Addr> {
         if let Ok(ip) = name.parse() {
             return vec![ip];
@@ -264,7 +263,7 @@ impl World {
         named.addresses.first().map(|(_, ip)| *ip)
     }
 
-    /// The same as a shell wants it: separated by spaces.
+    /// Resolves a name to all its addresses, separated by spaces for use in a shell.
     pub(in crate::sim) fn resolve_for_shell(&self, place: Place, name: &str) -> Option<String> {
         let all: Vec<String> =
             self.resolve_all(place, name).iter().map(Ipv4Addr::to_string).collect();

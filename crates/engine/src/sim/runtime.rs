@@ -1,4 +1,4 @@
-//! A container as it is now, and the server in it: what the rest of the world looks at and changes.
+//! The mutable runtime state of a container and of the server process in it.
 
 use super::World;
 use super::clock::Clock;
@@ -14,32 +14,32 @@ use crate::shapes::spec::ContainerIx;
 use crate::words::{NodeId, Rng, SlotSet, Time};
 use std::sync::Arc;
 
-/// What a container does now.
+/// The lifecycle state of a container.
 #[derive(Clone, Debug)]
 pub(in crate::sim) enum RuntimeState {
-    /// Compose has not made it yet.
+    /// The container has not been created, or was removed.
     Absent,
-    /// Made, never started.
+    /// Created, but never started.
     Created,
-    /// Docker starts it, or will after a back-off.
+    /// Docker is starting it, or will after a restart back-off.
     Starting,
-    /// A server that reads its files: its ports are closed.
+    /// A server is loading its files. Its ports are still closed.
     Loading,
-    /// A server that serves.
+    /// A server is running and listening.
     Serving(ServerProcess),
-    /// `redis-cli`.
+    /// A client program, such as `redis-cli`, is running.
     Job(ClientId),
-    /// A program that does nothing here.
+    /// The container is up, but runs nothing that is simulated.
     Idle,
     /// Ended with this code.
     Exited(i32),
 }
 
-/// A container as it is now.
+/// The runtime state of a container.
 #[derive(Clone, Debug)]
 pub(in crate::sim) struct Runtime {
     pub(in crate::sim) state: RuntimeState,
-    /// Counts starts: what was meant for an earlier process is ignored.
+    /// Counts starts, so that events meant for an earlier process are ignored.
     pub(in crate::sim) incarnation: u32,
     /// Which generation of its namespace it joined.
     pub(in crate::sim) generation: u32,
@@ -52,11 +52,11 @@ pub(in crate::sim) struct Runtime {
     /// The `redis-cli` that it ran last.
     pub(in crate::sim) job: Option<ClientId>,
     pub(in crate::sim) failures: u32,
-    /// A person stopped it: Docker leaves it down.
+    /// The user stopped it, so the restart policy does not apply.
     pub(in crate::sim) stopped: bool,
-    /// A person restarts it: it comes back when it is down.
+    /// `docker restart` is in progress: it starts again once it has exited.
     pub(in crate::sim) restarting: bool,
-    /// A person removes it when it is down; whether its named volume goes as well.
+    /// Set if it is to be removed once it has exited. The value says whether its named volume is removed too.
     pub(in crate::sim) removing: Option<bool>,
     /// Its machine's clock.
     pub(in crate::sim) clock: Clock,
@@ -70,7 +70,7 @@ pub(in crate::sim) struct Runtime {
 }
 
 impl Runtime {
-    /// Its latest process, if it is the container `ix`.
+    /// The ID of its latest process. `ix` must be this container's index.
     pub(in crate::sim) fn pid(&self, ix: ContainerIx) -> Pid {
         Pid { ix, incarnation: self.incarnation }
     }
@@ -96,7 +96,7 @@ impl Runtime {
             record: Arc::default(),
         }
     }
-    /// The container is gone; a new one will have this place. What was planned for the old one is void.
+    /// Resets the state after the container's removal, and invalidates the events scheduled for it.
     pub(in crate::sim) fn forget(&mut self) {
         (self.state, self.started_at, self.incarnation) =
             (RuntimeState::Absent, Time::default(), self.incarnation + 1);
@@ -120,10 +120,10 @@ impl Runtime {
     }
 }
 
-/// Whether a process runs.
+/// Whether a process is reading its input.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::sim) enum Mode {
-    /// It waits for whatever comes.
+    /// It is idle and reads input as it arrives.
     Live,
     /// It is blocked until `until`, and its input is buffered.
     Asleep { until: Time, within: BlockedIn },
@@ -131,12 +131,12 @@ pub(in crate::sim) enum Mode {
     Frozen { asleep: Option<(Time, BlockedIn)> },
 }
 
-/// In which part of a round it does not read: that decides what it does first afterwards.
+/// The part of the event loop iteration in which a process is blocked. It determines what runs first afterwards.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::sim) enum BlockedIn {
     /// In a command (`DEBUG SLEEP`). This iteration's sockets have been read, so timers run next.
     Command,
-    /// At its end (the disk, or work that had piled up): a new round begins.
+    /// At the end of the iteration (a disk sync, or a backlog). A new iteration begins next.
     End,
 }
 
@@ -157,7 +157,7 @@ pub(in crate::sim) struct ServerProcess {
 }
 
 impl ServerProcess {
-    /// Its node, which is copied first if a snapshot has it, too.
+    /// Its node, mutably. The node is copied first if a snapshot shares it.
     #[inline(always)]
     pub(in crate::sim) fn node_mut(&mut self) -> &mut Node {
         if !self.node.is_unique() {
@@ -165,7 +165,7 @@ impl ServerProcess {
         }
         triomphe::Arc::get_mut(&mut self.node).expect("no snapshot has it now")
     }
-    /// Apart, or every packet would make room on its stack for a node.
+    /// A separate function, so that the per-packet path does not reserve stack space for a `Node`.
     #[cold]
     #[inline(never)]
     fn copy_node(&mut self) {
@@ -184,7 +184,7 @@ impl ServerProcess {
     }
 }
 
-/// What a server claims and does: what clients get depends on nothing else of it.
+/// A server's slot claim and how it handles writes. Slot availability depends on no other state of the node.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(in crate::sim) struct ServingState {
     pub(in crate::sim) epoch: Epoch,
@@ -204,7 +204,7 @@ impl World {
         self.runtime(ix).pid(ix)
     }
 
-    /// What the clock of a container's machine shows.
+    /// The time on a container's clock.
     #[inline(always)]
     pub(in crate::sim) fn clock(&self, ix: ContainerIx) -> Time {
         match self.containers.get(usize::from(ix.0)) {
@@ -223,7 +223,7 @@ impl World {
         }
     }
 
-    /// A line of a server's log with the time that its own clock shows.
+    /// Stamps a server's log line with the time on that server's own clock.
     pub(in crate::sim) fn dated(&self, ix: ContainerIx, line: Line) -> Line {
         let clock = self.clock(ix);
         if clock == self.now { line } else { Line::raw(&line.shown(clock)) }

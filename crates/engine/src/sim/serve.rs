@@ -1,4 +1,5 @@
-//! From a started container to a serving `redis-server`: its locks, its ports, its first step.
+//! Starts `redis-server` in a running container: checks its file lock and ports, opens its listeners, and boots its
+//! `Node`.
 //!
 //! In Redis: `clusterLockConfig`, `listenToPort`, `clusterInit`.
 
@@ -24,7 +25,7 @@ use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 use std::sync::Arc;
 
 impl World {
-    /// The server has read its files: it listens, or it gives up.
+    /// Finishes a server's startup: it begins to listen, or exits with an error.
     pub(in crate::sim) fn server_ready(&mut self, pid: Pid, log: &mut dyn Log) {
         let ix = pid.ix;
         if self.runtime(ix).incarnation != pid.incarnation
@@ -44,7 +45,8 @@ impl World {
             for line in journal.lines {
                 self.note(Who::Container(ix), What::Logged(line), &mut Trace::of(None, log));
             }
-            // A server that includes itself without end says nothing: its stack is spent.
+            // A configuration file that includes itself endlessly overflows the stack, so the server crashes without a
+            // message.
             let code = if server.fatal.as_deref() == Some("") { 139 } else { 1 };
             return self.process_ended(pid, code, Some(entry), log);
         }
@@ -79,9 +81,9 @@ impl World {
         self.agenda.add(starts_until.max(self.now + Millis(1)), Event::Cron(pid));
     }
 
-    /// What a server finds on its disk, and what its `nodes.conf` says, if that is known already. While it runs its files are what its node says (`Node::disk`), and
-    /// the world forgets them: a thousand `nodes.conf` of a thousand lines are 130 MB. Only who shares a
-    /// directory leaves them to the others.
+    /// Returns a starting server's files, and its parsed `nodes.conf` if that is already available. While the server
+    /// runs, `Node::disk` has its files, so the world drops its own copy: a thousand `nodes.conf` files of a thousand
+    /// lines are 130 MB. The copy is kept only if several servers share the directory.
     fn open_disk(&mut self, server: &Server) -> (Disk, Option<FoundConf>) {
         let programs = self.spec.containers.iter().map(|container| &container.program);
         let sharers = programs.filter(
@@ -126,7 +128,7 @@ impl World {
         }
     }
 
-    /// The first steps of a server, and what it logs of them. If it gives up, the error says why.
+    /// Runs a server's first startup checks and writes their log lines. Returns the reason if it cannot start.
     fn begin_to_serve(
         &self,
         ix: ContainerIx,
@@ -135,9 +137,9 @@ impl World {
     ) -> Result<(), String> {
         if let Some(text) = &server.fatal {
             match text.strip_prefix("Fatal error") {
-                // It has no file to read, and so a log like any other.
+                // The configuration file cannot be opened, which is reported as an ordinary log line.
                 Some(_) => log.write_as(LogWriter::Early, Level::Warning, text.trim_end()),
-                // To its standard error, whatever the configuration says of a log.
+                // Other errors go to standard error, regardless of the logging configuration.
                 None => log.lines.push(Line::raw(text)),
             }
             return Err(text.clone());
@@ -150,7 +152,8 @@ impl World {
         })
     }
 
-    /// Two processes cannot have one `nodes.conf` (it is locked) or one port. An error is what it logs.
+    /// Checks that no other process has locked the same `nodes.conf` or bound the same port. The error has the lines to
+    /// log.
     fn may_serve(&self, ix: ContainerIx, server: &Server) -> Result<(), Vec<String>> {
         for (n, runtime) in self.containers.iter().enumerate() {
             let other = self.server(ContainerIx(n as u16));
@@ -183,7 +186,7 @@ impl World {
         Ok(())
     }
 
-    /// What a server listens on.
+    /// The sockets that a server listens on.
     fn sockets(&self, ix: ContainerIx, server: &Server) -> Vec<(Socket, Port)> {
         let here = self.namespace_ref(Place::Container(ix));
         let config = &server.config;

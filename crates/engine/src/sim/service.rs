@@ -103,9 +103,9 @@ pub struct Service {
     /// The running servers that network rules keep from reaching a majority of the slot owners. If
     /// that is true of every server, only those that the host cannot reach are listed.
     pub cut_off: Vec<ContainerIx>,
-    /// How many slots are served. It is asked of every moment of a history, so it is counted once.
+    /// The number of slots that accept writes at once. Cached, because it is read for every sample of a timeline.
     served: u32,
-    /// The same, with those whose writes wait.
+    /// The number of slots that accept writes at once or after a delay.
     up: u32,
 }
 
@@ -160,7 +160,7 @@ impl Service {
 pub struct Samples {
     /// The time of each observed change and the availability from then on, oldest first.
     pub list: Vec<(Time, Service)>,
-    /// Up to which of the world's stirs they are known.
+    /// The value of `World::stirs` when availability was last checked.
     looked: Option<u64>,
 }
 
@@ -180,7 +180,7 @@ impl Samples {
         let end = self.list.partition_point(|(at, _)| *at <= now);
         Samples { list: self.list[..end].to_vec(), looked: None }
     }
-    /// Of several changes at one moment nobody sees but the last.
+    /// Adds a sample unless nothing changed. Of several changes at the same time, only the last is kept.
     fn add(&mut self, now: Time, service: Service) {
         if self.list.last().is_some_and(|(last, _)| now < *last) {
             return;
@@ -233,7 +233,7 @@ impl World {
         self.stirs
     }
 
-    /// The owner of a slot, or what it answers, may have changed.
+    /// Records that a slot's owner, or its availability, may have changed.
     pub(in crate::sim) fn note_claim_change(&mut self) {
         self.stirs += 1;
         self.tracker.invalidate_owners();
@@ -258,7 +258,7 @@ impl World {
             process.serving_state = face;
             self.note_claim_change();
         }
-        // The id that it started with is known, and is quicker to compare than to look up.
+        // First compare with the ID that it started with, which is cheaper than a lookup.
         if self.runtime(pid.ix).node_id != Some(id) && self.had_id(id).is_none() {
             // CLUSTER RESET HARD gave it another one.
             Arc::make_mut(&mut self.ids).insert(id, pid.ix);
@@ -266,7 +266,7 @@ impl World {
         }
     }
 
-    /// What a clock ends (a pause, a lack of replicas) is looked for at every tick while it lasts.
+    /// Rechecks a server on a cron tick if its availability can change by time alone (a pause, or too few replicas).
     #[inline]
     pub(in crate::sim) fn refresh_timed_state(&mut self, pid: Pid) {
         let Some(process) = self.process_mut(pid) else { return };
@@ -302,7 +302,7 @@ impl World {
         former.map(|(id, (ix, _))| (*ix, *id)).collect()
     }
 
-    /// Every claim: those of the servers that have a process, and what the others have left.
+    /// The slot claims of all running masters, and the preserved claims of stopped ones.
     fn claims(&self) -> Vec<Claim> {
         let mut claims = Vec::new();
         for (ix, node) in self.nodes() {
@@ -372,7 +372,7 @@ impl World {
         }
     }
 
-    /// Whether the rules let a connection from `a` to `b` open and hold.
+    /// Whether the network rules let packets pass in both directions between `a` and `b`.
     pub(crate) fn passes(&self, a: Place, b: Place, port: Port) -> bool {
         self.network.rules.is_empty() || self.delivers(a, b, port) && self.delivers(b, a, port)
     }
@@ -385,7 +385,7 @@ impl World {
         }
     }
 
-    /// Whether the way from the host ends at this server.
+    /// Whether a connection from the host to this server's announced address reaches it.
     fn is_reached(&self, ix: ContainerIx, node: &Node) -> bool {
         let host = self.namespace_ref(Place::Host);
         match self.route(host, None, self.announced_address(ix, node)) {
@@ -402,7 +402,7 @@ impl World {
         let port = node.config().port;
         let me = node.cluster().me();
         if let Some(IpAddr::V4(ip)) = me.ip().and_then(Host::ip) {
-            // After a change of address it still names the old one, but its peers name the new one.
+            // After an address change the server still announces the old address, but its peers report the new one.
             let ip = self.current_ip(ix, ip);
             return SocketAddrV4::new(ip, if me.port() == 0 { port } else { me.port() });
         }
@@ -417,8 +417,8 @@ impl World {
             .unwrap_or_else(|| SocketAddrV4::new(address().unwrap_or(Ipv4Addr::LOCALHOST), port))
     }
 
-    /// Who runs, but is kept by rules from as many masters as have to agree on anything. If that is true of
-    /// all, the host's side is the one that is not cut off.
+    /// The running servers that network rules separate from a majority of the masters. If that is true of all, only
+    /// those that the host cannot reach.
     fn cut_off(&self, spans: &[SlotSpan]) -> Vec<ContainerIx> {
         let mut masters: Vec<ContainerIx> = spans.iter().filter_map(|span| span.owner).collect();
         masters.arrange(Ord::cmp);
@@ -447,7 +447,8 @@ impl World {
     }
 }
 
-/// All slots in order, with who has the newest claim; the outer `None` is nobody.
+/// All slot ranges in order, with the container of the newest claim. The outer `None` means unassigned, the inner one
+/// that no container has the owner's ID.
 type Owned = Vec<(Slot, Slot, Option<Option<ContainerIx>>)>;
 
 fn owned(claims: &[Claim]) -> Owned {
@@ -470,7 +471,7 @@ fn owned(claims: &[Claim]) -> Owned {
     owned
 }
 
-/// Slots from `next` up to `end` are nobody's.
+/// Appends the slots from `next` up to, but excluding, `end` as unassigned.
 fn fill(owned: &mut Owned, next: u16, end: u16) {
     if let (true, Some(first), Some(last)) =
         (next < end, Slot::new(next), Slot::new(end.saturating_sub(1)))
@@ -479,7 +480,7 @@ fn fill(owned: &mut Owned, next: u16, end: u16) {
     }
 }
 
-/// Where claims overlap: the newest wins; of equal ones the first.
+/// Resolves overlapping claims: the highest epoch wins, and of equal ones the first.
 fn disputed(claims: &[Claim]) -> Vec<(Slot, Slot, usize)> {
     let mut order: Vec<usize> = (0..claims.len()).collect();
     order.arrange_by(|&place| Reverse((claims[place].epoch, Reverse(place))));

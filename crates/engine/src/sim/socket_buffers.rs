@@ -1,16 +1,17 @@
-//! What the kernels between two processes hold: how much a connection takes before its sender has to wait.
+//! TCP socket buffers and backpressure: how much data a connection accepts before its sender must wait.
 //!
-//! What a process writes waits in its own kernel until the other one has acknowledged it, and in the other
-//! one until the process there reads it. Where a process does not read, or nothing gets through, both fill;
-//! then `write` takes less than it is given, and the rest stays in the sender's memory until its socket
-//! is writable again: when a third of its kernel's buffer is free. A client in the simulation reads all
-//! that comes; a program outside reads as its socket says (`outside`).
+//! Written data stays in the sender's kernel until it is acknowledged, and in the receiver's kernel until the process
+//! reads it. If the receiver does not read, or the network drops everything, both buffers fill. `write` then accepts
+//! only part of the data, and the rest stays in the sender's memory until a third of the send buffer is free. Simulated
+//! clients read everything at once; for external clients, see `outside`.
 //!
-//! Invariants: what a kernel took arrives, unless the connection ends; a link on which nothing stands still
-//! is not looked at, so a cluster without frozen processes and partitions pays nothing.
+//! Invariants: data that the kernel accepted arrives unless the connection ends; connections without a backlog are not
+//! checked, so a cluster without frozen processes or partitions has no overhead.
+//!
 //! In Redis: `clusterWriteHandler`, `writeToClient`; in Linux: `tcp_sendmsg`, `sk_stream_is_writeable`.
-//! Absent: bandwidth: where both ends live, what is sent arrives however much it is. A kernel's buffer
-//! grows with what is acknowledged, which is two sizes here; what is asked (and not answered) always fits.
+//!
+//! Simplifications: bandwidth is unlimited between live endpoints. A real send buffer grows as data is acknowledged,
+//! but here it has one of two sizes. Requests always fit; only replies, replication and bus data can block.
 
 use super::World;
 use super::connection::{Connection, End, Phase, side};
@@ -32,9 +33,9 @@ use triomphe::Arc;
 struct BufferSizes {
     /// How much unread data the receiver's kernel accepts.
     window: u64,
-    /// The sender's socket is writable until its kernel has this much.
+    /// The sender's socket counts as writable while its kernel holds at most this much.
     writable: u64,
-    /// A write to it fills its kernel up to here.
+    /// A write fills the sender's kernel up to this much.
     full: u64,
 }
 
@@ -45,7 +46,7 @@ const BRIDGE: BufferSizes = BufferSizes { window: 123_664, writable: 265_000, fu
 /// Between two containers when nothing is acknowledged, so that the send buffer keeps its initial size.
 const BRIDGE_CUT: BufferSizes = BufferSizes { window: 0, writable: 27_100, full: 60_816 };
 
-/// A sender waits until there is room.
+/// A sender that is waiting for space in its send buffer.
 #[derive(Clone, Copy, Debug, Default)]
 pub(in crate::sim) struct BlockedWrite {
     /// How many bytes of the partly written packet the kernel has accepted.
@@ -54,20 +55,20 @@ pub(in crate::sim) struct BlockedWrite {
     check_scheduled: bool,
 }
 
-/// Where kernels hold more than is on its way.
+/// The socket buffer state of all connections that have a backlog.
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct Kernels {
-    /// By end: what waits there for its process, in bytes.
+    /// The number of unread bytes at each receiving endpoint.
     unread: BTreeMap<ConnId, u64>,
     /// The blocked senders, by receiving endpoint.
     full: BTreeMap<ConnId, BlockedWrite>,
     /// The data that kernels did not accept during the current step, by receiving endpoint.
     refused: Vec<(ConnId, Refused)>,
-    /// The links on which something stands still and that were written to in it.
+    /// The backlogged connections that were written to during the current step.
     begun: Vec<ConnId>,
 }
 
-/// What a kernel did not take.
+/// Data that a kernel did not accept, except for the first `written` bytes.
 #[derive(Clone, Debug, Default)]
 struct Refused {
     payloads: Vec<Payload>,
@@ -75,13 +76,13 @@ struct Refused {
 }
 
 impl Kernels {
-    /// Something waits for a process that does not read now.
+    /// Counts `bytes` as unread at the endpoint `at`, whose process is not reading.
     pub(in crate::sim) fn keep(&mut self, at: ConnId, bytes: u64) {
         if bytes != 0 {
             *self.unread.entry(at).or_default() += bytes;
         }
     }
-    /// An end is gone, and what its process had not written yet with it.
+    /// Discards a closed endpoint's unread data and its blocked write.
     pub(in crate::sim) fn end(&mut self, conn: ConnId) {
         if !self.unread.is_empty() {
             self.unread.remove(&conn);
@@ -90,13 +91,14 @@ impl Kernels {
             self.full.remove(&conn.other());
         }
     }
-    /// Whether nothing stands still in any: the usual case.
+    /// Whether no connection has a backlog, which is the usual case.
     fn are_idle(&self) -> bool {
         self.unread.is_empty() && self.full.is_empty()
     }
 }
 
-/// Whether a packet may be as large as it likes. No answer is: whoever asks reads.
+/// Whether a payload can be large enough to fill a buffer by itself. Replies do not count, since the requester reads
+/// them.
 fn is_large(payload: &Payload) -> bool {
     match payload {
         Payload::Bus(message) => matches!(message.body, Body::Publish { .. }),
@@ -115,21 +117,20 @@ pub(in crate::sim) fn buffered_len(payload: &Payload) -> u64 {
 }
 
 impl World {
-    /// Whether the kernel takes what a process writes to the end `to`; if not, the process will hear of it
-    /// after the step.
+    /// Whether the kernel accepts all of a write to the endpoint `to`. If not, the process is notified after the step.
     #[inline]
     pub(in crate::sim) fn accepts_write(&mut self, to: ConnId, payload: &Payload) -> bool {
         self.has_no_backlog() && !is_large(payload) || self.fills(to, payload)
     }
 
-    /// The same for a packet of the bus.
+    /// Like `takes`, for a cluster bus message.
     #[inline]
     pub(in crate::sim) fn accepts_bus_write(&mut self, to: ConnId, message: &Arc<Message>) -> bool {
         self.has_no_backlog() && !matches!(message.body, Body::Publish { .. })
             || self.accepts_write(to, &Payload::Bus(message.clone()))
     }
 
-    /// Whether nothing stands still in any kernel or on any way: then whatever is small fits.
+    /// Whether no buffer has a backlog and no packet awaits retransmission, so that any small payload fits.
     #[inline]
     fn has_no_backlog(&self) -> bool {
         self.kernels.are_idle() && self.network.held.is_empty()
@@ -147,7 +148,7 @@ impl World {
         }
     }
 
-    /// Fills the kernel with a packet; if it has no room for all of it, how much of it it has.
+    /// Writes a packet into the send buffer. Returns `None` if it fits, otherwise how many of its bytes were accepted.
     fn fill(&mut self, to: ConnId, payload: &Payload) -> Option<u64> {
         if self.has_refused(to) {
             return Some(0);
@@ -163,7 +164,8 @@ impl World {
         if !begun {
             self.kernels.begun.push(to);
         }
-        // To a client it writes first, and asks whether it may when that did not go well.
+        // Redis writes to a client directly, and waits for writability only after a short write. On the bus it always
+        // waits.
         let asks = waits.is_some() || matches!(payload, Payload::Bus(_));
         if !begun && asks && sizes.writable < queued {
             return Some(written);
@@ -181,19 +183,19 @@ impl World {
         self.kernels.full.contains_key(&to)
     }
 
-    /// Nobody waits for room any more.
+    /// Clears the blocked state of the sender to the endpoint `to`.
     pub(in crate::sim) fn forget_waiting(&mut self, to: ConnId) {
         if !self.kernels.full.is_empty() {
             self.kernels.full.remove(&to);
         }
     }
 
-    /// Whether something that was written to an end in this step was not taken.
+    /// Whether a write to the endpoint `to` was not fully accepted during this step.
     pub(in crate::sim) fn has_refused(&self, to: ConnId) -> bool {
         self.kernels.refused.iter().any(|(end, _)| *end == to)
     }
 
-    /// Something is not taken; of the first such thing `written` bytes are.
+    /// Records a payload that the kernel did not accept. `written` applies only to the first such payload of a step.
     pub(in crate::sim) fn refuse(&mut self, to: ConnId, payload: Payload, written: u64) {
         if let Some((_, refused)) = self.kernels.refused.iter_mut().find(|(end, _)| *end == to) {
             return refused.payloads.push(payload);
@@ -205,14 +207,14 @@ impl World {
         self.kernels.refused.push((to, Refused { payloads: vec![payload], written }));
     }
 
-    /// What was refused in this step, for a process that closes the connection in it.
+    /// Takes the payloads that were not accepted during this step, for a process that is closing the connection.
     pub(in crate::sim) fn take_refused(&mut self, to: ConnId) -> Vec<Payload> {
         let refused = &mut self.kernels.refused;
         let at = refused.iter().position(|(end, _)| *end == to);
         at.map(|at| refused.remove(at).1.payloads).unwrap_or_default()
     }
 
-    /// After a step: who wrote more than was taken learns that.
+    /// After a step, returns to the process the data that its kernel did not accept.
     #[inline]
     pub(in crate::sim) fn return_unsent_data(&mut self, pid: Pid, log: &mut dyn Log) {
         if !self.kernels.begun.is_empty() {
@@ -251,7 +253,7 @@ impl World {
         connection.phase == Phase::Open && (self.is_unplugged(connection) || dropped())
     }
 
-    /// Whether whoever holds an end reads what comes.
+    /// Whether the owner of an endpoint is currently reading.
     fn reads(&self, end: End) -> bool {
         match end {
             End::Nobody | End::Client(_) => true,
@@ -278,7 +280,7 @@ impl World {
         held + part + (corked + on_the_way + unread).saturating_sub(sizes.window)
     }
 
-    /// A process has read something that waited.
+    /// Records that a process has read `bytes` of buffered data.
     pub(in crate::sim) fn was_read(&mut self, at: ConnId, bytes: u64) {
         if let Some(unread) = self.kernels.unread.get_mut(&at) {
             *unread = unread.saturating_sub(bytes);
@@ -289,7 +291,7 @@ impl World {
         self.may_have_room(at);
     }
 
-    /// A process reads again: also what a kernel has of a packet that is not all there yet.
+    /// Rechecks the blocked senders to a process that has resumed reading. It also reads partly received packets.
     pub(in crate::sim) fn reads_again(&mut self, pid: Pid) {
         let mine = End::Process(pid);
         let full: Vec<ConnId> = self.kernels.full.keys().copied().collect();
@@ -300,7 +302,7 @@ impl World {
         }
     }
 
-    /// Something got through to an end: its sender's kernel will hear of it and may have room then.
+    /// Schedules a check for send buffer space, because data has reached the endpoint `to` and will be acknowledged.
     #[inline]
     pub(in crate::sim) fn may_have_room(&mut self, to: ConnId) {
         if !self.kernels.full.is_empty() {

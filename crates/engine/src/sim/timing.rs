@@ -1,35 +1,35 @@
-//! What kernels remember of the last packets on a connection, for as long as that can matter.
+//! Short-lived timing state of connections, used to keep packets in order and for Nagle's algorithm.
 //!
-//! It is apart from the connections, of which a thousand nodes have a million: those are only read while all is well,
-//! so snapshots go on sharing them, and the few that are in use at a time are here, in the fastest cache.
+//! It is stored apart from the connection table, which has a million entries for a thousand nodes. In a healthy cluster
+//! that table is then only read, so snapshots keep sharing it, and the few active entries here fit in the CPU cache.
 //!
-//! Invariant: what is forgotten would have the same effect as what is found in its place, the default.
+//! Invariant: an entry is evicted only when the default value would have the same effect.
 
 use super::connection::side;
 use crate::node::conn_table::ConnTable;
 use crate::node::io::ConnId;
 use crate::words::{Millis, Time};
 
-/// How long a kernel waits for data to send an acknowledgement with.
+/// How long a kernel delays an ACK in the hope of sending it together with data.
 pub(in crate::sim) const DELAYED_ACK: Millis = Millis(40);
 /// The minimum number of entries that triggers a sweep.
 const MIN_SWEEP_SIZE: usize = 32;
 /// How long after growing beyond the minimum the table is swept and shrunk.
 const SHRINKS_AFTER: Millis = Millis(1000);
 
-/// The last packets of one connection. Packed, since a burst of pings has a hundred of them.
+/// The timing state of one connection. Packed, because a burst of pings creates a hundred of them.
 #[derive(Clone, Copy, Debug, Default)]
 #[repr(Rust, packed(4))]
 pub(in crate::sim) struct ConnectionTiming {
     /// When the latest packet to each end arrives.
     last: [Time; 2],
-    /// When the last thing that the opener of a bus connection sent was to arrive.
+    /// The arrival time of the last data that the opener of a bus connection sent.
     pub(in crate::sim) written: Time,
-    /// Whether nothing came back for that.
+    /// Whether the data in `written` is still unacknowledged.
     pub(in crate::sim) is_unanswered: bool,
-    /// At the end of which round of a process that was sent.
+    /// The world's event loop iteration in which that data was sent.
     pub(in crate::sim) round: u64,
-    /// Whether something waits behind it.
+    /// Whether Nagle's algorithm is holding back packets behind that data.
     pub(in crate::sim) corked: bool,
 }
 
@@ -40,7 +40,7 @@ impl ConnectionTiming {
         self.last[side(to)] = soonest.max(self.last[side(to)]);
         self.last[side(to)]
     }
-    /// When what nothing came back for was to arrive.
+    /// The arrival time of the unacknowledged data, if there is any.
     #[inline]
     pub(in crate::sim) fn unanswered(&self) -> Option<Time> {
         self.is_unanswered.then_some(self.written)
@@ -52,7 +52,7 @@ impl ConnectionTiming {
     }
 }
 
-/// The last packets of all connections.
+/// The timing state of all recently active connections.
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct ConnectionTimings {
     by_opener: ConnTable<ConnectionTiming>,
@@ -70,7 +70,7 @@ impl ConnectionTimings {
         }
         self.by_opener.entry(opener(end))
     }
-    /// Changes those of a connection, if there are any.
+    /// Modifies a connection's entry if it exists, and evicts it if it is then stale.
     #[inline(always)]
     pub(in crate::sim) fn change(
         &mut self,
@@ -83,7 +83,7 @@ impl ConnectionTimings {
             lately.matters(now)
         });
     }
-    /// The connection is gone.
+    /// Removes the entry of a closed connection.
     pub(in crate::sim) fn forget(&mut self, end: ConnId) {
         self.by_opener.remove(opener(end));
     }

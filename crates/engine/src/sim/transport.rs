@@ -1,8 +1,9 @@
-//! TCP as processes see it: handshakes, ordered data, closing; and what a kernel does about loss.
+//! Simulated TCP: opens and closes connections, sends data in order, applies network rules, and retransmits lost
+//! packets.
 //!
-//! Invariants: what was sent arrives unless the sender's kernel is gone; in each direction in order;
-//! a packet in flight when its sender dies still arrives, and then the end of the connection.
-//! Absent: bytes and windows (`kernel` counts what stands still). A packet is what one `write` wrote.
+//! Invariants: sent data arrives, in order, unless the sender's kernel is gone; a packet in flight when its sender dies
+//! still arrives, followed by the close. One packet is the data of one `write`. There are no segments or windows;
+//! `kernel` counts backlogged bytes.
 
 use super::World;
 use super::connection::{Connection, End, Phase, side};
@@ -26,7 +27,7 @@ const MAX_SYN_RETRIES: u32 = 6;
 /// The number of data retransmissions after which the connection is aborted.
 const MAX_DATA_RETRIES: u32 = 15;
 
-/// A connection somebody wants.
+/// A request to open a connection.
 pub(in crate::sim) struct Dial {
     pub(in crate::sim) conn: ConnId,
     pub(in crate::sim) end: End,
@@ -37,7 +38,7 @@ pub(in crate::sim) struct Dial {
 }
 
 impl World {
-    /// Starts to open a connection; the opener hears of the outcome later, in any case.
+    /// Starts to open a connection. The opener is always notified of the outcome later, never during this call.
     pub(in crate::sim) fn dial(
         &mut self,
         dial: &Dial,
@@ -117,7 +118,7 @@ impl World {
         }
     }
 
-    /// Puts a packet on its way to the end `to`.
+    /// Sends a packet to the endpoint `to`.
     pub(in crate::sim) fn transmit(
         &mut self,
         to: ConnId,
@@ -137,13 +138,13 @@ impl World {
             return;
         }
         if let Payload::Fin | Payload::Reset = payload {
-            // Closing pushes out what waits.
+            // Closing flushes the packets that Nagle's algorithm held back.
             self.uncork(to, log);
         }
         self.route_packet(to, id, payload, because, log);
     }
 
-    /// Gives a packet to the network, which decides what becomes of it.
+    /// Applies the network rules to a packet, and then sends, holds or rejects it.
     pub(in crate::sim) fn route_packet(
         &mut self,
         to: ConnId,
@@ -165,7 +166,7 @@ impl World {
         }
     }
 
-    /// A rule answers with a reset, or with what means the same to who is connecting.
+    /// Answers a packet that a rule rejects with a reset. To a connecting client, any rejection looks like one.
     fn refused(
         &mut self,
         to: ConnId,
@@ -179,7 +180,7 @@ impl World {
         }
     }
 
-    /// A packet for those who look: what it is and between whom.
+    /// Describes a packet for observers, such as the log and the UI.
     pub(in crate::sim) fn describe(&self, packet: &Packet) -> PacketNote {
         let connection = self.connections.get(packet.to);
         let place = |end: usize| connection.map_or(Place::Host, |c| c.places[end]);
@@ -197,7 +198,7 @@ impl World {
         }
     }
 
-    /// Those who watch see a packet die.
+    /// Records a dropped packet, if packet watching is on.
     pub(in crate::sim) fn show_loss(&mut self, packet: &Packet) {
         if self.network.arrived.is_some() {
             let note = PacketNote { lost_at: Some(self.now), ..self.describe(packet) };
@@ -205,7 +206,7 @@ impl World {
         }
     }
 
-    /// A packet that is swallowed where it is sent.
+    /// Records a packet that is dropped as soon as it is sent, if packet watching is on.
     fn show_swallowed(&mut self, to: ConnId, waiting: &Unsent) {
         if self.network.arrived.is_some() {
             let (id, payload, because) = waiting.clone();
@@ -214,7 +215,7 @@ impl World {
         }
     }
 
-    /// Whether a cable that it runs through is gone.
+    /// Whether the connection crosses namespaces and one of them is disconnected.
     #[inline]
     pub(in crate::sim) fn is_unplugged(&self, connection: &Connection) -> bool {
         connection.crosses_namespaces
@@ -269,7 +270,7 @@ impl World {
         true
     }
 
-    /// The network swallowed a packet: the kernel keeps it and will try again.
+    /// Keeps a dropped packet in the sender's kernel, and schedules its retransmission.
     fn hold(&mut self, to: ConnId, waiting: Unsent, one_way: bool, log: &mut dyn Log) {
         let opens = waiting.1.is_handshake();
         if log.wants_packets() {
@@ -288,7 +289,7 @@ impl World {
         self.agenda.add(self.now.plus_micros(first), Event::Retransmit { to, round: 0 });
     }
 
-    /// The kernel has a part of a packet, which the network swallows: it will try again.
+    /// Starts retransmission for a partly written packet, if the network drops this connection's traffic.
     pub(in crate::sim) fn hold_part(&mut self, to: ConnId) {
         let connection = self.connections.get(to);
         if connection.is_some_and(|connection| self.is_cut(to, connection)) {
@@ -311,7 +312,7 @@ impl World {
         self.agenda.add(at, Event::Retransmit { to, round: 0 });
     }
 
-    /// A kernel sends again what was swallowed; if it gets through, all that waits follows.
+    /// Retransmits dropped data. If it gets through, all queued packets follow.
     pub(in crate::sim) fn retransmit(&mut self, to: ConnId, round: u32, log: &mut dyn Log) {
         let Some(held) = self.network.held.get(&to).filter(|held| held.round == round) else {
             return;
@@ -400,7 +401,7 @@ impl World {
         }
     }
 
-    /// The end `conn` is no more; the other may not know that yet: it learns when it sends.
+    /// Marks the endpoint `conn` as closed without sending a FIN. The peer finds out when it next sends.
     pub(in crate::sim) fn leave(&mut self, conn: ConnId) {
         let Some(connection) = self.connections.get_mut(conn) else { return };
         connection.ends[side(conn)] = End::Nobody;
@@ -426,9 +427,9 @@ impl World {
 enum PacketOutcome {
     /// It arrives, with `after_us` of extra delay.
     Arrives { after_us: u64 },
-    /// It vanishes.
+    /// It is silently dropped.
     Vanishes,
-    /// It arrives, but the sender does not hear that it did.
+    /// It arrives, but its acknowledgement is dropped.
     Unacknowledged,
     /// It is answered with a reset.
     Refused,

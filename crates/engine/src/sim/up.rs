@@ -1,7 +1,7 @@
-//! `docker compose up`: all containers are made, then started as their dependencies allow.
+//! Simulates `docker compose up`: creates all containers, then starts each once its dependencies are met.
 //!
-//! Invariant: by default a container waits until others have *started*, not until they serve.
-//! Absent: a health check's own command; it passes once the server serves.
+//! Invariant: by default a container waits until its dependencies have *started*, not until they serve. A health
+//! check's command is not run; the check passes once the server serves.
 
 use super::World;
 use super::entry::{Life, Log, Trace};
@@ -15,7 +15,7 @@ use crate::words::{Millis, Rng};
 use std::sync::Arc;
 
 impl World {
-    /// `docker compose up`, or the start of plain processes one after the other.
+    /// Schedules the creation of all containers, or without Docker the start of each process in turn.
     pub(in crate::sim) fn compose_up(&mut self, mut rng: Rng) {
         let plain = self.spec.is_plain();
         let mut created = self.now;
@@ -24,7 +24,8 @@ impl World {
             |ix: &ContainerIx| spec.container(*ix).is_some_and(|own| own.inside.is_none());
         for ix in self.container_ixs().filter(is_made) {
             created = created.plus_micros(if plain && spec.known.is_some() {
-                // Those that were up before come up in one moment (`reunion`); compose starts them together.
+                // Servers that were already running start at the same instant (see `reunion`). With Compose they start
+                // together anyway.
                 0
             } else if plain {
                 1000 + rng.below(9000)
@@ -38,8 +39,8 @@ impl World {
         }
     }
 
-    /// By then all containers are made, practically always: the mean, and almost six standard deviations. Nothing else
-    /// happens meanwhile.
+    /// A time by which almost certainly all containers have been created: the mean plus nearly six standard deviations.
+    /// Nothing else happens during creation.
     #[doc(hidden)]
     pub fn made_within(spec: &Spec) -> Millis {
         let (mean, more) = if spec.is_plain() { (6, 17) } else { (50, 100) };
@@ -59,13 +60,13 @@ impl World {
             return;
         }
         self.life_entry(ix, Life::Created, &mut Trace::of(None, log));
-        // One that was removed before is made alone: nobody else plans its start.
+        // A container recreated after removal is not covered by the initial start event, so schedule one.
         if 0 < self.runtime(ix).incarnation {
             self.agenda.add(self.now.plus_micros(10_000), Event::StartWaiting);
         }
     }
 
-    /// Starts whatever was never started and waits for nothing any more.
+    /// Starts each created container that has never run and whose dependencies are met.
     pub(in crate::sim) fn start_waiting(&mut self, log: &mut dyn Log) {
         for ix in self.container_ixs() {
             let runtime = self.runtime(ix);
@@ -121,7 +122,7 @@ impl World {
         }
     }
 
-    /// Compose goes on after a container started, was found healthy, or ended.
+    /// Schedules a start check for the dependents of a container that has started, become healthy or exited.
     pub(in crate::sim) fn plan_dependents(&mut self, ix: ContainerIx) {
         let waits = |dependency: &Dependency| dependency.on == ix;
         let shares = |n: usize| self.namespace_owner(ContainerIx(n as u16)) == Some(ix);
@@ -135,7 +136,7 @@ impl World {
         }
     }
 
-    /// Plans the first health check, if somebody waits for it.
+    /// Schedules the next health check, if any container waits for this one to be healthy.
     pub(in crate::sim) fn plan_health_check(&mut self, pid: Pid) {
         let dependencies = self.spec.containers.iter().flat_map(|c| &c.depends_on);
         let interval = dependencies.filter(|d| d.on == pid.ix).find_map(|d| match d.until {

@@ -1,40 +1,41 @@
-//! The arrivals of the next few microseconds, each of which has a queue of its own.
+//! A timing wheel for packet arrivals in the near future, with one queue per microsecond.
 //!
-//! Gossip tells times in whole seconds, so a tick pings nobody or most of the cluster, and all those packets arrive within
-//! a tenth of a millisecond. Here they are in order without being compared.
+//! Gossip carries times in whole seconds, so a tick pings either no node or most of the cluster, and all those packets
+//! arrive within a tenth of a millisecond. The wheel orders them without comparisons.
 //!
-//! Invariant: all arrivals are in the `SPAN` microseconds that begin at `cursor`, so no two times share a queue.
+//! Invariant: all arrivals are within the `SPAN` microseconds that begin at `cursor`, so no two times share a queue.
 
 use crate::words::Time;
 use std::hint::select_unpredictable;
 
-/// Microseconds of a turn of the wheel: more than a packet takes, unless somebody has slowed it down.
+/// The time that the wheel covers, in microseconds. It exceeds a packet's latency unless the network is slowed down.
 const SPAN: u64 = 128;
-/// Cells are used again when the wheel is empty, which it soon is when it takes no more.
+/// The capacity of the wheel. Cells are reused only once it is empty, which happens soon after it stops accepting
+/// arrivals.
 const MAX_CELLS: usize = 4096;
 
-/// A packet's place among those in flight, and its turn among all that has its time.
+/// One arrival: the packet's slot among those in flight, and the sequence number that orders events with equal times.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::sim) struct WheelCell {
     pub(in crate::sim) turn: u64,
     pub(in crate::sim) slot: u32,
-    /// The cell behind it in its queue, if it is not the last.
+    /// The index of the next cell in its queue. Meaningless for the last one.
     next: u16,
 }
 
-/// The first and the last cell of a queue that has any.
+/// The first and last cell of a non-empty queue.
 #[derive(Clone, Copy, Debug, Default)]
 struct QueueEnds {
     first: u16,
     last: u16,
 }
 
-/// Queues by microsecond, as lists through `cells`.
+/// One queue per microsecond, stored as linked lists in `cells`.
 #[derive(Clone, Debug)]
 pub(in crate::sim) struct Wheel {
-    /// No arrival is earlier, and none will be added that is.
+    /// A lower bound on the time of all present and future arrivals.
     cursor: Time,
-    /// A bit for each queue that has any.
+    /// A bitmap of the non-empty queues.
     used: [u64; 2],
     queues: [QueueEnds; SPAN as usize],
     cells: Vec<WheelCell>,
@@ -52,7 +53,7 @@ impl Default for Wheel {
 }
 
 impl Wheel {
-    /// Adds an arrival behind those of its time; false if that is too far, or there is no room.
+    /// Appends an arrival to the queue for its time. Returns false if that is too far ahead, or the wheel is full.
     #[inline]
     pub(in crate::sim) fn add(&mut self, at: Time, turn: u64, slot: u32) -> bool {
         if SPAN <= at.0.wrapping_sub(self.cursor.0) || MAX_CELLS <= self.cells.len() {
@@ -62,14 +63,14 @@ impl Wheel {
         self.cells.push(WheelCell { turn, slot, next: cell });
         let (queue, is_used) =
             (&mut self.queues[(at.0 % SPAN) as usize], self.used[word] & bit != 0);
-        // Without a branch on whether others have this time, which nobody can foretell.
+        // Avoid branching on whether the queue is empty, which is unpredictable.
         self.cells[usize::from(select_unpredictable(is_used, queue.last, cell))].next = cell;
         *queue = QueueEnds { first: select_unpredictable(is_used, queue.first, cell), last: cell };
         self.used[word] |= bit;
         true
     }
 
-    /// The earliest.
+    /// The earliest arrival and its time.
     #[inline]
     pub(in crate::sim) fn first(&self) -> Option<(Time, WheelCell)> {
         if self.cells.is_empty() {
@@ -86,7 +87,7 @@ impl Wheel {
         Some((at, self.cells[usize::from(self.queues[(at.0 % SPAN) as usize].first)]))
     }
 
-    /// Takes out what [`Wheel::first`] has given.
+    /// Removes the arrival that [`Wheel::first`] returned.
     #[inline]
     pub(in crate::sim) fn remove(&mut self, at: Time, arrival: WheelCell) {
         let (queue, (word, bit)) = (&mut self.queues[(at.0 % SPAN) as usize], mark(at));
@@ -97,14 +98,14 @@ impl Wheel {
         }
     }
 
-    /// Time has come to `now`, which no arrival is before.
+    /// Advances the cursor to `now`. No arrival may be earlier.
     #[inline]
     pub(in crate::sim) fn turn_to(&mut self, now: Time) {
         self.cursor = now;
     }
 }
 
-/// Where in `used` the queue of a time has its bit.
+/// The word index and bit mask in `used` for the queue of the time `at`.
 #[inline]
 fn mark(at: Time) -> (usize, u64) {
     ((at.0 / 64 % 2) as usize, 1 << (at.0 % 64))

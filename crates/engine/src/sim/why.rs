@@ -1,8 +1,7 @@
-//! Why an entry came to be, as far as the log knows.
+//! Finds the cause of a log entry among the earlier entries.
 //!
-//! A packet leads to what its sender had noted when it sent it. Where a timer only carried out what
-//! had been decided before, the decision is in the log too: an election starts because it was
-//! scheduled, and it was scheduled because of FAIL.
+//! A packet leads back to the entry that made its sender send it. A step that a timer triggered leads back to the
+//! decision behind it: an election starts because it was scheduled, and it was scheduled because of `FAIL`.
 
 use super::entry::{Entry, What, Who};
 use super::ids::EntryId;
@@ -30,7 +29,7 @@ fn find(log: &[Entry], id: EntryId) -> Option<&Entry> {
     log.get(at)
 }
 
-/// The decision behind a fact.
+/// For a failure detection or failover fact, finds the entry of the preceding step.
 fn decided<'a>(
     before: &'a [Entry],
     of: &Entry,
@@ -72,7 +71,7 @@ fn decided<'a>(
     }
 }
 
-/// What last happened to a process, or to the network.
+/// The latest lifecycle event of `whom`, or the latest added network rule, whichever is more recent.
 fn gone(before: &[Entry], whom: Who) -> Option<&Entry> {
     use crate::shapes::action::Action;
     before.iter().rev().find(|entry| match &entry.what {

@@ -8,9 +8,9 @@ use crate::sim::history::{Change, ChangeKind, ClientKind, History, Operation};
 use crate::words::{Millis, Slot, Time};
 use std::sync::Arc;
 
-/// A write belongs to one of the last stories, or to none.
+/// The number of recent stories that a write can be attributed to.
 const LAST_STORIES: usize = 16;
-/// A story counts this many writes of each kind at most, which bounds its memory under `serve`.
+/// The maximum number of writes of each kind that a story counts. It bounds the story's memory under `slotlab serve`.
 const MAX_COUNTED: usize = 1_000_000;
 /// A master that was in a minority refuses commands for at most this long afterwards.
 const REJOIN_DELAY: Millis = Millis(5000);
@@ -86,17 +86,17 @@ impl Story {
         slot.is_some_and(|slot| self.slots.iter().any(|range| (range.0..=range.1).contains(&slot)))
     }
 
-    /// Whether a write to one of its slots can have failed because of it.
+    /// Whether a write to one of the story's slots, sent at `sent`, can have failed because of this failure.
     fn stopped(&self, sent: Time) -> bool {
         self.outage.is_some_and(|outage| outage.to.is_none_or(|to| sent <= to))
     }
 
-    /// Whether a write to another shard can have failed because of it.
+    /// Whether a write to another shard, sent at `sent`, can have failed because of this failure.
     fn stopped_all(&self, sent: Time) -> bool {
         self.down.is_some_and(|down| down.to.is_none_or(|to| sent <= to))
     }
 
-    /// Whether its server was not back yet.
+    /// Whether the story was still in progress at `at`.
     fn lasts_at(&self, at: Time) -> bool {
         !self.over || self.chapters.last().is_some_and(|chapter| at <= chapter.at)
     }

@@ -1,4 +1,4 @@
-//! Each chapter in words, and what masters say to a candidate.
+//! Formats the chapters of a failure's story, and the masters' votes, as localized text.
 
 use super::reason::Tense;
 use super::tell::{Audience, Teller};
@@ -8,19 +8,19 @@ use crate::shapes::fact::Denial;
 use crate::shapes::spec::ContainerIx;
 use crate::words::order::Arrange;
 
-/// A chapter in words.
+/// The localized texts of a chapter.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ToldChapter {
-    /// `7004 asks for votes`
+    /// The title, such as `7004 asks for votes`.
     pub title: String,
-    /// What that means, in a line or two.
+    /// An explanation in a line or two.
     pub says: String,
-    /// All of it in one sentence.
+    /// A one-sentence version of the whole chapter.
     pub line: String,
 }
 
 impl Teller<'_> {
-    /// A chapter in words.
+    /// Formats a chapter for the web page.
     pub fn chapter(&self, story: &Story, chapter: &Chapter) -> ToldChapter {
         self.chapter_for(Audience::Page, story, chapter)
     }
@@ -80,7 +80,7 @@ impl Teller<'_> {
         ToldChapter { title: self.text(id, &parts), says, line }
     }
 
-    /// What each master says to a candidate, in a few words: `7002`, `says yes, on its way`.
+    /// Each master's name and the state of its vote, such as `7002` and `says yes, on its way`.
     pub fn ballots(&self, election: &ToldElection) -> Vec<(String, String)> {
         let said = |ix: &ContainerIx| {
             let name = (self.name)(*ix);
@@ -132,7 +132,8 @@ fn consequence_ids(story: &Story, chapter: &Chapter) -> Vec<&'static str> {
     }
 }
 
-/// Each master stops serving only when it has the FAIL flag, so the whole cluster is down a little later than the first.
+/// The message IDs that follow a `FAIL`. Each master stops serving only once it has set the flag, so the whole cluster
+/// is down slightly later than the first master.
 fn after_fail(story: &Story) -> Vec<&'static str> {
     let is_open = match story.outcome {
         StoryOutcome::Open => true,

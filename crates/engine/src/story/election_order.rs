@@ -1,56 +1,57 @@
-//! Why this replica took its master's place and no other: who could have asked for votes, in which order
-//! they did, and what decided that order.
+//! Determines why one replica was elected rather than another, by comparing their ranks and election delays.
 //!
-//! In Redis the replica with the most of its master's stream asks first, a second before the next one; among
-//! equals chance decides (`clusterHandleSlaveFailover`, `clusterGetSlaveRank`). Absent: the words (`reason`).
+//! In Redis the replica with the highest replication offset requests votes first, a second before the next one. A
+//! random delay decides among equals (`clusterHandleSlaveFailover`, `clusterGetSlaveRank`). The text is formatted in
+//! `reason`.
 
 use super::{Fault, Story, StoryOutcome, ToldElection};
 use crate::shapes::spec::ContainerIx;
 use crate::words::Time;
 
-/// When a replica may ask for votes after it heard of the failure, and what made it wait so long.
+/// The delay before a replica requests votes after learning of the failure, and the rank and offset behind it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ElectionDelay {
-    /// When that was settled.
+    /// When the election was scheduled.
     pub(super) since: Time,
     /// Whether its server breaks ties by node id, and lets the best replica skip the delay.
     pub(super) is_ranked: bool,
-    /// How many others had more of their master's stream.
+    /// The number of other replicas with a higher replication offset.
     pub rank: u32,
     /// How long it waits, in milliseconds.
     pub delay: u64,
-    /// How far it had come in the stream.
+    /// Its replication offset.
     pub offset: u64,
 }
 
-/// Another replica of the same master, as it was when the candidate asked.
+/// Another replica of the same master, as it was when the candidate requested votes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Rival {
-    /// Which.
+    /// The replica.
     pub who: ContainerIx,
-    /// Its own turn, if it had one.
+    /// Its own election delay, if it had scheduled an election.
     pub turn: Option<ElectionDelay>,
     /// Whether it was down, frozen or cut off.
     pub away: bool,
 }
 
-/// Why a candidate and no other replica.
+/// Why a candidate requested votes rather than another replica.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Reason {
-    /// The master has no other.
+    /// The master has no other replica.
     Only,
-    /// None of the others was there.
+    /// All other replicas were down, paused or partitioned.
     OnlyLeft,
-    /// It had more data than the next one.
+    /// It had a higher offset than the next replica. The fields are its own delay, that replica, and that replica's
+    /// delay.
     Data(ElectionDelay, ContainerIx, ElectionDelay),
-    /// It had as much data as the next one, and the shorter random delay.
+    /// It had the same offset as the next replica, and a shorter random delay. The fields are as in `Data`.
     Luck(ElectionDelay, ContainerIx, ElectionDelay),
-    /// It had as much data as the next one and a longer random delay, but learnt of the failure sooner, or looked at
-    /// its clock sooner: a node does so ten times a second.
+    /// It had the same offset as the next replica and a longer random delay, but learnt of the failure sooner, or its
+    /// cron tick (ten a second) came first. The fields are as in `Data`.
     Chance(ElectionDelay, ContainerIx, ElectionDelay),
-    /// This one had asked before it, and did not get enough votes.
+    /// This other replica requested votes earlier, and did not get enough.
     Second(ContainerIx),
-    /// This one had won already, which it had not heard yet.
+    /// This other replica had already won, which the candidate did not know yet.
     Late(ContainerIx),
 }
 
@@ -67,7 +68,7 @@ impl ElectionDelay {
 }
 
 impl Story {
-    /// Why it was this candidate's turn; None where a person chose it, or too little is known.
+    /// Why this candidate requested votes rather than another. `None` for a manual failover, or if too little is known.
     pub fn reason(&self, election: &ToldElection) -> Option<Reason> {
         if self.fault == Fault::Handover {
             return None;

@@ -1,12 +1,15 @@
-//! The story of a failure: what happened to a server, who noticed, who decided, who took over.
+//! Reconstructs each failure as a story: what happened to a server, which nodes detected it, how they voted, and which
+//! replica took over.
 //!
-//! [`Stories`] reads a history as it grows, entries of the log and samples of what clients got, and keeps
-//! one [`Story`] for each failure, in chapters. Timeline, director, caption, the card afterwards, the screen
-//! reader and the command line all tell these chapters and no others; `tell` has their words.
+//! [`Stories`] incrementally reads log entries and samples of slot availability, and keeps one [`Story`] per failure,
+//! divided into steps called chapters. All parts of the UI and the command line present these same chapters; `tell`
+//! formats them as text.
 //!
-//! Invariants: chapters are in the order of time; nothing is foretold; why nobody can take over is said as
-//! soon as it is known, and taken back if that changes. Every number knows its moment.
-//! Absent: why the cluster is down now (`internal::diagnosis`), what to do about it, and how it looks (`view`).
+//! Invariants: chapters are in time order; nothing is predicted; an obstacle to failover is reported as soon as it is
+//! known, and withdrawn if that changes; every measurement refers to a point in time.
+//!
+//! `internal::diagnosis` explains why the cluster is down now, and `view` displays stories. This module gives no
+//! advice.
 
 mod attribution;
 mod chapters;
@@ -44,161 +47,162 @@ pub enum Fault {
     Died,
     /// It was told to shut down.
     Stopped,
-    /// It was frozen.
+    /// It was paused, as by `SIGSTOP`.
     Paused,
-    /// The network keeps it from the others.
+    /// A network partition separates it from a majority of the masters.
     CutOff,
-    /// No client on the host reaches it, but the other servers do: a rule is in the way, or its published
-    /// ports went with another container.
+    /// Clients on the host cannot reach it, although the other servers can: a network rule blocks them, or the
+    /// container that published its ports has stopped.
     Unreached,
-    /// It does not answer, for no reason that lies with its process or with a rule that cuts it off.
+    /// It is unresponsive although it is neither stopped, paused nor partitioned, for example because it is busy or
+    /// packets are slow.
     Unheard,
-    /// Somebody asked a replica to take over (CLUSTER FAILOVER): nothing is broken.
+    /// A manual failover (`CLUSTER FAILOVER`) was requested. Nothing has failed.
     Handover,
 }
 
 /// A step of a story.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum ChapterKind {
-    /// The server does not answer any more.
+    /// The server stops responding.
     Silence,
-    /// A replica is asked to take over from a master that lives.
+    /// A manual failover is requested on one of its replicas.
     Handover,
-    /// The first of the others suspects it: PFAIL.
+    /// The first node marks it `PFAIL`.
     Suspected,
-    /// Most masters agree: FAIL.
+    /// A majority of the masters agrees, and it is marked `FAIL`.
     Agreed,
     /// A replica asks for votes.
     Asks,
     /// A master votes for it.
     Vote,
-    /// A master does not.
+    /// A master refuses its vote, for this reason.
     Refusal(Denial),
     /// The replica is the master now.
     Promoted,
-    /// Clients are answered again.
+    /// The server's slots are served again.
     ServedAgain,
-    /// The server is back: as it was, or as a replica of who took its place.
+    /// The server is back, in its old role or as a replica of its successor.
     Returned,
-    /// A replica that another master could spare has come to this one, which the failure had left without any.
+    /// A spare replica has migrated to this master, which the failure had left without replicas.
     Migrated(ContainerIx),
 }
 
 impl ChapterKind {
-    /// Whether it comes, if at all, when clients have long had again what they asked for.
+    /// Whether this step, if it occurs at all, comes well after service has been restored.
     pub const fn is_afterword(self) -> bool {
         matches!(self, ChapterKind::Returned | ChapterKind::Migrated(_))
     }
 }
 
-/// A chapter.
+/// One step of a story, with its time and its node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Chapter {
-    /// What happens in it.
+    /// The kind of step.
     pub kind: ChapterKind,
     /// When it begins.
     pub at: Time,
-    /// The entry of the log that tells it; for what clients see, the last entry before it.
+    /// The log entry that records it. For a change in availability, the last entry before it.
     pub entry: EntryId,
-    /// Who does it, or to whom it happens.
+    /// The node that acts, or that is affected.
     pub who: ContainerIx,
 }
 
 /// A replica's attempt to become master.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ToldElection {
-    /// Who asks.
+    /// The replica that requests votes.
     pub candidate: ContainerIx,
-    /// In which epoch.
+    /// The epoch of the election.
     pub epoch: u64,
-    /// When it asked.
+    /// When it requested the votes.
     pub at: Time,
     /// How many votes it needs.
     pub needed: u32,
-    /// Who has a vote: the masters with slots, the one that failed among them.
+    /// The masters that may vote: those with slots, including the failed one.
     pub masters: Vec<ContainerIx>,
-    /// Who of them was down, frozen or cut off when it asked.
+    /// The masters that were down, paused or partitioned when the votes were requested.
     pub away: Vec<ContainerIx>,
-    /// What they said so far.
+    /// The masters' decisions so far.
     pub ballots: Vec<Ballot>,
-    /// Why it asked when it did.
+    /// The candidate's election delay and rank, which determined when it requested votes.
     pub turn: Option<ElectionDelay>,
-    /// Who else could have asked: the other replicas of its master.
+    /// The other replicas of the same master.
     pub rivals: Vec<Rival>,
 }
 
-/// A master's answer to a candidate.
+/// A master's decision on a vote request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Ballot {
-    /// Whose.
+    /// The master that decided.
     pub by: ContainerIx,
     /// When it decided.
     pub at: Time,
-    /// Why it does not vote; None: it says yes.
+    /// Why it refused its vote. `None` if it granted it.
     pub denial: Option<Denial>,
-    /// For whom it had voted in that epoch, if that is why it does not.
+    /// The candidate that it had already voted for in that epoch, if that is why it refused.
     pub instead: Option<ContainerIx>,
     /// When the candidate counted it.
     pub counted: Option<Time>,
 }
 
-/// How it ended, as far as is known.
+/// The outcome of a failure, as far as it is known.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum StoryOutcome {
-    /// Not yet.
+    /// The outcome is not known yet.
     Open,
-    /// A replica is master in its place.
+    /// A replica has replaced the server as master.
     TookOver {
-        /// Which.
+        /// The promoted replica.
         by: ContainerIx,
-        /// Since when.
+        /// The time of the promotion.
         at: Time,
     },
-    /// It answers again, and nobody has taken its place.
+    /// The server responds again, and has not been replaced.
     CameBack {
-        /// Since when.
+        /// When its slots were served again.
         at: Time,
     },
-    /// It had no slots: nobody has to take its place.
+    /// The server had no slots, so no failover is needed.
     Spare,
-    /// Nobody can take its place, as things are.
+    /// No replica can take over in the current state.
     Stuck {
-        /// Why not.
+        /// The obstacle to a failover.
         why: Hindrance,
-        /// Since when that is known.
+        /// When the obstacle became known.
         since: Time,
     },
 }
 
-/// Why nobody can take a master's place.
+/// The reason why no replica can take over from a master.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Hindrance {
     /// It has no replica.
     NoReplica,
-    /// Its replicas are down, frozen or cut off as well.
+    /// These replicas are down, paused or partitioned too.
     ReplicasGone(Vec<ContainerIx>),
-    /// Its replica has not copied its data yet.
+    /// This replica has not completed its first synchronization.
     NoCopyYet(ContainerIx),
-    /// Its replica was without its master for too long before.
+    /// This replica had been disconnected from its master for too long.
     DataTooOld(ContainerIx),
-    /// Its replica may not (`cluster-replica-no-failover`).
+    /// This replica has `cluster-replica-no-failover` set.
     Forbidden(ContainerIx),
-    /// Too few masters are left to agree and to vote.
+    /// Too few masters are left to mark it `FAIL` and to elect a replica.
     FewMasters {
-        /// How many have to agree.
+        /// The number of masters in a majority.
         needed: u32,
-        /// How many masters with slots there are.
+        /// The number of masters with slots.
         of: u32,
-        /// How many of them are left.
+        /// The number of those that are running and reachable.
         left: u32,
     },
-    /// The other servers hear it as ever, so nobody misses it.
+    /// The other servers still reach it, so none detects a failure.
     NotMissed,
-    /// The manual failover was given up.
+    /// The manual failover timed out.
     TimedOut,
 }
 
-/// A time in which clients did not get what they asked for.
+/// A period in which clients were not served.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Outage {
     /// When it began.
@@ -210,25 +214,25 @@ pub struct Outage {
 /// The story of one failure.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Story {
-    /// Whose.
+    /// The server that failed.
     pub of: ContainerIx,
-    /// Who fell with it: what happened to it happened to them in the same moment.
+    /// The other servers that had the same fault at the same time.
     pub with: Vec<ContainerIx>,
     /// What happened to it.
     pub fault: Fault,
-    /// When.
+    /// When the failure began.
     pub began: Time,
     /// The slots that it owned then; none if it was a replica.
     pub slots: Vec<(Slot, Slot)>,
-    /// The slots of those who fell with it.
+    /// The slots of the servers in `with`.
     pub beside: Vec<(Slot, Slot)>,
     /// How many masters had slots then.
     pub masters: u32,
-    /// What happened, in order.
+    /// The steps of the failure, in time order.
     pub chapters: Vec<Chapter>,
     /// The masters that agreed that it failed.
     pub agreed: Vec<ContainerIx>,
-    /// Who asked for votes, in order.
+    /// The elections that its replicas started, in order.
     pub elections: Vec<ToldElection>,
     /// How it ended.
     pub outcome: StoryOutcome,
@@ -236,15 +240,16 @@ pub struct Story {
     pub outage: Option<Outage>,
     /// When the whole cluster refused commands because of it.
     pub down: Option<Outage>,
-    /// Whether it does so as soon as a master is FAIL (`cluster-require-full-coverage`).
+    /// Whether `cluster-require-full-coverage` is on, so that the whole cluster refuses commands once a master is
+    /// marked `FAIL`.
     pub strict: bool,
-    /// Whether a replica was told not to wait for its master: FORCE or TAKEOVER.
+    /// Whether a manual failover was requested with `FORCE` or `TAKEOVER`.
     pub forced: bool,
-    /// How long whoever suspected it first had waited for an answer (`cluster-node-timeout`); 0 before that.
+    /// The `cluster-node-timeout` of the first node that marked it `PFAIL`. It is 0 until then.
     pub timeout: Millis,
     /// The writes that failed or were lost because of it and of the servers that failed with it.
     pub writes: Writes,
-    /// Whether nothing more belongs to it.
+    /// Whether the story is complete, so that later events are not added to it.
     pub over: bool,
     /// When the failure became known. This can be later than `began`, if it began with a suspicion that was confirmed
     /// later.
@@ -255,7 +260,7 @@ pub struct Story {
     outage_history: Vec<(Time, [Option<Outage>; 2])>,
     /// For each lost write that was recovered, the times of its loss and its recovery.
     recovered: Vec<(Time, Time)>,
-    /// When the first write was lost that its server had acknowledged after the fault.
+    /// The time of the first loss of a write that the server acknowledged after the fault.
     first_late_loss: Option<Time>,
     /// Whether some writes are not counted, because there were too many.
     is_partial: bool,
@@ -268,20 +273,20 @@ pub struct Story {
 }
 
 impl Story {
-    /// How many slots it is about.
+    /// The number of slots that the failed server owned.
     pub fn slot_count(&self) -> u64 {
         count(&self.slots)
     }
-    /// The first chapter of a kind for which this holds.
+    /// The first chapter whose kind satisfies the predicate.
     pub fn first(&self, is: impl Fn(ChapterKind) -> bool) -> Option<&Chapter> {
         self.chapters.iter().find(|chapter| is(chapter.kind))
     }
-    /// The election of who took over, if there was one.
+    /// The last election of the replica that took over, if there was one.
     pub fn won(&self) -> Option<&ToldElection> {
         let StoryOutcome::TookOver { by, .. } = self.outcome else { return None };
         self.elections.iter().rev().find(|election| election.candidate == by)
     }
-    /// The masters that voted for who took over.
+    /// The masters that voted for the replica that took over.
     pub fn voters(&self) -> Vec<ContainerIx> {
         let ballots = self.won().into_iter().flat_map(|election| &election.ballots);
         let yes = ballots.filter(|ballot| ballot.denial.is_none());
@@ -290,7 +295,7 @@ impl Story {
         voters.dedup();
         voters
     }
-    /// Whether clients were answered while the others heard nothing in time.
+    /// Whether the server was only slow: it kept serving clients while its peers timed out on it.
     pub(crate) fn is_late(&self) -> bool {
         let served = self.outage.is_none_or(|outage| self.began < outage.from);
         self.fault == Fault::Unheard && served
@@ -303,12 +308,13 @@ impl Story {
         self.first(|kind| kind == ChapterKind::Handover).is_some()
             && self.request_timed_out.is_none_or(|end| at < end)
     }
-    /// Whether its master was well and had its clients wait until the replica had caught up.
+    /// Whether this is a manual failover without `FORCE` or `TAKEOVER`, in which the master pauses its clients until
+    /// the replica has caught up.
     pub fn is_orderly(&self) -> bool {
         self.fault == Fault::Handover && !self.forced
     }
-    /// Since when somebody answers for its slots again, or it is clear that nobody has to; None as long as that is
-    /// open, be it because nobody can take over.
+    /// When its slots were served again, or it became clear that no failover is needed. `None` while the outcome is
+    /// open or no replica can take over.
     pub fn settled(&self) -> Option<Time> {
         let answered = self.outage.map(|outage| outage.to);
         match self.outcome {
@@ -323,7 +329,7 @@ impl Story {
     pub fn has_partial_counts(&self) -> bool {
         self.is_partial
     }
-    /// Whether it is known how it ended, and clients get again what they ask for.
+    /// Whether the outcome is known and, unless no replica can take over, service has been restored.
     pub fn is_told(&self) -> bool {
         let served = self.outage.is_none_or(|outage| outage.to.is_some());
         match self.outcome {

@@ -1,4 +1,5 @@
-//! The numbers of a story. Each knows its moment, so that it can lead there.
+//! Computes a story's measurements, such as detection time and lost writes. Each carries a point in time that the UI
+//! can jump to.
 
 use super::{ChapterKind, Fault, Story, StoryOutcome};
 use crate::words::Time;
@@ -6,33 +7,33 @@ use crate::words::Time;
 /// What is measured.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Measure {
-    /// From the failure to the first suspicion.
+    /// The time from the failure to the first `PFAIL`.
     Noticed,
-    /// From there to the agreement.
+    /// The time from the first `PFAIL` to `FAIL`.
     Agreed,
-    /// From there (or from the request, if it was a person's) until a replica had the votes, or took over
-    /// without any.
+    /// The time from `FAIL`, or from a manual failover request, until a replica had the votes or took over without any.
     Elected,
     /// How long its slots were without service; until now, if they still are.
     WithoutService,
     /// How long the whole cluster refused commands because of it; until now, if it still does.
     AllRefused,
-    /// Writes that were refused.
+    /// The number of rejected writes.
     Refused,
-    /// Writes that had no answer, if there were any.
+    /// The number of writes without a reply. Omitted if there are none.
     Unanswered,
-    /// Acknowledged writes that are gone. Absent while none is, but a failover or restart may still lose some.
+    /// The number of acknowledged writes that were lost. Omitted while it is 0 but a failover or restart may still lose
+    /// some.
     Lost,
 }
 
-/// A number.
+/// One measurement of a story.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Number {
     /// What it measures.
     pub measure: Measure,
-    /// Microseconds, or how many.
+    /// A duration in microseconds, or a count.
     pub value: u64,
-    /// Where it leads.
+    /// The point in time that the measurement links to.
     pub at: Option<Time>,
 }
 
@@ -40,8 +41,8 @@ pub struct Number {
 const MAX_VOTE_FLIGHT_US: u64 = 100_000;
 
 impl Story {
-    /// When the master cast its vote that decided who takes over: what is worth seeing is the vote on its way,
-    /// not that it was counted.
+    /// When the deciding vote was cast. This is used instead of when it was counted, so that a jump there shows the
+    /// vote in flight.
     fn decided(&self) -> Option<Time> {
         let StoryOutcome::TookOver { at, .. } = self.outcome else { return None };
         let ballots = &self.won()?.ballots;
@@ -52,7 +53,7 @@ impl Story {
             .filter(|cast| at.micros_since(*cast) < MAX_VOTE_FLIGHT_US)
     }
 
-    /// All that is known by now.
+    /// All measurements that are known at `now`.
     pub fn numbers(&self, now: Time) -> Vec<Number> {
         let mut numbers = Vec::new();
         let mut since = self.began;
@@ -76,7 +77,8 @@ impl Story {
         for (measure, outage) in outages {
             let Some(outage) = outage else { continue };
             let mut to = outage.to.unwrap_or(now);
-            // As soon as its own slots are served somebody is answered, though others may refuse for a while.
+            // Once its own slots are served, the cluster is not entirely down, although other masters may still refuse
+            // for a while.
             let own = self.outage.and_then(|own| own.to).filter(|served| outage.from < *served);
             if let (Measure::AllRefused, Some(served)) = (measure, own) {
                 to = to.min(served);

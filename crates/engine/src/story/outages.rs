@@ -1,4 +1,4 @@
-//! What a failure costs: for how long slots had no service.
+//! Tracks the outages that a failure causes: of the failed server's own slots, and of the whole cluster.
 
 use super::reader::EntryRef;
 use super::{ChapterKind, Outage, Story, StoryOutcome};
@@ -20,8 +20,8 @@ impl Story {
         let is_served = |span: &&SlotSpan| span.answer == SlotAnswer::Served;
         let served = mine.iter().all(is_served);
         let refuses = |span: &&SlotSpan| is_down(span.answer) && !service.is_off(span.owner);
-        // It begins when nobody is served any more, and is over when nobody refuses any more. Where no way leads
-        // to the others there is nobody to refuse, and nobody is served either.
+        // A cluster-wide outage begins when no other slot is served, and ends when no master refuses any more. If
+        // clients cannot reach the other masters at all, none refuses, but that also counts as down.
         let lasts = self.down.is_some_and(|down| down.to.is_none());
         let nobody = !others.iter().any(is_served);
         let refused = others.iter().any(refuses) && (lasts || nobody)
@@ -33,14 +33,15 @@ impl Story {
         if before != [self.outage, self.down] {
             self.outage_history.push((sign.at, [self.outage, self.down]));
         }
-        // A master that returns just after it was marked FAIL is replaced all the same, or has to wait until that is cleared.
+        // A master that returns just after being marked `FAIL` is still replaced, or must wait until the flag is
+        // cleared.
         let is_flagged = self.strict
             && self.down.is_none()
             && self.outcome == StoryOutcome::Open
             && others.iter().any(refuses);
         if self.outage.is_some() && served && !refused && !is_flagged && !is_temporary {
             self.add(ChapterKind::ServedAgain, owner.unwrap_or(self.of), sign);
-            // Who was replaced and has learnt it already is waited for no more.
+            // The story is complete if the replaced master has already rejoined as a replica.
             self.over = match self.outcome {
                 StoryOutcome::TookOver { at, .. } => self
                     .chapters
@@ -55,12 +56,12 @@ impl Story {
     }
 }
 
-/// Whether a master refuses because of the whole cluster, not for a reason of its own.
+/// Whether a master refuses with `CLUSTERDOWN`, rather than for a reason of its own.
 fn is_down(answer: SlotAnswer) -> bool {
     matches!(answer, SlotAnswer::Refused(error) if error.starts_with("CLUSTERDOWN"))
 }
 
-/// Opens or closes an outage. One that goes on after a moment was never over.
+/// Opens or closes an outage. One that resumes is treated as never having ended.
 fn follow(outage: &mut Option<Outage>, out: bool, at: Time) {
     match outage {
         None if out => *outage = Some(Outage { from: at, to: None }),

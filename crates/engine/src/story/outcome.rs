@@ -1,7 +1,7 @@
-//! Why nobody can take a master's place, as soon as what is known says so.
+//! Predicts from the current state whether a failed master can be replaced, and if not, why.
 //!
-//! In Redis the reasons show themselves late and in one line of a replica's log, or not at all:
-//! `clusterHandleSlaveFailover` (a replica without a copy finds its data too old), `markNodeAsFailingIfNeeded`
+//! Redis reveals these reasons late, in one line of a replica's log, or not at all. In Redis:
+//! `clusterHandleSlaveFailover` (a replica that never synchronized finds its data too old), `markNodeAsFailingIfNeeded`
 //! and `clusterSendFailoverAuthIfNeeded` (a majority of the masters with slots).
 
 use super::reader::config;
@@ -80,7 +80,7 @@ fn hindrance(
         return Some(Hindrance::ReplicasGone(gone));
     }
     let mut reasons = able.into_iter().map(|ix| unfit(at, ix, house, world));
-    // One that can is enough.
+    // One eligible replica is enough.
     reasons.clone().all(|why| why.is_some()).then(|| reasons.next().flatten())?
 }
 

@@ -1,4 +1,5 @@
-//! Joins the stories, which tell what happened, with the diagnosis, which tells why the cluster is down now.
+//! Combines the stories of past failures with the diagnosis of the current state, to report whether and since when the
+//! cluster is down.
 
 use super::tell::{Audience, Teller};
 use super::{Stories, Story};
@@ -6,7 +7,7 @@ use crate::diagnosis::{Cause, Diagnosis};
 use crate::sim::World;
 use crate::words::{Slot, Time};
 
-/// A story's summary without the reason why it lasts, which the diagnosis gives.
+/// A story's summary, without the reason why its outage continues, which the diagnosis gives.
 pub fn events(teller: &Teller<'_>, story: &Story) -> String {
     teller.summary_for(Audience::Page, story).into_iter().map(|piece| piece.text).collect()
 }
@@ -18,7 +19,7 @@ pub fn has_failure(stories: &Stories, diagnosis: &Diagnosis, now: Time) -> bool 
     diagnosis.causes().any(|cause| was_up || *cause != Cause::NotCreated)
 }
 
-/// Since when slots have taken no writes, in a sentence. None if all take them.
+/// A sentence that says how many slots reject writes, and since when. `None` if all accept them.
 pub fn still_down(teller: &Teller<'_>, stories: &Stories, world: &World) -> Option<String> {
     let count = u32::from(Slot::COUNT) - world.service().up();
     // A story's outage includes moments of service that could not last.

@@ -1,7 +1,7 @@
-//! Reads a history as it grows and tells its failures apart.
+//! Incrementally reads the log and the samples of slot availability, and splits them into one story per failure.
 //!
-//! Entries come in their order; a sample of what clients get comes after all entries of its moment. Where
-//! somebody acts again at the last moment that was read, its sample is another one and is read again.
+//! Entries are read in order, and each sample after all entries with the same time. If a new action is applied at the
+//! last time that was read, that time's sample changes and is read again.
 
 use super::server_states::{ServerStates, Suspicion};
 use super::{ChapterKind, Fault, Story, StoryOutcome};
@@ -19,7 +19,7 @@ use crate::timeline::Timeline;
 use crate::words::{Millis, NodeId, Slot, Time};
 use std::sync::Arc;
 
-/// The stories of a history. A clone reads on separately and shares what is told.
+/// The failure stories of a simulation. A clone continues reading independently, and shares unchanged stories.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Stories {
     pub(super) list: Vec<Arc<Story>>,
@@ -41,7 +41,7 @@ pub struct Stories {
     pub(super) outage_edges: Vec<Time>,
 }
 
-/// An entry, as chapters need it.
+/// The time and ID of the log entry that a chapter refers to.
 #[derive(Clone, Copy)]
 pub(super) struct EntryRef {
     pub(super) at: Time,
@@ -49,13 +49,13 @@ pub(super) struct EntryRef {
 }
 
 impl Stories {
-    /// All of them, in the order in which they began.
+    /// All stories, in the order in which they began.
     pub fn all(&self) -> impl DoubleEndedIterator<Item = &Story> + ExactSizeIterator {
         self.list.iter().map(|story| &**story)
     }
 
-    /// Those that are told, with their places. Who falls in the moment in which a master does, and had no
-    /// slots, is no story beside the master's: one machine lost its power, one line cut off both.
+    /// The stories to show, with their indices. A server without slots that fails at the same time as a master, as in a
+    /// shared power loss or partition, gets no story of its own.
     pub fn told(&self) -> impl Iterator<Item = (usize, &Story)> {
         let is_told = |(_, story): &(usize, &Story)| {
             let beside = |other: &Story| other.began == story.began && !other.slots.is_empty();
@@ -64,7 +64,7 @@ impl Stories {
         self.all().enumerate().filter(is_told)
     }
 
-    /// Reads what `log` and `services` have more than before; `world` knows who is who.
+    /// Reads the entries and samples that were added since the last call. `world` maps node IDs to containers.
     pub fn read(&mut self, world: &World, log: &[Entry], services: &[(Time, Service)]) {
         self.read_with(world, world.history(), log, services);
     }
@@ -87,7 +87,7 @@ impl Stories {
         log: &[Entry],
         services: &[(Time, Service)],
     ) {
-        // What was done and taken back in one moment never was: then all is told anew.
+        // If the last sample is gone, because an action was undone at the same time, start over.
         let is_there =
             |seen: &Arc<(Time, Service)>| services.binary_search_by_key(&seen.0, |s| s.0).is_ok();
         if !self.last_sample.as_ref().is_none_or(is_there) {
@@ -113,7 +113,7 @@ impl Stories {
         self.count_writes(history, Time(u64::MAX));
     }
 
-    /// Takes in the next entry.
+    /// Reads the next log entry.
     pub fn hear(&mut self, world: &World, entry: &Entry) {
         self.read_entry(world, world.history(), entry);
     }
@@ -175,7 +175,7 @@ impl Stories {
         }
     }
 
-    /// Takes in what clients get from a moment on, after all entries of that moment.
+    /// Reads the next sample of slot availability. Call it after all entries with the same time.
     pub fn see(&mut self, world: &World, sample: &(Time, Service)) {
         let (at, service) = sample;
         let before = self.last_sample.replace(Arc::new(sample.clone()));
@@ -199,7 +199,8 @@ impl Stories {
         }
     }
 
-    /// Nodes that move find each other through any member whose announced address stays.
+    /// Marks nodes as having stale addresses if all members move. Otherwise they find each other through a member whose
+    /// announced address stays.
     #[inline(never)]
     fn note_new_addresses(&mut self, world: &World, nodes: &[ContainerIx]) {
         let seen = self.last_sample.as_ref().map(|seen| &seen.1).or(self.first.as_deref());
@@ -348,7 +349,7 @@ impl Stories {
     }
 }
 
-/// How a server is configured: as it runs, or as it was started last.
+/// A server's current configuration, or the one in its spec if it is not running.
 pub(super) fn config(world: &World, ix: ContainerIx) -> Option<&Config> {
     let started = &world.server(ix)?.config;
     Some(world.node(ix).map_or(started, |node| node.config()))

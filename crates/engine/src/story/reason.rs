@@ -1,4 +1,4 @@
-//! Why this replica, in words; and who of the masters did not vote for it.
+//! Explains in localized text why a particular replica was elected, and which masters refused it their vote.
 
 use super::election_order::{ElectionDelay, Reason};
 use super::tell::Teller;
@@ -8,17 +8,17 @@ use crate::shapes::fact::Denial;
 use crate::shapes::spec::ContainerIx;
 use crate::words::order::Arrange;
 
-/// When it is told.
+/// The grammatical tense of the explanation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Tense {
-    /// While it asks.
+    /// Present tense, while the replica is requesting votes.
     Now,
-    /// Once it is master.
+    /// Past tense, once it has been promoted.
     Then,
 }
 
 impl Teller<'_> {
-    /// Why the one who took over did, and not another replica; empty if nobody took over, or a person chose.
+    /// Explains why this replica took over rather than another. Empty if none did, or the user chose it.
     pub fn reason(&self, story: &Story) -> String {
         let Some(won) = story.won() else { return String::new() };
         let mut says = self.turn(story, won, Tense::Then);
@@ -28,7 +28,7 @@ impl Teller<'_> {
         says.trim().to_owned()
     }
 
-    /// Why it is this candidate's turn to ask.
+    /// Explains why this candidate requested votes before the other replicas.
     pub(super) fn turn(&self, story: &Story, election: &ToldElection, tense: Tense) -> String {
         let Some(reason) = story.reason(election) else { return String::new() };
         let id = match (reason, tense) {
@@ -81,7 +81,7 @@ impl Teller<'_> {
         let own = story.elections.iter().filter(|election| election.candidate == candidate);
         for Ballot { by, denial, instead, .. } in own.flat_map(|election| &election.ballots) {
             let Some(why) = denial.map(|denial| (denial, *instead)) else { continue };
-            // Whoever has no slots has no vote.
+            // A master without slots has no vote, so its refusal is not mentioned.
             if why.0 == Denial::NoSlots || instead.is_none() && voters.contains(by) {
                 continue;
             }

@@ -1,6 +1,7 @@
-//! What the log has said so far of each server: whether it runs, whom it copies, whether it has a copy.
+//! The state of each server as reconstructed from the log: whether it runs, which master it replicates, and whether it
+//! is synchronized.
 //!
-//! All of it is true of the moment up to which the log was read, whenever it is read.
+//! The state describes the time up to which the log has been read, not the world's current time.
 
 use super::election_order::{ElectionDelay, Rival};
 use crate::shapes::spec::ContainerIx;
@@ -9,16 +10,16 @@ use crate::words::order::Arrange;
 use crate::words::{Millis, NodeId, Time};
 use std::collections::BTreeMap;
 
-/// A server.
+/// The state of one server according to the log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) struct StoryServer {
-    /// It serves.
+    /// Whether it is running and accepts connections.
     pub(super) up: bool,
-    /// It is frozen.
+    /// Whether it is paused.
     pub(super) paused: bool,
-    /// Docker will start it again by itself.
+    /// Whether Docker will restart it automatically.
     pub(super) restarts: bool,
-    /// It moved together with all its peers, and has found none of them yet.
+    /// Whether it got a new address together with all its peers, and has found none of them yet.
     pub(super) has_stale_addresses: bool,
     /// Its master, if it is a replica.
     pub(super) master: Option<ContainerIx>,
@@ -36,22 +37,22 @@ pub(super) struct StoryServer {
     pub(super) voted: Option<(u64, ContainerIx)>,
 }
 
-/// Who was the first to miss a server, of those who still do.
+/// A node's `PFAIL` flag for a server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Suspicion {
     pub(super) by: ContainerIx,
     pub(super) at: Time,
     pub(super) entry: EntryId,
-    /// After so long without an answer.
+    /// The node timeout after which `by` set the flag.
     pub(super) timeout: Millis,
 }
 
-/// All servers.
+/// The state of all servers according to the log.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct ServerStates {
     servers: BTreeMap<ContainerIx, StoryServer>,
     suspicions: BTreeMap<ContainerIx, Vec<Suspicion>>,
-    /// Whom masters reported as silent: to whom, and who did.
+    /// The failure reports about each server, as pairs of receiver and reporting master.
     reports: BTreeMap<ContainerIx, Vec<(ContainerIx, ContainerIx)>>,
     /// Replicas whose master had not started yet when they first tried to synchronize, with the master's node ID.
     unresolved_masters: BTreeMap<ContainerIx, NodeId>,
@@ -66,19 +67,20 @@ impl ServerStates {
     pub(super) fn get_mut(&mut self, ix: ContainerIx) -> &mut StoryServer {
         self.servers.entry(ix).or_default()
     }
-    /// It copies the node with this id from now on, or nobody.
+    /// Records that `ix` now replicates `master`, or is a master if that is `None`.
     pub(super) fn follow(&mut self, world: &World, ix: ContainerIx, master: Option<NodeId>) {
         let known = master.and_then(|id| world.had_id(id));
         self.get_mut(ix).master = known;
         self.unresolved_masters.remove(&ix);
         self.unresolved_masters.extend(master.filter(|_| known.is_none()).map(|id| (ix, id)));
     }
-    /// A replica forgets its master only in CLUSTER RESET, after which it is no replica.
+    /// Records that `ix` has forgotten a node. A replica forgets its master only in `CLUSTER RESET`, which makes it a
+    /// master.
     pub(super) fn leave(&mut self, world: &World, ix: ContainerIx, forgotten: NodeId) {
         let master = world.container_of(forgotten);
         self.get_mut(ix).master.take_if(|it| Some(*it) == master);
     }
-    /// Something was heard of a server: if it came before its master, that may be there by now.
+    /// Tries again to resolve the master of a replica that started before its master did.
     pub(super) fn find_master(&mut self, world: &World, ix: ContainerIx) {
         if let Some(&master) = self.unresolved_masters.get(&ix) {
             self.follow(world, ix, Some(master));
@@ -89,12 +91,12 @@ impl ServerStates {
         let server = self.get(ix);
         server.up && !server.paused && !self.cut_off.contains(&ix)
     }
-    /// Who copies it, in the order of the file.
+    /// The replicas of a master, in container order.
     pub(super) fn replicas(&self, of: ContainerIx) -> Vec<ContainerIx> {
         let copies = self.servers.iter().filter(|(_, server)| server.master == Some(of));
         copies.map(|(ix, _)| *ix).collect()
     }
-    /// The other replicas of a candidate's master; whoever meant to ask since `began` has a turn.
+    /// The other replicas of a candidate's master, each with its election delay if it has scheduled one since `began`.
     pub(super) fn rivals(&self, candidate: ContainerIx, began: Time) -> Vec<Rival> {
         let Some(master) = self.get(candidate).master else { return Vec::new() };
         let others = self.replicas(master).into_iter().filter(|ix| *ix != candidate);
@@ -116,11 +118,11 @@ impl ServerStates {
             all.retain(|(_, reporter)| *reporter != by);
         }
     }
-    /// `to` was told by the master `by` that it does not hear `whom`.
+    /// Records that the node `to` received a failure report about `whom` from the master `by`.
     pub(super) fn reported(&mut self, whom: ContainerIx, to: ContainerIx, by: ContainerIx) {
         self.reports.entry(whom).or_default().push((to, by));
     }
-    /// The `count` masters whose opinions made it a fact for `judge` that `whom` failed.
+    /// The `count` masters whose reports led `judge` to mark `whom` as `FAIL`.
     pub(super) fn agree_on(
         &self,
         whom: ContainerIx,

@@ -1,14 +1,15 @@
-//! The whole of a story in some sentences: what happened, who took over or why nobody can, what it cost.
+//! Summarizes a failure in a few localized sentences: what happened, which replica took over or why none can, and the
+//! effect on clients.
 
 use super::tell::{Audience, MAX_RANGES, StoryPiece, Teller, ranges};
 use super::{Chapter, ChapterKind, Fault, Hindrance, Measure, Number, Story, StoryOutcome};
 use crate::say::Arg;
 use crate::shapes::spec::ContainerIx;
 
-/// An outage of so few microseconds that goes on has no length worth telling.
+/// An ongoing outage shorter than this, in microseconds, is reported without its duration.
 const JUST_BEGUN_US: u64 = 100_000;
 impl Teller<'_> {
-    /// All that is known: what happened, who noticed, who took over or why nobody can, and what it cost.
+    /// The full summary: the fault, its detection, the failover or why there can be none, and the effect on clients.
     pub fn summary(&self, story: &Story) -> Vec<StoryPiece> {
         let mut pieces = self.summary_for(Audience::Page, story);
         if matches!(story.outcome, StoryOutcome::Stuck { .. }) && story.fault != Fault::Handover {
@@ -30,7 +31,7 @@ impl Teller<'_> {
         pieces
     }
 
-    /// What happened to whom, and when: the first sentence of all.
+    /// The opening of the summary: what happened to which server, and when.
     pub fn began(&self, story: &Story) -> Vec<StoryPiece> {
         self.began_for(Audience::Page, story)
     }
@@ -55,7 +56,7 @@ impl Teller<'_> {
         if story.all_moved {
             self.say(&mut pieces, "story-all-moved", &parts, &[]);
         }
-        // Where not even that side can replace it, why is said instead.
+        // If the majority side cannot replace it either, the reason is given instead.
         let stuck = story.was(|outcome| matches!(outcome, StoryOutcome::Stuck { .. }));
         if story.fault == Fault::CutOff && !story.slots.is_empty() && !stuck {
             self.say(&mut pieces, "story-side", &parts, &[]);
@@ -85,7 +86,7 @@ impl Teller<'_> {
             (Measure::Elected, "elected"),
         ];
         let known = names.map(|(measure, name)| (name, found(measure)));
-        // Where the first suspicion is the beginning, who had it is named already.
+        // If the story begins with the first `PFAIL`, that node has already been named.
         let at_once = known[0].1.is_some_and(|number| number.value == 0);
         let id = match known.map(|(_, number)| number.is_some()) {
             [_, true, true] if at_once && !story.voters().is_empty() => "story-elected-at-once",
@@ -108,7 +109,7 @@ impl Teller<'_> {
         self.say(pieces, id, &parts, &links);
     }
 
-    /// What clients had to do without.
+    /// Appends the outage, and the counts of affected writes.
     fn cost(&self, story: &Story, pieces: &mut Vec<StoryPiece>) {
         let numbers = story.numbers(self.now);
         let found = |measure| numbers.iter().find(|number| number.measure == measure);
@@ -136,7 +137,7 @@ impl Teller<'_> {
         self.writes(story, &numbers, pieces);
     }
 
-    /// How many writes failed or were lost.
+    /// Appends how many writes failed or were lost.
     fn writes(&self, story: &Story, numbers: &[Number], pieces: &mut Vec<StoryPiece>) {
         let [refused, unanswered, lost] = [Measure::Refused, Measure::Unanswered, Measure::Lost]
             .map(|measure| numbers.iter().find(|it| it.measure == measure).map(|it| it.value));
@@ -158,7 +159,7 @@ impl Teller<'_> {
         }
     }
 
-    /// That the whole cluster refused commands, not only for the slots without a master.
+    /// Appends a sentence if the whole cluster refused commands, not only the failed master's slots.
     fn refusals(
         &self,
         story: &Story,
@@ -176,7 +177,7 @@ impl Teller<'_> {
         self.say(pieces, id, &parts, &[("span", number.at)]);
     }
 
-    /// That who failed is back, and as what; nothing before that.
+    /// A sentence saying that the failed server is back, and in which role. Empty until it is.
     pub fn returned(&self, story: &Story) -> Vec<StoryPiece> {
         let mut pieces = Vec::new();
         let replaced = match story.outcome {
@@ -204,7 +205,7 @@ impl Teller<'_> {
         pieces
     }
 
-    /// How it ended.
+    /// Appends how the story ended.
     fn ending(&self, story: &Story, pieces: &mut Vec<StoryPiece>) {
         let returned = self.returned(story);
         let is_back = !returned.is_empty();
@@ -223,7 +224,7 @@ impl Teller<'_> {
         }
     }
 
-    /// Why nobody takes over, in a sentence; empty if somebody has, or still may.
+    /// A sentence on why no replica can take over. Empty if one has, or still may.
     pub fn stuck(&self, story: &Story) -> String {
         let StoryOutcome::Stuck { why, .. } = &story.outcome else { return String::new() };
         let id = match why {
@@ -234,7 +235,7 @@ impl Teller<'_> {
         self.text(id, &[("of", (self.name)(story.of).into()), ("why", self.hindrance(why).into())])
     }
 
-    /// `7004 has no copy yet`
+    /// Formats an obstacle to failover, such as `7004 has no copy yet`.
     fn hindrance(&self, why: &Hindrance) -> String {
         let replica = |ix: &ContainerIx| vec![("replica", Arg::from((self.name)(*ix)))];
         let (id, parts) = match why {

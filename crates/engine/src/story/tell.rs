@@ -1,7 +1,8 @@
-//! The words of a story: a title, the whole of it in some sentences, and each chapter.
+//! Formats failure stories as localized text: the title, and the names, durations and times that summaries and chapters
+//! use.
 //!
-//! A text is made of pieces, and every number leads to its moment. Absent: where it stands (`view`) and
-//! whatever is not known yet at the moment to which a story was cut.
+//! A text consists of pieces, so that each number can link to its point in time. It includes only what is known at the
+//! time to which the story was truncated. Layout is left to `view`.
 
 use super::{ChapterKind, Fault, Story, StoryOutcome, count};
 pub use crate::say::StoryPiece;
@@ -10,32 +11,32 @@ use crate::shapes::spec::ContainerIx;
 use crate::words::order::Arrange;
 use crate::words::{Millis, Slot, Time};
 
-/// Who tells: in which language, with which names, and from when on clocks count.
+/// Formats stories in one language, with the caller's server names and time origin.
 #[derive(Clone, Copy)]
 pub struct Teller<'a> {
     /// The language.
     pub lang: Lang,
-    /// When the clock says 0.
+    /// The time that is shown as 0.
     pub zero: Time,
-    /// The moment at which it is told.
+    /// The current time, up to which ongoing outages are measured.
     pub now: Time,
-    /// The name of a server.
+    /// Returns the display name of a server.
     pub name: &'a dyn Fn(ContainerIx) -> String,
 }
 
-/// Who reads a story. Each names a fault as they cause it: Freeze on the page, `pause` in a script.
+/// Where a story is shown. Each names a fault by its own command: Freeze on the page, `pause` in a script.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Audience {
     Page,
     Script,
 }
 
-/// Marks in a text around what leads somewhere: which one, and where it ends. No text has them.
+/// Private-use characters that mark the start of each link in a formatted message. `END` marks its end.
 const LINKS: [char; 3] = ['\u{e000}', '\u{e001}', '\u{e002}'];
 const END: char = '\u{e003}';
 
 impl Teller<'_> {
-    /// `7004 replaced 7001`
+    /// The story's title, such as `7004 replaced 7001`.
     pub fn title(&self, story: &Story) -> String {
         let id = match (&story.outcome, story.fault) {
             (StoryOutcome::TookOver { .. }, _) => "story-title-took-over",
@@ -55,7 +56,7 @@ impl Teller<'_> {
         self.text(id, &self.parts(story))
     }
 
-    /// What most sentences of a story speak of.
+    /// The message arguments that most sentences of a story use.
     pub fn parts(&self, story: &Story) -> Vec<(&'static str, Arg)> {
         let of = (self.name)(story.of);
         let by = match (&story.outcome, story.first(|kind| kind == ChapterKind::Handover)) {
@@ -88,7 +89,7 @@ impl Teller<'_> {
         ]
     }
 
-    /// `7002 and 7003`; many are told by their number.
+    /// Names a few masters, such as `7002 and 7003`, or gives their count if there are many.
     pub fn masters(&self, all: &[ContainerIx]) -> String {
         match all.len() {
             ..=MAX_NAMES => self.names(all),
@@ -96,7 +97,7 @@ impl Teller<'_> {
         }
     }
 
-    /// `host-1a and host-1b`, however many there are.
+    /// Lists all the names, such as `host-1a and host-1b`.
     pub fn names(&self, all: &[ContainerIx]) -> String {
         let [first @ .., last] = all else { return String::new() };
         let last = (self.name)(*last);
@@ -112,14 +113,14 @@ impl Teller<'_> {
         self.text("story-and", &parts)
     }
 
-    /// `slots 0–5460`
+    /// Formats slot ranges, such as `slots 0–5460`.
     pub fn slots(&self, all: &[(Slot, Slot)]) -> String {
         let parts = [("count", Arg::from(count(all))), ("list", ranges(all).into())];
         let few = all.len() <= MAX_RANGES;
         self.text(if few { "story-slots" } else { "story-many-slots" }, &parts)
     }
 
-    /// `8.1 s`, `12 ms`
+    /// Formats a duration given in microseconds, such as `8.1 s` or `12 ms`.
     pub fn span(&self, micros: u64) -> String {
         let (id, number) = match micros {
             100_000.. => ("story-seconds", format!("{:.1}", micros as f64 / 1e6)),
@@ -129,7 +130,7 @@ impl Teller<'_> {
         self.text(id, &[("n", number.into())])
     }
 
-    /// A time that somebody set, as they would say it: `5 s`, `1.5 s`, `500 ms`
+    /// Formats a configured duration without rounding, such as `5 s`, `1.5 s` or `500 ms`.
     pub fn setting(&self, span: Millis) -> String {
         let (id, number) = match span.0 {
             1_000.. => ("story-seconds", format!("{}", span.0 as f64 / 1e3)),
@@ -138,7 +139,7 @@ impl Teller<'_> {
         self.text(id, &[("n", number.into())])
     }
 
-    /// The clock at a moment: `8.012 s`.
+    /// Formats a point in time relative to `zero`, such as `8.012 s`.
     pub fn moment(&self, at: Time) -> String {
         say::moment(self.lang, self.zero, at)
     }
@@ -147,7 +148,7 @@ impl Teller<'_> {
         text(self.lang, id, parts)
     }
 
-    /// Adds a sentence to `pieces`, in which some parts lead to moments.
+    /// Appends a formatted message to `pieces`. The arguments named in `links` become links to points in time.
     pub(super) fn say(
         &self,
         pieces: &mut Vec<StoryPiece>,
@@ -196,9 +197,9 @@ fn election_delay(story: &Story) -> &'static str {
     }
 }
 
-/// More masters than this are told by their number.
+/// More masters than this are given as a count instead of by name.
 const MAX_NAMES: usize = 3;
-/// More ranges than this are told by their number.
+/// More slot ranges than this are given as a count of slots instead of a list.
 pub(super) const MAX_RANGES: usize = 3;
 
 pub(super) fn ranges(all: &[(Slot, Slot)]) -> String {

@@ -1,4 +1,4 @@
-//! What begins a story and what turns it: faults, suspicion, agreement, returns.
+//! Starts and advances failure stories on faults, `PFAIL`, `FAIL`, manual failovers and the return of a server.
 
 use super::reader::{EntryRef, Stories};
 use super::server_states::Suspicion;
@@ -152,7 +152,7 @@ impl Stories {
         }
     }
 
-    /// `by`, which has this `config`, marks `whom` FAIL on the word of so many masters.
+    /// Records that `by`, which has this `config`, marked `whom` as `FAIL` based on `reports` masters.
     pub(super) fn agreed(
         &mut self,
         whom: ContainerIx,
@@ -220,7 +220,7 @@ impl Stories {
         }
     }
 
-    /// The network keeps servers from the others, or does so no more.
+    /// Starts or advances the stories of servers that have become partitioned, or no longer are.
     pub(super) fn note_cut_off(
         &mut self,
         service: &Service,
@@ -241,7 +241,7 @@ impl Stories {
         }
     }
 
-    /// Whether a story waits for this server to answer in another one's place.
+    /// Whether `ix` was promoted in a story whose slots are not served yet.
     fn has_taken_over(&self, ix: ContainerIx) -> bool {
         let waits = |story: &Story| {
             matches!(story.outcome, StoryOutcome::TookOver { by, .. } if by == ix)
@@ -250,7 +250,8 @@ impl Stories {
         self.list.iter().any(|story| waits(story))
     }
 
-    /// A master that has just started without its files is another node: its slots have no owner, and it is not back.
+    /// Removes a `Returned` chapter just added for a master that restarted without its files. It has a new node ID, so
+    /// its slots still have no owner.
     fn note_lost_identity(&mut self, service: &Service, now: Time) {
         for story in &mut self.list {
             let last = story.chapters.last().map(|chapter| (chapter.kind, chapter.at));
@@ -262,7 +263,8 @@ impl Stories {
         }
     }
 
-    /// Owners that do not answer clients, though no entry has said why; and those that do again.
+    /// Starts stories for masters that stop answering clients without a log entry that explains it, and records their
+    /// return.
     pub(super) fn note_silence(
         &mut self,
         service: &Service,
@@ -279,8 +281,8 @@ impl Stories {
                 continue;
             }
             match now {
-                // Who takes over out of reach is no news: the slots were without service before. Nor is who gets
-                // its first slots there: no client has ever reached it.
+                // An unreachable replica that takes over starts no new story, since its slots were already unavailable.
+                // Nor does an unreachable node that gets its first slots, since no client has ever reached it.
                 Some(SlotAnswer::Silent(Silence::Cut | Silence::NoPort))
                     if !self.has_taken_over(of) && before.is_some() =>
                 {
@@ -308,16 +310,16 @@ impl Story {
     pub(super) fn add(&mut self, kind: ChapterKind, who: ContainerIx, sign: EntryRef) {
         self.chapters.push(Chapter { kind, at: sign.at, entry: sign.entry, who });
     }
-    /// Whether a new fault of the same server still belongs to it.
+    /// Whether a new fault of the same server still belongs to this story.
     fn goes_on(&self) -> bool {
         let is_past = self.is_back() && self.is_served();
         !self.over && !is_past
     }
-    /// Whether the server was back with its slots: what happens to it now is another story.
+    /// Whether the server has returned without being replaced, so that a new fault starts another story.
     fn was_back(&self) -> bool {
         self.is_back() && !matches!(self.outcome, StoryOutcome::TookOver { .. })
     }
-    /// Another story goes on from here, also where clients did not get anything in between.
+    /// Closes the story's outages because a new story takes over, even if service was not restored in between.
     fn ends_unserved(&mut self, at: Time) {
         let close = |outage: &mut Outage| _ = outage.to.get_or_insert(at);
         let before = [self.outage, self.down];
@@ -326,11 +328,11 @@ impl Story {
             self.outage_history.push((at, [self.outage, self.down]));
         }
     }
-    /// Whether the server has been back since.
+    /// Whether the server has returned since the failure.
     fn is_back(&self) -> bool {
         self.first(|kind| kind == ChapterKind::Returned).is_some()
     }
-    /// Whether the whole cluster refuses because of it, as far as is known.
+    /// Whether the whole cluster is refusing commands because of this failure, as far as is known.
     fn is_down(&self) -> bool {
         self.down.is_some_and(|down| down.to.is_none())
     }

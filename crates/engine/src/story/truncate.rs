@@ -1,10 +1,10 @@
-//! A story as it was known at an earlier moment: who looks from there must not see how it goes on.
+//! Truncates a story to what was known at an earlier time, so that a view of that time does not reveal later events.
 
 use super::{ChapterKind, Story, StoryOutcome, ToldElection};
 use crate::words::{Millis, Time};
 
 impl Story {
-    /// What was known of it at `now`; None if nothing was.
+    /// The story as it was known at `now`. `None` if it was not known yet.
     pub fn until(&self, now: Time) -> Option<Story> {
         if now < self.known_since {
             return None;
@@ -52,7 +52,7 @@ impl Story {
         })
     }
 
-    /// Whether it ever looked as if it would end so, also if that was taken back.
+    /// Whether the story ever had a matching outcome, even one that was later withdrawn.
     pub fn was(&self, is: impl Fn(&StoryOutcome) -> bool) -> bool {
         self.outcome_history.iter().any(|(_, outcome)| is(outcome))
     }

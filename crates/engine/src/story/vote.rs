@@ -1,5 +1,5 @@
-//! Elections: who asks, who votes, who does not and why. Replicas have no vote, and their saying so is left
-//! out.
+//! Records elections in a failure's story: vote requests, granted votes, and refusals with their reasons. Refusals by
+//! replicas are omitted, since replicas have no vote.
 
 use super::election_order::ElectionDelay;
 use super::reader::{EntryRef, Stories};

@@ -1,4 +1,4 @@
-//! What became of writes while a story went on: each with its moment, so that they can be counted at any.
+//! The writes that a failure affected. Each is stored as a time, so that they can be counted up to any point.
 
 use crate::words::Time;
 use crate::words::order::Arrange;
@@ -6,18 +6,19 @@ use crate::words::order::Arrange;
 /// The writes of all clients that a failure affected, from the history of operations.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Writes {
-    /// Since when a client is known to write: without one nothing could be refused.
+    /// Since when a client is known to be writing. Without one, a count of zero rejected writes means nothing.
     pub watched: Option<Time>,
-    /// When a write was refused.
+    /// The time of each rejected write.
     pub refused: Vec<Time>,
-    /// When somebody gave up waiting for an answer: nobody knows whether that write was done.
+    /// The time of each write whose client gave up waiting for a reply. It may or may not have been applied.
     pub unanswered: Vec<Time>,
-    /// When an acknowledged write was lost.
+    /// The time at which each acknowledged write was lost.
     pub lost: Vec<Time>,
 }
 
 impl Writes {
-    /// `recovered`: when writes were lost that came back, and when they did.
+    /// The writes as known at `now`. `recovered` has the times of loss and recovery of the writes that were later
+    /// recovered.
     pub(super) fn until(&self, now: Time, recovered: &[(Time, Time)]) -> Writes {
         let before = |all: &[Time]| all.iter().copied().filter(|at| *at <= now).collect();
         let mut lost: Vec<Time> = before(&self.lost);

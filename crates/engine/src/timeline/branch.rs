@@ -1,8 +1,8 @@
-//! One line of history: its actions, its log, and its snapshots.
+//! One branch of a timeline: stores its actions, log and snapshots, and replays it to any time.
 //!
-//! Snapshots are spaced by what a replay costs, counted in events, so that a quiet hour needs few
-//! and a busy second many. When there are too many, every second one goes and the spacing doubles:
-//! memory is bounded, and a seek grows only with the length of history.
+//! Snapshots are spaced by replay cost, counted in events, so a quiet hour needs few and a busy second many. When there
+//! are too many, every second one is dropped and the spacing doubles. Memory is therefore bounded, and the cost of a
+//! seek grows only with the length of the history.
 
 use crate::internal::traffic::is_adding_keys;
 use crate::sim::history::History;
@@ -13,7 +13,7 @@ use crate::timeline::new_entries::{Answered, NewEntries};
 use crate::words::Time;
 use std::sync::Arc;
 
-/// A world, and how many of its branch's actions it has seen.
+/// A world, and how many of its branch's actions have been applied to it.
 #[derive(Clone, Debug)]
 pub(super) struct BranchPoint {
     pub(super) world: World,
@@ -26,11 +26,11 @@ pub(super) struct BranchState {
     pub(super) actions: Vec<(Time, Action)>,
     /// In order of time; the first is the origin. Branches share those of their common past.
     pub(super) snapshots: Vec<Arc<BranchPoint>>,
-    /// What became true up to the horizon.
+    /// The log entries up to the horizon.
     pub(super) log: Vec<Entry>,
-    /// What programs outside were answered last, up to the horizon.
+    /// The most recent replies to external clients, up to the horizon.
     pub(super) answers: Vec<Answered>,
-    /// What clients got, from each moment on at which that changed, up to the horizon.
+    /// Each change in slot availability up to the horizon.
     pub(super) services: Samples,
     pub(super) horizon: Time,
     /// The operations up to the horizon, while the cursor is elsewhere.
@@ -39,7 +39,7 @@ pub(super) struct BranchState {
     pub(super) spacing: u64,
 }
 
-/// The spacing that small worlds begin with: a few milliseconds of replay.
+/// The initial spacing of snapshots in events, which is a few milliseconds of replay for a small world.
 const FIRST_SPACING: u64 = 2500;
 /// What all snapshots of a branch may take together, in units of [`World::weight`]: 25 snapshots of 100 nodes, at about
 /// 2 MB each.
@@ -95,7 +95,7 @@ impl BranchState {
             BranchState { actions: self.actions[..played].to_vec(), ..BranchState::new(origin) }
         };
         branch.parted = Some((from, at));
-        // It is played on from its last snapshot: what clients got since is looked at again.
+        // Replay resumes from the last snapshot, so availability is sampled again from there.
         let last = branch.snapshots.last().map_or(at, |moment| moment.world.now());
         branch.services = branch.services.until(last);
         branch
@@ -113,7 +113,7 @@ impl BranchState {
         &self.answers[..self.answers.partition_point(|answer| answer.at <= now)]
     }
 
-    /// Adds what is not known yet; a replay brings known things again.
+    /// Appends the entries and replies that are new. A replay produces known ones again, which are skipped.
     pub(super) fn remember(&mut self, fresh: NewEntries) {
         let last = self.log.last().map(|entry| entry.id);
         self.log.extend(fresh.entries.into_iter().filter(|entry| last < Some(entry.id)));
@@ -152,7 +152,7 @@ impl BranchState {
         self.run_within(moment, to, &mut enough);
     }
 
-    /// As `run`, handling at most so many events; true when it is there.
+    /// Like `run`, but handles at most `events` events. Returns true once it has reached `to`.
     pub(super) fn run_within(
         &mut self,
         moment: &mut BranchPoint,
@@ -162,7 +162,7 @@ impl BranchState {
         let mut fresh = NewEntries::default();
         loop {
             let next = self.next_snapshot(moment);
-            // A snapshot lies between moments: all that is due at its own is done.
+            // A snapshot is taken only after all events due at its time have been handled.
             let amid = |world: &World| world.next_event_time().is_some_and(|at| at <= world.now());
             while moment.world.events_handled() < next || amid(&moment.world) {
                 if *events == 0 {
@@ -176,7 +176,7 @@ impl BranchState {
                     self.remember(fresh);
                     return true;
                 }
-                // Of what changes in one moment nobody sees but the end: a thousand servers may come up in it.
+                // Sample only after the last event of an instant, since a thousand servers may start in one.
                 if !amid(&moment.world) {
                     self.services.look(&moment.world);
                 }
@@ -188,7 +188,7 @@ impl BranchState {
         }
     }
 
-    /// Leaves a snapshot, unless there is one as late.
+    /// Takes a snapshot, unless one exists at this time or later.
     pub(super) fn keep(&mut self, moment: &BranchPoint) {
         if self.snapshots.last().is_some_and(|s| s.world.now() < moment.world.now()) {
             self.snapshots.push(Arc::new(moment.clone()));
@@ -206,7 +206,8 @@ impl BranchState {
         (last + self.spacing_in(&moment.world)).max(here + 1)
     }
 
-    /// After a snapshot a world copies whatever it changes: a large one has to go far to earn that.
+    /// The snapshot spacing for `world`. It grows with the world's size, because after a snapshot everything that
+    /// changes is copied.
     fn spacing_in(&self, world: &World) -> u64 {
         self.spacing.max(world.weight() / 8)
     }

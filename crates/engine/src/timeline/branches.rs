@@ -1,9 +1,10 @@
-//! The other branches of a history, to be kept beside the recording of one.
+//! Saves and restores the branches of a timeline other than the current one, which a recording stores.
 //!
-//! Branches share most of their past, so each is told by how it differs from one that was told before it; the
-//! first is the recorded one. Whoever reads them has at once where each branch parted and how far it was seen;
-//! what happened in it is known when it was played, apart from the cursor and in pieces ([`Apart`]).
-//! Invariant: a branch keeps its number. Absent: who plays them, and when.
+//! Branches share most of their past, so each is stored as its difference from a branch stored before it, starting from
+//! the recorded one. After loading, each branch's fork point and horizon are known at once. Its log is known only after
+//! it has been replayed, which is done incrementally and separately from the cursor ([`BranchReplay`]).
+//!
+//! Invariant: a branch keeps its number. The caller decides when branches are replayed.
 
 use crate::sim::service::Samples;
 use crate::sim::{Action, Entry, EntryId};
@@ -13,35 +14,35 @@ use crate::timeline::{BranchId, Timeline};
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
 
-/// All branches but one; times are microseconds since the start.
+/// The stored form of all branches except the recorded one. Times are microseconds since the start.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Branches {
-    /// Which branch is recorded.
+    /// The number of the recorded branch.
     current: usize,
-    /// From which branch each one parted, and when.
+    /// For each branch, the branch that it forked from, and when.
     parted: Vec<Option<(usize, u64)>>,
-    /// The others: each after the one that it is like.
+    /// The other branches, each listed after its base branch.
     others: Vec<Branch>,
 }
 
-/// A branch, as it differs from another.
+/// A branch, stored as its difference from a base branch.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Branch {
-    /// Its number.
+    /// The branch's number.
     lane: usize,
-    /// The branch that it is like,
+    /// The number of the base branch.
     like: usize,
-    /// until then.
+    /// The time up to which it equals the base branch.
     until: u64,
-    /// So many actions are the same.
+    /// The number of leading actions that it shares with the base branch.
     shared: usize,
-    /// Those that follow.
+    /// The actions after the shared ones.
     actions: Vec<(u64, Action)>,
-    /// How far it was seen.
+    /// The time up to which it was simulated.
     end: u64,
 }
 
-/// A branch that is played apart from the cursor.
+/// A branch that is being replayed separately from the timeline's cursor.
 #[derive(Clone, Debug)]
 pub struct BranchReplay {
     id: BranchId,
@@ -53,28 +54,28 @@ pub struct BranchReplay {
 pub use self::BranchReplay as Apart;
 
 impl Branches {
-    /// The newest version of its text that this build reads.
+    /// The newest version of the stored format that this build reads.
     pub const VERSION: u32 = 1;
 
-    /// As text that is kept.
+    /// Serializes the branches for storage.
     pub fn to_text(&self) -> String {
         pack_version(Branches::VERSION, &serde_json::to_string(self).unwrap_or_default())
     }
-    /// Reads what was kept; None if it is damaged, or of another Slotlab.
+    /// Parses stored branches. `None` if the text is damaged or has an unsupported version.
     pub fn read(text: &str) -> Option<Branches> {
         let (_, json) = unpack_version(text, Branches::VERSION).ok()?;
         let read: Branches = serde_json::from_slice(&json).ok()?;
         read.is_whole().then_some(read)
     }
-    /// How many actions it has beside those of the recording.
+    /// The number of actions that it stores in addition to those of the recording.
     pub fn actions(&self) -> usize {
         self.others.iter().map(|branch| branch.actions.len()).sum()
     }
-    /// The branches that have to be played, in an order in which that is possible.
+    /// The branches to replay, each listed after its base branch.
     pub fn others(&self) -> &[Branch] {
         &self.others
     }
-    /// Whether each branch is there once, after the one that it is like, and parted from an older one.
+    /// Whether each branch occurs once, is listed after its base branch, and forked from an older one.
     fn is_whole(&self) -> bool {
         let mut told = vec![false; self.parted.len()];
         let first = told.get_mut(self.current).map(|told| *told = true);
@@ -102,14 +103,14 @@ impl BranchReplay {
     pub fn lane(&self) -> BranchId {
         self.branch_id()
     }
-    /// How far it is.
+    /// The time up to which it has been replayed.
     pub fn now(&self) -> Time {
         self.cursor.1.world.now()
     }
 }
 
 impl Branch {
-    /// Its number.
+    /// The branch's ID.
     pub fn branch_id(&self) -> BranchId {
         BranchId(self.lane)
     }
@@ -117,19 +118,19 @@ impl Branch {
     pub fn lane(&self) -> BranchId {
         self.branch_id()
     }
-    /// The branch that has to be there before.
+    /// The base branch, which must be replayed first.
     pub fn like(&self) -> BranchId {
         BranchId(self.like)
     }
 }
 
 impl Timeline {
-    /// The branches beside the cursor's; None if there are none.
+    /// The stored form of all branches except the current one. `None` if there are no others.
     pub fn branches(&self) -> Option<Branches> {
         let since = |at: Time| at.micros_since(self.origin());
         let parted =
             self.branches.iter().map(|branch| branch.parted.map(|(from, at)| (from.0, since(at))));
-        // From the cursor's branch up to the first: each is told by the one that parted from it.
+        // Walk from the current branch up to the first, storing each ancestor relative to its child.
         let mut others = Vec::new();
         let mut known = vec![self.current];
         let mut branch = self.current;
@@ -161,8 +162,8 @@ impl Timeline {
         }
     }
 
-    /// Takes in the branches that were kept beside the one that is there. Of each it is known what was done in
-    /// it and how far it was seen, but not yet what happened.
+    /// Adds stored branches beside the current one. Each gets its actions and its horizon, but has no log until it is
+    /// replayed.
     pub fn lay_out(&mut self, branches: &Branches) {
         let start = self.origin();
         let origin = self.state().origin().clone();
@@ -180,7 +181,7 @@ impl Timeline {
         }
         (self.branches, self.current) = (states, BranchId(branches.current));
     }
-    /// What was done in a branch after the other one, and how far it was seen.
+    /// A stored branch's actions after the shared ones, and its horizon.
     pub fn rest(&self, branch: &Branch) -> (Vec<(Time, Action)>, Time) {
         (self.timed(branch).collect(), self.origin().plus_micros(branch.end))
     }

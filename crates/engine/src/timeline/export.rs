@@ -1,4 +1,4 @@
-//! A history as a [`Recording`].
+//! Exports a timeline as a [`Recording`], from which it can be replayed.
 
 use crate::recording::Recording;
 use crate::sim::Action;
@@ -6,11 +6,11 @@ use crate::timeline::Timeline;
 use crate::words::Time;
 
 impl Timeline {
-    /// This moment, to be told to others.
+    /// A recording of the current branch up to the cursor, for sharing.
     pub fn recording(&self) -> Recording {
         self.build_recording(self.actions_played(), self.now())
     }
-    /// The cursor's branch up to its horizon.
+    /// A recording of the current branch up to its horizon.
     pub fn whole_recording(&self) -> Recording {
         self.build_recording(self.actions(), self.horizon())
     }
@@ -19,7 +19,7 @@ impl Timeline {
         Recording {
             actions: actions.iter().map(|(at, action)| (since(*at), action.clone())).collect(),
             at: since(at),
-            // Servers that were added since are among the actions.
+            // Use the initial spec: servers added later are recreated by their actions.
             ..Recording::new(self.state().origin().world.spec().clone(), self.world().seed())
         }
     }

@@ -1,11 +1,12 @@
-//! History: what was done, and snapshots that only make looking back fast.
+//! Time travel for a simulation: stores the applied actions, and takes snapshots so that seeking is fast.
 //!
-//! A [`Timeline`] is a cursor on one of several branches. Acting where a branch already goes on makes a
-//! new branch; the old one stays and can be returned to.
+//! A [`Timeline`] has a cursor on one of several branches. Applying an action before the end of a branch creates a new
+//! branch; the old one is kept and can be switched to.
 //!
-//! Invariant: a moment depends on the origin and on the actions before it, on nothing else.
-//! Snapshots and logs are derived; dropping them changes how long a seek takes, never its result.
-//! Absent: what actions do (`sim`) and how history is shown (`view`).
+//! Invariant: the state at any time depends only on the initial world and the actions before that time. Snapshots and
+//! logs are derived, so dropping them changes how long a seek takes, never its result.
+//!
+//! Actions are executed in `sim`, and the timeline is displayed by `view`.
 
 mod branch;
 pub mod branches;
@@ -26,31 +27,31 @@ use branch::{BranchPoint, BranchState};
 use new_entries::NewEntries;
 use serde::{Deserialize, Serialize};
 
-/// One line of history, as one sees it.
+/// A summary of one branch of a timeline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct BranchView {
-    /// Which.
+    /// The branch's ID.
     pub id: BranchId,
-    /// From which branch it parted, and when; None for the first.
+    /// The branch that it forked from, and when. `None` for the first branch.
     pub parted: Option<(BranchId, Time)>,
-    /// How far it was seen.
+    /// The time up to which the branch has been simulated.
     pub horizon: Time,
     /// How many actions it has.
     pub actions: usize,
 }
 
-/// A place in history at which something is about to be done.
+/// A position in a timeline, taken just before an action is applied.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct HistoryMark {
-    /// On this branch,
+    /// The branch.
     pub lane: BranchId,
-    /// at this moment,
+    /// The simulated time.
     pub at: Time,
-    /// after so many actions of the branch.
+    /// The number of the branch's actions that precede the position.
     pub played: usize,
 }
 
-/// History with a cursor on it.
+/// A simulation with its past and its branches, and a cursor that can move through them.
 #[derive(Clone, Debug)]
 pub struct Timeline {
     branches: Vec<BranchState>,
@@ -62,7 +63,7 @@ pub struct Timeline {
 const LOOK_AHEAD: Millis = Millis(60_000);
 
 impl Timeline {
-    /// A history that starts at `origin`.
+    /// Creates a timeline that starts with the world `origin`.
     pub fn new(origin: World) -> Timeline {
         let present = BranchPoint { world: origin, played: 0 };
         Timeline { branches: vec![BranchState::new(&present)], current: BranchId(0), present }
@@ -72,40 +73,40 @@ impl Timeline {
     pub fn world(&self) -> &World {
         &self.present.world
     }
-    /// The cursor.
+    /// The time at the cursor.
     pub fn now(&self) -> Time {
         self.present.world.now()
     }
-    /// When history begins.
+    /// The start time of the simulation.
     pub fn origin(&self) -> Time {
         self.present.world.spec().start
     }
-    /// How far the cursor's branch was seen.
+    /// The time up to which the current branch has been simulated.
     pub fn horizon(&self) -> Time {
         self.state().horizon
     }
-    /// What has become true up to the cursor.
+    /// The log entries up to the cursor.
     pub fn log(&self) -> &[Entry] {
         self.state().log_until(self.now())
     }
-    /// What has become true up to the horizon: the cursor's future is in it.
+    /// The log entries up to the horizon, including those after the cursor.
     pub fn whole_log(&self) -> &[Entry] {
         &self.state().log
     }
-    /// What clients got, from each moment on at which that changed, up to the cursor.
+    /// Each change in slot availability up to the cursor, with its time.
     pub fn services(&self) -> &[(Time, Service)] {
         let services = &self.state().services.list;
         &services[..services.partition_point(|(at, _)| *at <= self.now())]
     }
-    /// What clients got in a branch, up to its horizon; nothing if there is no such branch.
+    /// Each change in slot availability in a branch, up to its horizon. Empty if there is no such branch.
     pub fn services_of(&self, branch: BranchId) -> &[(Time, Service)] {
         self.branches.get(branch.0).map_or(&[], |branch| &branch.services.list)
     }
-    /// What programs outside were answered last, up to the cursor.
+    /// The most recent replies to external clients, up to the cursor.
     pub fn answers(&self) -> &[Answered] {
         self.state().answers_until(self.now())
     }
-    /// What has become true in a branch, up to its horizon; nothing if there is no such branch.
+    /// The log entries of a branch, up to its horizon. Empty if there is no such branch.
     pub fn log_of(&self, branch: BranchId) -> &[Entry] {
         self.branches.get(branch.0).map_or(&[], |branch| &branch.log)
     }
@@ -116,11 +117,11 @@ impl Timeline {
             _ => self.world().history(),
         }
     }
-    /// Until when two branches share their past; None if they are one.
+    /// The time at which two branches diverge. `None` if they are the same branch.
     pub fn parting(&self, a: BranchId, b: BranchId) -> Option<Time> {
         let (mut a, mut b, mut parting) = (a, b, None::<Time>);
         while a != b {
-            // A branch is younger than the one it parted from.
+            // A branch has a higher ID than the one that it forked from.
             let younger = if a < b { &mut b } else { &mut a };
             let (from, at) = self.branches.get(younger.0)?.parted?;
             *younger = from;
@@ -128,11 +129,11 @@ impl Timeline {
         }
         parting
     }
-    /// The actions of the cursor's branch, those of its future too.
+    /// All actions of the current branch, including those after the cursor.
     pub fn actions(&self) -> &[(Time, Action)] {
         &self.state().actions
     }
-    /// The actions before the cursor: with the spec and the seed they are this moment.
+    /// The actions before the cursor. Together with the spec and the seed, they determine the current state.
     pub fn actions_played(&self) -> &[(Time, Action)] {
         &self.state().actions[..self.present.played]
     }
@@ -162,12 +163,12 @@ impl Timeline {
         (self.branches.iter().map(|branch| branch.snapshots.len()).sum(), self.state().spacing)
     }
 
-    /// Does `action` at the cursor. Where the branch already goes on, a new branch begins.
+    /// Applies `action` at the cursor. If the cursor is not at the end of its branch, a new branch is created.
     pub fn act(&mut self, action: Action) -> Result<Done, Refusal> {
         let now = self.now();
         let mut fresh = NewEntries::default();
         let world = &mut self.present.world;
-        // One that is refused changes nothing.
+        // A refused action changes nothing, so no branch is created for it.
         let done = world.apply(&action, &mut fresh)?;
         world.run_until(now, &mut fresh);
         if !self.is_at_horizon() {
@@ -183,12 +184,12 @@ impl Timeline {
         Ok(done)
     }
 
-    /// The place of the cursor.
+    /// The cursor's current position.
     pub fn mark(&self) -> HistoryMark {
         HistoryMark { lane: self.current, at: self.now(), played: self.present.played }
     }
-    /// Makes a branch that goes on from `mark` as if nothing had been done there or later, and moves the
-    /// cursor to its end, which is the mark. What was done stays in its own branch.
+    /// Undoes everything from `mark` on: creates a branch that ends at the mark, and moves the cursor there. The undone
+    /// actions stay in their own branch.
     pub fn go_without(&mut self, mark: HistoryMark) {
         self.save_history();
         let Some(branch) = self.branches.get(mark.lane.0) else { return };
@@ -209,22 +210,25 @@ impl Timeline {
         branch.replay_to(&mut self.present, to);
     }
 
-    /// Seeks a moment to which one will come back often, also to go on without what was done there: nothing before
-    /// it is played again then. Making a cluster takes few events and much time, which their count does not tell.
+    /// Seeks to `at` and keeps a snapshot just before it, so that returning there or undoing an action there replays
+    /// nothing earlier. Automatic snapshots go by event count, and creating a cluster is slow despite having few
+    /// events.
     pub fn anchor(&mut self, at: Time) {
         self.seek(Time(at.0.saturating_sub(1)));
         self.branches[self.current.0].keep(&self.present);
         self.seek(at);
     }
 
-    /// Moves the cursor on to `to`, which is beyond the horizon, handling at most so many events; true
-    /// when it is there. Until then not all that is due at the cursor may be done, and nobody may act.
+    /// Advances the cursor towards `to`, which is beyond the horizon, handling at most `events` events and deducting
+    /// them. Returns true on arrival. Until then, events due at the cursor may be pending, and no action may be
+    /// applied.
     pub fn approach(&mut self, to: Time, events: &mut u64) -> bool {
         let branch = &mut self.branches[self.current.0];
         branch.run_within(&mut self.present, to, events)
     }
 
-    /// Moves the cursor to the next entry that `matters`; false if a minute brings none.
+    /// Moves the cursor to the next entry for which `matters` is true. Returns false if there is none within a
+    /// simulated minute beyond the horizon.
     pub fn next_event(&mut self, matters: impl Fn(&Entry) -> bool) -> bool {
         let start = self.now();
         let known = self.whole_log().iter().find(|entry| start < entry.at && matters(entry));
@@ -245,7 +249,7 @@ impl Timeline {
         false
     }
 
-    /// Moves the cursor to the entry before it that `matters`; false if there is none.
+    /// Moves the cursor to the previous entry for which `matters` is true. Returns false if there is none.
     pub fn previous_event(&mut self, matters: impl Fn(&Entry) -> bool) -> bool {
         let now = self.now();
         let before = self.log().iter().rev().find(|entry| entry.at < now && matters(entry));
@@ -269,7 +273,7 @@ impl Timeline {
         self.state().horizon <= self.now() && self.present.played == self.state().actions.len()
     }
 
-    /// The cursor is about to go back, or to another branch.
+    /// Saves the branch's complete history of operations before the cursor moves back or to another branch.
     fn save_history(&mut self) {
         if self.is_at_horizon() {
             self.branches[self.current.0].history = self.present.world.history().clone();
@@ -281,7 +285,7 @@ impl Timeline {
     }
 }
 
-// Names from the first release.
+// Aliases that keep the names of the first release working.
 #[doc(hidden)]
 pub mod flaw {
     pub use super::RecordingError as Flaw;

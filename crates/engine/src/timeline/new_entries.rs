@@ -1,27 +1,28 @@
-//! What a branch hears of the world: entries of the log, and what programs outside are answered.
+//! Collects a world's output for a timeline branch: log entries, and replies to external clients.
 
 use crate::sim::{ClientId, Entry, EntryId, Log, OutsideReply};
 use crate::words::resp::Protocol;
 use crate::words::{Reply, Time};
 
-/// What a program outside was answered.
+/// A recorded reply to an external client.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Answered {
-    /// Its number, from 1.
+    /// The reply's sequence number, from 1.
     pub nth: u64,
-    /// When.
+    /// When the reply arrived.
     pub at: Time,
     /// The last entry of the log before it.
     pub after: EntryId,
-    /// Who.
+    /// The client that received it.
     pub to: ClientId,
-    /// What.
+    /// The reply.
     pub reply: Reply,
-    /// How it was written.
+    /// The RESP version in which it was encoded.
     pub protocol: Protocol,
 }
 
-/// What was heard and is not known to be new: a replay brings known things again.
+/// Collected entries and replies. They may include ones that the branch already has, since a replay produces them
+/// again.
 #[derive(Debug, Default)]
 pub(super) struct NewEntries {
     pub(super) entries: Vec<Entry>,

@@ -6,8 +6,8 @@ use crate::sim::World;
 use crate::words::Time;
 
 impl Timeline {
-    /// The first state in a period for which `holds` is true, unless it is false again by the next snapshot. The period
-    /// includes both ends, and stops at the cursor.
+    /// Finds the first state between `from` and `to`, inclusive, for which `holds` is true. It may miss one for which
+    /// `holds` is false again by the next snapshot. The search stops at the cursor.
     #[doc(hidden)]
     pub fn find_world(
         &self,

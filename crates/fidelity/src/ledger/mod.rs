@@ -1,8 +1,8 @@
-//! The ledger: each claim about Redis, with its source and the test that checks it.
+//! Generates the ledger, which lists each claim about Redis with its source and the test that checks it.
 //!
-//! Nothing is written by hand twice. A transcript's comments with a `Source:` line are its
-//! claims; a recording of the real thing is a claim that ours is the same; a row of the fidelity
-//! reports is one with a figure; `differs.txt` and `absent.txt` have what is not so.
+//! The claims are collected from existing files: transcript comments with a `Source:` line, recordings of real servers,
+//! and the experiments of the fidelity report. `differs.txt` and `absent.txt` list what deliberately differs or is not
+//! simulated.
 
 mod sources;
 mod table;
@@ -22,25 +22,25 @@ pub(crate) struct Claim {
     pub(crate) source: String,
     /// The test that checks it; empty if there is none.
     pub(crate) test: String,
-    /// Whether it is so.
+    /// Whether the simulator matches the claim.
     pub(crate) state: State,
 }
 
-/// Whether ours does what Redis does.
+/// Whether the simulator behaves as Redis does.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum State {
-    /// It does, and a test says so.
+    /// It matches, and a test checks that.
     Matches,
-    /// It does something else, and that is on purpose.
+    /// It differs on purpose.
     Differs,
-    /// It does not yet.
+    /// It does not match yet.
     Open,
-    /// It does nothing of the kind.
+    /// The behaviour is not simulated.
     Absent,
 }
 
 impl State {
-    /// All of them, in the order of the totals.
+    /// All states, in the order in which totals are shown.
     pub(crate) const ALL: [State; 4] = [State::Matches, State::Differs, State::Open, State::Absent];
 }
 
@@ -67,7 +67,7 @@ fn all() -> Vec<Claim> {
     claims
 }
 
-/// The ledger to read and the one that the page shows, each with its path.
+/// The paths and contents of the Markdown ledger and of the JSON that the page shows.
 pub(crate) fn files() -> [(&'static str, String); 2] {
     let claims = all();
     [("docs/LEDGER.md", table::markdown(&claims)), ("www/ledger.json", table::json(&claims))]

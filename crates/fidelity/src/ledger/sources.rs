@@ -1,4 +1,4 @@
-//! Where claims come from.
+//! Collects the ledger's claims about Redis from the transcripts, the recordings, the fidelity report and two lists.
 
 use super::{Claim, State};
 use slotlab::script::blocks;
@@ -10,7 +10,7 @@ pub(crate) const TRANSCRIPTS: &str = "tests/testdata";
 const RECORDINGS: &str = "tests/oracle";
 const EXPERIMENTS: &str = "docs/fidelity/failover.md";
 
-/// The comments of the transcripts that name their source. The others tell the steps of its story.
+/// The claims in transcript comments that have a `Source:`. Other comments only narrate the steps.
 pub(crate) fn transcripts() -> Vec<Claim> {
     let mut claims = Vec::new();
     for path in files(Path::new(TRANSCRIPTS), "txt") {
@@ -86,7 +86,7 @@ pub(crate) fn experiments() -> Vec<Claim> {
     sections.filter_map(experiment).collect()
 }
 
-/// `f01_name`, a paragraph on what was done and how it ended, and a table.
+/// Parses one section of the report: the experiment's name, a paragraph about it, and a table.
 fn experiment(section: &str) -> Option<Claim> {
     let (name, rest) = section.split_once('\n')?;
     let (what, table) = rest.trim_start().split_once("\n\n")?;
@@ -106,7 +106,7 @@ fn experiment(section: &str) -> Option<Claim> {
     })
 }
 
-/// A list by hand: area, claim and source, with tabs between them.
+/// Reads a list of claims with tab-separated area, claim and source.
 pub(crate) fn listed(path: &str, state: State) -> Vec<Claim> {
     let text = fs::read_to_string(path).expect("the list is in the repository");
     let lines = text.lines().filter(|line| !(line.is_empty() || line.starts_with('#')));

@@ -1,4 +1,4 @@
-//! The ledger as a document and as data for the page.
+//! Formats the ledger of claims about Redis as a Markdown document, and as JSON for the page.
 
 use super::{Claim, State};
 use serde_json::json;
@@ -15,7 +15,7 @@ pub(crate) fn totals(claims: &[Claim]) -> String {
     )
 }
 
-/// The document.
+/// The text of `docs/LEDGER.md`.
 pub(crate) fn markdown(claims: &[Claim]) -> String {
     let mut out = String::from(
         "# The ledger\n\nEach claim that Slotlab makes about Redis 7.0.15, with its source and the \
@@ -39,7 +39,7 @@ pub(crate) fn markdown(claims: &[Claim]) -> String {
     out
 }
 
-/// Data for the page: short names, since a reader downloads them.
+/// The JSON for the page. It uses arrays and short state names to keep the download small.
 pub(crate) fn json(claims: &[Claim]) -> String {
     let rows: Vec<_> = claims
         .iter()

@@ -1,4 +1,4 @@
-//! The ledger in the repository is the one that the tests make; `REWRITE=1` writes it.
+//! Tests that the committed ledger equals the generated one, and that its claims have sources. `REWRITE=1` updates it.
 
 use super::{State, sources};
 use std::path::Path;
@@ -21,7 +21,7 @@ fn the_ledger_says_what_the_tests_hold() {
     }
 }
 
-/// What tells of this simulator's own controls, time travel and stories claims nothing of Redis.
+/// The transcripts about the simulator's own features, such as time travel, which make no claims about Redis.
 const OURS: [&str; 7] = [
     "tests/testdata/time",
     "tests/testdata/story",

@@ -1,7 +1,7 @@
-//! BITFIELD: integers of any width inside a string.
+//! `BITFIELD` and `BITFIELD_RO`, which read and write integers of any bit width inside a string.
 //!
-//! In Redis: `bitfieldGeneric` (bitops.c). As there, an operation that fails on overflow has made room for
-//! itself, and only what changed a value or made room is propagated.
+//! In Redis: `bitfieldGeneric` (bitops.c). As in Redis, an operation that fails on overflow still extends the string,
+//! and a command is propagated only if it changed a value or extended the string.
 
 use crate::arguments::{int, lower};
 use crate::row::{CommandFlags, CommandRow, Executor, GROW, READ_FAST, data, key};
@@ -21,7 +21,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     }
 }
 
-/// An integer in a string: where it begins, how wide it is, in bits.
+/// The type and position of an integer within a string. Width and offset are in bits.
 #[derive(Clone, Copy)]
 struct Field {
     signed: bool,
@@ -36,7 +36,7 @@ enum Action {
     Add(i64),
 }
 
-/// What happens to a value that does not fit.
+/// How to handle a value that does not fit its field.
 #[derive(Clone, Copy)]
 enum Overflow {
     Wrap,
@@ -146,12 +146,12 @@ impl Field {
         Ok(Field { signed, bits, offset: offset as usize })
     }
 
-    /// The bit behind its last one.
+    /// The bit offset just past the field.
     fn end(self) -> usize {
         self.offset + self.bits as usize
     }
 
-    /// Its value; bits behind the end of the string are 0.
+    /// Reads the field. Bits past the end of the string are 0.
     fn read(self, bytes: &[u8]) -> i128 {
         let bit = |at: usize| bytes.get(at / 8).is_some_and(|byte| byte & 0x80 >> (at % 8) != 0);
         let unsigned =
@@ -182,7 +182,7 @@ impl Field {
         }
     }
 
-    /// A number as this field holds it; none if it does not fit and that is a failure.
+    /// Fits `number` into the field according to `overflow`. `None` if it overflows under `FAIL`.
     fn fit(self, number: i128, overflow: Overflow) -> Option<i128> {
         let (least, most) = self.limits();
         match overflow {
@@ -202,7 +202,7 @@ fn invalid_type() -> CommandError {
 }
 
 impl Operation {
-    /// Does it; the answer to it. SET answers with the value before.
+    /// Applies the operation and returns its reply: the new value for `INCRBY`, and the old one for `SET`.
     fn run(&self, bytes: &mut [u8]) -> Reply {
         let before = self.field.read(bytes);
         let asked = match self.action {

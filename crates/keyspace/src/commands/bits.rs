@@ -1,4 +1,4 @@
-//! Bits of strings.
+//! The bitmap commands, which treat a string as an array of bits: `SETBIT`, `GETBIT`, `BITCOUNT`, `BITPOS` and `BITOP`.
 //!
 //! In Redis: bitops.c. BITFIELD is in `bitfield`.
 

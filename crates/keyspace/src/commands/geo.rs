@@ -1,6 +1,6 @@
-//! Places: members of sorted sets whose scores are cells of a grid.
+//! `GEOADD`, `GEODIST`, `GEOHASH` and `GEOPOS`. A position is stored as a sorted set member whose score is its geohash.
 //!
-//! In Redis: geo.c. GEOADD is propagated as the ZADD that it amounts to. Searching is in `geo_search`.
+//! In Redis: geo.c. `GEOADD` is propagated as the equivalent `ZADD`. Searching is in `geo_search`.
 
 use super::zsets::zadd;
 use crate::arguments::{float, is, lower, number_word};
@@ -75,7 +75,7 @@ pub(super) fn distance(number: f64) -> Reply {
     Reply::bulk(format!("{number:.4}"))
 }
 
-/// Longitude and latitude of a place.
+/// Formats a position as a reply: longitude, then latitude.
 pub(super) fn coordinates(place: GeoPoint) -> Reply {
     let shown = |degrees: f64| {
         let text = format!("{degrees:.17}");
@@ -89,7 +89,7 @@ fn place_of(zset: &Zset, member: &[u8]) -> Option<GeoPoint> {
     zset.score(member).map(|score| GeoPoint::of_score(score.get()))
 }
 
-/// Where a member is.
+/// The position of `member` in the sorted set at `key`.
 pub(super) fn place_at(
     db: &mut Db<'_>,
     key: &Bytes,

@@ -1,6 +1,6 @@
-//! Searching for places: GEOSEARCH, and GEORADIUS, its older form.
+//! `GEOSEARCH`, the older `GEORADIUS`, and their variants, which find the members within a circle or box.
 //!
-//! Without an order, answers come as Redis finds them: cell by cell, lowest score first.
+//! Without `ASC` or `DESC`, results come in the order in which Redis finds them: cell by cell, lowest score first.
 //! In Redis: `georadiusGeneric` (geo.c).
 
 use super::geo::{coordinates, distance, metres, parse, place_at};
@@ -59,22 +59,22 @@ impl Form {
     }
 }
 
-/// What is searched, in the unit that is asked for.
+/// The search area, measured in the command's unit.
 #[derive(Clone, Copy)]
 enum Shape {
     Circle { radius: f64 },
     Box { width: f64, height: f64 },
 }
 
-/// Where the middle is.
+/// The centre of the search area.
 #[derive(Clone, Copy)]
 enum Centre {
     At(GeoPoint),
-    /// Of a member of a key that is not there.
+    /// `FROMMEMBER` was given, but the key does not exist.
     Nowhere,
 }
 
-/// What is asked for.
+/// The parsed arguments of a search.
 #[derive(Default)]
 struct SearchArgs {
     middle: Option<Centre>,
@@ -166,7 +166,7 @@ impl SearchArgs {
         Ok(options)
     }
 
-    /// Takes one option; the words behind it.
+    /// Parses one option and returns the remaining arguments.
     fn option<'a>(
         &mut self,
         db: &mut Db<'_>,
@@ -298,7 +298,7 @@ impl SearchArgs {
             }
         }
         if let Some(descending) = self.descending {
-            // Places equally far stay as they were found, in both orders.
+            // Members at equal distances keep the order in which they were found, in both directions.
             found.arrange(|a, b| {
                 if descending {
                     b.metres.total_cmp(&a.metres)

@@ -1,4 +1,4 @@
-//! Hashes.
+//! The hash commands, such as `HSET`, `HGET` and `HINCRBY`.
 //!
 //! In Redis: t_hash.c.
 

@@ -1,6 +1,6 @@
-//! HyperLogLogs as strings.
+//! The HyperLogLog commands (`PFADD`, `PFCOUNT`, `PFMERGE`), which store their data in string values.
 //!
-//! In Redis: hyperloglog.c. PFCOUNT of one key keeps its estimate in the string, which is a change.
+//! In Redis: hyperloglog.c. `PFCOUNT` on a single key caches its estimate in the string, which counts as a write.
 
 use crate::arguments::{lower, text};
 use crate::row::{
@@ -21,7 +21,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             data("pfcount", -2, READ.or(CommandFlags::MAY_REPLICATE), keys_from(1), pfcount),
             data("pfmerge", -2, DERIVE, keys_from(1), pfmerge),
             data("pfdebug", 3, GROW.or(CommandFlags::ADMIN), key(2), pfdebug),
-            // It would compare two implementations for a while; here is one.
+            // Redis runs a long self-test of its two encodings; this only replies `OK`.
             data("pfselftest", 1, CommandFlags::ADMIN, KeyPlaces::None, |_, _| Ok(Reply::OK)),
         ]
     }

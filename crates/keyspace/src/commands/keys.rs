@@ -1,7 +1,7 @@
-//! Keys of any type: deleting, naming, finding, and how long they live.
+//! The commands that work on keys of any type: deleting, renaming, copying, listing and expiry.
 //!
-//! Deadlines are propagated as moments (`PEXPIREAT`), never as spans. In Redis: db.c, expire.c, object.c,
-//! sort.c. KEYS and SCAN are node-local; SCAN goes slot by slot, so that its cursor is a slot.
+//! Expiry is propagated as an absolute time (`PEXPIREAT`), never as a relative one. `KEYS` and `SCAN` see only this
+//! node's keys. `SCAN` goes slot by slot, and its cursor is a slot number. In Redis: db.c, expire.c, object.c, sort.c.
 
 use crate::arguments::{command, int, is, lower, number_word, text};
 use crate::row::{
@@ -203,7 +203,8 @@ fn scan(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     Ok(Reply::Array(vec![Reply::Bulk(number_word(next)), Reply::Array(hits)]))
 }
 
-/// Whole slots from `cursor` on until there are enough keys; the slot to go on with, 0 at the end.
+/// Collects the keys of whole slots from `cursor` on until there are `count`. Also returns the next cursor, which is 0
+/// at the end.
 fn scan_slots(db: &Db<'_>, cursor: u64, count: usize) -> (u64, Vec<Bytes>) {
     let mut found = Vec::new();
     let mut at = u16::try_from(cursor).ok().and_then(Slot::new);
@@ -301,7 +302,8 @@ impl Condition {
         }
         Ok(condition)
     }
-    /// No deadline counts as an infinite one.
+    /// Whether the expiry may change from `current` to `at`. A key without an expiry counts as expiring infinitely
+    /// late.
     fn allows(self, current: Option<u64>, at: i64) -> bool {
         let current = current.map(|at| at as i64);
         !(self.only_without && current.is_some()
@@ -341,7 +343,7 @@ fn flush(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         [how] if is(how, "async") || is(how, "sync") => {}
         _ => return Err(CommandError::Syntax),
     }
-    // Those that have expired go like all others.
+    // Expired keys count as changed too.
     for key in all(db) {
         db.changed(&key);
     }

@@ -1,4 +1,4 @@
-//! Commands on keys that came after Redis 7.0, for the tables of the versions that have them.
+//! The keyspace commands that were added or changed after Redis 7.0, listed by version.
 
 use super::score_reply;
 use super::strings::options;
@@ -12,7 +12,7 @@ use bytes::Bytes;
 
 const COUNTED_PAIRS: KeyPlaces = KeyPlaces::Range { first: 2, last: 0, step: 2 };
 
-/// Those of Redis 7.4.
+/// The commands that Redis 7.4 changes: `ZRANK` and `ZREVRANK` accept `WITHSCORE`.
 pub const fn redis_7_4<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
@@ -22,7 +22,7 @@ pub const fn redis_7_4<E: Executor>() -> &'static [CommandRow<E>] {
     }
 }
 
-/// Those that Redis 8.8 adds.
+/// The commands that Redis 8.8 adds.
 pub const fn redis_8_8<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
@@ -34,7 +34,7 @@ pub const fn redis_8_8<E: Executor>() -> &'static [CommandRow<E>] {
     }
 }
 
-/// Those that Valkey 9.1 adds.
+/// The commands that Valkey 9.1 adds.
 pub const fn valkey_9_1<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[

@@ -1,6 +1,6 @@
-//! Lists, and waiting for one to have something.
+//! The list commands, including the blocking pops and moves.
 //!
-//! In Redis: t_list.c. What a blocked client takes is propagated as the pop it amounts to.
+//! In Redis: t_list.c. A blocking command is propagated as its non-blocking equivalent.
 
 use super::sets::positive;
 use crate::arguments::{clip, command, deadline, int, is, lower};
@@ -142,7 +142,7 @@ fn lrange(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     Ok(Reply::Array(list.range(range).cloned().map(Reply::Bulk).collect()))
 }
 
-/// The place that an index means; negative ones count from the end.
+/// Converts an index, where negative ones count from the end, to a position. `None` if it is out of range.
 fn place(index: i64, len: usize) -> Option<usize> {
     let index = if index < 0 { len as i64 + index } else { index };
     usize::try_from(index).ok().filter(|&at| at < len)
@@ -216,7 +216,7 @@ fn ltrim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let gone = list.len() - range.len();
     list.truncate(range.end);
     list.drain(..range.start);
-    // Who watches it is told even if nothing went; replicas are not.
+    // Clients that watch the key are notified even if nothing was removed, but nothing is propagated then.
     db.removed(key, gone, "ltrim");
     Ok(Reply::OK)
 }

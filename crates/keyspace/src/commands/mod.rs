@@ -1,4 +1,4 @@
-//! The commands that see nothing but data: a file for each family, with its rows and their handlers.
+//! The commands that need only the keyspace. Each file has the command table entries and handlers of one family.
 
 pub mod bitfield;
 pub mod bits;

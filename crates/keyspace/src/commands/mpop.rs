@@ -1,6 +1,7 @@
-//! Popping from the first of several keys that has something: LMPOP and ZMPOP, and those that wait for it.
+//! The commands that pop from the first non-empty of several keys: `LMPOP`, `ZMPOP`, their blocking forms, `BZPOPMIN`
+//! and `BZPOPMAX`.
 //!
-//! What was taken is propagated as the pop of one key that it amounts to. In Redis: `mpopGenericCommand`,
+//! Each is propagated as the equivalent pop on a single key. In Redis: `mpopGenericCommand`,
 //! `blockingGenericZpopCommand` (t_list.c, t_zset.c).
 
 use super::lists::ListEnd;
@@ -39,7 +40,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     }
 }
 
-/// What is popped, and from which end.
+/// The data type to pop from, and which end.
 #[derive(Clone, Copy)]
 enum From {
     List(ListEnd),
@@ -62,14 +63,14 @@ fn end_of_zset(word: &[u8]) -> Result<From, CommandError> {
     }
 }
 
-/// The name of the pop that it amounts to, and what was taken.
+/// The name of the equivalent single-key command, and the popped elements.
 type Popped = (&'static [u8], Vec<Reply>);
 
 /// The parsed arguments of a pop.
 struct PopArgs {
     keys: Vec<Bytes>,
     from: From,
-    /// How many; None: one, without a list around it.
+    /// How many elements to pop. `None` pops one and does not wrap it in an array.
     count: Option<usize>,
 }
 

@@ -1,8 +1,8 @@
-//! Members by chance: SRANDMEMBER, HRANDFIELD, ZRANDMEMBER.
+//! Random selection for `SRANDMEMBER`, `HRANDFIELD` and `ZRANDMEMBER`, and the handler of the last.
 //!
-//! A count picks so many different ones, in the order that they have; fewer than nothing picks so
-//! often, and the same one may come again. In Redis: `srandmemberWithCountCommand` (t_set.c),
-//! `hrandfieldWithCountCommand` (t_hash.c), `zrandmemberWithCountCommand` (t_zset.c).
+//! A positive count picks that many distinct elements, in their stored order. A negative count picks with repetition.
+//! In Redis: `srandmemberWithCountCommand` (t_set.c), `hrandfieldWithCountCommand` (t_hash.c),
+//! `zrandmemberWithCountCommand` (t_zset.c).
 
 use super::score_reply;
 use crate::arguments::{int, is};
@@ -16,7 +16,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const { &[data("zrandmember", -2, READ, key(1), zrandmember)] }
 }
 
-/// More than this a browser could not hold; a real server would be killed for want of memory.
+/// The largest negative count, in magnitude. A browser could not hold more, and a real server would run out of memory.
 const MAX_REPEATED: u64 = 1 << 20;
 
 /// The count argument, and whether `WITHVALUES` or `WITHSCORES` was given (`paired`).
@@ -81,7 +81,7 @@ fn distinct_indices(count: usize, len: usize, rng: &mut Rng) -> Vec<usize> {
     places
 }
 
-/// One of `all`, for a command without a count.
+/// Picks one random element, for a command without a count.
 pub(super) fn one<T: Clone>(all: &[T], rng: &mut Rng) -> Option<T> {
     (!all.is_empty()).then(|| all[rng.below(all.len() as u64) as usize].clone())
 }
@@ -98,7 +98,7 @@ fn zrandmember(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         return Ok(one(&all, db.rng).map_or(Reply::Nil, |(member, _)| Reply::Bulk(member)));
     };
     let mut places = wanted.pick(all.len(), db.rng)?;
-    // The whole is told from its end (`zuiNext`).
+    // Redis returns a whole sorted set in reverse order (`zuiNext`).
     if all.len() as i64 <= wanted.count {
         places.reverse();
     }

@@ -1,4 +1,4 @@
-//! DUMP and RESTORE: a value as bytes, which is how MIGRATE sends it.
+//! `DUMP` and `RESTORE`, which serialize and deserialize a value. `MIGRATE` transfers keys in this format.
 //!
 //! In Redis: `dumpCommand`, `restoreCommand` (cluster.c). Spec: commands 4.
 

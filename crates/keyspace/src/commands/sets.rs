@@ -1,6 +1,6 @@
-//! Sets and what can be computed from several.
+//! The set commands, including intersection, union and difference.
 //!
-//! In Redis: t_set.c. SPOP is propagated as the SREM it amounted to.
+//! In Redis: t_set.c. `SPOP` is propagated as the equivalent `SREM`.
 
 use super::picks::{SampleArgs, one};
 use crate::arguments::{command, int, is, lower, number_word, text};
@@ -130,7 +130,7 @@ fn spop(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let count = argv.get(2).map(|word| positive(word)).transpose()?;
     let mut all = members(db, key)?;
     if !all.is_empty() && count.is_some_and(|count| all.len() <= count) {
-        // The whole is read as by SUNION.
+        // Redis pops a whole set through `SUNION`, which counts another lookup.
         db.look_up(key);
     }
     let mut taken = Vec::new();

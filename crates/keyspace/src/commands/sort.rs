@@ -1,7 +1,7 @@
-//! SORT.
+//! `SORT` and `SORT_RO`.
 //!
-//! Patterns (BY, GET) are refused in a cluster, where a key that they make may be anywhere. In Redis:
-//! sort.c.
+//! In cluster mode, `BY` and `GET` patterns are refused, because the keys that they form may be in any slot. Some
+//! versions allow a pattern whose hash tag fixes the slot. In Redis: sort.c.
 
 use super::sets::members;
 use crate::arguments::{float, int, lower};
@@ -33,7 +33,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     }
 }
 
-/// What SORT was told.
+/// The parsed options of `SORT`.
 #[derive(Default)]
 struct Options {
     descending: bool,
@@ -43,7 +43,7 @@ struct Options {
     /// A pattern of keys to sort by.
     by: Option<Bytes>,
     unsorted: bool,
-    /// Patterns of what is told instead of the elements.
+    /// The `GET` patterns, whose values are returned instead of the elements.
     get: Vec<Bytes>,
 }
 
@@ -95,7 +95,7 @@ fn stays_in_slot(db: &Db<'_>, pattern: &[u8], key: &[u8]) -> bool {
     db.rules.sort_patterns_in_slot && (pattern == b"#" || has_tag && slot(fixed) == slot(key))
 }
 
-/// Keys that a pattern makes may be anywhere.
+/// Refuses a pattern that forms keys if they may be in another slot, or if the user may not read all keys.
 fn check_pattern(
     db: &Db<'_>,
     option: &str,
@@ -112,8 +112,8 @@ fn check_pattern(
     }
 }
 
-/// What a pattern means for an element: itself (`#`), or the string or the field (`->`) of a hash at
-/// the key with the element for the first star. In Redis: `lookupKeyByPattern`.
+/// Resolves a pattern for an element. `#` is the element itself. Otherwise the element replaces the first `*`, and the
+/// result is the string at that key, or the hash field named after `->`. In Redis: `lookupKeyByPattern`.
 fn look_up(db: &mut Db<'_>, pattern: &[u8], element: &Bytes) -> Option<Bytes> {
     if pattern == b"#" {
         return Some(element.clone());
@@ -156,7 +156,7 @@ fn sort(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         all.reverse();
     }
     let mut sorted = match options.unsorted {
-        // A set has no order that replicas could share.
+        // A set's order may differ on replicas, so it is sorted before it is stored.
         true if is_set && options.store.is_some() => by_weight(all, Bytes::clone),
         true => all,
         false if options.by_bytes => {
@@ -189,7 +189,7 @@ fn sort(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     }
 }
 
-/// The text that an element is compared by. Nothing comes before everything.
+/// The value by which an element is compared. A missing one sorts first.
 fn weight_in_bytes(db: &mut Db<'_>, options: &Options, element: &Bytes) -> Option<Bytes> {
     match &options.by {
         Some(pattern) => look_up(db, pattern, element),

@@ -1,6 +1,6 @@
-//! Strings: GET, SET and what counts and cuts.
+//! The string commands: `GET` and `SET` with their variants, counters, substrings and `LCS`.
 //!
-//! In Redis: t_string.c. SET's options that depend on the clock are propagated as moments (`PXAT`).
+//! In Redis: t_string.c. Relative expiry times are propagated as absolute ones (`PXAT`).
 
 use crate::arguments::{clip_bytes, command, int, is, lower, number_word};
 use crate::number::LongDouble;
@@ -51,7 +51,7 @@ fn get(db: &mut Db<'_>, key: &Bytes) -> CommandResult {
     Ok(db.get::<Text>(key)?.map_or(Reply::Nil, |text| Reply::Bulk(text.bytes.clone())))
 }
 
-/// What SET was told.
+/// The parsed options of `SET`, `GETEX` or `MSETEX`.
 #[derive(Default)]
 pub(super) struct Options {
     pub(super) only_if_there: bool,
@@ -196,7 +196,8 @@ fn getdel(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 
 fn getex(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let key = &argv[1];
-    // A wrong type comes after a wrong word, and in Redis before a wrong time.
+    // A syntax error comes before `WRONGTYPE`. An invalid expiry time comes after it, except in versions that check it
+    // first.
     let options = match options(db, argv, 2, "getex") {
         Err(error) if error == CommandError::Syntax || db.rules.checks_expiry_first => {
             return Err(error);

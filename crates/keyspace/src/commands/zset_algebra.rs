@@ -1,6 +1,7 @@
-//! Unions, intersections and differences of sorted sets, and of sets, whose members score 1.
+//! `ZUNION`, `ZINTER`, `ZDIFF` and their variants. An input may also be a plain set, whose members have score 1.
 //!
-//! Sets are taken from the smallest to the largest, since sums of floats depend on the order.
+//! As in Redis, union and intersection process their inputs from smallest to largest, which matters because
+//! floating-point sums depend on the order.
 //! In Redis: `zunionInterDiffGenericCommand` (t_zset.c).
 
 use super::sets::members;
@@ -62,7 +63,7 @@ enum Operation {
     Diff,
 }
 
-/// How the scores of one member become one.
+/// The `AGGREGATE` option: how a member's scores in several inputs are combined.
 #[derive(Clone, Copy)]
 enum Aggregate {
     Sum,
@@ -73,7 +74,7 @@ enum Aggregate {
 impl Aggregate {
     fn of(self, one: f64, other: f64) -> f64 {
         match self {
-            // Infinities of both signs are nothing.
+            // Adding infinities of opposite signs gives NaN, which counts as 0.
             Aggregate::Sum => number(one + other),
             Aggregate::Min => {
                 if other < one {
@@ -93,12 +94,12 @@ impl Aggregate {
     }
 }
 
-/// What is not a number counts as 0.
+/// Replaces NaN with 0.
 fn number(score: f64) -> f64 {
     if score.is_nan() { 0.0 } else { score }
 }
 
-/// A set that takes part: members with their scores, in its own order.
+/// One input: its members and scores in stored order, and its weight.
 struct Source {
     rows: Vec<(Bytes, f64)>,
     weight: f64,
@@ -112,7 +113,7 @@ struct CombineArgs {
     limit: usize,
 }
 
-/// What the words behind the keys may be.
+/// Whether the command returns, stores or counts its result, which decides the options that it accepts.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Form {
     Shown,

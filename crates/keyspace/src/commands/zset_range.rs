@@ -1,6 +1,6 @@
-//! Ranges of sorted sets: by rank, by score, by member.
+//! The commands that read, count, store or remove a range of a sorted set: by rank, by score or lexicographically.
 //!
-//! A range by member is meant for members of equal scores; for others Redis promises nothing.
+//! A lexicographic range assumes that all members have the same score; otherwise Redis guarantees nothing.
 //! In Redis: `zrangeGenericCommand` and its siblings (t_zset.c).
 
 use super::zsets::{pair, remove_members};
@@ -48,7 +48,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     }
 }
 
-/// What the two ends of a range are.
+/// What a range's bounds refer to. `Member` is a lexicographic range.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum RangeKind {
     Rank,
@@ -56,7 +56,7 @@ enum RangeKind {
     Member,
 }
 
-/// One end of a range by member.
+/// A bound of a lexicographic range: `-`, a member, or `+`.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum LexBound {
     Lowest,
@@ -64,7 +64,7 @@ enum LexBound {
     Highest,
 }
 
-/// A range; an end may be left out itself.
+/// A parsed range. The `bool` of a bound is true if it is exclusive.
 enum Range {
     Rank(i64, i64),
     Score((f64, bool), (f64, bool)),
@@ -81,7 +81,7 @@ impl Range {
         })
     }
 
-    /// The members in it, in the order that is asked for.
+    /// The members in the range with their scores, in descending order if `reversed`.
     fn rows(&self, zset: &Zset, reversed: bool) -> Vec<(Score, Bytes)> {
         if let Range::Rank(start, end) = *self {
             let range = clip(start, end, zset.len()).unwrap_or(0..0);
@@ -211,7 +211,8 @@ impl RangeOptions {
         Ok(self)
     }
 
-    /// The rows between the two ends, which stand in the order in which they are asked for.
+    /// The members in the range, after `LIMIT`. `ends` are in command order, so a reversed score or lexicographic range
+    /// has its upper bound first.
     fn rows(
         &self,
         db: &mut Db<'_>,

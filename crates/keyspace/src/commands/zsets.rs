@@ -1,4 +1,4 @@
-//! Sorted sets.
+//! The basic sorted set commands, such as `ZADD`, `ZREM`, `ZSCORE` and `ZPOPMIN`.
 //!
 //! Ranges are in `zset_range`, unions and the like in `zset_algebra`. In Redis: t_zset.c.
 
@@ -37,7 +37,7 @@ fn score_of(db: &mut Db<'_>, key: &Bytes, member: &Bytes) -> Result<Option<Score
     Ok(db.get::<Zset>(key)?.and_then(|zset| zset.score(member)))
 }
 
-/// What ZADD was told.
+/// The options of `ZADD`, in field order: `NX`, `XX`, `GT`, `LT`, `CH` and `INCR`.
 #[derive(Clone, Copy, Default)]
 struct ZaddOptions {
     only_new: bool,
@@ -198,7 +198,7 @@ pub(super) fn pair((score, member): (Score, Bytes)) -> (Reply, Reply) {
     (Reply::Bulk(member), score_reply(score))
 }
 
-/// So many rows from one end.
+/// The `count` members with the highest or lowest scores.
 pub(super) fn lowest_or_highest(zset: &Zset, highest: bool, count: usize) -> Vec<(Score, Bytes)> {
     if highest {
         zset.iter().rev().take(count).cloned().collect()

@@ -1,6 +1,6 @@
-//! Intsets: integers in ascending order, all as wide as the widest.
+//! Encodes and decodes intsets: sorted integers that all have the width of the largest.
 //!
-//! In Redis: intset.c. A real one stays wide when its widest member leaves; this one does not.
+//! In Redis: intset.c. A real intset keeps its width after its largest member is removed; this one does not.
 
 use super::rdb::Reader;
 use bytes::Bytes;
@@ -23,7 +23,7 @@ pub(super) fn write(members: &[i64]) -> Vec<u8> {
     out
 }
 
-/// Reads them as text.
+/// Decodes an intset into its members as decimal strings.
 pub(super) fn read(bytes: &[u8]) -> Option<Vec<Bytes>> {
     let mut from = Reader(bytes);
     let width = u32::from_le_bytes(from.array()?);

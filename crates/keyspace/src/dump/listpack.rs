@@ -1,7 +1,7 @@
-//! Listpacks: strings and integers one after the other in one piece of memory.
+//! Encodes and decodes listpacks, Redis's compact sequence of strings and integers.
 //!
-//! Six bytes of header (size, count), entries each followed by its own length for reading backwards,
-//! and an end mark. In Redis: listpack.c 7.0.
+//! A listpack has a six-byte header (size and count), the entries, and an end marker. Each entry is followed by its own
+//! length, for reading backwards. In Redis: listpack.c 7.0.
 
 use super::rdb::Reader;
 use crate::number;
@@ -17,7 +17,7 @@ pub(super) struct ListpackWriter {
 }
 
 impl ListpackWriter {
-    /// An empty one.
+    /// Creates an empty listpack.
     pub(super) fn new() -> ListpackWriter {
         ListpackWriter { bytes: vec![0; HEADER], count: 0 }
     }
@@ -25,7 +25,7 @@ impl ListpackWriter {
     pub(super) fn size(&self) -> usize {
         self.bytes.len() + 1
     }
-    /// Appends a string; what looks like an integer becomes one.
+    /// Appends a string, encoded as an integer if it parses as one.
     pub(super) fn string(&mut self, text: &[u8]) {
         if let Some(n) = number::integer(text) {
             return self.integer(n);
@@ -69,7 +69,7 @@ impl ListpackWriter {
         let groups = back_len(len);
         for group in (0..groups).rev() {
             let seven = (len >> (7 * group)) as u8 & 0x7F;
-            // All but the first one written say that another stands before them.
+            // The high bit is set in all but the first byte, which tells a backward reader to continue.
             self.bytes.push(if group + 1 == groups { seven } else { seven | 0x80 });
         }
         self.count += 1;
@@ -84,7 +84,8 @@ impl ListpackWriter {
     }
 }
 
-/// How many groups of seven bits tell an entry's length. The limits are one less than they might be.
+/// The number of bytes, of seven bits each, that store an entry's length. Most limits are one lower than seven bits
+/// would allow.
 const fn back_len(len: usize) -> usize {
     match len {
         0..=127 => 1,
@@ -95,7 +96,7 @@ const fn back_len(len: usize) -> usize {
     }
 }
 
-/// How many bytes an integer takes with its own length behind it.
+/// The encoded size of an integer entry in bytes, including its trailing length.
 pub(crate) fn integer_size(n: i64) -> usize {
     let size = match n {
         0..0x80 => 1,
@@ -108,7 +109,7 @@ pub(crate) fn integer_size(n: i64) -> usize {
     size + back_len(size)
 }
 
-/// How many bytes a string takes, or the integer that it looks like.
+/// The encoded size of a string entry in bytes, or of the integer that it parses as.
 pub(crate) fn string_size(text: &[u8]) -> usize {
     if let Some(n) = number::integer(text) {
         return integer_size(n);

@@ -1,8 +1,8 @@
-//! LZF, byte for byte as Redis's copy of it compresses: a greedy match by a table of three-byte hashes.
+//! LZF compression that produces the same bytes as Redis: greedy matching through a hash table of three-byte sequences.
 //!
-//! A byte below 32 is followed by that many literals and one; any other begins a reference: length in
-//! its top three bits (7: one more byte follows), distance in the rest and the next byte.
-//! In Redis: lzf_c.c, lzf_d.c (with VERY_FAST). No maintained crate writes the same bytes.
+//! A control byte `n` below 32 is followed by `n + 1` literals. Any other starts a back reference: its top three bits
+//! are the length (7 means that another length byte follows), and its other bits and the next byte are the distance.
+//! In Redis: lzf_c.c, lzf_d.c (with `VERY_FAST`). No maintained crate writes the same bytes.
 
 /// Entries of the hash table.
 const TABLE: usize = 1 << 16;
@@ -13,7 +13,7 @@ const LONGEST: usize = (1 << 8) + (1 << 3);
 /// The longest run of literals, in bytes.
 const RUN: usize = 1 << 5;
 
-/// Compresses into `limit` bytes at most, or not at all.
+/// Compresses `input`. `None` if the result would exceed `limit` bytes.
 pub(super) fn compress(input: &[u8], limit: usize) -> Option<Vec<u8>> {
     if input.len() < 4 {
         return None;
@@ -44,7 +44,7 @@ pub(super) fn compress(input: &[u8], limit: usize) -> Option<Vec<u8>> {
         if input.len() <= at + 2 {
             break;
         }
-        // Only the last two places of a match are remembered.
+        // Only the last two positions of a match are added to the hash table.
         for place in [at - 2, at - 1] {
             table[hash(input, place)] = place + 1;
         }
@@ -56,7 +56,7 @@ pub(super) fn compress(input: &[u8], limit: usize) -> Option<Vec<u8>> {
     Some(out.done())
 }
 
-/// The opposite; `len` is how long the result is.
+/// Decompresses `input`. `None` if it is malformed or the result is not `len` bytes long.
 pub(super) fn decompress(mut input: &[u8], len: usize) -> Option<Vec<u8>> {
     let mut out = Vec::with_capacity(len.min(1 << 20));
     while let Some((&first, rest)) = input.split_first() {
@@ -84,7 +84,7 @@ pub(super) fn decompress(mut input: &[u8], len: usize) -> Option<Vec<u8>> {
     (out.len() == len).then_some(out)
 }
 
-/// How many bytes at two places are the same, beginning with the three that are known to be.
+/// The length of the match between positions `from` and `at`, whose first three bytes are known to be equal.
 fn matching(input: &[u8], from: usize, at: usize) -> usize {
     // The last two bytes are never a part of a match.
     let most = LONGEST.min((input.len() - at).saturating_sub(2)).max(3);
@@ -96,9 +96,9 @@ fn hash(input: &[u8], at: usize) -> usize {
     ((three >> 8).wrapping_sub(three.wrapping_mul(5)) as usize) & (TABLE - 1)
 }
 
-/// What was written, and how many literals the run at its end has.
+/// The compressed output so far, and the number of literals in its open run.
 struct Output {
-    /// The last run begins with a byte for its length, which is written when it ends.
+    /// The open run starts with a placeholder for its length, which is filled in when the run ends.
     bytes: Vec<u8>,
     literals: usize,
 }

@@ -1,9 +1,9 @@
-//! Values as DUMP writes them and RESTORE reads them: RDB encoding, version and checksum.
+//! Serializes and deserializes values for `DUMP` and `RESTORE`: the RDB encoding, followed by a version and a checksum.
 //!
-//! Small values are one piece of memory (`listpack`, `intset`), as Redis keeps them; long strings are
-//! compressed (`lzf`). A list longer than one listpack is cut as if it had grown at its tail.
-//! In Redis: `createDumpPayload`, `verifyDumpPayload` (cluster.c), `rdbSaveObject` (rdb.c 7.0). Absent:
-//! reading ziplists and zipmaps of servers before 7.0.
+//! Small values use Redis's compact encodings (`listpack`, `intset`), and long strings are compressed (`lzf`). A list
+//! that needs several listpacks is split as if it had grown at its tail.
+//! In Redis: `createDumpPayload`, `verifyDumpPayload` (cluster.c), `rdbSaveObject` (rdb.c 7.0). The ziplists and
+//! zipmaps of servers before 7.0 cannot be read.
 
 mod intset;
 pub(crate) mod listpack;
@@ -20,10 +20,10 @@ pub use size::{estimate_memory, memory_usage};
 
 /// The RDB version of 7.0.
 const VERSION: u16 = 10;
-/// Version and checksum at the end.
+/// The size of the trailing version and checksum, in bytes.
 const FOOTER: usize = 10;
 
-/// What a payload begins with.
+/// The RDB type bytes, one of which begins every payload.
 mod kind {
     pub(super) const STRING: u8 = 0;
     pub(super) const LIST: u8 = 1;
@@ -41,9 +41,9 @@ mod kind {
 
 /// `list-max-listpack-size -2`: how large a listpack of a list may be, in bytes.
 const LIST_NODE: usize = 8192;
-/// What Redis takes an entry's head and tail for, in bytes.
+/// Redis's estimate of a listpack entry's overhead, in bytes.
 const LIST_ENTRY: usize = 8;
-/// An element on its own, and several in a listpack.
+/// The quicklist container type of a node with one large element. `PACKED` is that of a listpack.
 const PLAIN: u64 = 1;
 const PACKED: u64 = 2;
 
@@ -54,7 +54,7 @@ pub fn dump(value: &Value) -> Bytes {
     payload(encode(value))
 }
 
-/// What DUMP answers in a version.
+/// The payload of `DUMP` in the version that `rules` describes.
 #[doc(hidden)]
 pub fn dump_in(rules: &crate::shapes::profile::Rules, value: &Value) -> Bytes {
     let mut out = match value {
@@ -72,7 +72,7 @@ pub fn dump_in(rules: &crate::shapes::profile::Rules, value: &Value) -> Bytes {
     out.into()
 }
 
-/// A value's type and what follows it.
+/// The RDB encoding of a value: its type byte, then its contents.
 pub fn encode(value: &Value) -> Vec<u8> {
     let mut out = Vec::new();
     match value {
@@ -92,7 +92,7 @@ pub fn encode(value: &Value) -> Vec<u8> {
     out
 }
 
-/// A payload of these bytes: version and checksum are added.
+/// Completes a payload by appending the version and checksum.
 pub fn payload(mut out: Vec<u8>) -> Bytes {
     out.extend_from_slice(&VERSION.to_le_bytes());
     sign(&mut out);
@@ -105,7 +105,7 @@ pub fn sign(out: &mut Vec<u8>) {
     out.extend_from_slice(&checksum.to_le_bytes());
 }
 
-/// The nodes of a quicklist, as if it had grown at its tail: their kinds and their bytes.
+/// Splits a list into quicklist nodes as if it had grown at its tail. Returns each node's container type and bytes.
 fn list_nodes(list: &List) -> Vec<(u64, Vec<u8>)> {
     let mut nodes: Vec<(u64, Vec<u8>)> = Vec::new();
     let mut pack = listpack::ListpackWriter::new();
@@ -176,7 +176,7 @@ fn put_zset(out: &mut Vec<u8>, zset: &Zset) {
     }
     out.push(kind::ZSET);
     put_len(out, zset.len() as u64);
-    // From the greatest to the least, so that a reader adds each at the head.
+    // Highest score first, so that a reader can insert each member at the head.
     for (score, member) in zset.iter().rev() {
         put(out, member);
         out.extend_from_slice(&score.get().to_le_bytes());
@@ -188,7 +188,7 @@ pub fn is_whole(payload: &[u8]) -> bool {
     is_readable(payload, |version| version <= VERSION)
 }
 
-/// The same for a server that reads the versions that `accepts` allows.
+/// Whether a payload's checksum is right and `accepts` allows its version.
 pub(crate) fn is_readable(payload: &[u8], accepts: impl Fn(u16) -> bool) -> bool {
     let Some(end) = payload.len().checked_sub(8) else { return false };
     let (body, checksum) = payload.split_at(end);
@@ -198,7 +198,7 @@ pub(crate) fn is_readable(payload: &[u8], accepts: impl Fn(u16) -> bool) -> bool
     accepts(version) && CRC64.checksum(body).to_le_bytes() == checksum
 }
 
-/// Reads a whole payload.
+/// Decodes a payload without checking its version or checksum. `None` if it is malformed.
 pub fn restore(payload: &[u8]) -> Option<Value> {
     let mut from = Reader(&payload[..payload.len().checked_sub(FOOTER)?]);
     let [kind] = from.array()?;

@@ -1,4 +1,4 @@
-//! Lengths and strings as an RDB file holds them.
+//! Writes and reads lengths and strings in the RDB encoding.
 //!
 //! In Redis: `rdbSaveLen`, `rdbSaveRawString`, `rdbTryIntegerEncoding` (rdb.c 7.0).
 
@@ -8,12 +8,12 @@ use bytes::Bytes;
 
 /// Strings longer than this are compressed if that helps, in bytes.
 const WORTH_COMPRESSING: usize = 20;
-/// So many bytes compression has to save.
+/// The minimum number of bytes that compression must save.
 const WORTH_KEEPING: usize = 4;
 /// The longest text that may be stored as an integer.
 const INTEGER_TEXT: usize = 11;
 
-/// Lengths take one, two, five or nine bytes; the top bits say which.
+/// Appends a length in one, two, five or nine bytes. The top bits of the first byte give the form.
 pub fn put_len(out: &mut Vec<u8>, len: u64) {
     match (len, u32::try_from(len)) {
         (0..0x40, _) => out.push(len as u8),
@@ -29,7 +29,7 @@ pub fn put_len(out: &mut Vec<u8>, len: u64) {
     }
 }
 
-/// A string: small integers as such, long ones compressed.
+/// Appends a string, encoded as an integer if it is a small one, or compressed if it is long.
 pub fn put(out: &mut Vec<u8>, string: &[u8]) {
     let integer = number::integer(string).filter(|_| string.len() <= INTEGER_TEXT);
     match integer.and_then(|n| i32::try_from(n).ok()) {
@@ -62,11 +62,11 @@ fn put_integer(out: &mut Vec<u8>, n: i32) {
     }
 }
 
-/// What is left to read.
+/// A cursor over the unread bytes of RDB data. Its methods return `None` if the data is truncated or malformed.
 pub(super) struct Reader<'a>(pub(super) &'a [u8]);
 
 impl<'a> Reader<'a> {
-    /// So many bytes.
+    /// Reads `len` bytes.
     pub(super) fn take(&mut self, len: usize) -> Option<&'a [u8]> {
         let (taken, rest) = self.0.split_at_checked(len)?;
         self.0 = rest;
@@ -87,11 +87,11 @@ impl<'a> Reader<'a> {
             _ => return None,
         })
     }
-    /// The length of something that is in memory.
+    /// Reads a length that must fit in a `usize`.
     pub(super) fn len(&mut self) -> Option<usize> {
         self.number()?.try_into().ok()
     }
-    /// A string.
+    /// Reads a string in any encoding: plain, integer or compressed.
     pub(super) fn string(&mut self) -> Option<Bytes> {
         let integer = match *self.0.first()? {
             0xC0 => self.array::<2>().map(|[_, n]| i32::from(n as i8)),

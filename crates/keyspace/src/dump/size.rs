@@ -1,13 +1,13 @@
-//! How much memory a key takes in a 64-bit server with jemalloc: what MEMORY USAGE says.
+//! Computes `MEMORY USAGE`: the memory that a key takes in a 64-bit server with jemalloc.
 //!
-//! Structures have the sizes that C gives them, and what the allocator is asked for is rounded up to a
-//! size class. The default looks at five parts of an aggregate and takes the others for as large.
+//! Structures have their C sizes, and allocations are rounded up to a size class. By default five elements of a
+//! collection are sampled, and the rest are assumed to be of average size.
 //!
-//! In Redis: `objectComputeSize` (object.c), `sdsnewlen` (sds.c), `streamRadixTreeMemoryUsage`
-//! (object.c). Not told by what a value is, but by how it came to be or by chance, and so only about
-//! right: strings that were changed in place, the levels of a sorted set that is a skiplist, which five
-//! members of a hash table come first, tables that shrank or are being moved, and lists of several nodes that did not grow
-//! at their tail.
+//! In Redis: `objectComputeSize` (object.c), `sdsnewlen` (sds.c), `streamRadixTreeMemoryUsage` (object.c).
+//!
+//! The result is approximate where it depends on a value's history or on chance: strings modified in place, skiplist
+//! levels, which five members of a hash table are sampled, tables that shrank or are rehashing, and multi-node lists
+//! that did not grow at their tail.
 
 use super::{PACKED, intset, list_nodes, listpack};
 use crate::memory::size_class;
@@ -16,31 +16,31 @@ use crate::value::{Hash, List, Set, Text, Value};
 use crate::{KeyEntry, Stream, Zset, number};
 use bytes::Bytes;
 
-/// `robj`.
+/// The size of a `robj`. All sizes here are in bytes.
 const OBJECT: u64 = 16;
-/// `dictEntry`, `dict`, and a pointer to an entry.
+/// The size of a `dictEntry`. `TABLE` is that of a `dict`.
 const ENTRY: u64 = 24;
 const TABLE: u64 = 56;
 const POINTER: u64 = 8;
-/// What an entry of the keyspace has besides in a cluster: `clusterDictEntryMetadata`.
+/// The extra size of a keyspace entry in cluster mode: `clusterDictEntryMetadata`.
 const SLOT_LINKS: u64 = 16;
-/// The smallest hash table.
+/// The minimum number of buckets in a hash table.
 const SMALLEST_TABLE: u64 = 4;
-/// What a short string takes that shares an allocation with its object, beside its bytes.
+/// The overhead of an `embstr` string, which shares one allocation with its object.
 const SHARED_HEADER: u64 = OBJECT + 3 + 1;
-/// The tallest node of a skiplist, a node with one level, `zset` and `zskiplist`.
+/// The size of a skiplist's header node. The next two are a one-level node, and `zset` plus `zskiplist`.
 const SKIPLIST_HEADER: u64 = 640;
 const SKIPLIST_NODE: u64 = 40;
 const SORTED_SET: u64 = 16 + 32;
 
-/// The bytes that a key takes, with its value; `samples` parts of an aggregate are looked at.
+/// The memory of a key and its value in bytes, sampling `samples` elements of a collection.
 pub fn memory_usage(key: &[u8], value: &Value, samples: usize, in_cluster: bool) -> u64 {
     let links = if in_cluster { SLOT_LINKS } else { 0 };
     sds(key.len()) + ENTRY + links + of_value(value, samples)
 }
 
-/// What a key adds to `used_memory`: about its [`memory_usage`], its share of the hash tables, and its deadline.
-/// It is computed after every write, so the time does not grow with the value.
+/// Estimates what a key adds to `used_memory`: roughly its [`memory_usage`], its share of the hash tables, and its
+/// expiry. This runs after every write, so its cost does not grow with the value.
 pub fn estimate_memory(key: &[u8], entry: &KeyEntry, in_cluster: bool) -> u64 {
     const SAMPLES: usize = 16;
     /// A table has one to two pointers an entry.
@@ -90,7 +90,7 @@ fn of_value(value: &Value, samples: usize) -> u64 {
     }
 }
 
-/// A string of its own: a header that tells its length, the bytes, and a zero.
+/// The allocated size of an SDS string: header, contents and terminating zero.
 fn sds(len: usize) -> u64 {
     let header = match len {
         0 => 3,
@@ -116,7 +116,7 @@ fn packed<'a>(words: impl Iterator<Item = &'a Bytes>) -> u64 {
     size_class(pack.size() as u64)
 }
 
-/// All parts, taking those that are not looked at for as large as the average.
+/// Extrapolates the total size of `count` elements from the first `samples`.
 fn sampled(sizes: impl Iterator<Item = u64>, count: usize, samples: usize) -> u64 {
     let some: Vec<u64> = sizes.take(samples).collect();
     match some.len() as u64 {
@@ -125,7 +125,7 @@ fn sampled(sizes: impl Iterator<Item = u64>, count: usize, samples: usize) -> u6
     }
 }
 
-/// The pointers of a hash table of so many entries.
+/// The size of a `dict` and its bucket array for `count` entries.
 fn table(count: usize) -> u64 {
     TABLE + POINTER * (count as u64).next_power_of_two().max(SMALLEST_TABLE)
 }
@@ -141,8 +141,8 @@ fn of_list(list: &List, samples: usize) -> u64 {
     OBJECT + QUICKLIST + sampled(nodes.iter().map(size), nodes.len(), samples)
 }
 
-/// The table before the last, as long as a table that grew by one at a time still has it: each addition
-/// moves the entries of one place, and about three places in eight have none.
+/// The size of the old bucket array, if a table that grew one entry at a time is still rehashing. Each insertion moves
+/// one non-empty bucket, and about three in eight are empty.
 fn old_table(count: usize) -> u64 {
     let old = (count as u64).next_power_of_two() / 2;
     let moved = (count as u64).saturating_sub(old + 1);
@@ -160,7 +160,7 @@ fn of_hash(hash: &Hash, samples: usize) -> u64 {
     OBJECT + table(count) + sampled(hash.fields.iter().map(pair), count, samples)
 }
 
-/// Three nodes in four have one level.
+/// Assumes one level per skiplist node, which holds for three in four.
 fn of_zset(zset: &Zset, samples: usize) -> u64 {
     let members =
         zset.members().map(|member| sds(member.len()) + ENTRY + size_class(SKIPLIST_NODE));
@@ -173,7 +173,7 @@ fn of_stream(stream: &Stream, samples: usize) -> u64 {
     const FIRST_ROOM: u64 = 4096;
     let nodes = stream.nodes();
     let last = nodes.keys().next_back();
-    // A node has room from the beginning; what it does not need is given back when the next one begins.
+    // The last node is preallocated; a node is shrunk to fit when the next one begins.
     let sizes = nodes.iter().map(|(first, node)| {
         if Some(first) == last {
             size_class(FIRST_ROOM.max(node.size() as u64))
@@ -206,7 +206,7 @@ fn of_stream(stream: &Stream, samples: usize) -> u64 {
     OBJECT + STREAM + radix_tree(nodes.len(), stream.tree_nodes()) + packs + groups.sum::<u64>()
 }
 
-/// In Redis: `streamRadixTreeMemoryUsage`, an estimate that forgets the tree itself.
+/// Redis's rough estimate for a radix tree, which omits the tree's own struct. In Redis: `streamRadixTreeMemoryUsage`.
 fn radix_tree(keys: usize, nodes: usize) -> u64 {
     const KEY: u64 = 16;
     const NODE: u64 = 4 + 8 * 30;

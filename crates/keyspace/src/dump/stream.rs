@@ -1,4 +1,5 @@
-//! Streams: nodes as listpacks, what the stream remembers, groups with what is pending.
+//! Writes and reads a stream in the RDB encoding: its nodes as listpacks, its metadata, and its consumer groups with
+//! their pending entries.
 //!
 //! In Redis: `rdbSaveObject`, `rdbSaveStreamPEL`, `rdbSaveStreamConsumers`, `rdbLoadObject` (rdb.c 7.0).
 
@@ -12,14 +13,14 @@ use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// An entry was deleted.
+/// The entry flag for a deleted entry.
 const DELETED: i64 = 1;
-/// An entry has the fields of its node's first.
+/// The entry flag for an entry with the same fields as the first one in its node.
 const SAME_FIELDS: i64 = 2;
-/// A group does not know how many entries it has read.
+/// The stored read count of a group that does not know how many entries it has read.
 const UNKNOWN: i64 = -1;
 
-/// Writes what follows the type.
+/// Writes a stream, without its type byte.
 pub(super) fn write(out: &mut Vec<u8>, stream: &Stream) {
     put_len(out, stream.nodes().len() as u64);
     for (first, node) in stream.nodes() {
@@ -88,7 +89,7 @@ fn pack_entry(pack: &mut listpack::ListpackWriter, first: StreamId, entry: &Stre
     }
 }
 
-/// Reads what follows the type; before 7.0 (`is_old`) a stream remembered less.
+/// Reads a stream after its type byte. `is_old` selects the format before 7.0, which has less metadata.
 pub(super) fn read(from: &mut Reader<'_>, is_old: bool) -> Option<Stream> {
     let mut nodes = BTreeMap::new();
     for _ in 0..from.len()? {
@@ -104,7 +105,7 @@ pub(super) fn read(from: &mut Reader<'_>, is_old: bool) -> Option<Stream> {
         (marks.first, marks.max_deleted) = (read_id(from)?, read_id(from)?);
         marks.added = from.number()? as i64;
     }
-    // Redis believes any length; here it is counted up and down, and must not run over.
+    // Redis trusts the stored length. Here it is checked, because later updates of a wrong one could overflow.
     if len != nodes.values().map(|node| node.live() as u64).sum::<u64>() {
         return None;
     }

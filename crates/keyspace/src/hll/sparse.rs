@@ -1,8 +1,7 @@
-//! The registers of a small HyperLogLog, as runs of equal ones.
+//! The sparse HyperLogLog encoding, which stores the registers as runs of equal values.
 //!
-//! A byte for up to 64 zeros, two for more, a byte for up to four equal values of at most 32. How runs
-//! were split and joined shows in the string, so it is done as there. In Redis: `hllSparseSet`
-//! (hyperloglog.c).
+//! Up to 64 zeros take one byte, and more take two. Up to four equal values of at most 32 take one byte. How runs are
+//! split and merged is visible in the stored string, so it is done exactly as in Redis: `hllSparseSet` (hyperloglog.c).
 
 use super::REGISTERS;
 
@@ -17,24 +16,24 @@ const MERGE_SCAN_RUNS: usize = 5;
 /// Some registers in a row with the same value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct RegisterRun {
-    /// What each of them is.
+    /// The value of each register in the run.
     pub value: u8,
-    /// How many.
+    /// The number of registers.
     pub len: usize,
 }
 
 impl RegisterRun {
-    /// How long it is in the string.
+    /// The encoded size in bytes.
     fn bytes(self) -> usize {
         if self.is_long() { 2 } else { 1 }
     }
-    /// Whether it takes two bytes: many zeros.
+    /// Whether this is a long run of zeros, which takes two bytes.
     pub fn is_long(self) -> bool {
         self.value == 0 && MAX_ZEROS < self.len
     }
 }
 
-/// All registers.
+/// The runs that together cover all registers.
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct Runs(Vec<RegisterRun>);
 
@@ -45,7 +44,7 @@ impl Default for Runs {
 }
 
 impl Runs {
-    /// Reads the string form; None if it is not about all registers.
+    /// Parses the encoded runs. `None` unless they cover exactly all registers.
     pub(super) fn parse(mut bytes: &[u8]) -> Option<Runs> {
         let mut runs = Vec::new();
         while let [byte, rest @ ..] = bytes {
@@ -64,7 +63,7 @@ impl Runs {
         let covered: usize = runs.iter().map(|run| run.len).sum();
         (covered == REGISTERS).then_some(Runs(runs))
     }
-    /// The string form.
+    /// Encodes the runs.
     pub(super) fn to_bytes(&self) -> Vec<u8> {
         let mut bytes = Vec::with_capacity(self.0.len() + 2);
         for run in &self.0 {
@@ -84,7 +83,8 @@ impl Runs {
         self.0.iter().flat_map(|run| std::iter::repeat_n(run.value, run.len)).collect()
     }
 
-    /// Sets a register, unless it is as large already; whether it changed. None if there is no room.
+    /// Raises register `at` to `value` and returns whether it changed. `None` if the sparse encoding cannot hold the
+    /// value, or would exceed `most_bytes`.
     pub(super) fn raise(&mut self, at: usize, value: u8, most_bytes: usize) -> Option<bool> {
         if LARGEST_VALUE < value {
             return None;
@@ -114,7 +114,7 @@ impl Runs {
         Some(true)
     }
 
-    /// Joins equal values that are neighbours, a few runs from there on.
+    /// Merges adjacent runs with equal non-zero values, scanning a few runs from index `at`.
     fn join_from(&mut self, mut at: usize) {
         for _ in 0..MERGE_SCAN_RUNS {
             let Some([one, other]) = self.0.get(at..at + 2) else { return };

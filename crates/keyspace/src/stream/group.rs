@@ -1,6 +1,7 @@
-//! Consumer groups: how far one has read, and who was given what and has not acknowledged it.
+//! A stream's consumer group: its read position, its consumers, and the entries that were delivered but not
+//! acknowledged.
 //!
-//! Invariants: a pending entry is one consumer's, and that consumer is there and knows of it.
+//! Invariant: every pending entry belongs to one existing consumer, and is also in that consumer's `pending` set.
 //! In Redis: `streamCG`, `streamConsumer`, `streamNACK` (stream.h, t_stream.c).
 
 use super::StreamId;
@@ -51,7 +52,7 @@ impl ConsumerGroup {
     pub fn pending(&self) -> &BTreeMap<StreamId, PendingEntry> {
         &self.pending
     }
-    /// Notes that a consumer asked for something; whether it is a new one.
+    /// Updates a consumer's seen time, creating it if needed. Returns whether it is new.
     #[doc(hidden)]
     pub fn touch_consumer(&mut self, name: &Bytes, now_ms: i64) -> bool {
         match self.consumers.get_mut(name) {
@@ -76,7 +77,7 @@ impl ConsumerGroup {
         }
         fresh
     }
-    /// Takes a consumer out with all that it has not acknowledged; how much that was.
+    /// Removes a consumer with its pending entries, and returns their number. `None` if there is no such consumer.
     #[doc(hidden)]
     pub fn remove_consumer(&mut self, name: &[u8]) -> Option<usize> {
         let consumer = self.consumers.remove(name)?;
@@ -85,7 +86,7 @@ impl ConsumerGroup {
         });
         Some(consumer.pending.len())
     }
-    /// Gives an entry to a consumer that is there, whoever had it before.
+    /// Makes an entry pending for `pending.consumer`, which must exist, taking it from any previous owner.
     #[doc(hidden)]
     pub fn add_pending(&mut self, id: StreamId, pending: PendingEntry) {
         self.remove_pending(id);

@@ -1,4 +1,4 @@
-//! The id of an entry: milliseconds and a sequence number.
+//! Stream entry IDs, which consist of milliseconds and a sequence number, and their parsing.
 //!
 //! In Redis: `streamParseIDOrReply` and its siblings (t_stream.c), `string2ull` (util.c).
 
@@ -14,7 +14,7 @@ pub struct StreamId {
     pub seq: u64,
 }
 
-/// Longer words are no ids, in bytes.
+/// The maximum length of an ID argument, in bytes.
 const LONGEST: usize = 127;
 
 impl StreamId {
@@ -36,7 +36,7 @@ impl StreamId {
     /// Reads the milliseconds of `ms-*`; None if it is not of this form.
     pub fn parse_open(text: &[u8]) -> Option<u64> {
         match c_string(text)? {
-            // Only the first dash parts an id.
+            // Only the first dash separates the two parts.
             [ms @ .., b'-', b'*'] if !ms.contains(&b'-') => unsigned(ms),
             _ => None,
         }
@@ -72,7 +72,7 @@ impl fmt::Display for StreamId {
     }
 }
 
-/// What C sees of a text: nothing after a zero byte.
+/// The text up to its first zero byte, as C would read it. `None` if it is too long for an ID.
 fn c_string(text: &[u8]) -> Option<&[u8]> {
     if LONGEST < text.len() {
         return None;
@@ -80,7 +80,7 @@ fn c_string(text: &[u8]) -> Option<&[u8]> {
     text.split(|&byte| byte == 0).next()
 }
 
-/// A number as `strtoull` reads it where the strict form fails: spaces, a sign and zeros before it.
+/// Parses a strict integer or, failing that, as `strtoull` does, which allows leading spaces, a sign and zeros.
 fn unsigned(text: &[u8]) -> Option<u64> {
     if let Some(number) = integer(text) {
         return u64::try_from(number).ok();

@@ -1,7 +1,7 @@
-//! What a stream remembers of its past, and what follows for the reads of a group.
+//! A stream's metadata, and the consumer group read counts and lag that are derived from it.
 //!
-//! How many entries a group has read is counted while nothing ahead was deleted; else it is taken from
-//! a place that is known for certain, or not known at all. In Redis: `streamRangeHasTombstones`,
+//! A group's read count is incremented as long as no entry ahead of it was deleted. Otherwise it is derived from the
+//! metadata where that is certain, or else unknown. In Redis: `streamRangeHasTombstones`,
 //! `streamEstimateDistanceFromFirstEverEntry`, `streamReplyWithCGLag` (t_stream.c 7.0).
 
 use super::{ConsumerGroup, StreamId};
@@ -58,7 +58,7 @@ impl StreamMetadata {
         let read = counted.or_else(|| self.added_until(group.last))?;
         Some(self.added.wrapping_sub(read))
     }
-    /// A group reads on to `id`.
+    /// Advances a group's last delivered ID to `id` and updates its read count.
     #[doc(hidden)]
     pub fn read_to(&self, group: &mut ConsumerGroup, id: StreamId) {
         match group.read {

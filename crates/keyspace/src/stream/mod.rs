@@ -1,7 +1,7 @@
-//! Streams: entries by id, in nodes; what the stream remembers; groups that read it.
+//! The stream type: entries ordered by ID and grouped into nodes, the stream's metadata, and its consumer groups.
 //!
-//! Clones share nodes and groups until one of them writes. Invariants: `marks.len` counts the entries
-//! that are not deleted; those are in ascending order. In Redis: t_stream.c 7.0, stream.h.
+//! Clones share nodes and groups until one of them writes. Invariants: `marks.len` is the number of entries that are
+//! not deleted, and those are in ascending order. In Redis: t_stream.c 7.0, stream.h.
 
 mod group;
 mod id;
@@ -70,7 +70,7 @@ impl Stream {
             self.marks.first = id;
         }
     }
-    /// Deletes an entry; whether it was there.
+    /// Deletes an entry and returns whether it existed.
     #[doc(hidden)]
     pub fn delete(&mut self, id: StreamId) -> bool {
         let Some((first, at)) = self.place(id) else { return false };
@@ -82,7 +82,7 @@ impl Stream {
         self.marks.len -= 1;
         true
     }
-    /// Finds its first entry anew.
+    /// Recomputes `marks.first` after entries were removed.
     #[doc(hidden)]
     pub fn note_first(&mut self) {
         let first = self.range(StreamId::MIN, StreamId::MAX).next();
@@ -111,7 +111,7 @@ impl Stream {
     pub fn last_entry(&self) -> Option<&StreamEntry> {
         self.range_back(StreamId::MIN, StreamId::MAX).next()
     }
-    /// The first entry or the mark of one.
+    /// The ID of the first stored entry, even if it is marked as deleted.
     #[doc(hidden)]
     pub fn first_ever(&self) -> Option<StreamId> {
         self.nodes.values().flat_map(|node| &node.entries).map(|entry| entry.id).next()
@@ -120,7 +120,7 @@ impl Stream {
     fn node_of(&self, id: StreamId) -> StreamId {
         self.nodes.range(..=id).next_back().map_or(StreamId::MIN, |(&first, _)| first)
     }
-    /// The node of an entry, and its place there.
+    /// The key of the node that holds an entry, and the entry's index in it.
     fn place(&self, id: StreamId) -> Option<(StreamId, usize)> {
         for (&first, node) in self.nodes.range(self.node_of(id)..) {
             let at = node.entries.iter().position(|entry| id <= entry.id && !entry.deleted);
@@ -161,12 +161,12 @@ impl Stream {
     pub fn group(&self, name: &[u8]) -> Option<&ConsumerGroup> {
         self.groups.get(name).map(|group| &**group)
     }
-    /// A group, to be changed.
+    /// Mutable access to the consumer group with this name.
     #[doc(hidden)]
     pub fn group_mut(&mut self, name: &[u8]) -> Option<&mut ConsumerGroup> {
         self.groups.get_mut(name).map(Arc::make_mut)
     }
-    /// Adds a group; whether there was none of this name.
+    /// Adds a group. Returns false, and does nothing, if the name is taken.
     #[doc(hidden)]
     pub fn add_group(&mut self, name: &Bytes, group: ConsumerGroup) -> bool {
         let fresh = !self.groups.contains_key(name);
@@ -186,7 +186,7 @@ impl Stream {
         self.groups.insert(name, group);
         Some(result)
     }
-    /// Takes a group out; whether it was there.
+    /// Removes a group and returns whether it existed.
     #[doc(hidden)]
     pub fn remove_group(&mut self, name: &[u8]) -> bool {
         self.groups.remove(name).is_some()

@@ -1,18 +1,17 @@
-//! A node of a stream: entries in one listpack that share the field names of their first.
+//! A stream node: the entries that Redis stores in one listpack, where they can share the field names of the first.
 //!
-//! An entry that is deleted stays as a mark until its whole node goes. The size of the listpack is
-//! kept, since it decides which node the next entry goes to. In Redis: `streamAppendItem`
-//! (t_stream.c).
+//! A deleted entry stays as a tombstone until its whole node is removed. The listpack's size is tracked because it
+//! decides when a new node begins. In Redis: `streamAppendItem` (t_stream.c).
 
 use super::StreamId;
 use crate::dump::listpack::{integer_size, string_size};
 use bytes::Bytes;
 
-/// `stream-node-max-bytes`: no entry goes to a node that would be so large.
+/// `stream-node-max-bytes`: an entry that would bring a node to this size starts a new one.
 const NODE_BYTES: usize = 4096;
 /// `stream-node-max-entries`.
 pub const NODE_ENTRIES: usize = 100;
-/// A listpack's head and end, in bytes.
+/// The size of a listpack's header and end marker, in bytes.
 const FRAME: usize = 7;
 
 /// A stream entry.
@@ -28,7 +27,7 @@ pub struct StreamEntry {
     pub deleted: bool,
 }
 
-/// Several entries.
+/// A run of consecutive entries that Redis stores in one listpack.
 #[derive(Clone, PartialEq, Debug)]
 pub struct StreamNode {
     /// The fields of its first entry.
@@ -36,7 +35,7 @@ pub struct StreamNode {
     /// Its entries, in the order in which they came.
     pub entries: Vec<StreamEntry>,
     live: usize,
-    /// What the counts leave out, in bytes.
+    /// The listpack's size in bytes, without its counts of live and deleted entries.
     rest: usize,
 }
 
@@ -51,7 +50,7 @@ impl StreamNode {
     pub fn live(&self) -> usize {
         self.live
     }
-    /// How many are.
+    /// How many entries are marked as deleted.
     pub fn deleted(&self) -> usize {
         self.entries.len() - self.live
     }
@@ -59,22 +58,22 @@ impl StreamNode {
     pub fn size(&self) -> usize {
         self.rest + integer_size(self.live as i64) + integer_size(self.deleted() as i64)
     }
-    /// Whether these words need a new node.
+    /// Whether an entry with these fields and values must go to a new node.
     pub fn is_full_for(&self, words: &[Bytes]) -> bool {
         let more: usize = words.iter().map(Bytes::len).sum();
         NODE_BYTES <= self.size() + more || NODE_ENTRIES <= self.entries.len()
     }
-    /// Whether an entry with these words has the fields of the node.
+    /// Whether an entry with these fields and values has the node's field names.
     pub fn has_fields_of(&self, words: &[Bytes]) -> bool {
         words.len() == 2 * self.fields.len() && words.iter().step_by(2).eq(&self.fields)
     }
-    /// Adds an entry at the end of the node that `first` is the key of.
+    /// Appends an entry. `first` is the ID under which this node is stored.
     pub fn push(&mut self, first: StreamId, entry: StreamEntry) {
         self.rest += entry_size(first, &entry);
         self.live += usize::from(!entry.deleted);
         self.entries.push(entry);
     }
-    /// Leaves a mark of the entry at this place.
+    /// Marks the entry at index `at` as deleted.
     pub fn delete(&mut self, at: usize) {
         let entry = &mut self.entries[at];
         self.live -= usize::from(!entry.deleted);
@@ -97,12 +96,12 @@ fn entry_size(first: StreamId, entry: &StreamEntry) -> usize {
 }
 
 impl StreamId {
-    /// How far it is from the first of its node, as its listpack says it.
+    /// The difference between this ID and the node's `first`, as the listpack stores it.
     #[doc(hidden)]
     pub fn from_first(self, first: StreamId) -> (i64, i64) {
         (self.ms.wrapping_sub(first.ms) as i64, self.seq.wrapping_sub(first.seq) as i64)
     }
-    /// The id so far from the first of a node.
+    /// Rebuilds an ID from the node's `first` and the stored differences.
     #[doc(hidden)]
     pub fn after_first(first: StreamId, ms: i64, seq: i64) -> StreamId {
         StreamId { ms: first.ms.wrapping_add_signed(ms), seq: first.seq.wrapping_add_signed(seq) }

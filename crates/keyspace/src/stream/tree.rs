@@ -1,7 +1,8 @@
-//! How many nodes the radix tree has that a stream's keys are in.
+//! Counts the nodes of the radix tree in which Redis would store a set of stream IDs, for `XINFO STREAM` and `MEMORY
+//! USAGE`.
 //!
-//! All keys are 16 bytes long, so the tree has one shape however it grew: bytes that several keys
-//! share are one node, a byte where they part is one, and every key ends in one. In Redis: rax.c.
+//! All keys are 16 bytes long, so the tree's shape does not depend on the order of insertion. A shared prefix is one
+//! node, a byte at which keys diverge is one, and every key ends in one. In Redis: rax.c.
 
 use super::StreamId;
 
@@ -11,7 +12,7 @@ pub(crate) fn nodes(keys: impl Iterator<Item = StreamId>) -> usize {
     if keys.is_empty() { 1 } else { below(&keys, 0) }
 }
 
-/// The nodes of keys that share their first `depth` bytes.
+/// The size of the subtree for keys that share their first `depth` bytes.
 fn below(keys: &[[u8; 16]], depth: usize) -> usize {
     let (first, last) = (&keys[0], &keys[keys.len() - 1]);
     let alike = first.iter().zip(last).skip(depth).take_while(|(a, b)| a == b).count();

@@ -1,33 +1,33 @@
-//! Trimming: the oldest entries go.
+//! Trims a stream by removing its oldest entries.
 //!
-//! Whole nodes go first; what is left over is marked as deleted, unless nearly is good enough. In
-//! Redis: `streamTrim` (t_stream.c).
+//! Whole nodes are removed first. An exact trim then marks the remaining excess entries as deleted. In Redis:
+//! `streamTrim` (t_stream.c).
 
 use super::{Stream, StreamId};
 use std::sync::Arc;
 
-/// What is to be left.
+/// The entries that a trim keeps.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Keep {
-    /// So many entries.
+    /// `MAXLEN`: the newest entries, up to this number.
     Newest(u64),
-    /// Those from an id on.
+    /// `MINID`: the entries with at least this ID.
     From(StreamId),
 }
 
 /// How a stream is trimmed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Trim {
-    /// What is to be left.
+    /// The entries to keep.
     pub keep: Keep,
-    /// Whether only whole nodes go.
+    /// Whether the trim is approximate (`~`), so that only whole nodes are removed.
     pub nearly: bool,
-    /// At most so many entries go; 0 is any number.
+    /// The maximum number of entries to remove; 0 means no limit.
     pub limit: u64,
 }
 
 impl Stream {
-    /// Trims it; how many entries went.
+    /// Trims the stream and returns the number of entries removed.
     #[doc(hidden)]
     pub fn trim(&mut self, trim: &Trim) -> u64 {
         let mut gone = 0;
@@ -81,7 +81,7 @@ impl Keep {
     fn is_done(self, len: u64) -> bool {
         matches!(self, Keep::Newest(wanted) if len <= wanted)
     }
-    /// Whether a node goes as a whole: with so many entries of a stream's `len`, up to this id.
+    /// Whether a whole node can be removed: it has `live` of the stream's `len` entries, and its last ID is `last`.
     fn allows_all(self, len: u64, live: u64, last: StreamId) -> bool {
         match self {
             Keep::Newest(wanted) => wanted <= len - live,

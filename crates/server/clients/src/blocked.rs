@@ -1,4 +1,4 @@
-//! Who waits for what. Serving them runs commands, and is not done here.
+//! Records which clients are blocked, and on what. The node serves them, since that runs commands.
 //!
 //! In Redis: `blockingState` (server.h), `blockClient`, `blockForKeys` (blocked.c).
 
@@ -31,7 +31,7 @@ impl Blocked {
 }
 
 impl Clients {
-    /// Lets a client wait.
+    /// Blocks a client.
     #[doc(hidden)]
     pub fn block(&mut self, conn: ConnId, blocked: Blocked) {
         if let Some(client) = self.get_mut(conn) {
@@ -40,7 +40,8 @@ impl Clients {
         }
     }
 
-    /// Whether any client waits. Every round asks, and mostly nobody has begun to since the answer was no.
+    /// Whether any client is blocked. Every event loop iteration calls this, so it scans the clients only if one may
+    /// be.
     #[doc(hidden)]
     #[inline]
     pub fn has_blocked(&mut self) -> bool {
@@ -50,13 +51,13 @@ impl Clients {
         }
         self.may_be_blocked
     }
-    /// The same without a look at them: false is certain.
+    /// A cheap version of `has_blocked` that does not scan the clients. False is certain, true is not.
     #[doc(hidden)]
     pub fn may_have_blocked(&self) -> bool {
         self.may_be_blocked
     }
 
-    /// A client waits for keys, behind all who wait already.
+    /// Blocks a client on keys, behind all clients that are already blocked.
     #[doc(hidden)]
     pub fn wait_for_keys(&mut self, conn: ConnId, KeyWait { wants, keys, until }: KeyWait) {
         self.blocked_count += 1;

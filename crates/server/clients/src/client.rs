@@ -1,4 +1,4 @@
-//! One connection of a client, and all that it has said about itself.
+//! The state of one client connection: its identity, options, transaction and buffers.
 //!
 //! In Redis: `client` (server.h).
 
@@ -74,12 +74,12 @@ pub struct Client {
     pub wrote_to: u64,
     /// The name of the last command, or `"NULL"` if there was none or it was unknown.
     pub last_command: &'static str,
-    /// What only later versions keep.
+    /// State that only versions after Redis 7.0 have.
     #[doc(hidden)]
     pub details: ClientDetails,
 }
 
-/// What versions after Redis 7.0 know of a client besides.
+/// The additional client state of versions after Redis 7.0.
 #[derive(Clone, Debug, Default)]
 #[doc(hidden)]
 #[non_exhaustive]
@@ -100,14 +100,14 @@ pub struct ClientDetails {
     pub requests: u64,
 }
 
-/// CLIENT REPLY: what a client is not told. Published messages reach it all the same.
+/// The `CLIENT REPLY` state, which suppresses replies. Pub/Sub messages are still delivered.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct ReplyMode {
-    /// Until ON.
+    /// Suppresses all replies until `CLIENT REPLY ON`.
     pub off: bool,
-    /// For the command that runs.
+    /// Suppresses the reply to the running command.
     pub skip: bool,
-    /// For the next one.
+    /// Suppresses the reply to the next command.
     pub skip_next: bool,
 }
 
@@ -115,7 +115,7 @@ impl ReplyMode {
     fn holds(self) -> bool {
         self.off || self.skip
     }
-    /// A command has ended.
+    /// Advances the skip flags after a command has finished.
     pub fn next(&mut self) {
         self.skip = std::mem::take(&mut self.skip_next);
     }
@@ -165,7 +165,8 @@ impl Client {
             details: ClientDetails::default(),
         }
     }
-    /// CLIENT CACHING holds for the next command or transaction. In Redis: `resetClient`.
+    /// Clears the `CLIENT CACHING` flag, which applies only to the next command or transaction. In Redis:
+    /// `resetClient`.
     #[doc(hidden)]
     pub fn next_may_not_cache(&mut self) {
         if self.transaction.is_none()

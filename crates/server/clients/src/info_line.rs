@@ -1,6 +1,6 @@
-//! A client in one line, as CLIENT LIST, ACL LOG and the log show it.
+//! Formats a client as one line, as `CLIENT LIST`, `ACL LOG` and the server log show it.
 //!
-//! What of a request has come in part is not shown. In Redis: `catClientInfoString`, `getClientType` (networking.c).
+//! Partly received requests are not shown. In Redis: `catClientInfoString`, `getClientType` (networking.c).
 
 use super::{Client, Clients, Tracking};
 use crate::context::io::ConnId;
@@ -10,22 +10,22 @@ use crate::data::memory::size_class;
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Time};
 
-/// What a client is to this node.
+/// A client's type, as in `CLIENT LIST TYPE`.
 #[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ClientType {
-    /// None of the others.
+    /// An ordinary client.
     Normal,
-    /// It asked PSYNC.
+    /// A replica, which has sent `PSYNC`.
     Replica,
-    /// It listens to a channel.
+    /// A Pub/Sub subscriber.
     Pubsub,
     /// This node's own link to its master.
     Master,
 }
 
 impl ClientType {
-    /// What CLIENT KILL and CLIENT LIST mean by a word after TYPE.
+    /// Parses the `TYPE` argument of `CLIENT KILL` and `CLIENT LIST`.
     pub fn named(word: &[u8]) -> Option<ClientType> {
         const NAMES: [(&str, ClientType); 5] = [
             ("normal", ClientType::Normal),
@@ -38,13 +38,13 @@ impl ClientType {
     }
 }
 
-/// When a line is made, and in which request, if it is made in one.
+/// The context in which a client's line is formatted.
 #[doc(hidden)]
 #[derive(Clone, Copy)]
 pub struct ClientLineContext<'a> {
     /// The moment that its age and idle time are counted to.
     pub now: Time,
-    /// Who asks for the line, and in which words.
+    /// The client and the request that caused the line to be formatted, if any.
     pub request: Option<(ConnId, &'a Argv)>,
     /// Which clients are replicas.
     pub replicas: &'a dyn ReplicaLinks,
@@ -54,7 +54,7 @@ pub struct ClientLineContext<'a> {
 pub use self::ClientLineContext as Occasion;
 
 impl Clients {
-    /// What a client that came to this node is.
+    /// The type of the client on an accepted connection.
     #[doc(hidden)]
     pub fn type_of(&self, conn: ConnId, replicas: &dyn ReplicaLinks) -> ClientType {
         if replicas.has(conn) {
@@ -66,7 +66,7 @@ impl Clients {
         }
     }
 
-    /// The line of a client, without its end.
+    /// A client's `CLIENT LIST` line, without the trailing newline.
     #[doc(hidden)]
     pub fn describe(
         &self,
@@ -147,10 +147,10 @@ fn memory(occasion: ClientLineContext<'_>, conn: ConnId, client: &Client) -> Str
     )
 }
 
-/// The client itself, in its size class.
+/// The size of Redis's `client` struct, rounded up to the allocator's size class.
 const CLIENT_BYTES: u64 = 768;
 
-/// What a string takes beside its bytes.
+/// The overhead of an SDS string in bytes.
 const SDS_BYTES: u64 = 4;
 
 /// The capacity of the query buffer: room for one socket read, until the client has been idle for two seconds. In

@@ -52,7 +52,7 @@ use subscriptions::Subscriptions;
 use tracking::TrackedKeys;
 use transaction::Execution;
 
-/// The clients' turn.
+/// The context that a node passes to calls into `Clients`.
 #[doc(hidden)]
 pub type ClientContext<'a> = StepContext<'a, &'a dyn ReplicaLinks>;
 
@@ -68,27 +68,27 @@ pub struct Clients {
     pub monitors: Vec<ConnId>,
     pauses: Vec<ClientPause>,
 
-    /// Effective writes of the command, transaction or script that runs.
+    /// The writes of the running command, transaction or script, as they will be propagated.
     #[doc(hidden)]
     pub effects: Vec<Argv>,
-    /// What happened to keys since it was last published.
+    /// Keyspace notifications that have not been published yet.
     #[doc(hidden)]
     pub events: Vec<KeyEvent>,
-    /// Messages to the client whose command runs, which follow its reply.
+    /// Pub/Sub messages for the client whose command is running, deferred until after its reply.
     own_messages: Vec<(ConnId, Reply)>,
-    /// The transaction that runs; while MIGRATE waits in it, what is left of it.
+    /// The transaction that `EXEC` is running. While `MIGRATE` suspends it, this holds its remaining commands.
     execution: Option<Execution>,
-    /// Keys that changed since blocked clients were last looked at.
+    /// Keys with blocked clients that have changed since those clients were last served.
     #[doc(hidden)]
     pub ready: Vec<Bytes>,
-    /// How many blocked so far: the first to come is the first to be served.
+    /// How many clients have blocked on keys so far. It orders them, so that the first to block is served first.
     blocked_count: u64,
     /// False only if no client is blocked.
     may_be_blocked: bool,
     /// Whether the cron deletes expired keys (`DEBUG SET-ACTIVE-EXPIRE`).
     pub active_expire: bool,
 
-    /// What clients may have kept of what they read.
+    /// The tracking table for client-side caching: the keys that clients may have cached.
     #[doc(hidden)]
     pub kept: TrackedKeys,
 
@@ -169,7 +169,7 @@ impl Clients {
     pub fn get(&self, conn: ConnId) -> Option<&Client> {
         self.by_conn.get(&conn)
     }
-    /// The client on a connection, to be changed.
+    /// The client on this connection, mutably.
     #[doc(hidden)]
     pub fn get_mut(&mut self, conn: ConnId) -> Option<&mut Client> {
         self.by_conn.get_mut(&conn)
@@ -186,22 +186,22 @@ impl Clients {
     pub fn iter(&self) -> impl Iterator<Item = (ConnId, &Client)> {
         self.by_conn.iter().map(|(&conn, client)| (conn, client))
     }
-    /// Tells those who watch `key` that it changed, those who may have kept it, and those who are blocked
-    /// on it.
+    /// Signals that `key` changed: fails `WATCH`, invalidates client-side caches, and wakes clients blocked on it.
     #[doc(hidden)]
     pub fn touch(&mut self, key: &Bytes) {
         self.touch_watchers(key);
         self.invalidate(key, self.kept.current);
         self.signal(key);
     }
-    /// Tells those who watch `key` that it changed.
+    /// Fails the `WATCH` of every client that watches `key`.
     #[doc(hidden)]
     pub fn touch_watchers(&mut self, key: &Bytes) {
         for client in self.by_conn.values_mut() {
             client.watch_broken |= client.watched.iter().any(|watched| watched.key == *key);
         }
     }
-    /// `key` was removed since it had expired: that is news to those who watched it before.
+    /// Signals that `key` expired: invalidates caches, and fails the `WATCH` of clients that watched it before it
+    /// expired.
     #[doc(hidden)]
     pub fn ended(&mut self, key: &Bytes) {
         for client in self.by_conn.values_mut() {
@@ -212,7 +212,7 @@ impl Clients {
         // No client changed it.
         self.invalidate(key, None);
     }
-    /// Lets those who are blocked on `key` look at it. In Redis: `signalKeyAsReady`.
+    /// Marks `key` as ready if a client is blocked on it. In Redis: `signalKeyAsReady`.
     #[doc(hidden)]
     pub fn signal(&mut self, key: &Bytes) {
         let waits = |client: &Client| client.blocked.as_ref().is_some_and(|b| b.is_for(key));
@@ -220,7 +220,7 @@ impl Clients {
             self.ready.push(key.clone());
         }
     }
-    /// Tells all who watch anything, or may have kept it.
+    /// Signals that all keys changed: fails every `WATCH`, and invalidates all client-side caches.
     #[doc(hidden)]
     pub fn touch_all(&mut self) {
         for client in self.by_conn.values_mut() {
@@ -228,7 +228,7 @@ impl Clients {
         }
         self.invalidate_all();
     }
-    /// Pauses clients until then; a longer pause for the same purpose stays. In Redis: `pauseActions`.
+    /// Pauses clients until `until`. A longer pause for the same purpose keeps its end time. In Redis: `pauseActions`.
     #[doc(hidden)]
     pub fn pause(&mut self, purpose: PausePurpose, kind: PauseKind, until: Time) {
         match self.pauses.iter_mut().find(|pause| pause.purpose == purpose) {
@@ -255,7 +255,8 @@ impl Clients {
         self.pauses.iter().filter(|pause| now < pause.until).map(|pause| pause.kind).max()
     }
 
-    /// Somebody connected. `others`: how many connections count against `maxclients` that are not here.
+    /// Registers a new connection, or rejects it at `maxclients`. `others` is the number of other connections that
+    /// count against that limit.
     #[doc(hidden)]
     pub fn accepted(
         &mut self,
@@ -287,7 +288,7 @@ impl Clients {
         cx.out.close(conn);
     }
 
-    /// A connection is gone, and with it all that was kept for its client.
+    /// Removes a closed connection and all state of its client.
     #[doc(hidden)]
     pub fn closed(&mut self, conn: ConnId) {
         self.subscriptions.remove_all(conn);
@@ -297,8 +298,8 @@ impl Clients {
         self.cron_order.retain(|other| *other != conn);
     }
 
-    /// Keeps what was changed until it is propagated; tells those who watch, or may have kept it. `by`:
-    /// the client that changed it.
+    /// Buffers a command's writes for propagation, and updates watches, tracking and blocked clients. `by` is the
+    /// client that made the changes.
     #[doc(hidden)]
     pub fn note_effects(&mut self, effects: Effects, by: Option<ConnId>) {
         self.effects.extend(effects.commands);

@@ -1,17 +1,17 @@
-//! What clients still have to be told: the reply buffers, and the limits on them.
+//! A client's reply buffers, and the limits on their size.
 //!
-//! An answer goes to the kernel at the end of its round, and nearly always the kernel takes it. What it
-//! does not take waits here until the connection is writable again. Redis keeps answers in a fixed
-//! buffer and, when that is full, in a list of blocks; the blocks count against
-//! `client-output-buffer-limit`, which is looked at whenever one is added, so that one large answer can
-//! close a client that reads.
+//! Replies are written to the kernel at the end of each event loop iteration, and it nearly always accepts them. The
+//! rest waits here until the connection is writable again. Redis stores replies in a fixed buffer and, once that is
+//! full, in a list of blocks. The blocks count against `client-output-buffer-limit`, which is checked whenever one is
+//! added, so one large reply can close even a client that is reading.
 //!
-//! Invariants: a client that something waits for gives nothing else to its kernel; one that is over its
-//! limit is told nothing more and is closed before the process sleeps.
+//! Invariants: while a client has waiting output, new replies queue behind it; a client over its limit gets no more
+//! replies, and is closed before the process sleeps.
+//!
 //! In Redis: `_addReplyToBufferOrList`, `writeToClient`, `checkClientOutputBufferLimits`,
 //! `closeClientOnOutputBufferLimitReached`, `freeClientsInAsyncFreeQueue` (networking.c),
-//! `clientsCronResizeOutputBuffer` (server.c). Absent: that no more than 64 KB are written in a turn;
-//! lengths that are filled in later, which begin a block of their own.
+//! `clientsCronResizeOutputBuffer` (server.c). Not simulated: the limit of 64 KB per write event; deferred lengths,
+//! which start a block of their own.
 
 use crate::data::memory::size_class;
 use crate::shapes::config::OutputLimit;
@@ -20,14 +20,13 @@ use crate::words::resp::{Protocol, RespChunk};
 use crate::words::{Reply, Time};
 use std::collections::VecDeque;
 
-/// The fixed buffer of a new client, and the least that a block holds. In Redis:
-/// `PROTO_REPLY_CHUNK_BYTES`.
+/// The size of a new client's fixed buffer, and the minimum size of a block. In Redis: `PROTO_REPLY_CHUNK_BYTES`.
 const CHUNK: u64 = 16 * 1024;
-/// The least that the fixed buffer shrinks to. In Redis: `PROTO_REPLY_MIN_BYTES`.
+/// The minimum size of the fixed buffer. In Redis: `PROTO_REPLY_MIN_BYTES`.
 const SMALLEST: u64 = 1024;
-/// How often the cron forgets how full the fixed buffer was, in ms.
+/// How often the cron resets the fixed buffer's peak usage, in ms.
 const PEAK_RESET_MS: u64 = 5000;
-/// What a block takes beside its bytes: `clientReplyBlock` and its `listNode`.
+/// The overhead of a block in bytes: `clientReplyBlock` and its `listNode`.
 const BLOCK_HEADER: u64 = 16;
 const LIST_NODE: u64 = 24;
 
@@ -38,15 +37,15 @@ struct Block {
     used: u64,
 }
 
-/// How the bytes lie in memory that a client is to be told.
+/// The memory layout of a client's pending replies. It stores only sizes, not the bytes.
 #[derive(Clone, Debug)]
 pub(super) struct ReplyBuffer {
-    /// How much the fixed buffer holds. In Redis: `buf_usable_size`.
+    /// The capacity of the fixed buffer. In Redis: `buf_usable_size`.
     pub(super) usable: u64,
-    /// How full it was of late.
+    /// The recent peak usage of the fixed buffer.
     pub(super) peak: u64,
     peak_reset_ms: u64,
-    /// How full it is. In Redis: `bufpos`.
+    /// The bytes in the fixed buffer. In Redis: `bufpos`.
     pub(super) filled: u64,
     /// How much was written of the fixed buffer, or of the first block. In Redis: `sentlen`.
     written: u64,
@@ -55,7 +54,7 @@ pub(super) struct ReplyBuffer {
 
 impl ReplyBuffer {
     fn new(now: Time) -> ReplyBuffer {
-        // Redis sets a time in ms to one in seconds.
+        // Redis initializes this millisecond timestamp with a value in seconds.
         let peak_reset_ms = now.unix_s();
         let blocks = VecDeque::new();
         ReplyBuffer { usable: CHUNK, peak: CHUNK, peak_reset_ms, filled: 0, written: 0, blocks }
@@ -68,7 +67,7 @@ impl ReplyBuffer {
     pub(super) fn list_len(&self) -> usize {
         self.blocks.len()
     }
-    /// What counts against the limit: `omem`.
+    /// The memory that counts against the output buffer limit: `omem`.
     pub(super) fn memory(&self) -> u64 {
         self.blocks.iter().map(|block| block.size + BLOCK_HEADER + LIST_NODE).sum()
     }
@@ -76,7 +75,7 @@ impl ReplyBuffer {
     fn len(&self) -> u64 {
         self.filled + self.blocks.iter().map(|block| block.used).sum::<u64>() - self.written
     }
-    /// Adds an answer; whether that took a new block.
+    /// Adds a reply. Returns whether that allocated a new block.
     pub(super) fn add(&mut self, reply: &Reply, protocol: Protocol) -> bool {
         let before = self.blocks.len();
         reply.pieces(protocol, &mut |piece| match piece {
@@ -86,14 +85,14 @@ impl ReplyBuffer {
         before < self.blocks.len()
     }
     fn add_small(&mut self, mut bytes: u64) {
-        // Many small pieces in a row: none is larger than a block.
+        // These are many small appends, so none allocates a block larger than the minimum.
         while 0 < bytes {
             let part = bytes.min(CHUNK);
             self.add_piece(part);
             bytes -= part;
         }
     }
-    /// Adds what is added at once: what does not fit is in one block.
+    /// Appends `bytes` in one piece. Whatever does not fit goes into a single new block.
     fn add_piece(&mut self, mut bytes: u64) {
         let room = match self.blocks.back() {
             None => self.usable - self.filled,
@@ -113,7 +112,7 @@ impl ReplyBuffer {
             self.blocks.push_back(Block { size, used: bytes });
         }
     }
-    /// The kernel took so much of it.
+    /// Removes `bytes` that the kernel has accepted.
     fn take(&mut self, bytes: u64) {
         self.written += bytes;
         if self.filled != 0 {
@@ -130,8 +129,8 @@ impl ReplyBuffer {
             self.blocks.pop_front();
         }
     }
-    /// Looked at by the cron: an idle client needs little.
-    /// Returns how the new size compares with the old.
+    /// Shrinks or grows the fixed buffer to match its recent peak, on a cron tick. Returns how the new size compares
+    /// with the old.
     pub(super) fn resize(&mut self, now: Time) -> std::cmp::Ordering {
         let (less, more) = (self.usable / 2, self.usable * 2);
         let wanted = match self.peak {
@@ -149,12 +148,12 @@ impl ReplyBuffer {
     }
 }
 
-/// What one client still has to be told.
+/// A client's pending output.
 #[derive(Clone, Debug)]
 pub(super) struct ClientOutput {
-    /// How it lies in memory.
+    /// The memory layout of the pending replies.
     pub(super) buffer: ReplyBuffer,
-    /// What the kernel did not take, in order.
+    /// The data that the kernel did not accept, in order.
     pub(super) waiting: VecDeque<ClientData>,
     /// The buffer as it was when last written to the kernel, kept in case the kernel does not accept all of it.
     last_written: Option<Box<ReplyBuffer>>,
@@ -177,11 +176,12 @@ impl ClientOutput {
             close_asap: false,
         }
     }
-    /// Whether the kernel has not taken all.
+    /// Whether output is waiting for the connection to become writable.
     pub(super) fn waits(&self) -> bool {
         !self.waiting.is_empty()
     }
-    /// Whether it is too much, if that has lasted. In Redis: `checkClientOutputBufferLimits`.
+    /// Whether `bytes` reaches the hard limit, or has exceeded the soft limit for too long. In Redis:
+    /// `checkClientOutputBufferLimits`.
     pub(super) fn is_over(
         &mut self,
         bytes: u64,
@@ -215,9 +215,9 @@ impl ClientOutput {
             None => self.last_written = Some(Box::new(given)),
         }
     }
-    /// So many bytes came back.
+    /// Takes back the `unsent` data, of which the kernel did not accept `bytes`.
     pub(super) fn keep(&mut self, unsent: Vec<ClientData>, bytes: u64) {
-        // What a replica is sent is in no buffer of its own.
+        // Replication data has no per-client buffer, so only replies restore it.
         let answers = unsent.iter().any(|data| matches!(data, ClientData::Reply { .. }));
         if answers && let Some(given) = self.last_written.take() {
             self.buffer = *given;

@@ -6,7 +6,7 @@ use crate::words::Time;
 use std::collections::VecDeque;
 
 const INTERVALS: usize = 16;
-/// Their usual length together. A server that has fewer samples counts the missing ones as idle.
+/// The usual total length of the sampled intervals. A server that has fewer samples counts the missing ones as idle.
 const WINDOW_US: u64 = 1_600_000;
 
 /// Recent samples of `N` totals, the oldest first.

@@ -1,7 +1,8 @@
-//! Telling a client something, and finding those that have to go: too much waits for them, or they are idle.
+//! Sends replies to clients, and finds the clients to close because they are idle or over their output buffer limit.
 //!
-//! Who has to go is named, not closed: a client may be a replica, and that is the event loop's to settle.
-//! In Redis: `addReply`, `closeClientOnOutputBufferLimitReached` (networking.c), `clientsCron` (server.c).
+//! Such clients are returned to the caller instead of being closed here, because a client may be a replica, which the
+//! event loop must handle. In Redis: `addReply`, `closeClientOnOutputBufferLimitReached` (networking.c), `clientsCron`
+//! (server.c).
 
 use super::{ClientContext, ClientLineContext, ClientType, Clients};
 use crate::context::io::{ConnId, Outbox};
@@ -17,7 +18,7 @@ use crate::words::{Reply, Time};
 pub enum CloseMode {
     /// Close it after its pending replies have been sent.
     Orderly(ConnId),
-    /// What its kernel was not given yet is lost.
+    /// Close it at once, discarding the replies not yet written to the kernel.
     AtOnce(ConnId),
 }
 
@@ -41,7 +42,7 @@ impl Clients {
         }
     }
 
-    /// Sends what a client is told.
+    /// Sends a reply, or adds it to the client's incomplete `EXEC` array.
     pub(super) fn send_reply(&mut self, conn: ConnId, reply: Reply, cx: &mut ClientContext<'_>) {
         let Some(client) = self.by_conn.get_mut(&conn) else { return };
         self.stats.says(reply.encoded_len(client.protocol));
@@ -60,7 +61,7 @@ impl Clients {
         self.monitors.contains(&conn)
     }
 
-    /// Shows a line to all who monitor.
+    /// Sends a line to all `MONITOR` clients.
     #[doc(hidden)]
     pub fn show(&mut self, line: Option<Reply>, cx: &mut ClientContext<'_>) {
         let Some(line) = line else { return };
@@ -90,7 +91,7 @@ impl Clients {
         }
     }
 
-    /// Closes a client soon if too much waits for it.
+    /// Marks a client for closing if it is over its output buffer limit.
     #[doc(hidden)]
     pub fn check_output(&mut self, conn: ConnId, cx: &mut ClientContext<'_>) {
         if self.is_over_limit(conn, cx) {
@@ -154,7 +155,7 @@ impl Clients {
         !exempt && limit < cx.now.unix_s().saturating_sub(client.asked.unix_s())
     }
 
-    /// How many clients a tick looks after, so that each has its turn once a second.
+    /// How many clients one cron tick checks, so that each is checked about once a second.
     #[doc(hidden)]
     pub fn due_for_cron(&self, config: &Config) -> usize {
         const AT_LEAST: usize = 5;
@@ -162,7 +163,8 @@ impl Clients {
         (all / config.hz.max(1) as usize).max(AT_LEAST).min(all)
     }
 
-    /// Looks after the next of them.
+    /// Runs the cron checks on the next client: idle timeout, buffer resizing and output limit. Returns it if it must
+    /// be closed.
     #[doc(hidden)]
     pub fn cron_next_client(&mut self, cx: &mut ClientContext<'_>) -> Option<CloseMode> {
         let conn = self.cron_order.pop_back()?;
@@ -184,7 +186,7 @@ impl Clients {
         self.cron_next_client(cx)
     }
 
-    /// What clients were told in this round is the kernel's now, unless it comes back. Gives those who are over a limit.
+    /// Marks this iteration's replies as written to the kernel. Returns the clients to close for exceeding a limit.
     #[doc(hidden)]
     #[inline]
     pub fn end_round(&mut self, now: Time) -> Vec<ConnId> {
@@ -196,7 +198,8 @@ impl Clients {
         }
         std::mem::take(&mut self.pending_close)
     }
-    /// Whether [`Clients::end_round`] would do anything: not in the rounds of the bus, which are nearly all.
+    /// Whether [`Clients::end_round`] would do anything. It would not in most iterations, which only handle bus
+    /// packets.
     #[doc(hidden)]
     #[inline]
     pub fn ends_round_with_work(&self) -> bool {
@@ -205,7 +208,7 @@ impl Clients {
             || !self.pending_close.is_empty()
     }
 
-    /// The kernel did not take so many bytes, which are the end of `unsent`.
+    /// Takes back data that the kernel did not accept: the last `bytes` of `unsent`.
     #[doc(hidden)]
     pub fn keep_unsent(&mut self, conn: ConnId, unsent: Vec<ClientData>, bytes: u64) {
         if let Some(client) = self.get_mut(conn) {
@@ -213,7 +216,8 @@ impl Clients {
         }
     }
 
-    /// The kernel has room: what waits is written, and what it does not take comes back.
+    /// Writes a client's waiting output now that its socket is writable. What the kernel does not accept is returned
+    /// later.
     #[doc(hidden)]
     pub fn writable(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
         let Some(client) = self.get_mut(conn) else { return };

@@ -1,8 +1,8 @@
-//! What INFO counts: commands by name, errors by their first word, and the rest.
+//! The counters that `INFO` reports: commands by name, errors by their code, traffic, and more.
 //!
-//! A command that was refused before it ran is `rejected`, one that ran and answered with an error
-//! `failed`. In Redis: `call`, `rejectCommand`, `afterErrorReply`, `genRedisInfoStringCommandStats`.
-//! Absent: how long commands took; here they take no time.
+//! A command that was refused before it ran counts as `rejected`, and one that ran and returned an error as `failed`.
+//! In Redis: `call`, `rejectCommand`, `afterErrorReply`, `genRedisInfoStringCommandStats`. Commands take no simulated
+//! time, so all durations are 0.
 
 use crate::data::db::Lookups;
 use crate::rates::Rates;
@@ -13,11 +13,11 @@ use std::collections::BTreeMap;
 #[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Ending {
-    /// With an answer that is no error.
+    /// It replied without an error.
     Done,
-    /// With an error.
+    /// It replied with an error.
     Failed,
-    /// Not yet: its client is blocked.
+    /// It blocked its client, and has not replied yet.
     Waits,
 }
 
@@ -38,7 +38,7 @@ pub struct Stats {
     pub net_input: u64,
     /// Bytes that were written to clients.
     pub net_output: u64,
-    /// Of the expired keys, those that no command had asked for.
+    /// The number of expired keys that the cron deleted, rather than a command's lookup.
     pub expired_by_cron: u64,
     /// Clients closed for `client-query-buffer-limit`.
     pub over_query_limit: u64,
@@ -48,17 +48,17 @@ pub struct Stats {
     pub reply_buffer_expands: u64,
     /// Bytes of keys and writes that atomic slot migrations received.
     pub slot_import_bytes: u64,
-    /// Those that they sent.
+    /// Bytes of keys and writes that atomic slot migrations sent.
     pub slot_export_bytes: u64,
-    /// Since when eviction cannot keep `maxmemory`.
+    /// Since when memory use has stayed above `maxmemory` despite eviction.
     over_maxmemory_since: Option<Time>,
-    /// The length of such periods that have ended.
+    /// The total length of the earlier periods above `maxmemory`.
     over_maxmemory_ms: u64,
     rates: Rates<5>,
-    /// What was said in this round is written at its end.
+    /// The reply bytes of this event loop iteration, which are added to `net_output` at its end.
     unwritten: u64,
     commands: BTreeMap<&'static str, CommandStats>,
-    /// By their first word.
+    /// The number of error replies, by their first word.
     errors: BTreeMap<String, u64>,
 }
 
@@ -67,20 +67,20 @@ struct CommandStats {
     calls: u64,
     rejected: u64,
     failed: u64,
-    /// Whether it ever ran to its end at once, or was served after a wait: only then it took a time.
+    /// Whether it has ever completed, either at once or after blocking. Only then does it have latency statistics.
     timed: bool,
 }
 
 impl Stats {
-    /// A client is told so many bytes.
+    /// Counts `bytes` of replies that will be written at the end of this iteration.
     pub fn says(&mut self, bytes: u64) {
         self.unwritten += bytes;
     }
-    /// CONFIG RESETSTAT. What was said and not written yet will be counted.
+    /// Resets the counters for `CONFIG RESETSTAT`. Replies that are not written yet will still be counted.
     pub fn reset(&mut self) {
         *self = Stats { unwritten: self.unwritten, ..Stats::default() };
     }
-    /// What was said is written. In Redis: `handleClientsWithPendingWrites`.
+    /// Counts the pending reply bytes as written. In Redis: `handleClientsWithPendingWrites`.
     pub fn writes(&mut self) {
         self.net_output += std::mem::take(&mut self.unwritten);
     }
@@ -113,19 +113,19 @@ impl Stats {
             self.over_maxmemory_since = None;
         }
     }
-    /// For how long it has been: this time, and in all.
+    /// The milliseconds spent above `maxmemory`: in the current period, and in total.
     pub fn over_maxmemory_ms(&self, now: Time) -> [u64; 2] {
         let current =
             now.unix_ms().saturating_sub(self.over_maxmemory_since.unwrap_or(now).unix_ms());
         [current, self.over_maxmemory_ms + current]
     }
-    /// A command looked up keys.
+    /// Counts a command's key hits, misses and expirations.
     pub fn count_lookups(&mut self, lookups: Lookups) {
         self.keyspace_hits += lookups.hits;
         self.keyspace_misses += lookups.misses;
         self.expired_keys += lookups.expired;
     }
-    /// A command ran.
+    /// Counts a command that ran.
     pub fn count_call(&mut self, command: &'static str, ending: Ending) {
         self.commands_processed += 1;
 
@@ -134,21 +134,21 @@ impl Stats {
         stats.timed |= ending != Ending::Waits;
         stats.failed += u64::from(ending == Ending::Failed);
     }
-    /// A command that waited got what it waited for.
+    /// Records the completion of a command that had blocked.
     pub fn count_served(&mut self, command: &'static str, reply: &Reply) {
         let stats = self.commands.entry(command).or_default();
         stats.timed = true;
         stats.failed += u64::from(matches!(reply, Reply::Error(_)));
     }
-    /// A command failed, whatever it answered.
+    /// Counts a command as failed, regardless of its reply.
     pub fn count_failed(&mut self, command: &'static str) {
         self.commands.entry(command).or_default().failed += 1;
     }
-    /// A command was refused before it ran.
+    /// Counts a command that was rejected before it ran.
     pub fn count_rejected(&mut self, command: &'static str) {
         self.commands.entry(command).or_default().rejected += 1;
     }
-    /// A client gets an error, or would if it were told anything.
+    /// Counts a reply if it is an error, even if `CLIENT REPLY` suppresses it.
     pub fn count_error(&mut self, reply: &Reply) {
         const LONGEST: usize = 32;
         let Reply::Error(text) = reply else { return };
@@ -159,13 +159,13 @@ impl Stats {
         self.error_replies += 1;
     }
 
-    /// The commands that took a time, by name, with how often they ran.
+    /// The commands that have completed at least once, by name, with their call counts.
     pub fn timed(&self) -> impl Iterator<Item = (&'static str, u64)> {
         let timed = self.commands.iter().filter(|(_, stats)| stats.timed);
         timed.map(|(name, stats)| (*name, stats.calls))
     }
 
-    /// `# Commandstats`.
+    /// The body of `INFO`'s `Commandstats` section.
     pub fn commandstats(&self) -> String {
         let line = |(name, stats): (&&'static str, &CommandStats)| {
             let CommandStats { calls, rejected, failed, timed: _ } = stats;
@@ -177,7 +177,7 @@ impl Stats {
         self.commands.iter().map(line).collect()
     }
 
-    /// `# Latencystats`, of all commands that ran: they took no time.
+    /// The body of `INFO`'s `Latencystats` section. All latencies are 0.
     pub fn latencystats(&self) -> String {
         let ran = self.commands.iter().filter(|(_, stats)| stats.timed);
         let line = |(name, _): (&&'static str, &CommandStats)| {
@@ -186,7 +186,7 @@ impl Stats {
         ran.map(line).collect()
     }
 
-    /// `# Errorstats`.
+    /// The body of `INFO`'s `Errorstats` section.
     pub fn errorstats(&self) -> String {
         let line = |(word, count): (&String, &u64)| format!("errorstat_{word}:count={count}\r\n");
         self.errors.iter().map(line).collect()

@@ -1,6 +1,6 @@
-//! Who listens to what, and giving them what is published.
+//! Pub/Sub on one node: tracks subscriptions, and delivers published messages and keyspace notifications.
 //!
-//! In Redis: pubsub.c, notify.c. Spec: redirections 7. Absent: other nodes; the bus tells them.
+//! In Redis: pubsub.c, notify.c. Spec: redirections 7. The cluster bus carries messages to other nodes.
 
 use super::{ClientContext, Clients};
 use crate::context::io::ConnId;
@@ -35,7 +35,7 @@ impl ChannelKind {
 
 type Listeners = BTreeMap<Bytes, Vec<ConnId>>;
 
-/// Who listens to what: names with their listeners in order of subscription.
+/// All subscriptions of a node: each channel or pattern with its subscribers, in order of subscription.
 #[derive(Clone, Debug, Default)]
 pub struct Subscriptions {
     channels: Listeners,
@@ -62,24 +62,24 @@ impl Subscriptions {
         let heard = self.of(kind).iter().filter(|(_, listeners)| listeners.contains(&conn));
         heard.map(|(name, _)| name.clone()).collect()
     }
-    /// How many channels, patterns and channels of shards a client listens to.
+    /// The number of channels, patterns and shard channels that a client is subscribed to.
     pub fn counts(&self, conn: ConnId) -> [usize; 3] {
         [ChannelKind::Channel, ChannelKind::Pattern, ChannelKind::Shard]
             .map(|kind| self.names_of(kind, conn).len())
     }
-    /// How many names of all kinds a client listens to.
+    /// The total number of a client's subscriptions.
     pub fn count(&self, conn: ConnId) -> usize {
         if self.channels.is_empty() && self.patterns.is_empty() && self.shard_channels.is_empty() {
             return 0;
         }
         self.counts(conn).iter().sum()
     }
-    /// How many channels, patterns and shard channels there are.
+    /// The number of channels, patterns and shard channels that have subscribers.
     pub fn names(&self) -> [usize; 3] {
         [ChannelKind::Channel, ChannelKind::Pattern, ChannelKind::Shard]
             .map(|kind| self.of(kind).len())
     }
-    /// What the answer to a (un)subscription counts: shard channels on their own.
+    /// The subscription count in a subscribe or unsubscribe reply. Shard channels are counted separately.
     fn shown_count(&self, kind: ChannelKind, conn: ConnId) -> i64 {
         let of = |kind| self.names_of(kind, conn).len() as i64;
         match kind {
@@ -104,7 +104,7 @@ impl Subscriptions {
             }
         }
     }
-    /// A client is gone.
+    /// Removes all subscriptions of a client.
     pub fn remove_all(&mut self, conn: ConnId) {
         for kind in [ChannelKind::Channel, ChannelKind::Pattern, ChannelKind::Shard] {
             for name in self.names_of(kind, conn) {
@@ -116,7 +116,7 @@ impl Subscriptions {
 
 #[doc(hidden)]
 impl Clients {
-    /// A client listens to these from now on; each is confirmed by itself.
+    /// Subscribes a client to `names`, with one confirmation for each.
     pub fn subscribe(
         &mut self,
         conn: ConnId,
@@ -130,7 +130,7 @@ impl Clients {
         }
     }
 
-    /// Without names: from all of this kind.
+    /// Unsubscribes a client from `names`, or from all of this kind if `names` is empty.
     pub fn unsubscribe(
         &mut self,
         conn: ConnId,
@@ -163,7 +163,7 @@ impl Clients {
         self.reply(conn, Reply::Push(vec![word, name, Reply::Int(count)]), cx);
     }
 
-    /// Gives a message to this node's subscribers; how many there were.
+    /// Delivers a message to this node's subscribers, and returns how many received it.
     pub fn deliver_published(
         &mut self,
         channel: &Bytes,
@@ -199,8 +199,8 @@ impl Clients {
         heard
     }
 
-    /// Tells this node's own subscribers what happened to its keys; the bus carries none of it. In Redis:
-    /// `notifyKeyspaceEvent`.
+    /// Publishes the pending keyspace notifications to this node's subscribers. They are not sent over the bus. In
+    /// Redis: `notifyKeyspaceEvent`.
     pub fn publish_events(&mut self, cx: &mut ClientContext<'_>) {
         let letters = cx.config.notify_keyspace_events;
         for (event, key) in std::mem::take(&mut self.events) {
@@ -216,8 +216,8 @@ impl Clients {
         }
     }
 
-    /// Subscribers of a slot that went to another node are told that they hear nothing any more. In
-    /// Redis: `removeChannelsInSlot`.
+    /// Unsubscribes all clients from the shard channels of a slot that has moved to another node. In Redis:
+    /// `removeChannelsInSlot`.
     pub fn end_shard_channels(&mut self, slot: Slot, cx: &mut ClientContext<'_>) {
         if self.subscriptions.shard_channels.is_empty() {
             return;

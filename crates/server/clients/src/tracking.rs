@@ -1,14 +1,15 @@
-//! Client-side caching: who is told that a key which it may have kept has changed.
+//! Client-side caching: tracks the keys that clients may have cached, and sends them invalidation messages.
 //!
-//! A client that tracks is remembered for each key that it reads, and told once when that key changes; in
-//! broadcast mode nothing is remembered, and it is told of every key with its prefixes. What a client is
-//! told of its own change comes after the answer to it. A message is a push in RESP3; in RESP2 it goes to
-//! another connection that is subscribed to `__redis__:invalidate`.
+//! A tracking client is recorded for each key that it reads, and notified once when that key changes. In broadcast mode
+//! nothing is recorded, and it is notified of every key that matches its prefixes. An invalidation caused by the
+//! client's own command follows that command's reply. In RESP3 a message is a push; in RESP2 it goes to another
+//! connection that is subscribed to `__redis__:invalidate`.
 //!
-//! Invariants: a key is told of once until it is read again; ids of clients that are gone stay in the
-//! table until its key changes. In Redis: tracking.c, `call` (server.c); networking.c for CLIENT TRACKING
-//! and its siblings . Absent: two clients of a pair that speak different protocols are told of
-//! a flush in the target's.
+//! Invariants: a key is invalidated only once until it is read again; the IDs of closed clients stay in the table until
+//! the key changes.
+//!
+//! In Redis: tracking.c, `call` (server.c); networking.c for `CLIENT TRACKING` and related commands. Simplification: if
+//! a client and its redirect target use different protocols, a flush is reported in the target's.
 
 use super::{ClientContext, Clients};
 use crate::context::io::ConnId;
@@ -18,7 +19,7 @@ use crate::words::{Reply, Rng};
 use bytes::Bytes;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Where RESP2 clients hear of what changed.
+/// The channel on which RESP2 clients receive invalidation messages.
 const CHANNEL: &str = "__redis__:invalidate";
 
 /// The keys for which a tracking client gets invalidation messages.
@@ -77,23 +78,23 @@ enum Changed {
     Everything,
 }
 
-/// Keys of a prefix that changed in this turn of the event loop, and who is to be told.
+/// The state of one broadcast prefix: the keys that changed in this event loop iteration, and the clients to notify.
 #[derive(Clone, Debug, Default)]
 struct Prefix {
-    /// With whoever changed each last.
+    /// The changed keys, each with the client that last changed it.
     keys: BTreeMap<Bytes, Option<ConnId>>,
     clients: BTreeSet<ConnId>,
 }
 
-/// What a node remembers of what clients may have kept.
+/// The tracking table: which clients may have cached which keys.
 #[derive(Clone, Debug, Default)]
 pub struct TrackedKeys {
-    /// By key: the ids of clients, in the order of their bytes, the lowest first.
+    /// The IDs of the clients that have read each key, stored as little-endian bytes and ordered by those bytes.
     readers: BTreeMap<Bytes, BTreeSet<[u8; 8]>>,
     prefixes: BTreeMap<Bytes, Prefix>,
-    /// Whose command runs.
+    /// The client whose command is running.
     pub current: Option<ConnId>,
-    /// The keys that the script which runs was given.
+    /// The declared keys of the running script.
     pub declared: Vec<Bytes>,
     /// Invalidations for other clients, sent before the command's reply.
     for_others: Vec<(ConnId, Changed)>,
@@ -109,14 +110,14 @@ impl TrackedKeys {
         let items = self.readers.values().map(BTreeSet::len).sum();
         [self.readers.len(), items, self.prefixes.len()]
     }
-    /// The client with this id has read these keys.
+    /// Records that the client with this ID has read `keys`.
     pub fn remember(&mut self, id: u64, keys: Vec<Bytes>) {
         for key in keys {
             self.readers.entry(key).or_default().insert(id.to_le_bytes());
         }
     }
 
-    /// A client is told of all keys that begin so.
+    /// Subscribes a client to broadcast invalidations for keys that start with `prefix`.
     pub fn add_prefix(&mut self, conn: ConnId, prefix: Bytes) {
         self.prefixes.entry(prefix).or_default().clients.insert(conn);
     }
@@ -127,7 +128,7 @@ impl TrackedKeys {
         own.map(|(name, _)| name.clone()).collect()
     }
 
-    /// Whether anybody may have to be told something at the end of a round.
+    /// Whether invalidation messages may be pending at the end of an event loop iteration.
     #[inline]
     pub fn may_have_news(&self) -> bool {
         !self.for_others.is_empty() || !self.prefixes.is_empty()
@@ -149,7 +150,8 @@ impl Clients {
         self.by_conn.iter().find(|(_, client)| client.id == id).map(|(conn, _)| *conn)
     }
 
-    /// A key changed; `by`: who changed it, if a client did. In Redis: `trackingInvalidateKey`.
+    /// Queues the invalidations for a changed key. `by` is the client that changed it, if any. In Redis:
+    /// `trackingInvalidateKey`.
     #[doc(hidden)]
     pub fn invalidate(&mut self, key: &Bytes, by: Option<ConnId>) {
         if self.kept.is_idle() {
@@ -163,7 +165,7 @@ impl Clients {
         self.forget_readers(key);
     }
 
-    /// Whoever may have kept a key is told.
+    /// Removes a key from the table, and queues an invalidation for each client that had read it.
     fn forget_readers(&mut self, key: &Bytes) {
         let current = self.kept.current;
         for id in self.kept.readers.remove(key).unwrap_or_default() {
@@ -181,7 +183,7 @@ impl Clients {
         }
     }
 
-    /// All keys are gone. In Redis: `trackingInvalidateKeysOnFlush`.
+    /// Queues an invalidation of all keys for every tracking client. In Redis: `trackingInvalidateKeysOnFlush`.
     #[doc(hidden)]
     pub fn invalidate_all(&mut self) {
         let tracks = self.by_conn.iter().filter(|(_, client)| client.tracking.is_some());
@@ -209,7 +211,7 @@ impl Clients {
         });
     }
 
-    /// Forgets some keys, at random, if there are more than there may be. In Redis:
+    /// Invalidates random keys while the table has more than `most`, with bounded effort per call. In Redis:
     /// `trackingLimitUsedSlots`.
     #[doc(hidden)]
     #[inline]
@@ -247,7 +249,7 @@ impl Clients {
         self.send_invalidations(cx)
     }
 
-    /// The command's own client hears of what it changed itself.
+    /// Sends the Pub/Sub messages and invalidations that were deferred until after the command's own reply.
     #[doc(hidden)]
     pub fn send_deferred_messages(&mut self, conn: ConnId, cx: &mut ClientContext<'_>) {
         for (publisher, message) in std::mem::take(&mut self.own_messages) {

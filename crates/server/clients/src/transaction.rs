@@ -1,4 +1,4 @@
-//! A transaction as its client has it: what is queued, and what was said while it ran.
+//! A client's transaction: the commands queued by `MULTI`, and the replies collected while `EXEC` runs them.
 //!
 //! In Redis: `multiState` (server.h), multi.c.
 
@@ -30,17 +30,17 @@ pub struct Queued {
     pub argv: Argv,
 }
 
-/// A transaction that runs.
+/// The state of a running `EXEC`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Execution {
-    /// What is still to be run.
+    /// The commands that have not run yet.
     commands: VecDeque<Queued>,
-    /// How long the array says it is; None if its client is told nothing.
+    /// The announced length of the reply array. `None` if the client's replies are suppressed.
     length: Option<usize>,
     /// The replies so far, each with the protocol that the client used at the time.
     replies: Vec<(Protocol, Reply)>,
     is_over: bool,
-    /// One of its commands closed its client's connection: nothing more is said.
+    /// Whether one of the commands closed the connection, so that further replies are dropped.
     ended: bool,
 }
 
@@ -53,7 +53,7 @@ impl Execution {
     }
 }
 
-/// An array that is not whole yet.
+/// An `EXEC` reply array that has fewer elements than its announced length.
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct IncompleteArray {
     length: usize,
@@ -70,7 +70,7 @@ impl IncompleteArray {
 
 #[doc(hidden)]
 impl Clients {
-    /// EXEC begins.
+    /// Starts executing a transaction for `EXEC`.
     pub fn begin_execution(&mut self, conn: ConnId, transaction: Transaction) {
         let Some(client) = self.get_mut(conn) else { return };
         client.executing_count = Some(transaction.commands.len());
@@ -79,7 +79,7 @@ impl Clients {
         self.execution = Some(Execution { commands, length, ..Execution::default() });
     }
 
-    /// The next command of the transaction that runs; it is over when there is none.
+    /// Takes the next command of the running transaction. `None` ends the transaction.
     pub fn next_queued(&mut self, conn: ConnId) -> Option<Argv> {
         let next = self.execution.as_mut().and_then(|execution| {
             let next = execution.commands.pop_front();
@@ -94,7 +94,7 @@ impl Clients {
         next.map(|queued| queued.argv)
     }
 
-    /// A command of it has run, which may have closed its client.
+    /// Notes, after a queued command has run, whether it closed the connection.
     pub fn queued_has_run(&mut self, conn: ConnId) {
         let closes = self.get(conn).is_some_and(|client| client.close_after_reply);
         if let Some(execution) = &mut self.execution {
@@ -102,12 +102,12 @@ impl Clients {
         }
     }
 
-    /// Whether MIGRATE holds up a transaction.
+    /// Whether an `EXEC` is in progress, which outside of its own call means that `MIGRATE` has suspended it.
     pub fn is_in_transaction(&self) -> bool {
         self.execution.as_ref().is_some_and(|execution| !execution.is_over)
     }
 
-    /// What was said in a transaction that is over.
+    /// Sends the collected replies of a finished transaction as its `EXEC` reply.
     pub fn answer_exec(&mut self, conn: ConnId, cx: &mut ClientContext<'_>) {
         let Some(execution) = self.execution.take() else { return };
         let Execution { length, replies: said, .. } = execution;
@@ -134,7 +134,7 @@ impl Clients {
     /// Stores an incomplete `EXEC` array for later replies to fill, and counts its bytes so far.
     fn store_incomplete_array(&mut self, conn: ConnId, length: usize, parts: Vec<Reply>) {
         let Some(client) = self.get_mut(conn) else { return };
-        // The line that says how long it is has the form of a number.
+        // An array header is as long as an integer reply with the same value.
         let begins = Reply::Int(length as i64);
         let told = [&begins].into_iter().chain(&parts);
         let bytes = told.map(|reply| reply.encoded_len(client.protocol)).sum();

@@ -1,7 +1,7 @@
-//! What an operator can do to a node: the effects of the `CLUSTER` subcommands.
+//! Applies the effects of the administrative `CLUSTER` subcommands to a node's view.
 //!
-//! The checks, and the texts of their errors, are the commands' own; here everything asked for is
-//! allowed. In Redis: `clusterCommand`, `clusterReset`.
+//! The command handlers validate the arguments and produce the errors, so nothing is checked here. In Redis:
+//! `clusterCommand`, `clusterReset`.
 
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster, Consequence};
@@ -13,14 +13,14 @@ use crate::words::{NodeId, Slot, SlotSet};
 
 #[doc(hidden)]
 impl Cluster {
-    /// ADDSLOTS: these slots, which nobody owns, are this node's.
+    /// `ADDSLOTS`: assigns these unassigned slots to this node.
     pub fn add_slots(&mut self, slots: &SlotSet) {
         self.slots.importing.retain(|slot, _| !slots.contains(*slot));
         self.slots.restore(&mut self.roster, &slots.clone().into(), PeerIx::MYSELF);
         self.save_and_update_state();
     }
 
-    /// DELSLOTS: nobody owns these slots, in this node's view.
+    /// `DELSLOTS`: unassigns these slots in this node's view.
     pub fn del_slots(&mut self, slots: &SlotSet) {
         for slot in slots.iter() {
             self.slots.importing.remove(&slot);
@@ -29,7 +29,7 @@ impl Cluster {
         self.save_and_update_state();
     }
 
-    /// FLUSHSLOTS: this node owns no slots.
+    /// `FLUSHSLOTS`: unassigns all of this node's slots.
     pub fn flush_slots(&mut self) {
         self.slots.unbind_all(&mut self.roster, PeerIx::MYSELF);
         self.save_and_update_state();
@@ -54,8 +54,8 @@ impl Cluster {
         self.save_and_update_state();
     }
 
-    /// SETSLOT NODE: `to` owns the slot now. Who finishes an import takes a new epoch, so that the
-    /// others believe the claim, and tells them at once.
+    /// `SETSLOT NODE`: assigns the slot to `to`. A node that finishes an import bumps its config epoch so that the
+    /// others accept its claim, and broadcasts it at once.
     pub fn set_slot_owner(&mut self, slot: Slot, to: PeerIx, cx: &mut BusContext<'_>) {
         self.log_topology(cx.out, |it| {
             format!("Assigning slot {slot} to node {}", it.label_in_shard(to))
@@ -96,7 +96,7 @@ impl Cluster {
         self.save_and_update_state();
     }
 
-    /// FORGET: the node is unknown, and gossip cannot bring it back for a minute.
+    /// `FORGET`: removes a node, and blacklists it so that gossip cannot reintroduce it for a minute.
     pub fn forget(&mut self, peer: PeerIx, cx: &mut BusContext<'_>) {
         let id = self.peer(peer).id();
         self.ban(id, cx);
@@ -105,7 +105,8 @@ impl Cluster {
         self.save_and_update_state();
     }
 
-    /// RESET: a master without slots that knows nobody; if `hard`, another node altogether.
+    /// `RESET`: makes this node a master without slots that knows no other node. If `hard`, also resets its epochs and
+    /// node ID.
     pub fn reset(&mut self, hard: bool, cx: &mut BusContext<'_>) {
         if self.me().is_replica() {
             self.start_shard(cx);
@@ -160,7 +161,7 @@ impl Cluster {
         bumped
     }
 
-    /// DEBUG DROP-CLUSTER-PACKET-FILTER: packets of this number are not looked at.
+    /// `DEBUG DROP-CLUSTER-PACKET-FILTER`: ignores incoming packets of this type number.
     pub fn drop_packets(&mut self, number: i64) {
         self.dropped_packet_type = Some(number);
     }

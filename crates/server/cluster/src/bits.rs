@@ -1,38 +1,38 @@
-//! The bits of a peer: all that gossip reads and writes of it, in four bytes.
+//! Packs all the state of a peer that gossip reads and writes into four bytes.
 //!
-//! A packet names a tenth of the cluster, and with a thousand nodes there are a million of these. They lie
-//! side by side, sixteen in a line of the cache (`bits_table`); all else that a node knows of its peers is elsewhere
-//! (`pulse`, `tie`, `record`).
+//! A packet gossips about a tenth of the cluster, and a thousand nodes have a million such entries. They are stored
+//! contiguously, sixteen per cache line (`bits_table`). The rest of a peer's state is in `pulse` (ping times), `tie`
+//! (links and slots) and `record`.
 //!
-//! Invariant: each mark repeats what the tie or the pulse says.
+//! Invariant: the bits for a pending ping, a link and slot ownership mirror the state in `pulse` and `tie`.
 
 use crate::shapes::message::Flags;
 
-/// From the top: whether a ping is not answered, the second of the last pong and its millisecond, two marks, the flags
-/// of the protocol. So gossip, which speaks in seconds, needs no division, and the later of two pongs is the greater
-/// number, unless a ping is awaited: then it is that one.
+/// A peer's packed state. From the highest bit: ping pending, the second and the millisecond of the last pong, has a
+/// link, owns slots, and the protocol flags. Gossip, which uses seconds, therefore needs no division. Of two values the
+/// one with the later pong is greater, except that a pending ping outweighs any pong.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct PeerBits(u32);
 
-/// A moment as bits hold it.
+/// A timestamp in the compact form that `PeerBits` stores.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ShortStamp {
-    /// Counted from where the table says, up to [`ShortStamp::LAST_SECOND`]; 0 stands for all that is earlier than 1.
+    /// Seconds since the table's origin, up to [`ShortStamp::LAST_SECOND`]. 0 stands for any earlier time.
     pub(super) second: u32,
     pub(super) millisecond: u32,
 }
 
-/// How many bits the flags have.
+/// The mask of the protocol flags.
 const FLAGS: u32 = (1 << 10) - 1;
-/// The tie has slots.
+/// Set if the peer owns slots.
 const OWNS_SLOTS: u32 = 1 << 10;
-/// The tie has a link.
+/// Set if there is a link to the peer.
 const LINKED: u32 = 1 << 11;
-/// Where the millisecond begins.
+/// The bit offset of the last pong's millisecond.
 const MILLISECOND: u32 = 12;
-/// Where the second begins.
+/// The bit offset of the last pong's second.
 const SECOND: u32 = 22;
-/// The pulse has a ping that is not answered.
+/// Set if a ping to the peer is unanswered.
 const AWAITED: u32 = 1 << 31;
 /// The mask of all bits below the timestamp.
 const BELOW_STAMP_MASK: u32 = (1 << MILLISECOND) - 1;
@@ -51,7 +51,7 @@ impl PeerBits {
     pub(super) const fn new(flags: Flags) -> PeerBits {
         PeerBits(flags.0 as u32 & FLAGS)
     }
-    /// The flags and marks that any of these has.
+    /// The bitwise OR of all these values, to test whether any has a flag.
     #[inline]
     pub(super) fn any(all: &[PeerBits]) -> PeerBits {
         PeerBits(all.iter().fold(0, |any, bits| any | bits.0))
@@ -82,13 +82,13 @@ impl PeerBits {
     pub(super) fn set_pong(&mut self, at: ShortStamp) {
         self.0 = at.bits() | self.0 & (AWAITED | BELOW_STAMP_MASK);
     }
-    /// Whether its last pong came at this moment or later, and no other is awaited.
+    /// Whether its last pong came at `at` or later, and no ping is pending.
     #[inline]
     pub(super) const fn has_answered_since(self, at: ShortStamp) -> bool {
         at.bits().cast_signed() <= self.0.cast_signed()
     }
-    /// Others saw it answer in this second: that counts as a pong, if none is awaited here. (Without a branch on what
-    /// is newer, which nobody can foretell: the next rows are fetched meanwhile.)
+    /// Takes a pong time from gossip, if it is newer and no ping is pending. It avoids an unpredictable branch, so that
+    /// the CPU can fetch the next rows meanwhile.
     #[inline]
     pub(super) fn merge_gossip_pong(&mut self, second: u32) {
         self.0 = self.0.max(second << SECOND | self.0 & BELOW_STAMP_MASK);

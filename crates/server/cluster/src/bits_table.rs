@@ -1,10 +1,10 @@
-//! The bits of all peers, and what their seconds mean.
+//! The table of all peers' `PeerBits`, with the time origin that their compact pong times count from.
 //!
-//! Bits have room for eight minutes, so they count from a second that the table knows, and that follows the latest pong.
-//! The few pongs from before it are kept apart: those of nodes that are down, mostly.
+//! The compact times span only about eight minutes, so the origin moves forward with the latest pong. The few pongs
+//! from before the origin, mostly of nodes that are down, are stored in a separate map.
 //!
-//! Invariant: no pong is later than bits can say. After a clock was set back by minutes all new ones are therefore apart,
-//! until it shows again what it showed before: that is slower, and as exact.
+//! Invariant: no pong is later than the compact range. If the clock is set back by minutes, all new pongs therefore go
+//! into the map until it catches up. That is slower, but equally exact.
 
 use super::bits::{PeerBits, ShortStamp};
 use super::peer_ix::PeerIx;
@@ -12,20 +12,21 @@ use super::stamp::Stamp;
 use crate::shapes::message::Flags;
 use std::collections::BTreeMap;
 
-/// Which second the latest pong is given when the count begins anew.
+/// The compact second that the latest pong gets when the origin is moved.
 const KEPT_S: u32 = ShortStamp::LAST_SECOND / 4 * 3;
 
-/// By place, vacant ones included.
+/// The packed state of all peers, indexed by `PeerIx`, including vacant indices.
 #[derive(Clone, Debug, Default)]
 pub(super) struct BitsTable {
     rows: Vec<PeerBits>,
-    /// The Unix second that bits count from.
+    /// The Unix second that the compact times count from.
     origin_s: u64,
-    /// The pongs of whose bits say "long ago"; who is missing never answered. Of others it may hold an older one.
+    /// The pong times of the peers whose compact time is `LONG_AGO`. Such a peer without an entry has never answered.
+    /// Entries of other peers may be stale.
     long_ago: BTreeMap<PeerIx, Stamp>,
 }
 
-/// The Unix seconds that may be heard of without more ado.
+/// The range of Unix seconds that gossip can store directly, without the slow path.
 #[derive(Clone, Copy)]
 pub(super) struct CompactRange {
     first_s: u32,
@@ -41,7 +42,7 @@ impl BitsTable {
     pub(super) fn rows_mut(&mut self) -> &mut [PeerBits] {
         &mut self.rows
     }
-    /// Somebody who never answered takes a vacant place, or the one behind the last.
+    /// Adds a peer that has never answered, at a vacant index or at the end.
     pub(super) fn enter(&mut self, ix: PeerIx, flags: Flags) {
         self.long_ago.remove(&ix);
         match self.rows.get_mut(ix.index()) {
@@ -49,7 +50,7 @@ impl BitsTable {
             None => self.rows.push(PeerBits::new(flags)),
         }
     }
-    /// Becomes a copy, in the memory that it has.
+    /// Overwrites this table with a copy of `other`, reusing its allocation.
     pub(super) fn copy_from(&mut self, other: &BitsTable) {
         other.rows.clone_into(&mut self.rows);
         self.origin_s = other.origin_s;
@@ -72,7 +73,7 @@ impl BitsTable {
     fn pong_of_long_ago(&self, ix: PeerIx) -> Stamp {
         self.long_ago.get(&ix).copied().unwrap_or(Stamp::NEVER)
     }
-    /// What is added to the second of some bits to have it as gossip tells it.
+    /// The Unix second to add to a compact second to get the value that gossip carries.
     #[inline]
     pub(super) fn origin_s(&self) -> u32 {
         self.origin_s as u32
@@ -91,7 +92,7 @@ impl BitsTable {
         }
         self.put_pong(ix, at);
     }
-    /// For a moment that is not later than bits can say.
+    /// Stores a pong time, which must not be later than the compact range.
     fn put_pong(&mut self, ix: PeerIx, at: Stamp) {
         let short = self.short(at);
         self.rows[ix.index()].set_pong(short.unwrap_or(ShortStamp::LONG_AGO));
@@ -116,14 +117,14 @@ impl BitsTable {
         }
     }
 
-    /// A moment as bits hold it, if they can.
+    /// Converts a time to its compact form, if it is in range.
     #[inline]
     fn short(&self, at: Stamp) -> Option<ShortStamp> {
         let (second, millisecond) = ((at.ms() / 1000).wrapping_sub(self.origin_s), at.ms() % 1000);
         let fits = (1..=u64::from(ShortStamp::LAST_SECOND)).contains(&second);
         fits.then_some(ShortStamp { second: second as u32, millisecond: millisecond as u32 })
     }
-    /// Whose bits have this moment or a later one has answered since `at`.
+    /// A compact threshold such that any peer with this or a later compact time has certainly answered since `at`.
     pub(super) fn surely_since(&self, at: Stamp) -> ShortStamp {
         self.short(at).unwrap_or(if self.origin_s < at.ms() / 1000 {
             ShortStamp { second: ShortStamp::LAST_SECOND, millisecond: 1000 }
@@ -131,7 +132,7 @@ impl BitsTable {
             ShortStamp { second: 1, millisecond: 0 }
         })
     }
-    /// The seconds that bits can say, up to this one.
+    /// The range of Unix seconds that have a compact form, up to `latest_s`.
     #[inline]
     pub(super) fn compact_range(&self, latest_s: u32) -> CompactRange {
         let count = u64::from(latest_s).saturating_sub(self.origin_s) as u32;

@@ -1,4 +1,4 @@
-//! The start: from `nodes.conf` to a view, or to a node that knows nobody.
+//! Builds a node's cluster view at startup, from its `nodes.conf` or as a new node that knows no others.
 //!
 //! In Redis: `clusterInit`, `clusterLoadConfig`, `verifyClusterConfigWithData`. Spec: bus 9.
 
@@ -28,8 +28,8 @@ use std::sync::Arc;
 
 #[doc(hidden)]
 impl Cluster {
-    /// What `nodes.conf` says (`read`, if somebody has read it already), or a node that is alone: with the id `preset`,
-    /// or a random one.
+    /// Builds the view from `nodes_conf`, or from `read` if the file is already parsed. Without a file, creates a lone
+    /// master with the ID `preset`, or a random one.
     pub fn boot(
         now: Time,
         config: &Config,
@@ -106,7 +106,7 @@ impl Cluster {
         }
     }
 
-    /// A master that knows nobody and owns nothing.
+    /// The view of a master that knows no other node and owns no slots.
     fn alone(now: Time, id: NodeId, key: u64, rules: &'static Rules) -> Cluster {
         let nothing = Arc::new(SlotSet::EMPTY);
         let flags = Flags::MYSELF.with(Flags::MASTER);
@@ -142,7 +142,7 @@ impl Cluster {
         }
     }
 
-    /// What its own configuration says about a node.
+    /// Updates this node's own entry from its configuration: announced address, ports, names and the `nofailover` flag.
     pub fn configure(&mut self, config: &Config) {
         let announced = |announced: u16, own: u16| if announced == 0 { own } else { announced };
         let card = self.roster.card_mut(PeerIx::MYSELF);
@@ -199,7 +199,8 @@ impl Cluster {
         cluster
     }
 
-    /// `is_me`: in a file that others find, too, nobody is `myself`, and who has failed does not say so of itself.
+    /// Restores a node's entry from its line. A shared file has no `myself` flag, so if `is_me`, that flag is added and
+    /// the failure flags are cleared.
     fn restore_peer(&mut self, now: Time, line: &NodeLine, card: &Arc<Card>, is_me: bool) {
         let ix = self.place_of(now, line.id);
         let stamp = |time: u64| if time == 0 { Stamp::NEVER } else { Stamp::from(now) };
@@ -232,7 +233,7 @@ impl Cluster {
         }
     }
 
-    /// The place of a node that a file names, known or not.
+    /// The index of a node that the file names, which is added if it is not known yet.
     fn place_of(&mut self, now: Time, id: NodeId) -> PeerIx {
         self.find(&id).unwrap_or_else(|| {
             let card = Arc::new(Card::named(id));
@@ -240,7 +241,8 @@ impl Cluster {
         })
     }
 
-    /// A master has loaded its keys: it takes unassigned slots in which there are keys, opens others' as importing.
+    /// Reconciles a master's loaded keys with its slots: it claims unassigned slots that have keys, and marks those of
+    /// other nodes as importing.
     pub fn verify_config_with_data(&mut self, cx: &mut BusContext<'_>) {
         for slot in Slot::all() {
             let known = self.owner(slot) == Some(PeerIx::MYSELF) || self.importing(slot).is_some();

@@ -1,32 +1,35 @@
-//! The send buffer of one link: what its kernel has not taken yet, and the memory that this takes.
+//! The send buffer of a bus link: the messages that its kernel has not accepted yet, and the memory that Redis would
+//! allocate for them.
 //!
-//! `send-buffer-used` is what waits. `send-buffer-allocated` is what the string was grown to: it doubles
-//! to have room for more, is rounded up to what the allocator gives, and is cut to what waits at a tick
-//! that finds four times as much free.
-//! Invariant: `used` is the size of the packets in `waiting`, less what the kernel has of the first.
-//! In Redis: `clusterLink` (cluster.h), `clusterSendMessage`, `clusterWriteHandler`,
-//! `resizeClusterLinkBuffer`; `sdsMakeRoomFor` (sds.c), jemalloc's size classes.
+//! `send-buffer-used` is the size of the waiting data. `send-buffer-allocated` is the capacity of Redis's buffer
+//! string: it doubles when it grows, is rounded up to the allocator's size class, and is trimmed by a cron tick that
+//! finds four times as much free as used.
+//!
+//! Invariant: `used` is the size of the packets in `waiting`, less the part of the first that the kernel has accepted.
+//!
+//! In Redis: `clusterLink` (cluster.h), `clusterSendMessage`, `clusterWriteHandler`, `resizeClusterLinkBuffer`;
+//! `sdsMakeRoomFor` (sds.c), jemalloc's size classes.
 
 use crate::data::memory::size_class;
 use crate::shapes::Message;
 use std::collections::VecDeque;
 use triomphe::Arc;
 
-/// Beyond this a string grows by this much instead of to the double. In Redis: `SDS_MAX_PREALLOC`.
+/// Beyond this size a string grows by this much instead of doubling. In Redis: `SDS_MAX_PREALLOC`.
 const LARGEST_DOUBLING: u64 = 1024 * 1024;
-/// What an empty string has room for, since the allocator gives no fewer than eight bytes.
+/// The capacity of an empty string, since the allocator's smallest size is eight bytes.
 pub(super) const EMPTY: u64 = 4;
 /// A cron tick trims the buffer if its free space exceeds this multiple of the used space.
 const TRIM_FACTOR: u64 = 4;
 
-/// What a link still has to send.
+/// The messages that a link still has to send.
 #[derive(Clone, Debug)]
 pub(super) struct SendBuffer {
     waiting: VecDeque<Arc<Message>>,
     room: BufferSize,
 }
 
-/// How much a buffer holds and how much memory it has.
+/// A buffer's used and allocated sizes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct BufferSize {
     /// `send-buffer-used`, in bytes.
@@ -39,7 +42,7 @@ impl BufferSize {
     pub(super) const fn new(allocated: u64) -> BufferSize {
         BufferSize { used: 0, allocated }
     }
-    /// More is to be sent.
+    /// Accounts for `bytes` of new data, growing the allocation if necessary.
     pub(super) fn add(&mut self, bytes: u64) {
         let needed = self.used + bytes;
         if self.allocated < needed {
@@ -47,7 +50,7 @@ impl BufferSize {
         }
         self.used = needed;
     }
-    /// Frees what is wasted.
+    /// Shrinks the allocation to the used size if most of it is free.
     pub(super) fn trim(&mut self) {
         if self.used < (self.allocated - self.used) / TRIM_FACTOR {
             self.allocated = self.used;
@@ -66,17 +69,17 @@ impl SendBuffer {
     pub(super) fn is_empty(&self) -> bool {
         self.waiting.is_empty()
     }
-    /// A packet waits behind the others.
+    /// Queues a message behind the others.
     pub(super) fn push(&mut self, message: Arc<Message>) {
         self.room.add(message.wire_len() as u64);
         self.waiting.push_back(message);
     }
-    /// Some of what was written is still here: the kernel has `written` bytes of the first.
+    /// A buffer of messages that the kernel did not accept, except for `written` bytes of the first.
     pub(super) fn kept(unsent: Vec<Arc<Message>>, written: u64, allocated: u64) -> SendBuffer {
         let bytes: u64 = unsent.iter().map(|message| message.wire_len() as u64).sum();
         SendBuffer { waiting: unsent.into(), room: BufferSize { used: bytes - written, allocated } }
     }
-    /// All that waits is written now; what the kernel does not take comes back.
+    /// Takes all queued messages to write them. Those that the kernel does not accept are returned later.
     pub(super) fn take(&mut self) -> VecDeque<Arc<Message>> {
         self.room.used = 0;
         std::mem::take(&mut self.waiting)
@@ -86,10 +89,10 @@ impl SendBuffer {
     }
 }
 
-/// What a string that has to hold `needed` bytes is grown to.
+/// The capacity to which a string grows when it must hold `needed` bytes.
 fn grown(needed: u64) -> u64 {
     let wanted = if needed < LARGEST_DOUBLING { needed * 2 } else { needed + LARGEST_DOUBLING };
-    // The header tells the length; the longer the string, the more bytes that takes.
+    // The SDS header stores the length, so a longer string has a larger header.
     let (header, longest) = match wanted {
         0x0..0x100 => (3, 0xff),
         0x100..0x1_0000 => (5, 0xffff),

@@ -1,14 +1,14 @@
-//! Which peers a tick may pass over.
+//! Schedules the cron's peer checks, so that a tick can skip peers that cannot need anything yet.
 //!
-//! Ten times a second every node looks at every peer: with a thousand nodes, ten million looks a
-//! second that find nothing to do. So now and then it lists those who may be due before long, each with the
-//! moment before which nothing can be, and a tick reads only that list.
+//! Checking every peer ten times a second would be ten million mostly useless checks a second with a thousand nodes.
+//! Instead, a node periodically lists the peers that may soon be due, each with its earliest due time, and a tick reads
+//! only that list.
 //!
-//! Invariant: a moment may be too early, never too late. No list lasts longer than half a node timeout, so a ping that
-//! is sent meanwhile is in time for the next. Whatever else could make a peer due earlier has the list made anew: a new
-//! link, a new address, the end of a handshake, another node timeout, another order. After a clock was set back that is
-//! done at every tick, until it shows again what it showed before.
-//! In Redis: nothing; `clusterCron` looks at everybody.
+//! Invariant: a due time may be too early, but never too late. A list lasts at most half a node timeout, so a ping sent
+//! in the meantime is picked up in time by the next list. Anything else that could make a peer due earlier rebuilds the
+//! list: a new link, a new address, a completed handshake, or a change of the node timeout or the hash order. After the
+//! clock is set back, the list is rebuilt at every tick until the clock has caught up.
+//! Redis has no equivalent: `clusterCron` checks every node.
 
 use super::directory::RawPeerIx;
 use super::peer_ix::PeerIx;
@@ -25,10 +25,10 @@ const SMALL_CLUSTER_NODES: usize = 32;
 /// other peers before they are due.
 const LOOKAHEAD_DIVISOR: u64 = 8;
 
-/// Who has one of these is neither pinged nor suspected.
+/// A peer with any of these flags is neither pinged nor flagged `PFAIL`.
 pub(super) const PASSIVE: Flags = Flags::MYSELF.with(Flags::NOADDR).with(Flags::HANDSHAKE);
 
-/// A peer, and when to look at it.
+/// A peer and the earliest time at which the cron must check it.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct PeerCheck {
     pub(super) ix: PeerIx,
@@ -36,14 +36,14 @@ pub(super) struct PeerCheck {
     due: u64,
 }
 
-/// When to look at whom.
+/// The schedule of the cron's peer checks.
 #[derive(Clone, Debug, Default)]
 pub(super) struct PeerCheckSchedule {
     /// The peers that may be due before `until`, in hash order.
     soon: Vec<PeerCheck>,
     /// The earliest due time in `soon`, in Unix milliseconds.
     earliest: u64,
-    /// Nobody else is due before this moment.
+    /// When the list expires. No unlisted peer is due before this time.
     until: Stamp,
     timeout: Millis,
     /// The latest time that the clock showed before it was set. Until then the list is rebuilt at every tick.
@@ -73,7 +73,7 @@ impl PeerCheckSchedule {
         }
         (self.earliest <= now.ms()).then(|| std::mem::take(&mut self.soon))
     }
-    /// The tick is over.
+    /// Takes back the list from `begin`, with its updated due times.
     #[inline]
     pub(super) fn end(&mut self, soon: Vec<PeerCheck>) {
         self.earliest = soon.iter().map(|watch| watch.due).min().unwrap_or(u64::MAX);
@@ -83,7 +83,7 @@ impl PeerCheckSchedule {
     pub(super) fn invalidate(&mut self) {
         self.until = Stamp::NEVER;
     }
-    /// The machine's clock was set; it has never shown a later moment than this.
+    /// Handles a change of the machine's clock. `latest` is the latest time that it has shown.
     pub(super) fn clock_was_set(&mut self, latest: Stamp) {
         self.clock_replay_until = self.clock_replay_until.max(latest);
         self.invalidate();
@@ -135,7 +135,7 @@ mod tests {
     use crate::words::{Millis, NodeId, Rng, Seed, Slot, Time};
     use crate::{Cluster, Consequence, DataSide};
 
-    /// A process without data.
+    /// A `DataSide` stub without data.
     struct Empty;
 
     impl DataSide for Empty {

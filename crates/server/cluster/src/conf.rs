@@ -1,12 +1,13 @@
-//! `nodes.conf`: the cluster's memory on disk.
+//! Saves a node's cluster view as `nodes.conf`.
 //!
-//! The text is made only when somebody reads the file (a person, or the next start). Saving is
-//! cheap: the file is this node's view, without what it learnt since. Who became known or suspected
-//! after the last save carries the number of saves at that time; ping and pong times are kept.
+//! To make saving cheap, the text is generated only when the file is read, by the user or by the next start. It is the
+//! current view minus what the node has learnt since the last save: a node that was added or flagged `PFAIL` records
+//! the save count at that time, and ping and pong times are copied at each save. All other changes trigger a save of
+//! their own.
 //!
-//! Invariant: a vote, an epoch and a claim are saved before the packet that tells of them leaves.
-//! In Redis: `clusterSaveConfig`. Spec: bus 9. How it is read: `recall`.
-//! Absent: other changes without a save of their own, since there are none.
+//! Invariant: a vote, an epoch and a slot claim are saved before the packet that announces them is sent.
+//!
+//! In Redis: `clusterSaveConfig`. Spec: bus 9. The file is parsed in `recall`.
 
 use super::Cluster;
 use super::bits_table::BitsTable;
@@ -18,19 +19,20 @@ use crate::shapes::message::Flags;
 use crate::shapes::topology::{NodeLine, Topology};
 use std::sync::Arc;
 
-/// What is on disk beside the view itself.
+/// The saved state that cannot be derived from the current view.
 #[derive(Clone, Debug, Default)]
 pub(super) struct File {
     saves: u32,
     current_epoch: Epoch,
     last_vote_epoch: Epoch,
-    /// Whether the node knew its own ports: the first save at a first start is too early for that.
+    /// Whether the node knew its own ports at the save. On a first start, the first save is too early for that.
     ports_known: bool,
-    /// When each had answered, by place. Bits are one copy: a node saves for the first packet of every replica.
+    /// The pong times at the save, by peer index. This is one cheap copy, since a node saves on the first packet of
+    /// every replica.
     bits: triomphe::Arc<BitsTable>,
-    /// When those were pinged who had not, by place; and perhaps some who had.
+    /// The times of the unanswered pings, sorted by peer index. It may include some that have been answered since.
     pings: Vec<(PeerIx, Stamp)>,
-    /// What the roster counted when those were listed.
+    /// The number of pings sent when `pings` was last rebuilt.
     pings_sent: u64,
 }
 

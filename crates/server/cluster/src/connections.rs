@@ -1,12 +1,13 @@
-//! The connections of the bus: which end belongs to whom.
+//! Tracks a node's cluster bus connections and the peer that each belongs to.
 //!
-//! A node opens one connection to every peer (its link) and accepts one from every peer. On its own
-//! link it sends whatever it begins; on the accepted one it only answers. Who is at the other end of
-//! an accepted connection is known with its first packet from a known node.
+//! A node opens one connection to every peer (the outbound link) and accepts one from every peer. It sends its own
+//! messages on the outbound link and only replies on the inbound one. An inbound connection is bound to a peer when its
+//! first packet from a known node arrives.
 //!
-//! Invariants: a peer's `link` and `inbound` are here, and every wire with a peer is one of the two.
+//! Invariants: every peer's `link` and `inbound` are listed here, and every listed connection with a peer is one of
+//! those two.
 //! In Redis: `clusterLink`, `clusterAcceptHandler`, `freeClusterLink`. Spec: bus 2.
-//! Absent: what waits to be sent (`outgoing`).
+//! Send buffers are in `outgoing`.
 
 use super::outgoing::Outgoing;
 use super::peer_ix::PeerIx;
@@ -20,7 +21,7 @@ use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::Arc;
 
-/// What is known of one connection.
+/// The peer and direction of one bus connection.
 #[derive(Clone, Copy, Default, Debug)]
 pub(super) struct BusConnection {
     /// The peer at the other end; `None` until an inbound connection is identified.
@@ -29,8 +30,8 @@ pub(super) struct BusConnection {
     pub(super) outbound: bool,
 }
 
-/// The addresses of a connection that this node accepted, remote and local, and when. (Of those it
-/// opened nobody asks.) Fourteen bytes for nearly all.
+/// The remote address, local address and accept time of each inbound connection. Outbound ones do not need them. An
+/// IPv4 entry, the usual kind, takes 14 bytes.
 #[derive(Clone, Debug, Default)]
 struct Accepted {
     v4: ConnTable<Ends<Ipv4Addr>>,
@@ -91,11 +92,11 @@ impl BusConnections {
     pub(super) fn get(&self, conn: ConnId) -> Option<BusConnection> {
         self.by_conn.get(conn)
     }
-    /// How many connections are with somebody known.
+    /// The number of connections that are bound to a peer.
     pub(super) fn known(&self) -> usize {
         self.by_conn.len() - self.unbound
     }
-    /// A tick has looked at the buffers of all connections but those with strangers.
+    /// Clears the list of recent writes after a cron tick, except for connections that are not bound to a peer yet.
     pub(super) fn forget_written(&mut self) {
         let BusConnections { by_conn, outgoing, unbound: strangers, .. } = self;
         let is_strangers = |conn| by_conn.get(conn).is_some_and(|wire| wire.peer.is_none());
@@ -109,7 +110,7 @@ impl BusConnections {
     pub(super) fn local(&self, conn: ConnId) -> Option<Host> {
         self.ends.get(conn).map(|ends| ends.local.into())
     }
-    /// The link that an accepted connection is: it exists from the moment it was accepted.
+    /// An inbound connection as a `BusLink`, created at the time when it was accepted.
     fn accepted_link(&self, conn: ConnId) -> Option<BusLink> {
         self.ends.get(conn).map(|ends| BusLink { conn, up: true, created: ends.since })
     }
@@ -117,7 +118,7 @@ impl BusConnections {
         let wire = BusConnection { peer: Some(peer), outbound: true };
         Arc::make_mut(&mut self.by_conn).insert(conn, wire);
     }
-    /// Somebody connected; `ends` are their address and this node's own.
+    /// Registers an accepted connection with its remote and local addresses. It is not bound to a peer yet.
     pub(super) fn accept(&mut self, now: Time, conn: ConnId, [remote, local]: [SocketAddr; 2]) {
         let ends = Ends { remote: remote.ip(), local: local.ip(), since: Stamp::from(now) };
         let wire = BusConnection { peer: None, outbound: false };
@@ -168,13 +169,13 @@ impl Cluster {
         }
     }
 
-    /// It turns out that `peer` is at the other end of this connection. A newer one replaces an older.
+    /// Binds an inbound connection to `peer`, and closes the peer's previous one.
     pub(super) fn bind_inbound(&mut self, conn: ConnId, peer: PeerIx, out: &mut Outbox) {
         self.free_inbound(peer, out);
         self.take_inbound(conn, peer);
     }
 
-    /// As [`Cluster::bind_inbound`], where there is no older one.
+    /// Like [`Cluster::bind_inbound`], for a peer that has no inbound connection yet.
     pub(super) fn take_inbound(&mut self, conn: ConnId, peer: PeerIx) {
         let from_its_ip =
             self.peer(peer).ip().is_some_and(|ip| self.wires.remote(conn) == Some(ip));
@@ -185,7 +186,7 @@ impl Cluster {
         self.wires.bind(conn, peer);
     }
 
-    /// The link that a connection is.
+    /// The `BusLink` of a connection, outbound or inbound.
     pub(super) fn link_of(&self, conn: ConnId) -> Option<BusLink> {
         let wire = self.wires.get(conn)?;
         match wire.peer {
@@ -194,14 +195,14 @@ impl Cluster {
         }
     }
 
-    /// A peer is somewhere else than it was (or nobody knows where).
+    /// Invalidates what was cached about a peer after its address changed or became unknown.
     pub(super) fn address_changed(&mut self, peer: PeerIx) {
         self.roster.set_comes_from_its_ip(peer, false);
         self.rounds.invalidate();
         self.rounds.settled = false;
     }
 
-    /// The connection is gone, or never came to be. The failure clock does not move.
+    /// Handles a connection that closed or failed to connect. The time of a pending ping is unchanged.
     pub fn closed(&mut self, conn: ConnId) {
         let Some(wire) = self.wires.get(conn) else { return };
         self.wires.forget(conn);
@@ -215,8 +216,8 @@ impl Cluster {
         }
     }
 
-    /// In Redis: `clusterLinkConnectHandler`. A packet is sent at once; a ping that was outstanding
-    /// keeps its clock, so that reconnecting does not hide a failure.
+    /// Handles an outbound link that has connected by sending a packet at once. A pending ping keeps its time, so that
+    /// reconnecting does not hide a failure. In Redis: `clusterLinkConnectHandler`.
     pub fn connected(&mut self, conn: ConnId, cx: &mut BusContext<'_>) {
         let Some(peer) = self.wires.get(conn).and_then(|wire| wire.peer) else { return };
         let waits = self.wires.outgoing.has_unsent(conn);
@@ -232,7 +233,7 @@ impl Cluster {
         }
     }
 
-    /// In Redis: `clusterAcceptHandler`. Strangers are welcome; they cannot do much.
+    /// Registers an inbound connection, whoever it comes from. In Redis: `clusterAcceptHandler`.
     pub fn accepted(&mut self, now: Time, conn: ConnId, peer: SocketAddr, local: SocketAddr) {
         self.wires.accept(now, conn, [peer, local]);
     }

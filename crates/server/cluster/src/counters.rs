@@ -1,4 +1,4 @@
-//! How many packets of each kind went out and came in: the counters of `CLUSTER INFO`.
+//! Counts the bus packets sent and received, by type, for `CLUSTER INFO`.
 
 use super::Cluster;
 use crate::shapes::Message;
@@ -10,7 +10,8 @@ pub struct Counters {
     sent: [u64; MessageKind::ALL.len()],
     received: [u64; MessageKind::ALL.len()],
     total_sent: u64,
-    /// Bytes sent and received, of all packets and of those that publish; only where CLUSTER INFO shows them.
+    /// Bytes sent and received, for all packets and for Pub/Sub packets. Counted only in versions whose `CLUSTER INFO`
+    /// shows them.
     bytes: [[u64; 2]; 2],
 }
 

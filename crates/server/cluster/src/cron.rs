@@ -1,7 +1,7 @@
-//! What a node does ten times a second, whatever comes in: connect, ping, suspect, and look after
-//! elections.
+//! The periodic cluster tasks that a node runs ten times a second: it opens missing links, pings peers, flags silent
+//! peers `PFAIL`, and advances failovers and replica migration.
 //!
-//! In Redis: `clusterCron`. Spec: bus 5. The numbers in comments are the steps there.
+//! In Redis: `clusterCron`. Spec: bus 5. The step numbers in the comments below refer to that section.
 
 use super::check_schedule::{PASSIVE, PeerCheck};
 use super::peer_ix::PeerIx;
@@ -21,7 +21,7 @@ const RANDOM_PING_TICKS: u64 = 10;
 /// The shortest time that a handshake may take.
 const MIN_HANDSHAKE_TIME: Millis = Millis(1000);
 
-/// What a look at one peer calls for.
+/// The action that the cron must take for one peer.
 #[derive(PartialEq, Eq)]
 enum PeerAction {
     Nothing,
@@ -30,7 +30,7 @@ enum PeerAction {
 }
 
 impl Cluster {
-    /// One tick.
+    /// Runs one cron tick.
     #[doc(hidden)]
     pub fn cron(&mut self, cx: &mut BusContext<'_>) {
         self.ticks += 1;
@@ -63,7 +63,7 @@ impl Cluster {
         }
     }
 
-    /// 2: counts the suspects, ends handshakes that took too long, opens links that are missing.
+    /// Step 2: counts the `PFAIL` peers, drops handshakes that timed out, and opens missing links.
     fn reconnect(&mut self, cx: &mut BusContext<'_>) {
         self.pfail_count = 0;
         if self.rounds.settled {
@@ -95,7 +95,7 @@ impl Cluster {
         }
     }
 
-    /// 3: of five nodes drawn, the one that has been silent longest is pinged.
+    /// Step 3: draws five random nodes and pings the one with the oldest pong.
     fn ping_at_random(&mut self, cx: &mut BusContext<'_>) {
         let mut chosen: Option<PeerIx> = None;
         for _ in 0..SAMPLE {
@@ -166,7 +166,7 @@ impl Cluster {
         64 < self.roster.len() || self.roster.iter().all(|(ix, peer)| is_fine(peer) || is_due(ix))
     }
 
-    /// 5: a replica whose replication is off turns it on as soon as its master's address is known.
+    /// Step 5: a replica that is not replicating starts to, as soon as its master's address is known.
     fn ensure_replication(&mut self, cx: &mut BusContext<'_>) {
         let me = self.me();
         if !me.is_replica() || cx.beside.is_replicating() {
@@ -181,7 +181,8 @@ impl Cluster {
     fn connect(&mut self, now: Stamp, ix: PeerIx, out: &mut Outbox) {
         match self.peer(ix).ip() {
             Some(ip) => self.open_link(ix, ip, now, out),
-            // There is nowhere to connect to; the failure clock has to start all the same.
+            // Without an address no link can be opened, but `ping_sent` must still be set so that the node can time
+            // out.
             None if self.peer(ix).is_awaited() => {}
             None => self.roster.set_ping_sent(ix, now),
         }
@@ -206,7 +207,8 @@ impl Cluster {
 }
 
 impl Peer<'_> {
-    /// Whether its link is up for long enough, and nothing comes through it: a fresh connection may.
+    /// Whether the link is older than the node timeout and a ping has gone without any data for half of it.
+    /// Reconnecting may then help.
     #[inline]
     fn link_stalls(self, now: Stamp, timeout: u64) -> bool {
         if !self.is_awaited() || self.flags().has(Flags::NOADDR.with(Flags::HANDSHAKE)) {
@@ -218,7 +220,8 @@ impl Peer<'_> {
             && self.link().is_some_and(is_old)
     }
 
-    /// What has to be done about it now. `paused_for` it: this master waits for it to catch up.
+    /// The action that this peer needs now. `paused_for` is true if this master has paused writes for the peer's manual
+    /// failover, and so pings it at every tick.
     #[inline]
     fn required_action(self, now: Stamp, timeout: u64, paused_for: bool) -> PeerAction {
         if self.flags().has(PASSIVE) {

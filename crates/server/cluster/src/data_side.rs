@@ -1,48 +1,50 @@
-//! The cluster's one window to the rest of its process: four questions, and what follows from its decisions.
+//! The interface from the cluster code to the rest of its server: queries about replication and keys, and the effects
+//! of cluster decisions.
 //!
-//! A consequence is drawn at once, in the middle of a packet or a tick, as Redis does: the PONG of a replica that
-//! has won carries the offset that it has as a master. Whoever draws it cannot reach the cluster, which is borrowed.
+//! As in Redis, an effect is applied immediately, in the middle of handling a packet or a tick. The `PONG` of a replica
+//! that has won an election therefore carries its offset as a master. The code that applies an effect cannot access the
+//! cluster, which is borrowed.
 
 use crate::context::step::StepContext;
 use crate::words::{HostPort, NodeId, Slot, SlotSet, Time};
 use bytes::Bytes;
 
-/// The cluster's turn.
+/// The context that a node passes to calls into `Cluster`.
 #[doc(hidden)]
 pub type BusContext<'a> = StepContext<'a, &'a mut dyn DataSide>;
 
-/// All of a process that is not its cluster, as the cluster sees it.
+/// The rest of the server (replication, keys and clients), as the cluster code sees it.
 #[doc(hidden)]
 pub trait DataSide {
     /// The offset that bus headers carry, in bytes.
     fn offset(&self) -> u64;
-    /// How old a replica's data are.
+    /// The age of a replica's data in milliseconds, for the failover validity check.
     fn data_age_ms(&self, now: Time) -> u64;
     /// Whether replication has a master.
     fn is_replicating(&self) -> bool;
     /// Whether a slot has keys here.
     fn has_keys_in(&self, slot: Slot) -> bool;
-    /// The next master gets no request for a partial resynchronization.
+    /// Forces a full resynchronization with the next master.
     #[doc(hidden)]
     fn require_full_sync(&mut self) {}
-    /// Does what follows.
+    /// Applies the effect of a cluster decision.
     fn draw(&mut self, consequence: Consequence<'_>, cx: &mut StepContext<'_>);
 }
 
-/// What follows for the others from what the cluster has decided or heard.
+/// An effect of a cluster decision or bus message on the rest of the server.
 #[doc(hidden)]
 pub enum Consequence<'a> {
-    /// This node is the replica of a master, which is there.
+    /// Start replicating `master`, whose address is `at`.
     Follow { master: NodeId, at: HostPort },
-    /// This node is a master.
+    /// Stop replicating and become a master.
     Lead,
-    /// All keys go, here and nowhere else.
+    /// Delete all keys, without propagating that.
     Flush,
-    /// These slots went to another node, and their keys are no longer this one's business.
+    /// Delete the keys of these slots, which another node now owns.
     DropKeys(&'a SlotSet),
-    /// Who listens to the shard channels of a slot hears nothing more here.
+    /// Unsubscribe clients from the shard channels of this slot.
     EndChannels(Slot),
-    /// Somebody published on another node.
+    /// Deliver a message that was published on another node.
     Deliver { channel: &'a Bytes, message: &'a Bytes, shard: bool },
 }
 

@@ -1,10 +1,12 @@
-//! All that gossip looks up in a roster, in one piece of memory: whom a card names, and who is drawn at random.
+//! The lookup tables that gossip needs, packed into one allocation: from a `CardNo` (the number of an interned node ID
+//! and address) to a peer index and back, and the hash order for drawing random peers.
 //!
-//! Each packet is at another node, whose tables are in no near cache, and each table that leads to the next is one more
-//! wait. So this repeats what `order` and `numbering` say. Nodes that have read one and the same file, as those of
-//! large clusters have, need nothing of the second: their places and the numbers of the cards are both in its order.
+//! Consecutive packets are handled by different simulated nodes, so a node's tables are rarely in the CPU cache, and
+//! every indirection is another cache miss. This therefore duplicates the data in `order` and `numbering`. Nodes that
+//! loaded the same `nodes.conf`, as those of large clusters do, need no copy of `numbering`: their peer indices and
+//! card numbers both follow the order of the file.
 //!
-//! Invariant: it is never wrong. It may lack the numbers that were noted since the last tick.
+//! Invariant: every entry is correct, but card numbers recorded since the last cron tick may be missing.
 
 use super::numbering::{Numbering, ShortCardNo};
 use super::order::HashOrder;
@@ -16,8 +18,8 @@ use std::hint::select_unpredictable;
 use std::num::NonZeroU32;
 use std::sync::Arc;
 
-/// Four tables behind each other: places by card and cards by place (unless they are as filed), where chains begin
-/// among the seats, and the seats.
+/// Four tables stored back to back in `words`: peer index by card number, card number by peer index (both empty if
+/// `file_order_index` is set), the start of each hash chain, and the peers in hash order.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Directory {
     words: Arc<[u16]>,
@@ -27,33 +29,35 @@ pub(super) struct Directory {
     hash_order_at: usize,
 }
 
-/// From the number of a card to a place, and back.
+/// Maps card numbers to peer indices and back.
 pub(super) trait CardIndex: Copy {
-    /// The index of the place of whom a card names; one beyond every table if that is nobody.
+    /// The zero-based index of the peer with this card number. If there is none, the result is out of bounds for every
+    /// peer table.
     fn index(self, number: CardNo) -> usize;
     /// The card number of a peer. Must not be called for the node itself.
     fn number(self, seat: RawPeerIx) -> Option<CardNo>;
 }
 
-/// Places are in the order of the numbers, and none is vacant; only the node itself has left its line for the first.
+/// The mapping when peer indices follow the card numbers without gaps, except that the node itself is moved to index 0.
+/// It is computed and needs no table.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct FileOrderIndex {
     /// The zero-based index of this node's own card number.
     own: u32,
 }
 
-/// Any other order.
+/// The mapping for any other order, as two lookup tables.
 #[derive(Clone, Copy)]
 pub(super) struct TableIndex<'a> {
     places: &'a [u16],
     numbers: &'a [u16],
 }
 
-/// The place of who stands somewhere in hash order, as a word.
+/// A `PeerIx` as a raw `u16`, which is how the hash-order table stores it.
 #[derive(Clone, Copy)]
 pub(super) struct RawPeerIx(pub(super) u16);
 
-/// All that a draw reads.
+/// The tables needed to draw a random peer.
 #[derive(Clone, Copy)]
 pub(super) struct PeerSampler<'a> {
     peers: &'a [u16],
@@ -83,12 +87,12 @@ impl Directory {
             hash_order_at: seats_at,
         }
     }
-    /// How many nodes are in it.
+    /// The number of known nodes.
     #[inline]
     pub(super) fn len(&self) -> usize {
         self.words.len() - self.hash_order_at
     }
-    /// All of them, in hash order.
+    /// The raw indices of all known nodes, in hash order.
     #[inline]
     pub(super) fn hash_order(&self) -> &[u16] {
         &self.words[self.hash_order_at..]
@@ -97,13 +101,13 @@ impl Directory {
     pub(super) fn file_order_index(&self) -> Option<FileOrderIndex> {
         self.file_order_index
     }
-    /// Empty if they are as filed.
+    /// The table-based mapping. Its tables are empty if `file_order_index` is set.
     #[inline]
     pub(super) fn table_index(&self) -> TableIndex<'_> {
         let (places, numbers) = self.words[..self.chains_at].split_at(self.numbers_at);
         TableIndex { places, numbers }
     }
-    /// Whom a card names.
+    /// The peer that has this card number.
     #[inline]
     pub(super) fn peer_by_card(&self, number: CardNo) -> Option<PeerIx> {
         if let Some(&word) = self.words[..self.numbers_at].get(number.index()) {
@@ -112,7 +116,7 @@ impl Directory {
         let filed = self.file_order_index.filter(|_| number.index() < self.len())?;
         Some(PeerIx::from_index(filed.index(number)))
     }
-    /// The number of the card of somebody else.
+    /// The card number of a peer; `None` for the node itself.
     pub(super) fn number(&self, ix: PeerIx) -> Option<CardNo> {
         let seat = Some(RawPeerIx(ix.word())).filter(|_| ix != PeerIx::MYSELF)?;
         self.file_order_index
@@ -123,7 +127,7 @@ impl Directory {
         let (before, seats) = self.words.split_at(self.hash_order_at);
         PeerSampler { peers: seats, bounds: &before[self.chains_at..] }
     }
-    /// Before many are drawn and named.
+    /// Loads the tables that building a gossip section reads into the CPU cache.
     #[inline]
     pub(super) fn prefetch_for_sending(&self) {
         prefetch(&self.words[self.numbers_at..]);
@@ -194,8 +198,8 @@ impl PeerSampler<'_> {
         drawn.fill_with(|| self.draw(&mut random).0);
         *rng = random;
     }
-    /// A node at random: a random bucket that is not empty, then any of its chain. So those who
-    /// share a bucket are drawn less often, as in Redis (`dictGetRandomKey`).
+    /// Draws a random node: first a non-empty bucket, then an entry of its chain. Nodes that share a bucket are
+    /// therefore drawn less often, as in Redis (`dictGetRandomKey`).
     #[inline(always)]
     pub(super) fn draw(self, rng: &mut Rng) -> RawPeerIx {
         let random = rng.next_u64();
@@ -217,7 +221,7 @@ fn scale(random: u32, bound: usize) -> usize {
 mod check {
     use super::*;
 
-    /// That of nodes whose cards have these numbers, the node itself first.
+    /// Builds a directory for nodes with these card numbers. The first is the node itself, and 0 means no number.
     fn directory(numbers: &[u16]) -> Directory {
         let (mut order, mut numbering) = (HashOrder::new(1), Numbering::default());
         let places: Vec<PeerIx> = (0..numbers.len()).map(PeerIx::from_index).collect();

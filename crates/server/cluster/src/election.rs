@@ -56,7 +56,7 @@ pub(super) struct Election {
     obstacle_reported: Stamp,
 }
 
-/// What the replica does next.
+/// The replica's next step in the election.
 enum Step {
     Blocked(CannotWhy),
     Schedule,
@@ -93,7 +93,7 @@ impl Cluster {
     /// Decides, in the order of Redis's checks; changes nothing.
     fn next_step(&self, cx: &BusContext<'_>) -> Step {
         let election = &self.election;
-        // Two node timeouts, and at least two seconds.
+        // This is two node timeouts, and at least two seconds.
         let voting_time = cx.config.voting_time().0;
         let now = Stamp::from(cx.now);
         let age = now.since(election.start);

@@ -1,4 +1,5 @@
-//! Epochs: the cluster's clock, and how a node moves it without asking anybody.
+//! Raises this node's config epoch without an election: on request, or when two masters have the same config epoch.
+//! Epochs are the cluster's logical clock.
 //!
 //! In Redis: `clusterBumpConfigEpochWithoutConsensus`, `clusterHandleConfigEpochCollision`.
 //! Spec: epochs 1 to 3.
@@ -15,7 +16,7 @@ impl Cluster {
         self.peers().map(|(_, peer)| peer.config_epoch()).fold(self.current_epoch, Ord::max)
     }
 
-    /// This node's claim gets the next epoch.
+    /// Increments the current epoch and makes it this node's config epoch.
     fn take_next_epoch(&mut self) -> Epoch {
         self.current_epoch = self.current_epoch.next();
         self.roster.set_config_epoch(PeerIx::MYSELF, self.current_epoch);
@@ -34,7 +35,7 @@ impl Cluster {
         Some(epoch)
     }
 
-    /// Two masters with one config epoch: the one with the smaller id moves on.
+    /// Resolves a config epoch collision between two masters: the one with the smaller ID takes a new epoch.
     pub(super) fn resolve_collision(&mut self, sender: PeerIx, header: &Header, out: &mut Outbox) {
         let (me, peer) = (self.me(), self.peer(sender));
         let collide = me.is_master()

@@ -1,4 +1,5 @@
-//! Ping extensions: what a node announces of itself after Redis 7.0, and the nodes that it has forgotten.
+//! Writes and parses ping extensions. In versions after Redis 7.0 they carry a node's shard ID, its human-readable name
+//! and the nodes that it has forgotten.
 //!
 //! They follow the hostname in [`Header::hostname`], written as in nodes.conf: `hostname,shard-id=…,nodename=…`.
 //! In Redis: `writePingExt`, `clusterProcessPingExtensions`.
@@ -14,7 +15,7 @@ use std::sync::Arc;
 
 const MASTER_FAILED: &str = "master-failed";
 
-/// What is known of one node's extensions.
+/// The extensions last received from one node.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Announced {
     pub(super) shard: Option<NodeId>,
@@ -22,11 +23,12 @@ pub(super) struct Announced {
     pub(super) name: Option<Arc<str>>,
     /// Whether it is a replica that has marked its master FAIL.
     pub(super) master_failed: bool,
-    /// The text of its last packet, if the same text would change nothing.
+    /// The extension text of the node's last packet, so that an identical one can be skipped. `None` if it listed
+    /// forgotten nodes, which must be processed every time.
     text: Option<Arc<str>>,
 }
 
-/// Snapshots share the table until it changes.
+/// The extensions of all peers. Snapshots share the table until it changes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Announcements(Arc<BTreeMap<PeerIx, Announced>>);
 
@@ -46,7 +48,7 @@ impl Announcements {
     }
 }
 
-/// The hostname, if there is one, and each `name=value` after it.
+/// Splits extension text into the hostname, if any, and the `name=value` pairs after it.
 fn split(text: &str) -> (Option<&str>, impl Iterator<Item = (&str, &str)>) {
     let mut parts = text.split(',');
     let hostname = parts.next().filter(|name| !name.is_empty());
@@ -92,7 +94,7 @@ impl Cluster {
         self.announced.get(sender).and_then(|known| known.text.as_ref()) == header.hostname.as_ref()
     }
 
-    /// Takes in the hostname and extensions of a packet.
+    /// Applies the hostname and extensions of a received packet.
     pub(super) fn note_extensions(
         &mut self,
         sender: PeerIx,
@@ -119,7 +121,7 @@ impl Cluster {
         }
     }
 
-    /// Stores what a packet or a line of nodes.conf says of a node; true if that changes the file.
+    /// Stores a node's extensions from a packet or a `nodes.conf` line. Returns whether `nodes.conf` must be rewritten.
     pub(super) fn read_extensions(&mut self, ix: PeerIx, text: &str) -> bool {
         let (hostname, fields) = split(text);
         let mut changed = self.peer(ix).hostname().map(|name| &**name) != hostname;

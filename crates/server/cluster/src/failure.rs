@@ -1,11 +1,11 @@
-//! Failure detection: from silence to agreement, and back.
+//! Failure detection: collects failure reports, turns `PFAIL` into `FAIL`, and clears both flags.
 //!
-//! A peer that does not answer within the node timeout is PFAIL: one node's opinion (`cron`). When a
-//! majority of the masters say so at one time it is FAIL: a fact, and it is broadcast.
+//! A node flags a peer `PFAIL` on its own when the peer does not answer within the node timeout (see `cron`). When a
+//! majority of the masters report that at the same time, it flags the peer `FAIL` and broadcasts this.
 //!
-//! Invariants: a node never suspects itself; FAIL had a quorum of reports, none too old.
+//! Invariants: a node never flags itself `PFAIL`; `FAIL` requires a quorum of unexpired reports.
 //! In Redis: `markNodeAsFailingIfNeeded`, `clearNodeFailureIfNeeded`. Spec: failure 1 to 3.
-//! Absent: links. Whether a packet arrives is the world's business; here there is only silence.
+//! Links are not handled here: the simulated network decides whether a packet arrives.
 
 use super::bits::PeerBits;
 use super::peer_ix::PeerIx;
@@ -17,10 +17,10 @@ use crate::shapes::fact::ClearedWhy;
 use crate::shapes::message::{Body, Flags};
 use crate::words::{Millis, NodeId, Time};
 
-/// A report is valid for so many node timeouts (`CLUSTER_FAIL_REPORT_VALIDITY_MULT`).
+/// How long a failure report is valid, in node timeouts (`CLUSTER_FAIL_REPORT_VALIDITY_MULT`).
 pub(super) const REPORT_VALIDITY: u64 = 2;
-/// A master that nobody replaced is taken back after so many node timeouts
-/// (`CLUSTER_FAIL_UNDO_TIME_MULT`): longer than its replicas need to be elected.
+/// After how many node timeouts `FAIL` is cleared on a reachable master that still has its slots
+/// (`CLUSTER_FAIL_UNDO_TIME_MULT`). This is longer than its replicas need to win an election.
 const UNDO_AFTER: u64 = 2;
 
 impl Cluster {
@@ -39,11 +39,11 @@ impl Cluster {
         self.keep_reports(node, valid);
         self.reports_about(node).len()
     }
-    /// Who reported a node as failing, the oldest first.
+    /// The failure reports about a node, oldest first.
     pub(super) fn reports_about(&self, node: PeerIx) -> &[FailureReport] {
         self.reports.get(&node).map_or(&[], Vec::as_slice)
     }
-    /// Whether anybody did.
+    /// Whether there is any failure report about a node.
     #[inline]
     pub(super) fn is_reported(&self, node: PeerIx) -> bool {
         !self.reports.is_empty() && self.reports.contains_key(&node)
@@ -57,7 +57,7 @@ impl Cluster {
         }
     }
 
-    /// Votes of masters with slots that a decision needs.
+    /// The majority of the masters that own slots.
     pub(super) fn quorum(&self) -> u32 {
         self.state.size / 2 + 1
     }
@@ -71,7 +71,7 @@ impl Cluster {
         }
     }
 
-    /// Whether a node's opinion of others counts towards FAIL.
+    /// Whether a node's failure reports count towards `FAIL`.
     pub(super) fn may_report(&self, node: PeerIx) -> bool {
         let peer = self.peer(node);
         peer.is_master() && (peer.owns_slots() || !self.rules.only_voters_report)
@@ -108,7 +108,7 @@ impl Cluster {
         self.mark_failed_if_agreed(node, cx);
     }
 
-    /// A master says that a node answers.
+    /// Removes the failure report of master `by`, whose gossip shows `node` as healthy.
     pub(super) fn drop_report(&mut self, node: PeerIx, by: PeerIx, cx: &BusContext<'_>) {
         if self.reports_about(node).iter().any(|report| report.by == by) {
             self.keep_reports(node, |report| report.by != by);
@@ -116,7 +116,8 @@ impl Cluster {
         }
     }
 
-    /// The step from opinion to fact. A replica takes it too: it only counts the masters' reports.
+    /// Turns `PFAIL` into `FAIL` and broadcasts it if a quorum of masters reports the node. A replica does this too,
+    /// but does not count its own opinion.
     pub(super) fn mark_failed_if_agreed(&mut self, node: PeerIx, cx: &mut BusContext<'_>) {
         if !self.peer(node).flags().has(Flags::PFAIL) {
             return;
@@ -163,7 +164,7 @@ impl Cluster {
     }
 }
 
-/// Whether FAIL may be taken back from a node that answers, and why.
+/// The reason why `FAIL` may be cleared on a node that answers, or `None` if it must stay.
 fn may_be_cleared(peer: Peer<'_>, now: Stamp, timeout: Millis) -> Option<ClearedWhy> {
     if peer.is_replica() {
         Some(ClearedWhy::ReplicaReachable)

@@ -1,9 +1,9 @@
-//! Gossip: what the receiver of a packet makes of what it says of third nodes.
+//! Processes the gossip section of a received packet: failure reports, pong times, changed addresses and unknown nodes.
 //!
-//! A packet names a few nodes drawn at random, and all that its sender suspects (`section`). So news reach
-//! everybody without anybody telling everybody.
+//! A packet describes a few random nodes and all that its sender flags `PFAIL` (see `section`). Information thus
+//! reaches every node without a broadcast.
 //!
-//! Invariant: times travel in whole seconds. In Redis: `clusterProcessGossipSection`. Spec: bus 7.
+//! Invariant: gossip carries times in whole seconds. In Redis: `clusterProcessGossipSection`. Spec: bus 7.
 
 use super::bits::PeerBits;
 use super::bits_table::CompactRange;
@@ -17,14 +17,14 @@ use crate::shapes::message::{Flags, Gossip};
 use crate::shapes::{Card, Fact};
 use crate::words::{Millis, Time};
 
-/// Clocks may differ a little: a pong from so far in the future is believed.
+/// How far in the future a gossiped pong time may be and still be accepted, since clocks differ slightly.
 const FUTURE_TOLERANCE: Millis = Millis(500);
-/// Either kind of failure.
+/// `PFAIL` or `FAIL`.
 const FAILING: Flags = Flags::PFAIL.with(Flags::FAIL);
 
 impl Cluster {
-    /// Takes in what a packet says of others. A MEET from a stranger has no `sender`: nothing in it
-    /// is trusted, but news of life are taken.
+    /// Applies a packet's gossip section. `sender` is `None` for a MEET from an unknown node, whose failure reports and
+    /// unknown nodes are then ignored.
     #[inline]
     pub(super) fn process_gossip(
         &mut self,
@@ -61,8 +61,8 @@ impl Cluster {
         }
     }
 
-    /// Of a node that is well in everybody's eyes there are only news of its life to hear, and nearly all are such.
-    /// Gives what is left from the first other one on.
+    /// The fast path for nearly all entries: if both sides consider a node healthy, only its pong time is updated.
+    /// Returns the rest of the section, from the first entry that needs more.
     #[inline(always)]
     fn apply_healthy_gossip<'a>(&mut self, section: &'a [Gossip], now: Time) -> &'a [Gossip] {
         if !self.reports.is_empty() {
@@ -109,7 +109,7 @@ impl Cluster {
         }
     }
 
-    /// A node that does not answer here, but answers somebody else at another address, has moved.
+    /// Adopts the gossiped address of a node that is failing here but healthy for the sender at another address.
     #[inline]
     fn apply_gossiped_address(&mut self, node: PeerIx, said: &Gossip, cx: &mut BusContext<'_>) {
         let out = &mut *cx.out;
@@ -143,7 +143,8 @@ impl Cluster {
     }
 }
 
-/// Called, a browser's compiler has all that it needs in registers and computes none of it again for each entry.
+/// `update_pong_times` as a separate function, so that a browser's compiler keeps its inputs in registers and does not
+/// recompute them for each entry.
 #[inline(never)]
 fn update_pong_times_outlined(
     section: &[Gossip],
@@ -154,7 +155,8 @@ fn update_pong_times_outlined(
     update_pong_times(section, cards, rows, usual)
 }
 
-/// Gives how many entries are left from the first on that is more than news of life.
+/// Updates pong times up to the first entry that needs the slow path. Returns the number of entries left, including
+/// that one.
 #[inline(always)]
 fn update_pong_times(
     section: &[Gossip],
@@ -174,7 +176,7 @@ fn update_pong_times(
     0
 }
 
-/// The latest second in which a pong may be said to have come.
+/// The latest gossiped pong time that is accepted, in Unix seconds.
 #[inline]
 fn max_accepted_pong_s(now: Time) -> u32 {
     u32::try_from((now + FUTURE_TOLERANCE).unix_s()).unwrap_or(u32::MAX)

@@ -1,9 +1,9 @@
-//! The gossip section of a packet: whom it names.
+//! Builds the gossip section of an outgoing PING, PONG or MEET.
 //!
-//! A tenth of the cluster, drawn at random, and all whom its sender suspects.
+//! It describes a random tenth of the known nodes, plus every node that the sender flags `PFAIL`.
 //!
-//! Invariant: no packet names its sender, nor a node in handshake, nor anybody twice.
-//! In Redis: `clusterSendPing`. Spec: bus 7. What is made of it: `gossip`.
+//! Invariant: a section never lists its sender, a node in handshake, or any node twice.
+//! In Redis: `clusterSendPing`. Spec: bus 7. The receiving side is in `gossip`.
 
 use super::bits::PeerBits;
 use super::directory::{CardIndex, RawPeerIx};
@@ -31,11 +31,11 @@ const BLANK: Gossip =
     Gossip { card: CardNo::FIRST, ping_sent_s: 0, pong_received_s: 0, flags: Flags(0) };
 
 impl Cluster {
-    /// Makes `section` that of the next packet, whatever it held.
+    /// Overwrites `section` with the gossip entries for the next packet.
     #[inline(always)]
     pub(super) fn build_gossip(&mut self, section: &mut Vec<Gossip>, cx: &mut BusContext<'_>) {
         let (Outbox { scratch, cards, .. }, roster) = (&mut *cx.out, &mut self.roster);
-        // Each who is drawn in vain leaves one fewer to hope for.
+        // Each drawn node that turns out to be unusable lowers the number of possible entries by one.
         let mut hoped_for = roster.len().saturating_sub(2);
         let wanted = (roster.len() / 10).max(MIN_ENTRIES).min(hoped_for);
         if section.len() != wanted {
@@ -88,7 +88,7 @@ impl Cluster {
         }
     }
 
-    /// Whoever is suspected is in every packet: that is how a majority forms.
+    /// Appends all `PFAIL` nodes. They are in every packet so that a majority of failure reports can form.
     #[inline(never)]
     fn append_suspects(&mut self, section: &mut Vec<Gossip>, cards: &mut Cards) {
         let suspects = self.roster.iter().filter(|(_, peer)| {
@@ -116,9 +116,11 @@ fn fill_entries(
     }
 }
 
-/// Names those who were drawn, behind the `filled` entries of a section, as long as they are linked, well, numbered and not
-/// long silent: nearly all are. Gives how many entries there are then, and how many of those drawn are left. It has no
-/// branch on who was named already or is awaited, which nobody can foretell. `AWAITS`: whether anybody may be.
+/// The fast path: writes entries for the `drawn` peers after the first `filled` entries of `section`. It stops at the
+/// first peer that is unlinked, `PFAIL`, long silent or without a card number; few are. Returns the new entry count and
+/// the number of drawn peers left.
+///
+/// It does not branch on duplicates or pending pings, which are unpredictable. `AWAITS` is whether any ping is pending.
 #[inline(never)]
 fn fill_entries_fast<const AWAITS: bool>(
     roster: &Roster,

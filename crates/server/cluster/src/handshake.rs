@@ -1,7 +1,7 @@
-//! Joining: MEET, temporary names, and learning addresses.
+//! The handshake that adds a node after `CLUSTER MEET`, and how nodes learn their own and each other's addresses.
 //!
-//! A node that an operator introduces is known by a random id until it answers. A node that gossip
-//! introduces is trusted at once. Nobody knows his own address until somebody connects to it.
+//! A node introduced by MEET has a random temporary ID until it answers. A node introduced by gossip needs no
+//! handshake. A node learns its own IP address only when another node connects to it.
 //!
 //! In Redis: `clusterStartHandshake`, `nodeUpdateAddressIfNeeded`, parts of `clusterProcessPacket`.
 //! Spec: bus 4.
@@ -52,8 +52,8 @@ impl Cluster {
         cx.out.note(Fact::HandshakeStarted { ip, port });
     }
 
-    /// What PING and MEET teach about addresses: who is connected to learns its own address, and a
-    /// stranger's MEET makes it known.
+    /// Learns addresses from a PING or MEET: this node takes its own IP from the connection, and a MEET from an unknown
+    /// node starts a handshake with that node.
     pub(super) fn learn_addresses(
         &mut self,
         conn: ConnId,
@@ -78,8 +78,8 @@ impl Cluster {
         }
     }
 
-    /// The first answer on the link of a node in handshake tells its real id. False if the node was
-    /// known already and the temporary one is gone, link and all.
+    /// Replaces the temporary ID of a node in handshake with the real one from its first reply. Returns false if that
+    /// ID was already known, in which case the temporary node and its link are removed.
     pub(super) fn complete_handshake(
         &mut self,
         node: PeerIx,
@@ -88,7 +88,7 @@ impl Cluster {
         cx: &mut BusContext<'_>,
     ) -> bool {
         if let Some(known) = sender {
-            // Somebody was introduced who is known, perhaps because he lives elsewhere now.
+            // The handshake reached a node that is already known, possibly at a new address.
             let reached = header.announced_ip.or(self.peer(node).ip());
             let moved = reached.filter(|_| known != PeerIx::MYSELF);
             if let Some(ip) = moved.filter(|ip| !self.is_at(known, *ip, header)) {
@@ -115,7 +115,7 @@ impl Cluster {
         true
     }
 
-    /// Somebody else answers at a node's address: the node's own is unknown from now on.
+    /// Flags a node `NOADDR` and closes its link, because a node with another ID answered at its address.
     pub(super) fn forget_address(&mut self, node: PeerIx, out: &mut Outbox) {
         let id = self.peer(node).id();
         self.roster.bits_mut(node).insert(Flags::NOADDR);
@@ -126,7 +126,7 @@ impl Cluster {
         self.save();
     }
 
-    /// A known node's PING on the connection it opened shows where it is now.
+    /// Updates a known node's address from a PING on the connection that it opened.
     pub(super) fn update_address(
         &mut self,
         conn: ConnId,
@@ -149,13 +149,14 @@ impl Cluster {
         }
     }
 
-    /// Whether a node is known to be there.
+    /// Whether the node's stored address equals `ip` and the ports in `header`.
     fn is_at(&self, node: PeerIx, ip: Host, header: &Header) -> bool {
         let peer = self.peer(node);
         (peer.ip(), peer.port(), peer.bus_port()) == (Some(ip), header.port, header.bus_port)
     }
 
-    /// A known node is somewhere else now.
+    /// Stores a node's new address and closes the link to the old one. If it is this node's master, replication
+    /// follows.
     fn move_to(&mut self, node: PeerIx, ip: Host, header: &Header, cx: &mut BusContext<'_>) {
         self.free_link(node, cx.out);
         self.set_address(node, Some(ip), header.port, header.bus_port, cx.out);

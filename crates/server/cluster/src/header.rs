@@ -1,7 +1,7 @@
-//! What every packet says of its sender.
+//! Builds and caches the header of a bus packet, which describes the sender.
 //!
-//! A replica speaks for its master: it presents the master's slots and config epoch, with its own
-//! flags and offset. In Redis: `clusterBuildMessageHdr`. Spec: bus 3.
+//! A replica sends its master's slots and config epoch, with its own flags and replication offset. In Redis:
+//! `clusterBuildMessageHdr`. Spec: bus 3.
 
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster};
@@ -9,12 +9,12 @@ use crate::shapes::message::{Header, HeaderCards};
 use crate::words::Host;
 use std::sync::Arc;
 
-/// A header that packets share until something in it changes: it is made of five rows in as many tables.
+/// A cached header that packets share until one of its fields changes, because building one reads five tables.
 #[derive(Clone, Debug)]
 pub(super) struct SharedHeader {
     header: Arc<Header>,
     cards: HeaderCards,
-    /// Of the roster that it was made from. Whoever changes the configuration touches that, too.
+    /// The roster's `edition` when the header was built. A configuration change also increments it.
     edition: u64,
     knows_own_ip: bool,
 }
@@ -40,13 +40,13 @@ impl Cluster {
         }
     }
 
-    /// Whether it is certain, without a look at its card, that this node has nothing to learn about its address.
+    /// Whether the cached header shows that this node knows its own IP. False if there is no valid cached header.
     #[inline]
     pub(super) fn surely_knows_own_ip(&self) -> bool {
         self.shared().is_some_and(|shared| shared.knows_own_ip)
     }
 
-    /// That of its last packet, while what it says of this node's card is true: it is nearer than the card.
+    /// The cached header, if its ID and address are still current. It is cheaper to read than this node's roster entry.
     pub(super) fn last_header(&self) -> Option<&Header> {
         self.shared().map(|shared| &*shared.header)
     }
@@ -98,7 +98,7 @@ impl Cluster {
         }
     }
 
-    /// `cluster-announce-ip`, as it is written: nobody asks whether it is an address.
+    /// The value of `cluster-announce-ip`. It need not be a valid IP address.
     pub(super) fn announced_ip(&self, cx: &BusContext<'_>) -> Option<Host> {
         cx.config.announce_ip.as_deref().and_then(Host::read)
     }

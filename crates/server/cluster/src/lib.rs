@@ -95,9 +95,9 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug)]
 pub struct Cluster {
     rules: &'static Rules,
-    /// What each node announces beside its hostname. Empty in Redis 7.0.
+    /// The extra fields that each node announces besides its hostname. Empty in Redis 7.0.
     announced: extensions::Announcements,
-    /// The nodes that CLUSTER MEET introduced and that have not answered yet, where that is logged.
+    /// The nodes introduced by `CLUSTER MEET` that have not answered yet. Kept only in versions that log this.
     meeting: Vec<PeerIx>,
     roster: Roster,
     slots: SlotTable,
@@ -115,17 +115,17 @@ pub struct Cluster {
     blacklist: BTreeMap<NodeId, u64>,
     /// How often `clusterCron` has run.
     ticks: u64,
-    /// How many nodes were PFAIL at the last tick: so many are told of in every packet.
+    /// The number of `PFAIL` nodes at the last cron tick. Every packet includes gossip about that many.
     pfail_count: usize,
     /// The cached state that replica migration needs. Cleared when it may have changed.
     orphans: Option<migration::ReplicaCounts>,
     /// The failure reports about each node that has any.
     reports: BTreeMap<PeerIx, Vec<FailureReport>>,
-    /// How often `nodes.conf` had been written when a node became PFAIL.
+    /// For each `PFAIL` node, how many times `nodes.conf` had been saved when it was flagged.
     suspected: BTreeMap<PeerIx, u32>,
-    /// When this node last voted for a replica of a master.
+    /// For each master, when this node last voted for one of its replicas.
     voted: BTreeMap<PeerIx, Stamp>,
-    /// Since when a master is seen without working replicas, by a replica that might go there.
+    /// For each orphaned master, since when this replica has seen it without working replicas.
     orphaned: BTreeMap<PeerIx, Stamp>,
     file: conf::File,
     todo: Todo,
@@ -136,16 +136,16 @@ pub struct Cluster {
     pins: Option<Box<pins::NodePins>>,
 }
 
-/// What is left to do before the process sleeps. In Redis: `CLUSTER_TODO_*`.
+/// The work to do in the next `before_sleep`. In Redis: `CLUSTER_TODO_*`.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
 struct Todo {
     manual_failover: bool,
     failover: bool,
     state: bool,
     save: bool,
-    /// The save has to be on disk before anything is sent.
+    /// The save must be fsynced before anything is sent.
     sync: bool,
-    /// A PONG goes to all nodes.
+    /// Broadcast a `PONG` to all nodes.
     broadcast: bool,
 }
 
@@ -183,12 +183,12 @@ impl Cluster {
         assert_eq!(owned, self.assigned(), "an assigned slot has one owner");
     }
 
-    /// The clock showed `before` and shows `after`: the next ticks look at everybody.
+    /// Handles a jump of the wall clock from `before` to `after`. The next cron ticks check every node.
     #[doc(hidden)]
     pub fn clock_was_set(&mut self, before: Time, after: Time) {
         self.rounds.clock_was_set(Stamp::from(before.max(after)));
     }
-    /// The configuration file is to be written before the process sleeps.
+    /// Schedules a save of `nodes.conf` before the process sleeps.
     fn save(&mut self) {
         self.todo.save = true;
     }
@@ -197,14 +197,14 @@ impl Cluster {
         self.todo.save = true;
         self.todo.sync = true;
     }
-    /// As [`Cluster::save`], and the cluster state is to be computed again.
+    /// Like [`Cluster::save`], and also schedules a recomputation of the cluster state.
     fn save_and_update_state(&mut self) {
         self.todo.save = true;
         self.todo.state = true;
         self.orphans = None;
     }
 
-    /// Does what [`Cluster::before_sleep`] does if that concerns nobody else, and says whether it was so.
+    /// A fast path for [`Cluster::before_sleep`] when no work is pending. Returns false if the full call is needed.
     #[doc(hidden)]
     #[inline(always)]
     pub fn sleeps_at_once(&mut self) -> bool {
@@ -215,8 +215,8 @@ impl Cluster {
         is_idle
     }
 
-    /// What it leaves to do is done at the end of the next round; true if that comes at once, for a
-    /// packet was sent: its socket is writable.
+    /// Does the pending work at the end of an event loop iteration. Returns true if work remains and a packet was sent,
+    /// since the writable socket starts the next iteration at once.
     ///
     /// In Redis: `clusterBeforeSleep`.
     #[doc(hidden)]
@@ -245,7 +245,7 @@ impl Cluster {
                 self.failover_step(cx);
             }
         } else if todo.failover {
-            // A ranked election may start at once, and the log tells of the failure first.
+            // A ranked election may start at once, so update the state first to log the failure before it.
             if todo.state && self.rules.ranked_elections {
                 self.update_state(cx);
             }
@@ -264,7 +264,7 @@ impl Cluster {
     }
 }
 
-// Names from the first release.
+// Aliases that keep the names of the first release working.
 #[doc(hidden)]
 pub use self::{BusContext as BusTurn, BusLink as Link, FailureReport as Report};
 

@@ -1,8 +1,8 @@
 //! Manual failover: an operator asks a replica to take its master's place.
 //!
-//! By default nothing is lost: the master pauses its writers and tells its offset, the replica waits
-//! until it has processed everything up to there, and only then asks for votes. FORCE leaves the
-//! master out of it, TAKEOVER leaves the voters out too.
+//! By default no writes are lost: the master pauses writes and sends its replication offset, and the replica asks for
+//! votes only after it has reached that offset. `FORCE` skips the exchange with the master, and `TAKEOVER` also skips
+//! the election.
 //!
 //! Invariant: writers are paused only while a manual failover is pending on this master.
 //! In Redis: `clusterHandleManualFailover`, `manualFailoverCheckTimeout`, MFSTART. Spec: failover 6.
@@ -16,9 +16,9 @@ use crate::shapes::fact::ManualMode;
 use crate::shapes::message::{Body, Header, MessageKind};
 use crate::words::{Millis, Time};
 
-/// Both sides give up after so long (`CLUSTER_MF_TIMEOUT`).
+/// The default time after which master and replica abort a manual failover (`CLUSTER_MF_TIMEOUT`).
 const TIMEOUT: Millis = Millis(5000);
-/// Writers are paused for that many timeouts at most (`CLUSTER_MF_PAUSE_MULT`).
+/// The longest pause of writes, in multiples of the timeout (`CLUSTER_MF_PAUSE_MULT`).
 const PAUSE_TIMEOUTS: u64 = 2;
 
 fn timeout(cx: &BusContext<'_>) -> Millis {
@@ -27,14 +27,14 @@ fn timeout(cx: &BusContext<'_>) -> Millis {
         .map_or(TIMEOUT, |ms| Millis(ms.unsigned_abs()))
 }
 
-/// A manual failover under way; all of it is unset if there is none.
+/// The state of a manual failover. All fields are unset if none is in progress.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ManualFailover {
     /// The time at which the failover is aborted.
     end: Stamp,
     /// On the master: the replica that asked.
     replica: Option<PeerIx>,
-    /// On the master: until when writers wait at the latest.
+    /// On the master: the latest time at which the pause of writes ends.
     paused_until: Stamp,
     /// On the replica: the master's offset when it had paused, in bytes.
     master_offset: Option<u64>,
@@ -46,7 +46,7 @@ impl ManualFailover {
     pub(super) fn reset(&mut self) {
         *self = ManualFailover::default();
     }
-    /// A replica that is forgotten does not take over.
+    /// Clears the requesting replica if it is the node being removed.
     pub(super) fn forget(&mut self, gone: PeerIx) {
         if self.replica == Some(gone) {
             self.replica = None;
@@ -95,7 +95,7 @@ impl Cluster {
         }
     }
 
-    /// On the master: a replica wants its place.
+    /// On the master: handles a replica's MFSTART by pausing writes and replying with a PING.
     pub(super) fn on_mf_start(&mut self, conn: ConnId, replica: PeerIx, cx: &mut BusContext<'_>) {
         if self.peer(replica).master() != Some(PeerIx::MYSELF) {
             return;
@@ -108,7 +108,7 @@ impl Cluster {
         self.answer(conn, MessageKind::Ping, cx);
     }
 
-    /// On the replica: the first packet of the paused master tells how far its stream goes.
+    /// On the replica: stores the replication offset from the first packet of the paused master.
     pub(super) fn capture_paused_offset(
         &mut self,
         sender: PeerIx,
@@ -125,7 +125,7 @@ impl Cluster {
         }
     }
 
-    /// On the replica: begins once all of the master's stream is processed.
+    /// On the replica: allows the election to start once it has reached the paused master's offset.
     pub(super) fn manual_failover_step(&mut self, cx: &mut BusContext<'_>) {
         let manual = &mut self.manual;
         let (true, false, Some(offset)) =

@@ -1,4 +1,5 @@
-//! Who belongs: nodes come, go, change their role and follow one another.
+//! Changes a node's view of the cluster's members: adds and removes nodes, sets their roles, masters and addresses, and
+//! keeps the blacklist of forgotten nodes.
 //!
 //! Invariant: `master` and `replicas` of two peers agree.
 //! In Redis: `clusterDelNode`, `clusterSetNodeAsMaster`, `clusterNodeAddSlave`, `clusterSetMaster`,
@@ -17,7 +18,7 @@ use crate::words::{Host, NodeId, Time};
 const BLACKLIST_TTL_S: u64 = 60;
 
 impl Cluster {
-    /// The places and ids of all known nodes, in hash order: for loops that change the roster.
+    /// A copy of the indices and IDs of all known nodes in hash order, for loops that modify the roster.
     pub(super) fn in_order(&self) -> Vec<(PeerIx, NodeId)> {
         self.roster.iter().map(|(ix, peer)| (ix, peer.id())).collect()
     }
@@ -30,7 +31,7 @@ impl Cluster {
         self.roster.add(flags, record)
     }
 
-    /// Forgets all about a node.
+    /// Removes a node with its slots, failure reports, links and every other reference to it.
     pub(super) fn remove_peer(&mut self, gone: PeerIx, out: &mut Outbox) {
         debug_assert!(gone != PeerIx::MYSELF, "a node cannot forget itself");
         self.slots.unbind_all(&mut self.roster, gone);
@@ -57,7 +58,7 @@ impl Cluster {
         self.orphans = None;
     }
 
-    /// `replica` follows `master` from now on.
+    /// Records `replica` as a replica of `master`.
     pub(super) fn follow(&mut self, replica: PeerIx, master: PeerIx) {
         self.leave_master(replica);
         self.roster.add_replica(master, replica);
@@ -68,7 +69,8 @@ impl Cluster {
         self.orphans = None;
     }
 
-    /// Follows nobody. A master whose last replica leaves does not invite others.
+    /// Detaches a replica from its master. A master that loses its last replica this way stops being a target of
+    /// replica migration.
     fn leave_master(&mut self, replica: PeerIx) {
         let Some(master) = self.roster.remove_replica(replica) else { return };
         if !self.peer(master).has_replicas() {
@@ -77,7 +79,7 @@ impl Cluster {
         self.orphans = None;
     }
 
-    /// The node is a master; false if it was one.
+    /// Flags a node as a master. Returns false if it already was one.
     pub(super) fn set_as_master(&mut self, node: PeerIx) -> bool {
         if self.roster.get(node).is_master() {
             return false;
@@ -95,7 +97,7 @@ impl Cluster {
         true
     }
 
-    /// The node is a replica, of whom may not be known yet; its slots are nobody's.
+    /// Flags a node as a replica and unassigns its slots. Its master may not be known yet.
     pub(super) fn set_as_replica(&mut self, node: PeerIx) {
         self.slots.unbind_all(&mut self.roster, node);
         let bits = self.roster.bits_mut(node);
@@ -104,7 +106,7 @@ impl Cluster {
         self.save_and_update_state();
     }
 
-    /// Notes where a node is now.
+    /// Stores a node's new address and clears `NOADDR`.
     pub(super) fn set_address(
         &mut self,
         node: PeerIx,
@@ -122,7 +124,7 @@ impl Cluster {
         self.address_changed(node);
     }
 
-    /// Keeps gossip from bringing a node back.
+    /// Blacklists a node ID, so that gossip does not add the node again.
     pub(super) fn ban(&mut self, id: NodeId, cx: &BusContext<'_>) {
         let seconds =
             cx.config.number("cluster-blacklist-ttl").map_or(BLACKLIST_TTL_S, i64::unsigned_abs);
@@ -138,7 +140,7 @@ impl Cluster {
         }
     }
 
-    /// The blacklist has changed, and with it the next packet.
+    /// Drops the cached header after a blacklist change, in versions whose packets carry the blacklist.
     fn announce_blacklist(&mut self) {
         if self.rules.forget_spreads {
             self.shared_header = None;
@@ -150,7 +152,7 @@ impl Cluster {
         self.blacklist.contains_key(id)
     }
 
-    /// In Redis: `clusterSetMaster`. This node owns no slots and follows `master` from now on.
+    /// Makes this node, which must own no slots, a replica of `master`. In Redis: `clusterSetMaster`.
     pub(super) fn become_replica_of(
         &mut self,
         master: PeerIx,

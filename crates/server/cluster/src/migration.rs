@@ -1,4 +1,4 @@
-//! Replica migration: a replica that its master can spare goes to a master that has none.
+//! Replica migration: a master's spare replica moves to an orphaned master, which has slots but no working replica.
 //!
 //! In Redis: `clusterHandleSlaveMigration` and the statistics in `clusterCron`. Spec: failover 7,
 //! bus 5.
@@ -14,7 +14,7 @@ use crate::shapes::message::Flags;
 /// How long a master must be without replicas (`CLUSTER_SLAVE_MIGRATION_DELAY`), in ms.
 const MIGRATION_DELAY: u64 = 5000;
 
-/// Which masters are short of replicas, as counted at each tick.
+/// The replica counts that decide whether a replica migrates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct ReplicaCounts {
     /// The number of orphaned masters.
@@ -26,7 +26,7 @@ pub(super) struct ReplicaCounts {
 }
 
 impl Cluster {
-    /// Replicas of a node that have not failed; suspects count.
+    /// Counts a node's replicas that are not flagged `FAIL`. Those flagged `PFAIL` are included.
     fn working_replicas(&self, of: Peer<'_>) -> u32 {
         of.replicas().filter(|&ix| !self.peer(ix).has_failed()).count() as u32
     }
@@ -50,8 +50,8 @@ impl Cluster {
         counted
     }
 
-    /// Which orphaned master to serve, and who should go: the replica with the smallest id among
-    /// those of the masters that have the most.
+    /// Returns the orphaned master to migrate to, and the replica that should move: the one with the smallest ID among
+    /// the masters that have `most` working replicas. Also records since when each master is orphaned.
     fn find_target(&mut self, now: Stamp, most: u32) -> (Option<PeerIx>, PeerIx) {
         let (mut target, mut candidate) = (None, PeerIx::MYSELF);
         for (ix, _) in self.in_order() {

@@ -1,13 +1,15 @@
-//! Which place is meant by which number of a card, and the other way round.
+//! Maps card numbers to one node's peer indices and back. A card is an interned node ID and address, and gossip entries
+//! refer to nodes by card number.
 //!
-//! Invariant: both ways agree. A number that names nobody here is unknown, or of a card that was changed.
+//! Invariant: the two directions agree. A number without an entry is either unknown here or belongs to an outdated
+//! card.
 
 use super::peer_ix::PeerIx;
 use crate::shapes::CardNo;
 use std::num::{NonZeroU16, NonZeroU32};
 
-/// The number of a card in two bytes. Only a run that has seen 65,536 addresses has longer ones: those are not noted,
-/// and looked up each time.
+/// A `CardNo` that fits in two bytes. Larger ones occur only after a run has seen 65,536 addresses; they are not stored
+/// here and are looked up by node ID each time.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ShortCardNo(NonZeroU16);
 
@@ -15,7 +17,7 @@ impl ShortCardNo {
     pub(super) fn of(number: CardNo) -> Option<ShortCardNo> {
         NonZeroU16::try_from(NonZeroU32::from(number)).ok().map(ShortCardNo)
     }
-    /// As a table of plain numbers keeps it: never 0.
+    /// The raw value, which is never 0.
     pub(super) fn word(self) -> u16 {
         self.0.get()
     }
@@ -29,7 +31,7 @@ impl ShortCardNo {
     }
 }
 
-/// Places by number, and numbers by place.
+/// The two lookup tables: peer index by card number, and card number by peer index.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Numbering {
     places: Vec<Option<PeerIx>>,
@@ -37,12 +39,12 @@ pub(super) struct Numbering {
 }
 
 impl Numbering {
-    /// Whom the card with this number names.
+    /// The peer that has this card number.
     #[inline]
     pub(super) fn place(&self, number: CardNo) -> Option<PeerIx> {
         self.places.get(number.index()).copied().flatten()
     }
-    /// The same for all numbers.
+    /// The peer indices, indexed by card number.
     pub(super) fn places(&self) -> &[Option<PeerIx>] {
         &self.places
     }
@@ -62,11 +64,11 @@ impl Numbering {
         self.places[number.index()] = Some(ix);
         self.numbers[ix.index()] = Some(short);
     }
-    /// The roster has one more.
+    /// Makes room for one more peer.
     pub(super) fn add_place(&mut self) {
         self.numbers.push(None);
     }
-    /// The card of who is at a place is another one, or nobody is there.
+    /// Removes a peer's mapping, because its card changed or the peer was removed.
     pub(super) fn forget(&mut self, ix: PeerIx) {
         if let Some(number) = self.numbers.get_mut(ix.index()).and_then(Option::take) {
             self.places[number.long().index()] = None;

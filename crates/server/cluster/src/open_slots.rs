@@ -1,4 +1,5 @@
-//! Slots that move between shards in the later versions: open slots that replicas know of too, and atomic takeovers.
+//! Slot migration as the later server versions do it: keeps open (`MIGRATING` or `IMPORTING`) slots, which replicas
+//! also know, correct across failovers and changes of owner, and takes over a set of slots in one step.
 
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster};
@@ -14,7 +15,8 @@ impl Cluster {
         self.log_topology(out, |it| format!("{start} node {}", it.label(other)));
     }
 
-    /// `master` has replaced another of its shard: slots that were open to that one are open to it.
+    /// After `master` replaced another master of its shard, makes it the source or target of the slots that were open
+    /// to the old one.
     pub(super) fn redirect_open_slots(&mut self, master: PeerIx, out: &mut Outbox) {
         if !self.rules.replicated_setslot {
             return;
@@ -36,7 +38,8 @@ impl Cluster {
         }
     }
 
-    /// `claimant` is about to get `slots`. Those that leave their shard are no longer open here, and are logged.
+    /// Called before `claimant` gets `slots`. Clears the `MIGRATING` and `IMPORTING` state of those that change shard,
+    /// and logs the move.
     pub(super) fn close_moved_slots(
         &mut self,
         claimant: PeerIx,
@@ -86,7 +89,8 @@ impl Cluster {
         });
     }
 
-    /// A move was finished on its source alone: this master takes the slots that it imports and `source` has given up.
+    /// Completes a migration that was finished only on the source: this master takes the slots that it is importing and
+    /// `source` has stopped claiming.
     pub(super) fn take_abandoned_slots(&mut self, source: PeerIx, cx: &mut BusContext<'_>) {
         let is_abandoned =
             |slot: &Slot| self.owner(*slot) == Some(source) && self.slots.is_unclaimed(*slot);
@@ -107,7 +111,7 @@ impl Cluster {
         self.take_over_slots(&abandoned, cx);
     }
 
-    /// The end of an import: this node owns the slots, under the greatest epoch, and tells everybody.
+    /// Completes an import: assigns the slots to this node, bumps its config epoch if needed, and broadcasts a PONG.
     #[doc(hidden)]
     pub fn take_over_slots(&mut self, slots: &SlotSet, cx: &mut BusContext<'_>) {
         for slot in slots.iter() {

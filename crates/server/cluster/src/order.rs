@@ -1,22 +1,21 @@
-//! Redis's order of the nodes.
+//! Reproduces the order in which Redis iterates over the nodes that it knows.
 //!
-//! Redis keeps them in a hash table under a key that is random for each process; every walk over the
-//! nodes, and every random draw, follows that table. This one behaves the same: buckets a power of
-//! two, doubled when full, new entries at the head of their chain. So the order is arbitrary, but it
-//! is stable, and it follows from the seed.
+//! Redis keeps them in a hash table with a random key per process, and every iteration and random draw follows that
+//! table. This table behaves the same way: the bucket count is a power of two and doubles when the table is full, and
+//! new entries go to the head of their chain. The order is therefore arbitrary, but stable and determined by the seed.
 //!
-//! The table is kept flat: `order` lists the places bucket by bucket, `starts` says where each bucket
-//! begins, and `tags` holds a part of each node's hash. So a walk is a walk over an array, and a lookup two short
-//! reads. Draws are in `directory`.
+//! The table is stored flat: `order` lists the peer indices bucket by bucket, `starts` holds the start of each bucket,
+//! and `tags` holds one byte of each node's hash. Iteration is an array scan, and a lookup is two short reads. Random
+//! draws are in `directory`.
 //!
-//! Invariants: `order` names every place in use exactly once, and `tags` goes with it.
+//! Invariants: `order` holds every peer index in use exactly once, and `tags` is parallel to it.
 //! In Redis: `server.cluster->nodes`, `dictAdd` (dict.c).
-//! Absent: incremental rehashing; a grown table is complete at once.
+//! Not simulated: incremental rehashing. The table grows in one step.
 
 use super::peer_ix::PeerIx;
 use crate::words::NodeId;
 
-/// The hash table of the nodes' ids, without the ids.
+/// A hash table from node ID to peer index. It does not store the IDs, so callers supply them.
 #[derive(Clone, Debug)]
 pub(super) struct HashOrder {
     key: u64,
@@ -34,12 +33,12 @@ impl HashOrder {
         HashOrder { key, order: Vec::new(), tags: Vec::new(), starts }
     }
 
-    /// The places in use, in hash order.
+    /// The peer indices in use, in hash order.
     #[inline]
     pub(super) fn indices(&self) -> &[PeerIx] {
         &self.order
     }
-    /// The place of the node with this id; `has` says whether that is who is there.
+    /// Finds the node with this ID. `has` must return whether a candidate peer has that ID.
     #[inline]
     pub(super) fn find(&self, id: &NodeId, has: impl Fn(PeerIx) -> bool) -> Option<PeerIx> {
         let hash = self.hash(id);
@@ -48,12 +47,12 @@ impl HashOrder {
             .find(|&at| self.tags[at] == tag(hash) && has(self.order[at]))
             .map(|at| self.order[at])
     }
-    /// Where the buckets that are not empty begin in the order, and at last where it ends.
+    /// The start of each non-empty bucket in `order`, followed by the end of the last one.
     pub(super) fn chains(&self) -> impl Iterator<Item = u16> {
         self.starts.chunk_by(u16::eq).map(|same| same[0])
     }
 
-    /// Whether one more makes the table grow.
+    /// Whether the table must grow before another insertion.
     pub(super) fn is_full(&self) -> bool {
         self.order.len() >= self.buckets()
     }
@@ -70,13 +69,14 @@ impl HashOrder {
             }
             let fitting;
             (fitting, new) = new.split_at(new.len().min(self.buckets() - self.order.len()));
-            // Entered from their tails, chains come out as they are.
+            // Insertion prepends, so inserting the existing entries in reverse keeps each chain's order.
             let all = self.order.iter().rev().chain(fitting);
             let all: Vec<_> = all.map(|&ix| (ix, self.hash(&id(ix)))).collect();
             self.fill(self.buckets(), &all);
         }
     }
-    /// The table of so many buckets into which these places were entered, with these hashes.
+    /// Rebuilds the table with `buckets` buckets, as if the peers in `all` were inserted in order with the given
+    /// hashes.
     fn fill(&mut self, buckets: usize, all: &[(PeerIx, u64)]) {
         self.starts = vec![0; buckets + 1];
         for &(_, hash) in all {
@@ -88,7 +88,7 @@ impl HashOrder {
             end += *start;
             *start = end;
         }
-        // Each bucket is filled from its end, which so comes to be its start.
+        // Each bucket is filled backwards, so its entry in `starts` moves from its end to its start.
         (self.order, self.tags) = (vec![PeerIx::MYSELF; all.len()], vec![0; all.len()]);
         for &(ix, hash) in all {
             let bucket = self.bucket(hash);
@@ -137,7 +137,7 @@ impl HashOrder {
     }
 }
 
-/// The part of a hash that is kept beside a place.
+/// The byte of a hash that is stored in `tags`.
 #[inline]
 fn tag(hash: u64) -> u8 {
     (hash >> 32) as u8

@@ -1,13 +1,13 @@
-//! What the links of a node have to send, and what that costs.
+//! The send buffers of a node's bus links, their memory use and their size limit.
 //!
-//! A packet is written in the turn of the event loop after the one that made it, and nearly always the
-//! kernel takes all of it. So only links of which something waits have a buffer here; of the others
-//! there is a list of what was written since the last tick, from which their buffers can be told.
+//! A packet is written in the event loop iteration after the one that created it, and the kernel nearly always accepts
+//! all of it. So only links with unsent data have a buffer here. For the others, the buffer size is computed from a
+//! list of the writes since the last cron tick.
 //!
-//! Invariant: a link that something waits on gives nothing to its kernel until that has room again.
-//! In Redis: `clusterSendMessage`, `clusterNodeCronResizeBuffers`,
-//! `clusterNodeCronFreeLinkOnBufferLimitReached`, `clusterNodeCronUpdateClusterLinksMemUsage`.
-//! Absent: the buffer in which half a packet is received; packets come whole.
+//! Invariant: a link with unsent data writes nothing more until its socket is writable again.
+//! In Redis: `clusterSendMessage`, `clusterNodeCronResizeBuffers`, `clusterNodeCronFreeLinkOnBufferLimitReached`,
+//! `clusterNodeCronUpdateClusterLinksMemUsage`.
+//! Not simulated: the receive buffer for partial packets. Packets arrive whole.
 
 use super::Cluster;
 use super::buffer::{BufferSize, EMPTY, SendBuffer};
@@ -18,7 +18,7 @@ use crate::shapes::{Fact, Message};
 use std::collections::BTreeMap;
 use triomphe::Arc;
 
-/// What a link takes beside its send buffer: `clusterLink` itself, and what packets are received into
+/// The memory of a link apart from its send buffer: the `clusterLink` struct and the receive buffer
 /// (`RCVBUF_INIT_LEN`).
 const LINK_BYTES: u64 = 64 + 1024;
 
@@ -27,25 +27,26 @@ const LINK_BYTES: u64 = 64 + 1024;
 struct Written {
     conn: ConnId,
     bytes: u32,
-    /// How many packets had been sent before this turn of the event loop.
+    /// Identifies the event loop iteration by the number of packets sent before it.
     turn: u32,
 }
 
-/// What the links have to send.
+/// The send buffers and recent writes of all links.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Outgoing {
     buffers: BTreeMap<ConnId, SendBuffer>,
     written: Vec<Written>,
-    /// When the buffers were last looked at.
+    /// The time of the last cron tick, when the buffers were trimmed.
     ticked: Stamp,
-    /// `mem_cluster_links`, as it was then.
+    /// `mem_cluster_links` at that tick, in bytes.
     memory: u64,
     /// How many links were freed because their buffers were over the limit.
     exceeded: u64,
 }
 
 impl Outgoing {
-    /// Keeps a packet if it has to wait; if not, it is to be given to the kernel.
+    /// Queues a packet and returns true if its link has unsent data. Otherwise records the write and returns false, and
+    /// the caller must send the packet.
     #[inline]
     pub(super) fn queue_if_blocked(
         &mut self,
@@ -67,13 +68,14 @@ impl Outgoing {
         buffer.map(|buffer| buffer.push(message.clone())).is_some()
     }
 
-    /// A packet for a connection that is still being made.
+    /// Queues a packet for a connection that is not established yet.
     pub(super) fn wait_for_connection(&mut self, conn: ConnId, message: Arc<Message>) {
         let buffer = self.buffers.entry(conn);
         buffer.or_insert_with(|| SendBuffer::new(BufferSize::new(EMPTY))).push(message);
     }
 
-    /// The kernel has room: what waits is written, and what it does not take comes back.
+    /// Sends a link's queued packets once its socket is writable. Any that the kernel refuses come back through
+    /// `Cluster::unsent`.
     pub(super) fn write(&mut self, conn: ConnId, out: &mut Outbox) {
         let waiting = self.buffers.get_mut(&conn).map(SendBuffer::take).unwrap_or_default();
         for message in waiting {
@@ -117,7 +119,7 @@ impl Outgoing {
         room
     }
 
-    /// What was written before a tick is of no interest after it; `but` for some.
+    /// Clears the list of writes, except those on the connections that `but` accepts.
     pub(super) fn forget_written(&mut self, but: Option<impl Fn(ConnId) -> bool>) {
         match but {
             Some(but) => self.written.retain(|written| but(written.conn)),
@@ -125,7 +127,8 @@ impl Outgoing {
         }
     }
 
-    /// Frees what is wasted; gives the links whose buffers are over the limit all the same.
+    /// Shrinks oversized buffers. Returns the connections whose buffers still exceed `limit`, with their allocated
+    /// bytes.
     fn trim(&mut self, now: Stamp, limit: u64) -> Vec<(ConnId, u64)> {
         self.ticked = now;
         if self.buffers.is_empty() {
@@ -155,7 +158,7 @@ impl Cluster {
             }
             self.wires.outgoing.exceeded += 1;
         }
-        // What a stranger's connection was answered is looked at when it is known whose it is.
+        // Writes to a connection from an unknown node are kept until that node is identified.
         self.wires.forget_written();
         let buffers: u64 = self.wires.outgoing.buffers.values().map(|b| b.room().allocated).sum();
         self.wires.outgoing.memory = self.wires.known() as u64 * LINK_BYTES + buffers;
@@ -184,7 +187,7 @@ impl Cluster {
         }
     }
 
-    /// In Redis: `clusterWriteHandler`.
+    /// Sends the queued packets of a connection that has become writable. In Redis: `clusterWriteHandler`.
     #[doc(hidden)]
     pub fn writable(&mut self, conn: ConnId, out: &mut Outbox) {
         self.wires.outgoing.write(conn, out);

@@ -1,21 +1,21 @@
-//! The owner of every slot, kept as runs.
+//! A run-length encoded map from each slot to its owner.
 //!
-//! A master owns a few runs, so a table of a thousand nodes takes two thousand bytes where a number for
-//! each slot takes 32,768; and every node has a table of its own, for places differ.
+//! A master owns only a few runs of consecutive slots, so the map for a thousand nodes takes about 2,000 bytes, where
+//! one entry per slot would take 32,768. Every node needs its own map, because peer indices differ between nodes.
 //!
-//! Invariants: the runs are ascending, the first begins at slot 0, and neighbours differ.
+//! Invariants: the runs are ascending, the first begins at slot 0, and adjacent runs have different owners.
 
 use super::peer_ix::PeerIx;
 use crate::words::Slot;
 
-/// From `first` to where the next run begins.
+/// Consecutive slots with one owner, from `first` up to the start of the next run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct Run {
     first: u16,
     owner: Option<PeerIx>,
 }
 
-/// Who owns what.
+/// The owner of every slot.
 #[derive(Clone, Debug)]
 pub(super) struct Owners(Vec<Run>);
 
@@ -24,7 +24,7 @@ impl Owners {
     pub(super) fn unassigned() -> Owners {
         Owners(vec![Run { first: 0, owner: None }])
     }
-    /// Who owns a slot.
+    /// The owner of a slot.
     #[inline]
     pub(super) fn of(&self, slot: Slot) -> Option<PeerIx> {
         self.0[self.run(slot)].owner
@@ -43,7 +43,8 @@ impl Owners {
         }
         let slot = slot.number();
         let end = self.0.get(at + 1).map_or(Slot::COUNT, |next| next.first);
-        // Whole ranges change hands slot by slot, upwards: mostly the run below grows by one.
+        // Fast path: ranges change owner slot by slot in ascending order, so usually the previous run just grows by
+        // one.
         if 0 < at && first == slot && slot + 1 < end && self.0[at - 1].owner == owner {
             self.0[at].first += 1;
             return;
@@ -56,7 +57,7 @@ impl Owners {
         self.join(at + usize::from(before.is_some()));
     }
 
-    /// What `owner` had is nobody's.
+    /// Unassigns all slots of `owner`.
     pub(super) fn clear(&mut self, owner: PeerIx) {
         self.0.iter_mut().for_each(|run| _ = run.owner.take_if(|own| *own == owner));
         self.0.dedup_by_key(|run| run.owner);
@@ -69,7 +70,7 @@ impl Owners {
             runs.iter().all(|run| run.owner.is_none())
         })
     }
-    /// Gives a whole range to `owner`, bounds included; nobody owns any of it but its first slot.
+    /// Assigns an inclusive range to `owner`. All of its slots except the first must be unassigned.
     pub(super) fn set_range(&mut self, (first, last): (Slot, Slot), owner: PeerIx) {
         self.set(first, Some(owner));
         let at = self.run(last);
@@ -87,12 +88,12 @@ impl Owners {
         self.join(at);
     }
 
-    /// The run that a slot is in.
+    /// The index of the run that contains a slot.
     #[inline]
     fn run(&self, slot: Slot) -> usize {
         self.0.partition_point(|run| run.first <= slot.number()) - 1
     }
-    /// Makes a run one with the one before it, if both have one owner.
+    /// Merges the run at index `at` into the previous one if they have the same owner.
     fn join(&mut self, at: usize) {
         if 0 < at && at < self.0.len() && self.0[at - 1].owner == self.0[at].owner {
             self.0.remove(at);

@@ -1,7 +1,8 @@
-//! Who owns what: claims of slots, and which of two to believe.
+//! Updates slot ownership from the slots that other nodes claim in their packets.
 //!
-//! The greater config epoch wins; equal epochs never steal. Who is imported is not overruled by
-//! claims. A claim that is older than what this node knows is answered with an UPDATE.
+//! The claim with the greater config epoch wins, and an equal epoch never takes a slot from its owner. A slot in the
+//! `IMPORTING` state ignores claims, except in versions that replicate `CLUSTER SETSLOT`. A claim that is older than
+//! what this node knows is answered with an UPDATE.
 //!
 //! In Redis: `clusterUpdateSlotsConfigWith`, `clusterSendUpdate`. Spec: epochs 4 and 5.
 
@@ -18,9 +19,9 @@ use std::sync::Arc;
 struct ReassignedSlots {
     /// Slots that went to the claimant.
     taken: SlotSet,
-    /// Those of them that were this node's (if a master) or its master's.
+    /// How many of them belonged to this node (if it is a master) or to its master.
     from_my_master: u16,
-    /// Those of them that were this node's own.
+    /// The taken slots that belonged to this node itself.
     mine: SlotSet,
 }
 
@@ -50,7 +51,7 @@ impl Cluster {
         }
     }
 
-    /// UPDATE: a third node tells about a newer claim.
+    /// Handles an UPDATE message, which carries a newer config epoch and slots for `node`.
     pub(super) fn on_update(
         &mut self,
         node: &NodeId,
@@ -174,7 +175,8 @@ impl Cluster {
     }
 
     fn share_claim(&mut self, owner: PeerIx, claimed: &Arc<SlotSet>) {
-        // Its own set is the one that all come to share: a master and its replica would swap theirs for ever.
+        // A node keeps its own `Arc`, which all others adopt. Otherwise a master and its replica would swap theirs
+        // forever.
         if owner != PeerIx::MYSELF && self.peer(owner).slots() == claimed {
             self.roster.set_slots(owner, claimed.clone());
         }
@@ -193,7 +195,7 @@ impl Cluster {
         let mut rebound =
             ReassignedSlots { taken: SlotSet::EMPTY, from_my_master: 0, mine: SlotSet::EMPTY };
         let held = self.peer(claimant).slots().clone();
-        // Of thousands of slots a claim changes one or two, so only those are gone through.
+        // A claim usually changes one or two of thousands of slots, so only the differences are visited.
         let again: Vec<Slot> = self.slots.unclaimed.iter().filter(|&s| held.contains(s)).collect();
         for slot in again.into_iter().filter(|&slot| claimed.contains(slot)) {
             self.slots.set_unclaimed(slot, false);
@@ -217,8 +219,9 @@ impl Cluster {
         rebound
     }
 
-    /// The same at one stroke, where a node without slots claims free ones or all that another had: a cluster that
-    /// forms, and a failover. Slot by slot these two took longer than minutes of gossip.
+    /// The fast path of `rebind` for a claimant without slots that claims only unassigned slots (cluster creation) or
+    /// exactly those of one other node (failover). Slot by slot, these two cases cost more than minutes of gossip.
+    /// Returns `None` in any other case.
     fn rebind_whole(
         &mut self,
         claimant: PeerIx,

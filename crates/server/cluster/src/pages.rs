@@ -1,14 +1,14 @@
-//! Rows in pages that snapshots share.
+//! A copy-on-write list, split into pages that snapshots share.
 //!
-//! A view of a thousand nodes is cloned with every snapshot, and then changes in a few rows: who has
-//! failed, who took over. So a page is copied when the first of its rows changes; a longer page would copy more
-//! than is used, a shorter one would count more references at each snapshot.
+//! Every snapshot clones a node's view of up to a thousand peers, after which only a few rows change. A page is copied
+//! when one of its rows first changes. Larger pages would copy more unchanged rows, and smaller ones would update more
+//! reference counts per snapshot.
 
 use triomphe::Arc;
 
 const PAGE: usize = 32;
 
-/// A list that grows at its end. The last page is filled up with copies of its first row, which nobody reads.
+/// A growable copy-on-write list. The last page is padded with copies of its first row, which are never read.
 #[derive(Clone, Debug)]
 pub(super) struct Pages<T> {
     pages: Vec<Arc<[T; PAGE]>>,

@@ -1,9 +1,9 @@
-//! What a `nodes.conf` says, read as Redis reads it: lenient with numbers, harsh with flags.
+//! Parses `nodes.conf` as Redis does, including its behaviour on a hand-edited file.
 //!
-//! Somebody may have edited the file. A number ends where its digits do, and words have any case of letters; a
-//! line that is too short ends the server with a word, an unknown flag or a second `myself` with a crash.
+//! A number ends at its first non-digit, and keywords are case-insensitive. A line that is too short makes the server
+//! log an error and exit. An unknown flag or a second `myself` crashes it.
 //! In Redis: `clusterLoadConfig`. Spec: bus 9.
-//! Absent: the stack trace of a crash, and all that follows it.
+//! Not simulated: the stack trace and the rest of the crash report.
 
 use crate::context::io::{Effect, Outbox};
 use crate::context::log::{Level::Warning, Line};
@@ -14,44 +14,44 @@ use crate::words::{Host, NodeId, Slot, SlotSet, quote};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// What a file says.
+/// The parsed contents of a `nodes.conf`.
 #[doc(hidden)]
 #[derive(Debug, Default, PartialEq)]
 pub struct LoadedConf {
     pub(super) topology: Topology,
-    /// By line: who and where it is, and what it owns. Shared by all who find the same file.
+    /// The node ID and address of each line; `claims` holds its slots. Shared by all nodes that load the same file.
     pub(super) cards: Vec<Arc<Card>>,
     pub(super) claims: Vec<Arc<SlotSet>>,
     /// The first line of each id.
     first_lines: BTreeMap<NodeId, usize>,
-    /// The lines that name an id once more, ascending: only an edited file has any.
+    /// The lines that repeat an earlier ID, ascending. Only an edited file has any.
     repeated: Vec<usize>,
     pub(super) current_epoch: Epoch,
     pub(super) last_vote_epoch: Epoch,
-    /// Variables that nobody knows.
+    /// The names of unknown variables in the `vars` line.
     pub(super) skipped: Vec<String>,
 }
 
-/// A file as one server has it.
+/// A parsed `nodes.conf` and the ID of the node that loads it.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub struct FoundConf {
-    /// What it says.
+    /// The parsed contents, which several nodes may share.
     pub conf: Arc<LoadedConf>,
-    /// Who finds it.
+    /// The ID of the node that loads the file.
     pub me: NodeId,
 }
 
-/// Why a server ends that reads its file.
+/// The ways in which an invalid `nodes.conf` terminates the server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum LoadError {
     /// The server logs that the file is corrupted and exits with code 1.
     Corrupted,
-    /// Something that cannot be, is.
+    /// An assertion fails; holds its location and condition.
     Assertion(&'static str),
-    /// It gives up.
+    /// The server panics with this message.
     Panic(&'static str),
-    /// It reads a word that is not there.
+    /// The server crashes by reading the first word of a line that has only whitespace.
     Segfault,
 }
 use LoadError::{Assertion, Corrupted, Panic, Segfault};
@@ -93,14 +93,15 @@ pub(super) fn read(text: &str) -> Result<FoundConf, LoadError> {
     Ok(FoundConf { conf: Arc::new(conf), me })
 }
 
-/// Reads a file that many servers find, each as its own; None if they would not start with it. Nobody is `myself` in it.
+/// Parses a `nodes.conf` that many nodes share, and which therefore has no `myself` line. Returns `None` if it is
+/// invalid or has such a line.
 #[doc(hidden)]
 pub fn read_common(text: &str) -> Option<LoadedConf> {
     read_lines(text).ok().filter(|conf| conf.topology.myself().is_none())
 }
 
 impl LoadedConf {
-    /// Whether a node is in it.
+    /// Whether the file lists this node.
     pub fn has(&self, id: &NodeId) -> bool {
         self.first_lines.contains_key(id)
     }
@@ -117,7 +118,8 @@ fn read_lines(text: &str) -> Result<LoadedConf, LoadError> {
     let mut names = 0;
     for line in text.split('\n').filter(|line| !line.is_empty()) {
         let unquoted: Vec<String>;
-        // Nobody but a person quotes anything here, and with a thousand nodes a million lines are read.
+        // Only hand-edited files contain quotes, so other lines take a faster split: a thousand nodes read a million
+        // lines.
         let words: Vec<&str> = if line.contains(['"', '\'', '\0']) {
             let words = quote::split(line.as_bytes()).ok_or(Corrupted)?;
             let text = |word: &Vec<u8>| String::from_utf8_lossy(word).into_owned();
@@ -126,13 +128,13 @@ fn read_lines(text: &str) -> Result<LoadedConf, LoadError> {
         } else {
             line.split(quote::is_space).filter(|word| !word.is_empty()).collect()
         };
-        // Blanks alone are no empty line, and have no first word.
+        // A line of only whitespace has no first word, which crashes Redis.
         let first = words.first().ok_or(Segfault)?;
         if first.eq_ignore_ascii_case("vars") {
             loaded.take_vars(&words[1..])?;
         } else {
             loaded.take_node(&words)?;
-            // Itself, its master and the other end of each open slot may all want a place in the roster.
+            // The node, its master and the other node of each open slot may each need a two-byte peer index.
             names += 2 + words.iter().filter(|word| word.starts_with('[')).count();
             if usize::from(u16::MAX) <= names {
                 return Err(Corrupted);
@@ -202,7 +204,7 @@ impl LoadedConf {
     }
 }
 
-/// C's `atoi`: as far as there are digits.
+/// Parses like C's `atoi`, up to the first non-digit.
 fn number(text: &str) -> i64 {
     let text = text.trim_start();
     let digits = text.strip_prefix(['-', '+']).unwrap_or(text);

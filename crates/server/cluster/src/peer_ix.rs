@@ -1,4 +1,4 @@
-//! How one node's tables name a peer: by its place, in two bytes.
+//! `PeerIx`, the two-byte index by which a node's tables refer to a peer.
 
 use std::num::NonZeroU16;
 
@@ -17,7 +17,7 @@ impl PeerIx {
         let place = u16::try_from(index + 1).expect("a roster has fewer than 65,535 places");
         PeerIx(NonZeroU16::new(place).expect("it is one more than an index"))
     }
-    /// As a table of plain numbers keeps it: never 0.
+    /// The raw value: the index plus one, so never 0.
     #[inline]
     pub(super) fn word(self) -> u16 {
         self.0.get()
@@ -26,7 +26,7 @@ impl PeerIx {
     pub(super) fn from_word(word: u16) -> Option<PeerIx> {
         NonZeroU16::new(word).map(PeerIx)
     }
-    /// The number of a place if there is one; else one beyond every table, so one comparison asks both.
+    /// The zero-based index, or `usize::MAX` for `None`, so that one comparison covers both cases.
     #[inline]
     pub(super) fn index_or_none(place: Option<PeerIx>) -> usize {
         usize::from(place.map_or(0, |place| place.0.get())).wrapping_sub(1)

@@ -1,4 +1,4 @@
-//! What the engine needs to start a node with pins. No part of the API.
+//! Lets the engine start a node with pins, which are fixed outcomes for its random choices.
 
 use crate::context::io::Outbox;
 use crate::shapes::Config;
@@ -7,7 +7,7 @@ use crate::{Cluster, FoundConf};
 
 pub use crate::pins::{Identity, NodePins};
 
-/// As [`Cluster::boot`], with pins.
+/// Like [`Cluster::boot`], but `identity` can fix the node's ID and other random choices.
 pub fn boot(
     now: Time,
     config: &Config,

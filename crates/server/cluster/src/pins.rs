@@ -1,6 +1,6 @@
-//! Fixes the outcome of a node's random choices.
+//! Pins: fixed outcomes for a node's random choices, such as its ID and which replica wins an election.
 //!
-//! The random numbers are drawn all the same, so that no other choice changes.
+//! The random numbers are still drawn, so that no other random choice changes.
 
 use crate::words::NodeId;
 use std::collections::VecDeque;
@@ -16,11 +16,11 @@ pub struct NodePins {
     pub masters: Vec<NodeId>,
 }
 
-/// What decides a starting node's id.
+/// The sources of a starting node's ID, other than a random draw.
 #[derive(Debug)]
 pub struct Identity {
-    /// The id that the spec gives it.
+    /// The ID that the cluster spec assigns to the node.
     pub preset: Option<NodeId>,
-    /// An id in these replaces the preset or random one.
+    /// Fixed random outcomes. A pinned ID replaces the preset or random one.
     pub pins: Option<Box<NodePins>>,
 }

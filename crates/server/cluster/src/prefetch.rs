@@ -1,8 +1,8 @@
-//! Reading rows ahead, or a table from its first row to its last, only so that they are in the cache.
+//! Prefetches per-peer tables into the CPU cache by reading them. This affects only speed.
 //!
-//! The tables of a thousand nodes are in no cache, and a packet reads a hundred rows of each at random: more than
-//! half of their lines, one miss after the other. In order, all lines come in less time than those. It changes nothing
-//! but the time: a packet of a thousand nodes takes two thirds of it.
+//! The tables of a thousand nodes do not fit in any cache, and a packet reads a hundred random rows of each. That
+//! touches more than half of their cache lines, one miss at a time. Reading all lines in order is faster: with it, a
+//! packet in a cluster of a thousand nodes takes two thirds of the time.
 
 use super::Cluster;
 use super::activity::PeerActivity;
@@ -16,7 +16,7 @@ const CACHE_LINE_BYTES: usize = 64;
 /// Tables with fewer rows than this are not prefetched.
 const MIN_PREFETCH_ROWS: usize = 200;
 
-/// The rows that a packet will be compared with when it comes.
+/// The rows that processing a packet will read, for prefetching.
 #[derive(Clone, Copy)]
 pub struct SenderRows<'a> {
     ties: [&'a PeerRelations; 2],
@@ -24,13 +24,13 @@ pub struct SenderRows<'a> {
 }
 
 impl Cluster {
-    /// Reads what a ping to a peer will need.
+    /// Prefetches the rows needed to ping a peer.
     #[inline]
     pub(super) fn prefetch_rows_of(&self, ix: PeerIx) {
         black_box(self.roster.tie(ix).master);
         black_box(self.roster.activity(ix).offset);
     }
-    /// The rows that a packet will be compared with, if it may be routine.
+    /// The rows to prefetch for a packet. `None` if its sender or the sender's master cannot be found by card number.
     #[doc(hidden)]
     #[inline]
     pub fn rows_for(&self, Message { cards, .. }: &Message) -> Option<SenderRows<'_>> {
@@ -52,7 +52,7 @@ impl SenderRows<'_> {
     }
 }
 
-/// Whether a table is too long to be in a cache.
+/// Whether a table is too long to be expected in the cache.
 #[inline]
 pub(super) fn needs_prefetch<T>(table: &[T]) -> bool {
     MIN_PREFETCH_ROWS <= table.len()

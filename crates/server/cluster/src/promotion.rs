@@ -7,7 +7,7 @@ use super::{BusContext, Cluster, Consequence};
 use crate::shapes::Fact;
 
 impl Cluster {
-    /// Becomes master, owns the old master's slots, and says so to everybody.
+    /// Makes this replica a master, gives it its old master's slots, and broadcasts a PONG.
     pub(super) fn take_masters_place(&mut self, cx: &mut BusContext<'_>) {
         let Some(old) = self.me().master().filter(|_| self.me().is_replica()) else {
             return;

@@ -1,4 +1,4 @@
-//! Ranks: which replica asks for votes first and, in Valkey, which of several failed shards.
+//! Computes the ranks that order elections: among the replicas of one master and, in Valkey, among failed shards.
 //!
 //! In Redis: `clusterGetSlaveRank`. In Valkey: `clusterGetReplicaRank`, `clusterGetFailedPrimaryRank`.
 
@@ -7,7 +7,7 @@ use super::peer_ix::PeerIx;
 use crate::shapes::message::Flags;
 
 impl Cluster {
-    /// How many other replicas of this master have more of its stream. In Valkey a smaller id wins a tie.
+    /// The number of this master's other replicas with a greater replication offset. In Valkey a smaller ID wins a tie.
     pub(super) fn rank(&self, offset: u64) -> u32 {
         let ahead = self.siblings().filter(|&ix| {
             let peer = self.peer(ix);
@@ -53,7 +53,8 @@ impl Cluster {
         waiting.filter(|(ix, _)| self.shard(*ix) < own).count() as u32
     }
 
-    /// Whether no other replica should go first, and all have told their final offset.
+    /// Whether this replica and its shard both have rank 0, and all sibling replicas have announced the master's
+    /// failure, so that their offsets are final. Only with ranked elections.
     pub(super) fn is_best_ranked(&self, offset: u64) -> bool {
         let agrees = |ix| self.announced.get(ix).is_some_and(|known| known.master_failed);
         self.rules.ranked_elections

@@ -1,8 +1,8 @@
-//! Receiving a packet: the order in which its parts are believed.
+//! Processes a received bus packet, applying its parts in the same order as Redis.
 //!
-//! Most packets say nothing new, and take a shorter way to the same end (`routine`).
+//! Most packets change nothing in the topology and take the fast path in `routine`, which has the same result.
 //! In Redis: `clusterProcessPacket`, one function of 568 lines. Spec: bus 6.
-//! Absent: broken packets; the world does not bend bytes.
+//! Not simulated: malformed packets, since the simulated network never corrupts data.
 
 use super::connections::BusConnection;
 use super::peer_ix::PeerIx;
@@ -14,7 +14,7 @@ use crate::shapes::message::{Body, Flags, Gossip, Header, MessageKind};
 use crate::shapes::{Fact, Message};
 
 impl Cluster {
-    /// One packet came in on a connection.
+    /// Processes one packet received on `conn`.
     #[doc(hidden)]
     #[inline]
     pub fn receive(&mut self, conn: ConnId, message: &Message, cx: &mut BusContext<'_>) {
@@ -24,7 +24,7 @@ impl Cluster {
         }
     }
 
-    /// Whatever a packet may say.
+    /// The general path, which handles any packet.
     #[inline(never)]
     fn receive_general(&mut self, conn: ConnId, message: &Message, cx: &mut BusContext<'_>) {
         let Some(wire) = self.wires.get(conn) else { return };
@@ -79,7 +79,7 @@ impl Cluster {
         }
     }
 
-    /// What any packet tells about its sender.
+    /// Applies the header fields that every packet updates: the receive time, the replication offset and the epochs.
     #[inline(always)]
     pub(super) fn note_sender(&mut self, sender: PeerIx, header: &Header, cx: &mut BusContext<'_>) {
         self.roster.set_data_received(sender, Stamp::from(cx.now));
@@ -98,7 +98,7 @@ impl Cluster {
         }
     }
 
-    /// PING, PONG and MEET. The answer is built before the packet is believed.
+    /// Handles PING, PONG and MEET. The reply is built before the sender's role, slots and epoch collision are applied.
     fn heartbeat(
         &mut self,
         conn: ConnId,
@@ -135,7 +135,8 @@ impl Cluster {
         }
     }
 
-    /// Whether whoever answers on this node's link is whom it expects there.
+    /// Checks that the node answering on an outbound link is the expected one, completing its handshake if needed.
+    /// Returns false if the packet must not be processed further.
     fn check_identity(
         &mut self,
         peer: PeerIx,
@@ -186,7 +187,8 @@ impl Cluster {
         self.note_extensions(sender, header, cx);
     }
 
-    /// A header without a master is a master's. A master that became a replica has no slots. False if the packet is stale.
+    /// Applies the sender's role: it is a master if the header names no master. A master that became a replica loses
+    /// its slots. Returns false if the packet is stale.
     fn note_role(&mut self, sender: PeerIx, header: &Header, cx: &mut BusContext<'_>) -> bool {
         let Some(master) = header.master else {
             if self.promote_peer(sender, cx.out) {
@@ -219,7 +221,7 @@ impl Cluster {
         true
     }
 
-    /// Who sent a packet, if it is somebody known.
+    /// The sender of a packet, if it is a known node. An inbound connection is bound to it on first use.
     fn identify(
         &mut self,
         wire: &BusConnection,

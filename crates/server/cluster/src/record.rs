@@ -1,4 +1,5 @@
-//! What a node knows of another beside its bits, its pulse and its tie: one row for each, which no steady cluster reads.
+//! The rarely read per-peer data (`PeerRecord`), which a stable cluster never touches, and `BusLink`, one end of a bus
+//! connection.
 
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
@@ -17,25 +18,26 @@ pub struct BusLink {
     pub created: Stamp,
 }
 
-/// What a node knows of another and seldom needs.
+/// The rarely read data about one peer.
 #[derive(Clone, Debug)]
 pub(super) struct PeerRecord {
     pub(super) card: Arc<Card>,
     /// When it became known.
     pub(super) created: Stamp,
-    /// When this node last opened a connection to it.
+    /// When this node last opened a connection to the peer.
     pub(super) outbound_created: Stamp,
-    /// When it last opened one to this node.
+    /// When the peer last opened a connection to this node.
     pub(super) inbound_created: Stamp,
     /// The first of its replicas.
     pub(super) first_replica: Option<PeerIx>,
-    /// Who became a replica of the same master next.
+    /// The next replica of the same master, in the order in which they were added.
     pub(super) next_replica: Option<PeerIx>,
     /// How often `nodes.conf` had been written when it became known.
     pub(super) added: u32,
 }
 
-/// Bytes a peer, and there are a million: what few have (hostnames) is elsewhere.
+/// The size matters: a thousand nodes have a million of these rows. Data that few peers have, such as hostnames, is
+/// stored elsewhere.
 const _: () = assert!(size_of::<PeerRecord>() <= 40);
 
 impl PeerRecord {

@@ -1,6 +1,6 @@
-//! What a packet of a peer is compared with: on which connections it may come, and for whose slots it speaks.
+//! The per-peer data that every received packet is checked against: the peer's connections, master and slots.
 //!
-//! It is apart from the `record`, so that what a hundred nodes need of each other for every packet fits into a cache.
+//! It is separate from the rarely read data in `record`, so that these rows fit into the CPU cache for a hundred nodes.
 
 use super::peer_ix::PeerIx;
 use crate::context::io::ConnId;
@@ -21,11 +21,12 @@ pub(super) struct Outbound {
 #[repr(Rust, packed(2))]
 pub(super) struct Inbound {
     pub(super) conn: ConnId,
-    /// Whether it is known to come from the address that the peer has here: then nobody needs to look.
+    /// Whether the connection is known to come from the peer's stored IP address, so that packets need no address
+    /// check.
     pub(super) comes_from_its_ip: bool,
 }
 
-/// How a peer is tied to this node, to a master and to slots.
+/// A peer's connections, master and slots.
 #[derive(Clone, Debug)]
 pub(super) struct PeerRelations {
     /// The slots it owns in this node's view.

@@ -1,4 +1,4 @@
-//! What others may read of a node's view: commands, replication, the page.
+//! Read-only accessors for a node's view of the cluster, used by commands, replication and the web page.
 
 use super::failure::REPORT_VALIDITY;
 use super::peer_ix::PeerIx;
@@ -139,7 +139,7 @@ impl Cluster {
     pub fn topology(&self) -> Topology {
         Topology { nodes: self.peers().map(|(ix, _)| self.node_line(ix)).collect() }
     }
-    /// Slots on the move, ascending; a slot that goes both ways is shown as migrating.
+    /// The open slots, ascending. A slot that is both migrating and importing is shown as migrating.
     fn open_slots(&self) -> Vec<OpenSlot> {
         let id = |peer| self.peer(peer).id();
         let out = self.all_migrating().map(|(slot, to)| (slot, SlotDirection::Migrating, id(to)));

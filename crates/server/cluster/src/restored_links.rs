@@ -1,8 +1,7 @@
-//! Links that were there before this process was watched.
+//! Sets up bus links as already established, for a simulation that starts with a long-running cluster.
 //!
-//! A world may begin with a cluster that has been up for long: then nobody connects, and nobody greets all others at
-//! once. What a link looks like after a while is what is set here.
-//! In Redis: nothing; this is what `clusterCron` and the first packets come to.
+//! The nodes then do not all connect to and ping each other at the start.
+//! Redis has no equivalent: this is the state that `clusterCron` and the first packets would reach.
 
 use super::Cluster;
 use super::record::BusLink;
@@ -19,8 +18,8 @@ impl Cluster {
         Some(HostPort::new(peer.ip()?, peer.bus_port()))
     }
 
-    /// Its link to a node that it knows is up. When that node last answered is drawn, within half a node timeout: so
-    /// it is in a steady cluster, and the next pings are spread as there.
+    /// Installs an established outbound link to a known peer. Its last pong gets a random time within the past half
+    /// node timeout, so that the next pings are spread out as in a stable cluster.
     #[doc(hidden)]
     pub fn restore_link(
         &mut self,
@@ -43,12 +42,12 @@ impl Cluster {
         roster.set_link(ix, Some(BusLink { conn, up: true, created: heard }));
         roster.set_pong_received(ix, heard);
         roster.set_data_received(ix, heard);
-        // From now on there is one card of it for all, not one for each who knows it.
+        // Intern the peer's ID and address, so that all nodes share one copy.
         roster.number(ix, cards);
         self.wires.opened(conn, ix);
     }
 
-    /// The link of a node that it knows, as the end that accepted it: `ends` are the other's address and its own.
+    /// Installs an established inbound link from a known peer. `ends` holds the remote address, then the local one.
     #[doc(hidden)]
     pub fn restore_inbound(
         &mut self,

@@ -1,13 +1,12 @@
-//! The roster: all nodes that one node knows, itself included.
+//! The roster: the table of all nodes that one node knows, itself included.
 //!
-//! With a thousand nodes there are a million rows, so a row is spread over tables: what gossip
-//! touches is four bytes a peer (`bits`) and the `directory`; what each packet
-//! changes of its sender is another table (`pulse`), what it confirms a third (`tie`), the rest a fourth
-//! (`record`); what few have is apart.
-//! What seldom changes is shared with snapshots whole, ties and records page by page.
+//! A thousand nodes have a million rows in total, so each row is split by access pattern. Gossip touches `bits` (four
+//! bytes per peer) and `directory`. Every packet updates its sender's entry in `pulses` and checks the one in `ties`
+//! (links, master and slots). The rest is in `records`, and data that few peers have is in separate maps. Snapshots
+//! share the rarely changing tables whole, and `ties` and `records` page by page.
 //!
-//! Invariants: place 0 is the node itself; the marks in a peer's bits repeat what its tie says; a
-//! master's chain of replicas holds exactly those who follow it.
+//! Invariants: index 0 is the node itself; the marks in a peer's `bits` agree with its entry in `ties`; a master's list
+//! of replicas holds exactly the nodes that have it as their master.
 //! In Redis: `server.cluster->nodes`.
 
 mod peer;
@@ -48,7 +47,7 @@ pub(super) struct Roster {
     hostnames: BTreeMap<PeerIx, Arc<str>>,
     fail_times: BTreeMap<PeerIx, Stamp>,
     vacant: Vec<PeerIx>,
-    /// How many pings are not answered.
+    /// The number of peers with an unanswered ping.
     awaited: usize,
     pings_sent: u64,
     /// Incremented by every change that can affect a packet header, except changes of flags.
@@ -79,7 +78,7 @@ impl Roster {
         roster
     }
 
-    /// Panics unless what is kept twice of a peer agrees.
+    /// Panics if the redundant copies of a peer's data disagree.
     pub(super) fn check(&self, ix: PeerIx) {
         let (bits, tie) = (self.bits(ix), self.tie(ix));
         assert_eq!(bits.is_awaited(), self.activity(ix).ping_sent.is_set(), "the mark of a ping");
@@ -101,16 +100,16 @@ impl Roster {
     pub(super) fn len(&self) -> usize {
         self.directory.len()
     }
-    /// Whether nobody more is met: as many as there are slots, and far fewer than places have numbers.
+    /// Whether the node limit is reached. It equals the number of slots, far below the limit of a `PeerIx`.
     pub(super) fn is_full(&self) -> bool {
         16_384 <= self.len()
     }
-    /// The places in use, in hash order.
+    /// The peer indices in use, in hash order.
     #[inline]
     pub(super) fn order(&self) -> &[PeerIx] {
         self.order.indices()
     }
-    /// All that is known of one.
+    /// A read-only view of one peer.
     #[inline]
     pub(super) fn get(&self, ix: PeerIx) -> Peer<'_> {
         Peer::new(self, ix)
@@ -119,16 +118,16 @@ impl Roster {
     pub(super) fn iter(&self) -> impl Iterator<Item = (PeerIx, Peer<'_>)> {
         self.order().iter().map(|&ix| (ix, self.get(ix)))
     }
-    /// How many places there are, vacant ones included.
+    /// The number of rows, including vacant ones.
     #[inline]
     pub(super) fn row_count(&self) -> usize {
         self.all_bits().len()
     }
-    /// The bits of all, by place, vacant ones included.
+    /// The `PeerBits` of every row, including vacant ones, by peer index.
     pub(super) fn all_bits(&self) -> &[PeerBits] {
         self.bits.rows()
     }
-    /// The same, and when each answered.
+    /// The `PeerBits` of every row together with the pong times.
     #[inline]
     pub(super) fn bits_table(&self) -> &BitsTable {
         &self.bits
@@ -140,21 +139,21 @@ impl Roster {
     pub(super) fn apply_gossiped_pong(&mut self, ix: PeerIx, seen_s: u32) {
         self.bits.merge_gossip_pong(ix, seen_s);
     }
-    /// The pulses of all, likewise.
+    /// The `PeerActivity` of every row, including vacant ones, by peer index.
     #[inline]
     pub(super) fn all_activities(&self) -> &[PeerActivity] {
         &self.activities
     }
-    /// Whether any ping is not answered.
+    /// Whether any peer has an unanswered ping.
     #[inline]
     pub(super) fn awaits_any(&self) -> bool {
         self.awaited != 0
     }
-    /// While it is the same, nobody is awaited who was not, or since another moment.
+    /// Counts how often a `ping_sent` time was set. While it is unchanged, no new ping has become pending.
     pub(super) fn pings_sent(&self) -> u64 {
         self.pings_sent
     }
-    /// The places whose ping is not answered, ascending.
+    /// The peers with an unanswered ping, by ascending index.
     pub(super) fn awaited(&self) -> impl Iterator<Item = PeerIx> {
         const RUN: usize = 32;
         let runs = self.all_bits().chunks(RUN).enumerate();
@@ -163,7 +162,7 @@ impl Roster {
             .flat_map(|(nth, run)| (nth * RUN..).zip(run).filter(|(_, bits)| bits.is_awaited()));
         awaited.take(self.awaited).map(|(index, _)| PeerIx::from_index(index))
     }
-    /// The place of the node with this id.
+    /// The index of the node with this ID.
     #[inline]
     pub(super) fn find(&self, id: &NodeId) -> Option<PeerIx> {
         self.order.find(id, |ix| self.record(ix).card.node == *id)
@@ -190,12 +189,13 @@ impl Roster {
     pub(super) fn record(&self, ix: PeerIx) -> &PeerRecord {
         self.records.get(ix.index())
     }
-    /// Likewise.
+    /// Mutable access to a peer's record. Use it only for fields that no other table duplicates.
     pub(super) fn record_mut(&mut self, ix: PeerIx) -> &mut PeerRecord {
         self.revision += 1;
         self.records.get_mut(ix.index())
     }
-    /// While it is the same, so are ties, records, the hostnames, and the config epoch that this node presents.
+    /// A change counter. While it is unchanged, so are `ties`, `records`, the hostnames and the config epoch in this
+    /// node's header.
     #[inline]
     pub(super) fn revision(&self) -> u64 {
         self.revision
@@ -237,7 +237,7 @@ impl Roster {
         self.tie_mut(ix).inbound = Some(Inbound { conn: link.conn, comes_from_its_ip });
         self.record_mut(ix).inbound_created = link.created;
     }
-    /// Whether the connection that a peer opened, if any, is known to come from the address that it has here.
+    /// Records whether the peer's inbound connection, if any, is known to come from its stored IP address.
     pub(super) fn set_comes_from_its_ip(&mut self, ix: PeerIx, is_known: bool) {
         if let Some(inbound) = &mut self.tie_mut(ix).inbound {
             inbound.comes_from_its_ip = is_known;
@@ -269,22 +269,22 @@ impl Roster {
         self.fail_times.insert(ix, at);
     }
 
-    /// Whom the card with this number names, as far as that is known without reading the card.
+    /// The peer with this card number, if the number has been recorded. Otherwise use `look_up`.
     #[inline]
     pub(super) fn peer_by_card(&self, number: CardNo) -> Option<PeerIx> {
         self.numbering.place(number)
     }
-    /// What gossip looks up.
+    /// The lookup tables for gossip.
     #[inline]
     pub(super) fn directory(&self) -> &Directory {
         &self.directory
     }
-    /// The same, and what it writes.
+    /// The tables that processing received gossip reads and writes.
     #[inline]
     pub(super) fn gossip_tables_mut(&mut self) -> (&Directory, &mut BitsTable) {
         (&self.directory, &mut self.bits)
     }
-    /// A tick: the directory gets the numbers that were noted since the last.
+    /// Adds the card numbers recorded since the last cron tick to the directory.
     #[inline]
     pub(super) fn complete_directory(&mut self) {
         if self.directory_is_stale {
@@ -295,7 +295,7 @@ impl Roster {
         (self.directory, self.directory_is_stale) =
             (Directory::of(&self.order, &self.numbering), false);
     }
-    /// The place of the node that a card names, wherever it is said to be.
+    /// Finds a peer by the ID in `card`, whatever its address. Records `number` for it if the address matches too.
     pub(super) fn look_up(&mut self, number: CardNo, card: &Arc<Card>) -> Option<PeerIx> {
         let ix = self.find(&card.node)?;
         if self.get(ix).card() == card {
@@ -303,12 +303,12 @@ impl Roster {
         }
         Some(ix)
     }
-    /// The number of a node's card, if a packet ever named it.
+    /// The peer's card number, if one has been recorded.
     #[inline]
     pub(super) fn known_number(&self, ix: PeerIx) -> Option<CardNo> {
         self.numbering.short(ix).map(ShortCardNo::long)
     }
-    /// The number of a node's card.
+    /// The peer's card number. Interns its ID and address in `cards` if it has none yet.
     pub(super) fn number(&mut self, ix: PeerIx, cards: &mut Cards) -> CardNo {
         self.known_number(ix).unwrap_or_else(|| {
             let number = cards.number(self.get(ix).card());
@@ -316,14 +316,14 @@ impl Roster {
             number
         })
     }
-    /// A node's card has this number; `card` is the one that everybody shares.
+    /// Records a peer's card number and replaces its card with the shared copy `card`.
     fn note_number(&mut self, ix: PeerIx, number: CardNo, card: &Arc<Card>) {
         let Some(short) = ShortCardNo::of(number) else { return };
         Arc::make_mut(&mut self.numbering).note(ix, short);
         self.directory_is_stale = true;
         self.record_mut(ix).card = card.clone();
     }
-    /// A node's card, to be changed: it is another one then.
+    /// Mutable access to a peer's ID and address. This discards its card number.
     pub(super) fn card_mut(&mut self, ix: PeerIx) -> &mut Card {
         if self.known_number(ix).is_some() {
             Arc::make_mut(&mut self.numbering).forget(ix);
@@ -332,7 +332,7 @@ impl Roster {
         Arc::make_mut(&mut self.record_mut(ix).card)
     }
 
-    /// Adds a node whose id is not known yet to any place.
+    /// Adds a node with a new ID, reusing a vacant row if there is one.
     pub(super) fn add(&mut self, flags: Flags, record: PeerRecord) -> PeerIx {
         let id = record.card.node;
         debug_assert!(self.find(&id).is_none(), "a node has one place");
@@ -354,7 +354,7 @@ impl Roster {
         self.renew_directory();
         ix
     }
-    /// Adds nodes without flags whose ids are all different and not known yet, where no place is vacant.
+    /// Adds many nodes without flags. Their IDs must be new and distinct, and no row may be vacant.
     pub(super) fn add_all(&mut self, records: impl Iterator<Item = PeerRecord>) {
         debug_assert!(self.vacant.is_empty());
         let new: Vec<PeerIx> = records.map(|record| self.push(Flags::default(), record)).collect();
@@ -363,7 +363,7 @@ impl Roster {
             .insert_all(&new, |ix| self.records.get(ix.index()).card.node);
         self.renew_directory();
     }
-    /// A new place in all tables.
+    /// Appends a row to every table.
     fn push(&mut self, flags: Flags, record: PeerRecord) -> PeerIx {
         let ix = PeerIx::from_index(self.row_count());
         self.bits.enter(ix, flags);
@@ -373,7 +373,7 @@ impl Roster {
         Arc::make_mut(&mut self.numbering).add_place();
         ix
     }
-    /// Removes a node; its place is free for another.
+    /// Removes a node and marks its row as vacant.
     pub(super) fn remove(&mut self, ix: PeerIx) {
         let id = self.get(ix).id();
         Arc::make_mut(&mut self.order).remove(ix, &id);
@@ -394,7 +394,7 @@ impl Roster {
         self.renew_directory();
     }
 
-    /// `replica` follows `master`, behind those who do already.
+    /// Appends `replica` to the replicas of `master`.
     pub(super) fn add_replica(&mut self, master: PeerIx, replica: PeerIx) {
         debug_assert!(self.tie(replica).master.is_none(), "it follows nobody yet");
         match self.get(master).replicas().last() {
@@ -404,7 +404,7 @@ impl Roster {
         self.record_mut(replica).next_replica = None;
         self.tie_mut(replica).master = Some(master);
     }
-    /// `replica` follows nobody; whom it followed is returned.
+    /// Detaches `replica` from its master and returns that master.
     pub(super) fn remove_replica(&mut self, replica: PeerIx) -> Option<PeerIx> {
         let master = self.tie_mut(replica).master.take()?;
         let next = self.record_mut(replica).next_replica.take();

@@ -1,10 +1,12 @@
-//! A PING or PONG whose header says what its receiver knows already: nearly all packets.
+//! The fast path for a routine packet: a PING or PONG whose header matches what the receiver already knows. Nearly all
+//! packets are routine.
 //!
-//! `receive` believes a header part by part, and each part looks its sender up anew, since the one before may have
-//! changed it. Here all parts are compared at one look, and what is left to do is done in the same order.
+//! The general path in `receive` applies a header part by part and looks the sender up again for each, since the
+//! previous part may have changed it. This path compares all parts at once, then does the remaining steps in the same
+//! order.
 //!
-//! Invariant: of a packet that is routine here, the steps that are left out would change nothing.
-//! In Redis: nothing; `clusterProcessPacket` has one way.
+//! Invariant: for a routine packet, the skipped steps would change nothing.
+//! Redis has no equivalent: `clusterProcessPacket` has a single path.
 
 use super::peer_ix::PeerIx;
 use super::relations::{Inbound, Outbound};
@@ -20,7 +22,8 @@ const NON_ROUTINE_FLAGS: Flags =
     Flags::MYSELF.with(Flags::HANDSHAKE).with(Flags::PFAIL).with(Flags::FAIL);
 
 impl Cluster {
-    /// Who sent a packet, if it is routine: the same card is known here, and this is the connection with it.
+    /// The sender of a packet, if the packet is routine. Its ID and address must be known, and `conn` must be its
+    /// existing link.
     #[inline(always)]
     pub(super) fn routine_sender(&self, conn: ConnId, message: &Message) -> Option<PeerIx> {
         let sender = self.roster.directory().peer_by_card(message.cards.sender?)?;
@@ -40,7 +43,8 @@ impl Cluster {
         .then_some(sender)
     }
 
-    /// Whether its flags, its role, its claim and its hostname are the known ones, and its epoch collides with none.
+    /// Whether the sender's flags, role, slots and extensions match the stored ones, and its config epoch does not
+    /// collide with this node's.
     #[inline(always)]
     fn header_matches_known(
         &self,
@@ -52,7 +56,8 @@ impl Cluster {
             return false;
         };
         let (peer, follows) = (self.peer(sender), header.master.is_some());
-        // Without a branch on its role, which nobody can foretell; `black_box` keeps the compiler from making one.
+        // The sender's role is unpredictable, so this avoids a branch on it. `black_box` keeps the compiler from adding
+        // one.
         let has_its_role = (peer.is_master() != follows)
             & (PeerIx::index_or_none(peer.master())
                 == PeerIx::index_or_none(select_unpredictable(follows, Some(owner), None)))

@@ -1,6 +1,7 @@
-//! Some of a few rows, found without a branch on each: which peers are silent, nobody can foretell.
+//! Filters up to 64 rows into a bitmask without branching on each row. The cron uses it to find silent peers, where a
+//! branch would be unpredictable.
 
-/// Positions in a slice, ascending.
+/// A bitmask of positions in a slice. It iterates over them in ascending order.
 #[derive(Clone)]
 pub(super) struct RowMask(u64);
 

@@ -1,7 +1,7 @@
-//! Putting packets on links.
+//! Builds bus packets and sends them to one peer or to all.
 //!
-//! Whatever a node begins goes out on the link it opened; if it has none, the packet is lost without
-//! a word. Only a PONG goes back where the PING came from.
+//! A node sends on the outbound link that it opened; without one, the packet is silently dropped. Only direct replies,
+//! such as the PONG to a PING, go back on the connection that the request came from.
 //! In Redis: `clusterSendPing`, `clusterBroadcastPong`, `clusterBroadcastMessage`. Spec: bus 2, 7.
 
 use super::peer_ix::PeerIx;
@@ -28,7 +28,7 @@ impl Cluster {
         }
     }
 
-    /// Puts a packet on a connection that is made, behind what waits there.
+    /// Sends a packet on an established connection, after any data that is queued there.
     #[inline(never)]
     fn put(&mut self, conn: ConnId, message: Arc<Message>, out: &mut Outbox) {
         self.counters.count_sent(message.kind());
@@ -38,7 +38,7 @@ impl Cluster {
         }
     }
 
-    /// Puts a packet on the links to all nodes, but those whose name is not known yet.
+    /// Sends a packet to all other nodes, except those in handshake.
     fn send_to_all(&mut self, message: &Arc<Message>, out: &mut Outbox) {
         for at in 0..self.roster.len() {
             let peer = self.roster.order()[at];
@@ -53,7 +53,7 @@ impl Cluster {
         Arc::new(Message { header, body, cards })
     }
 
-    /// A MEET, a PONG, or else a PING.
+    /// Builds a MEET, PONG or (for any other `kind`) PING with a gossip section.
     #[inline(never)]
     fn build_heartbeat(&mut self, kind: MessageKind, cx: &mut BusContext<'_>) -> Arc<Message> {
         let mut packet = cx.out.scratch.packet(kind, self.next_header(cx));
@@ -63,7 +63,7 @@ impl Cluster {
         packet.shareable()
     }
 
-    /// Sends a PING on this node's link; from now on an answer is awaited.
+    /// Sends a PING on the outbound link and records `ping_sent`.
     pub(super) fn send_ping(&mut self, to: PeerIx, cx: &mut BusContext<'_>) {
         let message = self.build_heartbeat(MessageKind::Ping, cx);
         self.roster.set_ping_sent(to, Stamp::from(cx.now));
@@ -86,19 +86,19 @@ impl Cluster {
         self.roster.bits_mut(to).remove(Flags::MEET);
     }
 
-    /// Sends a PONG on this node's own link: news, not an answer.
+    /// Sends an unsolicited PONG on the outbound link, to spread this node's current state.
     fn send_pong(&mut self, to: PeerIx, cx: &mut BusContext<'_>) {
         let message = self.build_heartbeat(MessageKind::Pong, cx);
         self.send_to(to, message, cx.out);
     }
 
-    /// Answers where the question came from, with a PONG or a PING.
+    /// Replies with a PONG or PING on the connection that the request came from.
     pub(super) fn answer(&mut self, conn: ConnId, kind: MessageKind, cx: &mut BusContext<'_>) {
         let message = self.build_heartbeat(kind, cx);
         self.put(conn, message, cx.out);
     }
 
-    /// Tells a node that somebody owns slots by a newer claim.
+    /// Sends an UPDATE with the config epoch and slots of `about` to a node whose claim is stale.
     pub(super) fn send_update(&mut self, to: PeerIx, about: PeerIx, cx: &mut BusContext<'_>) {
         let owner = self.peer(about);
         let body = Body::Update {
@@ -110,13 +110,13 @@ impl Cluster {
         self.send_to(to, message, cx.out);
     }
 
-    /// Sends a packet without gossip to all.
+    /// Sends a packet without gossip to all nodes.
     pub(super) fn broadcast(&mut self, body: Body, cx: &mut BusContext<'_>) {
         let message = self.packet(body, cx);
         self.send_to_all(&message, cx.out);
     }
 
-    /// Asks all for their vote.
+    /// Sends a failover vote request to all nodes.
     pub(super) fn broadcast_auth_request(&mut self, force_ack: bool, cx: &mut BusContext<'_>) {
         let header = Header { force_ack, ..self.header(cx) }.into();
         let message =
@@ -130,7 +130,7 @@ impl Cluster {
         self.send_to(to, message, cx.out);
     }
 
-    /// Tells all about this node's new claim.
+    /// Sends a PONG to all linked nodes, to spread a change of this node's role or slots.
     pub(super) fn broadcast_pong(&mut self, cx: &mut BusContext<'_>) {
         self.pong_all(|_, _| true, cx);
     }
@@ -157,7 +157,7 @@ impl Cluster {
         }
     }
 
-    /// PUBLISH: to everybody; SPUBLISH: to the nodes of this shard.
+    /// Forwards a Pub/Sub message: to all nodes for `PUBLISH`, or to this shard's nodes for `SPUBLISH`.
     #[doc(hidden)]
     pub fn publish(
         &mut self,

@@ -1,4 +1,4 @@
-//! Shard ids: a master and its replicas share one, and keep it through failovers. Redis 7.0 has none.
+//! Tracks shard IDs. A master and its replicas share one and keep it across failovers. Redis 7.0 has none.
 //!
 //! In Redis: `updateShardId`, and the role change in `clusterProcessPacket`.
 
@@ -11,7 +11,7 @@ use crate::shapes::message::Header;
 use crate::words::NodeId;
 
 impl Cluster {
-    /// The id of a node's shard. Until the node has told it, it is one that no other node has.
+    /// A node's shard ID. Until the node announces one, this is a unique placeholder: its node ID reversed.
     #[doc(hidden)]
     pub fn shard(&self, ix: PeerIx) -> NodeId {
         self.announced.get(ix).and_then(|known| known.shard).unwrap_or_else(|| {
@@ -21,7 +21,7 @@ impl Cluster {
         })
     }
 
-    /// Whether this version has shard ids, and two nodes have the same.
+    /// Whether this version has shard IDs and the two nodes are in the same shard.
     pub(super) fn share_a_shard(&self, one: PeerIx, other: PeerIx) -> bool {
         self.rules.shard_ids && self.shard(one) == self.shard(other)
     }
@@ -35,7 +35,7 @@ impl Cluster {
         self.shared_header = None;
     }
 
-    /// A node names its shard; true if that is news. A replica's is its master's, whatever it says.
+    /// Stores the shard ID that a node announces, and returns whether it changed. A replica keeps its master's instead.
     pub(super) fn learn_shard(&mut self, ix: PeerIx, shard: NodeId) -> bool {
         let is_news = self.peer(ix).master().is_none() && self.shard(ix) != shard;
         if is_news {
@@ -54,7 +54,8 @@ impl Cluster {
         }
     }
 
-    /// A master says that it is a replica now; false if the packet is older than what is known of it.
+    /// Handles a master that announces itself as a replica, after either a failover or a move to another shard. Returns
+    /// false if the packet is stale.
     pub(super) fn note_demotion(
         &mut self,
         sender: PeerIx,
@@ -71,7 +72,8 @@ impl Cluster {
         true
     }
 
-    /// The old master follows a node of its own shard, so that one has its slots.
+    /// Applies a failover inferred from `old` becoming a replica of `new` in the same shard: `new` gets its slots and
+    /// config epoch.
     fn note_failover(
         &mut self,
         old: PeerIx,

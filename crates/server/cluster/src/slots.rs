@@ -1,6 +1,6 @@
-//! Who owns which slot in this node's view, and which slots are on the move.
+//! One node's slot table: the owner of each slot, and the slots that are migrating or importing.
 //!
-//! Invariant: a slot's owner has the slot in its `Peer::slots`, and nobody else has.
+//! Invariant: a slot is in the `Peer::slots` of its owner and of no other peer.
 //! In Redis: `clusterAddSlot`, `clusterDelSlot`, `migrating_slots_to`, `importing_slots_from`,
 //! `owner_not_claiming_slot`.
 
@@ -17,12 +17,12 @@ use std::sync::Arc;
 pub(super) struct SlotTable {
     owners: Arc<Owners>,
     assigned: u16,
-    /// Slots whose owner has stopped claiming them: anybody may take them.
+    /// Slots that their owner has stopped claiming, which any node may therefore take.
     pub(super) unclaimed: Arc<SlotSet>,
     pub(super) migrating: BTreeMap<Slot, PeerIx>,
     pub(super) importing: BTreeMap<Slot, PeerIx>,
-    /// Slots that this node, or its master, has lost since the process last slept: who listens to their
-    /// channels is to be told.
+    /// Slots that this node or its master lost in this event loop iteration. The subscribers of their shard channels
+    /// must be notified.
     pub(super) lost: Vec<Slot>,
 }
 
@@ -49,19 +49,19 @@ impl SlotTable {
     pub(super) fn assigned(&self) -> u16 {
         self.assigned
     }
-    /// Whether anybody may take the slot: nobody owns it, or its owner no longer says so.
+    /// Whether any node may take the slot, because it is unassigned or its owner has stopped claiming it.
     pub(super) fn is_unclaimed(&self, slot: Slot) -> bool {
         self.owner(slot).is_none() || self.unclaimed.contains(slot)
     }
-    /// Whether nobody owns any of these, and no slot is being imported or was given up.
+    /// Whether all of `slots` are unassigned, and no slot at all is importing or unclaimed.
     pub(super) fn are_plainly_free(&self, slots: &SlotSet) -> bool {
         self.is_settled() && self.owners.are_free(&slots.ranges())
     }
-    /// Whether the owner's epoch alone decides who may take a slot.
+    /// Whether no slot is importing or unclaimed, so that config epochs alone decide ownership.
     pub(super) fn is_settled(&self) -> bool {
         self.importing.is_empty() && self.unclaimed.is_empty()
     }
-    /// Notes whether the slot's owner claims it.
+    /// Records whether the slot's owner has stopped claiming it.
     pub(super) fn set_unclaimed(&mut self, slot: Slot, unclaimed: bool) {
         if self.unclaimed.contains(slot) != unclaimed {
             let set = Arc::make_mut(&mut self.unclaimed);
@@ -78,8 +78,8 @@ impl SlotTable {
         self.importing.clear();
     }
 
-    /// Gives a slot that nobody owns to `to`. A master's first slot makes it a target for replicas
-    /// in search of a master, if there are replicas at all.
+    /// Assigns an unassigned slot to `to`. A master's first slot makes it a target of replica migration, if any master
+    /// has replicas.
     pub(super) fn bind(&mut self, roster: &mut Roster, slot: Slot, to: PeerIx) {
         debug_assert!(self.owner(slot).is_none(), "unbind first");
         self.assign(roster, slot, to);
@@ -96,7 +96,7 @@ impl SlotTable {
         }
     }
 
-    /// Gives a slot to `to`, whoever owns it; that one is returned.
+    /// Assigns a slot to `to` and returns its previous owner.
     pub(super) fn give(&mut self, roster: &mut Roster, slot: Slot, to: PeerIx) -> Option<PeerIx> {
         let owner = self.owner(slot);
         if let Some(owner) = owner {
@@ -106,7 +106,8 @@ impl SlotTable {
         owner
     }
 
-    /// Gives those of these slots that nobody owns to `to`: of two lines of a `nodes.conf` the first one has a slot.
+    /// Assigns the unassigned slots in `claim` to `to`. So if two lines of a `nodes.conf` list a slot, the first one
+    /// wins.
     pub(super) fn restore(&mut self, roster: &mut Roster, claim: &Arc<SlotSet>, to: PeerIx) {
         let Some(first) = claim.iter().next() else { return };
         let ranges = claim.ranges();
@@ -124,7 +125,7 @@ impl SlotTable {
         }
     }
 
-    /// Takes a slot from its owner, who is returned.
+    /// Unassigns a slot and returns its previous owner.
     pub(super) fn unbind(&mut self, roster: &mut Roster, slot: Slot) -> Option<PeerIx> {
         let owner = self.owner(slot)?;
         self.remove_from_owner(roster, slot, owner);
@@ -145,7 +146,7 @@ impl SlotTable {
         }
     }
 
-    /// Takes all its slots from a node.
+    /// Unassigns all slots of a node.
     pub(super) fn unbind_all(&mut self, roster: &mut Roster, from: PeerIx) {
         if !roster.get(from).owns_slots() {
             return;

@@ -1,4 +1,4 @@
-//! Moments as a node keeps them.
+//! `Stamp`, the six-byte millisecond timestamp used in a node's per-peer tables.
 
 use crate::words::Time;
 use std::cmp::Ordering;

@@ -1,7 +1,7 @@
-//! The cluster state: whether this node serves clients.
+//! Computes `cluster_state`, which decides whether this node serves clients.
 //!
-//! It goes to fail at once, and back to ok with delays for masters: two seconds after a start, so
-//! that news of a failover arrive first, and a while after having been in a minority.
+//! The state changes to `fail` at once. A master delays the change to `ok`: for two seconds after it starts, so that it
+//! learns of a failover first, and for the rejoin delay after it was in a minority partition.
 //!
 //! In Redis: `clusterUpdateState`. Spec: failure 4.
 
@@ -13,18 +13,19 @@ use crate::shapes::fact::DownWhy;
 use crate::shapes::message::Flags;
 use crate::words::{Millis, Slot};
 
-/// A master that has just started waits for so long (`CLUSTER_WRITABLE_DELAY`).
+/// How long a master waits after startup before its state may become `ok` (`CLUSTER_WRITABLE_DELAY`).
 const WRITABLE_DELAY: Millis = Millis(2000);
-/// A master that was in a minority waits for a node timeout, but not less than this ...
+/// The lower bound of the rejoin delay, in ms. A master that was in a minority waits a node timeout, within these
+/// bounds.
 const MIN_REJOIN_DELAY: u64 = 500;
-/// ... and not more than this.
+/// The upper bound of the rejoin delay, in ms.
 const MAX_REJOIN_DELAY: u64 = 5000;
 
-/// The state and what its delays need.
+/// The cluster state, and the timestamps from which its delays are measured.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ClusterState {
     pub(super) ok: bool,
-    /// Masters with slots.
+    /// The number of masters with slots (`cluster_size`).
     pub(super) size: u32,
     first_computed: Stamp,
     last_minority: Stamp,
@@ -33,7 +34,7 @@ pub(super) struct ClusterState {
 }
 
 impl ClusterState {
-    /// Before it is first computed: down, and one master, as Redis shows it.
+    /// The state before it is first computed: `fail` with a size of 1, as Redis shows it.
     pub(super) const AT_START: ClusterState = ClusterState {
         ok: false,
         size: 1,
@@ -81,7 +82,8 @@ impl Cluster {
         }
     }
 
-    /// Why the cluster does not work, as far as this node sees.
+    /// The reason why the cluster is down in this node's view, if it is. Also updates the cluster size and
+    /// `last_minority`.
     fn why_down(&mut self, now: Stamp, require_full_coverage: bool) -> Option<DownWhy> {
         let hole = if require_full_coverage { self.first_uncovered_slot() } else { None };
         let MasterCounts { size, reachable } = self.count_masters();

@@ -1,4 +1,4 @@
-//! How the log names nodes, and the lines about roles and slots that only Valkey writes.
+//! Formats node names for the server log, and writes the log lines about roles and slots that only Valkey has.
 
 use super::Cluster;
 use super::peer_ix::PeerIx;
@@ -29,7 +29,7 @@ impl Cluster {
             .unwrap_or_default()
     }
 
-    /// Writes the names into a line from the catalog, which has `<id> ()` for a node.
+    /// Inserts node names into a line from the version's text catalog, where a node appears as `<id> ()`.
     #[doc(hidden)]
     pub fn fill_in_names(&self, text: &mut String) {
         let mut end = text.len();
@@ -49,7 +49,8 @@ impl Cluster {
         }
     }
 
-    /// Notes a fact. Where topology is logged, `text` has more to say than the fact and replaces its line.
+    /// Records a fact. In versions that log topology changes, the more detailed `text` replaces the fact's usual log
+    /// line.
     pub(super) fn note_with_text(
         &self,
         fact: Fact,
@@ -74,7 +75,7 @@ impl Cluster {
         self.set_as_master(ix)
     }
 
-    /// Notes that this node follows `master`. It is still in its old shard.
+    /// Records and logs that this node becomes a replica of `master`. Call it before the node leaves its old shard.
     pub(super) fn note_new_master(&self, master: PeerIx, why: ReplicaWhy, out: &mut Outbox) {
         let fact = Fact::BecameReplica { master: self.peer(master).id(), why };
         let reconfiguring = "Reconfiguring myself as a replica of";

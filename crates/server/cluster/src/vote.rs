@@ -1,7 +1,7 @@
-//! Voting: whether this master lets a replica take its master's place.
+//! The master's side of an election: decides whether to grant a replica's request for a failover vote.
 //!
-//! Invariants: at most one vote in an epoch, kept on disk; about one master, at most one vote in two
-//! node timeouts. A refusal sends nothing: who asks only notices that votes are missing.
+//! Invariants: at most one vote per epoch, which is saved to disk; at most one vote for the replicas of one master
+//! within two node timeouts. A denial sends no reply, so the replica only sees that votes are missing.
 //! In Redis: `clusterSendFailoverAuthIfNeeded`. Spec: failover 3.
 
 use super::peer_ix::PeerIx;
@@ -12,11 +12,11 @@ use crate::shapes::fact::Denial;
 use crate::shapes::message::{Body, Header};
 use crate::words::Millis;
 
-/// Two votes about one master are so many node timeouts apart.
+/// The minimum time between two votes for replicas of the same master, in node timeouts.
 const BETWEEN_VOTES: u64 = 2;
 
 impl Cluster {
-    /// A replica asks for this master's vote.
+    /// Handles a replica's vote request: grants the vote, or records why not.
     pub(super) fn on_auth_request(
         &mut self,
         candidate: PeerIx,
@@ -88,7 +88,7 @@ impl Cluster {
         Ok(master)
     }
 
-    /// A slot in the request that somebody owns by a newer claim than the candidate's.
+    /// A denial for the first requested slot whose owner has a greater config epoch than the candidate.
     fn newer_claim(&self, request: &Header) -> Option<Denial> {
         request.slots.iter().filter(|&slot| !self.slots.is_unclaimed(slot)).find_map(|slot| {
             let have = self.peer(self.owner(slot)?).config_epoch();

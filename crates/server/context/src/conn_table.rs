@@ -1,11 +1,11 @@
-//! What is kept by number of connection.
+//! A compact hash table keyed by connection ID.
 //!
-//! A thousand nodes have a table each, which is cold whenever one looks into it.
-//! So it is one array of short entries, and who is not at home is next door, nearly always in
-//! the same line of the cache: a look is one miss. It is filled to three quarters and grows by a quarter.
+//! Each of up to a thousand nodes has such a table, which is rarely in the CPU cache. It is therefore one array of
+//! small entries with linear probing, so that a lookup usually costs one cache miss. It grows by a quarter when it is
+//! three quarters full.
 //!
-//! Invariant: from a number's home to its place nothing is vacant.
-//! Absent: an order that means anything.
+//! Invariant: no slot is vacant between a key's home slot and the slot that holds it.
+//! The iteration order has no meaning.
 
 use crate::io::ConnId;
 
@@ -16,37 +16,37 @@ pub struct ConnTable<T> {
     len: usize,
 }
 
-/// No connection has this number.
+/// Marks a vacant slot. No connection has this ID.
 const VACANT: ConnId = ConnId(u32::MAX);
 const SMALLEST: usize = 8;
 
 impl<T: Copy + Default> ConnTable<T> {
-    /// One that has so many places, for who wants it emptier than it would be.
+    /// Creates a table with this many slots, for callers that want a lower load factor.
     pub fn with_places(places: usize) -> ConnTable<T> {
         ConnTable { slots: vec![(VACANT, T::default()); places], len: 0 }
     }
-    /// What is kept of a connection.
+    /// The value stored for a connection.
     #[inline]
     pub fn get(&self, conn: ConnId) -> Option<T> {
         self.find_slot(conn).ok().map(|at| self.slots[at].1)
     }
-    /// Of how many connections something is kept.
+    /// The number of entries.
     pub fn len(&self) -> usize {
         self.len
     }
-    /// Whether nothing is kept.
+    /// Whether the table has no entries.
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
-    /// All of them, in an order that depends on their numbers alone.
+    /// All entries, in an arbitrary but deterministic order.
     pub fn iter(&self) -> impl Iterator<Item = (ConnId, T)> {
         self.slots.iter().copied().filter(|(conn, _)| *conn != VACANT)
     }
-    /// What is kept of a connection, to be changed.
+    /// Mutable access to the value stored for a connection.
     pub fn get_mut(&mut self, conn: ConnId) -> Option<&mut T> {
         self.find_slot(conn).ok().map(|at| &mut self.slots[at].1)
     }
-    /// What is kept of a connection, which is the default from now on if there was nothing.
+    /// Mutable access to a connection's value, inserting the default if there is none.
     #[inline(always)]
     pub fn entry(&mut self, conn: ConnId) -> &mut T {
         if (self.len + 1) * 4 > self.slots.len() * 3 {
@@ -59,12 +59,12 @@ impl<T: Copy + Default> ConnTable<T> {
         });
         &mut self.slots[at].1
     }
-    /// Keeps this of a connection, in place of what was kept.
+    /// Stores a value for a connection, replacing any previous one.
     #[inline(never)]
     pub fn insert(&mut self, conn: ConnId, value: T) {
         *self.entry(conn) = value;
     }
-    /// Changes what is kept of a connection, if anything is; it stays if `change` says so.
+    /// Calls `change` on a connection's value, if there is one, and removes the entry if it returns false.
     #[inline(always)]
     pub fn keep_if(&mut self, conn: ConnId, change: impl FnOnce(&mut T) -> bool) {
         if let Ok(at) = self.find_slot(conn)
@@ -74,13 +74,13 @@ impl<T: Copy + Default> ConnTable<T> {
             self.close_gap(at);
         }
     }
-    /// Keeps nothing of a connection any more.
+    /// Removes a connection's entry.
     #[inline(never)]
     pub fn remove(&mut self, conn: ConnId) {
         self.keep_if(conn, |_| false);
     }
 
-    /// Where a number is, or else where it would be.
+    /// `Ok` with the slot that holds `conn`, or `Err` with the vacant slot where it would go.
     #[inline]
     fn find_slot(&self, conn: ConnId) -> Result<usize, usize> {
         if self.slots.is_empty() {
@@ -95,7 +95,8 @@ impl<T: Copy + Default> ConnTable<T> {
             }
         }
     }
-    /// One multiplication spreads the numbers, which are dense, another brings them into range.
+    /// The slot at which probing starts. One multiplication spreads the dense IDs, and another scales them to the table
+    /// size.
     #[inline]
     fn home(&self, conn: ConnId) -> usize {
         let hash = conn.0.wrapping_mul(0x9E37_79B9);
@@ -105,7 +106,7 @@ impl<T: Copy + Default> ConnTable<T> {
     fn next(&self, at: usize) -> usize {
         if at + 1 == self.slots.len() { 0 } else { at + 1 }
     }
-    /// Fills a gap with whoever behind it would be nearer home there.
+    /// Closes the gap left by a removal, shifting back later entries that probed past it.
     #[inline]
     fn close_gap(&mut self, mut gap: usize) {
         let all = self.slots.len();

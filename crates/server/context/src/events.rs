@@ -1,4 +1,4 @@
-//! How a server reports a [`LogEvent`]. No part of the API: it can change in any release.
+//! Lets a server report a [`LogEvent`] through its outbox.
 
 use crate::io::Outbox;
 use crate::shapes::Fact;
@@ -6,7 +6,7 @@ pub use slotlab_common::internal::event::LogEvent;
 
 /// The methods of an [`Outbox`] that are no part of the API.
 pub trait OutboxExt {
-    /// An outbox whose owner takes the events after each round.
+    /// Creates an outbox for the simulated world, which takes the events after each event loop iteration.
     fn for_world() -> Self;
     /// False if a user of the API drives the node, and so reads only `facts`.
     fn is_for_world(&self) -> bool;
@@ -28,7 +28,7 @@ impl OutboxExt for Outbox {
     }
 
     fn emit(&mut self, event: LogEvent) {
-        // The world looks for events only in a round with news, so other rounds cost nothing.
+        // The world collects events only if `stirred` is set, so iterations without any cost nothing.
         self.stirred = true;
         match &mut self.scratch.events {
             Some(events) => events.push((self.facts.len(), event)),

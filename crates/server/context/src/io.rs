@@ -101,13 +101,13 @@ pub struct Outbox {
     pub stirred: bool,
     /// The interned node IDs and addresses that bus packets refer to by number.
     pub cards: Cards,
-    /// Memory for packets, lent likewise.
+    /// Reusable memory for building packets, shared by all nodes that use this outbox.
     #[doc(hidden)]
     pub scratch: Scratch,
 }
 
 impl Outbox {
-    /// Whether a round has left nothing but one packet of the bus, or nothing at all: most have.
+    /// Whether the outbox holds nothing, or only a single bus packet, as after most event loop iterations.
     #[doc(hidden)]
     #[inline(always)]
     pub fn is_routine(&self) -> bool {
@@ -116,14 +116,14 @@ impl Outbox {
             && self.disk_syncs == 0
             && matches!(self.effects[..], [] | [Effect::SendBus { .. }])
     }
-    /// Takes the packet that a round which [was routine](Outbox::is_routine) has left.
+    /// Takes the bus packet, if any, from an outbox for which [`Outbox::is_routine`] is true.
     #[doc(hidden)]
     #[inline(always)]
     pub fn take_packet(&mut self) -> Option<(ConnId, Arc<Message>)> {
         match self.effects.pop()? {
             Effect::SendBus { conn, message } => Some((conn, message)),
             other => {
-                // Code that could drop it would have every packet copied to the stack first.
+                // Drop code for this arm would make the compiler copy every packet to the stack first.
                 std::mem::forget(other);
                 unreachable!("a routine round leaves nothing else")
             }
@@ -141,7 +141,8 @@ impl Outbox {
     #[doc(hidden)]
     #[inline(always)]
     pub fn send_bus(&mut self, conn: ConnId, message: Arc<Message>) {
-        // Once it is known that there is room, it is written in its place, not beside it and then copied.
+        // `once_with` lets the effect be built in place after the capacity check, rather than built first and then
+        // copied.
         self.effects.extend(std::iter::once_with(|| Effect::SendBus { conn, message }));
     }
     /// Puts data on a client-port connection.
@@ -154,7 +155,7 @@ impl Outbox {
     pub fn close(&mut self, conn: ConnId) {
         self.effects.push(Effect::Close { conn });
     }
-    /// Notes what became true.
+    /// Records a fact and writes the log line that Redis has for it, if any.
     #[doc(hidden)]
     pub fn note(&mut self, fact: Fact) {
         log_fact(&mut self.log, &fact);

@@ -1,8 +1,9 @@
-//! The context of a node: what all its subsystems share, and all that they can touch beside themselves.
+//! The types that all subsystems of a simulated server share: inputs and effects, the server log, dataset snapshots,
+//! and the context passed to each step.
 //!
-//! Each subsystem is a package that knows this one and no other subsystem. So the compiler holds the walls between them, and
-//! after a change in one it leaves the others alone. Absent: the node, which gives each subsystem its [`step`] and carries
-//! what one leaves to the next (`crates/engine/src/node/between/`).
+//! Each subsystem is a crate that depends on this one and on no other subsystem. The compiler thus enforces their
+//! boundaries, and a change in one does not rebuild the others. The node that gives each subsystem its [`step`] and
+//! passes results between them is in `crates/engine/src/node/wiring/`.
 
 pub mod conn_table;
 pub mod dataset;

@@ -1,12 +1,13 @@
-//! A replica is a client whose output replication keeps: the one thing that two subsystems have in common.
+//! The interface through which the client subsystem queries replication. A replica's connection is a client connection,
+//! but replication holds its pending output.
 
 use crate::io::ConnId;
 
-/// All that the clients' subsystem may ask of replication.
+/// The queries about replica connections that the client subsystem needs.
 #[doc(hidden)]
 pub trait ReplicaLinks {
     /// Whether a connection is a replica's.
     fn has(&self, conn: ConnId) -> bool;
-    /// How many blocks of the stream wait for it, and what they take, in bytes.
+    /// The number of replication buffer blocks pending for a replica, and their size in bytes.
     fn unsent(&self, conn: ConnId) -> (u64, u64);
 }

@@ -1,7 +1,8 @@
-//! The private part of an outbox: memory that is reused to build packets, and the round's events.
+//! The private part of an outbox: memory that is reused to build bus packets, and the events of the current event loop
+//! iteration.
 //!
-//! All nodes of a world share it, so it is in the fastest cache whoever speaks. Invariant: the memory for packets
-//! means nothing between two of them; a snapshot begins with none.
+//! All nodes of a world share it, so it stays in the CPU cache whichever node is sending. Invariant: the packet memory
+//! carries no state from one packet to the next, and a snapshot starts without it.
 
 use crate::shapes::Message;
 use crate::shapes::message::{Body, Header, HeaderCards, MessageKind};
@@ -9,14 +10,14 @@ use slotlab_common::internal::event::LogEvent;
 use std::fmt;
 use triomphe::{Arc, UniqueArc};
 
-/// A node pings so many at once only when something has happened.
+/// The maximum number of pooled packets of each kind. A node sends this many at once only in unusual situations.
 const MAX_SPARE: usize = 256;
 
-/// What is kept from packet to packet.
+/// Buffers that are reused from one packet to the next.
 #[doc(hidden)]
 #[derive(Default)]
 pub struct Scratch {
-    /// The number of the packet that is built.
+    /// The sequence number of the packet being built.
     packet: u32,
     /// For each peer index, the sequence number of the last packet whose gossip included that peer.
     included_in: Vec<u32>,
@@ -26,14 +27,14 @@ pub struct Scratch {
     last_table_addr: usize,
     /// Pools of PING and PONG packets that were delivered and can be reused.
     spare: [Vec<UniqueArc<Message>>; 2],
-    /// The events of this round, each with the number of facts before it. `None` outside a world.
+    /// The events of this event loop iteration, each with the number of facts before it. `None` outside a world.
     pub(crate) events: Option<Vec<(usize, LogEvent)>>,
 }
 
 /// The set of peers already included in the gossip section being built.
 pub struct IncludedPeers<'a> {
     packet: u32,
-    /// By place: the packet that named it last.
+    /// For each peer index, the sequence number of the last packet that included that peer.
     named: &'a mut [u32],
 }
 
@@ -46,7 +47,7 @@ impl IncludedPeers<'_> {
     pub fn of(&mut self, places: usize) -> IncludedPeers<'_> {
         IncludedPeers { packet: self.packet, named: &mut self.named[..places] }
     }
-    /// Who is at this place is named; false if that is not the first time.
+    /// Adds the peer with index `place` to the set. Returns false if it was already included.
     #[inline]
     pub fn insert(&mut self, place: usize) -> bool {
         std::mem::replace(&mut self.named[place], self.packet) != self.packet
@@ -70,7 +71,8 @@ impl fmt::Debug for Scratch {
 }
 
 impl Scratch {
-    /// For a new packet of a node whose roster has so many places: whom it has named, and room for its draws.
+    /// Starts a gossip section for a node with `places` peer rows. Returns an empty set of included peers and a buffer
+    /// for random draws.
     #[inline]
     pub fn sample(&mut self, places: usize) -> (IncludedPeers<'_>, &mut [u16]) {
         self.packet = self.packet.wrapping_add(1);
@@ -79,7 +81,8 @@ impl Scratch {
         }
         (IncludedPeers { packet: self.packet, named: &mut self.included_in }, &mut self.drawn)
     }
-    /// Whether the last packet was built from another table than this: a tick builds many from one.
+    /// Records `table` as the source of the current packet, and returns whether the previous packet came from another
+    /// table. A cron tick builds many packets from the same one.
     #[inline]
     pub fn switch_source_table<T>(&mut self, table: &[T]) -> bool {
         std::mem::replace(&mut self.last_table_addr, table.as_ptr().addr()) != table.as_ptr().addr()
@@ -88,7 +91,8 @@ impl Scratch {
     pub fn is_new_teller<T>(&mut self, table: &[T]) -> bool {
         self.switch_source_table(table)
     }
-    /// A MEET, a PONG or else a PING with this header, in the memory of one that was read: its gossip is still that one's.
+    /// Returns a MEET, PONG or (for any other `kind`) PING with this header. A packet from the pool still holds its old
+    /// gossip, which the caller must overwrite.
     #[inline(always)]
     pub fn packet(
         &mut self,
@@ -101,7 +105,7 @@ impl Scratch {
         (packet.header, packet.cards) = (header, cards);
         packet
     }
-    /// A packet was read.
+    /// Returns a delivered packet to the pool, unless it is still shared.
     #[inline]
     pub fn recycle(&mut self, packet: Arc<Message>) {
         if let Ok(packet) = Arc::try_unique(packet)

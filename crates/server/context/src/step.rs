@@ -1,25 +1,26 @@
-//! What a subsystem has at hand while it is its turn: all that it can touch beside itself.
+//! `StepContext`, which gives a subsystem access to everything outside itself while it runs.
 
 use crate::io::Outbox;
 use crate::shapes::Config;
 use crate::words::{Rng, Time};
 
-/// One subsystem's turn in a round of the event loop.
+/// The context for one subsystem's step in an event loop iteration.
 pub struct StepContext<'a, Beside = ()> {
-    /// What the process's clock shows.
+    /// The time on the process's clock.
     pub now: Time,
-    /// The configuration as it is now, with all that CONFIG SET has changed.
+    /// The current configuration, including changes by `CONFIG SET`.
     pub config: &'a Config,
-    /// The process's own randomness. All subsystems draw from it, so the order of their turns is part of the result.
+    /// The process's random number generator. All subsystems draw from it, so the order in which they run affects the
+    /// result.
     pub rng: &'a mut Rng,
-    /// Where all goes that the subsystem does to the world.
+    /// Collects the subsystem's effects, facts and log lines.
     pub out: &'a mut Outbox,
-    /// What it is told of the other subsystems. Each subsystem says what that is.
+    /// The subsystem's view of the other subsystems. Each subsystem defines its own type for this.
     pub beside: Beside,
 }
 
 impl<Beside> StepContext<'_, Beside> {
-    /// The same moment, for another subsystem.
+    /// Reborrows the context for another subsystem, with a different `beside`.
     pub fn with<Other>(&mut self, beside: Other) -> StepContext<'_, Other> {
         StepContext { now: self.now, config: self.config, rng: self.rng, out: self.out, beside }
     }

@@ -1,7 +1,8 @@
-//! The source's side of MIGRATE: its connections to targets, and the one conversation that is under way.
+//! The source node's side of `MIGRATE`: sends keys to the target with `RESTORE` and collects the replies. One migration
+//! runs at a time.
 //!
-//! It reads keys and deletes none: what comes of a conversation is a [`Migrated`]. Connections are kept for ten
-//! seconds. In Redis: `migrateCommand`, `migrateGetSocket` (cluster.c). Spec: commands 4.
+//! This crate only reads keys; the resulting [`Migrated`] tells the caller which to delete. Connections to targets are
+//! cached for ten seconds. In Redis: `migrateCommand`, `migrateGetSocket` (cluster.c). Spec: commands 4.
 
 use slotlab_common::{shapes, words};
 use slotlab_context as context;
@@ -16,8 +17,7 @@ use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 
-/// Idle connections to targets are closed once they are more than so many seconds old, which is looked at
-/// once a second.
+/// Cached connections that have been idle for more than this many seconds are closed. This is checked once a second.
 const CACHED_FOR_S: u64 = 10;
 
 /// The migration under way, and connections that may be used again.
@@ -30,7 +30,7 @@ pub struct Migrations {
 #[derive(Clone, Copy, Debug)]
 struct Cached {
     conn: ConnId,
-    /// The database it selected; unknown after an error.
+    /// The database selected on this connection; `None` after an error.
     db: Option<i64>,
     used: Time,
 }
@@ -45,7 +45,7 @@ struct Migration {
     until: Time,
     connected: bool,
     request: MigrateRequest,
-    /// What each answer that is still to come is about, in order.
+    /// The commands whose replies are outstanding, in order.
     expected: std::collections::VecDeque<Expected>,
     acknowledged: Vec<Bytes>,
     first_error: Option<String>,
@@ -60,32 +60,32 @@ enum Expected {
     Key(Bytes),
 }
 
-/// What MIGRATE was told.
+/// The parsed arguments of `MIGRATE`.
 #[derive(Clone, Debug)]
 pub struct MigrateRequest {
     /// The database that the target is to select.
     pub db: i64,
-    /// COPY: the keys also stay here.
+    /// `COPY`: do not delete the keys from the source.
     pub copy: bool,
-    /// REPLACE: the target may have them already.
+    /// `REPLACE`: overwrite keys that exist on the target.
     pub replace: bool,
-    /// The words of AUTH: a user, if one is given, and a password.
+    /// The arguments for `AUTH`: an optional user name and a password. Empty to skip authentication.
     pub auth: Vec<Bytes>,
     /// The keys that were named, whether they exist or not.
     pub keys: Vec<Bytes>,
-    /// How long the target may be silent.
+    /// How long to wait for the target.
     pub timeout: Millis,
 }
 
-/// A MIGRATE is over, well or not.
+/// The result of a finished `MIGRATE`, successful or not.
 pub struct Migrated {
-    /// Who asked,
+    /// The client that sent the command.
     pub client: ConnId,
-    /// and in which words.
+    /// The command as it was sent.
     pub argv: Argv,
-    /// The keys that the target has now, and this node is not to keep.
+    /// The keys that the target accepted and the source must delete. Empty with `COPY`.
     pub gone: Vec<Bytes>,
-    /// What the client is told.
+    /// The reply to send to the client.
     pub reply: Reply,
 }
 
@@ -96,18 +96,18 @@ impl Migration {
     }
 
     fn fail(self) -> Migrated {
-        // A refused connection shows when the first bytes are written, for connecting is not awaited.
+        // Redis does not wait for the connection, so a refused one shows up as a write error.
         let verb = if self.connected { "reading" } else { "writing" };
         self.end(Reply::error(format!("IOERR error or timeout {verb} to target instance")))
     }
 }
 
 impl Migrations {
-    /// Whether the process does nothing else now.
+    /// Whether a migration is in progress, which blocks the server.
     pub fn is_running(&self) -> bool {
         self.running.is_some()
     }
-    /// How many connections may be used again.
+    /// The number of cached connections.
     pub fn cached(&self) -> usize {
         self.cached.len()
     }
@@ -117,7 +117,7 @@ impl Migrations {
             || self.cached.values().any(|cached| cached.conn == conn)
     }
 
-    /// A client asks for one, in these words.
+    /// Starts a migration for a client's command. Returns the result if it finishes at once.
     pub fn begin(
         &mut self,
         (client, argv): (ConnId, Argv),
@@ -144,7 +144,7 @@ impl Migrations {
         self.send_keys(cached?.db, cx)
     }
 
-    /// The target accepted the connection.
+    /// Sends the keys once the connection to the target is established.
     pub fn connected(&mut self, cx: &mut StepContext<'_, &Keyspace>) -> Option<Migrated> {
         self.running.as_mut()?.connected = true;
         self.send_keys(None, cx)
@@ -187,7 +187,7 @@ impl Migrations {
         self.finish_if_done(now)
     }
 
-    /// An answer of the target.
+    /// Handles one reply from the target. Returns the result after the last one.
     pub fn answer(&mut self, now: Time, reply: &Reply) -> Option<Migrated> {
         let migration = self.running.as_mut()?;
         let error = reply.as_error().map(str::to_string);
@@ -221,14 +221,14 @@ impl Migrations {
         self.running.take_if(|migration| migration.conn == conn).map(Migration::fail)
     }
 
-    /// Gives up a target that does not answer in time.
+    /// Fails the running migration if its timeout has passed.
     pub fn deadline(&mut self, now: Time, out: &mut Outbox) -> Option<Migrated> {
         let migration = self.running.take_if(|migration| migration.until <= now)?;
         self.forget_target(migration.target, Some(migration.conn), out);
         Some(migration.fail())
     }
 
-    /// Closes connections that are not used any more.
+    /// Closes cached connections that have been idle for too long.
     pub fn cron(&mut self, now: Time, out: &mut Outbox) {
         let old =
             |cached: &Cached| CACHED_FOR_S < now.unix_s().saturating_sub(cached.used.unix_s());

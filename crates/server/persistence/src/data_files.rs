@@ -1,4 +1,4 @@
-//! What Slotlab's crates share. No part of the API: it can change in any release.
+//! The files that a running server has on its disk.
 
 use super::Persistence;
 use crate::context::dataset::Saved;

@@ -1,8 +1,7 @@
-//! The files of persistence as the log names them: children that write, the two parts of the
-//! append-only file, and what is told of both.
+//! Simulates background saves and append-only file (AOF) rewrites, and writes their log lines.
 //!
-//! A child's work is done at once here; its end is noticed at the next `serverCron`, as there. The
-//! numbers of children count on from [`FIRST_CHILD`].
+//! A child process does its work instantly here, but its exit is noticed only at the next `serverCron`, as in Redis.
+//! Child PIDs count up from [`FIRST_CHILD`].
 //! In Redis: `rdbSaveBackground`, `rewriteAppendOnlyFileBackground`, `backgroundRewriteDoneHandler`,
 //! `loadAppendOnlyFiles`, `aofOpenIfNeededOnServerStart` (rdb.c, aof.c 7.0.15).
 
@@ -16,13 +15,13 @@ use crate::context::log::LogWriter;
 use crate::shapes::profile::RdbFormat;
 use crate::words::Time;
 
-/// The number of a process's first child. In the image the script that starts the server and its own
-/// threads have had those before.
+/// The PID of a server's first child. In the Docker image, the startup script and the server's threads use the lower
+/// ones.
 const FIRST_CHILD: u32 = 20;
-/// The file that takes commands while the first rewriting goes on.
+/// The file that receives commands during the rewrite that turns the AOF on.
 const TEMPORARY: &str = "temp-appendonly.aof.incr";
 
-/// The children of a process.
+/// The server's child processes.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Children {
     /// The number of children forked so far.
@@ -34,7 +33,8 @@ pub(super) struct Children {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Child {
     Saves,
-    /// `before`: whether there were files before; `restarts`: whether commands go to a temporary file.
+    /// An AOF rewrite. `before` is whether AOF files already existed; `restarts` is whether commands go to a temporary
+    /// file meanwhile.
     Rewrites {
         pid: u32,
         before: bool,
@@ -43,7 +43,7 @@ pub(super) enum Child {
 }
 
 impl Children {
-    /// The number of the next one.
+    /// Allocates the PID of a new child.
     pub(super) fn fork(&mut self) -> u32 {
         self.forked += 1;
         FIRST_CHILD + self.forked - 1
@@ -71,11 +71,11 @@ impl AofFiles {
     fn incr(self, name: &str) -> String {
         format!("{name}.{}.incr.aof", self.generation)
     }
-    /// When its dataset was written.
+    /// When the base file was written.
     pub(super) fn made(self) -> Time {
         self.made
     }
-    /// A command was appended.
+    /// Records that a command was appended.
     pub(super) fn grow(&mut self) {
         self.grown = true;
     }
@@ -83,12 +83,12 @@ impl AofFiles {
 
 #[doc(hidden)]
 impl Persistence {
-    /// What the append-only files are called.
+    /// The common prefix of the AOF file names (`appendfilename`).
     fn aof_name(&self, cx: &DiskContext<'_>) -> String {
         cx.config.get("appendfilename").unwrap_or_default()
     }
 
-    /// After loading: the files are opened, or made.
+    /// Opens the AOF after loading at startup, or creates it if none was `found`.
     pub(super) fn open_aof(&mut self, found: bool, cx: &mut DiskContext<'_>) {
         if !cx.config.appendonly {
             return;
@@ -160,7 +160,7 @@ impl Persistence {
         reason
     }
 
-    /// A child writes `dump.rdb`.
+    /// Writes `dump.rdb` in a child process, as `BGSAVE` does.
     pub fn save_in_background(&mut self, cx: &mut DiskContext<'_>) {
         let pid = self.fork();
         self.stats.snapshot.set_running(cx.now, true);
@@ -183,7 +183,7 @@ impl Persistence {
         self.save_and_log(cx)
     }
 
-    /// A child writes the append-only file anew; `restarts` if none was written until now.
+    /// Rewrites the AOF in a child process. `restarts` is true if the AOF was off until this rewrite.
     pub fn rewrite_aof(&mut self, restarts: bool, cx: &mut DiskContext<'_>) {
         let before = self.aof.generation != 0;
         let next = AofFiles {

@@ -36,17 +36,17 @@ use std::sync::Arc;
 /// The message that Redis 7.0 logs when startup is complete.
 pub const READY: &str = "Ready to accept connections";
 
-/// Persistence's turn.
+/// The context in which the persistence subsystem runs.
 #[doc(hidden)]
 pub type DiskContext<'a> = StepContext<'a, InMemory<'a>>;
 
-/// What there is to be saved: all that this room sees of the others.
+/// The in-memory state that gets saved, which is all that persistence sees of the other subsystems.
 #[doc(hidden)]
 #[derive(Clone, Copy)]
 pub struct InMemory<'a> {
     /// The keys and their values.
     pub keys: &'a Keyspace,
-    /// Which stream they come from, and how much of it they hold.
+    /// The replication ID and offset of the keys.
     pub history: &'a History,
 }
 
@@ -77,7 +77,7 @@ pub struct Disk {
 pub struct Persistence {
     rdb: Option<Saved>,
     redis_conf: Option<Arc<Config>>,
-    /// What an append-only file holds that this process does not write (`appendonly` was turned off).
+    /// The contents of an append-only file that this process does not write to, because `appendonly` is off.
     old_aof: Option<Saved>,
     /// The parts of the append-only file.
     aof: AofFiles,
@@ -91,18 +91,18 @@ pub struct Persistence {
     /// Elements that changed since the last snapshot, as each command counts them. In Redis:
     /// `server.dirty`.
     changes: u64,
-    /// FLUSHALL writes a snapshot at once.
+    /// Whether a `FLUSHALL` ran in this event loop iteration, which triggers an immediate snapshot.
     flushed: bool,
     loading_until: Option<Time>,
 }
 
 impl Persistence {
-    /// Reading files takes as long as it takes, whatever a clock says.
+    /// Shifts the end of loading when the clock is set, so that loading still takes the same time.
     #[doc(hidden)]
     pub fn move_work(&mut self, moved: impl Fn(Time) -> Time) {
         self.loading_until = self.loading_until.map(moved);
     }
-    /// Of a process that starts on this disk; nothing is loaded yet.
+    /// Creates the state of a process that starts with this disk. Nothing is loaded yet.
     #[doc(hidden)]
     pub fn boot(now: Time, disk: &Disk) -> Persistence {
         Persistence {
@@ -128,7 +128,7 @@ impl Persistence {
     pub fn changes(&self) -> u64 {
         self.changes
     }
-    /// The file that came from the master is its own now.
+    /// Stores a snapshot received from the master as this node's `dump.rdb`.
     #[doc(hidden)]
     pub fn received(&mut self, snapshot: &Snapshot) {
         self.replace_rdb(Saved::new(snapshot.clone()));
@@ -138,17 +138,17 @@ impl Persistence {
     pub fn replace_rdb(&mut self, file: Saved) {
         self.rdb = Some(file);
     }
-    /// A command changed so many elements.
+    /// Adds to the number of changes since the last snapshot.
     #[doc(hidden)]
     pub fn changed(&mut self, changes: u64) {
         self.changes += changes;
     }
-    /// Does not count what changed since there were so many changes: who waited for a key took it.
+    /// Resets the change count to an earlier value, so that a blocked command that is served later does not count.
     #[doc(hidden)]
     pub fn forget_changes_since(&mut self, changes: u64) {
         self.changes = changes;
     }
-    /// A write goes to the replicas and the append-only file.
+    /// Records that a write command was propagated to the append-only file and the replicas.
     #[doc(hidden)]
     pub fn propagates(&mut self, command: &Argv) {
         self.aof.grow();
@@ -165,7 +165,7 @@ impl Persistence {
         self.loading_until.is_some_and(|until| now < until)
     }
 
-    /// The save point that asks for one.
+    /// The first save point, as seconds and changes, that calls for a snapshot now.
     fn snapshot_is_due(&self, cx: &DiskContext<'_>) -> Option<(u64, u64)> {
         let age_s = cx.now.unix_s().saturating_sub(self.saved_at.unix_s());
         let changes = self.changes;
@@ -180,7 +180,7 @@ impl Persistence {
         self.changes = 0;
     }
 
-    /// What the disk holds at this moment, beside `nodes.conf`.
+    /// The current contents of the disk, without `nodes.conf`.
     #[doc(hidden)]
     pub fn disk(&self, config: &Config, memory: InMemory<'_>) -> Disk {
         let aof = if config.appendonly && !self.load_failed {
@@ -204,14 +204,14 @@ impl Persistence {
         self.redis_conf = Some(Arc::new(config.clone()));
     }
 
-    /// The number of a new child.
+    /// Counts a fork and returns the child's PID.
     #[doc(hidden)]
     pub fn fork(&mut self) -> u32 {
         self.stats.forks += 1;
         self.children.fork()
     }
 
-    /// There is a tick, so the files have been read.
+    /// Ends the loading phase at the first cron tick, and logs that the server is ready.
     #[doc(hidden)]
     pub fn end_start(&mut self, out: &mut Outbox) {
         if self.loading_until.take().is_some() {
@@ -219,7 +219,7 @@ impl Persistence {
         }
     }
 
-    /// Each `serverCron`. Says whether a snapshot was due, and made.
+    /// Runs at each `serverCron`: handles a finished child, and saves if a save point is due. Returns whether it saved.
     #[doc(hidden)]
     pub fn cron(&mut self, cx: &mut DiskContext<'_>) -> bool {
         self.check_children_done(cx);
@@ -229,7 +229,7 @@ impl Persistence {
         true
     }
 
-    /// After the commands of a round.
+    /// Saves after a `FLUSHALL` if save points are configured. Runs at the end of each event loop iteration.
     #[doc(hidden)]
     #[inline]
     pub fn before_sleep(&mut self, cx: &mut DiskContext<'_>) {

@@ -1,4 +1,4 @@
-//! The start of a process: from files to memory.
+//! Loads the dataset from the append-only file or the RDB snapshot when a server starts.
 //!
 //! In Redis: `loadDataFromDisk`. Spec: replication 9, bus 9.
 
@@ -14,11 +14,11 @@ use crate::shapes::Fact;
 use crate::shapes::fact::DiskKind;
 use crate::words::{Millis, Time};
 
-/// What a process begins with.
+/// The data loaded at startup.
 #[derive(Default)]
 pub struct Restored {
     pub keyspace: Keyspace,
-    /// Its place in the stream, which only a snapshot tells.
+    /// The replication ID and offset, which only an RDB snapshot provides.
     pub history: Option<History>,
 }
 
@@ -51,7 +51,7 @@ impl Persistence {
             (&disk.rdb, DiskKind::Rdb)
         };
         let restored = file.as_ref().map(|saved| self.read(saved, from, is_replica, cx));
-        // Only somebody who has been here before can have lost something.
+        // An existing `nodes.conf` shows that this is a restart, so data may have been lost.
         if file.is_none() && disk.nodes_conf.is_some() {
             cx.out.note(Fact::StartedEmpty);
         }
@@ -88,7 +88,7 @@ impl Persistence {
     }
 }
 
-/// A master does not load from a snapshot what has expired since. In Redis: `rdbLoadRioWithLoadingCtx`.
+/// Loads an RDB snapshot. A master skips keys that have expired. In Redis: `rdbLoadRioWithLoadingCtx`.
 fn read_dump(now: Time, file: &Saved, is_replica: bool, out: &mut Outbox) -> Restored {
     let snapshot = file.snapshot();
     let mut keyspace = snapshot.keyspace.clone();

@@ -1,10 +1,10 @@
-//! What INFO says of child processes and of the last dataset that was loaded.
+//! The `INFO` statistics about child processes and the last loaded dataset.
 
 use super::Persistence;
 use super::files::Child;
 use crate::words::Time;
 
-/// Counters and times of INFO.
+/// The persistence counters and timers that `INFO` shows.
 #[derive(Clone, Copy, Debug, Default)]
 #[non_exhaustive]
 pub struct PersistenceStats {
@@ -14,15 +14,15 @@ pub struct PersistenceStats {
     pub aof_rewrites: u64,
     /// Keys in the last snapshot that was loaded, without the expired ones.
     pub keys_loaded: u64,
-    /// Keys that had expired by then.
+    /// Keys that were skipped in that load because they had expired.
     pub keys_expired: u64,
-    /// Snapshots in the background, also those for replicas.
+    /// The timer of background saves, including those for replicas.
     pub snapshot: ChildTimer,
-    /// Rewrites.
+    /// The timer of append-only file rewrites.
     pub rewrite: ChildTimer,
 }
 
-/// How long a kind of child process takes, until the cron notices its end.
+/// Times one kind of child process, from the fork until the cron notices its exit.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ChildTimer {
     since: Option<Time>,
@@ -30,12 +30,12 @@ pub struct ChildTimer {
 }
 
 impl ChildTimer {
-    /// For how long one has been running, if one is.
+    /// How long the current child has been running, in seconds; `None` if there is none.
     pub fn current_s(self, now: Time) -> Option<u64> {
         self.since.map(|since| now.unix_s().saturating_sub(since.unix_s()))
     }
 
-    /// How long the last one took.
+    /// How long the last child took, in seconds.
     pub fn last_s(self) -> Option<u64> {
         self.last_s
     }
@@ -55,12 +55,12 @@ impl Persistence {
         self.stats
     }
 
-    /// CONFIG RESETSTAT.
+    /// Resets the counters for `CONFIG RESETSTAT`.
     pub fn reset_stats(&mut self) {
         (self.stats.forks, self.stats.aof_rewrites) = (0, 0);
     }
 
-    /// A dataset was loaded.
+    /// Records how many keys the last load kept, and how many had expired.
     pub fn count_loaded(&mut self, keys: u64, expired: u64) {
         (self.stats.keys_loaded, self.stats.keys_expired) = (keys, expired);
     }

@@ -1,9 +1,9 @@
-//! The backlog: the last part of the stream, kept for replicas that lost their link for a while.
+//! The replication backlog: the most recent part of the stream, kept so that a replica can resynchronize partially
+//! after a disconnection.
 //!
-//! Commands lie in pages that are shared between copies of a node. Redis keeps bytes, in blocks, and
-//! replicas that are behind hold the blocks that they need: the oldest block goes when nobody needs it
-//! and the rest still holds the configured size. Where those blocks would end is kept beside the
-//! commands. Offsets count bytes from 1, as in Redis.
+//! Commands are stored in pages that copies of a node share. Redis instead stores bytes in blocks, and frees the oldest
+//! block when no replica needs it and the rest still holds the configured size. The boundaries of those blocks are
+//! tracked alongside the commands, so that trimming and memory use match. Offsets count bytes from 1, as in Redis.
 //!
 //! Invariants: `first` is the offset of the first byte kept, `end` of the last one produced; a
 //! command is never split, but may lie across two blocks. In Redis: `replBacklog`, `replBufBlock`,
@@ -14,10 +14,9 @@ use crate::words::Argv;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// Bytes after which a new page begins, and the least that a block holds. In Redis:
-/// `PROTO_REPLY_CHUNK_BYTES`.
+/// The size at which a new page begins, and the minimum size of a block, in bytes. In Redis: `PROTO_REPLY_CHUNK_BYTES`.
 const CHUNK: u64 = 16 * 1024;
-/// What a block takes beside its bytes: `replBufBlock` and its `listNode`.
+/// The size of the `replBufBlock` header. With `LIST_NODE` it is the memory overhead of a block.
 const BLOCK_HEADER: u64 = 40;
 const LIST_NODE: u64 = 24;
 
@@ -36,7 +35,7 @@ struct Page {
     commands: Vec<Entry>,
 }
 
-/// Where Redis would keep a part of the stream.
+/// The range of the stream that one of Redis's buffer blocks would hold.
 #[derive(Clone, Copy, Debug)]
 struct Block {
     /// The offset of its first byte.
@@ -69,8 +68,7 @@ impl Backlog {
         self.len() == 0
     }
 
-    /// Appends a command to the stream of a server whose backlog has this size; whether that took a new
-    /// block.
+    /// Appends a command and returns whether that allocated a new block. `size` is `repl-backlog-size`.
     pub fn append(&mut self, command: Argv, size: u64) -> bool {
         let before = self.blocks.len();
         self.lay_out(&command, size);
@@ -86,7 +84,7 @@ impl Backlog {
         before < self.blocks.len()
     }
 
-    /// Finds room for a command's bytes: its words are copied one by one.
+    /// Allocates blocks for a command piece by piece, as Redis copies its header and arguments separately.
     fn lay_out(&mut self, command: &Argv, size: u64) {
         let mut at = self.end + 1;
         let mut piece = |bytes: u64| {
@@ -103,7 +101,7 @@ impl Backlog {
         }
     }
 
-    /// The last of so many bytes is before `end`.
+    /// Allocates blocks until they cover a piece of `bytes` bytes that ends just before offset `end`.
     fn lay_out_piece(&mut self, end: u64, bytes: u64, size: u64) {
         loop {
             let laid = self.blocks.back().map_or(end - bytes, |block| block.first + block.size);
@@ -117,7 +115,7 @@ impl Backlog {
         }
     }
 
-    /// Drops what is older than `size` bytes, but no block with a byte from `needed` (an offset) on.
+    /// Drops the oldest blocks while more than `size` bytes remain, but keeps every byte from offset `needed` on.
     pub fn trim(&mut self, size: u64, needed: u64) {
         while 1 < self.blocks.len() {
             let next = self.blocks[1].first;
@@ -132,11 +130,11 @@ impl Backlog {
         }
     }
 
-    /// How many blocks a replica holds that has the stream up to `offset`, and what they take. It holds
-    /// the last one even if it has all.
+    /// The number and memory size of the blocks held by a replica that has been sent the stream up to `offset`. It
+    /// holds the last block even when it is up to date.
     pub(super) fn held_from(&self, offset: u64) -> (u64, u64) {
         let Some(last) = self.blocks.back() else { return (0, 0) };
-        // What is written to its end is only left when the next one is there.
+        // A replica releases a fully sent block only once the next block exists.
         let at = self.blocks.partition_point(|block| block.first + block.size <= offset + 1);
         let at = at.min(self.blocks.len() - 1);
         let count = (self.blocks.len() - at) as u64;
@@ -163,7 +161,7 @@ impl Page {
     }
 }
 
-/// `$3`, a word of this length, and their ends.
+/// The RESP size of a bulk string of `len` bytes, including its `$<len>` header and both CRLFs.
 fn bulk_len(len: u64) -> u64 {
     let digits = len.checked_ilog10().map_or(1, |log| u64::from(log) + 1);
     1 + digits + 2 + len + 2

@@ -1,4 +1,5 @@
-//! Lost writes for a node that is driven directly. A world finds them in its history of operations.
+//! Detects lost writes for a node that is driven directly through the API. A simulated world finds them in its
+//! operation history instead.
 
 use super::Replication;
 use crate::context::dataset::{History, Snapshot};
@@ -11,7 +12,7 @@ use bytes::Bytes;
 use std::collections::BTreeSet;
 
 impl Replication {
-    /// The commands in the backlog that came after a former replica, now with this history, was promoted.
+    /// The commands in the backlog that a promoted replica, whose history is `promoted`, never received.
     #[doc(hidden)]
     pub fn writes_missing_from(&self, promoted: &History) -> impl Iterator<Item = &Argv> {
         let former = promoted.former.filter(|former| former.id == self.history.id);
@@ -19,11 +20,11 @@ impl Replication {
         both.into_iter().flat_map(|(former, backlog)| backlog.after(former.until - 1))
     }
 
-    /// Which acknowledged writes are not in the dataset that replaces this one.
+    /// Reports a `Fact::WriteLost` for each key whose write is missing from the snapshot that replaces this dataset.
     ///
-    /// Where the new history grew out of this one, all that came after they parted is lost. If they
-    /// have nothing in common, a key of the own backlog that is not there any more is. A replica that
-    /// was only late loses nothing.
+    /// If the snapshot's history branched from this one, a key written after the branch is lost if its value differs.
+    /// If the histories are unrelated, a key in the backlog is lost if the snapshot lacks it. A replica that was only
+    /// lagging loses nothing.
     #[doc(hidden)]
     pub fn note_lost_writes(
         &self,

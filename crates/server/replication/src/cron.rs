@@ -1,4 +1,5 @@
-//! What replication does each second.
+//! The replication tasks that run once a second: reconnecting, acknowledgements, pings, timeouts, freeing the backlog
+//! and starting a full resynchronization.
 //!
 //! In Redis: `replicationCron`. Spec: replication 3.
 
@@ -13,7 +14,7 @@ use crate::words::Time;
 
 #[doc(hidden)]
 impl Replication {
-    /// Connects to the master if there is no link, or says how far it is.
+    /// The replica's tasks: connects to the master if there is no link, or acknowledges its offset.
     pub fn tend_master(&mut self, cx: &mut SyncContext<'_>) {
         if matches!(self.upstream.as_ref().map(|up| &up.link), Some(MasterLink::Waiting)) {
             // No fact is recorded, because the retries may go on for hours.
@@ -22,7 +23,7 @@ impl Replication {
         self.acknowledge(cx.out);
     }
 
-    /// The end of a second. Says whether a fork is to begin.
+    /// The master's tasks, which end each cron run. Returns whether to fork for the waiting replicas.
     pub fn tend_replicas(&mut self, cx: &mut SyncContext<'_>) -> bool {
         self.send_keepalives(cx.out);
         self.drop_silent_replicas(cx);
@@ -39,7 +40,7 @@ impl Replication {
         cx.config.repl_timeout < cx.now.unix_s().saturating_sub(since.unix_s())
     }
 
-    /// Whether the master was silent for too long, which is logged.
+    /// Whether the master has been silent for longer than `repl-timeout`. Logs the timeout if so.
     pub fn gives_up_on_master(&mut self, cx: &mut SyncContext<'_>) -> bool {
         let Some(up) = &self.upstream else { return false };
         let silent = up.link.last_activity().is_some_and(|heard| self.has_timed_out(heard, cx));
@@ -49,7 +50,7 @@ impl Replication {
         silent
     }
 
-    /// Whether it is time for the stream's heartbeat.
+    /// Whether it is time to write a `PING` to the replication stream.
     pub fn ping_is_due(&self, config: &Config) -> bool {
         let (period, rules) = (config.repl_ping_replica_period.max(1), config.profile().rules());
         let is_time = if rules.pings_when_idle {
@@ -85,7 +86,8 @@ impl Replication {
         }
     }
 
-    /// After an hour without replicas the backlog goes; who comes later needs everything.
+    /// Frees the backlog after `repl-backlog-ttl` (an hour by default) without replicas. Later replicas need a full
+    /// resynchronization.
     fn free_unused_backlog(&mut self, cx: &mut SyncContext<'_>) {
         let limit = cx.config.repl_backlog_ttl;
         let alone = cx.now.unix_s().saturating_sub(self.no_replicas_since.unix_s());
@@ -102,7 +104,7 @@ impl Replication {
         }
     }
 
-    /// Whether the replica that waits longest has waited long enough for others to join it.
+    /// Whether no fork is running and a replica has waited out the delay that lets others share its transfer.
     fn fork_is_due(&self, cx: &SyncContext<'_>) -> bool {
         let waiting = self.replicas.iter().filter_map(|replica| match replica.progress {
             ReplicaState::AwaitingFork { since } => {
@@ -116,7 +118,7 @@ impl Replication {
     }
 }
 
-/// What is said of a master that was silent for too long.
+/// The log message for a master that timed out in this link state.
 fn timeout(link: &MasterLink) -> &'static str {
     match link {
         MasterLink::Waiting | MasterLink::Connecting { .. } | MasterLink::Handshake { .. } => {

@@ -1,4 +1,5 @@
-//! A master's links to its replicas, and the fork that makes a dataset for them.
+//! The master's side of replication: the state of each replica, and the child process that produces the snapshot for a
+//! full resynchronization.
 //!
 //! Invariants: a replica has been sent the stream up to `sent`; what comes after stays in the backlog.
 //! In Redis: `server.slaves`, `replstate`, `startBgsaveForReplication`, `updateSlavesWaitingBgsave`,
@@ -21,36 +22,36 @@ use crate::words::Time;
 #[derive(Clone, Debug)]
 pub(super) struct Replica {
     pub(super) conn: ConnId,
-    /// Where it says that it is, or where it comes from.
+    /// The address that the replica announced, or else the connection's remote address.
     pub(super) address: String,
     pub(super) port: u16,
     pub(super) progress: ReplicaState,
     /// Offset of the last byte that was put on its connection.
     pub(super) sent: u64,
-    /// How many of these bytes its kernel has not taken.
+    /// How many of the bytes up to `sent` the socket has not accepted yet.
     pub(super) unsent: u64,
-    /// Whether it was so of late: then what it is sent comes in pieces.
+    /// Whether the last write was incomplete. The next data is then sent in smaller pieces.
     pub(super) lags: bool,
-    /// Whether it ever held a block of the stream.
+    /// Whether the replica has ever referenced a block of the backlog.
     pub(super) holds: bool,
-    /// Offset of the last byte that it said it has.
+    /// The offset that the replica last acknowledged.
     pub(super) acked: u64,
-    /// When it said so.
+    /// When its last acknowledgement arrived.
     pub(super) acked_at: Time,
-    /// Offset of the last byte that it said it has on disk.
+    /// The offset that the replica last reported as fsynced (`FACK`).
     pub(super) fsynced: Option<u64>,
 }
 
-/// How far a replica is on its way to the stream.
+/// The synchronization state of a replica.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum ReplicaState {
-    /// Waits for a fork, since then. In Redis: `SLAVE_STATE_WAIT_BGSAVE_START`.
+    /// Waiting for a fork to start. In Redis: `SLAVE_STATE_WAIT_BGSAVE_START`.
     AwaitingFork { since: Time },
-    /// A fork writes its dataset. In Redis: `SLAVE_STATE_WAIT_BGSAVE_END`.
+    /// A child process is writing its snapshot. In Redis: `SLAVE_STATE_WAIT_BGSAVE_END`.
     Receiving,
     /// The fork is done; the stream begins with its first ACK. In Redis: `repl_start_cmd_stream_on_ack`.
     AwaitingAck,
-    /// It follows the stream.
+    /// Receiving the command stream.
     Streaming,
 }
 
@@ -58,14 +59,14 @@ pub(super) enum ReplicaState {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Fork {
     pub(super) ends: Time,
-    /// Its number.
+    /// The child's PID.
     pub(super) pid: u32,
-    /// Whether it writes to the replicas themselves, not to a file.
+    /// Whether the child writes directly to the replicas' sockets instead of a file.
     pub(super) diskless: bool,
 }
 
 impl ReplicaState {
-    /// In Redis: `replstateToString`.
+    /// The state's name in `INFO` and the log. In Redis: `replstateToString`.
     pub(super) const fn word(self) -> &'static str {
         match self {
             ReplicaState::AwaitingFork { .. } | ReplicaState::Receiving => "wait_bgsave",
@@ -78,7 +79,7 @@ impl Replica {
     pub(super) fn is_online(&self) -> bool {
         matches!(self.progress, ReplicaState::AwaitingAck | ReplicaState::Streaming)
     }
-    /// Offset of the last byte that its kernel has.
+    /// The offset of the last byte that the socket accepted.
     pub(super) fn written(&self) -> u64 {
         self.sent - self.unsent
     }
@@ -99,7 +100,7 @@ impl Replica {
 
 #[doc(hidden)]
 impl Replication {
-    /// The kernel has all that a replica was sent but so many bytes.
+    /// Records that the socket has not yet accepted the last `bytes` bytes sent to a replica.
     pub fn keep_unsent(&mut self, conn: ConnId, bytes: u64) {
         for replica in self.replicas.iter_mut().filter(|replica| replica.conn == conn) {
             replica.unsent = bytes;
@@ -107,7 +108,7 @@ impl Replication {
         }
     }
 
-    /// The blocks of the stream that a replica holds, and what they take, in bytes.
+    /// The number of backlog blocks that a replica holds, and their size in bytes.
     pub fn unsent_blocks(&self, conn: ConnId) -> (u64, u64) {
         let Some(backlog) = &self.backlog else { return (0, 0) };
         let replica = self.replicas.iter().find(|replica| replica.conn == conn && replica.holds);
@@ -123,7 +124,8 @@ impl Replication {
         self.good_replicas = self.replicas.iter().filter(good).count() as u32;
     }
 
-    /// In Redis: `checkChildrenDone`, for a child that wrote to sockets.
+    /// Handles the exit of the child once its time is up: its replicas go online. In Redis: `checkChildrenDone`, for a
+    /// child that wrote to sockets.
     pub fn end_fork(&mut self, cx: &mut SyncContext<'_>) {
         let Some(fork) = self.fork.filter(|fork| fork.ends <= cx.now) else { return };
         log_fork_done(fork, &self.replicas, cx.out);
@@ -171,7 +173,7 @@ impl Replication {
 
     /// `REPLCONF ACK <offset>` from a replica.
     pub(super) fn acknowledged(&mut self, conn: ConnId, offset: u64, cx: &mut SyncContext<'_>) {
-        // The word may come before the child's end was noticed.
+        // The ACK may arrive before the cron has noticed the child's exit.
         self.end_fork(cx);
         let lag = cx.config.min_replicas_max_lag;
         let Some(replica) = self.replicas.iter_mut().find(|r| r.conn == conn) else {
@@ -187,7 +189,7 @@ impl Replication {
         }
     }
 
-    /// A connection is gone that may have been a replica's.
+    /// Removes the state of a closed connection, if it was a replica's.
     pub fn replica_closed<Beside>(&mut self, conn: ConnId, cx: &mut StepContext<'_, Beside>) {
         self.announced.remove(&conn);
         let Some(at) = self.replicas.iter().position(|r| r.conn == conn) else { return };

@@ -51,16 +51,16 @@ use link::{ConnectReason, MasterLink, Transfer, Upstream};
 use log::log_master_lost;
 use std::collections::BTreeMap;
 
-/// Replication's turn.
+/// The context in which the replication subsystem runs.
 #[doc(hidden)]
 pub type SyncContext<'a> = StepContext<'a, Partners>;
 
-/// What replication is told of the other subsystems, and what it leaves for them.
+/// The data that replication exchanges with the other subsystems during a step.
 #[doc(hidden)]
 pub struct Partners {
-    /// The node it replicates from, as its cluster knows it: facts name it.
+    /// Input: the cluster node ID of this node's master, for use in facts.
     pub master: NodeId,
-    /// The replicas whose connections it has closed: they were clients, too.
+    /// Output: the replica connections that replication closed, whose client state must be removed too.
     pub dropped: Vec<ConnId>,
 }
 
@@ -69,53 +69,54 @@ pub struct Partners {
 pub struct Replication {
     history: History,
     backlog: Option<Backlog>,
-    /// By what the backlog was last trimmed: bytes to keep, the first that is needed, the last there is.
+    /// The inputs of the last backlog trim: the size to keep, the first offset still needed, and the end offset.
     trimmed: Option<(u64, u64, u64)>,
-    /// Whose replica it is; a master has none.
+    /// The state of replication from this node's master; `None` on a master.
     upstream: Option<Upstream>,
-    /// Whether a file told it which history it may resume, though it follows nobody yet.
+    /// Whether an RDB file supplied a replication ID and offset to resume from, before a master is set.
     cached: bool,
-    /// Whether the next master is of another shard, so that nothing can be resumed.
+    /// Whether the next master is in another shard, which rules out a partial resynchronization.
     needs_full_sync: bool,
     /// When the link to a master last came up.
     up_since: Option<Time>,
-    /// How much of the stream is in the append-only file and on disk; None without one.
+    /// The offset up to which the append-only file is fsynced; `None` without one.
     fsynced: Option<u64>,
-    /// In the order in which they came.
+    /// The connected replicas, in the order in which they attached.
     replicas: Vec<Replica>,
     fork: Option<Fork>,
-    /// What connections said of themselves that are not replicas yet.
+    /// The addresses announced by `REPLCONF` on connections that have not sent `PSYNC` yet.
     announced: BTreeMap<ConnId, Announced>,
-    /// When a pasted replica lost its master, until it first tries to connect.
+    /// When the master link went down, for a replica imported from pasted output. Used up by its first attempt to
+    /// connect.
     listed_down_since: Option<Time>,
     /// When the last replica left (or the process began).
     no_replicas_since: Time,
     /// Whether `SELECT 0` was written to the stream since it last restarted. In Redis: `slaveseldb`.
     selected: bool,
-    /// How often its cron has run.
+    /// The number of replication cron runs, one a second.
     seconds: u64,
-    /// The offset, and the second in which it was reached.
+    /// The offset at the last cron run, and the value of `seconds` when it was first seen.
     idle_since: (u64, u64),
-    /// A WAIT blocked in this iteration.
+    /// Whether a `WAIT` blocked in this event loop iteration, so that the replicas must be asked for an ACK.
     acks_wanted: bool,
-    /// Replicas that are online and not too late, counted once a second.
+    /// The number of online replicas within `min-replicas-max-lag`.
     good_replicas: u32,
     syncs: Syncs,
     stats: stats::Stats,
 }
 
-/// No part of the API.
+/// Helpers for Slotlab's other crates. Not part of the public API.
 #[doc(hidden)]
 pub mod internal {
     pub use super::listed::*;
 }
 
-/// Where a replica says that it is.
+/// The address that a replica announces during its handshake.
 #[derive(Clone, Debug, Default)]
 struct Announced {
     /// `REPLCONF listening-port`.
     port: u16,
-    /// `REPLCONF ip-address`; without one it is where it comes from.
+    /// `REPLCONF ip-address`. Without it, the connection's remote address is used.
     address: Option<String>,
 }
 
@@ -131,7 +132,7 @@ pub struct Syncs {
 }
 
 impl Replication {
-    /// Of a process that starts: a master with a history of its own, until it is told otherwise.
+    /// Creates the state of a starting process: a master with a new replication ID.
     #[doc(hidden)]
     pub fn boot(now: Time, rng: &mut Rng) -> Replication {
         Replication {
@@ -214,7 +215,7 @@ impl Replication {
     pub fn syncs(&self) -> Syncs {
         self.syncs
     }
-    /// CONFIG RESETSTAT.
+    /// Resets the counters for `CONFIG RESETSTAT`.
     #[doc(hidden)]
     pub fn forget_syncs(&mut self) {
         self.syncs = Syncs::default();
@@ -229,7 +230,7 @@ impl Replication {
         let acked = |replica: &&Replica| replica.is_online() && offset <= replica.acked;
         self.replicas.iter().filter(acked).count() as u32
     }
-    /// Asks all replicas how far they are before the node sleeps (`REPLCONF GETACK *`).
+    /// Requests that `REPLCONF GETACK *` be sent to all replicas at the end of this event loop iteration.
     #[doc(hidden)]
     pub fn want_acks(&mut self) {
         self.acks_wanted = true;
@@ -248,8 +249,9 @@ impl Replication {
             })
         )
     }
-    /// What an RDB file says of its place in the stream. A replica resumes from there, and has no backlog
-    /// before it follows its master; the replicas of a master can.
+    /// Restores the replication ID and offset from an RDB file. A replica will try to resume from them, and has no
+    /// backlog until it is synchronized. A master keeps the ID as its previous one and starts a backlog, so that its
+    /// replicas can resume.
     #[doc(hidden)]
     pub fn restore(&mut self, saved: History, is_replica: bool) {
         self.history.offset = saved.offset;
@@ -277,7 +279,8 @@ impl Replication {
         now.unix_s().saturating_sub(since) * 1000
     }
 
-    /// The first half of `replicationSetMaster`: it follows nobody. Clients that wait are sent away before the second.
+    /// The first half of `replicationSetMaster`: closes the link to the current master. The caller disconnects blocked
+    /// clients before the second half, `set_master`.
     #[doc(hidden)]
     pub fn leave_master(&mut self, cx: &mut SyncContext<'_>) {
         cx.out.log.filter = cx.out.log.filter.replicating(false);
@@ -292,7 +295,7 @@ impl Replication {
         }
     }
 
-    /// The second half: becomes (or stays) a replica, of the server at `master`.
+    /// The second half of `replicationSetMaster`: makes this node a replica of `master` and connects to it.
     #[doc(hidden)]
     pub fn set_master(&mut self, master: HostPort, cx: &mut SyncContext<'_>) {
         cx.out.log.filter = cx.out.log.filter.replicating(true);
@@ -340,7 +343,7 @@ impl Replication {
         self.no_replicas_since = cx.now;
     }
 
-    /// DEBUG CHANGE-REPL-ID.
+    /// Switches to a new replication ID, for `DEBUG CHANGE-REPL-ID`.
     #[doc(hidden)]
     pub fn change_id(&mut self, rng: &mut Rng) {
         self.history.renew(rng);

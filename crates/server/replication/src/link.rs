@@ -1,4 +1,5 @@
-//! Where a replica stands with its master.
+//! The states of a replica's link to its master, from connecting through the handshake and snapshot transfer to
+//! streaming.
 //!
 //! In Redis: `repl_state` and the fields around it (server.h). Spec: replication 4.
 
@@ -6,12 +7,12 @@ use crate::context::dataset::Saved;
 use crate::context::io::ConnId;
 use crate::words::{HostPort, ReplId, Time};
 
-/// Whose replica a node is, and how far that has come.
+/// A replica's master and the state of its link to it.
 #[derive(Clone, Debug)]
 pub(super) struct Upstream {
     pub(super) master: HostPort,
     pub(super) link: MasterLink,
-    /// Whether the own history can be resumed at a master. In Redis: a cached (or current) master.
+    /// Whether this node can attempt a partial resynchronization. In Redis: a cached (or current) master.
     pub(super) resumable: bool,
     /// When the link was lost; none if there was none since the start or the last promotion.
     pub(super) down_since: Option<Time>,
@@ -20,15 +21,15 @@ pub(super) struct Upstream {
 /// The connection to the master. In Redis: `repl_state`.
 #[derive(Clone, Debug)]
 pub(super) enum MasterLink {
-    /// None; the next second's cron opens one.
+    /// There is no connection; the next cron run opens one.
     Waiting,
-    /// Being opened.
+    /// The connection is being established.
     Connecting { conn: ConnId, since: Time },
-    /// Question and answer.
+    /// The handshake is waiting for the reply to `asked`.
     Handshake { conn: ConnId, asked: HandshakeStep, heard: Time },
-    /// A dataset is awaited or on its way.
+    /// A full resynchronization is in progress.
     Transfer { conn: ConnId, heard: Time, transfer: Transfer },
-    /// The stream is followed.
+    /// The link is up, and the replica applies the command stream.
     Connected { conn: ConnId, heard: Time },
 }
 
@@ -37,13 +38,13 @@ pub(super) enum MasterLink {
 pub(super) enum ConnectReason {
     /// A first attempt, or a retry by the cron.
     First,
-    /// The stream broke off.
+    /// An established link was lost.
     Again,
-    /// A dataset did not arrive.
+    /// A full resynchronization failed.
     AfterFailure,
 }
 
-/// The question of the handshake that is not answered yet.
+/// The handshake command whose reply is outstanding.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum HandshakeStep {
     Ping,
@@ -54,15 +55,15 @@ pub(super) enum HandshakeStep {
     Psync,
 }
 
-/// Where a transfer stands.
+/// The progress of a full resynchronization.
 #[derive(Clone, Debug)]
 pub(super) enum Transfer {
-    /// The master will send its dataset, as it was at `offset` of the history `id`.
-    /// `cached`: whether it could have resumed what it followed so far.
+    /// The master replied `+FULLRESYNC` with this replication ID and offset. `cached` is whether the replica had a
+    /// cached master before that.
     Announced { id: ReplId, offset: u64, cached: bool },
-    /// It comes in, until then.
+    /// The snapshot is being transferred, which ends at `until`.
     Receiving { id: ReplId, offset: u64, file: Saved, until: Time },
-    /// All is there and is read into memory, until then.
+    /// The snapshot is being loaded into memory, which ends at `until`.
     Loading { id: ReplId, offset: u64, file: Saved, until: Time },
 }
 

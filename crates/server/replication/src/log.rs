@@ -1,4 +1,4 @@
-//! What master and replica log of a synchronisation.
+//! The log lines that master and replica write about synchronization.
 //!
 //! In Redis: the calls of `serverLog` in replication.c, rdb.c and networking.c (7.0.15), in their order.
 
@@ -96,7 +96,7 @@ impl Replication {
         }
     }
 
-    /// Before an orderly end: who is not as far as it.
+    /// Logs the replicas that are lagging at an orderly shutdown.
     #[doc(hidden)]
     pub fn log_lagging_replicas(&self, cx: &mut SyncContext<'_>) {
         let replicas = &self.replicas;

@@ -1,4 +1,4 @@
-//! PSYNC and REPLCONF: a replica introduces itself, and its master decides what it needs.
+//! Handles `REPLCONF` and `PSYNC` on the master, and chooses between a partial and a full resynchronization.
 //!
 //! In Redis: `syncCommand`, `masterTryPartialResynchronization`, `replconfCommand`. Spec: replication 4.
 
@@ -17,15 +17,15 @@ use std::net::SocketAddr;
 /// The maximum length of an announced address (`NET_HOST_STR_LEN`).
 const MAX_HOST_LEN: usize = 255;
 
-/// What became of a replica that asked.
+/// The outcome of a `PSYNC`.
 #[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PsyncOutcome {
     /// The replica resumes from the backlog, or was already attached. It needs no snapshot.
     Follows,
-    /// It waits for others to share a fork with.
+    /// The replica needs a snapshot and waits for a fork, which other replicas may share.
     Waits,
-    /// A fork is to begin at once.
+    /// The replica needs a snapshot, and the caller must start a fork at once.
     NeedsFork,
 }
 
@@ -41,7 +41,7 @@ impl Replication {
         }
         let id = ReplId::from_hex(id).ok_or(FullWhy::OtherHistory)?;
         if let Err(why) = self.history.includes(id, wanted) {
-            // A fresh node asks for the first byte of a history of its own.
+            // A new node asks for offset 1 of its own replication ID.
             return Err(if wanted == 1 { FullWhy::FirstSync } else { why });
         }
         match &self.backlog {
@@ -51,7 +51,7 @@ impl Replication {
         }
     }
 
-    /// `REPLCONF option value ...`. Some forms have no answer.
+    /// Handles `REPLCONF option value ...`. Returns `None` for the forms that get no reply.
     #[doc(hidden)]
     pub fn replconf(
         &mut self,
@@ -122,7 +122,7 @@ impl Replication {
             return Err(Reply::error(text));
         }
         let (id, wanted) = (&argv[1], &argv[2]);
-        // A first sync asks for -1, which no history holds.
+        // A first synchronization asks for offset -1. It is treated as 0, which no backlog holds.
         let Some(wanted) = number(wanted).or((wanted.as_ref() == b"-1").then_some(0)) else {
             return Err(not_an_integer());
         };
@@ -173,7 +173,8 @@ impl Replication {
         }
     }
 
-    /// `+CONTINUE`; the missing bytes follow before the node sleeps.
+    /// Accepts a partial resynchronization with `+CONTINUE`. The missing bytes are sent at the end of this event loop
+    /// iteration.
     fn resume_replica(&mut self, mut replica: Replica, cx: &mut SyncContext<'_>) {
         self.syncs.partial += 1;
         let replid = self.history.id;
@@ -203,7 +204,7 @@ impl Replication {
         self.syncs.full += 1;
         self.replicas.push(replica);
         if self.backlog.is_none() {
-            // Nobody can have followed what was never kept.
+            // Writes made without a backlog were not recorded, so the old replication ID must not be resumable.
             self.history.renew(cx.rng);
             self.backlog = Some(Backlog::begin(self.history.offset));
             cx.out.log.write(

@@ -1,4 +1,4 @@
-//! `INFO replication` and `ROLE`.
+//! Builds the replies to `INFO replication` and `ROLE`.
 //!
 //! In Redis: `genRedisInfoString`, `roleCommand`. Spec: replication 11, commands 6 and 7.
 
@@ -99,7 +99,8 @@ impl Replication {
     }
 }
 
-/// A size that is not known beforehand (diskless) is -1 until the first bytes come, then 0.
+/// Writes the `master_sync_*` fields. A diskless transfer has no known size, so its total is -1 until the first bytes
+/// arrive, then 0.
 fn info_transfer(transfer: &Transfer, last_io_s: u64, text: &mut String) {
     let (total, percent) = match transfer {
         Transfer::Announced { .. } => (-1, "-0.00"),

@@ -1,4 +1,4 @@
-//! What INFO counts of replication: traffic, attempts to reach a master, and the time without one.
+//! The replication statistics in `INFO`: traffic, attempts to connect to the master, and time spent disconnected.
 
 use super::Replication;
 use crate::words::Time;
@@ -9,7 +9,7 @@ pub(super) struct Stats {
     pub(super) output_bytes: u64,
     /// Connections opened to the present master.
     total_attempts: u64,
-    /// Those since the link was last lost.
+    /// Connections opened since the link was last lost.
     current_attempts: u64,
     /// When the link was lost. As in Redis 8.8, a promotion does not stop this clock.
     down_since: Option<Time>,
@@ -42,7 +42,7 @@ impl Stats {
 
 #[doc(hidden)]
 impl Replication {
-    /// Bytes of streams and datasets, read and written.
+    /// The bytes of replication data received and sent, including snapshots.
     pub fn traffic(&self) -> [u64; 2] {
         [self.stats.input_bytes, self.stats.output_bytes]
     }

@@ -1,4 +1,4 @@
-//! The stream itself: what a master appends, what a replica applies and passes on, what leaves.
+//! Appends commands to the replication stream and sends the stream to the replicas.
 //!
 //! In Redis: `replicationFeedSlaves`, `replicationFeedStreamFromMasterStream`, `beforeSleep`.
 //! Spec: replication 2 and 5.
@@ -10,20 +10,20 @@ use crate::context::io::{ConnId, Effect, Outbox};
 use crate::shapes::stream::{ClientData, ReplData};
 use crate::words::Argv;
 
-/// Asks all replicas how far they are.
+/// The command that asks all replicas to acknowledge their offset.
 #[doc(hidden)]
 pub const GETACK: &str = "REPLCONF GETACK *";
 
 #[doc(hidden)]
 impl Replication {
-    /// Replicas to be can resume from here on.
+    /// Creates the backlog at the current offset if there is none, so that future replicas can resume from here.
     pub fn begin_backlog(&mut self) {
         let offset = self.history.offset;
         self.backlog.get_or_insert_with(|| Backlog::begin(offset));
     }
 
-    /// Appends a command; without anybody who could ever want it, nothing is counted. If that took a new
-    /// block, gives the replicas for which more waits now.
+    /// Appends a command to the stream. Without a backlog it is dropped and the offset does not advance. If a new block
+    /// was allocated, returns the replicas whose pending output grew.
     pub fn append(&mut self, command: Argv, keep_bytes: u64) -> Vec<ConnId> {
         let needed = self.first_needed();
         let Some(backlog) = &mut self.backlog else { return Vec::new() };
@@ -40,28 +40,28 @@ impl Replication {
         burdened
     }
 
-    /// Whether `SELECT 0` has to come before the next write; it is said once.
+    /// Whether `SELECT 0` must precede the next write. Marks it as sent, so it returns true only once.
     pub fn selects(&mut self) -> bool {
         self.backlog.is_some() && !std::mem::replace(&mut self.selected, true)
     }
 
-    /// Whether a WAIT wants the replicas to be asked.
+    /// Whether a blocked `WAIT` needs `REPLCONF GETACK` to be sent.
     pub fn wants_acks(&self) -> bool {
         self.acks_wanted
     }
 
-    /// They are asked now.
+    /// Records that `REPLCONF GETACK` was sent.
     pub fn acks_are_asked(&mut self) {
         self.acks_wanted = false;
     }
 
-    /// Offset of the first byte that some replica's kernel has not taken yet.
+    /// The lowest offset that has not yet been written to some replica's socket.
     fn first_needed(&self) -> u64 {
         let unsent = self.replicas.iter().filter(|r| r.holds_backlog()).map(|r| r.written() + 1);
         unsent.min().unwrap_or(u64::MAX)
     }
 
-    /// Where nothing has moved since the last time there is nothing to trim: most rounds are such.
+    /// Trims the backlog, unless nothing has changed since the last trim, as in most event loop iterations.
     fn trim_backlog(&mut self, keep_bytes: u64) {
         let asked = (keep_bytes, self.first_needed(), self.history.offset);
         if self.trimmed != Some(asked) {
@@ -72,7 +72,7 @@ impl Replication {
         }
     }
 
-    /// What was appended in this iteration goes out to the replicas before clients hear of it.
+    /// Sends the newly appended commands to the replicas, ahead of this iteration's replies to clients.
     pub fn send_stream(&mut self, keep_bytes: u64, out: &mut Outbox) {
         let Some(backlog) = &self.backlog else { return };
         let end = self.history.offset;
@@ -96,7 +96,7 @@ impl Replication {
 }
 
 impl Replica {
-    /// What it is sent now: all at once, or in pieces if it could not take all of late.
+    /// The stream data to send now: in one piece, or in pieces of about 64 KiB if the last write was incomplete.
     fn next_of_stream(&mut self, backlog: &Backlog, end: u64) -> impl Iterator<Item = ReplData> {
         const PIECE: u64 = 64 * 1024;
         let largest = if std::mem::take(&mut self.lags) { PIECE } else { u64::MAX };

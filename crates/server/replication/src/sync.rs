@@ -1,10 +1,10 @@
-//! A full resynchronisation on the replica's side: wait, receive, load.
+//! The replica's side of a full resynchronization: waits for the master's snapshot, receives it and loads it.
 //!
-//! How long a dataset travels and loads is not Redis's to say; here both take a millisecond for each
-//! 100 kB, so that the datasets of a classroom arrive at once and large ones show their states.
+//! Transfer and loading each take one simulated millisecond per 100 kB, so small datasets arrive at once and large ones
+//! make the intermediate states visible.
 //! In Redis: `readSyncBulkPayload`, `replicationAttachToNewMaster`. Spec: replication 4.
-//! Absent: the temporary file (`repl-diskless-load disabled`): the old data stay until all is there,
-//! but a process killed while loading has no partial file; a dataset beside the old one (`swapdb`).
+//! Not simulated: the temporary file of `repl-diskless-load disabled` (the old data stays until the transfer ends, but
+//! a process killed while loading leaves no partial file), and the second dataset of `swapdb`.
 
 use super::backlog::Backlog;
 use super::link::{ConnectReason, HandshakeStep, MasterLink, Transfer, Upstream};
@@ -45,7 +45,7 @@ impl Replication {
             || matches!(self.upstream, Some(Upstream { link: MasterLink::Transfer { .. }, .. }))
     }
 
-    /// A dataset travels and loads as long as it takes, whatever a clock says.
+    /// Shifts the end of a transfer or load when the clock is set, so that it still takes the same time.
     #[doc(hidden)]
     pub fn move_work(&mut self, moved: impl Fn(Time) -> Time) {
         if let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) =
@@ -60,7 +60,7 @@ impl Replication {
         }
     }
 
-    /// `+FULLRESYNC`: what this node followed so far cannot be resumed any more.
+    /// Handles `+FULLRESYNC`: discards the cached master and waits for the snapshot.
     pub(super) fn transfer_announced(
         &mut self,
         conn: ConnId,
@@ -77,7 +77,7 @@ impl Replication {
         }
     }
 
-    /// The master's dataset is here, whole. It counts only if it was announced.
+    /// Starts the simulated transfer of the master's snapshot. Ignored unless `+FULLRESYNC` came first.
     #[doc(hidden)]
     pub fn dataset_arrived(&mut self, dataset: Dataset, to_memory: bool, cx: &mut SyncContext<'_>) {
         let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) = &mut self.upstream
@@ -120,7 +120,7 @@ impl Replication {
         let flushes =
             mode != LoadMode::Swap && !cx.config.profile().rules().checks_rdb_before_flush;
         if flushes {
-            // Without the data, nobody may resume the stream that led to it.
+            // The data is flushed, so no replica may resume from the old replication ID.
             self.drop_all_replicas(cx);
             self.history.renew(cx.rng);
             self.backlog = None;
@@ -134,7 +134,7 @@ impl Replication {
         flushes
     }
 
-    /// Goes on when the time has come. Says whether the dataset is loaded by now.
+    /// Moves from receiving to loading when the transfer time is over. Returns whether loading has finished.
     #[doc(hidden)]
     pub fn advance_transfer(&mut self, cx: &mut SyncContext<'_>) -> bool {
         let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) = &mut self.upstream
@@ -146,7 +146,7 @@ impl Replication {
                 let (id, offset, file) = (*id, *offset, file.clone());
                 let until = cx.now + travel_time(&file.snapshot().keyspace);
                 *transfer = Transfer::Loading { id, offset, file: file.clone(), until };
-                // The old dataset goes, and with it the own replicas, who followed it.
+                // The old dataset is discarded, so this node's own replicas must resynchronize.
                 self.drop_all_replicas(cx);
                 log_loading(cx.now, &file, cx.out);
                 until <= cx.now
@@ -171,7 +171,7 @@ impl Replication {
         Some((file.clone(), History { id: *id, offset: *offset, former: None }))
     }
 
-    /// The dataset is the own one now, and the stream is followed from there.
+    /// Completes a full resynchronization: adopts the master's replication ID and offset, and marks the link as up.
     #[doc(hidden)]
     pub fn attach(&mut self, snapshot: &Snapshot, history: History, cx: &mut SyncContext<'_>) {
         self.history = history;
@@ -186,7 +186,7 @@ impl Replication {
         log_loaded(snapshot, cx.out);
     }
 
-    /// Tells the master so, who begins to send its stream.
+    /// Sends the first ACK after loading, which makes the master start the command stream.
     #[doc(hidden)]
     pub fn confirm_sync(&mut self, cx: &mut SyncContext<'_>) {
         let History { id, offset, .. } = self.history;
@@ -221,7 +221,7 @@ fn log_loading(now: Time, file: &Saved, out: &mut Outbox) {
 fn log_refusal(format: RdbFormat, mode: LoadMode, out: &mut Outbox) {
     let log = &mut out.log;
     let checks_first = log.profile().rules().checks_rdb_before_flush;
-    // The catalog would add the lines of a successful check.
+    // Written verbatim, because the version's text catalog would add the lines of a successful check.
     let master = if checks_first { "PRIMARY" } else { "MASTER" };
     log.write_verbatim(Notice, format_args!("{master} <-> REPLICA sync: Loading DB in memory"));
     log_rdb_refusal(log, format, false);

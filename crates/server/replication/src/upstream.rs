@@ -1,7 +1,7 @@
-//! A replica's link to its master: from an attempt to connect to a stream that is followed.
+//! The replica's side of the link to its master: connects, performs the handshake, and receives the replication stream.
 //!
-//! Invariants: at most one connection; what was processed is kept as the place to resume from until
-//! a full transfer begins. In Redis: `connectWithMaster`, `syncWithMaster`, `slaveTryPartialResynchronization`,
+//! Invariants: there is at most one connection; the processed offset is kept for a partial resynchronization until a
+//! full one begins. In Redis: `connectWithMaster`, `syncWithMaster`, `slaveTryPartialResynchronization`,
 //! `replicationHandleMasterDisconnection`. Spec: replication 4.
 
 use super::link::{ConnectReason, HandshakeStep, MasterLink};
@@ -14,7 +14,7 @@ use crate::shapes::stream::{ClientData, Dataset, ReplData};
 use crate::words::{Argv, ReplId, Reply, Time};
 use bytes::Bytes;
 
-/// What a master sends that concerns the keys.
+/// Data from the master that the caller must apply to the keyspace.
 #[doc(hidden)]
 pub enum FromMaster {
     /// All keys, in a full synchronisation.
@@ -46,7 +46,7 @@ impl Replication {
         self.send_handshake_step(conn, HandshakeStep::Ping, cx);
     }
 
-    /// The connection did not come to be: the next second's cron tries again.
+    /// Handles a failed attempt to connect. The next cron run retries.
     pub fn link_failed(&mut self, why: &str, out: &mut Outbox) {
         out.log.write(Warning, format_args!("Error condition on socket for SYNC: {why}"));
         if let Some(up) = &mut self.upstream {
@@ -54,7 +54,8 @@ impl Replication {
         }
     }
 
-    /// The connection is gone.
+    /// Handles the loss of the connection. It reconnects at once if the handshake was complete; otherwise the cron
+    /// does.
     pub fn link_closed(&mut self, cx: &mut SyncContext<'_>) {
         let Some(up) = &mut self.upstream else { return };
         match std::mem::replace(&mut up.link, MasterLink::Waiting) {
@@ -78,7 +79,7 @@ impl Replication {
         }
     }
 
-    /// Something came on a connection that this node opened.
+    /// Handles data received from the master, and returns what must be applied to the keyspace.
     pub fn link_data(
         &mut self,
         conn: ConnId,
@@ -121,7 +122,7 @@ impl Replication {
         None
     }
 
-    /// In Redis: `syncWithMaster`, one call for each answer.
+    /// Handles one handshake reply and moves to the next step. In Redis: `syncWithMaster`.
     fn handshake_answer(&mut self, conn: ConnId, reply: &Reply, cx: &mut SyncContext<'_>) {
         let Some(up) = &self.upstream else { return };
         let MasterLink::Handshake { asked, .. } = up.link else { return };
@@ -140,7 +141,7 @@ impl Replication {
             HandshakeStep::Ping | HandshakeStep::Auth => {
                 self.send_handshake_step(conn, HandshakeStep::ListeningPort, cx)
             }
-            // Old masters do not know these; their errors are no obstacle.
+            // Errors in reply to `REPLCONF` are ignored, because old masters do not support these options.
             HandshakeStep::ListeningPort if cx.config.replica_announce_ip.is_some() => {
                 self.await_answer(cx.now, conn, HandshakeStep::IpAddress);
             }
@@ -221,7 +222,7 @@ impl Replication {
                 let words = ["AUTH".to_owned()].into_iter().chain(user).chain([password]);
                 vec![Argv::new(words.map(Bytes::from))]
             }
-            // All go out before the first is answered.
+            // The `REPLCONF` commands are pipelined: all are sent before the first reply.
             HandshakeStep::ListeningPort
             | HandshakeStep::IpAddress
             | HandshakeStep::Capabilities => {
@@ -263,7 +264,7 @@ impl Replication {
         if replid != self.history.id {
             cx.out.log.write(Warning, format_args!("Master replication ID changed to {replid}"));
             self.history.rename(replid);
-            // They have to learn the new id; they resume at once.
+            // This node's replicas must learn the new ID. They reconnect and resynchronize partially.
             self.drop_all_replicas(cx);
         }
         let text = "MASTER <-> REPLICA sync: Master accepted a Partial Resynchronization.";
@@ -278,7 +279,7 @@ impl Replication {
         cx.out.note(Fact::SyncDone { master: cx.beside.master, replid, offset, full: false });
     }
 
-    /// `REPLCONF ACK`: how far it is. No reply comes.
+    /// Sends `REPLCONF ACK` with the current offset. The master does not reply.
     pub fn acknowledge(&mut self, out: &mut Outbox) {
         let Some(up) = &self.upstream else { return };
         if let MasterLink::Connected { conn, .. } = up.link {

@@ -1,4 +1,5 @@
-//! What replication does only after Redis 7.0: FACK for WAITAOF, the RDB channel, and a handover at shutdown.
+//! Replication features of versions after Redis 7.0: `FACK` for `WAITAOF`, the RDB channel, and the failover at
+//! shutdown.
 
 use super::{Replication, SyncContext};
 use crate::context::io::ConnId;
@@ -12,12 +13,13 @@ pub(super) const RDB_CHANNEL: &str = "RDBCHANNELSYNC";
 
 #[doc(hidden)]
 impl Replication {
-    /// The next master gets no request for a partial resynchronization.
+    /// Forces a full resynchronization with the next master.
     pub fn require_full_sync(&mut self) {
         self.needs_full_sync = true;
     }
 
-    /// The append-only file is on disk up to the present offset, or there is none that is flushed.
+    /// Records that the append-only file is fsynced up to the current offset or, if false, that there is no fsynced
+    /// one.
     pub fn set_fsynced(&mut self, is_on_disk: bool) {
         self.fsynced = is_on_disk.then_some(self.history.offset);
     }

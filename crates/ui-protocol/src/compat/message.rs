@@ -13,7 +13,7 @@ use crate::msg::requests::RequestsMsg;
 use crate::wire_format::{WireFormat, crossing};
 use serde::{Deserialize, Serialize};
 
-/// What the page says from then on.
+/// A request from the page to the engine, after the initial `Hello`.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum Down {
     /// The learner did something, or the browser reports it.
@@ -22,12 +22,12 @@ pub enum Down {
     NodeKey {
         /// The node's name.
         node: String,
-        /// As browsers name it.
+        /// The key, as `KeyboardEvent.key` names it.
         key: String,
     },
-    /// The article around the page wants to talk.
+    /// The embedding article opened its message channel.
     Door,
-    /// It said something.
+    /// The embedding article sent this JSON.
     Asked(String),
 }
 

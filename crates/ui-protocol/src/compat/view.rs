@@ -7,12 +7,12 @@ use crate::{FrameCadence, Packed, UnloadUpdate, view};
 use serde::{Deserialize, Serialize};
 use std::mem::take;
 
-/// What the engine answers.
+/// The engine's response to one request.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Up {
-    /// What looks different.
+    /// The parts of the view that changed.
     pub changes: Changes,
-    /// What the browser has to do now.
+    /// The effects that the browser has to carry out now.
     pub wishes: Vec<Effect>,
     /// The effects to carry out when the page is closed, if they have changed.
     pub parting: Option<UnloadUpdate>,
@@ -47,8 +47,8 @@ impl From<Update> for Response {
 
 crossing!(Up, Response);
 
-/// Hands the list of all parts to a macro, so that both sides of the seam are made from one list: first those of
-/// a `View`, then those that are drawn at a pace of their own. `view` must be in scope.
+/// Calls a macro with the list of all view parts, so that the engine and the page are generated from one list: first
+/// the parts of a `View`, then those that are computed separately. `view` must be in scope.
 #[macro_export]
 macro_rules! with_parts {
     ($make:ident) => {
@@ -119,7 +119,7 @@ macro_rules! changes {
         }
 
         impl Changes {
-            /// Leaves out what was `sent` already, and notes the rest there.
+            /// Removes the parts that equal those in `sent`, and stores the others there.
             pub fn sift(&mut self, sent: &mut Changes) {
                 $(self.$name.omit_if_sent(&mut sent.$name);)*
                 $(self.$own.omit_if_sent(&mut sent.$own);)*

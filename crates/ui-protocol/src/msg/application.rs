@@ -1,9 +1,10 @@
-//! What the user does in the application panel, and with a replay.
+//! The messages of the application panel and of incident replays.
 
 use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
-/// A client is written as `lettuce:6.8`, optionally followed by `NAME=VALUE` options.
+/// An action in the application panel. A client is written as `lettuce:6.8`, optionally followed by `NAME=VALUE`
+/// options.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum ApplicationMsg {
@@ -30,7 +31,7 @@ pub enum ReplayMsg {
     OnNewVersion,
     /// Puts the replay (true) or the original on the stage, at the same moment.
     Stage(bool),
-    /// Moves the playhead to this many thousandths of the time axis.
+    /// Moves the playhead to this position on the time axis, in thousandths.
     Seek(u32),
     /// Plays the replay from the fault.
     Watch,

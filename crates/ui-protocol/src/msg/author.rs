@@ -1,29 +1,29 @@
-//! What an author does while a moment becomes an exercise.
+//! The messages of the editor that turns the current moment of a run into an exercise.
 
 use serde::{Deserialize, Serialize};
 
-/// What the author does.
+/// An action in the exercise editor.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum AuthorMsg {
     /// Starts a draft from the current moment, or continues the existing draft if it belongs to this run.
     Open,
-    /// Begins anew with the moment that is shown; words that were not handed out stay.
+    /// Starts a new draft from the current moment. Text that has not been handed out is kept.
     Anew,
-    /// Another title.
+    /// Sets the title.
     Title(String),
-    /// Another task.
+    /// Sets the task text.
     Task(String),
-    /// One more check.
+    /// Adds a check.
     Add(DraftCheck),
-    /// Another sentence for a check.
+    /// Sets the description of the check with this index.
     Says(usize, String),
-    /// Another question for it.
+    /// Sets the condition of the check with this index.
     Asks(usize, String),
-    /// One check less.
+    /// Removes the check with this index.
     Drop(usize),
-    /// Gives it to the author as a file.
+    /// Downloads the exercise as a file.
     Save,
-    /// Puts it on the desk, to hand it out.
+    /// Opens the exercise in the teacher's dialog, to hand it out.
     HandOut,
 }
 
@@ -33,10 +33,10 @@ pub use self::AuthorMsg as Draw;
 /// A check of an exercise draft.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct DraftCheck {
-    /// What the student reads.
+    /// The description that the student reads.
     pub says: String,
-    /// What is asked: words of the table.
+    /// The condition, written in the language of lesson checks.
     pub ask: String,
-    /// Whether it must stay true, not become so.
+    /// Whether the condition must stay true, rather than become true.
     pub stays: bool,
 }

@@ -1,8 +1,8 @@
-//! The topic "Build a cluster", and changes to the hosts of a lab.
+//! The messages of the topic "Build a cluster", and those that change the hosts of a lab.
 
 use serde::{Deserialize, Serialize};
 
-/// A number of the builder.
+/// A numeric field of the builder.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum LayoutField {
@@ -18,7 +18,7 @@ pub enum LayoutField {
     Timeout,
 }
 
-/// What is done in the builder.
+/// An action in the builder.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum BuildMsg {
@@ -32,11 +32,11 @@ pub enum BuildMsg {
     Create,
     /// Downloads the layout as a compose project.
     Download,
-    /// Something in the create steps.
+    /// An action in the steps of cluster creation.
     Steps(CreateStepsMsg),
 }
 
-/// What is done in the steps of `redis-cli --cluster create`.
+/// An action in the walkthrough of `redis-cli --cluster create`.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum CreateStepsMsg {
@@ -60,11 +60,11 @@ pub enum CreateStepsMsg {
     OnThreeHosts,
     /// Shows all output lines, or those of the step.
     AllLines(bool),
-    /// Goes on by itself, or stops.
+    /// Starts or stops playing the steps automatically.
     Play(bool),
 }
 
-/// What is done to a host. Hosts and nodes are given by their index.
+/// An action on a host. Hosts and nodes are identified by their index.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum HostMsg {

@@ -1,11 +1,11 @@
-//! The messages of the list of challenges, the course's end and challenge links.
+//! The messages of the Learn page and of challenge links.
 
 use serde::{Deserialize, Serialize};
 
-/// What the learner does. `CourseMsg` opens the list and the course's end.
+/// A learner's action on the Learn page or on a challenge link. `CourseMsg` opens the list and the course's end.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum ChallengesMessage {
-    /// Shows the course's outline and the library.
+    /// Shows the whole Learn page.
     Outline,
     /// Goes to the playground.
     Leave,

@@ -1,62 +1,62 @@
-//! What a learner does in a lesson, and how an exercise and a hand-in are told from other texts.
+//! The messages of lessons and assignments, and the prefixes that identify exercise and hand-in links.
 
 use crate::say::Lang;
 use crate::words::Time;
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
-/// What the learner does with lessons, and what the browser fetched for them.
+/// A learner's action in a lesson, or the result of fetching the lessons.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum ClassMsg {
-    /// The lessons in this language are here; None: they could not be fetched.
+    /// The text of the lessons in this language has been fetched; `None` if that failed.
     Book(Lang, Option<String>),
-    /// Asks for the lessons once more.
+    /// Fetches the lessons again.
     Fetch,
     /// Looks for lessons with these words: an error message, or anything else.
     Search(String),
     /// Goes to a lesson, to the part that comes next in it.
     Enter(String),
-    /// Back to one's own lab.
+    /// Leaves the lesson and returns to the user's own lab.
     Leave,
     /// Chooses an answer to a prediction.
     Guess(usize),
-    /// Shows what happens; with a guess or without.
+    /// Locks in the prediction, if there is one, and shows what happens.
     Lock,
-    /// To the end of what happens.
+    /// Skips to the end of what happens.
     End,
-    /// On to the next part, or past this one.
+    /// Continues to the next part, or skips this one.
     Next,
-    /// To this part, from its beginning.
+    /// Goes to the beginning of this part.
     Part(usize),
-    /// One more hint.
+    /// Shows the next hint.
     Hint,
-    /// To the question about the cause, which may be out of sight.
+    /// Scrolls to the question about the cause.
     ToWhy,
     /// Answers a question about the cause.
     Why(usize),
-    /// Does what a lesson offers to do.
+    /// Runs a line that the lesson offers.
     Do(LessonLine),
-    /// Puts this lesson on the wall, to lead a class through it.
+    /// Presents this lesson to a class.
     Present(String),
-    /// So many hands are up for this choice.
+    /// Records the vote count for a choice: its index, then the number of raised hands.
     Hands(usize, u32),
-    /// Shows the class so much of what happened, at this moment, and where on the page that stands.
+    /// Reveals this many steps of the outcome to the class. The session ignores the time and the element ID.
     Reveal(usize, Time, #[serde(with = "token")] Token),
-    /// Does the next line of an exercise's answer, in front of the class.
+    /// Runs the next line of an exercise's solution in front of the class.
     Answer,
     /// Begins the exercise that was handed out, as the student with this name.
     Accept(String),
-    /// Shows what is handed in.
+    /// Shows the student's hand-in.
     HandIn,
-    /// Gives it to the student as a file.
+    /// Downloads the hand-in as a file.
     SaveHandIn,
-    /// Gives the learner a file with how far they are in each lesson.
+    /// Downloads a file with the learner's progress in each lesson.
     SaveProgress,
-    /// Something in the assignment that is open.
+    /// An action in the open assignment.
     Assignment(AssignmentMsg),
 }
 
-/// What a student does in an assignment.
+/// A student's action in an assignment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum AssignmentMsg {
@@ -73,7 +73,7 @@ pub enum AssignmentMsg {
 }
 
 impl ClassMsg {
-    /// Whether it does something to the run that can be taken back.
+    /// Whether it changes the run in a way that can be undone.
     pub const fn is_user_action(&self) -> bool {
         matches!(self, ClassMsg::Do(_) | ClassMsg::Answer)
     }
@@ -83,26 +83,26 @@ impl ClassMsg {
     }
 }
 
-/// What stands before a hand-in, in an address and without one.
+/// The prefix of a hand-in, in a URL or on its own.
 pub const HAND_IN: &str = "handin=";
 
-/// What stands before an exercise in an address.
+/// The prefix of an exercise in a URL.
 pub const EXERCISE: &str = "#exercise=";
 
-/// What stands before an assignment in an address.
+/// The prefix of an assignment in a URL.
 pub const ASSIGNMENT: &str = "#assignment=";
 
-/// Something that a lesson does.
+/// One line of a lesson's script.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum LessonLine {
     /// `$ set user:1 ada`: typed into the console.
     Type(String),
     /// `kill 7001`: a directive, as in a transcript.
     Do(String),
-    /// `wait 10 s`: so many virtual microseconds pass.
+    /// `wait 10 s`: advances time by this many virtual microseconds.
     Wait(u64),
     /// `again`: back to where the lesson began.
     Again,
-    /// `application`: something writes all the time from now on.
+    /// `application`: starts an application that keeps writing.
     Application,
 }

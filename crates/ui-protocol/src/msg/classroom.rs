@@ -1,28 +1,28 @@
-//! What a teacher does with an exercise and its hand-ins.
+//! The messages of the teacher's dialog: handing out exercises, and grading hand-ins.
 
 use crate::shapes::files::Upload;
 use serde::{Deserialize, Serialize};
 
-/// What the teacher does there.
+/// An action in the teacher's dialog.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum ClassroomMsg {
-    /// Puts a text on it: hand-ins, or an exercise.
+    /// Adds a text that contains hand-ins or an exercise.
     Take(String),
-    /// Hands out the lesson with this name or the own exercise with this digest, and grades it.
+    /// Hands out the lesson with this name or the teacher's own exercise with this digest, and grades it.
     Choose(String),
-    /// Sorts by this column; once more turns it round.
+    /// Sorts by this column, or reverses the order if it is sorted by it already.
     Sort(usize),
     /// Saves this text as a table.
     Save(String),
     /// Opens a run, to watch it.
     Watch(String),
-    /// Takes the hand-ins for the chosen exercise away.
+    /// Removes the hand-ins for the chosen exercise.
     Clear,
-    /// Takes the own exercise that is chosen out of this browser, with its hand-ins.
+    /// Deletes the chosen exercise, which must be the teacher's own, and its hand-ins from this browser.
     Remove,
     /// Brings back what was cleared or removed last.
     Restore,
-    /// Files that were chosen or dropped while the desk is open, readable or not.
+    /// Files that were chosen or dropped while the teacher's dialog is open, readable or not.
     Files(Vec<Upload>),
     /// Changes the gradebook, or opens another.
     Gradebook(GradebookMsg),
@@ -32,7 +32,7 @@ pub enum ClassroomMsg {
     Editor(ExerciseEditorMsg),
 }
 
-/// What a teacher does with gradebooks.
+/// An action on gradebooks.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum GradebookMsg {
@@ -58,7 +58,7 @@ pub enum GradebookMsg {
     RosterTable(super::roster::RosterMsg),
 }
 
-/// What a teacher does with assignments.
+/// An action on the assignment that is handed out.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum HandOutMsg {
@@ -76,13 +76,13 @@ pub enum HandOutMsg {
     WithholdSolutions(bool),
 }
 
-/// What a teacher does with the file of their own exercise.
+/// An action in the editor for the file of a teacher's own exercise.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum ExerciseEditorMsg {
     /// Opens the editor.
     Open,
-    /// The text in it.
+    /// The editor's text has changed.
     Text(String),
     /// Saves the text and grades the hand-ins again.
     Save,

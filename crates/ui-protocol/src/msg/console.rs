@@ -1,11 +1,11 @@
-//! Keys of the prompt, and what those of a terminal make of its line.
+//! The special keys of the console's prompt, and its readline-style line editing.
 
 use serde::{Deserialize, Serialize};
 
-/// The key under which the panel's height is kept.
+/// The storage key for the console panel's height.
 pub const HEIGHT: &str = "console";
 
-/// A key that does more than write a letter.
+/// A special key of the prompt.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum PromptKey {
     /// Accepts the prompt's suggestion, which types a line or switches to another node.
@@ -22,11 +22,11 @@ pub enum PromptKey {
     EndOfInput,
     /// Ctrl-L.
     Clear,
-    /// Ctrl-R: looks for an earlier line; again: for the one before.
+    /// Ctrl-R: searches the history, or goes to the previous match.
     Search,
-    /// The line that was found is typed,
+    /// Accepts the line that the search found.
     Take,
-    /// or it is not.
+    /// Cancels the search.
     Forget,
 }
 

@@ -1,4 +1,4 @@
-//! Moving through the course, and from one lesson to the next.
+//! The messages for navigating the course, and from one lesson to the next.
 
 use serde::{Deserialize, Serialize};
 

@@ -1,30 +1,30 @@
-//! What somebody practises, and does meanwhile.
+//! The messages and topics of the practice drills.
 
 use serde::{Deserialize, Serialize};
 
-/// What somebody does with drills.
+/// An action in the drills.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum DrillMsg {
     /// Practises this topic; None: all of them in turn.
     Begin(Option<Topic>),
     /// Chooses an answer.
     Answer(usize),
-    /// On to the next question.
+    /// Goes to the next question.
     Next,
 }
 
-/// What is practised.
+/// The subject of a drill.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum Topic {
-    /// Whom to ask for a key.
+    /// Which node serves a key.
     Route,
-    /// Which keys lie together.
+    /// Which keys share a slot.
     Tags,
     /// What happens to commands with several keys.
     Together,
-    /// Who answers while a slot is moved.
+    /// Which node answers while a slot is being migrated.
     Moving,
-    /// What CLUSTER NODES says.
+    /// How to read the output of CLUSTER NODES.
     Nodes,
 }
 

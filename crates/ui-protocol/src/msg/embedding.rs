@@ -1,45 +1,45 @@
-//! What an author chooses for the lab in an article.
+//! The messages of the embed dialog, in which an author configures a lab for an article.
 
 use crate::article::Control;
 use crate::page::Theme;
 use crate::say::Lang;
 use serde::{Deserialize, Serialize};
 
-/// When a lab in an article fetches its programs.
+/// When an embedded lab loads its programs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum LoadWhen {
     /// When its button is pressed.
     Click,
-    /// When it comes into sight.
+    /// When it scrolls into view.
     Seen,
     /// At once.
     Now,
 }
 
-/// One choice.
+/// A change to one option of the embed.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum EmbedMsg {
     /// Start at the current moment.
     Moment,
-    /// This run, played from before its first failure.
+    /// Replay this run from before its first failure.
     Beginning,
-    /// The lesson with this name.
+    /// Show the lesson with this name.
     Lesson(String),
-    /// When it starts.
+    /// Set when the embed loads.
     Launch(LoadWhen),
-    /// A control is left out, or no longer.
+    /// Toggle whether this control is shown.
     Control(Control),
-    /// The same for the story beside the ring,
+    /// Toggle the narration beside the ring.
     Story,
-    /// and for the first steps.
+    /// Toggle the introductory steps.
     Steps,
-    /// What the reader shall do.
+    /// Set the instructions for the reader.
     Task(String),
-    /// In pixels.
+    /// Set the height, in pixels.
     Height(u32),
-    /// None: the reader's.
+    /// Set the language; `None` uses the reader's.
     Lang(Option<Lang>),
-    /// None: the reader's.
+    /// Set the theme; `None` uses the reader's.
     Theme(Option<Theme>),
 }
 

@@ -2,12 +2,12 @@
 
 use serde::{Deserialize, Serialize};
 
-/// What a feedback link has after the page's address.
+/// The prefix of feedback in a URL.
 pub const FEEDBACK: &str = "#feedback=";
 /// The longest comment, in characters.
 pub const MAX_COMMENT_CHARS: usize = 2_000;
 
-/// What a teacher or a student does with feedback.
+/// A teacher's or student's action on feedback.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum FeedbackMsg {

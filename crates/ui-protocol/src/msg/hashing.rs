@@ -1,4 +1,4 @@
-//! What a user does in the topic "Hash a key".
+//! The messages of the topic "Hash a key".
 
 use serde::{Deserialize, Serialize};
 

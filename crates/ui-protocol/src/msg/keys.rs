@@ -1,8 +1,8 @@
-//! What a learner does with the keys of a node.
+//! The messages for writing, viewing and deleting the keys of a node.
 
 use serde::{Deserialize, Serialize};
 
-/// How many keys are spread over the slots.
+/// How the keys to write are distributed over the slots.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum KeySpread {
     /// One key.
@@ -22,20 +22,20 @@ impl KeySpread {
         [KeySpread::One, KeySpread::Even, KeySpread::Hot, KeySpread::Tag];
 }
 
-/// What a person does with keys.
+/// An action in the form for a node's keys.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum KeysMsg {
-    /// The key has this name, or many begin with this.
+    /// Sets the key's name, or the prefix for several keys.
     Name(String),
-    /// The value.
+    /// Sets the value to write.
     Value(String),
-    /// How many.
+    /// Sets the number of keys.
     Count(u32),
-    /// How they are spread.
+    /// Sets how the keys are distributed.
     Spread(KeySpread),
-    /// Writes them.
+    /// Writes the keys.
     Send,
-    /// Looks at the value of a key, or at none.
+    /// Shows the value of this key; `None` closes it.
     Open(Option<String>),
     /// Deletes a key.
     Delete(String),

@@ -1,28 +1,28 @@
-//! What is done to the files of a project.
+//! The messages that create, rename, delete and import the files of a project.
 
 use crate::shapes::files::Files;
 use serde::{Deserialize, Serialize};
 
-/// What can be done to a project's files beside writing in them.
+/// An operation on a project's files, other than editing their text.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum FileChange {
     /// Creates an empty file at this path.
     New(String),
-    /// A file gets another path.
+    /// Renames a file.
     Rename {
         /// Its path.
         from: String,
         /// Its new one.
         to: String,
     },
-    /// A file goes.
+    /// Deletes a file.
     Delete(String),
-    /// Files were dropped or pasted: they are a project if there is a compose file among them, else they
-    /// join this one.
+    /// Imports dropped or pasted files. They form a new project if they include a Compose file, and are otherwise added
+    /// to this one.
     Take(Files),
-    /// The other servers' files get what was changed in the open one.
+    /// Applies the change in the open file to the other servers' files.
     Spread,
-    /// The compose file publishes the ports of the cluster bus as well.
+    /// Makes the Compose file publish the ports of the cluster bus as well.
     OpenBus,
 }
 

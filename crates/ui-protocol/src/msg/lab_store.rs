@@ -1,42 +1,42 @@
-//! What is done with one's labs, and how a lab and a run are named.
+//! The messages for managing saved labs, and the identifiers of labs and runs.
 
 use serde::{Deserialize, Serialize};
 
-/// What the learner asks of the lab store.
+/// An operation on the saved labs.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum LabStoreMsg {
-    /// To see the list, or no longer.
+    /// Opens or closes the list of labs.
     List(bool),
-    /// To go on with this lab, as it was left.
+    /// Opens this lab as it was left.
     Go(LabId),
     /// Opens an earlier run of a lab.
     Run(RunRef),
     /// The browser's Back or Forward came to this lab.
     Return(LabId),
-    /// To give it this name.
+    /// Renames a lab.
     Name(LabId, String),
-    /// To take it away.
+    /// Deletes a lab.
     Delete(LabId),
-    /// To have it back after it was deleted.
+    /// Restores a deleted lab.
     Restore(LabId),
-    /// To have it twice.
+    /// Duplicates a lab.
     Copy(LabId),
 }
 
-/// A lab's number; no other window gives the same one.
+/// The ID of a lab. It is unique across windows.
 #[derive(
     Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
 )]
 pub struct LabId(pub u64);
 
-/// A run of a lab.
+/// Identifies one run of one lab.
 #[derive(
     Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
 )]
 pub struct RunRef {
     /// The lab.
     pub lab: LabId,
-    /// Which of its runs; they are counted as they are booted.
+    /// The run's number. Runs are numbered in the order in which they are started.
     pub run: u32,
 }
 

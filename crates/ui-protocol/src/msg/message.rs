@@ -1,4 +1,4 @@
-//! What the page sends to the backend.
+//! The requests and messages that the page sends to the backend.
 
 use super::card::CardMessage;
 use super::challenges::ChallengesMessage;
@@ -102,7 +102,7 @@ pub enum Message {
     Presentation(PresentationMessage),
     /// The teacher's classes.
     Classes(ClassesMsg),
-    /// The teacher says whose work a hand-in is.
+    /// The teacher assigns a hand-in to a student.
     Submitters(SubmittersMessage),
 }
 

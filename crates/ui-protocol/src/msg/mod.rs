@@ -1,4 +1,4 @@
-//! All that can be told to the session: what the learner did, and what the browser reported.
+//! The messages that the session handles: user actions, and events that the browser reports.
 
 pub mod application;
 pub mod author;
@@ -80,52 +80,52 @@ use slot_selection::SlotsMsg;
 use speed::PlaybackSpeed;
 use zoom::Zoom;
 
-/// What the learner did, or the browser reported.
+/// A user action or a browser event.
 #[derive(Debug, Serialize, Deserialize)]
 #[expect(missing_docs, reason = "fields are named for what they are")]
 pub enum Msg {
-    /// The screen is drawn again; so much wall time passed, in microseconds.
+    /// A new frame is drawn. `elapsed` is the wall-clock time since the last one, in microseconds.
     Frame {
         elapsed: u64,
     },
     /// Play or pause.
     TogglePlay,
-    /// To the next chapter of a story.
+    /// Go to the next chapter of a failure's story.
     Next,
-    /// To the beginning of this chapter, or to the chapter before.
+    /// Go to the beginning of this chapter, or to the previous one.
     Back,
-    /// To a chapter that was seen: which story, and which of its chapters.
+    /// Go to a chapter that has already been simulated: the story's index, then the chapter's.
     Chapter(usize, usize),
-    /// To the next entry of the log, or to the one before.
+    /// Go to the next log entry (true) or the previous one (false).
     Event(bool),
     /// Play a story again from its beginning.
     Watch(usize),
-    /// The card of this story takes the place of the one that is open.
+    /// Show the summary card of this story instead of the open one.
     Card(usize),
-    /// The card of the last story was read.
+    /// Close the summary card of the last story.
     CloseCard,
     /// Put a text on the clipboard.
     Copy(String),
-    /// Something is read that holds time, or is closed again.
+    /// Pause time while the user reads something (true), or release it again (false).
     Hold(bool),
-    /// The track shows another part of the run.
+    /// Zoom or pan the timeline.
     Zoom(Zoom),
-    /// To where what was seen ends, and on from there.
+    /// Go to the latest simulated moment, and continue from there.
     Now,
-    /// To the first moment.
+    /// Go to the first moment.
     Start,
-    /// To a moment.
+    /// Go to this moment.
     Seek(Time),
-    /// To another branch of history, at this moment.
+    /// Switch to another branch of the timeline, at the same moment.
     Lane(BranchId),
-    /// So many virtual microseconds on or back.
+    /// Move forwards or backwards by this many virtual microseconds.
     Nudge(i64),
     /// Set the playback speed, or Auto.
     Tempo(PlaybackSpeed),
     /// Go one speed step faster (true) or slower (false).
     Faster(bool),
 
-    /// Build what the files say and start it.
+    /// Start the lab from its files.
     Boot,
     /// Show a file in the editor.
     OpenFile(String),
@@ -134,34 +134,34 @@ pub enum Msg {
         file: String,
         line: u32,
     },
-    /// A file has another text.
+    /// The text of a file was edited.
     Edit {
         file: String,
         text: String,
     },
-    /// Take the files of the ready lab with this name, and boot it.
+    /// Open and start the built-in lab with this name.
     OpenLab(String),
     /// Do something to the project's files.
     Files(FileChange),
     /// An operation on the user's saved labs.
     Shelf(LabStoreMsg),
 
-    /// Take back what was done last.
+    /// Undo the last action.
     Undo,
-    /// Do again what was taken back.
+    /// Redo the last undone action.
     Redo,
-    /// The page is left, or nobody sees it: what is not kept yet is kept now.
+    /// The page is being closed or hidden, so unsaved data must be saved now.
     Leave,
     /// Open this moment in a window of its own.
     Window,
-    /// Another window kept a text under this key, or forgot it.
+    /// Another window stored or removed the value under this key.
     Elsewhere {
         key: String,
         value: Option<String>,
     },
-    /// Something about saved data.
+    /// An operation on saved data.
     Storage(storage::StorageMsg),
-    /// The browser did not keep this: it is full, or may not keep anything.
+    /// The browser refused the storage effect `wish`, because its storage is `full` or else forbidden.
     NotKept {
         wish: Effect,
         full: bool,
@@ -176,11 +176,11 @@ pub enum Msg {
         text: String,
         before: String,
     },
-    /// A cluster is pasted into its dialog, and opened.
+    /// An action in the dialog for pasting a cluster.
     Cluster(PasteMsg),
-    /// What is being opened cannot be.
+    /// Opening a recording failed with this error.
     Fail(RecordingError),
-    /// Open it no further; or: what is wrong with it was read.
+    /// Cancel opening a recording, or dismiss its error.
     CloseOpening,
     /// Change an option in the embed dialog.
     Embed(EmbedMsg),
@@ -188,40 +188,40 @@ pub enum Msg {
     Shoot {
         moves: bool,
     },
-    /// Keep this moment as a file.
+    /// Download this moment as a recording file.
     Save,
-    /// Keep this lab as a folder for real containers.
+    /// Download this lab as a project for real containers.
     Export,
-    /// Put the run on the clipboard, as one reads it.
+    /// Copy a readable transcript of the run to the clipboard.
     Transcript,
 
-    /// Do this to the world.
+    /// Apply this action to the simulation.
     Act(Action),
-    /// A fresh server beside the others.
+    /// Add a new server to the running lab.
     AddServer,
     /// A server loses its files and starts again with nothing.
     LoseDisk(ContainerIx),
-    /// Whether an application keeps writing.
+    /// Start or stop the application that keeps writing.
     Application(bool),
-    /// Another master gets these slots, step by step.
+    /// Migrate these slots to another master, step by step.
     MoveSlots {
         first: u16,
         last: u16,
         to: ContainerIx,
     },
-    /// Slots are taken from the ring, and given to another master or left.
+    /// Select slots on the ring, move them to another master, or cancel.
     Slots(SlotsMsg),
-    /// What the learner does with keys.
+    /// An action on the keys of a node.
     Keys(KeysMsg),
     /// Switches the topic; the cluster, the time and the selection stay.
     Topic(Topic),
-    /// Something in the topic "Hash a key".
+    /// An action in the topic "Hash a key".
     Hash(HashMsg),
-    /// Something in the topic "Build a cluster".
+    /// An action in the topic "Build a cluster".
     Build(builder::BuildMsg),
-    /// Something in the topic "What if".
+    /// An action in the topic "What if".
     WhatIf(what_if::WhatIfMsg),
-    /// Something about a host of the preview or of the open lab.
+    /// An action on a host of the preview or of the open lab.
     Host(builder::HostMsg),
     /// Another view, panel tab or selection in a view.
     Navigate(navigation::NavigationMsg),
@@ -237,12 +237,12 @@ pub enum Msg {
     Drain(ContainerIx),
     /// Starts the lab again on the server version with this name, or sets the version in the builder.
     Server(String),
-    /// Cut a container off from everybody, or let it back.
+    /// Cut a container off from the network, or reconnect it.
     Isolate(ContainerIx),
-    /// Look at a server: exactly at this one.
+    /// Select exactly this server.
     Select(ContainerIx),
-    /// A node was clicked, tapped, or chosen with Space: it is selected, and its card opens. While a line is
-    /// drawn it goes behind the line.
+    /// A node was clicked, tapped or chosen with Space: select it and open its card. While a partition line is being
+    /// drawn, put the node behind the line instead.
     Pick(ContainerIx),
     /// Enter on a node: as [`Msg::Pick`], but a line that is drawn is finished.
     Enter(ContainerIx),
@@ -251,36 +251,36 @@ pub enum Msg {
     EnterShard(ContainerIx),
     /// Show the nodes of a shard that is drawn as one disc, or all shards as one again.
     Unfold(Option<ContainerIx>),
-    /// Look at none.
+    /// Clear the selection.
     Deselect,
-    /// Open the menu of a server; time stands still meanwhile.
+    /// Open the menu of a server. Time is paused meanwhile.
     Menu(ContainerIx),
     CloseMenu,
-    /// Talk to a server.
+    /// Open a terminal that is connected to this server.
     OpenTerminal(ContainerIx),
-    /// The cursor goes into the prompt.
+    /// Focus the prompt.
     Prompt,
-    /// The focus goes to a node.
+    /// Focus a node.
     Nodes,
-    /// Draw a line between nodes, change it, heal it.
+    /// Draw, change or heal a network partition.
     Partition(PartitionMsg),
 
-    /// The line in the console.
+    /// The text in the console's prompt has changed.
     Input(String),
-    /// Enter. On an empty line it does nothing.
+    /// Submit the prompt's line. An empty line does nothing.
     Submit,
-    /// Types a line into the console and submits it, as a button does for whoever does not.
+    /// Type a line into the console and submit it, on behalf of a button.
     Say(String),
     /// A special key was pressed in the prompt.
     Press(PromptKey),
     /// Whether the console follows redirections.
     Follow(bool),
 
-    /// How high the console's panel shall be, in pixels.
+    /// Set the height of the console panel, in pixels.
     ConsoleHeight(f64),
-    /// To the first moment, to see how the containers start.
+    /// Go to the first moment, to watch the containers start.
     WatchBoot,
-    /// Whose lines `docker compose logs` shows.
+    /// Choose the container whose lines `docker compose logs` shows; `None` for all.
     LogsOf(Option<ContainerIx>),
     Console(ConsoleTab),
     Inspector(InspectorTab),
@@ -289,7 +289,7 @@ pub enum Msg {
     /// Open a panel.
     Show(Panel),
     Dialog(Option<Dialog>),
-    /// What the reader of the ledger looks for.
+    /// Set the search words of the ledger of claims.
     LedgerWords(String),
     LedgerState(Option<ClaimStatus>),
     /// Open the explanation of a glossary term.
@@ -297,13 +297,13 @@ pub enum Msg {
     /// Close the explanation of the glossary term at this position.
     CloseTerm(u32),
     Dismiss,
-    /// It was read that this is somebody else's lab.
+    /// Dismiss the notice that another person shared this lab.
     Greeted,
-    /// Lessons: going to one, through it, and back.
+    /// Enter, move through or leave a lesson.
     Class(ClassMsg),
-    /// What a teacher does with an exercise and its hand-ins.
+    /// A teacher's action on an exercise or its hand-ins.
     Desk(ClassroomMsg),
-    /// What somebody does with drills.
+    /// An action in the practice drills.
     Drill(DrillMsg),
     /// An action in the editor that turns a moment into an exercise.
     Author(author::AuthorMsg),
@@ -321,8 +321,8 @@ pub enum Msg {
     Uploads(Vec<Upload>),
 }
 
-/// By its bytes, for which both programs have the code anyway. Derived, this and `eq` are 14 KB in each package that
-/// uses them.
+/// Clones through serialization, for which both programs have the code anyway. Derived, this and `eq` would add 14 KB
+/// to each crate that uses them.
 impl Clone for Msg {
     #[inline(never)]
     fn clone(&self) -> Msg {

@@ -31,7 +31,7 @@ pub enum NodesMessage {
     },
     /// Gives the held replica to this master. Anything else cancels.
     DropReplica(Option<ContainerIx>),
-    /// Moves the boundary at which slots were taken by so many slots, clockwise if positive.
+    /// Moves the selected slot boundary by this many slots, clockwise if positive.
     ShiftBoundary(i16),
     /// Sorts the table by a column, or reverses it.
     Sort(Column),
@@ -40,7 +40,7 @@ pub enum NodesMessage {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Role {
     Master,
-    /// Of this master, or of the one with the fewest replicas.
+    /// A replica of this master, or else of the one with the fewest replicas.
     Replica(Option<ContainerIx>),
 }
 

@@ -1,10 +1,10 @@
-//! What messages do that concern the page alone: its panels, dialogs and size.
+//! Handles the messages that affect only the page's own state: its panels, dialogs and sizes.
 
 use super::Msg;
 use crate::page::{Page, Panel};
 
 impl Page {
-    /// Does what concerns the page alone; other messages change nothing.
+    /// Applies a message to the page's state. Messages about anything else are ignored.
     pub fn update(&mut self, msg: Msg) {
         match msg {
             Msg::LogsOf(of) => self.logs_of = of,
@@ -20,7 +20,7 @@ impl Page {
             Msg::LedgerState(state) => self.ledger.state = state,
             Msg::Explain(asked) => self.asked = Some(asked),
             Msg::CloseTerm(place) => {
-                // Another word may have been asked in the meantime.
+                // Another term may have been opened in the meantime.
                 self.asked = self.asked.filter(|asked| asked.place != place);
             }
             Msg::Resized { window, stage, track } => {

@@ -1,49 +1,50 @@
-//! A line between nodes: how it is drawn, and what it does to packets.
+//! The messages for drawing, changing and healing a network partition, which the user draws as a line between nodes.
 
 use crate::shapes::action::Verdict;
 use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
-/// What the learner does with lines.
+/// An action on a partition line.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum PartitionMsg {
-    /// Begin one, or leave it.
+    /// Starts or cancels drawing a line.
     Draw,
-    /// The same with a key: whoever draws so goes on from a node.
+    /// Like `Draw`, but from the keyboard, so the focus moves to a node.
     Key,
-    /// Put a node behind it, or take it back.
+    /// Puts a node behind the line, or takes it back.
     Mark(ContainerIx),
-    /// The same with a whole shard, by one of its nodes.
+    /// Like `Mark`, for the whole shard of this node.
     Shard(ContainerIx),
-    /// The same with the master that answers for a slot.
+    /// Like `Mark`, for the master that serves this slot.
     Slot(u16),
-    /// These are behind it: it was drawn around them.
+    /// The line was drawn around these nodes, which puts them behind it.
     Around(Vec<ContainerIx>),
-    /// From whom it parts two nodes; of the line that is there, if none is being drawn.
+    /// Sets the scope of the line being drawn, or else of the existing one.
     Scope(Scope),
-    /// Which ways it stops, likewise.
+    /// Sets the blocked directions of the line being drawn, or else of the existing one.
     Way(CutDirection),
     /// Sets the effect on packets of the line being drawn, or else of the existing one.
     Harm(PartitionEffect),
     /// Finishes the line and applies the partition.
     Cut,
-    /// Take it away.
+    /// Removes the partition.
     Heal,
-    /// Take it away and draw it anew, with the same nodes behind it.
+    /// Removes the partition and starts drawing it again, with the same nodes behind it.
     Move,
 }
 
-/// From whom a line parts those behind it.
+/// Which nodes a partition separates.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum Scope {
-    /// From everybody else.
+    /// The nodes behind the line from all others.
     #[default]
     Others,
-    /// Two servers from each other, and from nobody else.
+    /// Two servers from each other only.
     Pair,
 }
 
-/// Which ways a line stops, seen from the nodes behind it; of a pair: from the first to the second is out.
+/// The directions that a partition blocks, as seen from the nodes behind the line. For a pair, `Out` is from the first
+/// node to the second.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum CutDirection {
     /// Out and in.
@@ -56,7 +57,7 @@ pub enum CutDirection {
 }
 
 impl CutDirection {
-    /// The way between two nodes: `7001 → 7004`.
+    /// The direction between two nodes as text, such as `7001 → 7004`.
     pub fn between(self, one: &str, other: &str) -> String {
         match self {
             CutDirection::Both => format!("{one} ↔ {other}"),
@@ -66,15 +67,15 @@ impl CutDirection {
     }
 }
 
-/// What a line does to packets.
+/// The effect of a partition on packets.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum PartitionEffect {
     /// Nothing gets through.
     #[default]
     Stop,
-    /// Everything is slow.
+    /// Packets are delayed.
     Slow,
-    /// Much is lost, and sent again.
+    /// Many packets are lost and retransmitted.
     Lose,
 }
 
@@ -86,7 +87,7 @@ impl PartitionEffect {
     pub const ALL: [PartitionEffect; 3] =
         [PartitionEffect::Stop, PartitionEffect::Slow, PartitionEffect::Lose];
 
-    /// As a rule of the network has it.
+    /// The verdict of the corresponding network rule.
     pub const fn verdict(self) -> Verdict {
         match self {
             PartitionEffect::Stop => Verdict::Drop,

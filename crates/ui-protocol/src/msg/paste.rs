@@ -1,12 +1,12 @@
-//! What is done with a cluster that is pasted.
+//! The messages of the dialog that builds a lab from the pasted output of a real cluster.
 
 use serde::{Deserialize, Serialize};
 
-/// What somebody does in the dialog.
+/// An action in the paste dialog.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum PasteMsg {
-    /// The text is this now.
+    /// The pasted text has changed.
     Text(String),
-    /// What was recognised becomes a lab.
+    /// Opens the recognised cluster as a lab.
     Open,
 }

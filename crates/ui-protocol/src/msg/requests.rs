@@ -3,7 +3,7 @@
 use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
-/// None of these changes the cluster or moves the playhead.
+/// An action in the Requests view. None of these changes the cluster or moves the playhead.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum RequestsMsg {

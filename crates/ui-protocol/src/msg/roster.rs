@@ -1,4 +1,6 @@
-//! What a teacher does with a roster. The variant names of roles and sources are part of the saved gradebook.
+//! The messages for loading, configuring and exporting a class roster.
+//!
+//! The variant names of roles and sources are part of the saved gradebook.
 
 use crate::shapes::files::Upload;
 use serde::{Deserialize, Serialize};

@@ -1,25 +1,25 @@
-//! Slots that are taken from the ring and given to a master.
+//! The messages for selecting slots on the ring and moving them to another master.
 
 use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
-/// What is done with slots.
+/// An action on the slot selection.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[expect(missing_docs, reason = "fields are named for what they are")]
 pub enum SlotsMsg {
-    /// Takes those around a slot, or the slot of a key alone.
+    /// Selects the slots around the slot `at`, or only the slot of `key`.
     Take {
         at: u16,
         key: Option<String>,
-        /// Whether a pointer carries them.
+        /// Whether the user is dragging them with a pointer.
         carried: bool,
     },
-    /// All slots of their run, or a piece of it.
+    /// Selects the whole range that contains them (true), or only a part of it (false).
     All(bool),
-    /// They are over this server, or over none.
+    /// The selection is being dragged over this server, or over none.
     Over(Option<ContainerIx>),
-    /// They go to the master that they are over; over none they stay.
+    /// Moves the slots to the master under the pointer. If there is none, they stay.
     Drop,
-    /// They stay where they are.
+    /// Cancels the selection.
     Leave,
 }

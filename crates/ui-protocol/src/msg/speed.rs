@@ -1,13 +1,13 @@
-//! How fast virtual time runs beside the learner's.
+//! Playback speeds: how fast virtual time runs relative to wall-clock time.
 
 use serde::{Deserialize, Serialize};
 
-/// A rate: virtual time for wall time, as a fraction.
+/// The ratio of virtual time to wall-clock time, as a fraction.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Speed {
-    /// Virtual time.
+    /// The numerator: virtual time.
     pub virtual_part: u32,
-    /// Wall time.
+    /// The denominator: wall-clock time.
     pub wall_part: u32,
 }
 
@@ -32,13 +32,13 @@ pub use self::FIXED_SPEEDS as LADDER;
 /// The index of real-time speed in `FIXED_SPEEDS`.
 pub const REAL_TIME: usize = 5;
 
-/// How fast time runs, as the learner chose it.
+/// The playback speed that the user chose.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum PlaybackSpeed {
     /// The speed follows the narration: the session's playback director chooses it.
     #[default]
     Auto,
-    /// Always at this rung of the ladder.
+    /// The speed at this index of `FIXED_SPEEDS`.
     Fixed(usize),
 }
 
@@ -97,12 +97,12 @@ impl Speed {
     const fn of(virtual_part: u32, wall_part: u32) -> Speed {
         Speed { virtual_part, wall_part }
     }
-    /// As people write it: `0.001×`, `20×`.
+    /// The speed as text, such as `0.001×` or `20×`.
     pub fn text(self) -> String {
         format!("{}×", f64::from(self.virtual_part) / f64::from(self.wall_part))
     }
-    /// Virtual microseconds for `wall` microseconds, and what is left for the next time (in
-    /// `wall_part`s of a microsecond).
+    /// Converts `wall` microseconds to virtual microseconds. Also returns the remainder to pass as `carry` next time,
+    /// in units of one `wall_part`th of a microsecond.
     pub fn advance(self, wall: u64, carry: u64) -> (u64, u64) {
         let parts = wall * u64::from(self.virtual_part) + carry;
         (parts / u64::from(self.wall_part), parts % u64::from(self.wall_part))

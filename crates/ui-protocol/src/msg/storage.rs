@@ -1,4 +1,4 @@
-//! What the user asks of saved data, and what the browser reports about it.
+//! The messages about saved data: the user's requests, and the browser's reports.
 
 use serde::{Deserialize, Serialize};
 

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// What the teacher does.
+/// A teacher's decision about hand-ins or grades.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum SubmittersMessage {
     /// Answers the question with this label, or takes the answer back.

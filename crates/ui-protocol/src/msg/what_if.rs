@@ -1,14 +1,14 @@
-//! What the user does in the topic "What if".
+//! The messages of the topic "What if".
 
 use serde::{Deserialize, Serialize};
 
-/// Analyses run on copies, and do not change the open cluster.
+/// An action in the topic "What if". Analyses run on copies, and do not change the open cluster.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum WhatIfMsg {
     /// A text is typed for the option with this name in the page's address.
     Type(String, String),
-    /// A value is chosen for it, which also starts a short analysis.
+    /// A value is chosen for the option with this name, which also starts a short analysis.
     Choose(String, String),
     /// Starts the open analysis.
     Run,

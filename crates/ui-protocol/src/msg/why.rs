@@ -1,10 +1,10 @@
-//! "Why?" beside a line of output.
+//! Recognises the output lines that get a "Why?" button, and defines the request for an explanation.
 
 use crate::shapes::topology::NodeLine;
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
 
-/// What is to be explained.
+/// The subject of an explanation.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Question {
@@ -14,7 +14,7 @@ pub enum Question {
     Peer(String),
 }
 
-/// The cluster errors that have an explanation: a part of each one's text.
+/// The cluster errors that have an explanation, each identified by a substring.
 pub const ERRORS: [&str; 13] = [
     "MOVED ",
     "Redirected to slot",
@@ -31,7 +31,8 @@ pub const ERRORS: [&str; 13] = [
     "requires at least 3 master nodes",
 ];
 
-/// How the lines of `--cluster create` begin, each with the index of its step. Other commands print `M:` and `S:` too.
+/// The prefixes of the lines that `--cluster create` prints, each with the index of its step. `M:` and `S:` are left
+/// out, because other commands print them too.
 pub const CREATE_LINES: [(&str, usize); 16] = [
     (">>> Performing hash slots allocation", 0),
     ("Master[", 1),
@@ -51,7 +52,7 @@ pub const CREATE_LINES: [(&str, usize); 16] = [
     ("[OK] All 16384 slots covered", 7),
 ];
 
-/// The entry of [`ERRORS`] that a printed line is.
+/// The entry of [`ERRORS`] that matches a printed line.
 pub fn error_of(line: &str) -> Option<&'static str> {
     let is_error =
         ["(error) ", "-> ", "[ERR] ", "*** "].iter().any(|start| line.starts_with(start));
@@ -65,7 +66,7 @@ pub fn is_create_line(line: &str) -> bool {
     is_node || CREATE_LINES.iter().any(|(start, _)| line.starts_with(start))
 }
 
-/// The line as one of `CLUSTER NODES`, if it is one.
+/// Parses a line of `CLUSTER NODES`; `None` for any other line.
 pub fn node_line(line: &str) -> Option<NodeLine> {
     is_node_line(line).then(|| line.parse().ok())?
 }

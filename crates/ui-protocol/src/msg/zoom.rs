@@ -1,15 +1,15 @@
-//! Which part of a run the track shall show.
+//! The message that zooms and pans the timeline.
 
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
 
-/// Another stretch.
+/// A change to the time range that the timeline shows.
 #[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
 pub enum Zoom {
-    /// So many times as long, around this moment.
+    /// Scales the range by this factor, around this moment.
     By(f64, Time),
-    /// So many virtual microseconds on or back.
+    /// Shifts the range by this many virtual microseconds.
     Pan(i64),
-    /// The last failure alone; if a stretch is shown already, all of the run.
+    /// Zooms to the last failure, or back to the whole run if it is zoomed already.
     Toggle,
 }

@@ -1,53 +1,53 @@
-//! What can be done to a node, and what is advised.
+//! The buttons for actions on a node, and the advice shown when the cluster needs manual repair.
 
 use crate::msg::Msg;
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
-/// Something that can be done to a node.
+/// A button for an action on a node.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct NodeButton {
-    /// The key that does it while the node has the focus; empty if none does.
+    /// Its keyboard shortcut while the node has the focus; empty if it has none.
     #[serde(with = "token")]
     pub key: Token,
-    /// What it is called.
+    /// The button's label.
     pub label: String,
-    /// The command that does it to a real server.
+    /// The equivalent command for a real server.
     pub command: String,
-    /// What comes of it; if it cannot be done, why.
+    /// A description of its effect, or the reason why it is disabled.
     pub says: String,
-    /// What it does; None if it cannot be done.
+    /// The message to send; `None` if the button is disabled.
     pub msg: Option<Msg>,
-    /// Whether it is a failure of the worst kind.
+    /// Whether it causes a severe failure, and is styled as dangerous.
     pub danger: bool,
 }
 
-/// All that can be done to a node: what one reaches for, and what is one step away.
+/// All actions on a node, grouped by prominence.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct NodeActions {
-    /// The usual ones. The first is what one came for: it kills, or starts what is dead.
+    /// The common actions. The first one kills the node, or starts it if it is down.
     pub first: Vec<NodeButton>,
-    /// Other ways to fail, and to repair.
+    /// Further failures and repairs.
     pub more: Vec<NodeButton>,
-    /// What brings a fresh node into the cluster; empty once it has its part.
+    /// The actions that add a new node to the cluster; empty once it has a role.
     pub join: Vec<NodeButton>,
 }
 
-/// Something that will not come right by itself, and that no story tells.
+/// Advice on a problem that will not resolve itself and that the narration does not cover.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Advice {
-    /// How it stands.
+    /// A description of the problem.
     pub says: String,
-    /// What brings it on.
+    /// The buttons that fix it.
     pub deeds: Vec<NodeButton>,
 }
 
-/// Whether a key is one of those that a node can have.
+/// Whether a key is one of the shortcuts for nodes.
 pub fn is_key(key: &str) -> bool {
     ["K", "P", "R", "I"].iter().any(|own| own.eq_ignore_ascii_case(key))
 }
 
-/// What a key does to a node, if it does anything.
+/// The message for a node's keyboard shortcut, if the key is one.
 pub fn by_key(actions: &NodeActions, key: &str) -> Option<Msg> {
     let pressed =
         |action: &&NodeButton| !action.key.is_empty() && action.key.eq_ignore_ascii_case(key);

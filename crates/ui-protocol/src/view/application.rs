@@ -52,7 +52,7 @@ pub struct OptionRow {
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct SnippetView {
-    /// Whose settings it has.
+    /// A heading that says which settings the code has.
     pub title: String,
     /// The available formats.
     pub formats: Vec<Choice>,

@@ -1,30 +1,30 @@
-//! The lines that put a lab into an article.
+//! The code snippets that embed a lab in an article.
 
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
-/// How a moment comes into an article at one place.
+/// The instructions and code for embedding on one publishing platform.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Snippet {
-    /// The place, by its own name.
+    /// The platform's name.
     #[serde(with = "token")]
     pub place: Token,
-    /// What to do there.
+    /// The instructions.
     pub how: String,
-    /// What to paste.
+    /// The code to paste.
     pub code: String,
     /// The preparation that is needed before pasting.
     pub first: SnippetPreparation,
 }
 
-/// What is done before something can be pasted.
+/// A step that must be done before a snippet can be pasted.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum SnippetPreparation {
     /// Nothing.
     Nothing,
-    /// A pen of CodePen is opened with this in it, in the words of its "define".
+    /// Open a CodePen that is prefilled with this JSON, in the format of its "define" API.
     Pen(String),
-    /// A picture is saved; whether it moves.
+    /// Save a picture, which is animated if this is true.
     Picture(bool),
 }
 

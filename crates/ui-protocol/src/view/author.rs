@@ -1,22 +1,23 @@
-//! The dialog in which a moment becomes an exercise.
+//! The view data of the dialog that turns the current moment of a run into an exercise.
 
 use crate::msg::author::DraftCheck;
 use serde::{Deserialize, Serialize};
 
-/// The exercise on its way.
+/// The draft of an exercise.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct AuthorView {
     /// Its title.
     pub title: String,
-    /// What is to be done.
+    /// The task text.
     pub task: String,
-    /// Its checks, and how each stands.
+    /// Its checks, each with a text on its current status.
     pub checks: Vec<(DraftCheck, String)>,
-    /// At which moment it begins, in a sentence.
+    /// A sentence on the moment at which the exercise begins.
     pub begins: String,
-    /// What else can be checked here.
+    /// Suggestions for further checks.
     pub offers: Vec<DraftCheck>,
-    /// Whether it is false at its beginning, whether the author's own run makes it true, and what that means.
+    /// Validation results, each a pass flag and an explanation: the goal is unmet at the start, and the author's own
+    /// run meets it.
     pub lights: Vec<(bool, String)>,
     /// Whether it can be handed out.
     pub works: bool,

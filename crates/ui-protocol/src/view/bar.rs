@@ -1,4 +1,4 @@
-//! The bar: Nodes, Keys and Failures.
+//! The view data and messages of the control bar, whose tabs are Nodes, Keys and Failures.
 
 use serde::{Deserialize, Serialize};
 
@@ -51,7 +51,7 @@ impl Tabs {
         self.0 == 0
     }
 
-    /// With this tab if it lacks it, and otherwise without.
+    /// A copy with this tab added if it was missing, or else removed.
     pub const fn toggled(self, tab: ControlTab) -> Tabs {
         Tabs(self.0 ^ (1 << tab as u8))
     }

@@ -1,59 +1,59 @@
-//! Other branches of history, on the track and beside it.
+//! The view data for a run's other branches, on the timeline and beside it. The page calls each branch a run.
 
 use crate::shapes::history::BranchId;
 use crate::view::marks::{DisruptionSpan, TrackMark};
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
-/// What the page says of branches beside the track.
+/// The branch selector beside the timeline.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct BranchesLabel {
-    /// `Run 2`; empty if there is one only.
+    /// The current branch's name, such as `Run 2`; empty if there is only one.
     pub text: String,
-    /// All runs, by number.
+    /// All branches, ordered by number.
     pub all: Vec<BranchChoice>,
-    /// The next branch, around; None if there is one only.
+    /// The next branch, wrapping around; `None` if there is only one.
     pub next: Option<BranchId>,
 }
 
-/// A run that can be gone to.
+/// An entry of the branch selector.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct BranchChoice {
     /// Its branch.
     pub lane: BranchId,
     /// `Run 2: You killed 7001`
     pub name: String,
-    /// How far it was seen: `12.4 s`.
+    /// How far it has been simulated, such as `12.4 s`.
     pub until: String,
     /// Whether the cursor is on it.
     pub is_here: bool,
 }
 
-/// Another branch.
+/// A branch other than the current one, as drawn on the timeline.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct OtherBranch {
-    /// Which.
+    /// The branch's ID.
     pub id: BranchId,
     /// Where its line lies, in pixels from the top of the track.
     pub y: f64,
-    /// Where it parts and where it ends, in pixels.
+    /// The x positions at which it forks and ends, in pixels.
     pub ends: (f64, f64),
-    /// Whether the moment at which it parts is in sight.
+    /// Whether its fork point is within the visible range.
     pub parts: bool,
     /// The periods of outage or partition in it.
     pub windows: Vec<DisruptionSpan>,
     /// The marks of its events.
     pub marks: Vec<TrackMark>,
-    /// From where to where it can be pressed, in pixels.
+    /// The horizontal range in which it can be clicked, in pixels.
     pub reach: (f64, f64),
-    /// `Run 2`, and with what it began, as far as there is room.
+    /// Its label, such as `Run 2`, followed by its first action if there is room.
     pub name: String,
-    /// Where the name stands, in pixels.
+    /// The x position of the label, in pixels.
     pub name_at: f64,
-    /// Which end of it stands there: empty, or `end`.
+    /// The label's text anchor class: empty, or `end`.
     #[serde(with = "token")]
     pub anchor: Token,
-    /// The same for a screen reader, with what a press does.
+    /// The label for a screen reader, including what a click does.
     pub spoken: String,
 }
 

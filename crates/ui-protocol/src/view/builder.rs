@@ -5,7 +5,7 @@ use crate::view::partition::Choice;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
 
-/// What the topic shows.
+/// The content of the topic's column.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum BuildView {
@@ -26,7 +26,7 @@ pub struct LayoutForm {
     pub servers: Vec<super::partition::Choice>,
     /// Why the last input was not taken; empty if it was.
     pub error: String,
-    /// What the layout survives: whether the check passes, its heading and its reason.
+    /// Checks of which failures the layout survives: whether each passes, its heading and its reason.
     pub checks: Vec<(bool, String, String)>,
     /// The `--cluster create` command; None after a node was moved, when the project assigns slots itself.
     pub command: Option<String>,
@@ -35,11 +35,11 @@ pub struct LayoutForm {
 /// A number with buttons to lower and raise it.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct NumberField {
-    /// Which.
+    /// The setting that it edits.
     pub field: LayoutField,
     /// Its name.
     pub label: String,
-    /// What it means.
+    /// An explanation of the setting.
     pub note: String,
     /// The text in the field.
     pub text: String,
@@ -54,13 +54,13 @@ pub struct CreateStepView {
     pub names: Vec<String>,
     /// The index of this one.
     pub step: usize,
-    /// What happens in it.
+    /// The step's heading.
     pub title: String,
-    /// Why.
+    /// The explanation of the step.
     pub paragraphs: Vec<Rich>,
-    /// Whether the steps go on by themselves.
+    /// Whether the steps advance automatically.
     pub is_playing: bool,
-    /// What can be tried in it.
+    /// Buttons for things to try in this step.
     pub buttons: Vec<Choice>,
     /// The output of this step, or all output.
     pub lines: Vec<OutputLine>,

@@ -1,4 +1,5 @@
-//! The one card in the column.
+//! The view data of the main card beside the stage, which explains the current event or result and offers the next
+//! actions.
 
 pub use crate::msg::card::CardMessage;
 
@@ -101,7 +102,7 @@ impl CardKind {
     }
 }
 
-/// What stands between the text and the actions. A variant without data shows another part of the view.
+/// The content between a card's text and its actions. A variant without data shows another part of the view.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum Block {
     Paragraph(String),
@@ -142,7 +143,7 @@ impl ActionStyle {
     }
 }
 
-/// What the card leaves out.
+/// The additional content that is shown when Details is open.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Details {
     /// Further sentences about the card's subject.

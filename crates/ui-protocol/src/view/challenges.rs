@@ -1,4 +1,4 @@
-//! The list of challenges, the course's end and shared challenges. Each takes the place of the dialog Lessons.
+//! The view data for sharing and receiving challenges, and for the scores shown beside an open challenge.
 
 pub use crate::msg::challenges::ChallengesMessage;
 
@@ -6,7 +6,7 @@ use super::button::Button;
 use crate::view::share::Share;
 use serde::{Deserialize, Serialize};
 
-/// What precedes a shared challenge in an address.
+/// The prefix of a shared challenge in a URL.
 pub const CHALLENGE: &str = "#challenge=";
 
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
@@ -40,7 +40,7 @@ pub struct ReceivedChallenge {
     pub text: String,
     /// The score to beat, if there is one.
     pub score: String,
-    /// Whether that is a claim, or what the replay found.
+    /// Text that says whether the score is only claimed, or what replaying the solution found.
     pub evidence: String,
     pub notes: Vec<String>,
     /// The main one first.

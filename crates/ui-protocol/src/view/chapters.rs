@@ -1,4 +1,4 @@
-//! The row with the chapters of a failure.
+//! The view data of the row of boxes that shows the phases (chapters) of a failure.
 
 use crate::view::part::StoryPart;
 use serde::{Deserialize, Serialize};
@@ -8,26 +8,26 @@ use serde::{Deserialize, Serialize};
 pub struct Chapters {
     /// Its boxes; none before the first failure.
     pub boxes: Vec<ChapterBox>,
-    /// The name of the part on the screen, for a row that has no room for names.
+    /// The name of the phase on the screen, for a row that is too narrow to name every box.
     pub current: String,
-    /// How many boxes it has if all goes on as usual; None once it does not. A number that changed under the
-    /// reader's eyes would say nothing.
+    /// The number of boxes if the failover takes its usual course. `None` once it deviates, because a total that keeps
+    /// changing would not help.
     pub usual: Option<usize>,
 }
 
-/// A part of the failure.
+/// One phase of the failure.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct ChapterBox {
-    /// Which.
+    /// The kind of phase.
     pub part: StoryPart,
-    /// Its word.
+    /// Its label.
     pub name: String,
     /// `16.099 s`; empty if it is yet to come.
     pub time: String,
     /// Whether it is the one on the screen.
     pub is_current: bool,
-    /// Its first chapter: the story and the place in it; None if it is yet to come.
+    /// The story index and chapter index of its first chapter; `None` if it is yet to come.
     pub of: Option<(usize, usize)>,
-    /// All of it for a screen reader.
+    /// Its text for a screen reader.
     pub spoken: String,
 }

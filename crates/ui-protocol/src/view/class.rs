@@ -1,4 +1,4 @@
-//! A part of a lesson: what is read, what is asked, what came of it.
+//! The view data of one part of a lesson: its text, its question or task, and the outcome.
 
 use crate::msg::Msg;
 use crate::view::rich::Rich;
@@ -12,27 +12,27 @@ pub struct ClassView {
     pub place: String,
     /// The lesson's title.
     pub lesson: String,
-    /// The part's.
+    /// The part's title.
     pub title: String,
     /// All parts of the lesson.
     pub parts: Vec<PartMark>,
-    /// What is read first.
+    /// The content before the task.
     pub before: Vec<PieceView>,
-    /// What there is to do.
+    /// The task.
     pub body: TaskView,
-    /// What is read afterwards.
+    /// The content after the task.
     pub after: Vec<PieceView>,
-    /// The way on.
+    /// The main button, which continues.
     pub main: Option<Button>,
-    /// Other ways.
+    /// The secondary buttons.
     pub side: Vec<Button>,
-    /// What takes back what was shown last, if it is on the wall.
+    /// During a presentation, the button that hides what was revealed last.
     pub back: Option<Button>,
-    /// What has just come of it, for a screen reader.
+    /// The latest result, for a screen reader.
     pub status: String,
-    /// That the student's work cannot be graded, or is not being saved.
+    /// Warnings that the student's work cannot be graded, or is not being saved.
     pub warnings: Vec<String>,
-    /// The way to the other exercises, if this one belongs to an assignment.
+    /// The navigation to the other exercises, if this one belongs to an assignment.
     pub assignment: Option<AssignmentNav>,
 }
 
@@ -54,45 +54,45 @@ pub struct PartMark {
     pub title: String,
     /// Whether it is on the screen.
     pub is_current: bool,
-    /// Whether one has been through it.
+    /// Whether the learner has been through it.
     pub is_behind: bool,
-    /// Whether it lies behind with its exercise unsolved.
+    /// Whether the learner moved on without solving its exercise.
     pub is_skipped: bool,
-    /// Leads to its beginning, if one was there.
+    /// The message that goes to its beginning, if the learner has reached it.
     pub to: Option<Msg>,
 }
 
 /// A button.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Button {
-    /// What it says.
+    /// The button's label.
     pub label: String,
-    /// What it does.
+    /// The message to send.
     pub msg: Msg,
-    /// Whether it works now.
+    /// Whether it is enabled.
     pub works: bool,
 }
 
-/// What there is to do.
+/// The task of a lesson part, in its current phase.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum TaskView {
-    /// Nothing but to read.
+    /// There is only text to read.
     Read,
-    /// To guess.
+    /// The learner predicts what will happen.
     Ask {
         /** The question. */
         question: Rich,
         /** Each possible prediction, and whether it is selected. */
         choices: Vec<(Rich, bool)>,
     },
-    /// To watch.
+    /// The learner watches the run after predicting.
     Watch {
         /** The question. */
         question: Rich,
         /** The learner's prediction. */
         guess: Rich,
     },
-    /// To compare.
+    /// The prediction is compared with what happened.
     Seen {
         /** The learner's prediction. */
         guess: Rich,
@@ -103,7 +103,7 @@ pub enum TaskView {
         /** Why no replica was promoted, if none was. */
         cause: String,
     },
-    /// To put up a hand for, in a class, and to compare.
+    /// A class votes by show of hands, and the counts are compared with what happened.
     Counted {
         /** The question. */
         question: Rich,
@@ -118,7 +118,7 @@ pub enum TaskView {
         /** Why no replica was promoted, if none was. */
         cause: String,
     },
-    /// To bring something about.
+    /// An exercise in which the learner has to reach a goal.
     Work {
         /** The conditions that must become true. */
         goals: Vec<CheckView>,
@@ -131,16 +131,16 @@ pub enum TaskView {
     },
 }
 
-/// Something that is checked.
+/// A goal or rule of an exercise.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct CheckView {
-    /// What it says.
+    /// Its description.
     pub text: Rich,
-    /// Whether it is so.
+    /// Whether it currently holds.
     pub holds: bool,
-    /// `reached`, `so far`
+    /// Its status, such as `reached` or `so far`.
     pub says: String,
-    /// How far it is from holding, if that can be said: `Now: 1`
+    /// The current value if it does not hold, such as `Now: 1`.
     pub miss: String,
 }
 
@@ -149,30 +149,30 @@ pub struct CheckView {
 pub struct Hint {
     /// `Idea`
     pub title: String,
-    /// What it says, if it is open.
+    /// Its content, if it is open.
     pub says: Option<Vec<PieceView>>,
     /// Whether it is the next to open.
     pub is_next: bool,
 }
 
-/// A moment.
+/// A link to a moment of the run.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct MomentLink {
-    /// When.
+    /// The simulated time.
     pub at: Time,
     /// `5.204 s`
     pub time: String,
     /// What happened.
     pub text: String,
-    /// Whether somebody typed it, or a program answered so.
+    /// Whether the text is a typed command or program output.
     pub is_code: bool,
-    /// Goes there.
+    /// The message that goes to that moment.
     pub msg: Msg,
     /// Whether the cursor is there.
     pub is_current: bool,
 }
 
-/// A choice on the wall.
+/// A choice in a class vote.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct CountedChoice {
     /// The choice's text.
@@ -191,9 +191,9 @@ pub use self::CountedChoice as Counted;
 pub enum PieceView {
     /// A paragraph.
     Text(Rich),
-    /// Lines that can be run, and what one waits for between them.
+    /// Lines that can be run, each with its message, and the waits between them.
     Do(Vec<(String, Option<Msg>)>),
-    /// What programs printed.
+    /// Program output.
     Output(Vec<String>),
     /// A question about the cause.
     Why {

@@ -16,7 +16,7 @@ pub enum ClassesView {
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct ClassList {
     pub cards: Vec<ClassCard>,
-    /// What the last action did.
+    /// The result of the last action.
     pub status: String,
     pub restore: Option<Button>,
     /// The label of the file chooser.

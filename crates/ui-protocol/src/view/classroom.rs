@@ -1,4 +1,4 @@
-//! A teacher's desk.
+//! The view data of the teacher's dialog: the exercise to hand out, and the grades of the class.
 
 use crate::msg::Msg;
 use crate::say::{Arg, Lang, text};
@@ -7,34 +7,34 @@ use crate::view::grades::{GradeRow, PredictionBars};
 use crate::view::qr::QrCodeView;
 use serde::{Deserialize, Serialize};
 
-/// The desk.
+/// The teacher's dialog.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct ClassroomView {
-    /// The exercises that every page has, and one that was put on the desk: name, title, whether it is chosen.
+    /// The built-in exercises and any that the teacher added: name, title, and whether it is chosen.
     pub exercises: Vec<(String, String, bool)>,
-    /// The title of the one that is chosen,
+    /// The title of the chosen exercise.
     pub title: String,
-    /// and what stands from the `#` on in its address.
+    /// Its link from the `#` on.
     pub handout: String,
     /// The address to hand out; None while nothing is chosen.
     pub link: Option<String>,
-    /// Why nobody else can open it, if that is so.
+    /// A warning if other people cannot open the link.
     pub only_here: Option<String>,
-    /// Leads a class through it on the wall.
+    /// The message that presents the exercise to a class.
     pub present: Option<Msg>,
-    /// Whether the one that is chosen is kept by this browser, and can be removed.
+    /// Whether the chosen exercise is the teacher's own, saved in this browser, and can be removed.
     pub is_own: bool,
-    /// What was taken away and can be brought back, in a sentence.
+    /// A sentence on what was removed last and can be restored.
     pub taken: Option<String>,
     /// The link as a QR code.
     pub code: Option<QrCodeView>,
     /// `25 of 29 solved`, or what to do first.
     pub says: String,
-    /// So many are played, of so many, while they are.
+    /// While hand-ins are being replayed for grading: how many are done, and the total.
     pub progress: Option<(usize, usize)>,
-    /// The columns: title, and whether it is sorted by it, and turned.
+    /// The columns: each one's title and, if the table is sorted by it, whether the order is reversed.
     pub columns: Vec<(String, Option<bool>)>,
-    /// The class.
+    /// One row for each hand-in.
     pub rows: Vec<GradeRow>,
     /// The class's predictions, as bar charts.
     pub bars: Vec<PredictionBars>,
@@ -48,7 +48,7 @@ pub struct ClassroomView {
     pub last_assignment: usize,
     /// The text of the exercise that is being edited, and what is wrong with it.
     pub editor: Option<(String, Option<String>)>,
-    /// What saving an exercise did.
+    /// The result of saving an exercise.
     pub exercise_notice: Option<String>,
     /// All students and all exercises.
     pub gradebook: GradebookView,

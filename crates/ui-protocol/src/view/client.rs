@@ -1,21 +1,21 @@
-//! The sign from which commands come.
+//! The view data of the client sign: the label on the stage where commands start and replies arrive.
 
 use crate::view::curve::Point;
 use serde::{Deserialize, Serialize};
 
-/// The sign.
+/// The client sign.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct ClientSign {
     /// x, y, width, height in pixels.
     pub frame: [f64; 4],
     /// Where packets to and from clients start and end.
     pub at: Point,
-    /// Its name; none where nothing runs.
+    /// Its name; empty if nothing runs.
     pub name: String,
-    /// Why its way to the node that it talks to is cut.
+    /// The reason why it cannot reach its node, if it cannot.
     pub cut: Option<String>,
-    /// What it says of itself.
+    /// Its tooltip text.
     pub says: String,
-    /// Where that stands: the upper middle of its tip.
+    /// The centre of the tooltip's top edge.
     pub tip_at: (f64, f64),
 }

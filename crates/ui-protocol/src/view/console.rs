@@ -9,11 +9,11 @@ use serde::{Deserialize, Serialize};
 /// The console.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Console {
-    /// Whether the panel is open,
+    /// Whether the panel is open.
     pub open: bool,
-    /// how high it is, in pixels,
+    /// The panel's height, in pixels.
     pub height: f64,
-    /// and how high it can be.
+    /// The panel's maximum height, in pixels.
     pub most: f64,
     /// The open tab.
     pub tab: ConsoleTab,
@@ -23,7 +23,7 @@ pub struct Console {
     pub entry: PromptView,
     /// The servers to choose from: index, name, chosen.
     pub choices: Vec<(ContainerIx, String, bool)>,
-    /// Commands that lead into servers which nobody outside reaches.
+    /// Commands for reaching servers that are not reachable from outside their containers.
     pub ways_in: Vec<String>,
     /// The containers whose lines `docker compose logs` can show: index, service, chosen.
     pub services: Vec<(ContainerIx, String, bool)>,
@@ -34,7 +34,7 @@ pub struct Console {
 /// A line.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct ConsoleLine {
-    /// When, in seconds; empty if the line above says it.
+    /// The time in seconds; empty if it is the same as on the line above.
     pub time: String,
     /// The prompt or the container before it.
     pub prompt: String,
@@ -43,7 +43,7 @@ pub struct ConsoleLine {
     /// Its CSS class: `cmd`, `out`, `bad` or `say`.
     #[serde(with = "token")]
     pub class: Token,
-    /// The moment it leads to.
+    /// The moment that a click on the line goes to.
     pub at: Time,
 }
 
@@ -52,14 +52,14 @@ impl ConsoleLine {
     pub fn text(&self) -> String {
         self.spans.iter().map(|span| span.text.as_str()).collect()
     }
-    /// Another text of the same moment.
+    /// A line with the same time and class, but this plain text and no prompt.
     pub fn with(&self, text: String) -> ConsoleLine {
         let spans = vec![StyledSpan { text, ink: TextStyle::Plain }];
         ConsoleLine { spans, prompt: String::new(), ..self.clone() }
     }
 }
 
-/// How a part of a line is written.
+/// The text style of a part of a line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum TextStyle {
     /// The default style.
@@ -91,7 +91,7 @@ impl TextStyle {
     }
 }
 
-/// A part of a line.
+/// A part of a line in one style.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct StyledSpan {
     /// The text.
@@ -108,34 +108,34 @@ pub use self::StyledSpan as InkSpan;
 pub struct PromptView {
     /// `127.0.0.1:7001>`, or the question that a program asks.
     pub prompt: String,
-    /// Whose prompt it is, where all prompts look alike.
+    /// The node that the prompt belongs to, for when all prompts look alike.
     pub node: String,
-    /// What is typed.
+    /// The text typed so far.
     pub line: String,
-    /// What may follow.
+    /// A hint on the arguments that may follow.
     pub hint: String,
-    /// What the typed command does.
+    /// A description of the typed command.
     pub does: String,
-    /// What is suggested while nothing is typed.
+    /// The command that is suggested while nothing is typed.
     pub ghost: String,
-    /// Whether there is anybody to talk to.
+    /// Whether there is a server to send commands to.
     pub works: bool,
-    /// Whether a program has the keyboard and reads nothing: Ctrl-C ends it.
+    /// Whether a program is running in the foreground without reading input. Ctrl-C ends it.
     pub busy: bool,
-    /// What stands where nothing is typed.
+    /// The placeholder text of the empty prompt.
     pub empty: String,
-    /// Whether one looks for an earlier line.
+    /// Whether a history search is active.
     pub searches: bool,
-    /// The last line that was typed, and what came of it: its end.
+    /// The last typed line, and the end of its output.
     pub answer: Vec<ConsoleLine>,
-    /// Whether there is more of it.
+    /// Whether there is more output than `answer` shows.
     pub more: bool,
     /// A one-click suggestion for how to continue.
     pub choice: Option<PromptSuggestion>,
     /// Shortcut hints, each a key and its description, for when the prompt has the focus.
     #[serde(with = "token")]
     pub inside: Vec<(Token, String)>,
-    /// and those that help while one does not.
+    /// Shortcut hints for when the prompt does not have the focus.
     #[serde(with = "token")]
     pub outside: Vec<(Token, String)>,
     /// Whether time runs.
@@ -152,9 +152,9 @@ pub struct PromptSuggestion {
     pub why: String,
     /// `Go on with 7002`
     pub label: String,
-    /// Whether the button lets time go on, in place of leading to another node.
+    /// Whether the button resumes time, rather than switching to another node.
     pub plays: bool,
-    /// Where only that leads to the node: `From inside`, and the command that does it.
+    /// If the node is reachable only from inside its container: the label `From inside`, and the command for that.
     pub inside: Option<(String, String)>,
 }
 

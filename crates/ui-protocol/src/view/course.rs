@@ -4,7 +4,7 @@ use super::class::Button;
 use super::map::LessonCard;
 use serde::{Deserialize, Serialize};
 
-/// What the page shows of the course.
+/// The view data of the course.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct CourseView {

@@ -1,4 +1,5 @@
-//! Points of the stage, in pixels; angles are in degrees, 0 at the top and clockwise, as slots run.
+//! Points on the stage and their geometry. Lengths are pixels; angles are degrees, from 0 at the top and clockwise like
+//! the slots.
 
 use crate::words::Slot;
 use serde::{Deserialize, Serialize};
@@ -26,17 +27,17 @@ impl Point {
     }
     /// How far `other` is, in pixels.
     pub fn distance(self, other: Point) -> f64 {
-        // Not `hypot`, which guards against sizes that no stage has, at twenty times the cost.
+        // `hypot` guards against overflow, which cannot occur on a stage, and takes twenty times as long.
         let (x, y) = (other.x - self.x, other.y - self.y);
         (x * x + y * y).sqrt()
     }
-    /// The point `pixels` of the way from `self` to `other`.
+    /// The point at a distance of `pixels` from `self` towards `other`.
     #[must_use]
     pub fn step_to(self, other: Point, pixels: f64) -> Point {
         let distance = self.distance(other);
         if distance == 0.0 { self } else { self.toward(other, pixels / distance) }
     }
-    /// `x y`, as paths write it.
+    /// The point as `x y`, for SVG path data.
     pub fn svg(self) -> String {
         format!("{:.1} {:.1}", self.x, self.y)
     }

@@ -7,7 +7,7 @@ use crate::view::labels::Area;
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
-/// Empty while nothing runs, and without counts while a lesson hides the keys.
+/// The key data of the stage. It is empty while nothing runs, and has no counts while a lesson hides the keys.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct DataView {
     pub headline: Option<Headline>,
@@ -86,7 +86,7 @@ pub enum KeyScale {
     Named,
     /// A dot for each key.
     Stacks,
-    /// A bar of the full length stands for so many keys.
+    /// Bars, where the full length stands for this many keys.
     Bars(u32),
 }
 
@@ -160,7 +160,7 @@ pub struct KeyPath {
 pub struct Transfer {
     pub from: ContainerIx,
     pub to: ContainerIx,
-    /// Otherwise it is replication.
+    /// True for a slot migration, false for replication.
     pub is_migration: bool,
     pub count: u64,
     #[serde(with = "token")]

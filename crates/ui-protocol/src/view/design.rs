@@ -4,7 +4,7 @@ use crate::view::curve::Point;
 use crate::view::partition::Choice;
 use serde::{Deserialize, Serialize};
 
-/// What can be picked up.
+/// An item that can be dragged in the design editor.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Item {
     NewMaster,
@@ -23,7 +23,7 @@ pub enum Target {
     Tray,
 }
 
-/// What the user does.
+/// A user action in the design editor.
 #[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
 pub enum DesignMessage {
     /// The node with this port was picked up.
@@ -46,7 +46,7 @@ pub enum DesignMessage {
     ExportSaved,
 }
 
-/// What is shown.
+/// The view data of the design editor.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct DesignView {
     /// None in a task without the editor, unless a result is played.
@@ -62,7 +62,7 @@ pub struct DesignView {
     pub playback: Option<PlaybackView>,
 }
 
-/// What the user may change.
+/// The edits that the user may make.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum Editing {
     #[default]

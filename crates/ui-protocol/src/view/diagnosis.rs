@@ -1,8 +1,8 @@
-//! The card "Why is it down?".
+//! The view data and messages of the card "Why is it down?", which lists the causes of an outage and tested remedies.
 
 use serde::{Deserialize, Serialize};
 
-/// Remedies are given by their id.
+/// A user action on the diagnosis card. Remedies are identified by their ID.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum DiagnosisMessage {
     /// Brings the card to the front, even if waiting helps.
@@ -64,11 +64,11 @@ pub struct EvidenceView {
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct RemediesView {
-    /// Which moment they were tried on.
+    /// A description of the moment at which the remedies were tried.
     pub moment: String,
     pub rows: Vec<RemedyRow>,
     pub selected: Option<u32>,
-    /// Those of the selected remedy.
+    /// The commands of the selected remedy.
     pub commands: Vec<String>,
     /// Whether there are Watch and Apply.
     pub has_buttons: bool,

@@ -11,22 +11,22 @@ pub const SLOTS_PER_ROW: u16 = 128;
 /// A diagram. It scrolls if it is larger than the stage.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Diagram {
-    /// What it shows.
+    /// The diagram's title.
     pub title: String,
     /// Width and height; zero if there is no picture.
     pub size: (f64, f64),
     /// From the bottom layer up.
     pub shapes: Vec<Shape>,
-    /// What can be focused and pressed; drawn above the shapes.
+    /// The elements that can be focused and pressed. They are drawn above the shapes.
     pub targets: Vec<Target>,
-    /// The height and shapes of a top part that stays while the rest scrolls, with the targets that are nodes.
-    /// Such a diagram follows its end.
+    /// The height and shapes of a header that stays fixed while the rest scrolls, together with the targets that are
+    /// nodes. A diagram with a header scrolls to follow its end.
     pub header: Option<(f64, Vec<Shape>)>,
     /// The grid of slots, if it has one.
     pub slot_grid: Option<SlotGrid>,
     /// Where a dragged node can be dropped: left and right edge, and the host's index.
     pub drop_zones: Vec<(f64, f64, usize)>,
-    /// The same as text; filled instead of the picture when that is asked for.
+    /// The diagram as tables. They are filled instead of the picture when the text view is chosen.
     pub tables: Vec<Table>,
     /// A sentence below it: a hint, or what is selected.
     pub status: String,
@@ -66,7 +66,7 @@ pub struct StepStrip {
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct SearchList {
-    /// What it lists.
+    /// The list's title.
     pub title: String,
     /// The label of the search field.
     pub label: String,
@@ -89,13 +89,13 @@ pub struct Target {
     pub class: String,
     /// Its name for a screen reader.
     pub label: String,
-    /// What it looks like.
+    /// Its shapes.
     pub shapes: Vec<Shape>,
-    /// What pressing it does.
+    /// The message that pressing it sends.
     pub msg: Msg,
     /// Whether it is selected.
     pub is_pressed: bool,
-    /// The name of the running node that it is: the node's keys work on it.
+    /// The name of the running node that it represents, if any. That node's shortcuts work on it.
     pub node: Option<String>,
     /// The index of the node, if it can be dragged to another host.
     pub drag: Option<usize>,

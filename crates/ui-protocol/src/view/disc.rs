@@ -1,4 +1,4 @@
-//! A node as it is drawn.
+//! The view data of a node on the stage, which is drawn as a disc with marks for its state.
 
 use crate::shapes::spec::ContainerIx;
 use crate::view::curve::Point;
@@ -14,30 +14,30 @@ pub struct Disc {
     pub at: Point,
     /// Its radius in pixels.
     pub radius: f64,
-    /// `node master sh-a fail`
+    /// Its CSS classes, such as `node master sh-a fail`.
     pub class: String,
     /// Its name.
     pub name: String,
-    /// The letters of its name; None if it has no room in the disc and is a label.
+    /// The typeface of its name; `None` if the name does not fit into the disc and is a separate label.
     pub face: Option<Typeface>,
     /// How many nodes it stands for, if a shard is one disc.
     pub count: Option<usize>,
     /// Whether it is selected: corner brackets.
     pub selected: bool,
-    /// Whether it is pressed, as a button is: it is selected, or behind the line that is drawn.
+    /// Its pressed state as a button: it is selected, or behind the partition line being drawn.
     pub pressed: bool,
-    /// What is drawn on it.
+    /// The state marks drawn on it.
     pub marks: Vec<DiscMark>,
-    /// Its name and state for a screen reader, and for a tip.
+    /// Its name and state, for a screen reader and the tooltip.
     pub spoken: String,
-    /// Where the upper edge of its tip has its middle, in pixels of the stage.
+    /// The centre of the tooltip's top edge, in pixels of the stage.
     pub tip_at: (f64, f64),
 }
 
-/// What is drawn on a disc.
+/// A mark on a node's disc that shows its state.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum DiscMark {
-    /// Agreed to have failed: hatch in its hue, diagonal cross, plate.
+    /// Flagged FAIL: hatching in its colour, a diagonal cross and a plate.
     Fail {
         /** The pattern. */
         hatch: String,
@@ -50,16 +50,17 @@ pub enum DiscMark {
     Part(String),
     /// A shard beyond the eighth: a second ring.
     Second,
-    /// Behind the line that is being drawn: a dotted ring.
+    /// Behind the partition line that is being drawn: a dotted ring.
     Behind,
-    /// A master that can have the slots in hand: a dotted ring, whole if they are over it.
+    /// A master that can receive the selected slots: a dotted ring, which is solid (true) while they are dragged over
+    /// it.
     Takes(bool),
-    /// A vote needed: its segment and whether it is counted.
+    /// One of the votes that a candidate needs: the path of its segment, and whether it has been received.
     Vote(String, bool),
 }
 
 impl Disc {
-    /// To the edge of all that is drawn around it, in pixels.
+    /// The radius including all marks around the disc, in pixels.
     pub fn reach(&self) -> f64 {
         let around = |mark: &DiscMark| match mark {
             DiscMark::Vote(..) | DiscMark::Behind | DiscMark::Takes(_) => 11.0,

@@ -1,4 +1,4 @@
-//! A question to practise with.
+//! The view data of a practice drill: one multiple-choice question and its result.
 
 use crate::msg::Msg;
 use crate::view::rich::Rich;
@@ -7,31 +7,31 @@ use serde::{Deserialize, Serialize};
 /// The question.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct DrillView {
-    /// What can be practised, and whether it is.
+    /// The topics: each one's label, the message that chooses it, and whether it is chosen.
     pub topics: Vec<(String, Msg, bool)>,
     /// `3 of 4 right`; empty before the first answer.
     pub score: String,
     /// The question.
     pub question: Rich,
-    /// What is to be read first.
+    /// The material that the question refers to.
     pub shown: String,
-    /// What can be answered.
+    /// The possible answers.
     pub choices: Vec<DrillChoice>,
     /// Whether the answer was right; empty before it.
     pub verdict: String,
-    /// Why it is so.
+    /// The explanation of the right answer.
     pub why: Rich,
 }
 
 /// An answer.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct DrillChoice {
-    /// What it says.
+    /// The answer's text.
     pub text: String,
-    /// Whether it is right, once something was answered,
+    /// Whether it is right; `None` until the question has been answered.
     pub is_right: Option<bool>,
-    /// and whether it was this.
+    /// Whether the learner chose it.
     pub is_chosen: bool,
-    /// What choosing it does.
+    /// The message that chooses it.
     pub msg: Msg,
 }

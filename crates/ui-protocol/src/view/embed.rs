@@ -1,4 +1,4 @@
-//! The dialog in which a lab is made ready for an article.
+//! The view data of the dialog that configures a lab for embedding in an article.
 
 use crate::view::article::Snippet;
 use crate::view::partition::Choice;
@@ -7,22 +7,22 @@ use serde::{Deserialize, Serialize};
 /// The dialog.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct EmbedView {
-    /// The address of the frame that shows it; None in the page as one file, which can open no frame.
+    /// The URL of the preview frame; `None` in the single-file page, which cannot open a frame.
     pub preview: Option<String>,
-    /// How high that is, in pixels.
+    /// The frame's height, in pixels.
     pub height: u32,
-    /// Rows of which one is chosen, each with its name. The first says what it begins with.
+    /// Groups of exclusive options, each with its label. The first one chooses how the embed starts.
     pub rows: Vec<(String, Vec<Choice>)>,
-    /// What can be shown or left out.
+    /// Switches for the parts that can be shown or hidden.
     pub shows: Vec<Choice>,
-    /// The lessons to choose from, if it is to be one: name, title, whether it is chosen.
+    /// If a lesson is embedded, the lessons to choose from: name, title, and whether it is chosen.
     pub lessons: Vec<(String, String, bool)>,
-    /// What the reader shall do; None in a lesson, which says so itself.
+    /// The instructions for the reader; `None` for a lesson, which has its own.
     pub task: Option<String>,
-    /// What to paste, by the place where one writes; none if the run is too long for a link.
+    /// The snippet for each publishing platform; empty if the run is too long for a link.
     pub ways: Vec<Snippet>,
-    /// Why readers will not see it, if so.
+    /// A warning if readers will not be able to see the embed.
     pub warning: Option<String>,
-    /// Whether there is a failure for a picture that moves.
+    /// Whether the run has a failure from which an animated picture can be made.
     pub moves: bool,
 }

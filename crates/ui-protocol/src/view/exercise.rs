@@ -1,19 +1,19 @@
-//! An exercise that was handed out, before it begins and when it is handed in.
+//! The view data of a student's dialogs for starting an exercise that was handed out, and for handing it in.
 
 use crate::msg::Msg;
 use crate::view::class::Button;
 use serde::{Deserialize, Serialize};
 
-/// What is said before it begins.
+/// The dialog shown before an exercise begins.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct ExerciseOffer {
     /// The exercise's title; what is wrong, if it cannot begin.
     pub title: String,
     /// How long it takes, and what its parts are.
     pub says: String,
-    /// The name that was said last.
+    /// The student name that was entered last.
     pub name: String,
-    /// Whether the run depends on it: not where the author has fixed a moment or a seed.
+    /// Whether the run depends on the student's name. It does not if the author has fixed a moment or a seed.
     pub is_own_run: bool,
     /// Whether it can begin.
     pub works: bool,
@@ -37,7 +37,7 @@ pub struct ExerciseList {
     pub exercises: Vec<ExerciseRow>,
     /// Whether any of them was begun.
     pub can_hand_in: bool,
-    /// That the work is not being saved.
+    /// Warnings that the work is not being saved.
     pub warnings: Vec<String>,
 }
 
@@ -54,30 +54,30 @@ pub struct ExerciseRow {
     pub open: Option<Button>,
 }
 
-/// What is handed in.
+/// The dialog with the student's hand-in.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct HandInView {
-    /// Whose it is, and for what.
+    /// A title with the student's name and the exercise.
     pub title: String,
-    /// What is done, and what is not.
+    /// The graded parts, solved or not.
     pub tasks: Vec<HandedTask>,
     /// For an assignment, its exercises instead of `tasks`.
     pub exercises: Vec<ExerciseRow>,
     /// For an assignment, how many exercises are unsolved or not begun.
     pub summary: String,
-    /// The address that carries it,
+    /// The link that contains the hand-in.
     pub link: String,
-    /// and the letters alone.
+    /// The encoded hand-in alone, without the page's address.
     pub code: String,
-    /// That the work cannot be graded, or is not being saved.
+    /// Warnings that the work cannot be graded, or is not being saved.
     pub warnings: Vec<String>,
 }
 
-/// A part that is marked.
+/// A graded part of an exercise.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct HandedTask {
     /// The part's title.
     pub title: String,
-    /// The way back to it; None if it is solved.
+    /// The message that returns to it; `None` if it is solved.
     pub back: Option<Msg>,
 }

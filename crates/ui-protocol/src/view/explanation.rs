@@ -1,4 +1,4 @@
-//! The answer to "Why?".
+//! The view data of the explanation that the "Why?" button beside an output line opens.
 
 use crate::view::partition::Choice;
 use crate::view::rich::Rich;

@@ -1,4 +1,4 @@
-//! The Failures panel.
+//! The view data of the Failures panel, which injects faults and lists the active ones.
 
 pub use crate::msg::failures_panel::{FailuresMessage, FaultKind};
 

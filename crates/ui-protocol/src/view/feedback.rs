@@ -4,7 +4,7 @@ use super::class::Button;
 use super::rich::Rich;
 use serde::{Deserialize, Serialize};
 
-/// What the page shows of feedback.
+/// The view data of feedback.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct FeedbackView {
@@ -16,7 +16,7 @@ pub struct FeedbackView {
     pub watched: Option<TaskFeedback>,
 }
 
-/// What the whole class got wrong.
+/// The wrong answers of the whole class.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ClassFeedback {
@@ -74,7 +74,7 @@ pub struct FeedbackReport {
 pub struct FeedbackEditor {
     /// The student's link; None while a score is unknown.
     pub link: Option<String>,
-    /// What to know before sending it.
+    /// Notes that the teacher should read before sending the link.
     pub notes: Vec<String>,
     /// Lead to the gradebook and to the neighbouring students.
     pub buttons: Vec<Button>,
@@ -100,7 +100,7 @@ pub struct ExerciseFeedback {
     pub questions: Vec<(String, String)>,
 }
 
-/// A task and what the student made of it.
+/// A task and the student's result.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct TaskFeedback {

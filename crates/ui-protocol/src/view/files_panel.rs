@@ -3,7 +3,7 @@
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
-/// The rail.
+/// The Files panel.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct FilesPanelView {
     /// The files.
@@ -18,15 +18,15 @@ pub struct FilesPanelView {
     pub readers: String,
     /// All diagnostics.
     pub remarks: Vec<DiagnosticView>,
-    /// Which of them is the gravest.
+    /// The index of the most severe diagnostic.
     pub gravest: Option<usize>,
-    /// The line that was asked for, from 1; 0 if none was.
+    /// The line to jump to, from 1; 0 if there is none.
     pub line: u32,
-    /// The same change in the other servers' files, if there is one to make.
+    /// An offer to make the same change in the other servers' files, if there is one to make.
     pub spread: Option<SpreadView>,
-    /// What the button that boots says,
+    /// The label of the button that starts the lab.
     pub boot: String,
-    /// and what comes of it.
+    /// A description of what that button does.
     pub boot_says: String,
 }
 
@@ -49,7 +49,7 @@ pub struct FileTab {
     pub path: String,
     /// Whether it is open.
     pub open: bool,
-    /// How many diagnostics it has, and how grave the gravest is.
+    /// The number of its diagnostics, and the highest severity among them.
     #[serde(with = "token")]
     pub remarks: Option<(usize, Token)>,
 }
@@ -60,7 +60,7 @@ pub struct SourceLine {
     /// Its pieces and their classes: `key`, `cm`, or none.
     #[serde(with = "token")]
     pub pieces: Vec<(Token, String)>,
-    /// `error`, `warning`, `hint`, or nothing.
+    /// The severity of its diagnostic: `error`, `warning`, `hint`, or empty.
     #[serde(with = "token")]
     pub remark: Token,
 }
@@ -71,17 +71,17 @@ pub struct DiagnosticView {
     /// `error`, `warning`, `hint`.
     #[serde(with = "token")]
     pub severity: Token,
-    /// What is wrong.
+    /// The diagnostic's message.
     pub says: String,
-    /// What it means, and how to mend it.
+    /// An explanation, and how to fix it.
     pub more: String,
     /// `docker-compose.yml:11`
     pub place: String,
-    /// The file that is missing, and the words of the button that makes it.
+    /// The file that is missing, and the label of the button that creates it.
     pub make: Option<(String, String)>,
-    /// Where it leads.
+    /// The file that it refers to.
     pub file: String,
-    /// From 1; 0 for the whole file.
+    /// The line that it refers to, from 1; 0 for the whole file.
     pub line: u32,
 }
 

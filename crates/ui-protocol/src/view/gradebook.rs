@@ -13,7 +13,7 @@ pub struct GradebookView {
     pub roster: String,
     /// `5 students, 1 with nothing handed in`
     pub summary: String,
-    /// What keeps it from being complete or from being saved.
+    /// Warnings on why it is incomplete or cannot be saved.
     pub warnings: Vec<String>,
     /// `31 files: 29 graded, 1 duplicate, 1 unreadable`; empty if nothing was added.
     pub account: String,
@@ -43,7 +43,7 @@ pub struct ScoreColumn {
 /// A student in a gradebook.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct StudentRow {
-    /// As the roster has it, or else their first hand-in.
+    /// Their name on the roster, or else on their first hand-in.
     pub name: String,
     /// Their student number on the roster, or empty.
     pub id: String,
@@ -53,6 +53,6 @@ pub struct StudentRow {
     pub scores: Vec<Result<usize, String>>,
     /// The mean, from 0 to 100.
     pub total: Option<usize>,
-    /// What the teacher should look at.
+    /// Notes for the teacher to check.
     pub notes: String,
 }

@@ -1,8 +1,8 @@
-//! A class as a table, and its predictions as bars.
+//! The view data of a class's results: a table of graded hand-ins, and bar charts of the predictions.
 
 use serde::{Deserialize, Serialize};
 
-/// How a hand-in came out.
+/// The result of grading a hand-in.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub enum GradeOutcome {
     /** The hand-in solves the exercise. */
@@ -16,36 +16,36 @@ pub enum GradeOutcome {
 /// A hand-in.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct GradeRow {
-    /// Its place among all, as they came.
+    /// Its index in order of arrival.
     pub nth: usize,
-    /// Whose.
+    /// The student's name.
     pub name: String,
-    /// How it came out,
+    /// The outcome.
     pub came: GradeOutcome,
-    /// in a word.
+    /// The outcome as text.
     pub result: String,
-    /// What was done; why it is refused, if it is.
+    /// The actions that the student took, or the reason why the hand-in was refused.
     pub way: String,
     /// How many hints were opened.
     pub hints: usize,
-    /// How long the exercise was on the screen, in seconds,
+    /// How long the exercise was on the screen, in seconds.
     pub seconds: u64,
-    /// as one reads it: `3:12`
+    /// That duration as text, such as `3:12`.
     pub time: String,
-    /// `1 of 2`
+    /// The number of correct predictions, such as `1 of 2`.
     pub predicted: String,
-    /// The first wrong turn.
+    /// The student's first mistake.
     pub wrong: String,
-    /// What is for the teacher to judge: whose run it is the same as, and more.
+    /// Notes for the teacher to judge, such as that the run equals another student's.
     pub notes: Vec<String>,
     /// The run as a link, to watch it.
     pub link: Option<String>,
-    /// What is checked, and whether it is so.
+    /// Each check, and whether it holds.
     pub checks: Vec<(String, bool)>,
 }
 
 impl GradeRow {
-    /// What stands in each column.
+    /// The text of each column.
     pub fn cells(&self) -> [String; 8] {
         let GradeRow { name, result, way, hints, time, predicted, wrong, notes, .. } = self;
         let hints =
@@ -55,7 +55,7 @@ impl GradeRow {
     }
 }
 
-/// What the class guessed at one question.
+/// The class's predictions for one question.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct PredictionBars {
     /// The question.

@@ -21,7 +21,7 @@ pub struct HashView {
     pub tag_note: String,
     /// The first bytes of the hashed part.
     pub bytes: Vec<HashedByte>,
-    /// What else there is to say about the bytes.
+    /// A further note on the bytes.
     pub bytes_note: String,
     /// The CRC16 of the hashed part.
     pub checksum: u16,
@@ -35,7 +35,7 @@ pub struct HashView {
     pub spoken: String,
     /// The label of the button that opens the key list.
     pub list_button: String,
-    /// What is drawn on the ring.
+    /// The marks on the ring.
     pub marks: RingMarks,
 }
 
@@ -99,7 +99,7 @@ pub struct KeyListView {
 /// The keys of one master, or of the unassigned slots.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct MasterShare {
-    /// Whose.
+    /// The master that owns the keys.
     pub master: MasterTag,
     /// How many keys.
     pub keys: String,

@@ -1,15 +1,15 @@
-//! What the help offers to do.
+//! The view data of the buttons in the help dialog that suggest things to try.
 
 use crate::msg::Msg;
 use serde::{Deserialize, Serialize};
 
-/// Something to do, as a button.
+/// A button that carries out a suggestion.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct HelpButton {
-    /// What it is.
+    /// The button's title.
     pub title: String,
-    /// What there is to see.
+    /// A description of what the user will see.
     pub says: String,
-    /// What the button does, in this order.
+    /// The messages that the button sends, in order.
     pub does: Vec<Msg>,
 }

@@ -1,4 +1,4 @@
-//! What stands above the narration, whichever chapter is shown.
+//! The view data of the notes above the narration, which are shown regardless of the chapter.
 
 use crate::view::partition::Choice;
 use crate::view::rich::Rich;
@@ -15,6 +15,6 @@ pub struct Hints {
     pub sides: Vec<Choice>,
     /// Writes a key on the master that is cut off.
     pub write: Option<Choice>,
-    /// While a run of the topic "What if" is watched: which, and the way back.
+    /// While a run of the topic "What if" is watched: its title, and the button that leads back.
     pub watching: Option<(String, Choice)>,
 }

@@ -16,13 +16,13 @@ pub struct Inspector {
     pub name: String,
     /// `127.0.0.1:7004`, or its container's name.
     pub title: String,
-    /// What it is: role, container.
+    /// A subtitle with its role and container.
     pub sub: String,
     /// Its drawing on the stage.
     pub disc: Option<Disc>,
-    /// Whose view of the cluster this is; the ring shows what clients get, which may be something else.
+    /// A note that this is the node's own view of the cluster. The ring shows what clients get, which may differ.
     pub whose: String,
-    /// Names, the terms that explain them, and values.
+    /// Its properties: each name, with glossary terms marked, and the value.
     pub values: Vec<(Rich, String)>,
     /// The open tab.
     pub tab: InspectorTab,
@@ -30,34 +30,34 @@ pub struct Inspector {
     pub key_count: String,
     /// The body of the open tab.
     pub body: TabView,
-    /// What can be done.
+    /// The actions on the node.
     pub deeds: NodeActions,
 }
 
 /// The body of a tab.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum TabView {
-    /// Its beliefs, one row a node.
+    /// Its node table, with one row per node.
     Nodes {
         /// As a table.
         rows: Vec<BeliefRow>,
-        /// As its redis-cli prints it.
+        /// As `CLUSTER NODES` prints it.
         text: String,
     },
     /// Its keys.
     Keys(Box<KeysListing>),
-    /// What happened to it, the latest last.
+    /// Its log, oldest first.
     Log {
         /// As sentences.
         lines: Vec<(String, String)>,
-        /// As the server itself writes it, the latest last.
+        /// In the server's own log format, oldest first.
         text: String,
     },
-    /// Why there is nothing.
+    /// A message on why the tab is empty.
     Empty(String),
 }
 
-/// What it believes of one node.
+/// One entry of the server's node table.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct BeliefRow {
     /// Its name.
@@ -75,14 +75,14 @@ pub struct BeliefRow {
     pub class: Token,
 }
 
-/// A server that can be looked at.
+/// An entry in the list of servers that can be inspected.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct ServerChoice {
-    /// Which.
+    /// The server's container.
     pub node: ContainerIx,
     /// Its name on the stage.
     pub name: String,
-    /// What it is, and how it is.
+    /// Its role and state.
     pub says: String,
     /// Its drawing on the stage.
     pub disc: Option<Disc>,

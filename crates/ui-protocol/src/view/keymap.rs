@@ -1,14 +1,14 @@
-//! What the keys of the keyboard do now.
+//! The table of keyboard shortcuts that are active in the current state.
 
 use crate::msg::Msg;
 use serde::{Deserialize, Serialize};
 
-/// The keys that do something, as browsers name them.
+/// The active shortcuts: each key, as `KeyboardEvent.key` names it, with its message.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Keymap(pub Vec<(String, Msg)>);
 
 impl Keymap {
-    /// What a key does; None if nothing.
+    /// The message for a key; `None` if it is not bound.
     pub fn get(&self, key: &str) -> Option<Msg> {
         self.0.iter().find(|(own, _)| own == key).map(|(_, msg)| msg.clone())
     }

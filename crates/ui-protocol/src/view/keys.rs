@@ -1,4 +1,4 @@
-//! The keys of a node, and the form that writes some.
+//! The view data of the inspector's Keys tab: the keys of a node, and the form for writing keys.
 
 use crate::msg::Msg;
 use crate::msg::keys::KeySpread;
@@ -11,26 +11,26 @@ pub struct KeysListing {
     pub form: FormView,
     /// Keys of the server, the newest first.
     pub rows: Vec<KeyRow>,
-    /// What is left out, or why there is nothing.
+    /// A note on the keys that are omitted, or on why the list is empty.
     pub note: String,
-    /// The key that is looked at.
+    /// The key whose value is open.
     pub open: Option<ValueView>,
 }
 
 /// The form that writes keys.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct FormView {
-    /// The key, or what many begin with.
+    /// The key's name, or the prefix for several keys.
     pub name: String,
     /// The value, where one is asked for.
     pub value: Option<String>,
-    /// How many, where that is asked for.
+    /// The number of keys, if the chosen distribution needs one.
     pub count: Option<u32>,
     /// The ways to spread keys: which, its name, whether it is chosen.
     pub spreads: Vec<(KeySpread, String, bool)>,
-    /// Where it will go.
+    /// A note on where the keys will be written.
     pub goes: String,
-    /// The button: its words.
+    /// The label of the submit button.
     pub send: String,
     /// Whether there is anything to send.
     pub ready: bool,
@@ -43,22 +43,22 @@ pub struct KeyRow {
     pub key: String,
     /// `5176`
     pub slot: String,
-    /// `string`, and how long it lives.
+    /// Its type, such as `string`, and its time to live.
     pub kind: String,
-    /// Whether it is the one that is looked at.
+    /// Whether its value is open.
     pub open: bool,
 }
 
-/// A key that is looked at.
+/// The value of an open key.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct ValueView {
     /// The key.
     pub key: String,
-    /// Type, size, and how long it lives.
+    /// Its type, size and time to live.
     pub facts: String,
-    /// What it holds: place, field or score; and value.
+    /// Its items: each index, field or score with its value.
     pub lines: Vec<(String, String)>,
-    /// What is left out; empty if nothing is.
+    /// A note on the items that are omitted; empty if there are none.
     pub rest: String,
     /// Other masters that its slot can move to.
     pub moves: Vec<(String, Msg)>,

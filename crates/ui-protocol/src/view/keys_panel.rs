@@ -1,4 +1,4 @@
-//! What the panel Keys shows.
+//! The view data of the Keys panel, which adds and finds keys and controls the traffic.
 
 pub use crate::msg::keys_panel::{KeysMessage, TrafficMode};
 

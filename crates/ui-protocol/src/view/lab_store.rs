@@ -30,7 +30,7 @@ pub struct LabListing {
     pub unreadable: Vec<(String, String)>,
 }
 
-/// A ready lab.
+/// A built-in lab.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct BuiltInLabRow {
     /// Its name in the code.
@@ -38,7 +38,7 @@ pub struct BuiltInLabRow {
     pub name: Token,
     /// Its title.
     pub title: String,
-    /// What one learns there, in a line.
+    /// One line on what it teaches.
     pub learn: String,
 }
 

@@ -1,4 +1,4 @@
-//! Words on the stage, and the rectangles that they take.
+//! Text labels on the stage, and the geometry of the rectangles that they occupy.
 
 use crate::view::curve::Point;
 use crate::view::width::Typeface;
@@ -23,7 +23,7 @@ impl Area {
     pub fn middle(&self) -> Point {
         Point { x: self.x + self.width / 2.0, y: self.y + self.height / 2.0 }
     }
-    /// Whether both have a point in common.
+    /// Whether the two rectangles overlap.
     pub fn meets(&self, other: &Area) -> bool {
         self.x < other.x + other.width
             && other.x < self.x + self.width
@@ -34,7 +34,8 @@ impl Area {
     pub fn distance(&self, point: Point) -> f64 {
         self.nearest(point).distance(point)
     }
-    /// Whether its distance from `point` is less than `bound`. Of a thousand discs most are too far aside to measure.
+    /// Whether its distance from `point` is less than `bound`. A cheap box test first rules out most of a thousand
+    /// discs.
     #[inline]
     pub fn is_nearer(&self, point: Point, bound: f64) -> bool {
         let square = Area { x: point.x, y: point.y, width: 0.0, height: 0.0 }.grown(bound);
@@ -74,32 +75,32 @@ impl Area {
 /// A line of a label.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct LabelLine {
-    /// The words.
+    /// The text.
     pub text: String,
-    /// Its letters.
+    /// Its typeface.
     pub face: Typeface,
-    /// `sec`, `bad`, ...: its tone's class.
+    /// The CSS class for its colour, such as `sec` or `bad`.
     #[serde(with = "token")]
     pub tone: Token,
-    /// Where it stands: its end, middle or start, as the label says.
+    /// Its position: the start, middle or end of the text, depending on the label's anchor.
     pub at: Point,
 }
 
 impl LabelLine {
-    /// A line that has no place yet.
+    /// A line that has not been positioned yet.
     pub fn new(text: impl Into<String>, face: Typeface, tone: &'static str) -> LabelLine {
         LabelLine { text: text.into(), face, tone, at: Point::default() }
     }
 }
 
-/// Which end of its lines a label's place holds.
+/// The horizontal alignment of a label's text relative to its position.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Anchor {
-    /// They begin there.
+    /// The text starts at the position.
     Start,
-    /// Their middle is there.
+    /// The text is centred on the position.
     Middle,
-    /// They end there.
+    /// The text ends at the position.
     End,
 }
 
@@ -114,18 +115,18 @@ impl Anchor {
     }
 }
 
-/// Words that have a place.
+/// A positioned label.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Label {
-    /// What they take.
+    /// The area that it occupies.
     pub area: Area,
     /// One or two lines.
     pub lines: Vec<LabelLine>,
-    /// Which end of the lines is given.
+    /// The alignment of the lines.
     pub anchor: Anchor,
     /// The class of a pill around them: `fail`, `warn`, `plain`.
     #[serde(with = "token")]
     pub pill: Option<Token>,
-    /// A line from a pill to the disc that it speaks of, where they do not nearly touch.
+    /// A leader line from a pill to the disc that it describes, unless they nearly touch.
     pub tail: Option<(Point, Point)>,
 }

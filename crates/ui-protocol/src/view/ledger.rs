@@ -1,7 +1,7 @@
-//! The ledger of claims about Redis, as its dialog shows it.
+//! Builds the view data of the ledger dialog: a searchable list of claims about Redis, each with its status in Slotlab.
 //!
-//! The data are those of `www/ledger.json`, which the tests write. Claims and sources are shown as they
-//! stand there, in the language of the tests.
+//! The data comes from `www/ledger.json`, which the tests generate. Claims and sources are shown as they are written
+//! there, without translation.
 
 use crate::page::{ClaimStatus, LedgerFilter};
 use crate::say::{Arg, Lang, text, word};
@@ -10,15 +10,15 @@ use serde::Deserialize;
 /// The dialog.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Ledger {
-    /// States to choose from, all of them first.
+    /// The status filters, starting with the one for all claims.
     pub states: Vec<StateFilter>,
     /// How many claims are shown, in words.
     pub shown: String,
-    /// What is shown.
+    /// The matching claims, grouped by area.
     pub areas: Vec<ClaimArea>,
 }
 
-/// A state to choose.
+/// A filter button for one status.
 #[derive(Clone, PartialEq, Debug)]
 pub struct StateFilter {
     /// The status that it selects; `None` for all.
@@ -45,7 +45,7 @@ pub struct ClaimRow {
     pub says: String,
     /// Where it comes from.
     pub source: String,
-    /// What holds it; empty if nothing does.
+    /// The test that verifies it; empty if there is none.
     pub test: String,
     /// Its state, in words and as a class.
     pub state: (String, &'static str),
@@ -54,7 +54,8 @@ pub struct ClaimRow {
 #[derive(Deserialize)]
 struct Claim(String, String, String, String, ClaimStatus);
 
-/// The dialog in a language, with what the reader looks for. `data` is the text of the file, which few ever want.
+/// Builds the dialog with the claims that match `filter`. `data` is the text of the ledger file, which is passed in
+/// because few users need it.
 pub fn draw(data: &str, lang: Lang, filter: &LedgerFilter) -> Ledger {
     let claims: Vec<Claim> = serde_json::from_str(data).expect("a test reads the same file");
     let choice = |which: Option<ClaimStatus>| {
@@ -83,7 +84,7 @@ pub fn draw(data: &str, lang: Lang, filter: &LedgerFilter) -> Ledger {
     Ledger { states, shown: text(lang, "ledger-shown", &[("count", Arg::Count(shown))]), areas }
 }
 
-/// Every word that was typed occurs somewhere in the claim.
+/// Whether the claim has the wanted status and contains every search word.
 fn is_wanted(claim: &Claim, filter: &LedgerFilter) -> bool {
     let Claim(area, says, source, test, state) = claim;
     let text = [area, says, source, test].map(|part| part.to_lowercase()).join(" ");

@@ -1,4 +1,4 @@
-//! What the lesson screen shows besides a [`ClassView`](super::class::ClassView).
+//! The view data that the lesson screen needs besides a [`ClassView`](super::class::ClassView).
 
 use super::class::{Button, MomentLink};
 use super::rich::Rich;
@@ -69,7 +69,7 @@ pub struct AnswerField {
     /// A saved answer that was not submitted.
     #[serde(default)]
     pub draft: Option<String>,
-    /// Whose answer it is; empty outside of assigned work.
+    /// The student who gave the answer; empty outside of assigned work.
     #[serde(default)]
     pub student: String,
     /// The verdict and the number of tries left.

@@ -1,4 +1,4 @@
-//! What a lesson's task shows for playing: panels, score, mistakes and the clock.
+//! The view data and messages of the controls in a lesson's task: score, mistakes, summary and clock.
 
 use crate::msg::Msg;
 use crate::view::rich::Rich;
@@ -19,7 +19,7 @@ pub struct LessonControlsView {
     pub challenge: Option<ChallengeHeading>,
     pub score: Option<ScoreView>,
     pub mistake: Option<Rich>,
-    /// The real commands of the learner's last action.
+    /// The real commands of the finished part, or else of the learner's last action.
     pub commands: Vec<String>,
     pub summary: Option<StepSummary>,
     pub has_clock: bool,
@@ -48,7 +48,7 @@ pub struct ChallengeHeading {
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct ScoreView {
-    /// What is counted; if the unit says that already, that fewer is better.
+    /// The name of the measure. If the unit already names it, a note that fewer is better.
     pub label: String,
     /// None while it is unknown.
     pub value: Option<u64>,

@@ -3,7 +3,7 @@
 use crate::view::hashing::MasterTag;
 use serde::{Deserialize, Serialize};
 
-/// What the user does.
+/// A user action in the form.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum LessonInputMessage {
     /// The name of a field, and its new text.
@@ -12,7 +12,7 @@ pub enum LessonInputMessage {
     Submit(String),
 }
 
-/// The form, and what its last press did.
+/// The form, and the result of its last submission.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct LessonInputView {
     pub rows: Vec<FormRow>,

@@ -1,16 +1,17 @@
-//! The loupe over the milliseconds in which packets decide.
+//! The view data of the loupe: a magnified piece of the timeline, for the milliseconds in which packets decide a
+//! failover.
 
 use serde::{Deserialize, Serialize};
 
-/// The magnified stretch.
+/// The magnified time range.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Loupe {
-    /// `16.7840`: where it begins,
+    /// The time at which it begins, such as `16.7840`.
     pub from: String,
-    /// and where it ends.
+    /// The time at which it ends.
     pub to: String,
-    /// Where the cursor is, of 1.
+    /// The cursor's position, from 0 to 1.
     pub head: f64,
-    /// Where chapters began, of 1.
+    /// The positions at which chapters begin, from 0 to 1.
     pub marks: Vec<f64>,
 }

@@ -1,21 +1,21 @@
-//! All lessons, by chapter.
+//! The view data of the lesson map: a searchable list of all lessons, by chapter.
 
 use serde::{Deserialize, Serialize};
 
 /// The map.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Map {
-    /// What is looked for.
+    /// The search text.
     pub wanted: String,
     /// The lessons that fit best, the best one first.
     pub found: Vec<LessonCard>,
-    /// What is said while there are no lessons, or none that fits.
+    /// The message shown while there are no lessons, or none matches.
     pub says: String,
     /// Whether they could not be fetched.
     pub failed: bool,
     /// `3 of 12 lessons done`
     pub done: String,
-    /// What came of a file with progress; empty without one.
+    /// The result of importing a progress file; empty if none was imported.
     pub came: String,
     /// The lesson to go on with.
     pub resume: Option<LessonCard>,
@@ -28,9 +28,9 @@ pub struct Map {
 pub struct MapChapter {
     /// Its name.
     pub title: String,
-    /// What it is about.
+    /// Its description.
     pub says: String,
-    /// So many of its lessons are done.
+    /// The number of its lessons that are done.
     pub done: usize,
     /// Its lessons.
     pub lessons: Vec<LessonCard>,
@@ -45,13 +45,13 @@ pub struct LessonCard {
     pub title: String,
     /// `8 min, 2 of 4`
     pub says: String,
-    /// How far one is.
+    /// The learner's progress in it.
     pub stands: LessonStatus,
-    /// Whether it is among those that were looked for.
+    /// Whether it matches the search.
     pub is_found: bool,
 }
 
-/// How far one is in a lesson.
+/// The learner's progress in a lesson.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum LessonStatus {
     /** Not begun. */

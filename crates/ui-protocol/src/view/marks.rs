@@ -1,4 +1,4 @@
-//! What lies on a line of the timeline: marks, and the times in which clients lacked something.
+//! The marks on a line of the timeline, and the periods of outage or partition.
 
 use crate::view::part::StoryPart;
 use crate::words::Time;
@@ -7,26 +7,26 @@ use serde::{Deserialize, Serialize};
 /// A mark: a chapter, or the first of several that belong together.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct TrackMark {
-    /// Pixels.
+    /// Its position, in pixels.
     pub x: f64,
-    /// When.
+    /// Its simulated time.
     pub at: Time,
-    /// What it stands for, which is its symbol.
+    /// The phase that it stands for, which determines its symbol.
     pub part: StoryPart,
-    /// The story and the chapter.
+    /// The story index and the chapter index.
     pub of: (usize, usize),
-    /// What it says, with those that found no room.
+    /// Its description, including those of nearby marks that had no room.
     pub text: String,
 }
 
-/// What clients lacked.
+/// The kind of disruption during a period.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum DisruptionKind {
     /// Some slots were not served: loose hatching.
     Some,
-    /// All slots: dense hatch.
+    /// No slots were served: dense hatching.
     All,
-    /// Nothing, but servers were cut off: a dotted wall.
+    /// All slots were served, but servers were cut off: a dotted line.
     Wall,
 }
 
@@ -38,7 +38,7 @@ pub use self::DisruptionKind as Lack;
 pub struct DisruptionSpan {
     /// Its start, in pixels.
     pub from: f64,
-    /// Pixels.
+    /// Its end, in pixels.
     pub to: f64,
     /// The kind of disruption.
     pub lack: DisruptionKind,

@@ -1,19 +1,19 @@
-//! The card of a node, with what can be done to it.
+//! The view data of a node's menu, with the actions on that node.
 
 use crate::shapes::spec::ContainerIx;
 use crate::view::actions::NodeActions;
 use serde::{Deserialize, Serialize};
 
-/// The card.
+/// The menu of a node.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Menu {
-    /// Whose.
+    /// The node whose menu is open.
     pub node: ContainerIx,
     /// Its name on the stage.
     pub title: String,
-    /// Its role, what it holds, and how it is.
+    /// A subtitle with its role, contents and state.
     pub sub: String,
-    /// What can be done.
+    /// The actions on the node.
     pub deeds: NodeActions,
     /// Its upper left corner, in pixels of the stage.
     pub at: (f64, f64),

@@ -1,7 +1,7 @@
-//! A view as the page gets it: words, geometry, and buttons with their messages.
+//! The view data that the engine sends to the page: text, geometry, and buttons with their messages.
 //!
-//! Data, and the little that the page has to work out by itself: what lies under a pointer, what a key means. Absent:
-//! how it comes about; each feature's `view` in `src/app/` makes it from a session.
+//! These types are plain data, apart from the little that the page computes itself, such as hit testing and key lookup.
+//! Each feature's `view` module in `src/app/` builds them from a session.
 
 #[doc(hidden)]
 pub(crate) mod action_marks;

@@ -1,21 +1,21 @@
-//! What changes with every frame: the clock, the playhead, the packets.
+//! The view data that changes with every frame: the clock, the playhead and the packets.
 
 use crate::view::loupe::Loupe;
 use crate::view::packets::Packets;
 use serde::{Deserialize, Serialize};
 
-/// A frame.
+/// The per-frame part of the view.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Moment {
     /// The clock.
     pub clock: String,
-    /// How time passes.
+    /// A description of the current playback speed.
     pub pace: String,
-    /// Whether somebody stands in the past.
+    /// Whether the cursor is before the latest simulated moment.
     pub past: bool,
-    /// How much of the chapter on the screen is over, of 1.
+    /// The progress of the chapter on the screen, from 0 to 1.
     pub bar: f64,
-    /// The loupe, while packets decide.
+    /// The magnified piece of the timeline, while packets decide what happens next.
     pub loupe: Option<Loupe>,
     /// The playhead, in pixels of the track.
     pub head: f64,

@@ -1,19 +1,19 @@
-//! The chapter of a failure that is told now.
+//! The view data of the narration for the current chapter of a failure.
 
 use crate::msg::Msg;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
 
-/// A chapter in words.
+/// The text of one chapter.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Narration {
     /// `Chapter 4 of 6`
     pub place: String,
     /// `7004 asks for votes`
     pub title: String,
-    /// What that means.
+    /// The explanation.
     pub says: Rich,
-    /// Why nobody can take over, if that is known,
+    /// Why no replica can take over, if that is known.
     pub stuck: String,
     /// A button that resolves that.
     pub help: Option<RecoveryButton>,
@@ -29,7 +29,7 @@ pub use self::Narration as Telling;
 pub struct RecoveryButton {
     /// `Start 7001 again`
     pub label: String,
-    /// What does it.
+    /// The message to send.
     pub msg: Msg,
 }
 
@@ -41,21 +41,21 @@ pub use self::RecoveryButton as Help;
 pub struct Voter {
     /// Its name.
     pub name: String,
-    /// What it says.
+    /// Its reply as text.
     pub says: String,
-    /// The same as a symbol.
+    /// Its reply, for choosing a symbol.
     pub vote: Vote,
 }
 
-/// What a master says to a candidate.
+/// The state of a master's vote.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Vote {
-    /// The question is on its way.
+    /// The vote request is on its way.
     Asked,
-    /// It says yes.
+    /// It voted for the candidate.
     Yes,
-    /// It does not vote.
+    /// It refused to vote.
     No,
-    /// It cannot.
+    /// It cannot vote.
     Away,
 }

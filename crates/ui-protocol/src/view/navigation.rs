@@ -3,11 +3,11 @@
 use crate::page::{NarrationPace, StageKind, Topic};
 use serde::{Deserialize, Serialize};
 
-/// The names behind the `?` of the page's address that say which topic and view are open.
+/// The query parameters that describe the open topic and view.
 pub const QUERY_NAMES: [&str; 10] =
     ["topic", "key", "masters", "replicas", "hosts", "zones", "timeout", "moved", "view", "server"];
 
-/// The names of the options of the topic "What if", in the same place.
+/// The query parameters for the options of the topic "What if".
 pub const WHAT_IF_NAMES: [&str; 17] = [
     "tool",
     "seeds",
@@ -50,7 +50,7 @@ pub fn what_if_option(name: &str) -> Option<&'static str> {
     WHAT_IF_NAMES.iter().chain(&MORE_WHAT_IF_NAMES).copied().find(|known| *known == name)
 }
 
-/// What the bar above the stage shows, and which parts of the page are visible.
+/// The state of the navigation bar above the stage, and which parts of the page are visible.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct NavigationView {
     /// The open topic.

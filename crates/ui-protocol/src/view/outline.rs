@@ -1,11 +1,11 @@
-//! What decides how the whole page is laid out.
+//! The page-wide view data that determines the overall layout: language, theme, panels and dialog.
 
 use crate::article::Article;
 use crate::page::{Dialog, LedgerFilter, Panels, Theme};
 use crate::say::Lang;
 use serde::{Deserialize, Serialize};
 
-/// What is around all other parts.
+/// The page-wide settings and state.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Outline {
     /// The language.
@@ -14,17 +14,17 @@ pub struct Outline {
     pub theme: Theme,
     /// The panels that are open.
     pub open: Panels,
-    /// What lies over the page.
+    /// The open dialog, if any.
     pub dialog: Option<Dialog>,
-    /// What the reader of the ledger looks for.
+    /// The search filter of the ledger of claims.
     pub ledger: LedgerFilter,
-    /// What the article around the page asks for.
+    /// The embed options, if an article shows the page.
     pub article: Option<Article>,
-    /// Whether a lesson stands on the wall.
+    /// Whether a lesson is being presented to a class.
     pub on_wall: bool,
-    /// Whether an exercise that is being made waits for its author.
+    /// Whether an exercise draft is waiting for its author to return to it.
     pub drafting: bool,
-    /// Whether somebody's own files have an error or a warning: the way to them is marked.
+    /// Whether the user's own files have an error or a warning, so that the button that opens them is marked.
     pub warns: bool,
     /// Whether there is an assignment to go back to.
     pub has_assignment: bool,

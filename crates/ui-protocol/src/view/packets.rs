@@ -1,4 +1,4 @@
-//! Packets in flight and just arrived, and what they say.
+//! The view data of the packets that are in flight or have just arrived, and of their captions.
 
 use crate::shapes::action::Place;
 use crate::view::curve::Point;
@@ -8,7 +8,7 @@ use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 use std::mem::take;
 
-/// The drawing of a packet: its shape says its kind.
+/// The symbol of a packet, which shows its kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Glyph {
     /// A hollow dot.
@@ -70,8 +70,8 @@ impl Glyph {
     pub const fn points(self) -> bool {
         matches!(self, Glyph::Request | Glyph::Reply | Glyph::Stream | Glyph::Handshake)
     }
-    /// The ids of what it says, in the locale files: in flight, and once it has arrived; none for the
-    /// quiet ones.
+    /// The message IDs of its caption: the main text, the note while in flight, and the note after arrival. `None` for
+    /// packets without a caption.
     pub const fn words(self) -> Option<[&'static str; 3]> {
         match self {
             Glyph::Fail => Some(["say-fail", "to-everybody", "to-everybody"]),
@@ -89,7 +89,7 @@ impl Glyph {
             | Glyph::Handshake => None,
         }
     }
-    /// What it is called: the protocol's word, or the id of ours in the locale files.
+    /// Its name: `Ok` with the protocol's own word, or `Err` with the ID of a translated name.
     pub const fn name(self) -> Result<&'static str, &'static str> {
         match self {
             Glyph::Ping => Ok("PING"),
@@ -107,7 +107,7 @@ impl Glyph {
             Glyph::MfStart => Ok("MFSTART"),
         }
     }
-    /// The id of what it means, in the locale files.
+    /// The message ID of its explanation.
     pub const fn means(self) -> &'static str {
         match self {
             Glyph::Ping => "means-ping",
@@ -125,7 +125,7 @@ impl Glyph {
             Glyph::Handshake => "means-knock",
         }
     }
-    /// The lower, the more it matters when there is no room for all.
+    /// Its priority when not all packets can be drawn. Lower is more important.
     pub const fn rank(self) -> u8 {
         match self {
             Glyph::AuthRequest | Glyph::AuthAck | Glyph::Fail => 0,
@@ -138,7 +138,7 @@ impl Glyph {
     }
 }
 
-/// The layer above the ring.
+/// The packet layer above the ring.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Packets {
     /// In flight.
@@ -151,7 +151,7 @@ pub struct Packets {
     pub resting: bool,
 }
 
-/// The packets while time runs: nobody can point at them, so they are painted and no elements.
+/// The packets while time runs. They are not interactive then, so they are painted instead of being elements.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Traffic {
     /// In flight.
@@ -161,7 +161,7 @@ pub struct Traffic {
 }
 
 impl Packets {
-    /// Takes out what moves; the words stay.
+    /// Takes out the moving packets, leaving the captions.
     pub fn take_traffic(&mut self) -> Traffic {
         Traffic { flights: take(&mut self.flights), ghosts: take(&mut self.ghosts) }
     }
@@ -176,47 +176,48 @@ pub struct Flight {
     pub glyph: Glyph,
     /// Where it is.
     pub at: Point,
-    /// Where its shape points, in degrees clockwise from the right.
+    /// The rotation of its symbol, in degrees clockwise from the right.
     pub turn: f64,
-    /// The way behind it.
+    /// The SVG path that it has travelled.
     pub behind: String,
-    /// The way ahead of it.
+    /// The SVG path still ahead of it.
     pub ahead: String,
-    /// Where the point of an arrow is: its place and turn; only where nothing may move.
+    /// The SVG transform of the arrowhead; only set for reduced motion, where the packet is drawn as an arrow.
     pub tip: Option<String>,
-    /// What it is, from whom and to whom.
+    /// Its kind, sender and receiver.
     pub title: String,
-    /// What that means.
+    /// An explanation of its kind.
     pub means: String,
-    /// What can be done to it; nothing while it moves.
+    /// The actions on it; empty while it moves.
     pub acts: Vec<Choice>,
-    /// Where the menu of that has its upper left corner, in pixels of the stage.
+    /// The upper left corner of the menu with those actions, in pixels of the stage.
     pub menu_at: (f64, f64),
 }
 
 /// A packet that arrived: dotted, at its target, fading.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Ghost {
-    /// Its number, and when its way ended, in microseconds: a packet may be lost more than once.
+    /// Its number, and when its path ended in microseconds. The time is needed because a packet may be lost more than
+    /// once.
     pub key: (u64, u64),
     /// Its shape.
     pub glyph: Glyph,
-    /// Where it arrived, or died.
+    /// Where it arrived or was dropped.
     pub at: Point,
-    /// As of a packet in flight.
+    /// The rotation of its symbol, in degrees clockwise from the right.
     pub turn: f64,
-    /// The way it came.
+    /// The SVG path that it travelled.
     pub trail: String,
-    /// It died there: a red cross on it.
+    /// Whether it was dropped, which is marked with a red cross.
     pub held: bool,
     /// The class of its trail: `trail`, `trail loud`, `trail loud error`.
     #[serde(with = "token")]
     pub trail_class: Token,
-    /// What it is, from whom and to whom.
+    /// Its kind, sender and receiver.
     pub title: String,
 }
 
-/// For so long, in wall microseconds, an arrived packet is shown.
+/// How long an arrived packet is shown, in wall-clock microseconds.
 pub const GHOST_US: u64 = 900_000;
 /// How long an important arrived packet is shown, in wall-clock microseconds.
 pub const IMPORTANT_GHOST_US: u64 = 2_400_000;
@@ -229,9 +230,9 @@ pub use self::IMPORTANT_GHOST_US as LOUD_GHOST_US;
 pub struct PacketCaption {
     /// The sender and the kind of message. It identifies the caption for as long as that is shown.
     pub key: (Place, Glyph),
-    /// The words.
+    /// The caption's text and position.
     pub label: Label,
-    /// Everybody has heard it: the words fade.
+    /// Whether the message has arrived, so that the caption fades.
     pub past: bool,
 }
 

@@ -1,14 +1,14 @@
-//! The parts of a failure, each with its symbol.
+//! The phases of a failure and its failover, each with its symbol.
 
 use crate::say::{Lang, word};
 use serde::{Deserialize, Serialize};
 
-/// A part; its symbol is that of the state or packet it stands for.
+/// A phase of a failure. Its symbol is that of the state or packet that it stands for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub enum StoryPart {
-    /// Nobody answers: filled red circle with a cross.
+    /// The node stops answering: a filled red circle with a cross.
     Silence,
-    /// The network keeps it from the others: a cut line.
+    /// The network cuts the node off from the others: a cut line.
     CutOff,
     /// A replica is asked to take over: two arrows.
     Handover,
@@ -16,7 +16,7 @@ pub enum StoryPart {
     Suspected,
     /// FAIL: red octagon.
     Agreed,
-    /// A request for votes, and what the masters say: diamond.
+    /// A request for votes, and the masters' replies: a diamond.
     Votes,
     /// A new master: crown.
     Promoted,
@@ -31,7 +31,7 @@ pub enum StoryPart {
 }
 
 impl StoryPart {
-    /// Its word.
+    /// Its translated name.
     pub fn name(self, lang: Lang) -> String {
         word(
             lang,
@@ -50,7 +50,7 @@ impl StoryPart {
             },
         )
     }
-    /// How much it tells where there is room for one mark only; 0 is the most.
+    /// Its priority when there is room for only one mark. 0 is the most important.
     pub fn rank(self) -> u8 {
         match self {
             StoryPart::Silence | StoryPart::CutOff | StoryPart::Handover => 0,

@@ -1,58 +1,58 @@
-//! What a line between nodes means, and what can be changed about it.
+//! The view data of the note that explains a network partition and offers its options, and the generic `Choice` button.
 
 use crate::msg::Msg;
 use serde::{Deserialize, Serialize};
 
-/// The note.
+/// The note about a partition line that exists or is being drawn.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct PartitionNote {
-    /// Whether a line is being drawn: then nothing else is said.
+    /// Whether a line is being drawn. The note then replaces all other narration.
     pub drawing: bool,
-    /// Since when, or that a line is being drawn.
+    /// The time since which the partition exists, or that a line is being drawn.
     pub since: String,
-    /// What is the matter.
+    /// The headline.
     pub title: String,
-    /// Why; or, while it is drawn, how.
+    /// The explanation, or the instructions while a line is being drawn.
     pub text: String,
-    /// How with a keyboard, while it is drawn.
+    /// The keyboard instructions while a line is being drawn.
     pub keys: String,
-    /// That it will be drawn in the past; empty if it will not.
+    /// A warning that the partition will be made in the past; otherwise empty.
     pub past: String,
-    /// Who is behind it so far, while it is drawn.
+    /// The nodes that are behind the line so far, while it is being drawn.
     pub who: String,
-    /// Above what the line does.
+    /// The heading above the choice of effects.
     pub does: String,
-    /// What it does, which ways, and, around two nodes, from whom it parts them: one of each.
+    /// Groups of exclusive options: the effect, the direction and, for two nodes, the scope.
     pub choices: Vec<Vec<Choice>>,
-    /// What the chosen way is about.
+    /// An explanation of the chosen direction.
     pub way_says: String,
-    /// What can be done, the first one first of all.
+    /// The actions, the main one first.
     pub acts: Vec<Choice>,
     /// The replies that a client behind the line and the learner's own client get.
     pub clients: Vec<ClientReply>,
 }
 
-/// One of several.
+/// A button, or one option of a group.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Choice {
-    /// Its words.
+    /// Its label.
     pub label: String,
-    /// What it does; None if it cannot be done now.
+    /// The message to send; `None` if it is disabled.
     pub msg: Option<Msg>,
     /// Whether it is chosen.
     pub on: bool,
 }
 
-/// What a client is answered.
+/// The reply that one client gets during a partition.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct ClientReply {
     /// A heading that names the client.
     pub title: String,
-    /// As `redis-cli` prints it.
+    /// The reply as `redis-cli` prints it.
     pub answer: String,
-    /// It is an error.
+    /// Whether the reply is an error.
     pub bad: bool,
-    /// Why.
+    /// The explanation of the reply.
     pub text: String,
 }
 

@@ -1,4 +1,4 @@
-//! The dialog of a cluster that is pasted.
+//! The view data of the dialog that builds a lab from the pasted output of a real cluster.
 
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -6,15 +6,15 @@ use std::rc::Rc;
 /// The dialog.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Paste {
-    /// The text that it began with; what is typed is the field's own.
+    /// The initial text. The field itself keeps what is typed afterwards.
     pub given: Rc<str>,
-    /// What was recognised, in a line.
+    /// A one-line summary of what was recognised.
     pub says: String,
-    /// What could not be read.
+    /// Messages about the parts that could not be read.
     pub flaws: Vec<String>,
-    /// Where several views disagree.
+    /// Messages about disagreements between the pasted nodes' views.
     pub quarrels: Vec<String>,
-    /// What is otherwise in the lab.
+    /// Messages about how the lab will differ from the real cluster.
     pub differs: Vec<String>,
     /// Whether it can be opened.
     pub opens: bool,

@@ -1,7 +1,7 @@
-//! Where a card lies that belongs to a word: beside it, inside the window, over as little as can be.
+//! Positions a popup card next to the word that it explains, covering as little else as possible.
 //!
-//! Invariant: the card never leaves the window, and never covers its word if the window has any room
-//! beside it. In pixels of the window.
+//! The card never leaves the window, and never covers its word if there is any room beside it. Coordinates are pixels
+//! of the window.
 
 /// A rectangle.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
@@ -13,7 +13,7 @@ pub struct ScreenRect {
     pub height: f64,
 }
 
-/// Between the card and its word, and between the card and the window's edge.
+/// The gap between the card and its word, and between the card and the window's edge.
 const GAP: f64 = 8.0;
 
 impl ScreenRect {
@@ -27,8 +27,8 @@ impl ScreenRect {
     }
 }
 
-/// The place of a card of this size: below its word if nothing speaks against it, else above or beside
-/// it, wherever it covers least of what is to be seen.
+/// The position for a card of this size. Below the word is preferred, then above or beside it, whichever covers the
+/// least of the rectangles in `seen`.
 pub fn beside(
     word: ScreenRect,
     card: (f64, f64),
@@ -52,7 +52,7 @@ pub fn beside(
     let inside = |at: f64, size: f64, of: f64| at.min(of - size - GAP).max(GAP);
     let cost = |area: &ScreenRect| {
         let covered: f64 = seen.iter().map(|thing| area.over(thing)).sum();
-        // Nothing is worth as much as the word itself.
+        // Covering the word itself costs more than anything else.
         area.over(&word) * 1e6 + covered
     };
     places

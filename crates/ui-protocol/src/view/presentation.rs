@@ -138,7 +138,7 @@ pub struct TextSlide {
     /// Goals or exercises.
     pub items: Vec<Rich>,
     pub note: String,
-    /// That students cannot open the links.
+    /// A warning that students cannot open the links.
     pub warning: Option<String>,
     /// The label of the button for `Resume`.
     pub resume: Option<String>,

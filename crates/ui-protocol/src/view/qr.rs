@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// A code: its side, with the white around it, and its squares as a path.
+/// A QR code: its size including the quiet zone, and its dark modules as an SVG path.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct QrCodeView {
     /// Its width, in modules.

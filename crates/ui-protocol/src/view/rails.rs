@@ -1,10 +1,10 @@
-//! Ways between nodes that stay: replication, and from a node to its slots.
+//! The view data of the permanent lines on the stage: replication links, and lines from a master to its slots.
 
 use crate::view::curve::Point;
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
-/// A replication link: a double rail.
+/// A replication link, drawn as a double line.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct ReplicationRail {
     /// The two lines.
@@ -13,16 +13,16 @@ pub struct ReplicationRail {
     pub ends: (Point, Point),
     /// Where the cross of a cut link is.
     pub cut: Option<Point>,
-    /// What it says of itself.
+    /// Its tooltip text.
     pub says: String,
-    /// Where that stands: the upper middle of its tip.
+    /// The centre of the tooltip's top edge.
     pub tip_at: (f64, f64),
 }
 
-/// From a master outside the ring to its slots.
+/// A line from a master outside the ring to its slots.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Stem {
-    /// `sh-a`, ...
+    /// The CSS class of its shard's colour, such as `sh-a`.
     #[serde(with = "token")]
     pub hue: Token,
     /// Its path.

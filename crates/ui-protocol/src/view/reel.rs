@@ -1,4 +1,4 @@
-//! A run as pictures, to be kept.
+//! The frames of a run that are exported as a picture or an animation.
 
 use crate::page::Theme;
 use crate::say::Lang;
@@ -6,14 +6,14 @@ use crate::view::packets::Packets;
 use crate::view::stage::Stage;
 use serde::{Deserialize, Serialize};
 
-/// How a run is drawn.
+/// The options of an exported picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct PictureOptions {
     /// The language of its text.
     pub lang: Lang,
     /// Light or dark.
     pub theme: Theme,
-    /// Whether it moves: the last failure, chapter by chapter.
+    /// Whether it is an animation of the last failure, chapter by chapter.
     pub moves: bool,
 }
 
@@ -39,11 +39,11 @@ pub struct PictureFrame {
     pub stage: Stage,
     /// The packets on it.
     pub packets: Packets,
-    /// The headline below it,
+    /// The headline below the ring.
     pub title: String,
-    /// and its sentence.
+    /// The sentence below the headline.
     pub says: String,
-    /// In milliseconds.
+    /// How long it is shown, in milliseconds.
     pub lasts: u64,
 }
 

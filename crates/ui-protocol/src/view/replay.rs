@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ReplayView {
-    /// What can be changed.
+    /// The kinds of change that a replay can try.
     pub kinds: Vec<Choice>,
     /// The values of the chosen change, unless the application panel has them.
     pub values: Vec<Choice>,
@@ -21,9 +21,9 @@ pub struct ReplayView {
     pub ticks: Vec<(f64, String)>,
     /// The playhead of both runs.
     pub playhead: f64,
-    /// What could not be replayed or changed.
+    /// Notes on what could not be replayed or changed.
     pub notes: Vec<String>,
-    /// The ways to go on.
+    /// The buttons for continuing.
     pub actions: Vec<Choice>,
 }
 
@@ -45,7 +45,7 @@ pub struct ComparedRun {
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct DowntimeRow {
-    /// Whose downtime it is.
+    /// The label that names the cluster or the application.
     pub label: String,
     /// The start and end of each outage.
     pub outages: Vec<(f64, f64)>,

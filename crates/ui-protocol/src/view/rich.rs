@@ -1,12 +1,11 @@
-//! A sentence with explained words in it, as pieces that one component draws.
+//! Parses a sentence into plain text, code and glossary terms, for one component to render.
 //!
-//! A locale file marks a word as a link is marked in plain text: `Each has a [replica](replica).` What
-//! stands in the brackets is read, what stands in the parentheses is the term of `terms.ftl` that explains
-//! it. `` `set score 42` `` is something to type. What comes into a sentence as an argument is never a mark.
-//! A text that is not ours (an answer of Redis, a line of the log) has no marks: there the words of the
-//! protocol are found as they stand.
+//! A locale file marks a term like a Markdown link: `Each has a [replica](replica).` The brackets hold the displayed
+//! text, and the parentheses the ID of the term in `terms.ftl`. `` `set score 42` `` marks code. Text that is inserted
+//! as an argument is never parsed as markup. Text from elsewhere, such as a Redis reply or a log line, has no markup;
+//! protocol words such as `MOVED` are recognised in it directly.
 //!
-//! Invariant: the pieces together read as the sentence does.
+//! Concatenating the pieces always gives the text of the sentence.
 
 use crate::say;
 use crate::say::{Arg, Lang};
@@ -14,7 +13,7 @@ use crate::view::terms::{find, of_protocol};
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
-/// A sentence in pieces.
+/// A sentence as a list of text, code and glossary terms.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Rich(pub Vec<RichPiece>);
 
@@ -25,9 +24,9 @@ pub enum RichPiece {
     Text(String),
     /// Something to type, or that a program printed.
     Code(String),
-    /// A word that explains itself.
+    /// A glossary term, whose explanation the user can open.
     Term {
-        /// What explains it.
+        /// The ID of the term.
         #[serde(with = "token")]
         id: Token,
         /// The word as the sentence has it.
@@ -35,7 +34,7 @@ pub enum RichPiece {
     },
 }
 
-/// Stand in an argument for the letters that would be marks.
+/// Private-use characters that replace the markup characters in an argument while the sentence is parsed.
 const HIDDEN: [(char, char); 2] = [('[', '\u{E000}'), ('`', '\u{E001}')];
 
 /// The sentence `id` with these arguments, in pieces.
@@ -51,12 +50,12 @@ pub fn text(lang: Lang, id: &str, args: &[(&str, Arg)]) -> Rich {
 }
 
 impl Rich {
-    /// A sentence of a lesson, with the same marks as in a locale file.
+    /// Parses a sentence of a lesson, which has the same markup as a locale file.
     pub fn marked(text: &str) -> Rich {
         Rich::read(text)
     }
 
-    /// Reads a sentence with its marks. A mark whose term does not exist is plain words.
+    /// Parses a sentence with markup. A link to an unknown term stays plain text.
     fn read(marked: &str) -> Rich {
         let mut rich = Rich::default();
         let mut rest = marked;
@@ -76,8 +75,7 @@ impl Rich {
         rich
     }
 
-    /// A text of Redis, or a sentence about it: each word of the protocol is explained where it stands
-    /// first.
+    /// Parses text without markup, such as a Redis reply. The first occurrence of each protocol word becomes a term.
     pub fn of(text: &str) -> Rich {
         let mut rich = Rich::default();
         let mut rest = text;
@@ -110,7 +108,7 @@ impl Rich {
         Self::of_narration(lang, text)
     }
 
-    /// With the first place of a term's name marked, in the plural, too.
+    /// Marks the first occurrence of a term's name, including a plural ending.
     fn explained(mut self, lang: Lang, id: &'static str) -> Rich {
         let name = say::word(lang, &format!("term-{id}"));
         let found = self.0.iter().enumerate().find_map(|(nth, piece)| match piece {
@@ -151,7 +149,7 @@ impl Rich {
     }
 }
 
-/// With the letters that were hidden from the reader of marks.
+/// Restores the markup characters that `HIDDEN` replaced.
 fn shown(text: &str) -> String {
     HIDDEN.iter().fold(text.to_owned(), |text, &(c, hidden)| {
         text.replace(hidden, c.encode_utf8(&mut [0; 4]))

@@ -1,44 +1,44 @@
-//! The ring of slots: arcs, their words, keys.
+//! The view data of the slot ring: its arcs, their labels, and the marks for keys and migrations.
 
 use crate::shapes::spec::ContainerIx;
 use crate::view::labels::Area;
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
-/// A run of slots.
+/// A range of slots, drawn as an arc.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Arc {
-    /// The first of its slots,
+    /// The first slot.
     pub first: u16,
-    /// and the last.
+    /// The last slot.
     pub last: u16,
-    /// Who has them.
+    /// The master that owns the slots.
     pub owner: Option<ContainerIx>,
-    /// `sh-a`, ...
+    /// The CSS class of the shard's colour, such as `sh-a`.
     #[serde(with = "token")]
     pub hue: Token,
-    /// What a client gets there.
+    /// How requests for these slots are answered.
     pub service: ArcService,
     /// Its path.
     pub path: String,
-    /// Its inner and outer edge, drawn when nobody answers for it.
+    /// The paths of its inner and outer edge, drawn when no node answers for it.
     pub edges: [String; 2],
-    /// What it says of itself.
+    /// Its tooltip text.
     pub says: String,
-    /// Where that stands: the upper middle of its tip.
+    /// The centre of the tooltip's top edge.
     pub tip_at: (f64, f64),
 }
 
-/// What a client gets for a run of slots.
+/// How requests for a range of slots are answered.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum ArcService {
-    /// Its answer.
+    /// They are served normally.
     Served,
-    /// Its answer, but later: the owner has writes wait.
+    /// They are served with a delay, because the owner has paused writes.
     Held,
     /// No answer: the owner is gone, silent or out of reach.
     Silent,
-    /// An error, though the owner lives.
+    /// They get an error, although the owner is running.
     Refused,
     /// Nobody owns them.
     Unowned,
@@ -56,7 +56,7 @@ pub struct CurvedText {
     /// Its class.
     #[serde(with = "token")]
     pub class: Token,
-    /// What it takes, piece by piece.
+    /// The small squares that together cover the text.
     pub areas: Vec<Area>,
 }
 
@@ -72,13 +72,13 @@ pub struct KeyTick {
     pub slot: u16,
     /// The tick through the band.
     pub path: String,
-    /// What it says of itself.
+    /// Its tooltip text.
     pub says: String,
-    /// Where that stands: the upper middle of its tip.
+    /// The centre of the tooltip's top edge.
     pub tip_at: (f64, f64),
 }
 
-/// Slots on their way to another master.
+/// A range of slots that is being migrated to another master.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct MigrationArc {
     /// The CSS class of the target's colour.
@@ -86,9 +86,9 @@ pub struct MigrationArc {
     pub hue: Token,
     /// Their path, at the outer edge of the band.
     pub path: String,
-    /// What is said of them.
+    /// Its tooltip text.
     pub says: String,
-    /// Where that stands: the upper middle of its tip.
+    /// The centre of the tooltip's top edge.
     pub tip_at: (f64, f64),
 }
 

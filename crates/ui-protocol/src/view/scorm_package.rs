@@ -1,4 +1,4 @@
-//! What the dialogs need to know about SCORM packages.
+//! The view data that the dialogs need for SCORM packages.
 
 use serde::{Deserialize, Serialize};
 

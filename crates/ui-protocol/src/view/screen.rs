@@ -1,4 +1,5 @@
-//! The options of the one screen, which the playground, an embed and a lesson configure.
+//! The options that decide which controls the screen has. The playground, an embed and a lesson each set them
+//! differently.
 
 use super::bar::{ControlTab, Section, Sections, Tabs};
 use crate::article::{Article, Control};
@@ -9,7 +10,7 @@ use serde::{Deserialize, Serialize};
 pub struct ScreenOptions {
     /// The tabs that can be opened.
     pub tabs: Tabs,
-    /// The tabs that also add their verbs to the node menu and the ring. A step may open a tab for one button alone.
+    /// The tabs that also add their actions to the node menu and the ring. A step may open a tab for one button alone.
     pub whole_tabs: Tabs,
     /// The controls that those tabs and the node menu contain.
     pub sections: Sections,

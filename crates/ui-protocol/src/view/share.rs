@@ -1,4 +1,4 @@
-//! A moment that is shared, and one that came from somebody else.
+//! The view data for sharing a run, and for opening one that another person shared.
 
 use crate::msg::Msg;
 use serde::{Deserialize, Serialize};
@@ -8,44 +8,44 @@ use serde::{Deserialize, Serialize};
 pub struct Share {
     /// The whole address; None if it is too long, or if nothing runs.
     pub link: Option<String>,
-    /// How long it is, or why there is none.
+    /// A note on the link's length, or on why there is no link.
     pub says: String,
-    /// Whether there is anything to keep as a file.
+    /// Whether there is a run to save as a file.
     pub works: bool,
-    /// That the link leads nowhere for others, if so.
+    /// A warning if other people cannot open the link.
     pub only_here: Option<String>,
 }
 
-/// What is shown while a recording is opened, or if it cannot be.
+/// The progress of opening a recording, or the error if that failed.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct OpeningView {
     /// Its title.
     pub title: String,
-    /// What goes on, or what is wrong.
+    /// The progress or the error, as text.
     pub says: String,
-    /// What to do about it.
+    /// Advice on how to fix the error.
     pub mend: String,
-    /// How far it is, in hundredths; None if it goes no further.
+    /// Progress in percent; `None` if opening has failed.
     pub percent: Option<u64>,
-    /// The button that ends it.
+    /// The label of the button that cancels or closes it.
     pub close: String,
 }
 
-/// What the rail says of a run that came from elsewhere.
+/// The card that describes a run that another person shared.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct GuestCard {
     /// Its title.
     pub title: String,
-    /// That this is somebody else's lab, beside the stage; until it was read.
+    /// The notice beside the stage that the lab was shared, until it is dismissed.
     pub greeting: Option<String>,
-    /// Whether it is a student's: one goes back to the class from there.
+    /// Whether it is a student's hand-in, from which the teacher returns to the class.
     pub is_hand_in: bool,
-    /// What it is made of.
+    /// A summary of its servers, actions and time.
     pub what: String,
-    /// What became of the learner's own files.
+    /// A note on the files that came with it.
     pub files: String,
-    /// Where the learner's own lab is, if there is one.
+    /// The message that returns to the user's own lab, if there is one.
     pub back: Option<Msg>,
-    /// Whether it came to the recorded moment, and if not, what that means.
+    /// Whether the replay matched the recorded state, with an explanation.
     pub same: Option<(bool, String)>,
 }

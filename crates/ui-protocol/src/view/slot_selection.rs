@@ -1,17 +1,17 @@
-//! Slots in hand, and the card that asks where they go.
+//! The view data of the slots that the user has selected on the ring to move, and the card that asks for their target.
 
 use crate::msg::Msg;
 use crate::msg::slot_selection::SlotsMsg;
 use serde::{Deserialize, Serialize};
 
-/// Slots in hand.
+/// The selected slots.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct SlotSelectionView {
     /// The SVG path of their outline on the ring.
     pub path: String,
-    /// What they are, and where they go: said while they are carried.
+    /// The text shown while they are dragged: which slots they are, and their target.
     pub says: String,
-    /// The card, unless a pointer carries them.
+    /// The card for choosing a target; `None` while they are dragged.
     pub card: Option<MoveCard>,
 }
 
@@ -25,19 +25,20 @@ pub struct MoveCard {
     pub title: String,
     /// The key by which the slot was taken, if any.
     pub key: Option<String>,
-    /// Whose they are.
+    /// A subtitle that names their owner.
     pub sub: String,
-    /// What comes of it, or why they cannot go.
+    /// What the move does, or why it is not possible.
     pub says: String,
-    /// The masters that can have them.
+    /// The masters that can receive them, each with the message that moves them there.
     pub takers: Vec<(String, Msg)>,
-    /// A piece or all of them: what each is called, whether it is so, and what makes it so.
+    /// The choice between a part of the range and all of it: label, whether it is chosen, and the message that chooses
+    /// it.
     pub much: Vec<(String, bool, Msg)>,
     /// Its upper left corner, in pixels of the stage.
     pub at: (f64, f64),
 }
 
-/// Where slots can be taken.
+/// A point on the ring at which slots can be picked up.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Grip {
     /// The slot there.
@@ -47,7 +48,7 @@ pub struct Grip {
 }
 
 impl Grip {
-    /// Takes them: with a pointer, or to be asked where they go.
+    /// The message that selects the slots, for dragging if `carried` is set, and otherwise to open the card.
     pub fn take(self, carried: bool) -> Msg {
         Msg::Slots(SlotsMsg::Take { at: self.slot, key: self.key, carried })
     }

@@ -1,4 +1,4 @@
-//! The stage: everything on it that does not move with every frame.
+//! The view data of the stage, except for what changes with every frame, and hit testing on it.
 
 use crate::shapes::spec::ContainerIx;
 use crate::view::client::ClientSign;
@@ -14,20 +14,20 @@ use crate::view::tool::Tool;
 use crate::view::wall::Wall;
 use serde::{Deserialize, Serialize};
 
-/// The drawing.
+/// The drawing of the ring with its nodes, links and labels.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Stage {
-    /// Pixels.
+    /// The width, in pixels.
     pub width: f64,
-    /// Pixels.
+    /// The height, in pixels.
     pub height: f64,
-    /// The ring's measures.
+    /// The ring's dimensions.
     pub ring: Ring,
-    /// The whole ring under the arcs.
+    /// The SVG path of the full circle under the arcs.
     pub band: String,
     /// The arcs.
     pub arcs: Vec<Arc>,
-    /// Where arcs meet.
+    /// SVG paths for the boundaries between arcs. The engine leaves this empty.
     pub bounds: Vec<String>,
     /// Curved labels for slot ranges along the ring.
     pub ranges: Vec<CurvedText>,
@@ -41,44 +41,44 @@ pub struct Stage {
     pub rails: Vec<ReplicationRail>,
     /// From masters outside the ring to their slots.
     pub stems: Vec<Stem>,
-    /// Between the sides of a partition.
+    /// The lines for partitions and other network rules.
     pub walls: Vec<Wall>,
     /// The nodes, along the ring.
     pub discs: Vec<Disc>,
-    /// Words.
+    /// The text labels.
     pub labels: Vec<Label>,
     /// Where commands come from.
     pub client: ClientSign,
     /// Where each server stands, and its disc's radius.
     pub seats: Vec<Seated>,
-    /// What can be done to the lab as a whole.
+    /// The buttons for actions on the whole lab.
     pub tools: Vec<Tool>,
-    /// Whether a line between nodes is being drawn.
+    /// Whether a partition line is being drawn.
     pub drawing: bool,
-    /// The whole ring in a sentence.
+    /// A one-sentence summary of the ring, for a screen reader.
     pub spoken: String,
 }
 
 impl Stage {
-    /// The node that a press there means.
+    /// The node that a click at this point hits.
     pub fn disc_at(&self, at: Point) -> Option<&Disc> {
         let near = self.discs.iter().filter(|disc| disc.at.distance(at) < disc.radius + 10.0);
         near.min_by(|a, b| a.at.distance(at).total_cmp(&b.at.distance(at)))
     }
 }
 
-/// The ring's measures.
+/// The ring's dimensions.
 #[derive(Clone, Copy, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Ring {
     /// Its middle.
     pub center: Point,
-    /// To the middle of the band, in pixels.
+    /// The radius to the middle of the band, in pixels.
     pub radius: f64,
     /// The band's width, in pixels.
     pub band: f64,
-    /// A master's disc, in pixels.
+    /// The radius of a master's disc, in pixels.
     pub master: f64,
-    /// A replica's disc, in pixels.
+    /// The radius of a replica's disc, in pixels.
     pub replica: f64,
     /// How far outside the ring replicas stand, in pixels.
     pub out: f64,
@@ -88,9 +88,9 @@ pub struct Ring {
 pub type Seated = (ContainerIx, Point, f64);
 
 impl Stage {
-    /// What can be taken at a point of the ring; nothing from under a node.
+    /// The slot or key that can be picked up at a point of the ring; `None` if a node covers the point.
     pub fn grip_at(&self, at: Point) -> Option<Grip> {
-        /// As near to a key, and to the band's edge, a finger means it, in pixels.
+        /// The touch tolerance around a key and the band's edge, in pixels.
         const NEAR: f64 = 10.0;
         let ring = &self.ring;
         let off = at.distance(ring.center) - ring.radius;

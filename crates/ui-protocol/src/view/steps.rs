@@ -1,4 +1,4 @@
-//! The first steps in a lab.
+//! The view data of the guided first steps in a lab.
 
 use crate::msg::Msg;
 use crate::view::rich::Rich;
@@ -7,34 +7,34 @@ use serde::{Deserialize, Serialize};
 /// The steps.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct StepsView {
-    /// What is on the screen, or what has just come of a step.
+    /// A description of what is on the screen, or the result of the last step.
     pub says: Rich,
-    /// Whether that is news: it is set larger.
+    /// Whether `says` is a new result, which is shown larger.
     pub news: bool,
-    /// `Step 2 of 3`, where there is room for one only.
+    /// The position, such as `Step 2 of 3`, for when there is room for only one step.
     pub nth: String,
     /// The steps, in their order.
     pub steps: Vec<Step>,
     /// Whether all are done.
     pub done: bool,
-    /// Whether the next one is worth a word while the story of a failure has the room of the steps.
+    /// Whether to mention the next step while a failure's narration takes the place of the steps.
     pub goes_on: bool,
 }
 
 /// A step.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Step {
-    /// Where it stands.
+    /// Its status.
     pub stands: StepStatus,
-    /// What to do.
+    /// The instruction.
     pub title: String,
     /// More about it, while it is the current one.
     pub says: String,
-    /// What does it for the learner.
+    /// The button that carries out the step for the learner.
     pub button: Option<StepButton>,
 }
 
-/// Where a step stands.
+/// The status of a step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum StepStatus {
     /** The step is done. */
@@ -52,7 +52,7 @@ pub struct StepButton {
     pub label: String,
     /// The command that it types, if it types one.
     pub code: String,
-    /// What it does.
+    /// The message to send.
     pub msg: Msg,
     /// Whether it breaks something.
     pub danger: bool,

@@ -1,4 +1,4 @@
-//! The report of a failure that is over.
+//! The view data of the summary card for a failure that is over.
 
 use crate::say::StoryPiece;
 use crate::view::narration::RecoveryButton;
@@ -8,19 +8,19 @@ use serde::{Deserialize, Serialize};
 /// The card.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct StoryCard {
-    /// Which story of the run.
+    /// The index of the failure's story in the run.
     pub story: usize,
-    /// `7004 replaced 7001`; where a number led back to a chapter, that chapter's.
+    /// The headline, such as `7004 replaced 7001`, or that of the chapter that a figure has led back to.
     pub title: String,
     /// `7001 died at 8.0 s.`
     pub began: Vec<StoryPiece>,
     /// The numbers.
     pub rows: Vec<FigureRow>,
-    /// Why the one who took over did, and no other replica.
+    /// Why this replica took over rather than another.
     pub reason: String,
-    /// That who failed is back, and as what.
+    /// A sentence that the failed node is back, and in which role.
     pub returned: Vec<StoryPiece>,
-    /// Why nobody took over, if nobody did.
+    /// Why no replica took over, if none did.
     pub stuck: String,
     /// A button that brings back the failed node.
     pub help: Option<RecoveryButton>,
@@ -28,11 +28,11 @@ pub struct StoryCard {
     pub besides: Vec<RelatedFailure>,
     /// All of it as text, to be copied.
     pub plain: String,
-    /// A key that was in the slots it is about, to see whether it is still there.
+    /// A key that was in the affected slots, for checking whether it still exists.
     pub key: Option<String>,
 }
 
-/// Another failure.
+/// A link to another failure during the same time.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct RelatedFailure {
     /// The index of its story in the run.
@@ -51,12 +51,12 @@ pub struct FigureRow {
     pub label: String,
     /// `6.3 s`
     pub value: String,
-    /// Where it leads,
+    /// The moment that a click on it goes to.
     pub at: Option<Time>,
-    /// and that moment on the clock: `14.260`.
+    /// That moment as the clock shows it, such as `14.260`.
     pub moment: String,
-    /// Whether that moment is on the screen,
+    /// Whether the cursor is at that moment.
     pub is_here: bool,
-    /// and why it took so long: whoever presses a number wants to know that.
+    /// An explanation of why it took this long.
     pub why: String,
 }

@@ -1,11 +1,10 @@
-//! A line that was drawn across the stage with a pointer or a finger: whom it puts on its other side.
+//! Determines which nodes a freehand line across the stage cuts off, for drawing a partition.
 
 use crate::shapes::spec::ContainerIx;
 use crate::view::curve::Point;
 use crate::view::stage::{Seated, Stage};
 
-/// Who is behind a line that was drawn across the stage: those within it if it closes, else the fewer of
-/// the two sides.
+/// The nodes behind a freehand line: those inside it if it is closed, and otherwise those on the side with fewer nodes.
 pub fn behind(stage: &Stage, line: &[Point]) -> Vec<ContainerIx> {
     /// Farther than any stage, in pixels.
     const FAR: f64 = 100_000.0;
@@ -16,7 +15,7 @@ pub fn behind(stage: &Stage, line: &[Point]) -> Vec<ContainerIx> {
     if closes {
         line.push(*first);
     } else {
-        // An open line goes on to the edge in the direction that it has at its ends.
+        // Extend an open line beyond the stage, in the direction that it has at each end.
         let near = (line.len() / 5).max(1);
         let (start, end) = (line[near], line[line.len() - 1 - near]);
         line.insert(0, start.step_to(*first, FAR));
@@ -30,7 +29,7 @@ pub fn behind(stage: &Stage, line: &[Point]) -> Vec<ContainerIx> {
     behind.into_iter().map(|(ix, ..)| *ix).collect()
 }
 
-/// Whether the line from `a` to `b` crosses this piece of another.
+/// Whether the segment from `a` to `b` crosses the segment `piece`.
 fn cross(a: Point, b: Point, piece: &[Point]) -> bool {
     let [c, d] = *piece else { return false };
     let left =

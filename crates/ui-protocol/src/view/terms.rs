@@ -1,4 +1,4 @@
-//! The terms that explain themselves, and the card of one.
+//! The glossary: the list of terms that the page can explain, a search over them, and the card that shows one.
 //!
 //! A term's name and its two sentences are in `terms.ftl` as `term-<id>` and `.says`.
 
@@ -14,9 +14,9 @@ pub struct TermCard {
     pub of: OpenTerm,
     /// Its name.
     pub name: String,
-    /// What it is.
+    /// Its definition.
     pub says: String,
-    /// Where to see it: what the button says, and what it does.
+    /// A button that shows it in action: the label and the message.
     pub see: Option<(String, Msg)>,
 }
 
@@ -34,7 +34,7 @@ impl Term {
     pub fn name(&self, lang: Lang) -> String {
         word(lang, &format!("term-{}", self.id))
     }
-    /// What it is, in two sentences.
+    /// Its definition, in two sentences.
     pub fn says(&self, lang: Lang) -> String {
         word(lang, &format!("term-{}.says", self.id))
     }
@@ -131,7 +131,7 @@ pub fn search(lang: Lang, wanted: &str) -> Vec<&'static Term> {
     TERMS.iter().filter(has).collect()
 }
 
-/// How many were found, in words.
+/// The number of search results, as text.
 pub fn found(lang: Lang, count: usize) -> String {
     text(lang, "help-found", &[("count", count.into())])
 }

@@ -1,4 +1,4 @@
-//! The track of a run.
+//! The view data of the timeline, and the conversion between simulated time and pixels on it.
 
 use crate::view::branches::{BranchesLabel, OtherBranch};
 use crate::view::marks::{DisruptionSpan, TrackMark};
@@ -6,10 +6,10 @@ use crate::view::writes::WritesRow;
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
 
-/// The track.
+/// The timeline's track.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct TimelineView {
-    /// Pixels.
+    /// The width, in pixels.
     pub width: f64,
     /// The first moment on it.
     pub start: Time,
@@ -17,32 +17,32 @@ pub struct TimelineView {
     pub span: u64,
     /// Ticks of the axis: x and text.
     pub ticks: Vec<(f64, String)>,
-    /// Where what was seen ends, in pixels,
+    /// The position of the latest simulated moment, in pixels.
     pub seen: f64,
-    /// and when.
+    /// The latest simulated moment.
     pub until: Time,
     /// The periods of outage or partition.
     pub windows: Vec<DisruptionSpan>,
     /// The marks of events.
     pub marks: Vec<TrackMark>,
-    /// What came of an application's writes.
+    /// The outcomes of an application's writes.
     pub writes: WritesRow,
     /// Other branches of history.
     pub lanes: Vec<OtherBranch>,
-    /// What stands beside the track.
+    /// The branch selector beside the track.
     pub label: BranchesLabel,
-    /// What it says until something happens, or the playhead comes there.
+    /// The placeholder text, shown until something happens or the playhead reaches it.
     pub empty: String,
-    /// Whether it shows a stretch only.
+    /// Whether it is zoomed in.
     pub is_near: bool,
-    /// What its button does: look closer, or see all again.
+    /// The label of the zoom button, which zooms in or shows the whole run again.
     pub lens: String,
 }
 
 impl TimelineView {
-    /// The moment under a place of the track; near the end of what was seen, that end.
+    /// The time at position `x`. It snaps to the latest simulated moment when it is near that.
     pub fn time_at(&self, x: f64) -> Time {
-        /// Nobody aims better, in pixels.
+        /// The snapping distance, in pixels.
         const NEAR: f64 = 6.0;
         if (x - self.seen).abs() < NEAR {
             return self.until;

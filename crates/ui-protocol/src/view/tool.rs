@@ -11,28 +11,28 @@ pub struct Tool {
     pub sign: ToolIcon,
     /// Its visible label.
     pub text: String,
-    /// Whether that stands below its sign.
+    /// Whether the label is below the icon.
     pub below: bool,
-    /// Its name, which has its word in it.
+    /// Its accessible name, which includes the label.
     pub says: String,
     /// Whether it is on, if it is a switch.
     pub on: Option<bool>,
-    /// What it does.
+    /// The message to send.
     pub msg: Msg,
-    /// What it takes, in pixels of the stage.
+    /// The area that it occupies, in pixels of the stage.
     pub area: Area,
 }
 
-/// What a button is for.
+/// The icon of a button, which shows its purpose.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum ToolIcon {
     /// Add a node.
     Add,
-    /// An application that keeps writing.
+    /// Start an application that keeps writing.
     Write,
-    /// A cut through the network.
+    /// Make a network partition.
     Cut,
-    /// The way back from one.
+    /// Heal the partition.
     Heal,
 }
 

@@ -1,4 +1,4 @@
-//! The buttons of time.
+//! The view data of the playback controls.
 
 use crate::msg::speed::{FIXED_SPEEDS, PlaybackSpeed};
 use crate::say::{Lang, word};

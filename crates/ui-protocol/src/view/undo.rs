@@ -1,4 +1,4 @@
-//! What can be taken back, and what was just done.
+//! The view data of the Undo and Redo buttons, and of the toast about the last action.
 
 use crate::msg::Msg;
 use crate::words::token::{self, Token};
@@ -11,7 +11,7 @@ pub struct Undo {
     pub undo: Option<String>,
     /// What redo would do again.
     pub redo: Option<String>,
-    /// What is said of the last action, until the learner does something else.
+    /// The toast about the last action, shown until the user does something else.
     pub toast: Option<Toast>,
 }
 

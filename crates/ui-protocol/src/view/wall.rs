@@ -1,40 +1,40 @@
-//! What is drawn between the sides of a partition.
+//! The view data of the lines that show partitions and other network rules on the stage.
 
 use crate::view::curve::Point;
 use crate::view::labels::Label;
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
-/// A drawn rule.
+/// The drawing of a network rule.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Wall {
-    /// The line.
+    /// The SVG path of the line.
     pub path: String,
-    /// The same, point by point; none between two nodes, whom nothing parts from the others.
+    /// The line as lists of points. Empty for a rule between single nodes, which cuts none off from the rest.
     pub lines: Vec<Vec<Point>>,
     /// `wall stops`, `wall slows`
     #[serde(with = "token")]
     pub class: Token,
-    /// Crosses between two nodes, and arrows that are stopped.
+    /// The positions of crosses on blocked links and arrows.
     pub crosses: Vec<Point>,
-    /// Arrows: across the wall where a way is open, up to it where none is.
+    /// Arrows that cross the wall in an open direction, and stop at it in a blocked one.
     pub arrows: Vec<Arrow>,
     /// The nodes around which it goes closely, and how far from their middles it ends, in pixels.
     pub rounds: Vec<(Point, f64)>,
-    /// Its words.
+    /// Its labels.
     pub labels: Vec<Label>,
-    /// What it says of itself.
+    /// Its tooltip text.
     pub says: String,
-    /// Where that stands: the upper middle of its tip.
+    /// The centre of the tooltip's top edge.
     pub tip_at: (f64, f64),
 }
 
-/// A way at a wall.
+/// An arrow that shows whether one direction of a wall is open.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Arrow {
     /// Its line.
     pub path: String,
-    /// Where its head is, and how it is turned.
+    /// The SVG transform of its head.
     pub head: String,
     /// Whether it gets through.
     pub open: bool,

@@ -5,7 +5,7 @@ use crate::view::diagram::{Diagram, Table};
 use crate::view::partition::Choice;
 use serde::{Deserialize, Serialize};
 
-/// The open analysis. What it does not have is empty.
+/// The open analysis. Fields that do not apply to it are empty.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct WhatIfView {
@@ -13,7 +13,7 @@ pub struct WhatIfView {
     pub tools: Vec<Choice>,
     /// The question, or its answer once that is complete.
     pub title: String,
-    /// What is simulated.
+    /// An introduction that says what is simulated.
     pub intro: String,
     /// The options above the results.
     pub fields: Vec<Field>,
@@ -39,7 +39,7 @@ pub struct WhatIfView {
     pub story: Vec<(String, String)>,
     /// Sentences below the results.
     pub notes: Vec<String>,
-    /// What can be done with the results.
+    /// The buttons for actions on the results.
     pub buttons: Vec<Choice>,
     /// The settings that the results rest on, in one line.
     pub settings: String,
@@ -127,7 +127,7 @@ pub struct CaseRow {
     pub index: usize,
     /// Host, zone or node.
     pub scope: String,
-    /// The name of that.
+    /// The name of that host, zone or node.
     pub target: String,
     /// How many masters and replicas it has.
     pub roles: String,
@@ -137,11 +137,11 @@ pub struct CaseRow {
     pub class: String,
     /// The cause, or the split of runs that disagree.
     pub reason: String,
-    /// Median and range.
+    /// The median and range of the downtime.
     pub downtime: String,
-    /// The range.
+    /// The range of the number of lost writes.
     pub lost_writes: String,
-    /// Why it ends so; present if the case is selected.
+    /// The explanation of the outcome; present if the case is selected.
     pub explanation: Option<String>,
     /// The name of its Watch button, and what that does.
     pub watch: Option<(String, Msg)>,

@@ -1,31 +1,31 @@
-//! How wide a text is at most, in pixels.
+//! Estimates an upper bound for the width of a text, in pixels.
 //!
-//! The browser knows exactly, but only once it has drawn; places are chosen before. So this is a little
-//! too wide for every font of the style sheet's list (tests/browser/stage.mjs compares).
+//! The browser knows the exact width only after drawing, but labels are positioned before that. So the estimate is
+//! slightly too wide for every font in the style sheet's list, which `tests/browser/stage.mjs` checks.
 
 use serde::{Deserialize, Serialize};
 
-/// A kind of letters on the stage, as the style sheet has them.
+/// A text style on the stage, matching a class of the style sheet.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Typeface {
     /// 12 px.
     Small,
-    /// 12 px, half bold.
+    /// 12 px, semibold.
     SmallBold,
-    /// 13 px, half bold.
+    /// 13 px, semibold.
     Bold,
-    /// 16 px, half bold.
+    /// 16 px, semibold.
     Title,
-    /// 12 px, all letters of one width.
+    /// 12 px, monospace.
     Mono,
-    /// 13 px, all letters of one width, half bold.
+    /// 13 px, monospace, semibold.
     MonoBold,
-    /// 12 px, all letters of one width, half bold.
+    /// 12 px, monospace, semibold.
     MonoSmall,
 }
 
 impl Typeface {
-    /// From the top of its letters to the bottom, in pixels.
+    /// The line height, in pixels.
     pub const fn height(self) -> f64 {
         match self {
             Typeface::Mono | Typeface::MonoSmall | Typeface::SmallBold => 15.0,
@@ -34,7 +34,7 @@ impl Typeface {
             Typeface::Title => 22.0,
         }
     }
-    /// From the top of its letters to the line they stand on, in pixels.
+    /// The distance from the top of the line to the baseline, in pixels.
     pub const fn ascent(self) -> f64 {
         self.height() * 0.78
     }

@@ -1,8 +1,8 @@
-//! What came of an application's writes, along the track.
+//! The view data of the timeline row that shows the outcome of each of an application's writes.
 
 use serde::{Deserialize, Serialize};
 
-/// What came of a write; a later one is worse.
+/// The outcome of a write. Later variants are worse.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub enum WriteResult {
     /// Acknowledged, perhaps after a redirection.
@@ -13,7 +13,7 @@ pub enum WriteResult {
     Refused,
     /// Without an answer: nobody knows whether it was done.
     Unanswered,
-    /// Acknowledged, and gone.
+    /// Acknowledged, but later lost.
     Lost,
 }
 
@@ -41,7 +41,7 @@ impl WriteResult {
     }
 }
 
-/// The lane.
+/// The row of writes on the timeline.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct WritesRow {
     /// The position of each write in pixels, with its outcome.
@@ -50,7 +50,7 @@ pub struct WritesRow {
     pub legend: Vec<(WriteResult, String)>,
 }
 
-/// What is notable about a write besides its [`Fate`].
+/// A notable property of a write besides its [`WriteResult`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum WriteFlag {
@@ -62,7 +62,7 @@ pub enum WriteFlag {
     FailedButApplied,
 }
 
-/// The flagged writes of the lane.
+/// The flagged writes in the timeline's row of writes.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct FlaggedWrites {

@@ -1,7 +1,7 @@
-//! A workbook's numbers as its cells show them: IDs, dates, times, percentages and decimals.
+//! Formats a workbook's numbers as its cells show them: IDs, dates, times, percentages and decimals.
 //!
-//! Spec: ECMA-376 part 1, sections 18.8.30 and 18.8.31. Absent: the region of the teacher's computer, which a workbook
-//! does not store. So the region's own date format gives `2026-12-07`, and decimals have a point.
+//! Spec: ECMA-376 part 1, sections 18.8.30 and 18.8.31. A workbook does not store the regional settings of the
+//! teacher's computer, so the regional date format gives `2026-12-07`, and decimals have a point.
 
 use ssfmt::{DateSystem, FormatOptions, NumberFormat};
 use std::collections::BTreeMap;
@@ -35,7 +35,7 @@ impl NumberFormats {
         }
     }
 
-    /// The plain number if the format cannot show it, or hides it.
+    /// Formats a number in a cell style. Falls back to the plain number if the format cannot show it, or hides it.
     pub(super) fn format(&self, number: f64, style: usize) -> String {
         if MAX_EXACT_NUMBER <= number.abs() {
             return number.to_string();

@@ -1,4 +1,4 @@
-//! The exercises of an assignment, each with its state and the way into it.
+//! The dialog that lists the exercises of an assignment, each with its state and a button that opens it.
 
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
@@ -60,7 +60,7 @@ pub(crate) fn send(msg: AssignmentMsg, on_msg: &Callback<Msg>) -> Callback<Mouse
     on_msg.reform(move |_| Msg::Class(ClassMsg::Assignment(msg)))
 }
 
-/// The rows. `main`: the one whose button stands out, and the reference to that button.
+/// Renders the rows. `main` is the index of the row whose button is highlighted, and the node ref for that button.
 pub(crate) fn exercises(
     rows: &[ExerciseRow],
     main: Option<(usize, &NodeRef)>,

@@ -1,4 +1,4 @@
-//! The dialog in which a moment becomes an exercise.
+//! The dialog that turns the current moment of a run into an exercise.
 
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
@@ -12,17 +12,17 @@ use slotlab_ui_kit::internal::use_context_parts;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// A check as every language writes it.
+/// The placeholder for a check's condition, which is the same in every language.
 const EXAMPLE: &str = "state == ok";
 
 /// Properties of [`AuthorDialog`].
 #[derive(Properties, PartialEq)]
 pub struct AuthorDialogProps {
-    /// The exercise on its way.
+    /// The draft of the exercise.
     pub author: AuthorView,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the author did.
+    /// Receives the author's actions.
     pub on_msg: Callback<Msg>,
 }
 

@@ -34,11 +34,11 @@ const TABS: [(TeacherTab, &str, &str); 3] = [
 /// Properties of [`ClassroomDialog`].
 #[derive(Properties, PartialEq)]
 pub struct ClassroomDialogProps {
-    /// What lies on it.
+    /// The dialog's view data.
     pub desk: ClassroomView,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the teacher did.
+    /// Receives the teacher's actions.
     pub on_msg: Callback<Msg>,
 }
 
@@ -75,7 +75,8 @@ pub fn ClassroomDialog(
     }
 }
 
-/// One tab stop, `first`. The arrow keys open the other tabs.
+/// Renders the tab list. The open tab is the only tab stop and gets the node ref `first`; the arrow keys open the
+/// others.
 fn tabs(open: TeacherTab, first: &NodeRef, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let button = |(index, (tab, id, label)): (usize, (TeacherTab, &'static str, &str))| {
         let on_open = dispatch.reform(Message::TeacherTab);

@@ -1,4 +1,4 @@
-//! An exercise that was handed out: the name that is asked for first, and the dialog with what is handed in.
+//! A student's dialogs for an exercise that was handed out: one asks for their name, and one shows their hand-in.
 
 use crate::assignment::{AssignmentDialog, exercises, send, warnings};
 use crate::dialog::DialogFrame;
@@ -18,7 +18,7 @@ pub struct OfferDialogProps {
     pub offer: ExerciseOffer,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the student did.
+    /// Receives the student's actions.
     pub on_msg: Callback<Msg>,
 }
 
@@ -77,15 +77,15 @@ fn NameDialog(OfferDialogProps { offer, lang, on_msg }: &OfferDialogProps) -> Ht
 /// Properties of [`HandInDialog`].
 #[derive(Properties, PartialEq)]
 pub struct HandInDialogProps {
-    /// What is handed in.
+    /// The hand-in to show.
     pub hand: HandInView,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the student did.
+    /// Receives the student's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// The link, the code, the file. What copies the link takes the focus.
+/// The dialog that offers the hand-in as a link, a code or a file. The button that copies the link takes the focus.
 #[component]
 pub fn HandInDialog(HandInDialogProps { hand, lang, on_msg }: &HandInDialogProps) -> Html {
     let button = use_node_ref();

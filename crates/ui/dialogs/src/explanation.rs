@@ -1,4 +1,4 @@
-//! The dialog that answers "Why?".
+//! The dialog that explains a line of output, opened by its "Why?" button.
 
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;

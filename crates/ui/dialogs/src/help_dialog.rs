@@ -18,7 +18,7 @@ use yew::prelude::*;
 pub struct HelpDialogProps {
     pub lang: Lang,
     pub on_msg: Callback<Msg>,
-    /// What stands above the legend.
+    /// Content to show above the legend.
     #[prop_or_default]
     pub children: Html,
 }
@@ -30,7 +30,8 @@ pub fn HelpDialog(HelpDialogProps { lang, on_msg, children }: &HelpDialogProps) 
     use_focus(&close);
     let say = |id: &str| word(*lang, id);
     let [shapes, words, keys] = [use_node_ref(), use_node_ref(), use_node_ref()];
-    // In a low window the first part ends where the dialog does, as if it were all.
+    // Links to the sections are needed because in a short window the first section fills the dialog and looks like all
+    // of it.
     let way = |id: &str, class: &'static str, to: &NodeRef| {
         let to = to.clone();
         let onclick = move |_: MouseEvent| browser::scroll_and_focus(&to);
@@ -65,13 +66,13 @@ pub fn HelpDialog(HelpDialogProps { lang, on_msg, children }: &HelpDialogProps) 
     }
 }
 
-/// Properties of [`Words`].
+/// Properties of [`GlossarySearch`].
 #[derive(Properties, PartialEq)]
 struct GlossarySearchProps {
     lang: Lang,
 }
 
-/// The terms: each opens its card; whoever looks for something reads at once what was found.
+/// The searchable glossary. Each term opens its card; search results show their definitions directly.
 #[component]
 fn GlossarySearch(GlossarySearchProps { lang }: &GlossarySearchProps) -> Html {
     let wanted = use_state(String::new);

@@ -1,4 +1,4 @@
-//! The ledger of claims about Redis, in a dialog: search, states, claims by area.
+//! The dialog with the ledger of claims about Redis: a search field, status filters, and the claims by area.
 
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
@@ -16,9 +16,9 @@ use yew::prelude::*;
 pub struct LedgerProps {
     /// The language.
     pub lang: Lang,
-    /// What the reader looks for.
+    /// The search filter.
     pub filter: LedgerFilter,
-    /// Where it sends what the reader did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 

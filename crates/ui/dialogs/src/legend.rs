@@ -37,7 +37,7 @@ pub fn Legend(LegendProps { lang }: &LegendProps) -> Html {
     }
 }
 
-/// A node, with what is drawn over its disc.
+/// Draws a node, with `more` on top of its disc.
 fn node(class: &'static str, more: Html) -> Html {
     html! { <g class={classes!("node", class, "sh-a")}><circle class="disc" r="9" />{ more }</g> }
 }

@@ -1,4 +1,4 @@
-//! How far a recording is that is being opened, or why it cannot be.
+//! The dialog that shows the progress of opening a recording, or the error if it cannot be opened.
 
 use crate::focus::{trap_focus, use_focus};
 use slotlab_protocol::msg::Msg;
@@ -13,7 +13,7 @@ pub struct OpeningDialogProps {
     pub opening: OpeningView,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 

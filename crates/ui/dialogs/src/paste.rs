@@ -1,4 +1,4 @@
-//! The dialog into which a cluster is pasted.
+//! The dialog that builds a lab from the pasted output of a real cluster.
 
 use crate::choose::ChooseFiles;
 use crate::dialog::DialogFrame;
@@ -17,11 +17,12 @@ pub struct PasteDialogProps {
     pub paste: Paste,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// The dialog. The field takes the focus, and keeps its text to itself: five megabytes are not drawn anew.
+/// The dialog. The text field takes the focus. It is uncontrolled, so that megabytes of pasted text are not rendered
+/// again.
 #[component]
 pub fn PasteDialog(PasteDialogProps { paste, lang, on_msg }: &PasteDialogProps) -> Html {
     let say = |id: &str| word(*lang, id);

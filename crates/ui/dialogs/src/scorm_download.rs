@@ -1,16 +1,16 @@
-//! An exercise or an assignment for places without this page: the whole page as one file, and a package for Moodle and Canvas.
+//! The controls that download an exercise or an assignment as a SCORM package for Moodle and Canvas.
 
 use crate::transfer;
 use slotlab_protocol::say::{Lang, word};
 use slotlab_ui_kit::internal::use_context_parts;
 use yew::prelude::*;
 
-/// Properties of [`Packed`].
+/// Properties of [`ScormDownload`].
 #[derive(Properties, PartialEq)]
 pub struct ScormDownloadProps {
     /// The exercise's title.
     pub title: String,
-    /// What stands from the `#` on in its address.
+    /// The exercise's link from the `#` on.
     pub run: String,
     /// The language.
     pub lang: Lang,

@@ -1,4 +1,4 @@
-//! The dialog in which a moment is shared and a recording is opened.
+//! The dialog for sharing the current moment of a run, and for opening a recording.
 
 use crate::choose::ChooseFiles;
 use crate::dialog::DialogFrame;
@@ -20,11 +20,11 @@ pub struct ShareDialogProps {
     pub share: Share,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// The dialog. What copies the link takes the focus.
+/// The dialog. The button that copies the link takes the focus.
 #[component]
 pub fn ShareDialog(ShareDialogProps { share, lang, on_msg }: &ShareDialogProps) -> Html {
     let say = |id: &str| word(*lang, id);
@@ -53,15 +53,15 @@ pub fn ShareDialog(ShareDialogProps { share, lang, on_msg }: &ShareDialogProps) 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ShareLinkProps {
     pub(crate) share: Share,
-    /// What copies the link.
+    /// The node ref for the button that copies the link.
     pub(crate) button: NodeRef,
-    /// The message that names the link's field.
+    /// The message ID of the link field's label.
     pub(crate) label: &'static str,
     pub(crate) lang: Lang,
     pub(crate) on_msg: Callback<Msg>,
 }
 
-/// The link, its length, and the run as a file.
+/// The link with a note on its length, and the buttons that copy it or save the run.
 #[component]
 pub(crate) fn ShareLink(
     ShareLinkProps { share, button, label, lang, on_msg }: &ShareLinkProps,
@@ -118,7 +118,7 @@ pub(crate) fn ShareLink(
     }
 }
 
-/// What gets the focus to be copied is copied whole.
+/// Selects all the text of a field when it gets the focus, so that it is copied whole.
 pub fn select(event: FocusEvent) {
     if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
         field.select();
@@ -131,7 +131,7 @@ struct OpenRecordingProps {
     on_msg: Callback<Msg>,
 }
 
-/// A link to paste, or a file to choose.
+/// The controls that open a recording: a field for a link, and a file chooser.
 #[component]
 fn OpenRecording(OpenRecordingProps { lang, on_msg }: &OpenRecordingProps) -> Html {
     let say = |id: &str| word(*lang, id);

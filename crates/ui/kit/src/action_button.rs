@@ -23,7 +23,7 @@ pub struct ActionButtonProps {
     /// Whether it reports `is_on` as `aria-pressed`.
     #[prop_or_default]
     pub is_toggle: bool,
-    /// What follows the label.
+    /// Content to show after the label.
     #[prop_or_default]
     pub children: Html,
     pub on_msg: Callback<Msg>,

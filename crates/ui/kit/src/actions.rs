@@ -1,4 +1,4 @@
-//! Buttons for what can be done to a node: its name, its key, the real command, and what comes of it.
+//! The buttons for actions on a node, each with its label, shortcut, real command and a description of its effect.
 
 use crate::input::filter_messages;
 use crate::non_empty::non_empty;
@@ -6,12 +6,12 @@ use slotlab_protocol::msg::Msg;
 use slotlab_protocol::view::actions::NodeButton;
 use yew::prelude::*;
 
-/// Properties of [`Rows`].
+/// Properties of [`ActionRows`].
 #[derive(Properties, PartialEq)]
 pub struct ActionRowsProps {
     /// The actions.
     pub deeds: Vec<NodeButton>,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
@@ -34,11 +34,11 @@ pub use self::ActionRows as Rows;
 pub struct ActionRowProps {
     /// The action.
     pub deed: NodeButton,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// A button that does not work stays reachable and says why.
+/// One action button. When it is disabled it stays focusable and says why.
 #[component]
 pub fn ActionRow(ActionRowProps { deed: action, on_msg }: &ActionRowProps) -> Html {
     let msg = action.msg.clone();

@@ -1,7 +1,8 @@
-//! The browser's side: what is kept, what it prefers, how large things are; and what the session wants.
+//! Access to the browser: storage, user preferences, element sizes, focus and scrolling. The session's effects are
+//! carried out with these functions.
 //!
-//! Storage may be forbidden or full; the page then works and says so once. Keys begin with `slotlab.`, as
-//! `www/boot.js` expects. Absent: every decision about what to keep (`session`).
+//! Storage may be forbidden or full; the page then still works and reports that once. Keys begin with `slotlab.`, as
+//! `www/boot.js` expects. The session decides what to store.
 
 use crate::transfer;
 use js_sys::{Function, Reflect};
@@ -90,7 +91,7 @@ impl StorageBackend for Local {
     }
 }
 
-/// Keeps or forgets something; a message if that failed, or if the session wants a confirmation.
+/// Carries out a storage effect. Returns a message if that failed, or if the session asked for a confirmation.
 pub fn store(effect: Effect) -> Option<Msg> {
     let done = match &effect {
         Effect::Keep { key, value } => set_or_remove(local_storage(), key, Some(value)),
@@ -109,18 +110,18 @@ pub fn store(effect: Effect) -> Option<Msg> {
     }
 }
 
-/// A browser that opens no window says so itself.
+/// Opens an address in a new window. A browser that blocks this tells the user itself.
 pub fn open_window(address: &str) {
     _ = window().map(|window| window.open_with_url_and_target(address, "_blank"));
 }
 
-/// Whether what is being handled is that a field has another text.
+/// Whether the event being handled is an `input` event, that is, a change to a field's text.
 pub fn is_input() -> bool {
     let event = window().and_then(|window| window.event().dyn_into::<web_sys::Event>().ok());
     event.is_some_and(|event| event.type_() == "input")
 }
 
-/// The text beside the stage and the node's panel begin at their beginning.
+/// Scrolls the text beside the stage and the node's panel to the top.
 pub fn to_top() {
     let columns = document().and_then(|document| {
         document
@@ -188,7 +189,7 @@ pub fn page(kept: &BrowserState) -> Page {
     }
 }
 
-/// Whether the page has a desk to itself: no frame of somebody's article, and no keyboard that would cover it.
+/// Whether the page is not in a frame and has a precise pointer, so that no on-screen keyboard would cover it.
 pub fn is_desktop() -> bool {
     let Some(window) = window() else { return false };
     let framed = window.top().ok().flatten().is_none_or(|top| top != window);
@@ -208,7 +209,7 @@ pub fn apply_to_document(lang: Lang, theme: Theme) {
         document.set_title(&word(lang, "page-title"));
     }
     let Some(root) = document().and_then(|document| document.document_element()) else { return };
-    // A document always takes these two.
+    // Setting these two attributes cannot fail.
     let _ = root.set_attribute("lang", lang.tag());
     let _ = root.set_attribute("data-theme", theme.name());
 }
@@ -221,7 +222,7 @@ pub fn sizes(stage: &NodeRef, track: &NodeRef) -> Option<Msg> {
     let side = |value: Result<wasm_bindgen::JsValue, _>| value.ok().and_then(|v| v.as_f64());
     let window = window()?;
     let window = (side(window.inner_width())?, side(window.inner_height())?);
-    // Its own pixels: on a wall it is drawn larger than it is.
+    // Use the unscaled size, because a presentation draws the stage enlarged.
     let stage = stage.cast::<Element>()?;
     let stage = (f64::from(stage.client_width()), f64::from(stage.client_height()));
     // A lesson may have no timeline.
@@ -229,7 +230,7 @@ pub fn sizes(stage: &NodeRef, track: &NodeRef) -> Option<Msg> {
     Some(Msg::Resized { window, stage, track })
 }
 
-/// Where a pointer is on an element that is `width` of its own pixels wide, however large it is drawn.
+/// Converts a pointer position to the coordinates of an element that is `width` units wide, however it is scaled.
 pub fn point_on(element: &NodeRef, width: f64, x: i32, y: i32) -> Point {
     let Some(element) = element.cast::<Element>() else { return Point::default() };
     let frame = element.get_bounding_client_rect();
@@ -252,7 +253,7 @@ pub fn node_in_focus() -> Option<String> {
     document()?.active_element()?.get_attribute("data-node")
 }
 
-/// Gives the focus to the node with this name, unless something else was chosen meanwhile.
+/// Focuses the node with this name, unless the focus has moved to something else meanwhile.
 pub fn focus_node(name: &str) {
     let Some(document) = document() else { return };
     let active = document.active_element();
@@ -263,7 +264,7 @@ pub fn focus_node(name: &str) {
     let all = (0..nodes.length()).filter_map(|nth| nodes.item(nth)?.dyn_into::<Element>().ok());
     let named = |node: &Element| node.get_attribute("data-node").as_deref() == Some(name);
     if let Some(node) = all.into_iter().find(named).filter(|_| idle) {
-        // What is drawn is no HTML, but takes the focus in the same way.
+        // An SVG element is not an `HtmlElement`, but has the same `focus` method.
         let _ = node.unchecked_into::<HtmlElement>().focus();
     }
 }
@@ -292,7 +293,7 @@ fn reveal_element(id: &str, at_top: bool) {
     // The button that was pressed is gone or out of view.
     if focus_matches("body") || is_focus_scrolled_away().unwrap_or(false) {
         focus(id);
-        // To take the focus may have scrolled.
+        // Focusing may have scrolled the page.
         scroll_to(id, at_top);
     }
 }
@@ -307,7 +308,7 @@ fn is_focus_scrolled_away() -> Option<bool> {
 /// Scrolls to the element with this id, and leaves the focus alone.
 pub fn scroll_to(id: &str, at_top: bool) {
     if let Some(element) = document().and_then(|document| document.get_element_by_id(id)) {
-        // The browser's own way would scroll an article around the page, too.
+        // `scrollIntoView` would also scroll an article that embeds the page.
         if !matches!(element.closest(".framed .lead, .lesson-body"), Ok(Some(_))) {
             return element.scroll_into_view_with_bool(at_top);
         }
@@ -327,7 +328,7 @@ fn focus_first_node() {
         ["[data-node][aria-pressed=true]", "[data-node]:has(.sel)", "[data-node]"];
     let find = |which: &&str| document()?.query_selector(which).ok()?;
     if let Some(node) = FIRST.iter().find_map(find) {
-        // What is drawn is no HTML, but takes the focus in the same way.
+        // An SVG element is not an `HtmlElement`, but has the same `focus` method.
         let _ = node.unchecked_into::<HtmlElement>().focus();
     }
 }
@@ -347,16 +348,16 @@ pub fn is_touch(event: &web_sys::MouseEvent) -> bool {
     pointer.is_some_and(|pointer| pointer.pointer_type() == "touch")
 }
 
-/// Takes the cursor out of the field that has it.
+/// Removes the focus from the focused element.
 pub fn leave_field() {
     let active = document().and_then(|document| document.active_element());
     if let Some(active) = active.and_then(|active| active.dyn_into::<HtmlElement>().ok()) {
-        // What has no focus needs not lose it.
+        // A failure is harmless: the element then has no focus to lose.
         let _ = active.blur();
     }
 }
 
-/// Whether a key event belongs to a text field or a button rather than to the page.
+/// Whether the focus is in a form field, so that key events belong to it rather than to the page.
 pub fn is_typing() -> bool {
     let active = document().and_then(|document| document.active_element());
     active.is_some_and(|element| {
@@ -399,11 +400,11 @@ fn select(id: &str) {
     }
 }
 
-/// Puts the focus on the first element of these.
+/// Focuses the first element that matches the CSS selector `which`.
 pub fn focus_on(which: &str) {
     let element = document().and_then(|document| document.query_selector(which).ok()?);
     if let Some(element) = element.and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
-        // One that is hidden takes no focus, and needs none.
+        // A hidden element cannot be focused, which is harmless.
         let _ = element.focus();
     }
 }
@@ -412,7 +413,7 @@ pub fn focus_on(which: &str) {
 pub fn scroll_and_focus(part: &NodeRef) {
     if let Some(part) = part.cast::<web_sys::HtmlElement>() {
         part.scroll_into_view();
-        // Without the focus it is read all the same.
+        // The section is visible even if focusing fails.
         let _ = part.focus();
     }
 }
@@ -424,7 +425,7 @@ pub use self::scroll_and_focus as lead_to;
 /// false if this browser cannot do that.
 pub fn type_text(text: &str) -> bool {
     let Some(document) = document() else { return false };
-    // An old function, and still the only one that undo follows. Nothing is typed by deleting.
+    // `execCommand` is deprecated, but the only way that undo records. An empty text is inserted by deleting.
     let (name, text) = if text.is_empty() { ("delete", "") } else { ("insertText", text) };
     let typing = Reflect::get(&document, &"execCommand".into()).ok();
     let typing = typing.and_then(|typing| typing.dyn_into::<Function>().ok());
@@ -433,7 +434,7 @@ pub fn type_text(text: &str) -> bool {
     typed.is_some_and(|typed| typed.is_truthy())
 }
 
-/// Whether a click went to nothing that does something of its own, and selected no text.
+/// Whether a click hit no interactive element and selected no text.
 pub fn is_bare_click(event: &web_sys::MouseEvent) -> bool {
     use wasm_bindgen::JsCast;
     const ACTIVE: &str = "button, select, input, a, [role=separator]";
@@ -443,10 +444,11 @@ pub fn is_bare_click(event: &web_sys::MouseEvent) -> bool {
     !active && selection.is_none_or(|selection| selection.is_collapsed())
 }
 
-/// Makes an element so high, in pixels. The policy forbids `style` attributes; a script may set a style.
+/// Sets an element's height in pixels. The content security policy forbids `style` attributes, but a script may set a
+/// style.
 pub fn set_height(element: &NodeRef, height: f64) {
     if let Some(element) = element.cast::<web_sys::HtmlElement>() {
-        // A style sheet takes any length.
+        // Setting a length cannot fail.
         let _ = element.style().set_property("height", &format!("{height:.0}px"));
     }
 }

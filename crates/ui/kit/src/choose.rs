@@ -1,4 +1,4 @@
-//! A button with which files are chosen from the learner's machine. They can be dropped on the page, too.
+//! A button that opens the browser's file chooser. Files can also be dropped on the page.
 
 use crate::transfer;
 use slotlab_protocol::msg::Msg;
@@ -8,9 +8,9 @@ use yew::prelude::*;
 /// Properties of [`ChooseFiles`].
 #[derive(Properties, PartialEq)]
 pub struct ChooseFilesProps {
-    /// What it says.
+    /// The button's label.
     pub label: String,
-    /// Which kinds of files are offered; all, if it is empty.
+    /// The accepted file types; empty for all.
     #[prop_or_default]
     pub accept: &'static str,
     /// Whether several can be chosen.
@@ -19,13 +19,13 @@ pub struct ChooseFilesProps {
     /// Whether a folder is chosen, with all that is in it.
     #[prop_or_default]
     pub folder: bool,
-    /// What it looks like, if not like a button.
+    /// A CSS class to use instead of the button style.
     #[prop_or_default]
     pub class: Option<&'static str>,
-    /// More of what it says.
+    /// A description shown with the label.
     #[prop_or_default]
     pub says: String,
-    /// Hears of the files.
+    /// Receives the chosen files.
     pub on_msg: Callback<Msg>,
 }
 

@@ -77,7 +77,7 @@ pub struct CommandPreviewProps {
     pub lang: Lang,
 }
 
-/// It stays when the pointer leaves the button, so that Copy can be reached.
+/// The preview of a button's commands. It stays when the pointer leaves the button, so that Copy can be reached.
 #[component]
 pub fn CommandPreview(CommandPreviewProps { lang }: &CommandPreviewProps) -> Html {
     let state = use_context::<CommandPreviewState>();

@@ -1,7 +1,7 @@
-//! The page's side of the seam: what was sent and is not answered yet, and when an answer may be shown.
+//! The page's connection to the engine. It tracks the unanswered requests and decides when an update may be shown.
 //!
-//! The engine answers later, and whoever types does not wait. Invariants: one frame at most is on its way; an
-//! answer never puts an older text into a field; keys that follow an act wait for what it brings (`www/ahead.js`).
+//! The engine answers asynchronously, while the user keeps typing. At most one frame request is in flight, an update
+//! never puts older text into a field, and keys pressed after an action wait for its result (`www/ahead.js`).
 
 use crate::browser;
 use js_sys::Promise;
@@ -25,7 +25,8 @@ extern "C" {
 
 #[wasm_bindgen(raw_module = "../www/host.js")]
 extern "C" {
-    /// A text that is no part of the program: a language by its tag, `ledger` or `rehearsal`. Empty until it has arrived.
+    /// A text resource that is loaded separately: a language by its tag, `ledger` or `rehearsal`. Empty until it has
+    /// arrived.
     pub fn text(name: &str) -> String;
     fn load(name: &str) -> Promise;
     #[wasm_bindgen(js_name = loadSibling)]
@@ -44,12 +45,12 @@ extern "C" {
     pub fn remember_run(link: &str);
 }
 
-/// Downloads a text of `www/host.js`, unless it is here. None if the user cancels.
+/// Downloads a text resource through `www/host.js`, unless it is loaded already. `None` if the user cancels.
 pub async fn download_text(name: &str) -> Option<String> {
     JsFuture::from(load(name)).await.ok()?.as_string()
 }
 
-/// The same for a file beside `index.html`.
+/// Fetches the text of a file beside `index.html`.
 pub(crate) async fn download_sibling(path: &str) -> Option<String> {
     JsFuture::from(load_sibling(path)).await.ok()?.as_string()
 }
@@ -64,7 +65,7 @@ pub async fn offer_sibling(path: &str) -> bool {
 enum PendingRequest {
     /// A frame message.
     Frame,
-    /// The greeting, or a call of the embedding page.
+    /// The initial `Hello`, or a call from the embedding page.
     Call,
     /// The lessons were downloaded.
     Lessons,
@@ -92,7 +93,7 @@ pub struct Connection<T = Update> {
 }
 
 impl<T> Connection<T> {
-    /// Greets an engine that has just started.
+    /// Connects to an engine that has just started, and sends it `hello`.
     pub fn open(
         hello: &Hello,
         answered: Callback<Box<Update>>,
@@ -115,7 +116,7 @@ impl<T> Connection<T> {
         }
     }
 
-    /// Tells the engine.
+    /// Sends a request to the engine.
     pub fn send(&mut self, request: &Request) {
         self.is_measured |=
             matches!(request, Request::Message(Message::Basic(Msg::Resized { .. })));
@@ -133,7 +134,7 @@ impl<T> Connection<T> {
         self.report();
     }
 
-    /// Tells it how much time has passed, unless it is still busy: it is asked again when it has answered.
+    /// Sends the elapsed time, unless a request is unanswered. Each update schedules the next frame.
     pub fn frame(&mut self) {
         if !self.sent.is_empty() {
             return;

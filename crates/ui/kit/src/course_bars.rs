@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-/// Draws steps done and steps in all. The text beside the bars says the same to a screen reader.
+/// Draws a bar for each pair of completed and total steps. Screen readers skip the bars and read the text beside them.
 pub fn course_bars(progress: &[(usize, usize)]) -> Html {
     let bar = |(done, of): &(usize, usize)| {
         html! { <progress max={of.to_string()} value={done.to_string()} /> }

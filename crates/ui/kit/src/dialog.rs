@@ -1,4 +1,4 @@
-//! What every dialog has: a title, a link to the manual, a way to close it, and the focus, which stays inside.
+//! The frame that all dialogs share: a title, a link to the manual, a close button and a focus trap.
 
 use crate::focus::trap_focus;
 use crate::icon::{Icon, IconView};
@@ -10,18 +10,18 @@ use yew::prelude::*;
 /// Properties of [`DialogFrame`].
 #[derive(Properties, PartialEq)]
 pub struct DialogFrameProps {
-    /// Its name: its class, and the id of its title before `-title`.
+    /// The dialog's name. It is the CSS class, and with `-title` appended the ID of the heading.
     pub name: &'static str,
     /// Its title.
     pub title: String,
     /// The language.
     pub lang: Lang,
-    /// The button that closes it, for whom it is the first to take the focus.
+    /// A node ref for the close button, for dialogs that focus it first.
     #[prop_or_default]
     pub close: NodeRef,
-    /// What it holds.
+    /// The dialog's content.
     pub children: Children,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 

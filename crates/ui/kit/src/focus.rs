@@ -1,5 +1,6 @@
-//! The focus of dialogs: it goes into one that opens, stays inside, and goes back to where it was when
-//! that closes.
+//! Focus management for dialogs, panels and the stage.
+//!
+//! The focus moves into a dialog when it opens, stays inside, and returns to where it was when the dialog closes.
 
 use crate::browser;
 use slotlab_protocol::effect::Effect;
@@ -7,14 +8,14 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusEvent, HtmlElement, KeyboardEvent, Node};
 use yew::prelude::*;
 
-/// Takes the focus to `element` for as long as the component is there.
+/// Focuses `element` when the component mounts, and restores the previous focus when it unmounts.
 #[hook]
 pub fn use_focus(element: &NodeRef) {
     use_field_focus(element, element);
 }
 
-/// The same for a field that not everybody needs: under a finger it would bring up a keyboard that covers the rest,
-/// so there `other` takes the focus.
+/// Like `use_focus`, for an optional text field. On a touch screen it focuses `other` instead, because the on-screen
+/// keyboard would cover the rest.
 #[hook]
 pub fn use_field_focus(field: &NodeRef, other: &NodeRef) {
     let (field, other) = (field.clone(), other.clone());
@@ -41,7 +42,7 @@ pub fn trap_focus(event: &KeyboardEvent) {
     if event.key() != "Tab" {
         return;
     }
-    // Yew listens at the root of the page, so that the current target says nothing.
+    // Yew attaches its listeners at the root of the page, so `currentTarget` is of no use.
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let dialog = target.and_then(|target| target.closest("[aria-modal=true]").ok()?);
     let Some(all) = dialog.and_then(|dialog| dialog.query_selector_all(FOCUSABLE).ok()) else {
@@ -95,7 +96,7 @@ pub fn use_overlay_focus(panel: &NodeRef, open: bool) {
             focus_element(panel.cast());
         }
         move || {
-            // What is hidden now may have it still.
+            // The panel is hidden now, but may still contain the focus.
             let hidden = |active: &HtmlElement| {
                 panel.cast::<Node>().is_some_and(|panel| panel.contains(Some(active)))
             };
@@ -136,7 +137,7 @@ fn covers() -> bool {
     browser::prefers("(max-width: 899px)")
 }
 
-/// For `onfocusout` of `frame`: hears when the focus goes on to something that is not inside of it.
+/// An `onfocusout` handler for `frame` that calls `left` when the focus moves outside it.
 pub fn on_left(frame: &NodeRef, left: Callback<()>) -> Callback<FocusEvent> {
     let frame = frame.clone();
     Callback::from(move |event: FocusEvent| {
@@ -148,7 +149,7 @@ pub fn on_left(frame: &NodeRef, left: Callback<()>) -> Callback<FocusEvent> {
     })
 }
 
-/// What is drawn is no HTML, but has the focus in the same way.
+/// The focused element. An SVG element is not an `HtmlElement`, but has the same `focus` method.
 fn active() -> Option<HtmlElement> {
     Some(web_sys::window()?.document()?.active_element()?.unchecked_into())
 }
@@ -171,7 +172,7 @@ pub fn focus_child(element: &NodeRef, place: usize) {
     focus_element(child.and_then(|child| child.dyn_into().ok()));
 }
 
-/// The arrow keys: to the right or down, or back; and which way that is on the screen.
+/// For an arrow key: the step in document order (1 or -1), and the direction on the screen.
 fn arrow(key: &str) -> Option<(i32, (f64, f64))> {
     Some(match key {
         "ArrowRight" => (1, (1.0, 0.0)),
@@ -182,11 +183,11 @@ fn arrow(key: &str) -> Option<(i32, (f64, f64))> {
     })
 }
 
-/// Of things of one kind that are drawn side by side Tab reaches the first, and the arrow keys lead on: this is where
-/// they do. `kind` selects them. `near`: to the next one in that direction, if there is one, not in their order.
+/// Moves the focus with the arrow keys among the sibling elements that match the selector `kind`; Tab reaches only the
+/// first of them. If `near` is set, it goes to the nearest one in that direction instead of the next in document order.
 pub fn step_among(event: &KeyboardEvent, kind: &str, near: bool) {
     let Some((by, way)) = arrow(&event.key()) else { return };
-    // Yew listens at the root of the page, so that the current target says nothing.
+    // Yew attaches its listeners at the root of the page, so `currentTarget` is of no use.
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let here = target.and_then(|target| target.closest(kind).ok()?);
     let all = here.as_ref().and_then(|here| here.parent_element()?.query_selector_all(kind).ok());
@@ -233,7 +234,7 @@ fn nearest_in_direction<'a>(
     nearest.filter(|nearest| cost(nearest).is_finite()).or_else(first)
 }
 
-/// The place of the child that has the focus; the first if none has.
+/// The index of the focused child; 0 if none has the focus.
 pub fn focused_child(element: &NodeRef) -> usize {
     let Some(children) = element.cast::<Element>().map(|element| element.children()) else {
         return 0;

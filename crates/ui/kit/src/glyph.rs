@@ -1,4 +1,4 @@
-//! The shapes of packets, around the origin.
+//! The SVG symbols of packets, centred on the origin.
 
 use slotlab_protocol::view::packets::Glyph;
 use yew::prelude::*;
@@ -16,7 +16,7 @@ const RING: &str = "M6 0A6 6 0 1 0-6 0 6 6 0 1 0 6 0Z";
 const SQUARE: &str = "M-6-10H6q4 0 4 4V6q0 4-4 4H-6q-4 0-4-4V-6q0-4 4-4Z";
 const BAR: &str = "M-2.4-1.6h4.8a1.6 1.6 0 0 1 0 3.2h-4.8a1.6 1.6 0 0 1 0-3.2Z";
 
-/// What lies on a packet that was lost: its class and path.
+/// The class and path of the cross drawn on a lost packet.
 pub const LOST: (&str, &str) = ("cross", "M-5-5 5 5M5-5-5 5");
 
 /// The classes and paths of a packet's shape, from below to above.
@@ -41,7 +41,7 @@ pub const fn shape(glyph: Glyph) -> &'static [(&'static str, &'static str)] {
 /// Properties of [`GlyphView`].
 #[derive(Properties, PartialEq)]
 pub struct GlyphViewProps {
-    /// Which packet.
+    /// The kind of packet.
     pub glyph: Glyph,
 }
 

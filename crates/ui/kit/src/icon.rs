@@ -80,7 +80,7 @@ impl Icon {
             Icon::Down => "M4.5 6.5 8 10l3.5-3.5",
             Icon::Undo => "M6 3 3 6l3 3M3 6h6.5a3.5 3.5 0 0 1 0 7H6",
             Icon::Redo => "M10 3l3 3-3 3M13 6H6.5a3.5 3.5 0 0 0 0 7H10",
-            // One after the other goes into a node.
+            // A stream of items entering a node.
             Icon::Feed => "M1.5 8h1M4.5 8h4M6.4 5.6 8.8 8l-2.4 2.4M11.8 4.6a3.4 3.4 0 1 1 0 6.8",
             Icon::Book => {
                 "M8 4.5C6.5 3.2 4.5 3 2 3v9c2.5 0 4.5.2 6 1.5 1.5-1.3 3.5-1.5 6-1.5V3c-2.5 0-4.5.2-6 1.5v9"
@@ -104,14 +104,14 @@ impl Icon {
 /// Properties of [`IconView`].
 #[derive(Properties, PartialEq)]
 pub struct IconViewProps {
-    /// Which.
+    /// The icon to draw.
     pub icon: Icon,
     /// More classes: `wrn`, `bad`, `solid`.
     #[prop_or_default]
     pub class: &'static str,
 }
 
-/// An icon. Never the only carrier of a meaning: a label stands with it.
+/// An icon. It is hidden from screen readers, so it must always come with a label.
 #[component]
 pub fn IconView(IconViewProps { icon, class }: &IconViewProps) -> Html {
     svg(icon.path(), class)

@@ -1,4 +1,4 @@
-//! From browser events to messages.
+//! Helpers that turn browser events into messages.
 
 use slotlab_protocol::msg::Msg;
 use wasm_bindgen::JsCast;

@@ -1,6 +1,7 @@
-//! Keys that work everywhere on the page.
+//! Turns key events into requests for the engine, for the shortcuts that work everywhere on the page.
 //!
-//! Single letters work only while no text field has the focus. Absent: what a key does now (`app::view::keymap`).
+//! Single letters work only while no text field has the focus. `app::view::keymap` decides what each key currently
+//! does.
 
 use crate::browser;
 use slotlab_protocol::Down;
@@ -65,13 +66,13 @@ pub fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Down> {
     if key == "`" {
         return Some(Down::Msg(Msg::Prompt));
     }
-    // A node's key acts on the one that has the focus, and on no other.
+    // A node's shortcut acts only on the focused node.
     let node = browser::node_in_focus().filter(|_| actions::is_key(&key));
     keymap.get(&key).map(Down::Msg).or_else(|| Some(Down::NodeKey { node: node?, key }))
 }
 
-/// Whether a key that does nothing else is the first letter of a command. Who has just pressed something types without
-/// looking for the prompt, and the rest of the line would pause time, open a card and start what was killed.
+/// Whether an otherwise unbound key is the first letter of a command. Users start typing without focusing the prompt,
+/// and the rest of their line would otherwise trigger shortcuts that pause time, open a card or restart a node.
 pub fn begins_a_command(event: &KeyboardEvent) -> bool {
     let key = name(event);
     let is_letter = matches!(key.as_bytes(), [letter] if letter.is_ascii_alphabetic());
@@ -83,7 +84,7 @@ pub fn begins_a_command(event: &KeyboardEvent) -> bool {
     is_letter && is_plain && !is_taken
 }
 
-/// The key that is meant: where the keyboard writes Hangul, the key's place tells which letter.
+/// The name of the pressed key. With a Hangul layout, the physical key determines the Latin letter.
 pub fn name(event: &KeyboardEvent) -> String {
     match event.key() {
         key if key.is_ascii() => key,
@@ -91,7 +92,7 @@ pub fn name(event: &KeyboardEvent) -> String {
     }
 }
 
-/// What a key does together with Ctrl or ⌘: undo and redo.
+/// The message for Ctrl or ⌘ plus this key: undo or redo.
 pub fn undo(event: &KeyboardEvent) -> Option<Msg> {
     match (name(event).to_ascii_lowercase().as_str(), event.shift_key()) {
         ("z", false) => Some(Msg::Undo),

@@ -1,4 +1,4 @@
-//! What all parts of the page share: the browser, the wire to the engine, and small components.
+//! The code that all parts of the page share: browser access, the connection to the engine, and small components.
 //!
 //! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 

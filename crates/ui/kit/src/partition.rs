@@ -1,4 +1,4 @@
-//! Drawing a line between nodes: with a pointer or a finger on the stage, and the note beside it.
+//! The components for drawing a partition: the layer on the stage that takes pointer strokes, and the note beside it.
 
 use crate::browser;
 use crate::internal::{ActionButton, use_context_parts};
@@ -17,17 +17,17 @@ use yew::prelude::*;
 /// Properties of [`LineLayer`].
 #[derive(Properties, PartialEq)]
 pub struct LineLayerProps {
-    /// What is drawn across.
+    /// The stage that the line is drawn on.
     pub stage: Shared<Stage>,
-    /// Where it sends whom the line was drawn around.
+    /// Receives the nodes that were put behind the line.
     pub on_msg: Callback<Msg>,
 }
 
 /// A pointer that moves less than this many pixels makes a click, not a stroke.
 const DRAG_THRESHOLD: f64 = 8.0;
 
-/// Over the whole stage while a line is drawn: a stroke puts nodes behind the line, a press on a node does it
-/// one by one. (By keyboard: the nodes themselves.)
+/// The layer that covers the stage while a partition line is drawn. A stroke puts several nodes behind the line, and a
+/// click on a node toggles that one. Keyboard users operate the nodes themselves.
 #[component]
 pub fn LineLayer(LineLayerProps { stage, on_msg }: &LineLayerProps) -> Html {
     let line = use_state(Vec::<Point>::new);
@@ -44,7 +44,7 @@ pub fn LineLayer(LineLayerProps { stage, on_msg }: &LineLayerProps) -> Html {
         Callback::from(move |event: PointerEvent| {
             event.prevent_default();
             if let Some(element) = layer.cast::<Element>() {
-                // Without it a stroke ends at the stage's edge.
+                // Without pointer capture, a stroke would end at the stage's edge.
                 let _ = element.set_pointer_capture(event.pointer_id());
             }
             *drawn.borrow_mut() = vec![place(&event)];
@@ -99,13 +99,13 @@ fn path(line: &[Point]) -> String {
 /// Properties of [`PartitionNoteView`].
 #[derive(Properties, PartialEq)]
 pub struct PartitionNoteProps {
-    /// What it says.
+    /// The note's content.
     pub note: PartitionNote,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// What the line means, which ways it stops, and the way back.
+/// The note that explains a partition, with its options and the button that heals it.
 #[component]
 pub fn PartitionNoteView(PartitionNoteProps { note, on_msg }: &PartitionNoteProps) -> Html {
     let commands = use_context_parts().partition_commands;
@@ -122,7 +122,7 @@ pub fn PartitionNoteView(PartitionNoteProps { note, on_msg }: &PartitionNoteProp
         return html! {
             <section class="partition drawing" aria-label={note.title.clone()}>
                 <h2>{ &note.title }</h2>
-                // Above all that changes while nodes are marked: a button that is aimed at stays.
+                // The buttons are above the text that changes while nodes are marked, so that they do not move.
                 <div class="row-of">{ for acts }</div>
                 if !note.past.is_empty() { <p class="why">{ &note.past }</p> }
                 { editor(note, on_msg) }
@@ -159,7 +159,7 @@ pub fn editor(note: &PartitionNote, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-/// What the line does, which ways, and to whom.
+/// The controls for the partition's effect, direction and scope.
 fn choices(note: &PartitionNote, on_msg: &Callback<Msg>) -> Html {
     html! {
         <>

@@ -1,14 +1,14 @@
-//! The stage as a picture that needs nothing of the page: every element has its colours and letters written to it.
+//! Exports the stage as a standalone SVG or PNG, by copying each element's computed styles into attributes.
 
 use js_sys::{Array, Function, Reflect, encode_uri_component};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement};
 
-/// The name of the language of drawings.
+/// The SVG namespace.
 pub const SVG: &str = "http://www.w3.org/2000/svg";
 
-/// What the page's styles decide.
+/// The style properties that are copied into attributes.
 const STYLES: [&str; 19] = [
     "fill",
     "fill-opacity",
@@ -31,7 +31,7 @@ const STYLES: [&str; 19] = [
     "letter-spacing",
 ];
 
-/// The stage as it is drawn now; None if there is none.
+/// The stage as currently drawn, as SVG text; `None` if there is none.
 pub fn stage() -> Option<String> {
     let document = web_sys::window()?.document()?;
     let drawn = document.query_selector(".stage-svg, .diagram .diagram-svg").ok()??;
@@ -40,7 +40,8 @@ pub fn stage() -> Option<String> {
         inline_styles(element.dyn_ref()?, copied.dyn_ref()?);
     }
     let around = document.body().and_then(|body| window_style(&body, "background-color"));
-    // Not as a style: the page's policy allows none, also in the picture of which a PNG is made.
+    // Draw the background as a rectangle: the content security policy allows no styles, even in the image from which a
+    // PNG is made.
     if let (Some(colour), Ok(ground)) = (around, document.create_element_ns(Some(SVG), "rect")) {
         for (name, value) in [("width", "100%"), ("height", "100%"), ("fill", &*colour)] {
             let _ = ground.set_attribute(name, value);
@@ -54,7 +55,7 @@ pub fn stage() -> Option<String> {
 /// The scale factor of a PNG, which matches a high-density screen.
 const PNG_SCALE: f64 = 2.0;
 
-/// A drawing on a canvas, with so many points for each of its pixels.
+/// Draws an SVG on a canvas, scaled by `sharp`.
 async fn painted(svg: &str, sharp: f64) -> Option<CanvasRenderingContext2d> {
     let image = HtmlImageElement::new().ok()?;
     image.set_src(&format!("data:image/svg+xml,{}", encode_uri_component(svg)));
@@ -77,7 +78,7 @@ pub async fn pixels(svg: &str, (width, height): (u16, u16)) -> Option<Vec<u8>> {
     Some(context.get_image_data(0.0, 0.0, width.into(), height.into()).ok()?.data().0)
 }
 
-/// A drawing as PNG, for where SVG is not taken; None if the browser does not do it.
+/// Converts an SVG to PNG, for sites that do not accept SVG; `None` if the browser cannot.
 pub async fn png(svg: &str) -> Option<Vec<u8>> {
     let drawn = painted(svg, PNG_SCALE).await?.canvas()?.to_data_url().ok()?;
     // `atob` returns one character per byte.

@@ -1,5 +1,5 @@
-//! A part of the view, handed to components by reference: equal if it is the same object, so that a
-//! component is drawn again only when its part was made anew.
+//! `Shared`: a reference-counted view part that compares by pointer, so that a component renders again only when its
+//! part has been replaced.
 
 use std::ops::Deref;
 use std::rc::Rc;
@@ -14,7 +14,8 @@ impl<T> Shared<T> {
     pub fn new(part: T) -> Shared<T> {
         Shared(Rc::new(part))
     }
-    /// Takes a new part, if there is one; otherwise the old object stays, and with it the drawing.
+    /// Replaces the value if `part` is `Some`, and returns whether it did. Otherwise the pointer stays, so nothing
+    /// renders again.
     pub fn renew(&mut self, part: Option<T>) -> bool {
         part.map(|part| self.0 = Rc::new(part)).is_some()
     }

@@ -1,4 +1,4 @@
-//! The keys of a row of tabs.
+//! Keyboard navigation for a row of tabs: the arrow keys, Home and End.
 
 use web_sys::KeyboardEvent;
 

@@ -1,9 +1,9 @@
-//! A word that explains itself: a button with a dotted line, and the card that it opens.
+//! Renders glossary terms in text: each is a button with a dotted underline that opens a card with its definition.
 //!
-//! A pointer that moves on the word opens the card after a moment; a tap, Enter and the focus of a keyboard do it
-//! at once. It stays while the pointer is on it, and closes with Esc, which gives the focus back to the word, or
-//! when the learner turns to something else. Whose card is open, and what is on it, is the session's business, so
-//! that time can stand still meanwhile and there is never more than one.
+//! Hovering opens the card after a delay; a tap, Enter or keyboard focus opens it at once. It stays open while the
+//! pointer is on it. It closes on Esc, which returns the focus to the term, or when the user interacts with something
+//! else. The session decides which card is open and what it says, so that time can pause meanwhile and only one card is
+//! ever open.
 
 use crate::non_empty::non_empty;
 use crate::shared::Shared;
@@ -22,14 +22,14 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget, HtmlElement, Node};
 use yew::prelude::*;
 
-/// What every explained word needs from the page; a context, so that a word can stand anywhere.
+/// The data that every term needs. It is a context, so that a term can be used anywhere.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Glossary {
     /// The language.
     pub lang: Lang,
     /// The card that is open.
     pub card: Shared<Option<TermCard>>,
-    /// Where words send what the learner did.
+    /// Receives the user's actions on terms.
     pub on_msg: Callback<Msg>,
 }
 
@@ -38,7 +38,7 @@ pub struct Glossary {
 pub struct TermProps {
     /// Its id in `terms.ftl`, without `term-`.
     pub id: &'static str,
-    /// The word as its sentence has it; the term's own name if nothing is given.
+    /// The text to show; empty for the term's own name.
     #[prop_or_default]
     pub text: AttrValue,
 }
@@ -48,7 +48,7 @@ const OPEN_DELAY_MS: u32 = 400;
 /// How long the pointer may take to move from the term to its card, in milliseconds.
 const CLOSE_DELAY_MS: u32 = 260;
 
-/// What a word remembers between two events; nothing of it is drawn.
+/// The interaction state of a term between events. It does not affect rendering.
 #[derive(Default)]
 struct HoverState {
     /// The pending timer that opens or closes the card.
@@ -59,7 +59,7 @@ struct HoverState {
     is_focus_returning: bool,
 }
 
-/// The word.
+/// A glossary term, with its card while that is open.
 #[component]
 pub fn Term(TermProps { id, text }: &TermProps) -> Html {
     let glossary = use_context::<Glossary>();
@@ -89,7 +89,7 @@ pub fn Term(TermProps { id, text }: &TermProps) -> Html {
     }
 }
 
-/// A word at one moment, and what becomes of it when something happens to it.
+/// A snapshot of a term's state, with its event handlers.
 #[derive(Clone)]
 struct TermHandlers {
     of: OpenTerm,
@@ -126,7 +126,7 @@ impl TermHandlers {
             hand.timer = None;
         }
     }
-    /// A word that came under a pointer at rest was not asked: the pointer itself has to move.
+    /// Starts the hover timer, but only if the pointer itself moved, not if the term moved under a resting pointer.
     fn pointed(&self, event: PointerEvent) {
         let mut hand = self.hand.borrow_mut();
         if event.pointer_type() == "mouse"
@@ -146,7 +146,7 @@ impl TermHandlers {
         hand.timer = leaves.then(|| Timeout::new(CLOSE_DELAY_MS, move || word.close()));
     }
     fn pressed(&self, event: MouseEvent) {
-        // Enter and Space press without a place: they lead from an open card into it.
+        // A click from Enter or Space has `detail` 0. It moves the focus into an open card.
         let by_key = event.detail() == 0;
         let was_kept = {
             let mut hand = self.hand.borrow_mut();
@@ -192,7 +192,7 @@ pub struct RichTextProps {
     pub text: Rich,
 }
 
-/// A sentence with explained words in it.
+/// A sentence with its code spans and glossary terms.
 #[component]
 pub fn RichText(RichTextProps { text }: &RichTextProps) -> Html {
     // A line may break after a button or code, but a Korean particle belongs to its word.
@@ -220,7 +220,7 @@ pub fn RichText(RichTextProps { text }: &RichTextProps) -> Html {
 /// Where the pointer was when it last moved.
 static LAST_POINTER_POSITION: AtomicU64 = AtomicU64::new(0);
 
-/// Whether the pointer itself did, and not what lies below it.
+/// Whether the pointer itself has moved, rather than the content under it.
 pub fn has_moved(event: &PointerEvent) -> bool {
     LAST_POINTER_POSITION.load(Ordering::Relaxed) != place(event)
 }
@@ -238,7 +238,7 @@ fn place(event: &PointerEvent) -> u64 {
         | u64::from(event.screen_y().cast_unsigned())
 }
 
-/// Words are counted, so that each knows its own card: a term may stand in several places.
+/// A unique number for each occurrence of a term, so that each recognises its own card.
 fn next_place() -> u32 {
     static PLACES: AtomicU32 = AtomicU32::new(0);
     PLACES.fetch_add(1, Ordering::Relaxed)
@@ -248,12 +248,12 @@ fn element(target: Option<EventTarget>) -> Option<Element> {
     target?.dyn_into().ok()
 }
 
-/// The word with its card, around what an event is about.
+/// The wrapper element of the term and its card that contains an event's target.
 fn whole(target: Option<EventTarget>) -> Option<Element> {
     element(target)?.closest(".word").ok()?
 }
 
-/// Whether the focus goes on inside of the same word and card.
+/// Whether the focus moves within the same term and its card.
 fn stays(event: &FocusEvent) -> bool {
     let to = event.related_target().and_then(|target| target.dyn_into::<Node>().ok());
     whole(event.target()).is_some_and(|whole| to.is_some() && whole.contains(to.as_ref()))
@@ -268,7 +268,7 @@ fn enter_card(event: &MouseEvent) {
 
 fn focus(element: Option<HtmlElement>) {
     if let Some(element) = element {
-        // What has gone from the page takes no focus, and needs none.
+        // An element that has left the page cannot be focused, which is harmless.
         let _ = element.focus();
     }
 }

@@ -1,4 +1,4 @@
-//! The card of an explained word: above everything, beside its word, inside the window.
+//! The popover card with a glossary term's definition. It is placed beside the term and kept inside the window.
 
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::Lang;
@@ -12,9 +12,9 @@ use yew::prelude::*;
 /// Properties of [`TermCardView`].
 #[derive(Properties, PartialEq)]
 pub(super) struct TermCardViewProps {
-    /// What is on it.
+    /// The card's content.
     pub card: TermCard,
-    /// The word.
+    /// The term's element.
     pub word: NodeRef,
     /// The language.
     pub lang: Lang,
@@ -22,11 +22,11 @@ pub(super) struct TermCardViewProps {
     pub close: Callback<()>,
     /// Closes it and gives the focus back to the word.
     pub back: Callback<()>,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// The card. It is there for as long as it is open.
+/// The card. It is mounted for as long as it is open.
 #[component]
 pub(super) fn TermCardView(props: &TermCardViewProps) -> Html {
     let TermCardViewProps { card, word, lang, close, back, on_msg } = props;
@@ -37,11 +37,11 @@ pub(super) fn TermCardView(props: &TermCardViewProps) -> Html {
         let veil = veil.clone();
         use_effect_with((), move |()| {
             if let Some(veil) = veil.cast::<HtmlElement>() {
-                // Without it a tap beside the card also presses what lies there.
+                // Without this backdrop, a tap beside the card would also press what lies there.
                 let _ = veil.show_popover();
             }
             if let Some(card) = element.cast::<HtmlElement>() {
-                // Where a browser does not know popovers, the card lies in its place all the same.
+                // In a browser without popovers, the card is still shown in its position.
                 let _ = card.show_popover();
             }
             let around = WindowListeners::listen(element, word, close.clone());
@@ -74,7 +74,7 @@ fn see(msg: &Msg, back: &Callback<()>, on_msg: &Callback<Msg>) -> Callback<Mouse
     let (msg, back, on_msg) = (msg.clone(), back.clone(), on_msg.clone());
     Callback::from(move |_| {
         back.emit(());
-        // What happens is to be seen, and not behind a dialog.
+        // Close any dialog, so that the effect of the message is visible.
         on_msg.emit(Msg::Dialog(None));
         on_msg.emit(msg.clone());
     })
@@ -89,7 +89,7 @@ fn position_card(card: &NodeRef, word: &NodeRef) {
     let size = area(&card);
     let place = beside(area(&word), (size.width, size.height), window, &nodes());
     for (name, value) in [("left", place.left), ("top", place.top)] {
-        // A style sheet takes any length.
+        // Setting a length cannot fail.
         let _ = card.style().set_property(name, &format!("{value:.0}px"));
     }
 }
@@ -104,7 +104,7 @@ fn window_size() -> Option<(f64, f64)> {
     Some((f64::from(root.client_width()), f64::from(root.client_height())))
 }
 
-/// The nodes on the stage: what a card should not cover.
+/// The rectangles of the nodes on the stage, which a card should not cover.
 fn nodes() -> Vec<ScreenRect> {
     let found = window()
         .and_then(|window| window.document())

@@ -1,4 +1,4 @@
-//! The view in parts, each shared and kept until the engine sends another.
+//! Holds the page's copy of the view as separately shared parts, each kept until the engine sends a new one.
 
 use crate::shared::Shared;
 use slotlab_protocol::internal::{self, ViewChanges};
@@ -13,11 +13,11 @@ macro_rules! define_parts {
         }
 
         impl Parts {
-            /// Those of an engine's first answer; None if one is missing.
+            /// The parts of an engine's first update; `None` if one is missing.
             pub fn new(changes: &ViewChanges) -> Option<Parts> {
                 Some(Parts { $($($name: Shared::new(changes.$name.open()?),)*)* })
             }
-            /// Takes over what is new; whether anything was.
+            /// Replaces the parts that changed, and returns whether any did.
             pub fn renew(&mut self, changes: &ViewChanges) -> bool {
                 $($(self.$name.renew(changes.$name.open()))|*)|*
             }
@@ -60,7 +60,7 @@ macro_rules! context_parts {
         }
 
         impl ContextParts {
-            /// Takes over what is new; whether anything was.
+            /// Replaces the parts that changed, and returns whether any did.
             pub fn renew(&mut self, changes: &ExtraChanges) -> bool {
                 $(self.$name.renew(changes.$name.open()))|*
             }

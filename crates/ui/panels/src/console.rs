@@ -21,16 +21,16 @@ use yew::prelude::*;
 /// Properties of [`ConsoleView`].
 #[derive(Properties)]
 pub struct ConsoleViewProps {
-    /// What to show.
+    /// The console's lines, prompt and selected tab.
     pub console: Shared<Console>,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
 impl PartialEq for ConsoleViewProps {
-    /// Where messages go never changes.
+    /// Ignores `on_msg`, which never changes.
     fn eq(&self, other: &ConsoleViewProps) -> bool {
         (&self.console, self.lang) == (&other.console, other.lang)
     }
@@ -110,7 +110,7 @@ fn PanelView(ConsoleViewProps { console, lang, on_msg }: &ConsoleViewProps) -> H
         });
     }
     {
-        // Whoever sends a command wants to read its answer, wherever they had scrolled to.
+        // Sending a command scrolls to the end, so that its reply is visible.
         let (body, at_end) = (body.clone(), at_end.clone());
         use_effect_with(console.entry.line.is_empty(), move |sent| {
             if *sent {
@@ -190,7 +190,7 @@ fn cli_toolbar(console: &Console, lang: Lang, on_msg: &Callback<Msg>) -> Html {
         let chosen = value(&event);
         Some(match chosen.parse() {
             Ok(node) => Msg::OpenTerminal(ContainerIx(node)),
-            // A way into a node that is cut off.
+            // The option is a command line that opens a shell inside an unreachable node.
             Err(_) if chosen.contains(' ') => Msg::Say(chosen),
             Err(_) => return None,
         })

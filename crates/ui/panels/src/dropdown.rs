@@ -1,4 +1,4 @@
-//! A button that opens a few controls. They close after a press, with Escape, or when the focus leaves.
+//! A dropdown: a button that opens a popup of controls. It closes after a press, on Escape, or when it loses the focus.
 
 use crate::browser;
 use slotlab_ui_kit::focus::{focus_element, on_left, step_among};
@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-/// Between the button and its controls, in pixels.
+/// The gap between the button and its popup, in pixels.
 const GAP: f64 = 4.0;
 
 #[derive(Properties, PartialEq)]
@@ -52,14 +52,14 @@ pub(crate) fn Dropdown(props: &DropdownProps) -> Html {
         on_open.emit(());
         !was_open
     });
-    // With Show commands, the first tap only previews.
+    // While "Show commands" is on, the first tap only previews the command, so a tap keeps the popup open.
     let onclick = close.filter_reform(move |event: MouseEvent| {
         let pressed =
             event.target_dyn_into::<Element>()?.closest("button:not([aria-disabled])").ok()?;
         pressed.filter(|_| !(previews && browser::is_touch(&event))).map(drop)
     });
     let onkeydown = move |event: KeyboardEvent| {
-        // A field that has handled Enter prevents its default.
+        // A field that has handled Enter calls `prevent_default`, which also closes the popup.
         if was_open && (event.key() == "Escape" || event.default_prevented()) {
             event.stop_propagation();
             close.emit(());

@@ -1,8 +1,8 @@
-//! The editor: a plain text field over a drawing of the same lines.
+//! The file editor: a plain `<textarea>` on top of a syntax-highlighted copy of the same lines.
 //!
-//! The field holds the text, so that the keyboard, the screen reader and undo work as everywhere; the
-//! drawing behind it has the colours and the marked lines. Both share one grid cell and one font. Enter and Tab
-//! write the indentation (`indent`), and so Esc leaves the field.
+//! The textarea holds the text, so the keyboard, screen readers and undo work as usual; the copy behind it has the
+//! colours and the marked lines. Both share one grid cell and one font. Enter and Tab insert indentation (see
+//! `indent`), so Esc is the key that leaves the field.
 
 use crate::browser;
 use crate::icon::{Icon, IconView};
@@ -23,7 +23,7 @@ pub struct EditorProps {
     pub rail: Shared<FilesPanelView>,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
@@ -76,11 +76,11 @@ pub fn Editor(EditorProps { rail, lang, on_msg }: &EditorProps) -> Html {
     }
 }
 
-/// Enter and Tab indent; Esc leads on to what follows the field.
+/// The key handler: Enter and Tab indent, and Esc moves the focus to the diagnostics below the field.
 fn press(file: String, on_msg: Callback<Msg>) -> Callback<KeyboardEvent> {
     let yaml = file.ends_with(".yml") || file.ends_with(".yaml");
     Callback::from(move |event: KeyboardEvent| {
-        // While a syllable is put together its keys are not ours.
+        // Ignore shortcuts, and keys that belong to an IME composition.
         let others =
             event.ctrl_key() || event.meta_key() || event.alt_key() || event.is_composing();
         let Some(field) = event.target_dyn_into::<HtmlTextAreaElement>().filter(|_| !others) else {

@@ -1,4 +1,4 @@
-//! The Failures panel.
+//! The Failures panel: buttons to fail a node, cut the network and restore both, and the lists that they open.
 
 use crate::shared::Shared;
 use slotlab_protocol::internal::bar::{Section, Sections};
@@ -50,7 +50,7 @@ pub fn node_list(view: &FailuresPanelView, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-/// The masters that one press cuts off, while a partition is drawn.
+/// Buttons that each isolate one master, shown while the user draws a partition.
 pub fn quick_cuts(view: &FailuresPanelView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     html! {
         if !view.quick_cuts.is_empty() {

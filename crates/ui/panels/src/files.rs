@@ -1,4 +1,4 @@
-//! The project's files as tabs, and what can be done to them: make, add, rename, delete.
+//! The project's files as tabs, and the toolbar that creates, uploads, renames and deletes files.
 
 use crate::choose::ChooseFiles;
 use crate::icon::{Icon, IconView};
@@ -17,11 +17,11 @@ pub struct FilesProps {
     pub rail: Shared<FilesPanelView>,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// What gets a path in the field that is open.
+/// The purpose of the path field: closed, naming a new file, or renaming the open file.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Naming {
     Nothing,
@@ -52,7 +52,7 @@ fn scroll_to_selected(list: &NodeRef) -> Option<()> {
     Some(())
 }
 
-/// What can be done to the files.
+/// The toolbar that creates, uploads, renames and deletes files.
 #[component]
 pub fn FileTools(FilesProps { rail, lang, on_msg }: &FilesProps) -> Html {
     let naming = use_state(|| Naming::Nothing);

@@ -1,4 +1,4 @@
-//! The header: what is open, the status of the cluster, Undo, Lessons, Share, the language and More.
+//! The page header: the open lab or lesson, the cluster's status, Undo, Lessons, Share, the language and More.
 
 use crate::icon::{Icon, IconView};
 use crate::more::Languages;
@@ -71,7 +71,7 @@ struct DiagnosisButtonProps {
     on_msg: Callback<Msg>,
 }
 
-/// Covers the status pill while something is wrong.
+/// A button over the status pill that opens the diagnosis. It exists only while there is one.
 #[component]
 fn DiagnosisButton(DiagnosisButtonProps { on_msg }: &DiagnosisButtonProps) -> Html {
     let diagnosis = use_context_parts().diagnosis;

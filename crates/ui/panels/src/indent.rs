@@ -1,18 +1,18 @@
-//! What Enter and Tab write into a file: the indentation that YAML lives by.
+//! Computes the edits that Enter and Tab make in the file editor, including YAML's automatic indentation.
 //!
-//! Text and selection in, one change out. Places count UTF-16 units, as the browser does. Absent: the text
-//! field (`editor`).
+//! Each function takes the text and the selection and returns one edit, which `editor` applies. Offsets count UTF-16
+//! code units, as the browser does.
 
-/// One change of a text.
+/// A text edit: replaces the range `from..to` with `text`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TextEdit {
     /// The start of the replaced range.
     pub from: u32,
-    /// to here there will be
+    /// The end of the replaced range.
     pub to: u32,
-    /// this,
+    /// The replacement text.
     pub text: String,
-    /// and this is selected then.
+    /// The start and end of the selection after the edit.
     pub selected: (u32, u32),
 }
 
@@ -68,7 +68,7 @@ pub fn tab(text: &str, (from, to): (u32, u32), back: bool) -> Option<TextEdit> {
         let end = from + text.len() as u32;
         return Some(TextEdit { from, to, text, selected: (end, end) });
     }
-    // A selection that ends before the first letter of a line does not mean that line.
+    // A selection that ends at the very start of a line does not include that line.
     let inside = if first < last && units[last - 1] == LINE_END { last - 1 } else { last };
     let end = units[inside..]
         .iter()

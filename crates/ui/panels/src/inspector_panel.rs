@@ -1,4 +1,4 @@
-//! The Node panel: what is known of the selected node.
+//! The Node panel: the selected node's values, its view of the cluster, its keys and its log.
 
 use super::node_keys;
 use crate::focus::{use_overlay_focus, use_refocus_on_change};
@@ -23,10 +23,10 @@ pub struct InspectorPanelProps {
     pub nodes: Shared<Vec<ServerChoice>>,
     pub lang: Lang,
     pub on_msg: Callback<Msg>,
-    /// What stands below the heading.
+    /// Extra content below the heading.
     #[prop_or_default]
     pub above_values: Html,
-    /// What stands at the top of the open tab.
+    /// Extra content at the top of the open tab.
     #[prop_or_default]
     pub above_tab: Html,
 }
@@ -77,7 +77,7 @@ pub fn InspectorPanel(props: &InspectorPanelProps) -> Html {
     }
 }
 
-/// A node that one tap chooses.
+/// A list entry that selects its node.
 fn entry(node: &ServerChoice, on_msg: &Callback<Msg>) -> Html {
     let ix = node.node;
     html! {
@@ -90,7 +90,7 @@ fn entry(node: &ServerChoice, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-/// The node as it stands on the stage, small.
+/// A small copy of the node's disc on the stage.
 fn portrait(disc: &Disc) -> Html {
     html! {
         <svg viewBox="-40 -40 80 80" aria-hidden="true">
@@ -129,7 +129,7 @@ fn body(body: &TabView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-/// Looked at from its end, as the console's log.
+/// The node's log, scrolled to its end like the console's.
 fn list(lines: &[(String, String)]) -> Html {
     html! {
         <div class="from-end" tabindex="0"><ul class="lines">
@@ -140,7 +140,7 @@ fn list(lines: &[(String, String)]) -> Html {
     }
 }
 
-/// What a program prints, for those who want to see that.
+/// A collapsed section with the raw text that Redis would print.
 fn raw(label: &'static str, class: &'static str, text: &str, lang: Lang) -> Html {
     html! {
         <details {class}>
@@ -165,7 +165,7 @@ fn table(rows: &[BeliefRow], lang: Lang) -> Html {
     }
 }
 
-/// Words stand below each other where they do not fit beside each other; none is cut.
+/// One row of the nodes table. Each word is its own element, so that cells wrap between words and cut none.
 fn row(row: &BeliefRow) -> Html {
     let flags = if row.class == "me" { "" } else { row.class };
     let words = |words: &[String]| -> Html {

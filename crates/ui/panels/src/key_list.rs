@@ -14,11 +14,11 @@ use yew::prelude::*;
 /// Properties of [`KeyListPanel`].
 #[derive(Properties, PartialEq)]
 pub struct KeyListProps {
-    /// What to show.
+    /// The keys and their distribution over the masters.
     pub list: KeyListView,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the user did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
@@ -133,7 +133,7 @@ fn growth(growth: &Growth, lang: Lang) -> Html {
     }
 }
 
-/// All slots from left to right, by owner.
+/// Draws a bar of all slots from left to right, coloured by owner.
 fn ranges(ranges: &[(MasterTag, f64)]) -> Html {
     /// The smallest share of the bar that has room for a master's name.
     const MIN_LABELLED_SHARE: f64 = 0.12;

@@ -1,4 +1,4 @@
-//! The panel Keys: adding, finding and traffic.
+//! The Keys panel: adds and finds keys, and controls the client's traffic.
 
 use super::dropdown::Dropdown;
 use crate::browser;

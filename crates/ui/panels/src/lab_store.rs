@@ -21,11 +21,11 @@ use yew::prelude::*;
 /// Properties of [`LabButton`].
 #[derive(Properties, PartialEq)]
 pub struct LabButtonProps {
-    /// What to show.
+    /// The open lab's name and, while the list is open, all labs.
     pub shelf: Shared<LabMenu>,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
@@ -67,7 +67,7 @@ fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
     let say = |id: &str| word(*lang, id);
     let first = use_node_ref();
     use_focus(&first);
-    // The list gives the focus back when it closes; only then the dialog can take it.
+    // The list restores the focus when it closes, so the dialog opens after that, in a timeout.
     let open = |dialog| {
         let on_msg = on_msg.clone();
         Callback::from(move |_: MouseEvent| {

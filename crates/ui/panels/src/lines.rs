@@ -1,4 +1,4 @@
-//! The lines of a console, in blocks: what is added at the end draws no other block again.
+//! Renders a console's lines in blocks, so that appending a line renders only the last block again.
 
 use crate::shared::Shared;
 use crate::term::RichText;
@@ -17,13 +17,13 @@ const LINES_PER_BLOCK: usize = 100;
 /// Properties of [`Lines`].
 #[derive(Properties, PartialEq)]
 pub struct LinesProps {
-    /// Whose lines.
+    /// The console whose lines are shown.
     pub console: Shared<Console>,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// All lines.
+/// Renders all lines of the console.
 #[component]
 pub fn Lines(LinesProps { console, on_msg }: &LinesProps) -> Html {
     let blocks = console.lines.len().div_ceil(LINES_PER_BLOCK);
@@ -48,7 +48,7 @@ impl BlockProps {
 }
 
 impl PartialEq for BlockProps {
-    /// Only its own lines matter; where messages go never changes.
+    /// Compares only this block's lines; `on_msg` never changes.
     fn eq(&self, other: &BlockProps) -> bool {
         self.lines() == other.lines()
     }
@@ -83,7 +83,7 @@ pub(super) fn focus_last_line(body: &NodeRef) {
         body.cast::<HtmlElement>().and_then(|body| body.query_selector_all("button.row").ok());
     let last = lines.and_then(|lines| lines.item(lines.length().checked_sub(1)?));
     if let Some(line) = last.and_then(|line| line.dyn_into::<HtmlElement>().ok()) {
-        // It is on the screen, or the panel is gone.
+        // This fails only if the panel has been removed.
         let _ = line.focus();
     }
 }
@@ -107,7 +107,7 @@ fn focus_adjacent_line(body: &NodeRef, down: bool) -> Option<()> {
     line(next)?.focus().ok()
 }
 
-/// A line; one of the log leads to its moment.
+/// Renders one line. A log line is a button that seeks to its time.
 fn view(line: &ConsoleLine, on_msg: &Callback<Msg>) -> Html {
     let body = html! { <><time>{ &line.time }</time>{ text(line) }</> };
     if line.class != "say" {
@@ -119,7 +119,7 @@ fn view(line: &ConsoleLine, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-/// What a line says, behind its prompt. In an error of Redis, its own words explain themselves.
+/// Renders a line's prompt and text. In a Redis error, glossary terms get their explanations.
 pub(super) fn text(line: &ConsoleLine) -> Html {
     let said: Html = match line.class {
         "bad" => explained(&line.spans),

@@ -1,4 +1,4 @@
-//! Parts of the menu More that the header has too: the server version, the theme and the language.
+//! Controls shared by the More menu and the header: the server version, the theme and the language.
 
 pub use crate::compat::more_dialog::{_MoreProps, More, MoreProps};
 
@@ -10,7 +10,7 @@ use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::ChoiceSelect;
 use yew::prelude::*;
 
-/// Which version runs, and the way to another.
+/// Shows the running server version, as a selector if there are several.
 #[doc(hidden)]
 pub fn server(choices: &[Choice], lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let label = word(lang, "server-version");
@@ -25,7 +25,7 @@ pub fn server(choices: &[Choice], lang: Lang, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-/// What leads elsewhere closes the menu first.
+/// A click handler that closes the menu and then sends `msg`. A theme change leaves the menu open.
 #[doc(hidden)]
 pub fn close_and_send(on_msg: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
     let on_msg = on_msg.clone();
@@ -49,7 +49,7 @@ pub fn theme_switch(now: Theme) -> (Theme, Icon, &'static str) {
     }
 }
 
-/// The way to the other language, in that language's own words: whoever needs it can read it.
+/// A button for each other language, labelled in that language so that its speakers can read it.
 #[component]
 pub fn Languages(LanguagesProps { lang, on_msg }: &LanguagesProps) -> Html {
     html! {
@@ -71,8 +71,8 @@ fn name_of(lang: Lang) -> &'static str {
 /// Properties of [`Languages`].
 #[derive(Properties, PartialEq)]
 pub struct LanguagesProps {
-    /// The language now.
+    /// The current language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }

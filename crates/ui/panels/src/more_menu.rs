@@ -1,4 +1,5 @@
-//! The menu More: the open step, the lab's panels and settings, the rest of the site, help, theme and language.
+//! The More menu: entries for the open lesson step, the lab's panels and settings, other pages, help, theme and
+//! language.
 
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
@@ -97,7 +98,7 @@ fn site_entries(props: &MoreMenuProps) -> Html {
             <h3>{ word(*lang, "more-explore") }</h3>
             <div class="more-group">
                 if is_site && is_lab { { row(Icon::Play, "more-tour", Msg::Steps(true)) } }
-                // The tabs lead there too, but an embed that names a topic may lack them.
+                // The tabs also open these topics, but an embed that names a topic may have no tabs.
                 if !is_site && navigation.iter().any(|it| it.has_topics) {
                     { topic(Icon::Lens, Topic::Hash) }
                     { topic(Icon::Plus, Topic::Build) }
@@ -115,7 +116,7 @@ fn site_entries(props: &MoreMenuProps) -> Html {
     }
 }
 
-/// The style sheet hides an entry that `is_in_header` where the header has room for its button.
+/// An entry that opens a dialog. With `is_in_header`, CSS hides it when the header has room for the same button.
 fn dialog_entry(
     MoreMenuProps { lang, on_msg, .. }: &MoreMenuProps,
     is_in_header: bool,

@@ -1,6 +1,6 @@
-//! A field for a name, in the place of what is named.
+//! An inline text field for naming or renaming something.
 //!
-//! Enter and leaving it take the name, Esc leaves the old one; whichever comes first.
+//! Enter or losing the focus accepts the name, and Esc cancels. Only the first of these events counts.
 
 use crate::focus::use_focus;
 use web_sys::HtmlInputElement;
@@ -9,15 +9,15 @@ use yew::prelude::*;
 /// Properties of [`NameField`].
 #[derive(Properties, PartialEq)]
 pub struct NameFieldProps {
-    /// What is named, for a screen reader.
+    /// The field's label for screen readers.
     pub label: String,
-    /// The name so far.
+    /// The current name.
     pub name: String,
-    /// Hears the new name, or None.
+    /// Receives the new name, or `None` if it was cancelled, empty or unchanged.
     pub done: Callback<Option<String>>,
 }
 
-/// The field. It has the focus while it is there.
+/// The field. It takes the focus when it is mounted.
 #[component]
 pub fn NameField(NameFieldProps { label, name, done }: &NameFieldProps) -> Html {
     let field = use_node_ref();
@@ -46,7 +46,7 @@ pub fn NameField(NameFieldProps { label, name, done }: &NameFieldProps) -> Html 
             tell(take);
         }
     });
-    // Who renames mostly wants another name, not a longer one.
+    // Select the text on focus: a rename usually replaces the whole name.
     let select = Callback::from(|event: FocusEvent| {
         if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
             field.select();

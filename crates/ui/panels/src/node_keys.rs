@@ -1,4 +1,4 @@
-//! The tab of keys: a node's keys, and the value of one.
+//! The Node panel's Keys tab: lists a node's keys and shows the value of the selected one.
 
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::hashing::HashMsg;

@@ -1,4 +1,4 @@
-//! The Nodes panel.
+//! The Nodes panel: buttons to add masters and replicas, rebalance and move slots.
 
 mod charts;
 mod move_form;
@@ -53,7 +53,8 @@ pub fn NodesPanel(NodesPanelProps { view, sections, lang, on_msg }: &NodesPanelP
     }
 }
 
-/// The keys of each master, for the card's Details. Move slots… is here where New… has its place in the tab.
+/// The keys per master, for the card's Details. It includes "Move slots…" when "New…" takes that button's place in the
+/// panel.
 pub fn masters(
     view: &NodesPanelView,
     sections: Sections,

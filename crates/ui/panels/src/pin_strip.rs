@@ -1,4 +1,6 @@
-//! The strip of pinned keys. It has the controls of both widths, and the style sheet shows those that fit.
+//! The strip that shows each pinned key's value on its master and replicas, with buttons to write and read it.
+//!
+//! It renders the controls of both the wide and the narrow layout, and CSS shows the set that fits.
 
 use super::dropdown::Dropdown;
 use super::keys_panel::on_enter;

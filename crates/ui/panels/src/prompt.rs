@@ -1,7 +1,8 @@
-//! The prompt row: the line to type into, with the last answer above it.
+//! The console's prompt row: the command input, with the last reply above it.
 //!
-//! Keys that are typed here never reach the page, but for those with which one leaves. What a terminal's keys
-//! do to the line is decided in `app::console::line_editor`; only a browser's field knows where its cursor is.
+//! Keys typed here do not reach the page's shortcuts, except those that leave the field. `app::console::line_editor`
+//! implements the terminal's editing keys; this file calls it, because only the browser's field knows the cursor
+//! position.
 
 use crate::browser;
 use crate::icon::{Icon, IconView};
@@ -26,15 +27,15 @@ use yew::prelude::*;
 /// Properties of [`Prompt`].
 #[derive(Properties, PartialEq)]
 pub struct PromptProps {
-    /// What to show.
+    /// The console's state, including the prompt and the typed line.
     pub console: Shared<Console>,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// The row.
+/// The prompt row.
 #[component]
 pub fn Prompt(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
     let entry = &console.entry;
@@ -46,7 +47,7 @@ pub fn Prompt(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
     html! {
         <div class={classes!("prompt-row", shown.then_some("below-output"))}>
             <CommandPreview lang={*lang} />
-            // Its place is kept from the start, so that no answer moves the stage.
+            // The reply's space is always reserved, so that a reply does not move the stage.
             <div class="answer">
                 <div role="log">{ for entry.answer.iter().map(|line| html! { <p>{ text(line) }</p> }) }</div>
                 { for error.filter(|_| !shown).map(why::button_for_line) }
@@ -85,7 +86,8 @@ fn unreachable_choices(choice: &PromptSuggestion, on_msg: &Callback<Msg>) -> Htm
     }
 }
 
-/// Enter asks again when somebody has taken over; but a phone's keyboard would cover how that comes about.
+/// Toggles playback and focuses the prompt, so that Enter can retry after a failover. A touch does not focus it,
+/// because a phone's keyboard would hide the failover.
 fn play(on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
     let on_msg = on_msg.clone();
     Callback::from(move |event| {
@@ -113,7 +115,7 @@ fn hint((key, does): &(&'static str, String)) -> Html {
 fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
     let entry = &console.entry;
     let previews = use_context::<CommandPreviewState>();
-    // The preview covers the field.
+    // Closes the command preview, which covers the field.
     let uncover = Callback::from(move |()| previews.iter().for_each(CommandPreviewState::close));
     use_effect_with(entry.line.clone(), {
         let uncover = uncover.clone();
@@ -122,7 +124,7 @@ fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
     let press = on_key(console.clone(), on_msg.clone());
     let field = use_node_ref();
     use_effect_with((field.clone(), entry.line.clone()), |(field, line)| {
-        // A browser follows the cursor only while somebody types, not when a line is put there.
+        // A browser scrolls to the cursor during typing, but not when the value is set by code.
         let Some(field) = field.cast::<HtmlInputElement>().filter(|_| !line.is_empty()) else {
             return;
         };
@@ -131,7 +133,8 @@ fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
         }
     });
     let typed = on_msg.reform(|event: InputEvent| Msg::Input(value(&event)));
-    // A field of one line loses line ends, so the engine gets the text itself: commands, or what CLUSTER NODES printed.
+    // A single-line field drops line breaks, so the pasted text (commands, or the output of `CLUSTER NODES`) is sent to
+    // the engine directly.
     let paste = {
         let on_msg = on_msg.clone();
         Callback::from(move |event: Event| {
@@ -142,7 +145,7 @@ fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
             };
             let (on_msg, before) =
                 (on_msg.clone(), event.target_unchecked_into::<HtmlInputElement>().value());
-            // The field has the text by then.
+            // The timeout fires after the browser has inserted the text.
             Timeout::new(0, move || on_msg.emit(Msg::PasteInPrompt { text, before })).forget();
         })
     };
@@ -176,7 +179,7 @@ fn on_key(console: Shared<Console>, on_msg: Callback<Msg>) -> Callback<KeyboardE
     })
 }
 
-/// A prompt, of which a narrow page leaves out the host. A question is no address.
+/// Renders a `host:port` prompt so that a narrow page can hide the host. Other text, such as a question, is unchanged.
 fn prompt(text: &str) -> Html {
     match text.rsplit_once(':').filter(|(host, _)| !host.contains(' ')) {
         Some((host, port)) => html! { <><span class="host">{ host }{ ":" }</span>{ port }</> },
@@ -196,7 +199,7 @@ fn key_message(event: &KeyboardEvent, entry: &PromptView) -> Option<Msg> {
     }
     Some(match event.key().as_str() {
         "Enter" => {
-            // The next letter may come before the engine's answer.
+            // Clear the field at once: the next letter may arrive before the engine's reply.
             field.set_value("");
             Msg::Submit
         }
@@ -246,7 +249,7 @@ fn ctrl_key_message(
             let (line, cursor) = edit(&line, letters(to), key)?;
             let units: usize = line.chars().take(cursor).map(char::len_utf16).sum();
             field.set_value(&line);
-            // The field has as many letters.
+            // This cannot fail: the offset is within the field's text.
             let _ = field.set_selection_range(units as u32, units as u32);
             Some(Msg::Input(line))
         }
@@ -256,7 +259,7 @@ fn ctrl_key_message(
 #[derive(Properties)]
 struct TouchKeysProps {
     lang: Lang,
-    /// What the typed command does; the field has no room for it.
+    /// A description of the typed command, for which the field has no room.
     does: String,
     playing: bool,
     on_msg: Callback<Msg>,
@@ -268,8 +271,9 @@ impl PartialEq for TouchKeysProps {
     }
 }
 
-/// Keys that a phone's keyboard lacks; there while the field has the focus, which they leave to it. They
-/// cover the button that plays, so they have one: who typed in the past would see nothing that lets time go on.
+/// Buttons for the keys that a phone's keyboard lacks. They appear while the field has the focus and do not take it.
+/// They cover the play button, so they include their own: a user who typed while paused in the past could not otherwise
+/// resume.
 #[component]
 fn TouchKeys(TouchKeysProps { lang, does, playing, on_msg }: &TouchKeysProps) -> Html {
     let key = |label: Html, name: &str, msg: Msg| {
@@ -307,7 +311,8 @@ fn send_lines(event: &Event, text: &str, on_msg: &Callback<Msg>) -> bool {
     true
 }
 
-/// A phone's keyboard inserts its clipboard without a paste event. Returns what removes the listener.
+/// Listens for `beforeinput`, because a phone's keyboard inserts the clipboard without a paste event. Returns a
+/// function that removes the listener.
 fn listen_for_insertions(field: &NodeRef, on_msg: Callback<Msg>) -> impl FnOnce() + use<> {
     let listener = Closure::<dyn Fn(InputEvent)>::new(move |event: InputEvent| {
         send_lines(&event, &event.data().unwrap_or_default(), &on_msg);

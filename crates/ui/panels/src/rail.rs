@@ -1,4 +1,4 @@
-//! The Lab rail: files, editor, diagnostics, Boot.
+//! The files panel (the "rail") of a lab: file tabs, the editor, diagnostics and the Boot button.
 
 use crate::editor::Editor;
 use crate::files::{FileTabs, FileTools, severity_style};
@@ -19,7 +19,7 @@ use yew::prelude::*;
 /// Properties of [`RailView`].
 #[derive(Properties, PartialEq)]
 pub struct RailViewProps {
-    /// Whether it is seen.
+    /// Whether the panel is open.
     pub open: bool,
     /// The files, the open file's text and the diagnostics.
     pub rail: Shared<FilesPanelView>,
@@ -27,11 +27,11 @@ pub struct RailViewProps {
     pub guest: Shared<Option<GuestCard>>,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// The rail.
+/// The files panel.
 #[component]
 pub fn RailView(RailViewProps { open, rail, guest, lang, on_msg }: &RailViewProps) -> Html {
     let say = |id: &str| word(*lang, id);
@@ -71,7 +71,7 @@ pub fn RailView(RailViewProps { open, rail, guest, lang, on_msg }: &RailViewProp
     }
 }
 
-/// That the files below are not what runs, and the way back to them.
+/// A notice that the open run does not come from the files below, with a button that returns to them.
 fn guest_view(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let Some(card) = guest else { return html! {} };
     html! {

@@ -1,4 +1,4 @@
-//! The upper edge of the console's panel: it is dragged with a pointer or a finger, or moved with keys.
+//! The handle that resizes the console panel from its upper edge, by dragging or with keys.
 
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, word};
@@ -8,20 +8,20 @@ use yew::prelude::*;
 /// Properties of [`Splitter`].
 #[derive(Properties, PartialEq)]
 pub struct SplitterProps {
-    /// The panel's height in pixels,
+    /// The panel's height in pixels.
     pub height: f64,
-    /// and how high it can be.
+    /// The panel's maximum height in pixels.
     pub most: f64,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// What an arrow key moves, in pixels: a line and a bit.
+/// The height change per arrow key press, in pixels: a little more than one line.
 const STEP: f64 = 24.0;
 
-/// The splitter. While it is dragged it has the pointer for itself, so that no text is selected.
+/// The splitter. It captures the pointer during a drag, so that no text is selected.
 #[component]
 pub fn Splitter(SplitterProps { height, most, lang, on_msg }: &SplitterProps) -> Html {
     let (height, most) = (*height, *most);
@@ -31,7 +31,7 @@ pub fn Splitter(SplitterProps { height, most, lang, on_msg }: &SplitterProps) ->
         Callback::from(move |event: PointerEvent| {
             event.prevent_default();
             if let Some(edge) = event.target_dyn_into::<Element>() {
-                // A pointer that is gone again drags nothing.
+                // The capture fails only if the pointer is already gone, and then there is no drag.
                 let _ = edge.set_pointer_capture(event.pointer_id());
             }
             *held.borrow_mut() = Some((f64::from(event.client_y()), height));

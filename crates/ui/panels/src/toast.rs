@@ -12,15 +12,15 @@ use yew::prelude::*;
 /// Properties of [`UndoButton`].
 #[derive(Properties, PartialEq)]
 pub struct UndoButtonProps {
-    /// What can be taken back.
+    /// Descriptions of the actions that can be undone and redone.
     pub undo: Shared<Undo>,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// The buttons. Their titles say what is taken back, or done again.
+/// The Undo and Redo buttons. Their tooltips name the action that would be undone or redone.
 #[component]
 pub fn UndoButton(UndoButtonProps { undo, lang, on_msg }: &UndoButtonProps) -> Html {
     let title = match &undo.undo {
@@ -37,8 +37,8 @@ pub fn UndoButton(UndoButtonProps { undo, lang, on_msg }: &UndoButtonProps) -> H
             <button class="btn bare undo" aria-disabled={off} {title} onclick={on_msg.reform(|_: MouseEvent| Msg::Undo)}>
                 <IconView icon={Icon::Undo} /><span>{ word(*lang, "undo") }</span>
             </button>
-            // Its room is kept: nothing moves under whoever presses undo several times. A phone has none to keep,
-            // and shows it before undo while there is something to do again.
+            // Redo's space is always reserved, so that Undo does not move between presses. A phone has no space for
+            // that, and shows Redo before Undo only while there is something to redo.
             <button class="ib redo" aria-disabled={undo.redo.is_none().to_string()} aria-label={again.clone()} title={again}
                 onclick={on_msg.reform(|_: MouseEvent| Msg::Redo)}><IconView icon={Icon::Redo} /></button>
         </>

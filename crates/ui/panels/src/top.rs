@@ -1,4 +1,4 @@
-//! The logo, and the released top bar.
+//! The logo, and a re-export of the top bar that is kept for API compatibility.
 
 pub use crate::compat::top_bar::{_TopBarProps, TopBar, TopBarProps};
 

@@ -7,7 +7,7 @@ use slotlab_protocol::say::word;
 use slotlab_protocol::view::console::ConsoleLine;
 use yew::prelude::*;
 
-/// So many characters of a line tell its button from the others for a screen reader.
+/// The number of characters of the line in the button's label, so that a screen reader can distinguish the buttons.
 const SPOKEN_CHARS: usize = 64;
 
 /// The button for a printed line, if that has an explanation.
@@ -24,7 +24,7 @@ pub(crate) struct WhyButtonProps {
     pub(crate) question: Question,
 }
 
-/// The style sheet shows the label, so that it is not copied with the output.
+/// The "Why?" button. Its label is inserted by CSS, so that it is not copied with the output.
 #[component]
 pub(crate) fn WhyButton(WhyButtonProps { question }: &WhyButtonProps) -> Html {
     let Some(Glossary { lang, on_msg, .. }) = use_context::<Glossary>() else {

@@ -1,3 +1,3 @@
-//! Released components, which convert their properties for the working ones.
+//! Components kept for the released API. They convert their properties for the components that the page uses.
 
 pub mod screen;

@@ -1,4 +1,4 @@
-//! The whole screen, for the released parts.
+//! The released `Screen` component: converts the released `Parts` and renders them with the page's layout.
 
 pub use crate::layout::ScreenRefs;
 
@@ -22,18 +22,18 @@ use yew::prelude::*;
 /// Properties of [`Screen`].
 #[derive(Properties, PartialEq)]
 pub struct ScreenProps {
-    /// What to show.
+    /// The view of every part of the screen.
     pub parts: Parts,
-    /// How much the learner has done.
+    /// The number of user actions so far. A change hides the tooltip.
     #[prop_or_default]
     pub acts: u64,
-    /// How many of its components are drawn; None for all.
+    /// The number of components to render; `None` for all.
     #[prop_or_default]
     pub pieces: Option<usize>,
-    /// Where it notes its elements.
+    /// References to the elements that are measured or painted on.
     #[prop_or_default]
     pub places: ScreenRefs,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     #[prop_or_default]
     pub on_msg: Callback<Msg>,
 }
@@ -68,7 +68,7 @@ fn replacements(parts: &internal::Parts, on_msg: &Callback<Msg>) -> Replacements
     }
 }
 
-/// The released parts have no panels for the tabs, so the stage has its buttons.
+/// The stage's tool buttons, shown because the released `Parts` has no panels for the tabs.
 fn lab_actions(parts: &internal::Parts, on_msg: &Callback<Msg>) -> Html {
     if !parts.screen.has_tools || parts.stage.tools.is_empty() || parts.builder.is_some() {
         return html! {};

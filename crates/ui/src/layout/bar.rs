@@ -13,14 +13,14 @@ pub(super) const PANEL_ID: &str = "tab-panel";
 
 #[derive(Properties, PartialEq)]
 pub(super) struct BarProps {
-    /// The other tabs are dimmed.
+    /// The enabled tabs. The others are shown dimmed.
     pub(super) tabs: Tabs,
     pub(super) open: Option<ControlTab>,
     pub(super) lang: Lang,
     pub(super) on_msg: Callback<Msg>,
 }
 
-/// One tab stop. The arrow keys open the other tabs.
+/// The tab bar. It is a single tab stop, and the arrow keys open the other tabs.
 #[component]
 pub(super) fn Bar(BarProps { tabs, open, lang, on_msg }: &BarProps) -> Html {
     let on_open = use_dispatch(on_msg).reform(|tab| Message::Bar(BarMessage::Open(tab)));

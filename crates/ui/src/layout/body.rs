@@ -1,4 +1,4 @@
-//! Everything below the header: the bar and its column, beside the stage, the timeline and the prompt.
+//! Lays out everything below the header: the tab bar, the text column, the stage, the timeline and the prompt.
 
 use super::bar::{Bar, PANEL_ID, tab_id};
 use super::card::{CardView, announcements, use_focus_kept};
@@ -53,7 +53,7 @@ pub(super) fn view(props: &ScreenProps) -> Html {
             </section>
             <ContextProvider<RingControls> context={ring_controls}>{ stage(parts, *acts, places, on_msg) }</ContextProvider<RingControls>>
             <PinStrip {lang} {on_msg} />
-            // While the client settings have the column, their replay has the place of the timeline.
+            // While the client settings fill the column, their replay panel replaces the timeline.
             if parts.main_card.is_none() { { replay(parts, on_msg) } }
             if !has_panels_in_column { { side_panels(props) } }
             if screen.has_timeline {
@@ -84,7 +84,7 @@ fn side_panels(ScreenProps { parts, on_msg, replacements, .. }: &ScreenProps) ->
     }
 }
 
-/// Whether a lesson's step has the card's place.
+/// Whether a lesson's step replaces the card.
 pub(super) fn shows_step(parts: &Parts) -> bool {
     parts.class.is_some()
         && parts.navigation.topic == Topic::Failover
@@ -150,7 +150,7 @@ fn controls(tab: ControlTab, parts: &Parts, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-/// The magnifier is above the stage, where it does not shorten the track.
+/// The moment without its magnifier, which is drawn above the stage so that it does not shorten the track.
 fn without_loupe(moment: &Shared<Moment>) -> Shared<Moment> {
     match moment.loupe {
         Some(_) => Shared::new(Moment { loupe: None, ..(**moment).clone() }),

@@ -1,4 +1,4 @@
-//! The one card in the column.
+//! Renders the card in the text column, which explains the run's current state and offers the next actions.
 
 mod details;
 
@@ -47,7 +47,7 @@ pub(super) fn CardView(CardProps { parts, on_msg }: &CardProps) -> Html {
             { header(card, lang, &dispatch) }
             <div class="card-body" tabindex={may_scroll.then_some("0")}>
                 if !is_replaced {
-                    // With its key, the text of another subject is a new element and not one that moves.
+                    // The key makes a new subject's text a new element, so that the old one does not shift.
                     if !card.text.0.is_empty() { <p key={card.title.as_str()} class="card-text"><RichText text={card.text.clone()} /></p> }
                     if let Some(it) = &card.block { <div class="card-block">{ block(it, parts, on_msg, &dispatch) }</div> }
                 }
@@ -61,7 +61,7 @@ pub(super) fn CardView(CardProps { parts, on_msg }: &CardProps) -> Html {
     }
 }
 
-/// When a pressed button disappears, the card takes the focus. Returns the handler that notes a press.
+/// Moves the focus to the card when a pressed button disappears. Returns the click handler that records the press.
 #[hook]
 pub(super) fn use_focus_kept() -> Callback<MouseEvent> {
     let was_pressed = use_mut_ref(|| false);
@@ -174,7 +174,8 @@ fn action((index, action): (usize, &CardAction), on_msg: &Callback<Msg>) -> Html
         ActionStyle::Plain => ("btn", None),
         ActionStyle::Course => ("btn course-offer", None),
     };
-    // The main button keeps its element, and so the focus. Any other is never replaced under a finger.
+    // The main button has a constant key, so it keeps its element and the focus. The others are keyed by label, so one
+    // never changes its meaning during a press.
     let key = if action.style.is_main() && index == 0 {
         String::new()
     } else {
@@ -182,9 +183,9 @@ fn action((index, action): (usize, &CardAction), on_msg: &Callback<Msg>) -> Html
     };
     let (close_menu, is_main) = (on_msg.clone(), action.style.is_main());
     let onclick = move |event: MouseEvent| {
-        // An open node menu would hold the time.
+        // An open node menu would keep the simulation paused.
         close_menu.emit(Msg::CloseMenu);
-        // Whoever types stays at the prompt, unless its on-screen keyboard would cover the result.
+        // Leave the focus in the prompt while the user types, unless the on-screen keyboard would cover the result.
         if is_main && (browser::is_touch(&event) || !browser::is_typing()) {
             browser::focus_on(".main-action");
         }
@@ -198,7 +199,7 @@ fn action((index, action): (usize, &CardAction), on_msg: &Callback<Msg>) -> Html
     }
 }
 
-/// The live regions. They stay while the card is covered or hidden.
+/// The ARIA live regions. They stay mounted while the card is covered or hidden.
 pub(super) fn announcements(parts: &Parts) -> Html {
     let card = parts.main_card.as_ref();
     let urgent = card.filter(|it| it.kind != CardKind::LostWrites).map(|_| &parts.caption.urgent);

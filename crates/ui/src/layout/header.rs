@@ -1,4 +1,4 @@
-//! Fills in the header and the menu More for the open lab, lesson or presentation.
+//! Builds the contents of the header and the More menu for the open lab, lesson or presentation.
 
 use super::{ScreenProps, presentation};
 use slotlab_protocol::internal::{Message, Navigation};
@@ -69,7 +69,7 @@ fn position(parts: &Parts, class: &ClassView, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-/// A lesson that an article chose has no list and no lab to go back to.
+/// Whether an embedding article fixed the lesson, so that there is no list or lab to go back to.
 fn is_only_lesson(outline: &Outline) -> bool {
     outline.article.as_ref().is_some_and(|article| !article.lesson.is_empty())
 }

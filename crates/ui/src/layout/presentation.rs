@@ -1,4 +1,4 @@
-//! What a presentation adds to the screen: slides without the cluster, its position, and the remote's keys.
+//! Presentation mode: text slides, the slide position in the header, and the keys of a presenter's remote control.
 
 mod remote;
 mod slide;
@@ -24,7 +24,7 @@ pub(super) fn has_text_slide(parts: &Parts) -> bool {
     parts.presentation.iter().any(|it| matches!(it.content, SlideContent::Text(_)))
 }
 
-/// The remote, and the slide of text if there is one.
+/// The listener for the remote control's keys, and the text slide if there is one.
 #[component]
 pub(super) fn Presentation(PresentationProps { parts, on_msg }: &PresentationProps) -> Html {
     let dispatch = use_dispatch(on_msg);

@@ -1,4 +1,4 @@
-//! A lesson's step on the screen: its card, and its row of time where it has no timeline.
+//! Renders a lesson's step: its card, and the playback row that it gets in place of a timeline.
 
 use super::{ScreenProps, card, has_board};
 use crate::browser;
@@ -16,7 +16,7 @@ use slotlab_ui_story::internal::StepCard;
 use slotlab_ui_story::transport::{Clock, Transport};
 use yew::prelude::*;
 
-/// The classes by which the style sheets give the step's picture and text their room.
+/// The CSS classes that divide the space between the step's picture and its text.
 #[inline(never)]
 pub(super) fn classes(parts: &Parts, class: &ClassView) -> Classes {
     classes!(
@@ -34,13 +34,14 @@ pub(super) fn classes(parts: &Parts, class: &ClassView) -> Classes {
     )
 }
 
-/// It stays, hidden, while something opened has the column, so that its fields keep their text.
+/// The step's card. It stays mounted but hidden while another panel fills the column, so that its fields keep their
+/// text.
 #[component]
 pub(super) fn Step(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
     let dispatch = use_dispatch(on_msg);
     let (lang, run_card) = (parts.outline.lang, (*parts.main_card).as_ref());
     let event = run_card.filter(|it| it.placement == CardPlacement::InStep);
-    // While a prediction runs, its event follows the question.
+    // While a prediction plays, scroll to each new event, which is shown after the question.
     let is_watching = parts.class.iter().any(|it| matches!(it.body, TaskView::Watch { .. }));
     let news = event.filter(|_| is_watching).map(|it| it.title.clone());
     use_effect_with(news, |news| {
@@ -58,14 +59,15 @@ pub(super) fn Step(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
     html! { <StepCard {class} {event} {details_link} {run_link} {presented} {lang} {on_msg} /> }
 }
 
-/// Play and the clock, or the moments of a prediction that has run. A prediction keeps the row, so that its picture stays.
+/// The step's playback row: Play and the clock, or the key moments of a finished prediction. An open prediction
+/// reserves the row, so that the picture does not move.
 #[component]
 pub(super) fn StepTime(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html {
     let dispatch = use_dispatch(on_msg);
     let Some(class) = &*parts.class else { return Html::from("") };
     let (lang, moment) = (parts.outline.lang, &parts.moment);
     let has_clock = parts.lesson_controls.iter().any(|it| it.has_clock);
-    // Next pauses a second later if no chapter is ahead.
+    // Here Next advances one second and pauses if no chapter is ahead.
     let on_transport = dispatch.reform(|msg: Msg| match msg {
         Msg::Next => Message::LessonControls(LessonControlsMessage::Step),
         other => other.into(),
@@ -93,7 +95,8 @@ pub(super) fn StepTime(ScreenProps { parts, on_msg, .. }: &ScreenProps) -> Html 
     }
 }
 
-/// The picture of a request has its own buttons for the hops.
+/// The Replay button and one button per moment. The moments are omitted if a request diagram has its own buttons for
+/// the hops.
 fn moments(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
     let has_hops = parts.diagram.iter().filter_map(|it| it.steps()).any(|it| !it.steps.is_empty());
     let moment = |it: &MomentLink| {

@@ -1,4 +1,5 @@
-//! The boundaries between masters, as sliders. Arrow keys select slots as a drag does (`hand`), and Enter moves them.
+//! Keyboard sliders for the boundaries between masters' slot ranges. Arrow keys select slots as a drag does, and Enter
+//! moves them.
 
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::data::Boundary;

@@ -1,8 +1,8 @@
-//! Which parts of the ring are controls. The screen provides this as a context; without it, all are.
+//! A context that sets which parts of the ring are interactive. Without a provider, all are.
 
 use yew::prelude::*;
 
-/// What can be pressed on the ring.
+/// Which parts of the ring are interactive.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct RingControls {
@@ -11,7 +11,7 @@ pub struct RingControls {
 }
 
 impl RingControls {
-    /// With the nodes' menus, and with slots that can be dragged.
+    /// `has_nodes` enables the nodes' menus, and `has_slots` the dragging of slots.
     pub const fn new(has_nodes: bool, has_slots: bool) -> RingControls {
         RingControls { has_nodes, has_slots }
     }

@@ -1,4 +1,4 @@
-//! A node on the stage: a button with a drawing.
+//! Draws one node on the stage as a disc that acts as a button.
 
 use crate::focus::step_among;
 use crate::long_press;
@@ -13,20 +13,20 @@ use yew::prelude::*;
 /// Properties of [`DiscView`].
 #[derive(Properties, PartialEq)]
 pub struct DiscViewProps {
-    /// What to draw.
+    /// The node's position, label and state marks.
     pub disc: Disc,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
-    /// Where it sends whether it is pointed at or has the focus.
+    /// Receives changes of the node's hover and focus state.
     pub on_point: Callback<Pointing>,
 }
 
-/// A node. Click selects; Enter and Space too.
+/// A node. A click, Enter or Space selects it.
 #[component]
 pub fn DiscView(DiscViewProps { disc, on_msg, on_point }: &DiscViewProps) -> Html {
     let (ix, is_control) = (disc.ix, crate::controls::use_ring_controls().has_nodes);
     let on_msg = &if is_control { on_msg.clone() } else { Callback::noop() };
-    // A disc that stands for a whole shard shows its nodes first.
+    // A disc that represents a whole shard expands into its nodes first.
     let folded = disc.count.is_some();
     let pick = if folded { Msg::Unfold(Some(ix)) } else { Msg::Pick(ix) };
     let select = {

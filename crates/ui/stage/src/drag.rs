@@ -1,4 +1,5 @@
-//! Dragging on the ring: slots or a replica onto a master, or a boundary along the band. A press on an arc opens a card instead.
+//! Dragging on the ring: slots or a replica onto a master, or a slot boundary along the ring. A press on an arc opens a
+//! card that offers the same moves.
 
 use crate::boundary::use_boundaries;
 use crate::browser;
@@ -29,12 +30,12 @@ const LABEL_OFFSET: f64 = 26.0;
 /// A dragged boundary moves in steps of this many slots.
 const BOUNDARY_STEP: i16 = 50;
 
-/// What a pointer does on the ring.
+/// The state of a pointer gesture on the ring.
 #[derive(Clone, PartialEq, Debug, Default)]
 enum DragState {
     #[default]
     Nothing,
-    /// It is pressed there.
+    /// Pressed on slots at this point, but not yet dragging.
     Pressed(Point, Grip),
     /// Dragging slots, with the node under the pointer if there is one.
     DragsSlots(Option<ContainerIx>),
@@ -42,9 +43,9 @@ enum DragState {
     Dropped,
     PressedReplica(Point, ContainerIx),
     DragsReplica,
-    /// It is pressed on the boundary before this slot.
+    /// Pressed on the boundary before this slot, but not yet dragging.
     PressedBoundary(Point, u16),
-    /// It has moved that boundary by so many slots.
+    /// Dragging the boundary before this slot, with its offset in slots.
     DragsBoundary(u16, i16),
 }
 
@@ -57,7 +58,7 @@ fn slots_to(stage: &Stage, slot: u16, at: Point, last: i16) -> i16 {
 
 /// Whether a point of the band is on a boundary. The middle third of a short arc still drags that arc.
 fn is_on_boundary(stage: &Stage, boundary: &Boundary, at: Point) -> bool {
-    /// In pixels.
+    /// The maximum distance from the boundary, in pixels.
     const REACH: f64 = 14.0;
     let offset = slots_to(stage, boundary.slot, at, 0);
     angle_of(offset.unsigned_abs()).to_radians() * stage.ring.radius < REACH
@@ -92,7 +93,7 @@ impl DragState {
         )
     }
 
-    /// The pointer has moved. Returns the messages for that.
+    /// Handles a pointer move, and returns the messages to send.
     fn moved(&mut self, stage: &Stage, to: Point) -> Vec<Message> {
         let mut messages = Vec::new();
         match self.clone() {
@@ -124,7 +125,7 @@ impl DragState {
         messages
     }
 
-    /// The pointer was released at a point, or cancelled.
+    /// Ends the gesture: released at `at`, or cancelled if that is `None`.
     fn released(&mut self, stage: &Stage, at: Option<Point>) -> Option<Message> {
         let message = match (&self, at) {
             (DragState::DragsSlots(_) | DragState::DragsBoundary(..), Some(_)) => {
@@ -147,15 +148,15 @@ impl DragState {
 pub struct DragHandlers {
     /// The `pointerdown` handler.
     pub down: Callback<PointerEvent>,
-    /// moves,
+    /// The `pointermove` handler.
     pub moved: Callback<PointerEvent>,
-    /// goes up,
+    /// The `pointerup` handler.
     pub up: Callback<PointerEvent>,
-    /// or is taken away.
+    /// The `pointercancel` handler.
     pub cancel: Callback<PointerEvent>,
-    /// A press on the ring: at a pointer's place if it has one, else on what has the focus.
+    /// Handles a press on the ring: on the slots under the pointer, or on the given `Grip` for a key press.
     pub press: Callback<(Option<MouseEvent>, Grip)>,
-    /// Where it carries slots, in pixels of the stage.
+    /// The pointer's position during a drag, in stage pixels.
     pub at: Point,
 }
 
@@ -194,7 +195,7 @@ pub fn use_ring_drag(
             let messages = grasp.borrow_mut().moved(&stage, point);
             if let Some(element) = layer.cast::<Element>().filter(|_| grasp.borrow().is_dragging())
             {
-                // Without it what is carried is lost at the stage's edge.
+                // Without the capture, the drag would be lost at the stage's edge.
                 let _ = element.set_pointer_capture(event.pointer_id());
                 at.set(point);
             }
@@ -210,14 +211,14 @@ pub fn use_ring_drag(
             message.into_iter().for_each(|message| dispatch.emit(message));
         })
     });
-    // One for as long as the stage is the same: what lies below the packets is not drawn with every frame.
+    // Memoised per stage, so that the layer below the packets is not rendered on every frame.
     let press = use_callback(
         (stage.clone(), on_msg.clone()),
         move |(event, grip): (Option<MouseEvent>, Grip), (stage, on_msg)| {
             if std::mem::take(&mut *grasp.borrow_mut()) == DragState::Dropped {
                 return;
             }
-            // A press that no pointer made has no place.
+            // A click that was not made by a pointer has no position.
             let event = event.filter(|event| event.detail() != 0);
             let there = event.map(|event| place(event.client_x(), event.client_y()));
             let grip = there.and_then(|point| stage.grip_at(point)).unwrap_or(grip);
@@ -233,15 +234,15 @@ pub use self::use_ring_drag as use_hands;
 /// Properties of [`Carried`].
 #[derive(Properties, PartialEq)]
 pub struct CarriedProps {
-    /// What it is, and where it goes.
+    /// The text that describes the dragged item and its target.
     pub says: String,
-    /// Where the pointer is, in pixels of the stage.
+    /// The pointer's position, in stage pixels.
     pub at: Point,
-    /// How wide the stage is, in pixels.
+    /// The stage's width, in pixels.
     pub width: f64,
 }
 
-/// What a pointer carries: it goes along above it.
+/// The label that follows above the pointer during a drag.
 #[component]
 pub fn Carried(CarriedProps { says, at, width }: &CarriedProps) -> Html {
     /// Half of the label's maximum width, in pixels.
@@ -280,7 +281,8 @@ pub(crate) fn ReplicaTargets(ReplicaProps { stage, at }: &ReplicaProps) -> Html 
     }
 }
 
-/// Says where a held replica goes: above the pointer, or else in the middle of the ring.
+/// A hint that names a held replica's target. It is above the pointer during a drag, and otherwise in the ring's
+/// centre.
 #[component]
 pub(crate) fn ReplicaHint(ReplicaProps { stage, at }: &ReplicaProps) -> Html {
     let drag = use_context_parts().node_drag;
@@ -295,15 +297,15 @@ pub(crate) fn ReplicaHint(ReplicaProps { stage, at }: &ReplicaProps) -> Html {
 /// Properties of [`SlotCard`].
 #[derive(Properties, PartialEq)]
 pub struct SlotCardProps {
-    /// What it says.
+    /// The card's content: the slots and the masters that can take them.
     pub card: MoveCard,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// The card that asks where slots go. It has the focus as long as it is open.
+/// The card that asks which master to move slots to. It has the focus while it is open.
 #[component]
 pub fn SlotCard(SlotCardProps { card, lang, on_msg }: &SlotCardProps) -> Html {
     let frame = use_node_ref();

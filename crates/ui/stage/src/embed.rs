@@ -1,4 +1,4 @@
-//! The dialog in which a moment goes into an article: a living preview, what can be chosen, what to paste, pictures.
+//! The Embed dialog, which puts a run into an article: a live preview, options, the code to paste, and picture export.
 
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
@@ -20,17 +20,17 @@ use yew::prelude::*;
 /// Properties of [`EmbedDialog`].
 #[derive(Properties, PartialEq)]
 pub struct EmbedDialogProps {
-    /// What to show.
+    /// The options, the code snippets and the preview's URL.
     pub embed: EmbedView,
     /// The frames that the engine captured for a picture export.
     pub reel: Shared<Option<PictureFrames>>,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the author did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// The dialog. The preview comes last for Tab, for it has many stops of its own.
+/// The dialog. The preview is last in the tab order, because it has many tab stops of its own.
 #[component]
 pub fn EmbedDialog(EmbedDialogProps { embed, reel, lang, on_msg }: &EmbedDialogProps) -> Html {
     let say = |id: &str| word(*lang, id);
@@ -50,7 +50,7 @@ pub fn EmbedDialog(EmbedDialogProps { embed, reel, lang, on_msg }: &EmbedDialogP
                 <div>
                     if let Some(address) = preview {
                         <h3>{ say("embed-preview") }</h3>
-                        // A new frame for a new address: one that goes there would make a step in the history.
+                        // The key creates a new iframe for each URL; navigating the old one would add a history entry.
                         <div><iframe key={address.clone()} src={address.clone()} height={embed.height.to_string()}
                             title={say("embed-preview")} /></div>
                     }
@@ -61,7 +61,7 @@ pub fn EmbedDialog(EmbedDialogProps { embed, reel, lang, on_msg }: &EmbedDialogP
     }
 }
 
-/// An address once it has stayed for a while: a cluster does not start anew with every letter of a task.
+/// Debounces the preview's URL, so that its cluster does not restart on every letter typed into the task.
 #[hook]
 fn use_debounced(address: Option<String>) -> Option<String> {
     const DEBOUNCE_MS: u32 = 400;
@@ -82,8 +82,8 @@ struct ChoicesProps {
     on_msg: Callback<Msg>,
 }
 
-/// A component without a state of its own, as each must be whose field has the engine's text: drawn again for any
-/// reason but an answer, it would take back the letters that are not answered yet.
+/// The embed options. A component whose field shows the engine's text must have no state of its own: a render caused by
+/// anything but the engine's reply would discard the letters that the engine has not echoed yet.
 #[component]
 fn Choices(ChoicesProps { embed, lang, on_msg }: &ChoicesProps) -> Html {
     let (lang, tabs) = (*lang, use_context_parts().embed_tabs);

@@ -1,4 +1,5 @@
-//! The hashed keys and the key list on the ring. The text beside the stage says the same.
+//! Marks the slots of the hashed keys and of the key list on the ring. The text beside the stage gives the same
+//! information.
 
 use slotlab_protocol::view::hashing::RingMarks;
 use yew::prelude::*;

@@ -1,9 +1,9 @@
-//! Words that have a place on the stage.
+//! Draws a text label on the stage, with an optional pill background and leader line.
 
 use slotlab_protocol::view::labels::Label;
 use yew::prelude::*;
 
-/// Words where the view says.
+/// Renders a label at the position that the view computed.
 pub fn label(label: &Label) -> Html {
     let area = label.area;
     html! {

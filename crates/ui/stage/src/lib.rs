@@ -1,4 +1,4 @@
-//! The stage: the ring, its nodes and packets, and pictures of it to keep.
+//! The stage: draws the slot ring, its nodes and packets, and exports them as pictures.
 //!
 //! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 

@@ -53,7 +53,7 @@ fn listen() {
     let Some(window) = web_sys::window() else { return };
     for name in ["pointerdown", "pointermove", "pointerup", "pointercancel", "contextmenu", "click"]
     {
-        // A window takes any listener.
+        // Adding a listener to the window does not fail.
         let _ = LISTENER.with(|listener| {
             window.add_event_listener_with_callback_and_bool(name, listener.unchecked_ref(), true)
         });

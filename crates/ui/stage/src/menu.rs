@@ -1,5 +1,5 @@
-//! The menu of a node. Arrow keys go through it, the node's own keys work in it, and Escape or a press elsewhere
-//! closes it. The focus goes back to the node.
+//! A node's context menu. Arrow keys move through it, the node's shortcuts work in it, and Escape or a press elsewhere
+//! closes it. The focus then returns to the node.
 
 use crate::browser;
 use crate::focus::on_left;
@@ -20,15 +20,15 @@ use yew::prelude::*;
 /// Properties of [`NodeMenu`].
 #[derive(Properties, PartialEq)]
 pub struct NodeMenuProps {
-    /// The card, if it is open.
+    /// The menu's content, if it is open.
     pub menu: Shared<Option<Menu>>,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// The card, if it is open.
+/// The node menu, if it is open.
 #[component]
 pub fn NodeMenu(NodeMenuProps { menu, lang, on_msg }: &NodeMenuProps) -> Html {
     let context = use_context_parts();
@@ -52,14 +52,14 @@ fn OpenMenu(OpenMenuProps { menu, lang, on_msg }: &OpenMenuProps) -> Html {
     use_position(&frame, menu.at);
     use_menu_focus(&frame, &menu.title);
     let dispatch = use_dispatch(on_msg);
-    // An action closes the menu first, so that time goes on as it did.
+    // An action closes the menu first, so that the simulation resumes if it was playing.
     let act = Callback::from(move |message: Message| {
         dispatch.emit(Msg::CloseMenu.into());
         dispatch.emit(message);
     });
     let open = |to: Vec<usize>| {
         let (path, frame) = (path.clone(), frame.clone());
-        // The button goes, and would take the focus with it.
+        // The pressed button is about to be removed, so move the focus to the menu first.
         Callback::from(move |_: MouseEvent| {
             take_focus(&frame);
             path.set(to.clone());
@@ -118,8 +118,8 @@ fn use_position(frame: &NodeRef, at: (f64, f64)) {
     });
 }
 
-/// The card takes the focus, none of its buttons: a key that is pressed by habit does no harm. When it
-/// closes, the node has the focus again, unless something else was chosen.
+/// Focuses the menu itself and none of its buttons, so that a stray key press triggers nothing. When the menu closes,
+/// the focus returns to the node unless something else has taken it.
 #[hook]
 fn use_menu_focus(frame: &NodeRef, name: &str) {
     let (frame, name) = (frame.clone(), name.to_owned());
@@ -131,7 +131,7 @@ fn use_menu_focus(frame: &NodeRef, name: &str) {
 
 fn take_focus(frame: &NodeRef) {
     if let Some(card) = frame.cast::<HtmlElement>() {
-        // Without the focus its buttons can still be pressed.
+        // If this fails, the buttons can still be clicked.
         let _ = card.focus();
     }
 }
@@ -146,7 +146,7 @@ fn keys(
     let (on_msg, act) = (on_msg.clone(), act.clone());
     Callback::from(move |event: KeyboardEvent| {
         match event.key().as_str() {
-            // Nothing is chosen yet: the first press chooses, the second one does it.
+            // No item has the focus yet: the first press focuses one, and the second activates it.
             "Enter" | " " if is_target(&event, &frame) => step(&frame, 1),
             "ArrowDown" => step(&frame, 1),
             "ArrowUp" => step(&frame, -1),
@@ -163,13 +163,13 @@ fn keys(
     })
 }
 
-/// Whether the card itself has the focus, and none of its buttons.
+/// Whether the menu itself has the focus, and none of its buttons.
 fn is_target(event: &KeyboardEvent, frame: &NodeRef) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok());
     target.is_some() && target == frame.cast()
 }
 
-/// The focus goes so many buttons on.
+/// Moves the focus by `by` buttons, wrapping around.
 pub(super) fn step(frame: &NodeRef, by: i32) {
     let buttons = frame
         .cast::<HtmlElement>()
@@ -188,7 +188,7 @@ pub(super) fn step(frame: &NodeRef, by: i32) {
     };
     let button = buttons.item(next.unsigned_abs());
     if let Some(button) = button.and_then(|button| button.dyn_into::<HtmlElement>().ok()) {
-        // What cannot be focused is gone, and the card with it.
+        // This fails only if the menu has been removed.
         let _ = button.focus();
     }
 }

@@ -1,5 +1,5 @@
-//! What can be done to one packet while time stands still: lose it, hold it, hurry it. It has the focus while it is
-//! open; Escape and a press elsewhere close it.
+//! The menu of one packet while the simulation is paused: drop it, delay it or deliver it sooner. It has the focus
+//! while it is open; Escape or a press elsewhere closes it.
 
 use crate::focus::{on_left, use_temporary_focus};
 use crate::place::use_place;
@@ -13,9 +13,9 @@ use yew::prelude::*;
 pub struct PacketMenuProps {
     /// The packet.
     pub flight: Flight,
-    /// Where it sends what is to be done.
+    /// Receives the chosen action.
     pub on_msg: Callback<Msg>,
-    /// Where it sends that it is to be closed.
+    /// Called when the menu should close.
     pub on_close: Callback<()>,
 }
 

@@ -1,5 +1,7 @@
-//! The packets as elements, while nothing moves (otherwise: `traffic`). Their ways lie below the
-//! nodes, their shapes above. While time stands still the focus reaches those in flight.
+//! Draws packets as SVG elements while nothing moves; `traffic` paints moving ones on a canvas.
+//!
+//! Their paths are below the nodes and their shapes above. While the simulation is paused, packets in flight can be
+//! focused. A "ghost" is the fading mark of a packet that has arrived.
 
 use crate::focus::step_among;
 use crate::glyph::{GlyphView, LOST};
@@ -13,17 +15,17 @@ use yew::prelude::*;
 /// Properties of both layers.
 #[derive(Properties, PartialEq)]
 pub struct PacketsProps {
-    /// What to draw.
+    /// The packets in flight, the ghosts and their labels.
     pub packets: Shared<Packets>,
-    /// Where it sends which packet has the focus.
+    /// Receives changes of the focused packet.
     #[prop_or_default]
     pub on_point: Callback<Pointing>,
-    /// Where it sends whose menu is to be opened.
+    /// Receives the id of the packet whose menu should open.
     #[prop_or_default]
     pub on_open: Callback<u64>,
 }
 
-/// The ways: fading behind what arrived; solid behind and dotted ahead of what flies.
+/// The packets' paths: a fading trail for an arrived packet; solid behind and dotted ahead of one in flight.
 #[component]
 pub fn PacketWays(PacketsProps { packets, .. }: &PacketsProps) -> Html {
     html! {

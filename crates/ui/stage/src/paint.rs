@@ -1,4 +1,4 @@
-//! Functions that the page's crates share. No part of the API: they can change in any release.
+//! Paints the moving packets from the page's current view data.
 
 use crate::traffic::Painter;
 use slotlab_ui_kit::internal::Parts;

@@ -1,5 +1,7 @@
-//! A picture is made in the browser: the engine shoots a reel, and the page draws it shot by shot, with a breath
-//! between two, so that it goes on answering.
+//! Exports the stage as a PNG, SVG or GIF file in the browser.
+//!
+//! The engine captures the frames (a `PictureFrames`). This module renders them one by one, yielding between them so that the
+//! page stays responsive.
 
 use crate::shared::Shared;
 use crate::still::{self, PictureFormat, RenderedFrames, ShotView};
@@ -14,18 +16,18 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
-/// How far a picture is.
+/// The state of a picture export.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum ExportProgress {
     Idle,
     /// Progress in percent.
     Busy(usize),
-    /// Under this name.
+    /// The name of the saved file.
     Saved(String),
     Failed,
 }
 
-/// What asks for a picture (its format, and whether it moves), and how far the last one is.
+/// Returns a callback that starts an export (its format, and whether it is animated), and the state of the last export.
 #[hook]
 pub(super) fn use_picture_export(
     reel: &Shared<Option<PictureFrames>>,
@@ -56,7 +58,7 @@ pub(super) fn use_picture_export(
     (ask, now)
 }
 
-/// The name of the file that the learner got.
+/// Renders and downloads the picture, passing the progress in percent to `tell`. Returns the file's name.
 async fn save(
     reel: Option<&PictureFrames>,
     data: &[DataView],
@@ -64,7 +66,7 @@ async fn save(
     tell: impl Fn(usize),
 ) -> Option<String> {
     let reel = reel?;
-    // Most of a GIF's time goes into its pixels.
+    // The share of the progress that rendering takes: most of a GIF's time goes into rasterising.
     let drawing = if format == PictureFormat::Gif { 20 } else { 100 };
     let mut print = RenderedFrames::new(reel.look.theme);
     let unseen = web_sys::window()?.document()?.create_element("div").ok()?;
@@ -98,6 +100,6 @@ async fn yield_to_browser() {
     let later = Promise::new(&mut |go_on, _| {
         Timeout::new(0, move || _ = go_on.call0(&JsValue::NULL)).forget();
     });
-    // A timer does not fail.
+    // The promise is never rejected.
     let _ = JsFuture::from(later).await;
 }

@@ -1,4 +1,4 @@
-//! What the pointer or the focus is on explains itself: everything that is drawn has a sentence.
+//! Tooltips for the stage: tracks which drawn item is hovered or focused, and shows its description.
 
 use crate::focus::step_among;
 use crate::term::has_moved;
@@ -8,28 +8,28 @@ use slotlab_protocol::view::packets::Packets;
 use slotlab_protocol::view::stage::Stage;
 use yew::prelude::*;
 
-/// What the pointer or the focus is on; numbers are places in the stage's lists.
+/// The hovered or focused item. A `usize` is an index into the stage's list of that kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Pointed {
     /// A node.
     Node(ContainerIx),
-    /// The packet with this number.
+    /// The packet with this id.
     Packet(u64),
-    /// A run of slots.
+    /// A range of slots.
     Arc(usize),
-    /// Slots on their way.
+    /// Slots that are being migrated.
     Trip(usize),
     /// A key.
     Key(usize),
     /// A replication link.
     Rail(usize),
-    /// A rule of the network.
+    /// The wall that represents a network rule, such as a partition.
     Wall(usize),
-    /// Where commands come from.
+    /// The client.
     Client,
 }
 
-/// What brought the tip.
+/// The event that opened a tooltip.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum TipTrigger {
     /// The pointer is on it.
@@ -38,35 +38,35 @@ pub enum TipTrigger {
     Focus,
 }
 
-/// What is pointed at, and by what; None: nothing any more.
+/// The hovered or focused item and the trigger, or `None` when the pointer or focus leaves.
 pub type Pointing = Option<(Pointed, TipTrigger)>;
 
 /// Properties of [`Explained`].
 #[derive(Properties, PartialEq)]
 pub struct ExplainedProps {
-    /// What it is.
+    /// The item that this element draws.
     pub what: Pointed,
-    /// Its sentence, for a screen reader.
+    /// The item's description for screen readers.
     pub says: String,
-    /// Where it sends that it is pointed at.
+    /// Receives changes of the item's hover and focus state.
     pub on_point: Callback<Pointing>,
-    /// What a press on it does, if anything; it has the click, unless a key did it.
+    /// Called on a press, with the mouse event, or with `None` for a key press.
     #[prop_or_default]
     pub on_press: Option<Callback<Option<MouseEvent>>>,
-    /// Whether it can be dragged, too.
+    /// Whether it can also be dragged.
     #[prop_or_default]
     pub grip: bool,
-    /// Whether Tab leads to it; the arrow keys lead on to the others.
+    /// Whether it is the tab stop. The arrow keys move on to the other items.
     #[prop_or_default]
     pub stop: bool,
-    /// Whether neither the focus nor a press reaches it: a line is drawn across it.
+    /// Whether it ignores focus and presses, because the user is drawing a partition line across it.
     #[prop_or_default]
     pub covered: bool,
     /// Its drawing.
     pub children: Html,
 }
 
-/// A part of the drawing that says what it is: under a pointer that moves, when tapped, and with the focus.
+/// Wraps a part of the drawing so that it shows a tooltip when hovered, tapped or focused.
 #[component]
 pub fn Explained(props: &ExplainedProps) -> Html {
     let ExplainedProps { what, says, on_point, on_press, grip, stop, covered, children } = props;
@@ -100,8 +100,8 @@ pub fn Explained(props: &ExplainedProps) -> Html {
 /// The hovered or focused item, the trigger, and the number of user actions at that time.
 type TipState = (Pointed, TipTrigger, u64);
 
-/// Where things send that they are pointed at, and what the one says of itself that is. A tip goes when its thing
-/// goes, and with whatever is done: `acts` counts that.
+/// Returns the callback to which items report hover and focus, and the current item's tooltip. The tooltip is hidden
+/// when its item disappears or when `acts`, the number of user actions, changes.
 #[hook]
 pub fn use_tip(stage: &Stage, packets: &Packets, acts: u64) -> (Callback<Pointing>, Html) {
     let pointed = use_state_eq(|| None::<TipState>);
@@ -113,7 +113,7 @@ pub fn use_tip(stage: &Stage, packets: &Packets, acts: u64) -> (Callback<Pointin
     let on_point = use_callback((), move |now: Pointing, ()| {
         let acts = *known.borrow();
         if let Some((what, by)) = now {
-            // The focus that comes back after an action has nothing new to tell.
+            // Do not show the same tooltip again when the focus returns after an action.
             let again = told.borrow().is_some_and(|(known, then)| known == what && then != acts);
             if again && by == TipTrigger::Focus {
                 return;

@@ -1,4 +1,4 @@
-//! What puts a moment into an article: one chooses where one writes, and gets what that place lets in.
+//! The snippet picker of the Embed dialog: the user chooses a publishing platform and gets embed code that it accepts.
 
 use crate::still::PictureFormat;
 use slotlab_protocol::msg::Msg;
@@ -10,16 +10,16 @@ use yew::prelude::*;
 /// CodePen's endpoint for creating a prefilled pen.
 const CODEPEN_URL: &str = "https://codepen.io/pen/define";
 
-/// Properties of [`Ways`].
+/// Properties of [`SnippetPicker`].
 #[derive(Properties, PartialEq)]
 pub struct SnippetPickerProps {
     /// One snippet for each platform.
     pub ways: Vec<Snippet>,
     /// The language.
     pub lang: Lang,
-    /// What asks for a picture: its format, and whether it moves.
+    /// Starts a picture export: its format, and whether it is animated.
     pub on_picture: Callback<(PictureFormat, bool)>,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 

@@ -1,4 +1,4 @@
-//! The stage: the ring, its nodes, the client and the packets between them.
+//! Draws the stage, the page's main SVG picture: the slot ring, its nodes, the client and the packets between them.
 
 use crate::boundary::{Boundaries, FocusedBoundary};
 use crate::data::{KeyLabels, KeyLayer};
@@ -24,19 +24,20 @@ use yew::prelude::*;
 /// Properties of [`StageView`].
 #[derive(Properties, PartialEq)]
 pub struct StageViewProps {
-    /// What does not move with every frame.
+    /// The parts of the picture that do not change on every frame.
     pub stage: Shared<Stage>,
     /// The packets.
     pub packets: Shared<Packets>,
-    /// How much the learner has done: what is pointed at says nothing more of it then.
+    /// The number of user actions so far. A change hides the tooltip.
     pub acts: u64,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// The drawing: ring, keys, rails, walls, packets below nodes, words above all.
+/// The stage. From bottom to top: the ring, keys, replication links, partition walls, packet paths, nodes, packets and
+/// labels.
 #[component]
 pub fn StageView(props: &StageViewProps) -> Html {
     let StageViewProps { stage, packets, acts, lang, on_msg } = props;
@@ -102,7 +103,7 @@ struct StaticLayerProps {
     on_msg: Callback<Msg>,
 }
 
-/// What lies below the packets. Drawn again only when the stage differs.
+/// The layer below the packets. It is rendered again only when the stage changes.
 #[component]
 fn StaticLayer(StaticLayerProps { stage, on_point, on_grip, on_msg }: &StaticLayerProps) -> Html {
     let press = on_msg.reform(|_: Option<MouseEvent>| Msg::Prompt);
@@ -157,7 +158,7 @@ fn StaticLayer(StaticLayerProps { stage, on_point, on_grip, on_msg }: &StaticLay
     }
 }
 
-/// One hatch a hue, for arcs and discs that nobody serves.
+/// Defines one hatch pattern per shard colour, for slots that no node serves and for failed nodes.
 #[component]
 fn Patterns() -> Html {
     const HUES: [&str; 9] =
@@ -258,7 +259,7 @@ fn wall_view(wall: &Wall) -> Html {
     }
 }
 
-/// A small prompt at the lower edge.
+/// Draws the client as a small prompt at the lower edge.
 fn client_view(client: &ClientSign) -> Html {
     let [x, y, width, height] = client.frame;
     html! {
@@ -276,7 +277,7 @@ struct LabelsProps {
     stage: Shared<Stage>,
 }
 
-/// All words but those that move. They are in tips and spoken, too, so nobody hears them twice.
+/// All static labels. They are hidden from screen readers, because tooltips and ARIA labels have the same text.
 #[component]
 fn Labels(LabelsProps { stage }: &LabelsProps) -> Html {
     html! {

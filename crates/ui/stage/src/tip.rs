@@ -1,5 +1,5 @@
-//! The name of what the pointer or the focus is on: after a moment under the pointer, at once with the
-//! focus. It never holds the only copy of what it says.
+//! The stage's tooltip. It appears after a delay on hover, and at once on focus. Its text is always available elsewhere
+//! too.
 
 use crate::place::use_place;
 use yew::prelude::*;
@@ -7,15 +7,15 @@ use yew::prelude::*;
 /// Properties of [`Tip`].
 #[derive(Properties, PartialEq)]
 pub struct TipProps {
-    /// What it says.
+    /// The tooltip's text.
     pub text: String,
-    /// Where its upper edge's middle lies, in pixels of the stage.
+    /// The midpoint of its top edge, in stage pixels.
     pub at: (f64, f64),
-    /// Whether the pointer brought it, and not the focus.
+    /// Whether hovering opened it, and not the focus. It then appears after a delay.
     pub pointed: bool,
 }
 
-/// A tip.
+/// A tooltip.
 #[component]
 pub fn Tip(TipProps { text, at, pointed }: &TipProps) -> Html {
     let element = use_node_ref();

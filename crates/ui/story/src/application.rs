@@ -1,4 +1,4 @@
-//! The application panel: its state, the client library, the options and the code to copy.
+//! The panel for the simulated client application: its state, its Redis library, the options and the code to copy.
 
 use crate::browser;
 use crate::icon::{Icon, IconView};
@@ -69,7 +69,7 @@ pub(crate) fn panel(
     }
 }
 
-/// In one column the options are below the picture and the replay.
+/// Focuses and scrolls to the options, which the single-column layout puts below the picture and the replay.
 fn show_options(_: MouseEvent) {
     browser::focus("client-options");
     browser::apply_focus_effect(&Effect::Read("client-options"));

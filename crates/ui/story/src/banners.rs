@@ -1,4 +1,5 @@
-//! What stands at the top of the column: an article's task, whose lab this is, and the ways back from it.
+//! The banners at the top of the text column: an embedding article's task, a notice about a shared lab, and buttons to
+//! go back.
 
 use crate::challenge_links::ChallengeLinks;
 use crate::hints::watching;
@@ -101,7 +102,7 @@ fn guest_banner(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Msg>) -
     }
 }
 
-/// The way back from a lab that "Open in playground" made.
+/// The button that returns to the lesson from a lab made by "Open in playground".
 #[inline(never)]
 fn return_button(lang: Lang, dispatch: &Callback<Message>) -> Html {
     let onclick = dispatch.reform(|_| Message::Lesson(LessonMsg::Return));

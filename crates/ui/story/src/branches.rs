@@ -1,4 +1,4 @@
-//! The lines of the track: this run with its chapters, and other branches of history below it.
+//! Draws the timeline's track: this run with its chapter marks, and below it the other branches of its history.
 
 use crate::shared::Shared;
 use crate::symbol::symbol;
@@ -15,16 +15,16 @@ use yew::prelude::*;
 /// Properties of [`BranchView`].
 #[derive(Properties, PartialEq)]
 pub struct BranchProps {
-    /// What is on the track.
+    /// The marks, outages and branches on the track.
     pub timeline: Shared<TimelineView>,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
 /// The height that each other branch adds to the track, in pixels.
 const BRANCH_HEIGHT: f64 = 26.0;
 
-/// All that does not change with every frame.
+/// The parts of the track that do not change on every frame.
 #[component]
 pub fn BranchView(BranchProps { timeline, on_msg }: &BranchProps) -> Html {
     let at = |x: f64| share(x, timeline.width);
@@ -63,7 +63,7 @@ pub fn BranchView(BranchProps { timeline, on_msg }: &BranchProps) -> Html {
     }
 }
 
-/// A place on the track, as a share of its width.
+/// A position on the track, as a percentage of its width.
 fn share(x: f64, width: f64) -> String {
     format!("{:.3}%", x / width.max(1.0) * 100.0)
 }
@@ -142,7 +142,7 @@ struct OtherBranchProps {
     on_msg: Callback<Msg>,
 }
 
-/// Another branch: a button as a whole, with a thin line and small marks.
+/// Another branch, drawn as one button with a thin line and small marks.
 #[component]
 fn OtherBranchView(OtherBranchProps { lane: branch, width, on_msg }: &OtherBranchProps) -> Html {
     let at = |x: f64| share(x, *width);

@@ -1,4 +1,4 @@
-//! The links of a challenge.
+//! The row of a challenge's scores and links.
 
 use slotlab_protocol::msg::Msg;
 use slotlab_ui_kit::internal::{ActionButton, use_context_parts};
@@ -9,7 +9,7 @@ pub(crate) struct ChallengeLinksProps {
     pub(crate) on_msg: Callback<Msg>,
 }
 
-/// The score to beat, the learner's best, and the ways to share a challenge and to the others.
+/// The score to beat, the learner's best, and links that share the challenge and list the others.
 #[component]
 pub(crate) fn ChallengeLinks(ChallengeLinksProps { on_msg }: &ChallengeLinksProps) -> Html {
     let challenges = use_context_parts().challenges;

@@ -52,7 +52,7 @@ pub(crate) fn text_column(step: &CreateStepView, lang: Lang, on_msg: &Callback<M
 /// Properties of [`StepBar`].
 #[derive(Properties, PartialEq)]
 pub struct StepBarProps {
-    /// The topic "Build a cluster".
+    /// The state of the "Build a cluster" topic.
     pub builder: Shared<Option<BuildView>>,
     /// The language.
     pub lang: Lang,
@@ -60,7 +60,7 @@ pub struct StepBarProps {
     pub on_msg: Callback<Msg>,
 }
 
-/// All steps, in the timeline's place; nothing while no step is shown.
+/// The bar of all steps, which replaces the timeline. It is empty while no step is shown.
 #[component]
 pub fn StepBar(StepBarProps { builder, lang, on_msg }: &StepBarProps) -> Html {
     let Some(BuildView::Steps(step)) = &**builder else { return Html::from("") };

@@ -1,4 +1,4 @@
-//! The whole diagnosis "Why is it down?", in the card's Details. No part of the API.
+//! The "Why is it down?" diagnosis in the card's Details: causes, evidence and remedies. Not part of the public API.
 
 use crate::browser;
 use crate::icon::{Icon, IconView};
@@ -21,7 +21,7 @@ use yew::prelude::*;
 pub struct DiagnosisProps {
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
@@ -116,7 +116,7 @@ impl Card<'_> {
         }
     }
 
-    /// The list has the focus, not a row, so that a new order cannot take it away.
+    /// The list of remedies. The list and not a row has the focus, so that reordering the rows cannot lose it.
     fn remedies(&self, view: &RemediesView) -> Html {
         let (lang, send) = (self.lang, self.send.clone());
         let ids: Vec<u32> = view.rows.iter().map(|it| it.id).collect();

@@ -1,4 +1,4 @@
-//! The figures of a failure or an operation. Each time leads to its moment.
+//! The summary figures of a failure or an operation. Each time is a link that seeks to that moment.
 
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::say::{Lang, StoryPiece, word};
@@ -7,7 +7,7 @@ use slotlab_protocol::view::story_card::{FigureRow, StoryCard};
 use slotlab_protocol::words::Time;
 use yew::prelude::*;
 
-/// When it began, the reasons, and the table.
+/// Renders when it began, the reason, and the table of figures.
 pub fn figures(card: &StoryCard, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     html! {
         <div class="figures">
@@ -43,7 +43,7 @@ fn command_button(line: &str, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     html! { <button class="link" {onclick}>{ word(lang, "card-run") }{ " " }<code>{ line.to_owned() }</code></button> }
 }
 
-/// A piece of a sentence; one that has a moment leads there.
+/// A fragment of a sentence. One that has a time is a link to that moment.
 fn part(piece: &StoryPiece, on_msg: &Callback<Msg>) -> Html {
     match piece.at {
         Some(at) => to_moment(&piece.text, at, on_msg),

@@ -1,4 +1,4 @@
-//! The steps from a key to its master.
+//! Shows step by step how a key maps to a master: hash tag, bytes, CRC16, modulo, slot and owner.
 
 use crate::icon::{Icon, IconView};
 use crate::input::value;
@@ -93,7 +93,7 @@ fn steps(view: &HashView, lang: Lang) -> Html {
     }
 }
 
-/// The bits of a number; all but the lowest `kept` are struck out. The formula below says the same.
+/// The bits of a number, with all but the lowest `kept` struck out. Screen readers get the formula below instead.
 fn bits(number: u16, kept: u32) -> Html {
     let bit = |place: u32| html! { <i class={(kept <= place).then_some("dropped")}>{ number >> place & 1 }</i> };
     html! { <span class="bits" aria-hidden="true">{ for (0..u16::BITS).rev().map(bit) }</span> }

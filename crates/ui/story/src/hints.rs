@@ -1,4 +1,5 @@
-//! The controls around the narration: the client's side of a partition, the pace, and the way back from a copy.
+//! The controls around the narration: the client's side of a partition, the narration's pace, and the button that
+//! leaves a "What if" run.
 
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::page::NarrationPace;
@@ -8,7 +9,8 @@ use slotlab_protocol::view::partition::Choice;
 use slotlab_ui_kit::choice::{button, segment};
 use yew::prelude::*;
 
-/// Which run of the topic "What if" this is, and the way back. Not inlined: the first screen does not need it.
+/// Names the "What if" run that is being watched, with a button to go back. Not inlined: the first screen does not need
+/// it.
 #[inline(never)]
 pub(crate) fn watching((title, back): &(String, Choice), on_msg: &Callback<Msg>) -> Html {
     html! { <div class="watching"><p>{ title }</p>{ button(back, on_msg) }</div> }
@@ -19,7 +21,7 @@ pub fn client_side(hints: &Hints, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     sides(&hints.sides, hints.write.as_ref(), lang, on_msg)
 }
 
-/// The client's side alone.
+/// The switch for the client's side of a partition, without the write button.
 pub fn side_switch(choices: &[Choice], lang: Lang, on_msg: &Callback<Msg>) -> Html {
     sides(choices, None, lang, on_msg)
 }

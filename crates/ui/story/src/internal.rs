@@ -1,4 +1,4 @@
-//! What the page puts into its column and its card. No part of the API.
+//! Re-exports the components that the page uses in its text column and card. Not part of the public API.
 
 pub use crate::application::picker as library_picker;
 pub use crate::banners::Banners;

@@ -1,4 +1,4 @@
-//! What leads a learner through a run: steps, lessons, chapters and the timeline.
+//! The components that guide a learner through a run: lesson steps, narration, chapters and the timeline.
 //!
 //! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 

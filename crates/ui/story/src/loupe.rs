@@ -1,4 +1,4 @@
-//! The loupe beside the track.
+//! The loupe: a magnified view of the timeline around the playhead.
 
 use slotlab_protocol::view::loupe::Loupe;
 use yew::prelude::*;
@@ -6,11 +6,11 @@ use yew::prelude::*;
 /// Properties of [`LoupeView`].
 #[derive(Properties, PartialEq)]
 pub struct LoupeViewProps {
-    /// What it shows.
+    /// The magnified interval, its marks and the playhead.
     pub loupe: Loupe,
 }
 
-/// A stretch so short that packets are seen on their way; the clock says the same in words.
+/// Draws an interval short enough to see packets in flight. Screen readers get the same information from the clock.
 #[component]
 pub fn LoupeView(LoupeViewProps { loupe }: &LoupeViewProps) -> Html {
     let at = |share: f64| format!("{:.1}%", 5.0 + 90.0 * share.clamp(0.0, 1.0));

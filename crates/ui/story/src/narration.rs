@@ -1,4 +1,4 @@
-//! What the director says beside the stage.
+//! The narration beside the stage, which explains the current chapter of a failure.
 
 use crate::figures::recovery_button;
 use crate::shared::Shared;
@@ -8,14 +8,14 @@ use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::narration::{Narration, Vote, Voter};
 use yew::prelude::*;
 
-/// Properties of [`TellingView`].
+/// Properties of [`NarrationView`].
 #[derive(Properties, PartialEq)]
 pub struct NarrationProps {
     /// The narration, while a failure is being narrated.
     pub telling: Shared<Option<Narration>>,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did; a lesson has its own ways on.
+    /// Receives the user's actions. It is `None` in a lesson, which has its own buttons.
     #[prop_or_default]
     pub on_msg: Option<Callback<Msg>>,
 }
@@ -58,7 +58,7 @@ fn voter(voter: &Voter) -> Html {
     }
 }
 
-/// The shapes of the packets that say the same.
+/// The icon for a vote, in the shape of the corresponding packet.
 fn ballot(vote: Vote) -> Html {
     const CROSS: &str = "M-2.8-2.8 2.8 2.8M2.8-2.8-2.8 2.8";
     match vote {

@@ -1,4 +1,4 @@
-//! The menu of views above the stage, and the way back to a lesson.
+//! The bar above the stage: the menu of views, and the button that returns to a lesson.
 
 use crate::picker::{Dropdown, MenuAction, PickerItem, PickerProps};
 use crate::shared::Shared;
@@ -14,7 +14,7 @@ use yew::prelude::*;
 /// Properties of [`NavigationBar`].
 #[derive(Properties, PartialEq)]
 pub struct NavigationBarProps {
-    /// What is open.
+    /// The open topic and view.
     pub navigation: Shared<NavigationView>,
     /// Whether a lesson is open; a button then leads back to it.
     pub in_lesson: bool,
@@ -24,7 +24,7 @@ pub struct NavigationBarProps {
     pub on_msg: Callback<Msg>,
 }
 
-/// The menu. An article gets it only if it named a topic or a view.
+/// The bar. An embed has the menu only if it names a topic or a view.
 #[component]
 pub fn NavigationBar(props: &NavigationBarProps) -> Html {
     let NavigationBarProps { navigation, in_lesson, lang, on_msg } = props;

@@ -1,4 +1,4 @@
-//! A button that opens a list, of which one is chosen. Time stands still while it is open.
+//! A dropdown for choosing one item from a list. The simulation pauses while it is open.
 
 use crate::focus::{focus_child, focused_child, on_left};
 use crate::icon::{Icon, IconView};
@@ -6,33 +6,33 @@ use slotlab_protocol::msg::Msg;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
-/// One of the list.
+/// An item of the list.
 #[derive(Clone, PartialEq, Debug)]
 pub struct PickerItem {
-    /// What it is called.
+    /// The item's label.
     pub name: String,
-    /// What else is to be said of it.
+    /// A description below the label; may be empty.
     pub says: String,
-    /// Whether it is chosen now.
+    /// Whether it is the selected item.
     pub chosen: bool,
-    /// What choosing it does.
+    /// The message sent when it is chosen.
     pub msg: Msg,
 }
 
 /// Properties of [`Picker`].
 #[derive(Clone, Properties, PartialEq)]
 pub struct PickerProps {
-    /// What of the page is chosen: the class of the whole, of which the list's is the plural.
+    /// The picker's CSS class. The list gets the same class with an `s` appended.
     pub class: &'static str,
-    /// What stands on the button.
+    /// The button's visible text.
     pub shows: String,
-    /// What the button is called.
+    /// The button's accessible name and tooltip.
     pub spoken: String,
-    /// What the list is called.
+    /// The list's accessible name.
     pub name: String,
-    /// The list.
+    /// The items.
     pub all: Vec<PickerItem>,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
@@ -97,7 +97,7 @@ struct ListProps {
     actions: Vec<MenuAction>,
     on_msg: Callback<Msg>,
     turn: Callback<bool>,
-    /// Where the focus goes when something was chosen.
+    /// The button, which gets the focus back when the list closes.
     button: NodeRef,
 }
 
@@ -115,7 +115,7 @@ fn List(ListProps { class, name, all, actions, on_msg, turn, button }: &ListProp
         Callback::from(move |()| {
             turn.emit(false);
             if let Some(button) = button.cast::<HtmlElement>() {
-                // A button that is gone takes no focus, and needs none.
+                // This fails only if the button has been removed.
                 let _ = button.focus();
             }
         })
@@ -130,7 +130,7 @@ fn List(ListProps { class, name, all, actions, on_msg, turn, button }: &ListProp
                 "Home" => focus_child(&frame, 0),
                 "End" => focus_child(&frame, count - 1),
                 "Escape" | "Tab" => close.emit(()),
-                // A button answers to these itself.
+                // The focused button handles these keys itself.
                 "Enter" | " " => return event.stop_propagation(),
                 _ => return,
             }

@@ -1,4 +1,4 @@
-//! Replay with one change: two runs on one time axis, with one playhead.
+//! The panel that compares a run with its replay under one changed setting, on one time axis with one playhead.
 
 use crate::icon::{Icon, IconView};
 use crate::input::value;
@@ -18,7 +18,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 #[non_exhaustive]
 pub struct ReplayPanelProps {
-    /// Whether time runs.
+    /// Whether the simulation is playing.
     pub playing: bool,
     /// The clock.
     pub moment: Shared<Moment>,

@@ -1,4 +1,4 @@
-//! Which run this is, and the list of all that one can go to.
+//! The menu that names the current run and switches to another branch of the history.
 
 use crate::picker::{Picker, PickerItem};
 use slotlab_protocol::msg::Msg;
@@ -9,11 +9,11 @@ use yew::prelude::*;
 /// Properties of [`RunMenu`].
 #[derive(Properties, PartialEq)]
 pub struct RunMenuProps {
-    /// The runs.
+    /// The current run's name and the list of all runs.
     pub label: BranchesLabel,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 

@@ -1,4 +1,4 @@
-//! The speed, chosen from a list.
+//! The menu that sets the playback speed.
 
 use crate::picker::{Dropdown, PickerItem, PickerProps};
 use slotlab_protocol::msg::Msg;
@@ -21,7 +21,7 @@ pub struct SpeedMenuProps {
     pub tempo: PlaybackSpeed,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 

@@ -1,4 +1,4 @@
-//! The caption, which is the live region too, and what did not work.
+//! The status caption, which is also an ARIA live region, and the toast for errors.
 
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
@@ -10,7 +10,7 @@ use yew::prelude::*;
 /// Properties of [`Status`].
 #[derive(Properties, PartialEq)]
 pub struct StatusProps {
-    /// What to say.
+    /// The caption's text and time.
     pub caption: Shared<Caption>,
 }
 
@@ -31,15 +31,15 @@ pub fn Status(StatusProps { caption }: &StatusProps) -> Html {
 /// Properties of [`Notice`].
 #[derive(Properties, PartialEq)]
 pub struct NoticeProps {
-    /// What did not work.
+    /// The error message, if there is one.
     pub notice: Shared<Option<String>>,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// What did not work, until it is dismissed.
+/// An error toast, shown until it is dismissed.
 #[component]
 pub fn Notice(NoticeProps { notice, lang, on_msg }: &NoticeProps) -> Html {
     let Some(notice) = &**notice else { return Html::from("") };

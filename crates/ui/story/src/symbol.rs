@@ -1,6 +1,6 @@
-//! The symbols of a failure's parts: in the chapters row, on the timeline, wherever a part is named.
+//! The icons for the phases of a failure, used in the chapter row, on the timeline and wherever a phase is named.
 //!
-//! Shape tells them apart, then colour. They are drawn around the origin, in a circle of 8 units.
+//! They differ in shape first and in colour second. Each is drawn around the origin, within a radius of 8 units.
 
 use slotlab_protocol::view::part::StoryPart;
 use yew::prelude::*;
@@ -10,7 +10,7 @@ const TICK: &str = "M-3.2.2-1 2.5 3.3-2.3";
 const OCTAGON: &str = "M-2.9-7h5.8L7-2.9v5.8L2.9 7h-5.8L-7 2.9v-5.8Z";
 const QUESTION: &str = "M-1.8-1.7a1.9 1.9 0 1 1 2.8 1.6C.3.3 0 .7 0 1.3M0 3.4v.1";
 
-/// The shape of a part, inside an `svg`.
+/// The icon of a phase, for use inside an `<svg>`.
 pub(super) fn symbol(part: StoryPart) -> Html {
     match part {
         StoryPart::Silence => {
@@ -48,11 +48,11 @@ pub(super) fn symbol(part: StoryPart) -> Html {
 /// Properties of [`Symbol`].
 #[derive(Properties, PartialEq)]
 pub struct SymbolProps {
-    /// Which part.
+    /// The phase whose icon is drawn.
     pub part: StoryPart,
 }
 
-/// A symbol beside a text that says the same.
+/// A decorative icon, for use beside a text that names the phase.
 #[component]
 pub fn Symbol(SymbolProps { part }: &SymbolProps) -> Html {
     html! { <svg class="gl" viewBox="-9 -9 18 18" aria-hidden="true">{ symbol(*part) }</svg> }

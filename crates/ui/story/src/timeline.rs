@@ -1,6 +1,6 @@
-//! The timeline row: the buttons of time, the clock, the track, and the speed.
+//! The timeline row: the playback buttons, the clock, the track and the speed menu.
 //!
-//! Every part has its place and its width from the start: nothing moves when a text changes.
+//! Every part has a fixed position and width, so that nothing moves when a text changes.
 
 use crate::icon::{Icon, IconView};
 use crate::loupe::LoupeView;
@@ -23,15 +23,15 @@ use yew::prelude::*;
 pub struct TimelineRowProps {
     /// The track.
     pub timeline: Shared<TimelineView>,
-    /// Whether time runs, and how fast.
+    /// Whether the simulation is playing, and its speed.
     pub transport: transport::Transport,
     /// The clock, the playhead, the loupe.
     pub moment: Shared<Moment>,
     /// The language.
     pub lang: Lang,
-    /// The track's element: its width is measured.
+    /// A reference to the track's element, whose width is measured.
     pub track: NodeRef,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
@@ -54,7 +54,7 @@ pub fn TimelineRow(props: &TimelineRowProps) -> Html {
                 } else if writes {
                     <WritesLegend writes={timeline.writes.clone()} lang={*lang} />
                 }
-                // Where there is room for one thing only, it waits until the loupe is gone.
+                // Where only one of them fits, the run menu is hidden while the loupe is shown.
                 <RunMenu label={timeline.label.clone()} lang={*lang} {on_msg} />
             </div>
             <button class="ib lens" aria-label={timeline.lens.clone()} title={timeline.lens.clone()}

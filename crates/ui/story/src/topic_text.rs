@@ -1,4 +1,4 @@
-//! The column while the builder, the hashing steps or the client settings take the card's place.
+//! The text column's content while the cluster builder, the hashing steps or the client settings replace the card.
 
 use crate::banners::Banners;
 use crate::builder::Builder;

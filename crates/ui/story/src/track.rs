@@ -1,6 +1,6 @@
-//! The track: a press goes to that moment and stays there, a drag scrubs, the wheel and two fingers zoom.
+//! Input handling for the timeline's track: a press seeks, a drag scrubs, and the wheel or a pinch zooms.
 //!
-//! Places on it are shares of its width, so that nothing leaves it when the window turns.
+//! Positions on the track are percentages of its width, so that everything stays inside it when the device rotates.
 
 use crate::branches::BranchView;
 use crate::input::filter_messages;
@@ -19,7 +19,7 @@ use yew::prelude::*;
 /// Properties of [`Track`].
 #[derive(Properties, PartialEq)]
 pub struct TrackProps {
-    /// What is on it.
+    /// The track's time range, marks and branches.
     pub timeline: Shared<TimelineView>,
     /// The playhead in pixels.
     pub head: f64,
@@ -27,13 +27,13 @@ pub struct TrackProps {
     pub clock: AttrValue,
     /// The language.
     pub lang: Lang,
-    /// Its element: its width is measured.
+    /// A reference to the track's element, whose width is measured.
     pub track: NodeRef,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// The fingers or the pointer on the track, by their numbers, and where they are, in pixels.
+/// The pointers that are down on the track: their x positions in pixels, by pointer id.
 #[derive(Default)]
 struct ActivePointers {
     down: BTreeMap<i32, f64>,
@@ -75,7 +75,7 @@ pub fn Track(props: &TrackProps) -> Html {
         let (moves, track) = (moves.clone(), track.clone());
         Callback::from(move |event: PointerEvent| {
             if let Some(element) = track.cast::<Element>() {
-                // The pointer may leave the track while it scrubs; if it cannot be held, it stops there.
+                // Keep scrubbing when the pointer leaves the track. If the capture fails, scrubbing stops at the edge.
                 let _ = element.set_pointer_capture(event.pointer_id());
             }
             moves(&event, true);
@@ -108,7 +108,7 @@ fn pointer_x(track: &NodeRef, client_x: f64) -> Option<f64> {
     Some(client_x - track.cast::<Element>()?.get_bounding_client_rect().left())
 }
 
-/// Two fingers that move apart look closer.
+/// The zoom for a two-finger pinch; moving the fingers apart zooms in.
 fn pinch(
     before: &BTreeMap<i32, f64>,
     after: &BTreeMap<i32, f64>,
@@ -123,8 +123,8 @@ fn pinch(
     Some(Zoom::By(was / is, timeline.time_at(middle)))
 }
 
-/// The wheel zooms; sideways, or with Shift, it moves on. Yew's own listener could not keep the browser
-/// from zooming the page.
+/// The wheel zooms, and pans if it scrolls sideways or Shift is held. It needs its own listener, because Yew's could
+/// not stop the browser from zooming the page.
 #[hook]
 fn use_wheel(track: &NodeRef, timeline: &Shared<TimelineView>, on_msg: &Callback<Msg>) {
     let deps = (timeline.clone(), on_msg.clone());
@@ -132,7 +132,7 @@ fn use_wheel(track: &NodeRef, timeline: &Shared<TimelineView>, on_msg: &Callback
     use_effect_with(deps, move |(timeline, on_msg)| {
         let (timeline, on_msg, at) = (timeline.clone(), on_msg.clone(), track.clone());
         let turned = Closure::<dyn FnMut(WheelEvent)>::new(move |event: WheelEvent| {
-            // In an article the wheel is the article's, unless Ctrl or Shift say otherwise.
+            // In an embed, the wheel scrolls the article unless Ctrl or Shift is held.
             let framed = at.cast::<Element>().is_some_and(|it| it.matches(".framed *") == Ok(true));
             if framed && !event.ctrl_key() && !event.shift_key() {
                 return;
@@ -150,13 +150,13 @@ fn use_wheel(track: &NodeRef, timeline: &Shared<TimelineView>, on_msg: &Callback
         });
         let element = track.cast::<Element>();
         if let Some(element) = &element {
-            // An element always takes a listener.
+            // Adding a listener does not fail.
             let _ =
                 element.add_event_listener_with_callback("wheel", turned.as_ref().unchecked_ref());
         }
         move || {
             if let Some(element) = element {
-                // It was there, so that it can go.
+                // Removing a listener does not fail.
                 let _ = element
                     .remove_event_listener_with_callback("wheel", turned.as_ref().unchecked_ref());
             }

@@ -1,4 +1,4 @@
-//! The buttons of time, and the clock.
+//! The playback buttons and the clock that shows the simulated time.
 
 use crate::icon::{Icon, IconView};
 use slotlab_protocol::msg::Msg;
@@ -8,15 +8,15 @@ use yew::prelude::*;
 /// Properties of [`Transport`].
 #[derive(Properties, PartialEq)]
 pub struct TransportProps {
-    /// Whether time runs.
+    /// Whether the simulation is playing.
     pub playing: bool,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// To the start, play or pause, to the next chapter.
+/// The buttons that go to the start, play or pause, and go to the next chapter.
 #[component]
 pub fn Transport(TransportProps { playing, lang, on_msg }: &TransportProps) -> Html {
     let button = |class: &'static str, icon: Icon, id: &str, msg: Msg| {
@@ -43,19 +43,19 @@ pub fn Transport(TransportProps { playing, lang, on_msg }: &TransportProps) -> H
 /// Properties of [`Clock`].
 #[derive(Properties, PartialEq)]
 pub struct ClockProps {
-    /// `00:16.099`
+    /// The formatted time, such as `00:16.099`.
     pub clock: AttrValue,
-    /// How time passes.
+    /// A description of the playback speed.
     pub pace: AttrValue,
-    /// Whether somebody stands in the past: then the way back is there instead.
+    /// Whether the playhead is in the past. A button that returns to the present then replaces `pace`.
     pub past: bool,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// The clock, and how time passes.
+/// The clock and the playback speed.
 #[component]
 pub fn Clock(ClockProps { clock, pace, past, lang, on_msg }: &ClockProps) -> Html {
     html! {

@@ -1,4 +1,4 @@
-//! The application's writes: a lane of small marks below the track, and what they mean beside it.
+//! Draws the application's writes as a row of small marks below the timeline's track, with a legend beside it.
 
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::writes::{WriteFlag, WriteResult, WritesRow};
@@ -38,7 +38,7 @@ pub(super) struct FlaggedTicksProps {
     pub(super) width: f64,
 }
 
-/// The marks of flagged writes, which cover those of their fates.
+/// The marks of flagged writes, such as those applied twice. They are drawn over the outcome marks.
 #[component]
 pub(super) fn FlaggedTicks(FlaggedTicksProps { width }: &FlaggedTicksProps) -> Html {
     let context = use_context_parts();
@@ -61,13 +61,13 @@ fn flag_shape(flag: WriteFlag) -> Html {
 /// Properties of [`WritesLegend`].
 #[derive(Properties, PartialEq)]
 pub struct WritesLegendProps {
-    /// The lane.
+    /// The writes and their counts by outcome.
     pub writes: WritesRow,
     /// The language.
     pub lang: Lang,
 }
 
-/// How many writes came to what.
+/// The legend: the number of writes with each outcome.
 #[component]
 pub fn WritesLegend(WritesLegendProps { writes, lang }: &WritesLegendProps) -> Html {
     let context = use_context_parts();

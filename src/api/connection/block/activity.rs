@@ -1,7 +1,7 @@
-//! What a command has sent to Redis, and how it has failed.
+//! Finds in a run's log which Redis commands an article's command sent, and whether it failed.
 //!
-//! Failures come from replies, exit statuses and the simulator's notes, and a few from standard error.
-//! Invariant: standard output only supplies the message of a known failure.
+//! Failures are detected from replies, exit statuses and the simulator's notes, and a few from standard error.
+//! Invariant: standard output only supplies the message of a failure that is already known.
 
 use crate::app::simulation::console::failure::is_refused;
 use crate::app::simulation::console::shell::ShellReply;
@@ -42,7 +42,7 @@ const KEY_LISTINGS: &str =
 pub(super) struct Activity<'a> {
     pub(super) run: &'a Run,
     pub(super) log: &'a [Entry],
-    /// The programs of earlier commands.
+    /// The clients of earlier commands that are still running.
     pub(super) background: &'a [ClientId],
 }
 
@@ -95,7 +95,7 @@ impl<'a> Activity<'a> {
         source
     }
 
-    /// When the next key expires that the typed line reads. None if it has `failed` before it got to its keys.
+    /// The next expiry time of a key that the command `text` reads. `None` if it `failed` before it reached its keys.
     pub(super) fn next_expiry(&self, text: &str, failed: bool) -> Option<Time> {
         let operations = self.operations(false);
         if failed
@@ -121,7 +121,7 @@ impl<'a> Activity<'a> {
         deadlines.filter(|it| started <= *it).min()
     }
 
-    /// Whether a program was typed for this command, unlike those of containers and earlier commands.
+    /// Whether this command started the client, as opposed to a container or an earlier command.
     fn is_own(&self, client: ClientId) -> bool {
         self.run.branch_data().terminals.get(client).is_some() && !self.background.contains(&client)
     }
@@ -133,7 +133,7 @@ impl<'a> Activity<'a> {
         let own = recent.filter(|it| {
             let is_typed = it.kind == ClientKind::RedisCli && !it.is_auxiliary
                 || it.kind == ClientKind::ClusterManager && is_call;
-            // A container's own program ends in the log, unlike one within a script.
+            // The log records the exit of a container's own program, but not of one within a script.
             let is_job =
                 self.run.index().ended(it.client, usize::MAX).is_some() && !self.is_own(it.client);
             is_typed && !is_job && !self.background.contains(&it.client)
@@ -141,10 +141,11 @@ impl<'a> Activity<'a> {
         own.collect()
     }
 
-    /// The errors of operations, which are given from the latest on. One that was retried with success has none.
+    /// The error messages of `operations`, which are ordered newest first. Operations that succeeded on a retry are
+    /// left out.
     fn reply_errors(&self, operations: &[&Operation]) -> Vec<String> {
         let (mut errors, mut succeeded) = (Vec::new(), None::<&Operation>);
-        // Elsewhere the exit status tells of a failed connection, and a script may test it.
+        // Connection failures count only at a prompt. Elsewhere the exit status reports them, and a script may test it.
         let is_at_prompt =
             self.log.iter().any(|it| matches!(it.what, What::Action(Action::Type { .. })));
         for &operation in operations {
@@ -164,7 +165,7 @@ impl<'a> Activity<'a> {
             let is_retried = succeeded.is_some_and(|it| {
                 it.command == operation.command && first_node(it) == first_node(operation)
             });
-            // `--cluster call` also asks the nodes that a command is not for.
+            // `--cluster call` also sends the command to nodes that must reject it.
             let is_other_node = operation.kind == ClientKind::ClusterManager
                 && matches!(operation.error_code(), Some("MOVED" | "READONLY"));
             if !is_retried && !is_other_node {
@@ -175,7 +176,7 @@ impl<'a> Activity<'a> {
         errors
     }
 
-    /// The programs that have ended with an error: those within a script, or else the typed line itself.
+    /// The errors of programs with a failing exit status: those within a script, or else the command line itself.
     fn status_errors(
         &self,
         source: &CommandInfo,
@@ -201,7 +202,7 @@ impl<'a> Activity<'a> {
                 && !HARMLESS_STATUSES.contains(&status)
                 && errors.is_empty()
             {
-                // For these programs, 1 is an answer.
+                // For these programs, status 1 is a result and not an error.
                 let is_answer =
                     status == 1 && source.has_word("grep,egrep,pgrep,test,[,[[,diff,false");
                 let is_known = is_answer || !source.errors.is_empty();
@@ -234,7 +235,7 @@ impl<'a> Activity<'a> {
     }
 }
 
-/// The first line of the last error message up to a moment.
+/// The first line of the last error message printed at or before `until`.
 fn last_error(output: &[(Time, OutputStream, String)], until: Time) -> Option<String> {
     let mut errors = output.iter().filter(|(at, stream, line)| {
         let is_marked = ERROR_MARKS.iter().any(|it| line.contains(it));

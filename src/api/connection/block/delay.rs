@@ -1,4 +1,5 @@
-//! The time that passes before a command whatever its output: a stated wait, and the end of a join.
+//! Advances the simulation before an article's command, regardless of its output: for a wait that the article states,
+//! and until a joining node has settled.
 
 use super::EVENTS_PER_POLL;
 use super::execution::{check_wait_limit, wait_until};
@@ -7,9 +8,9 @@ use crate::app::Session;
 use crate::app::session::block_command::skip_narration;
 use crate::words::{Millis, Time};
 
-/// Whole seconds keep the wait that `--update` writes exact.
+/// The step while waiting for a join. Whole seconds keep the wait that `--update` writes exact.
 const JOIN_STEP: Millis = Millis::from_s(1);
-/// Nodes that cannot reach each other never agree.
+/// The limit on waiting for a join, because nodes that cannot reach each other never agree.
 const JOIN_TIMEOUT: Millis = Millis::from_s(30);
 
 #[derive(Debug)]

@@ -1,4 +1,5 @@
-//! One run of a command in a session: typing it, answering its questions and comparing its output.
+//! Executes one command of an article in a session: types it, answers its questions, and compares its output with the
+//! article's.
 
 use super::activity::Activity;
 use super::join::has_join_since;
@@ -25,13 +26,14 @@ use crate::sim::ClientId;
 use crate::words::{Millis, Time};
 use std::ops::Range;
 
-/// One more step follows each command, so that its writes reach the replicas before a fault in the next line.
+/// The simulation step while a command runs. One more follows each command, so that its writes reach the replicas
+/// before a fault in the next line.
 const STEP: Millis = Millis(20);
 const SLEEP_STEP: Millis = Millis(250);
 /// A command that takes longer keeps running, and the next one starts.
 const TIMEOUT: Millis = Millis::from_s(120);
 const MAX_LOG_WAIT: Millis = Millis::from_s(60);
-/// The narration skips to the end of a longer command.
+/// After a command that takes longer than this, the narration skips to its end.
 const MAX_NARRATED: Millis = Millis::from_s(1);
 /// How a terminal shows Ctrl-C.
 const INTERRUPT: &str = "^C";
@@ -43,15 +45,15 @@ pub(super) struct Execution {
     command: BlockCommand,
     started: Time,
     deadline: Time,
-    /// The length of the log before it.
+    /// The length of the run's log before the command.
     log_start: usize,
     /// Whether it runs in the console. Otherwise it only waits for the deadline.
     is_typed: bool,
     /// The programs of earlier commands that are still running.
     background: Vec<ClientId>,
-    /// Those whose output is left out, because a transcript shows a single terminal.
+    /// The background clients whose output is left out, because a transcript shows a single terminal.
     hidden: Vec<ClientId>,
-    /// The printed lines that are the simulator's own.
+    /// The printed lines that are notes from the simulator.
     notes: Vec<String>,
     /// The index in the article's output after the last answered question.
     next_line: usize,
@@ -68,13 +70,13 @@ pub(super) fn check_wait_limit(span_us: u64) -> Result<(), String> {
     Ok(())
 }
 
-/// Lets the time of `span` pass. None if `budget` is spent before.
+/// Advances the simulation to the end of `span`. Returns `None` if `budget` runs out first.
 pub(super) fn wait_until(session: &mut Session, span: Range<Time>, budget: &mut u64) -> Option<()> {
     while advance(session, &span, SLEEP_STEP, budget)? {}
     Some(())
 }
 
-/// Whether another step of `span` has passed. None if `budget` is spent.
+/// Advances the simulation by one step within `span`, and returns whether it could. `None` if `budget` is spent.
 fn advance(
     session: &mut Session,
     span: &Range<Time>,
@@ -93,7 +95,7 @@ fn advance(
     Some(true)
 }
 
-/// Among an article's own servers, a prompt without an address stays with a server that has stopped.
+/// If the article starts its own servers, a prompt without an address keeps targeting a server that has stopped.
 fn with_lost_server(command: &BlockCommand, run: &Run) -> BlockCommand {
     let mut command = command.clone();
     if command.refusals.stopped_node && command.target.is_empty() {
@@ -113,7 +115,7 @@ fn type_at_prompt(command: &BlockCommand, session: &mut Session) {
     let expects_error = CONNECTION_ERRORS.iter().any(|it| first.starts_with(it));
     let (text, target) = (command.text.clone(), command.target.as_str());
     let is_strict = command.strict || command.refusals.stopped_node;
-    // Only with its panel open does the console stay at a node that another has taken over from.
+    // The console stays connected to a node that has been failed over only while its panel is open.
     let was_open = session.page.open.console;
     session.page.open.console |= expects_error || is_strict && !matches!(target, "" | "shell");
     if expects_error && target.is_empty() {
@@ -124,7 +126,7 @@ fn type_at_prompt(command: &BlockCommand, session: &mut Session) {
     session.page.open.console = was_open;
 }
 
-/// Makes the folder that later commands may enter, and returns the note for the reader.
+/// Skips a command: creates the folder that it would have unpacked, and returns the note for the reader.
 fn skip(command: &BlockCommand, session: &mut Session) -> Vec<String> {
     if let Some(folder) = unpacked_folder(&command.text) {
         type_command(session, format!("mkdir -p {folder}/src"), "shell", false, false);
@@ -133,7 +135,7 @@ fn skip(command: &BlockCommand, session: &mut Session) -> Vec<String> {
 }
 
 impl Execution {
-    /// The error says why the command cannot run.
+    /// Starts the command, or returns the reason why it cannot run.
     pub(super) fn start(
         command: &BlockCommand,
         session: &mut Session,
@@ -185,7 +187,7 @@ impl Execution {
         })
     }
 
-    /// The result, or None if `budget` is spent before.
+    /// Continues the command and returns its result, or `None` if `budget` runs out first.
     pub(super) fn poll(
         &mut self,
         session: &mut Session,
@@ -215,7 +217,7 @@ impl Execution {
         if self.command.skip_reason.is_none() {
             self.compare(session, uncut);
         }
-        // In a test, nobody will answer.
+        // Send Ctrl-C if the article shows it, or if a question would stay unanswered in a test.
         if is_interrupted || self.command.strict && self.reply.unanswered.is_some() {
             session.typing.set(String::new());
             session.update(Msg::Press(PromptKey::Interrupt));
@@ -241,7 +243,7 @@ impl Execution {
         }
     }
 
-    /// Finds whether the command has failed, and how the article differs.
+    /// Determines whether the command failed, and how its output differs from the article's.
     fn compare(&mut self, session: &Session, uncut: &[String]) {
         let Some(run) = &session.run else { return };
         let log = run.log().get(self.log_start..).unwrap_or_default();
@@ -303,7 +305,7 @@ impl Execution {
         }
     }
 
-    /// Types the answer to the question on the screen, if there are both.
+    /// If the command is asking a question and there is an answer, types it and returns `true`.
     fn answer_question(&mut self, session: &mut Session) -> bool {
         if !session.run.as_ref().is_some_and(is_question) {
             return false;
@@ -320,11 +322,12 @@ impl Execution {
         true
     }
 
-    /// The article's answer. Many articles have a `yes` only in their prose.
+    /// The article's answer to `question`. A confirmation defaults to `yes`, which many articles give only in their
+    /// prose.
     fn answer_to(&mut self, question: &str) -> Option<String> {
         let mut lines = self.command.output.iter().enumerate().skip(self.next_line);
         let shown = lines.find_map(|(at, line)| {
-            // The question is left out, since `Source node #1` looks like a remark.
+            // Leave out the question itself, because `Source node #1` would look like a remark.
             let rest = format!("?{}", line.trim().strip_prefix(question)?);
             Some((at, compare::without_remark(&rest)[1..].trim().to_owned()))
         });

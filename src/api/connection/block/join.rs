@@ -1,4 +1,5 @@
-//! Whether a node has begun to join, and whether the nodes agree since.
+//! Detects that a node has started to join a cluster, and when the nodes agree again, so that an article's next command
+//! can wait for that.
 
 use crate::facade::agrees_with;
 use crate::node::Node;
@@ -36,7 +37,8 @@ pub(super) fn has_settled(world: &World) -> bool {
     })
 }
 
-/// A master that has just learnt of all slots reports `cluster_state:fail` for a few more seconds.
+/// Whether the node is about to become `ok`: a master that has just learnt of all slots reports `cluster_state:fail`
+/// for a few more seconds.
 fn is_about_to_serve(node: &Node) -> bool {
     let view = node.cluster();
     !view.state_ok()

@@ -1,4 +1,5 @@
-//! Checks the lines that an article copies from the terminal of a server or of `docker compose up`.
+//! Checks the server log lines that an article shows below a command, copied from the terminal of a server or of
+//! `docker compose up`.
 
 use crate::app::simulation::run::Run;
 use crate::article::compare::{CommandInfo, Edit, grouped, is_log_event, log_text};
@@ -21,7 +22,7 @@ impl LaterLog {
         let lines =
             output.iter().enumerate().filter_map(|(at, it)| Some((at, log_text(it)?, false)));
         let mut lines: Vec<_> = lines.collect();
-        // A remark begins with `#` too.
+        // An author's remark also begins with `#`, so such lines alone are not a log.
         let is_log =
             lines.iter().any(|it| is_log_event(&it.1) && !output[it.0].trim().starts_with('#'));
         let source = CommandInfo { text: text.to_owned(), ..CommandInfo::default() };
@@ -47,7 +48,7 @@ impl LaterLog {
         grouped(log.iter().filter_map(|it| Some((it.who, message(it)?))))
     }
 
-    /// An event that no server has ever logged is false.
+    /// The verdict for each log line. An event that no server has ever logged is marked for removal.
     pub(super) fn edits(&self, run: &Run) -> Vec<(usize, Edit)> {
         let all: Vec<String> =
             if self.lines.is_empty() { Vec::new() } else { logged(run.log()).collect() };
@@ -72,7 +73,7 @@ fn message(entry: &Entry) -> Option<String> {
     log_text(&entry.logged()?.shown(entry.at))
 }
 
-/// The true lines of the form `NAME exited with code 0`.
+/// The article's lines of the form `NAME exited with code 0` that the run confirms.
 pub(super) fn confirmed_exits(run: &Run, output: &[String]) -> Vec<(usize, Edit)> {
     let is_true = |line: &str| {
         let line = line.replace('_', "-");

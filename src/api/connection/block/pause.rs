@@ -1,7 +1,8 @@
-//! Finds how long the author has waited before a command. A transcript does not show that.
-//! After a stated wait, the output is ignored, and only a synchronization before a failover is awaited.
+//! Finds how long an article's author waited before a command, which a transcript does not show.
 //!
-//! The command is tried at later and later moments. Invariant: only copies of the session are changed.
+//! The command is tried at later and later times until its output matches the article's. After a stated wait the output
+//! is ignored, and the search only waits for replicas to synchronize before a failover. Invariant: only copies of the
+//! session are changed.
 
 use super::execution::{Execution, wait_until};
 use super::{BlockCommand, BlockReply};
@@ -13,30 +14,31 @@ use crate::article::wait::Timing;
 use crate::words::{Millis, Time};
 
 const MAX_PAUSE: Millis = Millis::from_s(60);
-/// Until then it tries every second, and later every fifth.
+/// Up to this pause the command is tried every second, and after it every five seconds.
 const SHORT_PAUSE: Millis = Millis::from_s(20);
-/// Bounds the events of all tries together.
+/// The limit on the simulation events of all tries together.
 const MAX_EVENTS: u64 = 3_000_000;
-/// Bounds the lines that they print.
+/// The limit on the output lines of all tries together.
 const MAX_LINES: usize = 20_000;
 /// Beyond this length, every ten bytes of a line count as another line.
 const LONG_LINE_BYTES: usize = 1000;
-/// These succeed at once, but no failover follows unless the replicas have synchronized before.
+/// Commands with these words succeed at once, but no failover follows unless the replicas have synchronized before.
 const FAILOVER_CAUSES: &str = "stop,kill,pkill,pause,shutdown,failover,segfault";
 
 #[derive(Debug, Default)]
 pub(super) struct Pause {
     pub(super) length: Millis,
-    /// What the command prints then without its final `head` or `tail`.
+    /// The command's output after this pause, without its final `head` or `tail`.
     pub(super) uncut: Vec<String>,
 }
 
-/// The unshown errors and changed lines of a try, and whether it interrupts a synchronization.
+/// The score of a try, lower being better: its numbers of unshown errors and changed lines, and whether it interrupts a
+/// synchronization.
 type Score = ((usize, usize), bool);
 
 #[derive(Debug)]
 pub(super) struct PauseSearch {
-    /// The copy in which only time passes.
+    /// A copy of the session in which only time passes. Each try starts from a copy of it.
     waiting: Session,
     started: Time,
     pause: Pause,
@@ -72,7 +74,8 @@ impl PauseSearch {
         }
     }
 
-    /// The shortest pause after which the article is true, or else closest to the truth. None if `budget` is spent.
+    /// The shortest pause after which the output matches the article's, or else comes closest. `None` if `budget` is
+    /// spent.
     pub(super) fn poll(&mut self, command: &BlockCommand, budget: &mut u64) -> Option<Pause> {
         loop {
             let before = *budget;
@@ -84,7 +87,7 @@ impl PauseSearch {
         }
     }
 
-    /// Whether the search has ended.
+    /// Does one step of the search, and returns whether it has ended.
     fn step(&mut self, command: &BlockCommand, budget: &mut u64) -> Option<bool> {
         let uncut_command = self.uncut_command.as_ref().filter(|_| !self.has_uncut);
         let Some((session, execution)) = &mut self.trial else {
@@ -95,7 +98,7 @@ impl PauseSearch {
             return Some(self.trial.is_none());
         };
         let reply = execution.poll(session, &self.pause.uncut, budget)?;
-        // A pause must not make a wrong value true by letting its key expire.
+        // A pause must not make a wrong value match by letting its key expire.
         let run = session.run.as_ref().filter(|_| !reply.comparison.is_match());
         let expiry = run.and_then(|it| execution.next_expiry(it, reply.failed));
         let expiry = expiry.filter(|it| match command.timing {
@@ -137,7 +140,7 @@ impl PauseSearch {
     }
 }
 
-/// A session with all that decides what a typed line does.
+/// Copies the parts of the session that affect the result of a command.
 fn copy(session: &Session) -> Session {
     let mut copy = Session::empty(session.page.clone(), LabStore::default());
     copy.run = session.run.as_ref().map(Run::duplicate);

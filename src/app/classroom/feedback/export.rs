@@ -1,4 +1,4 @@
-//! The class's wrong answers and its feedback links as CSV.
+//! Exports a class's wrong answers and its feedback links as CSV.
 
 use super::wording::LessonWording;
 use super::{columns_of, feedback_for};
@@ -55,7 +55,7 @@ pub fn wrong_answers_csv(lang: Lang, grader: &Grader, assignment: Option<usize>)
     csv_of(&lines)
 }
 
-/// Why links for these columns would have wrong scores.
+/// The reason why feedback links for these columns would have wrong scores, if any.
 pub(crate) fn link_obstacle(
     lang: Lang,
     grader: &Grader,
@@ -71,7 +71,7 @@ pub(crate) fn link_obstacle(
         .or_else(|| is_ungraded.then(|| word(lang, "feedback-ungraded")))
 }
 
-/// A sentence, if a score in these columns is unknown because the gradebook lacks an assignment.
+/// The message for the teacher if a score in these columns is unknown because the gradebook lacks an assignment.
 pub(crate) fn missing_assignment(
     lang: Lang,
     grader: &Grader,
@@ -112,7 +112,7 @@ pub(crate) fn result_sentence(
 /// the address of the page that opens the links. A student whose score is unknown has neither score nor link.
 ///
 /// # Errors
-/// A sentence, if a score is not known.
+/// Returns a message for the teacher if a score is not known.
 #[inline(never)]
 pub fn feedback_csv(
     lang: Lang,

@@ -1,4 +1,4 @@
-//! Replays a returned hand-in in pieces, to find its checks, its mistakes and its runs.
+//! Replays the hand-in of a feedback report in pieces, to get its check results, its mistakes and links to its runs.
 
 use super::wording::LessonWording;
 use crate::app::classroom::gradebook::{Catalog, HandInFindings};

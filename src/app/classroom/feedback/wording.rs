@@ -1,4 +1,4 @@
-//! A lesson's tasks, questions and checks as text outside its run.
+//! Formats a lesson's tasks, questions and checks for feedback, where the lesson's run is not open.
 
 use crate::app::classroom::gradebook::MistakeKind;
 use crate::app::lessons::query::LessonState;
@@ -104,7 +104,8 @@ impl LessonWording {
         Some((self.plain(part, Some(question)), self.plain(part, Some(choice))))
     }
 
-    /// What was asked. The paragraph before it says what a question such as "Where is its slot?" is about.
+    /// The question behind a mistake, preceded by the paragraph that gives context to a question such as "Where is its
+    /// slot?".
     pub(crate) fn question(&self, part: usize, kind: &MistakeKind) -> String {
         let is_follow_up = matches!(kind, MistakeKind::Answer(AnswerValue::Why(_)));
         let context = self.paragraphs(part).pop().filter(|_| !is_follow_up);
@@ -115,7 +116,7 @@ impl LessonWording {
         sentences.join(" ")
     }
 
-    /// What the student answered or did.
+    /// Describes the student's wrong answer or action.
     pub(crate) fn mistake(&self, lang: Lang, part: usize, kind: &MistakeKind) -> String {
         match kind {
             MistakeKind::Answer(answer) => {

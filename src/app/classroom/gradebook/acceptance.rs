@@ -1,4 +1,5 @@
-//! The teacher's decisions about outside work. Field names are part of the saved gradebook.
+//! The teacher's decisions on whether work done outside an assignment counts for it. Field names are part of the saved
+//! gradebook.
 
 use serde::{Deserialize, Serialize};
 

@@ -12,13 +12,13 @@ use serde::{Deserialize, Serialize};
 pub(crate) struct Adjustment {
     /// The key of the student's row.
     student: String,
-    /// Their row on the roster, which finds them in another roster.
+    /// The student's identity on the roster, used to find them in another roster.
     #[serde(default)]
     listed_as: Option<Identity>,
-    /// The sender of one of their hand-ins, which finds them otherwise.
+    /// The sender of one of the student's hand-ins, used to find them if the roster does not.
     #[serde(default)]
     sender: Option<Sender>,
-    /// Version 2 had a name on their hand-ins instead of these two.
+    /// A name on the student's hand-ins, which version 2 stored instead of `listed_as` and `sender`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     handed_in_as: Option<String>,
     /// In milliseconds since 1970.
@@ -58,7 +58,7 @@ impl Adjustment {
     }
 }
 
-/// Adds those that are later than what the list has for their target.
+/// Merges `more` into `list`, keeping the later adjustment for each target.
 pub(super) fn merge_adjustments(list: &mut Vec<Adjustment>, more: &[Adjustment]) {
     for new in more {
         match list.iter_mut().find(|old| old.target() == new.target()) {

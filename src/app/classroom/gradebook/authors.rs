@@ -1,5 +1,5 @@
-//! Who did a piece of work, among those who submitted it. The evidence is the name that was typed into it, never the
-//! order of the inputs.
+//! Decides who did a piece of work, among the students who submitted it. The evidence is the name that was typed into
+//! the work, never the order of the inputs.
 
 use super::directory::Directory;
 use super::roster::matching::{StudentIndex, only};
@@ -89,8 +89,8 @@ impl Evidence {
     }
 }
 
-/// Namesakes get the same task, so one exercise can come out the same if the clock stood still and each did other work
-/// besides.
+/// Whether identical work may be a coincidence. Students with the same name get the same task, so one exercise can be
+/// identical if it was done while paused and each student also submitted different work.
 fn is_coincidence(claims: &[Claim<'_>]) -> bool {
     let has_more = |a: &Claim<'_>, b: &Claim<'_>| {
         let [a, b] = [a, b].map(|it| &it.sent.received.receipt.entries);

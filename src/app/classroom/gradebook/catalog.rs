@@ -1,9 +1,9 @@
-//! The exercises that hand-ins can be graded with.
+//! The catalog of exercises that hand-ins can be graded against, looked up by name or by the digest of any version.
 
 use crate::teach::{OWN, ParsedLesson};
 use std::collections::BTreeMap;
 
-/// What saved data calls an exercise: a built-in lesson by its name, a teacher's own by its digest.
+/// The key of an exercise in saved data: a built-in lesson's name, or the digest of a teacher's own exercise.
 pub(crate) fn exercise_key(exercise: &ParsedLesson) -> &str {
     if exercise.id == OWN { &exercise.digest } else { exercise.key() }
 }
@@ -11,9 +11,9 @@ pub(crate) fn exercise_key(exercise: &ParsedLesson) -> &str {
 #[derive(Debug, Default)]
 pub(crate) struct Catalog {
     exercises: Vec<ParsedLesson>,
-    /// Names and digests.
+    /// The index in `exercises` for each name and digest.
     by_key: BTreeMap<String, usize>,
-    /// The digests of earlier versions.
+    /// The index in `exercises` for the digest of each earlier version.
     by_replaced: BTreeMap<String, usize>,
 }
 

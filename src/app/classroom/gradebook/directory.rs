@@ -1,4 +1,4 @@
-//! Finding a student of the roster by an account, by a row of another table, or by the name of a file.
+//! Finds a student of the roster by a learning system's account, by a row of another table, or by a file name.
 
 use super::receipt::{Account, Identity};
 use super::roster::ClassRoster;
@@ -12,7 +12,7 @@ const MIN_ID_LENGTH: usize = 3;
 #[derive(Debug, Default)]
 pub(super) struct Directory {
     pub(super) roster: Arc<ClassRoster>,
-    /// In the roster's order.
+    /// The students' identities, in the roster's order.
     pub(super) students: Vec<Identity>,
     by_account: BTreeMap<Account, usize>,
 }
@@ -90,7 +90,8 @@ impl Directory {
         named.is_empty() || named.contains(&row)
     }
 
-    /// The students whom a file's or folder's name may mean; none if it only repeats the typed name.
+    /// The students that a file's or folder's name may refer to; none if it only repeats the name typed into the
+    /// hand-in.
     pub(super) fn in_file_name(&self, name: &str, typed: &str) -> Vec<usize> {
         const MAX_WORDS: usize = 24;
         const MAX_NAME_WORDS: usize = 6;

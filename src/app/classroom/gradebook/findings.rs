@@ -9,13 +9,13 @@ use crate::teach::{AnswerValue, ParsedLesson, Task};
 use crate::words::order::Arrange;
 use serde::{Deserialize, Serialize};
 
-/// Commands and errors are cut here, because the browser's storage is small.
+/// The length at which commands and errors are truncated, because the browser's storage is small.
 const MAX_QUOTE_CHARS: usize = 160;
 
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct HandInFindings {
-    /// The assignment for which the values were drawn.
+    /// The assignment for which the student's individual values were generated.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub(crate) variant: String,
     /// The parts whose solution was opened.
@@ -40,7 +40,7 @@ pub(crate) struct StudentMistake {
     /// In microseconds since the part began.
     pub(crate) at: u64,
     pub(crate) kind: MistakeKind,
-    /// What a typed answer names, in one spelling.
+    /// The normalized form of a typed answer, so that different spellings compare equal.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) named: Option<String>,
 }
@@ -61,7 +61,7 @@ pub(crate) enum MistakeKind {
 }
 
 impl MistakeKind {
-    /// Predictions and `why` questions do not affect the score.
+    /// Whether the mistake is in a graded task. Predictions and `why` questions do not affect the score.
     pub(crate) fn is_in_task(&self) -> bool {
         !matches!(self, MistakeKind::Answer(AnswerValue::Prediction(_) | AnswerValue::Why(_)))
     }

@@ -61,7 +61,7 @@ fn group_prefix(directory: &Directory, who: &Identity) -> Option<String> {
     (is_added && !group.is_empty()).then_some(group)
 }
 
-/// A worksheet repeats a group's work for each member.
+/// Finds group work in a Moodle worksheet, which repeats a group's work for each member.
 fn shared_by_members(directory: &Directory, all: &[Received<'_>]) -> Vec<(usize, String)> {
     let mut copies: BTreeMap<_, Vec<(usize, usize)>> = BTreeMap::new();
     for Received { index, receipt, .. } in all.iter().filter(|_| directory.roster.is_worksheet()) {

@@ -1,4 +1,4 @@
-//! Files and pasted text on their way into a gradebook.
+//! Imports files and pasted text into a gradebook: hand-ins, exercises, assignments and rosters.
 //!
 //! Invariant: every file and every link in it gets an item in the report, and each item has exactly one status.
 
@@ -19,28 +19,28 @@ use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// What became of the files or the text that were added last.
+/// The outcome of the files or the text that were added last.
 #[derive(Debug, Default)]
 pub(crate) struct InputReport {
-    /// 0 for pasted text.
+    /// The number of files; 0 for pasted text.
     pub(crate) files: usize,
     /// Whether the gradebook had a roster before, other than one of these files.
     pub(crate) had_roster: bool,
-    /// Each with its source: a file, or a place in a text.
+    /// Each item's source (a file, or a place in a text) and its outcome.
     pub(crate) items: Vec<(String, InputOutcome)>,
-    /// The teacher's own exercises that came with it, for the page to save, and whether each was a file.
+    /// The teacher's own exercises in the input, for the page to save, and whether each was a file.
     pub(crate) exercises: Vec<(ParsedLesson, bool)>,
-    /// The last exercise that came with it; see [`exercise_key`].
+    /// The key of the last exercise in the input; see [`exercise_key`].
     pub(crate) last_exercise: Option<String>,
 }
 
 #[derive(Debug)]
 pub(crate) enum InputOutcome {
-    /// The typed name, and the index of the receipt.
+    /// A new hand-in: the typed name, and the index of its receipt (submission record).
     Added(String, usize),
     /// The same student's submission once more, as in a worksheet beside its zip.
     Repeated,
-    /// All of it was there already; the student's name.
+    /// A hand-in that the gradebook already had, with the student's name.
     Duplicate(String),
     /// An exercise or an assignment.
     Handout,
@@ -54,7 +54,7 @@ pub(crate) enum InputOutcome {
     BadAssignment(AssignmentError),
 }
 
-/// What an item is counted as. The order is that of the report.
+/// The status under which the report counts an item. The variants are in the report's order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum InputStatus {
     Graded,
@@ -108,7 +108,7 @@ impl Grader {
     }
 
     fn note(&mut self, source: &str, outcome: InputOutcome) {
-        // A source is printed in terminals and tables.
+        // Sources are printed in terminals and tables, so remove control characters.
         self.report.items.push((source.replace(char::is_control, " "), outcome));
     }
     fn keep_unreadable(&mut self) {
@@ -123,11 +123,11 @@ impl Grader {
 
     fn add_text(&mut self, upload: usize, file: &Receipt, text: &str, ids: &mut BTreeSet<u64>) {
         let (path, before) = (&file.path, self.report.items.len());
-        // A student's file brings neither a roster nor an exercise.
+        // A student's file must not add a roster or an exercise.
         if file.submitter.account.is_some() {
             return self.add_links(file, find_links(text), ids);
         }
-        // One known word could also be the start of a note.
+        // Require two known headers, because one known word could also be the start of a note.
         let table = (2 <= ClassRoster::known_headers(text))
             .then(|| Directory::new(Arc::new(ClassRoster::new(text, &RosterOptions::default()))));
         let is_worksheet = table.as_ref().is_some_and(|it| it.roster.is_worksheet());
@@ -245,7 +245,7 @@ impl Grader {
     }
     fn add_assignment(&mut self, assignment: Homework) -> InputOutcome {
         let Homework { title, exercises, id, withholds_solutions, has_points } = assignment;
-        // Without one of its exercises, its average would be too high.
+        // Reject an assignment with an unknown exercise, because its average would be too high without it.
         if exercises
             .iter()
             .any(|it| matches!(it, Handout::Known(name) if self.catalog.lacks_lesson(name)))
@@ -273,7 +273,8 @@ impl Grader {
         }
         InputOutcome::Handout
     }
-    /// The exercise's key. An old link in a chat never undoes a correction; a file may bring new wording.
+    /// Adds an exercise and returns its key. An old link in a chat never undoes a correction, but a file may bring new
+    /// wording.
     fn add_exercise(&mut self, handout: Handout, is_file: bool) -> Result<String, LessonError> {
         let exercise = match handout {
             Handout::Known(name) => return Ok(name),
@@ -313,7 +314,7 @@ impl Grader {
                     InputStatus::Graded if !counts(entry.id) => (InputStatus::Withheld, None),
                     status => (status, Some(entry)),
                 });
-                // Of a set, the exercises that are selected count, and among those the worst.
+                // A link with several exercises gets the worst status among the selected ones.
                 let rank = |(status, _): &(InputStatus, _)| {
                     (*status != InputStatus::OtherExercise, *status)
                 };

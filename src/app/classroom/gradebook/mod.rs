@@ -2,7 +2,7 @@
 //!
 //! Every hand-in is kept with its score, so a saved gradebook opens without replaying anything. A hand-in is replayed
 //! when it has no score for the current version of its exercise, or when its details are shown. Time and memory are
-//! linear in the number of hand-ins. Absent: saving (`saved_gradebooks`) and text (`classroom::view::gradebook`).
+//! linear in the number of hand-ins. Saving is in `saved_gradebooks`, and text in `classroom::view::gradebook`.
 
 mod acceptance;
 mod adjustments;
@@ -57,7 +57,7 @@ use std::collections::BTreeMap;
 pub struct Grader {
     pub(crate) book: Gradebook,
     pub(crate) catalog: Catalog,
-    /// What became of the last input.
+    /// The outcome of each item in the last input.
     pub(crate) report: InputReport,
     /// The digests of the only exercises that are graded; empty for all.
     pub(super) only: Vec<String>,
@@ -78,7 +78,7 @@ impl Grader {
     pub(crate) fn of(exercises: Vec<ParsedLesson>) -> Grader {
         Grader { catalog: Catalog::new(exercises), ..Grader::default() }
     }
-    /// Grades only the exercises that are selected this way, in this order.
+    /// Adds an exercise to the selection. Once there is a selection, only its exercises are graded, in that order.
     pub(crate) fn restrict_to(&mut self, exercise: ParsedLesson) {
         if !self.only.contains(&exercise.digest) {
             self.only.push(exercise.digest.clone());
@@ -133,7 +133,7 @@ impl Grader {
             |it: &&ParsedLesson| self.only.is_empty() || self.only.contains(&it.digest);
         self.catalog.find(digest).filter(is_selected)
     }
-    /// The digest of the column in which a hand-in for this digest stands.
+    /// The digest that identifies the gradebook column for hand-ins with this digest.
     pub(crate) fn column<'a>(&'a self, digest: &'a str) -> &'a str {
         self.catalog.find(digest).map_or(digest, |exercise| &exercise.digest)
     }
@@ -205,7 +205,7 @@ impl Grader {
         let is_for_it = |entry: &&GradebookEntry| self.column(&entry.exercise) == exercise.digest;
         let row = |it: &GradebookEntry| (it.name.clone(), Ok(job_key(it.id, &exercise.digest)));
         let mut rows: Vec<_> = self.book.entries.iter().filter(is_for_it).map(row).collect();
-        // Where there is one exercise, a damaged hand-in can only be for that.
+        // If there is only one exercise, a damaged hand-in must be for it.
         if self.only.len() == 1 || (!rows.is_empty() && rows.len() == self.book.entries.len()) {
             rows.extend(self.book.unreadable.iter().filter_map(|(source, error)| match error {
                 InputError::HandIn(trouble) => Some((source.clone(), Err(trouble.clone()))),
@@ -216,7 +216,7 @@ impl Grader {
     }
 }
 
-/// The hand-ins of one exercise in their order: whose each is, and its [`job_key`] or why it cannot be read.
+/// The hand-ins of one exercise in order: each one's student name, and its [`job_key`] or why it cannot be read.
 #[derive(Debug, Default)]
 pub(crate) struct DetailRows {
     rows: Vec<(String, Result<u64, HandInError>)>,

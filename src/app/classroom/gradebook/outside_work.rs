@@ -1,4 +1,4 @@
-//! The hand-ins that count only if the teacher accepts them.
+//! Finds the hand-ins that were done outside an assignment, which only count for it if the teacher accepts them.
 
 use super::acceptance::{Acceptance, merge_acceptances};
 use super::scoring::Scoring;
@@ -39,7 +39,7 @@ impl Grader {
         self.findings(entry).and_then(|it| it.points).map_or(0, percent)
     }
 
-    /// What would raise a score in an assignment, and what the teacher has decided already.
+    /// The outside work that would raise a score in an assignment, and that which the teacher has already decided on.
     pub(crate) fn outside_work<'a>(&self, table: &ScoreTable<'a>) -> Vec<OutsideWork<'a>> {
         let mut all = self.work_without_assignment(table);
         for (index, assignment) in self.book.assignments.iter().enumerate() {
@@ -70,7 +70,7 @@ impl Grader {
                 if decision.is_none() && self.worth(entry) <= best {
                     continue;
                 }
-                // It was handed in for something else, so it needs no answer.
+                // It was handed in for another assignment, so the teacher does not have to decide.
                 let is_other = assignment.earlier_entries.contains(&entry.id)
                     || has_own && self.scoring(entry) != Scoring::Outside;
                 let is_accepted = decision.or(is_other.then_some(false));

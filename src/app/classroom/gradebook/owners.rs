@@ -1,7 +1,7 @@
-//! For whom each hand-in counts, and what the teacher has to decide about that.
+//! Decides which students each hand-in counts for, and which ownership questions the teacher has to answer.
 //!
-//! It is derived from the receipts, the roster and the teacher's choices. A row is one of the `ScoreTable`: the roster's
-//! students, then the other senders by name.
+//! The result is derived from the receipts (submission records), the roster and the teacher's choices. Rows are those
+//! of the `ScoreTable`: the roster's students, then the other senders by name.
 
 use super::authors::{Claim, Evidence, rows_of};
 use super::directory::Directory;
@@ -26,19 +26,19 @@ pub(crate) struct Owners {
     pub(crate) questions: Vec<OwnerQuestion>,
     /// The groups that submitted work. Each has a row, and its work counts for no student.
     pub(crate) groups: BTreeSet<String>,
-    /// By the entry's id.
+    /// The rows for which each entry counts, by the entry's id.
     counted: BTreeMap<u64, BTreeSet<usize>>,
 }
 
 #[derive(Debug, Default)]
 pub(crate) struct OwnerQuestion {
-    /// Unique in the gradebook.
+    /// The question's label, which is unique in the gradebook.
     pub(crate) label: String,
     /// The name in the hand-in.
     pub(crate) typed: String,
     /// The file of an unmatched hand-in, or empty.
     pub(crate) path: String,
-    /// The rows that submitted the work, if its author is asked for. Empty if a sender is asked for.
+    /// The rows that submitted the work, if the question is who its author is. Empty if the question is who sent it.
     pub(crate) submitters: Vec<usize>,
     /// The rows for which it counts; None while the question is open.
     pub(crate) counts_for: Option<Vec<usize>>,
@@ -49,7 +49,7 @@ pub(crate) struct OwnerQuestion {
     subjects: BTreeSet<Subject>,
 }
 
-/// The last result, with what it was derived from.
+/// The last computed `Owners`, with the inputs that it was derived from.
 #[derive(Debug, Default)]
 pub(super) struct OwnersCache(Mutex<Derived>);
 
@@ -72,7 +72,7 @@ impl Owners {
         self.directory.students.get(row)
     }
 
-    /// A row's name, with what tells it from a namesake's.
+    /// A row's name, with an ID or number that distinguishes students with the same name.
     pub(crate) fn label(&self, row: usize) -> String {
         let students = &self.directory.roster.students;
         let Some(student) = students.get(row) else {
@@ -201,7 +201,7 @@ impl Owners {
         self.questions.extend(questions.into_values());
     }
 
-    /// None if the answer does not fit the question.
+    /// Converts an answer into a decision to store. `None` if the answer does not fit the question.
     fn decision(&self, question: &OwnerQuestion, answer: OwnerAnswer) -> Option<Decision> {
         match (answer, &question.submitters[..]) {
             (OwnerAnswer::Row(row), []) => self.identity(row).cloned().map(Decision::Student),
@@ -219,7 +219,8 @@ impl Owners {
     }
 }
 
-/// The rows that the teacher chose; None once somebody else has submitted the work, who may be its author.
+/// The rows that the teacher chose as authors. `None` once another student has submitted the work, who may be its
+/// author.
 fn decided(decision: &Decision, claims: &[Claim<'_>]) -> Option<Vec<usize>> {
     let Decision::Authors(senders) = decision else { return None };
     let mut authors = Vec::new();
@@ -287,7 +288,7 @@ impl Grader {
         }
     }
 
-    /// Notes who has each account, for when the roster is replaced by one with other numbers.
+    /// Records which student has each account, in case the roster is replaced by one with other account numbers.
     pub(crate) fn remember_accounts(&mut self) {
         let owners = self.owners();
         for receipt in self.book.receipts.iter_mut().filter(|it| it.listed_as.is_none()) {
@@ -299,7 +300,7 @@ impl Grader {
 }
 
 impl OwnerQuestion {
-    /// Whether it is open and asks for a sender.
+    /// Whether the question is unanswered and asks who sent a hand-in.
     pub(crate) fn is_unmatched(&self) -> bool {
         self.counts_for.is_none() && self.submitters.is_empty()
     }

@@ -1,6 +1,6 @@
-//! The hand-ins that wait to be replayed.
+//! The queue of hand-ins that wait to be graded, on this thread or by workers.
 //!
-//! Invariant: nothing waits for another worker. When no job is left to hand out, open ones are replayed here too.
+//! Invariant: nothing waits for another worker. When no job is left to hand out, unfinished ones are replayed here too.
 
 use crate::app::classroom::grading::Grading;
 use crate::app::classroom::grading_job::{EVENTS_PER_PIECE, GradingResult};
@@ -21,7 +21,7 @@ pub(super) fn job_key(entry: u64, exercise: &str) -> u64 {
 pub(super) struct GradingQueue {
     /// Jobs without a result: their key, and the index of their entry.
     open: BTreeMap<u64, usize>,
-    /// Those that nobody has begun.
+    /// The keys of the jobs that have not been started.
     waiting: VecDeque<u64>,
     /// The job that is being replayed on this thread.
     playing: Option<(u64, Result<Box<Grading>, HandInError>)>,
@@ -30,7 +30,7 @@ pub(super) struct GradingQueue {
 }
 
 impl GradingQueue {
-    /// From now on these jobs are wanted. Those that are under way go on.
+    /// Replaces the queue's jobs. Those that are still wanted and already running continue.
     pub(super) fn replace(&mut self, jobs: &[(u64, usize)]) {
         let waiting: BTreeSet<u64> = self.waiting.iter().copied().gather();
         let is_begun = |key: &u64| self.open.contains_key(key) && !waiting.contains(key);
@@ -56,7 +56,7 @@ impl GradingQueue {
     pub(super) fn index(&self, key: u64) -> Option<usize> {
         self.open.get(&key).copied()
     }
-    /// Closes a job; the index of its entry, unless the job is no longer wanted.
+    /// Marks a job as finished. Returns the index of its entry, unless the job is no longer wanted.
     pub(super) fn finish(&mut self, key: u64) -> Option<usize> {
         self.playing.take_if(|(own, _)| *own == key);
         self.open.remove(&key).inspect(|_| self.done += 1)

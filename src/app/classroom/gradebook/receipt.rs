@@ -1,17 +1,17 @@
-//! Where each hand-in came from, and the teacher's decisions on whose it is. Field and variant names are part of the
-//! saved gradebook.
+//! Receipts, which record where each hand-in came from, and the teacher's decisions on whose work it is. Field and
+//! variant names are part of the saved gradebook.
 
 use serde::{Deserialize, Serialize};
 
 /// A learning system's own number for a student. It is never compared with a student ID.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub(crate) enum Account {
-    /// Moodle gives a student another one in each assignment.
+    /// Moodle's participant number. A student gets a different one in each assignment.
     Participant(u64),
     Canvas(u64),
 }
 
-/// What a folder, a file name or a row says about a student. What it does not say is empty.
+/// The details about a student that a folder, a file name or a row gives. Unknown details are empty.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Identity {
@@ -23,36 +23,36 @@ pub(crate) struct Identity {
     pub(crate) email: String,
     #[serde(skip_serializing_if = "is_default")]
     pub(crate) account: Option<Account>,
-    /// Which of how many students with this name they are on their roster, from 0.
+    /// If several students on the roster have this name: this student's index among them, and their number.
     #[serde(skip_serializing_if = "is_default")]
     pub(crate) namesake: Option<(usize, usize)>,
 }
 
-/// One link as it was submitted. Every entry is in a receipt, and in several if several students submitted it.
+/// The record of one submitted link. Every entry is in a receipt, and in several if several students submitted it.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Receipt {
-    /// Their ids. They have one typed name.
+    /// The ids of the link's entries, which all have the same typed name.
     pub(crate) entries: Vec<u64>,
-    /// The title that the link gives.
+    /// The assignment title that the link gives.
     #[serde(skip_serializing_if = "is_default")]
     pub(crate) assignment: String,
-    /// Empty for pasted text and for a row of a table.
+    /// The file's path; empty for pasted text and for a row of a table.
     #[serde(skip_serializing_if = "is_default")]
     pub(crate) path: String,
     #[serde(skip_serializing_if = "is_default")]
     pub(crate) submitter: Identity,
-    /// The roster's row for the submitter's account. It finds them in a later roster with other numbers.
+    /// The roster's row for the submitter's account, used to find the student in a later roster with other numbers.
     #[serde(skip_serializing_if = "is_default")]
     pub(crate) listed_as: Option<Identity>,
     #[serde(skip_serializing_if = "is_default")]
     pub(crate) is_late: bool,
 }
 
-/// What the receipts of one sender have in common. Names are `student_key`s.
+/// The key that identifies the sender of a receipt. Names are `student_key`s.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub(crate) enum Sender {
-    /// With the name that the system gives.
+    /// An account, with the name that the learning system gives.
     Account(Account, String),
     /// A typed name.
     Name(String),
@@ -60,7 +60,7 @@ pub(crate) enum Sender {
     Receipt(u64),
 }
 
-/// What the teacher decides about.
+/// The subject of a teacher's decision: who a sender is, or who authored a piece of work.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub(crate) enum Subject {
     Sender(Sender),
@@ -72,14 +72,14 @@ pub(crate) enum Subject {
 pub(crate) enum Decision {
     Student(Identity),
     LeftOut,
-    /// Those who had submitted the work, and whether it counts for each.
+    /// The senders who had submitted the work, and whether it counts for each.
     Authors(Vec<(Sender, bool)>),
 }
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct OwnerChoice {
     pub(crate) subject: Subject,
-    /// None if it was taken back, so that merging an older copy does not restore it.
+    /// `None` if the decision was withdrawn. That is stored, so that merging an older copy does not restore it.
     pub(crate) decision: Option<Decision>,
     /// In milliseconds since 1970.
     pub(crate) date: u64,
@@ -98,7 +98,7 @@ impl Account {
 }
 
 impl Receipt {
-    /// A worksheet's row and a zip's folder are one submission.
+    /// Whether both receipts record the same submission, such as a worksheet's row and a zip's folder.
     fn is_same(&self, other: &Receipt) -> bool {
         let (own, theirs) = (&self.submitter, &other.submitter);
         self.entries == other.entries
@@ -108,7 +108,7 @@ impl Receipt {
             }
     }
 
-    /// Adds it to a list, or completes the same one there; its index.
+    /// Adds the receipt to a list, or merges it into the same submission there. Returns its index.
     pub(crate) fn add_to(self, list: &mut Vec<Receipt>) -> usize {
         let Some(index) = list.iter().position(|it| it.is_same(&self)) else {
             list.push(self);
@@ -117,7 +117,7 @@ impl Receipt {
         let known = &mut list[index];
         known.is_late |= self.is_late;
         known.listed_as = known.listed_as.take().or(self.listed_as);
-        // A row says more than a folder.
+        // A table's row has more details about the student than a folder name.
         if self.path.is_empty() {
             known.submitter = self.submitter;
         }

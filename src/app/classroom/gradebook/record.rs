@@ -27,7 +27,7 @@ pub(crate) struct Gradebook {
     /// In milliseconds since 1970.
     pub(crate) created: u64,
     pub(crate) title: String,
-    /// As the teacher pasted it, or as its file had it.
+    /// The roster's text, as the teacher pasted or uploaded it.
     pub(crate) roster: String,
     #[serde(default)]
     pub(crate) roster_options: RosterOptions,
@@ -75,7 +75,7 @@ pub(crate) struct GradebookEntry {
     pub(crate) exercise: String,
     /// The hand-in, from `handin=` on.
     pub(crate) text: String,
-    /// Equal for hand-ins with the same actions at the same microseconds.
+    /// A checksum that is equal for hand-ins with the same actions at the same microseconds.
     pub(crate) run: Option<u64>,
     pub(crate) score: Option<SavedScore>,
 }
@@ -124,7 +124,8 @@ impl GradebookEntry {
         }
     }
 
-    /// Equal for hand-ins with the same work under the same name, also if the link was copied at another time.
+    /// A key that is equal for hand-ins with the same work under the same name, even if the link was copied at another
+    /// time.
     pub(super) fn work(&self) -> u64 {
         self.run.map_or(self.id, |run| run ^ checksum(&format!("{} {}", self.exercise, self.name)))
     }
@@ -147,8 +148,8 @@ impl SavedScore {
 }
 
 impl Gradebook {
-    /// Adds what another copy has: two tabs wrote at once, or a backup was imported. Nothing of either is lost but
-    /// an older title, comment or override, or an older roster with other columns.
+    /// Merges another copy, after two tabs wrote at once or a backup was imported. Nothing is lost except an older
+    /// title, comment or override, or an older roster with other columns.
     pub(crate) fn merge(&mut self, other: &Gradebook) {
         let ids: BTreeSet<u64> = self.entries.iter().map(|entry| entry.id).gather();
         self.entries.extend(other.entries.iter().filter(|it| !ids.contains(&it.id)).cloned());
@@ -169,7 +170,7 @@ impl Gradebook {
         }
     }
 
-    /// Before version 3 nothing was kept of a hand-in's source, so its typed name decides.
+    /// Adds an empty receipt for each entry without one. Versions before 3 kept no source, so the typed name decides.
     pub(crate) fn with_receipts(mut self) -> Gradebook {
         let known: BTreeSet<u64> =
             self.receipts.iter().flat_map(|it| &it.entries).copied().gather();

@@ -1,7 +1,7 @@
-//! The students whom a teacher expects, read from a table or a list of names.
+//! Reads the roster, the students whom a teacher expects, from a table or a list of names.
 //!
-//! Only the text and the teacher's choices are saved; the rest is derived from them. Absent: decoding files
-//! (`shapes::files`, `protocol::workbook`) and sentences (`view::gradebook::roster`).
+//! Only the text and the teacher's choices are saved; the rest is derived from them. Files are decoded in
+//! `shapes::files` and `protocol::workbook`, and the messages are in `view::gradebook::roster`.
 
 mod columns;
 mod composition;
@@ -42,9 +42,9 @@ use student::{RosterStudent, id_candidates};
 pub(crate) struct RosterOptions {
     /// When the roster or a choice was last changed, in milliseconds since 1970.
     pub(crate) date: u64,
-    /// Counted from 1, or 0 for no header.
+    /// The chosen header row, counted from 1, or 0 for no header.
     pub(crate) header_row: Option<usize>,
-    /// A header, a number from 1, or nothing for no column.
+    /// The chosen column for each role: its header, its number from 1, or an empty string for no column.
     pub(crate) columns: Vec<(ColumnRole, String)>,
     pub(crate) source: Option<ScoreSource>,
     /// The points for a full score, as typed.
@@ -56,7 +56,7 @@ pub(crate) struct RosterOptions {
 }
 
 impl RosterOptions {
-    /// Whether the teacher chose a written column or a scale.
+    /// Whether the teacher chose a column to write to, or a scale.
     pub(crate) fn has_target(&self) -> bool {
         self.columns.iter().any(|it| it.0.is_written())
             || !self.points.is_empty()
@@ -73,7 +73,7 @@ impl RosterOptions {
     }
 }
 
-/// What the teacher has to settle before scores are exported.
+/// A problem with the roster that the teacher has to resolve before scores are exported.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) enum RosterError {
     /// These columns fit the role equally well.
@@ -117,7 +117,7 @@ impl ClassRoster {
         roster
     }
 
-    /// How many headers of a text are those of a roster. A learning system's file has at least two.
+    /// The number of headers in a text that are known roster headers. A learning system's file has at least two.
     pub(crate) fn known_headers(text: &str) -> usize {
         let Some(sheet) = RosterSheet::read(text, None) else { return 0 };
         let known = sheet.titles().iter().filter(|it| vocabulary::is_header(it)).count();
@@ -197,8 +197,8 @@ impl ClassRoster {
         })
     }
 
-    /// The lines of an older copy that `text`, this roster's, lacks. A table with other columns was replaced, and so
-    /// was a worksheet, whose rows belong to one assignment.
+    /// The lines of an older copy that are missing from `text`, this roster's text. Empty if the older table has other
+    /// columns, or if this is a worksheet, whose rows belong to one assignment.
     pub(crate) fn missing_lines(
         &self,
         text: &str,

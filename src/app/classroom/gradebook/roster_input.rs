@@ -13,10 +13,10 @@ use std::sync::{Arc, Mutex, PoisonError};
 #[derive(Debug, Default)]
 pub(super) struct RosterCache(Mutex<(String, Arc<ClassRoster>)>);
 
-/// What became of the file that was last chosen as the roster.
+/// The outcome of loading the file that was last chosen as the roster.
 #[derive(Debug)]
 pub(crate) enum RosterFile {
-    /// Its path, and those of the other sheets.
+    /// The path of the sheet that was read, and the paths of the other sheets.
     Read(String, Vec<String>),
     Unreadable(String, UploadError),
     TooLarge,

@@ -1,4 +1,4 @@
-//! Whether and how a hand-in counts. The gradebook's copy of an assignment decides that, never the hand-in.
+//! Decides whether and how a hand-in counts. The gradebook's copy of an assignment determines that, never the hand-in.
 
 use super::{GradebookEntry, Grader, SavedAssignment};
 use crate::teach::ParsedLesson;
@@ -80,7 +80,7 @@ impl Grader {
             && self.exercise(&entry.exercise).is_some()
     }
 
-    /// Whether the teacher has accepted or declined an entry for the assignment with this id.
+    /// The teacher's decision on an entry for the assignment with this id: true if accepted, false if declined.
     pub(super) fn decision(&self, entry: &GradebookEntry, assignment: u32) -> Option<bool> {
         let mut all = self.book.accepted.iter();
         all.find(|it| (it.entry, it.assignment) == (entry.id, assignment)).map(|it| it.is_accepted)
@@ -118,7 +118,8 @@ impl Grader {
         self.unknown_origin(entry).filter(|id| self.decision(entry, *id) != Some(true))
     }
 
-    /// In the whole gradebook, a hand-in counts if it does so for any assignment, or its exercise is in none.
+    /// How a hand-in is scored in the whole gradebook. It counts if it does so for any assignment, or its exercise is
+    /// in none.
     pub(crate) fn scoring(&self, entry: &GradebookEntry) -> Scoring {
         let (all, origin) = (self.book.assignments.iter(), self.origin(entry));
         let own = all.clone().find(|it| it.has_points && Some(it.id) == origin);

@@ -1,7 +1,8 @@
-//! Which student sent each receipt.
+//! Matches each receipt (submission record) to the student who sent it.
 //!
-//! The system's account decides, then a table's row, then a folder's or file's name, and last the typed name. Where
-//! these disagree or fit several students, nobody is matched. Absent: who did the work (`authors`).
+//! The learning system's account decides, then a table's row, then a folder's or file's name, and last the name typed
+//! into the hand-in. Where these disagree or fit several students, no one is matched. `authors` decides who did the
+//! work.
 
 use super::directory::Directory;
 use super::receipt::{Account, Identity, Receipt, Sender};
@@ -16,13 +17,13 @@ const MAX_NAMES_PER_ACCOUNT: usize = 2;
 
 /// A receipt with its entries, of which there is at least one.
 pub(super) struct Received<'a> {
-    /// Among the gradebook's receipts.
+    /// The index among the gradebook's receipts.
     pub(super) index: usize,
     pub(super) receipt: &'a Receipt,
     pub(super) entries: Vec<&'a GradebookEntry>,
 }
 
-/// What a match rests on, the strongest first.
+/// The evidence on which a match is based, the strongest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Basis {
     Number,
@@ -34,9 +35,9 @@ enum Basis {
 pub(super) struct Sent<'a> {
     pub(super) received: &'a Received<'a>,
     pub(super) sender: Sender,
-    /// On the roster.
+    /// The sender's row on the roster, if they were matched.
     pub(super) row: Option<usize>,
-    /// What the sender is called if they are not on the roster.
+    /// The name that is shown for a sender who is not on the roster.
     pub(super) label: String,
     basis: Basis,
 }
@@ -46,7 +47,7 @@ impl Received<'_> {
         &self.entries[0].name
     }
 
-    /// Its assignment with each exercise. A student has one account in each of these.
+    /// The pairs of its assignment and each of its exercises. A student has only one account in each such scope.
     fn scopes(&self) -> impl Iterator<Item = (&str, &str)> {
         self.entries.iter().map(|entry| (&*self.receipt.assignment, &*entry.exercise))
     }
@@ -101,7 +102,7 @@ pub(super) fn find_senders<'a>(directory: &Directory, all: &'a [Received<'a>]) -
                 let is_numbered = received.scopes().any(|it| numbered.contains(&it));
                 from_account(directory, received, account, is_numbered)
             }
-            // A chat or a folder with the work of several students is named after none of them.
+            // Ignore the name of a chat export or a folder that holds the work of several students.
             None => without_account(directory, received, &|path| in_place[path].len() == 1),
         }
     };
@@ -202,7 +203,7 @@ fn separate_accounts(all: &mut [Sent<'_>], has_roster: bool) {
     }
 }
 
-/// A pasted link with an unknown name adds no student if it also came from a known sender.
+/// Drops pasted links with an unknown name whose work also came from a known sender, so that they add no student.
 fn without_repeats(mut all: Vec<Sent<'_>>, has_roster: bool) -> Vec<Sent<'_>> {
     let is_known = |it: &&Sent<'_>| {
         !it.is_typed() && (has_roster || 0 < shared_words(it.received.typed(), &it.label).0)

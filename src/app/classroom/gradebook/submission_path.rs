@@ -1,4 +1,4 @@
-//! The names that learning systems give to the files in a download of all submissions.
+//! Parses the file names that learning systems use in a download of all submissions, to find the submitter.
 //!
 //! In Moodle: `mod/assign/classes/downloader.php`. In Canvas: `lib/content_zipper.rb`.
 
@@ -28,7 +28,7 @@ pub(super) fn default_group(path: &str) -> Option<&str> {
     (!name.contains('_')).then_some(name)
 }
 
-/// `Ann Lee_101_assignsubmission_file`, as a folder or as the start of a file's name.
+/// Parses Moodle's `Ann Lee_101_assignsubmission_file`, as a folder or as the start of a file's name.
 fn moodle(part: &str) -> Option<(Identity, bool)> {
     let (name, participant) = part.split_once(MOODLE_MARK)?.0.rsplit_once('_')?;
     let name = clean_cell(&name.replace('_', " "));
@@ -37,7 +37,8 @@ fn moodle(part: &str) -> Option<(Identity, bool)> {
     Some((Identity { name, account, ..Identity::default() }, false))
 }
 
-/// `leeann_501_link.html`, `leeann_LATE_501_text.html` or `leeann_501_9001_file.txt`, and whether it is late.
+/// Parses Canvas's `leeann_501_link.html`, `leeann_LATE_501_text.html` or `leeann_501_9001_file.txt`. The flag is true
+/// for a late submission.
 fn canvas(part: &str) -> Option<(Identity, bool)> {
     let words: Vec<&str> = part.split('_').collect();
     let at = (1..words.len()).find(|at| number(words[*at]).is_some())?;

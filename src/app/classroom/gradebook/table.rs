@@ -1,4 +1,4 @@
-//! A gradebook as numbers: a row for each student and a column for each exercise.
+//! Computes a gradebook's score table: a row for each student and a column for each exercise.
 //!
 //! A score is a percentage (`teach::points`). Of several hand-ins the best counts. The total
 //! is the mean of the columns; an exercise that was not handed in, or whose file is missing, counts as 0.
@@ -41,18 +41,18 @@ pub(crate) struct StudentScores<'a> {
     pub(crate) entries: Vec<Vec<&'a GradebookEntry>>,
     /// For each column, the latest of the best hand-ins.
     pub(crate) best: Vec<Option<CountedEntry<'a>>>,
-    /// For each column; None without a hand-in that has a score.
+    /// For each column, the graded score; `None` without a hand-in that has a score.
     pub(crate) graded: Vec<Option<usize>>,
     /// For each column, the teacher's own score.
     pub(crate) overrides: Vec<Option<usize>>,
     pub(crate) comment: String,
     /// For each column, the override or else the graded score.
     pub(crate) scores: Vec<Option<usize>>,
-    /// None while one of their hand-ins is being graded or lacks its assignment.
+    /// The mean score; `None` while one of the student's hand-ins is being graded or lacks its assignment.
     pub(crate) total: Option<usize>,
 }
 
-/// Equal for names that differ only in case, spaces and Unicode composition.
+/// A key that is equal for names that differ only in case, spaces and Unicode composition.
 pub(crate) fn student_key(name: &str) -> String {
     composed(name).to_lowercase().split_whitespace().collect()
 }
@@ -77,7 +77,7 @@ impl ScoreTable<'_> {
         self.columns.iter().position(|column| column.0 == digest)
     }
 
-    /// Namesakes whom the roster cannot tell apart are numbered in their key.
+    /// Builds the row indexes. Students with the same name whom the roster cannot tell apart are numbered in their key.
     fn index_rows(&mut self) {
         let mut seen = BTreeSet::new();
         let keys = self.students.iter().map(|student| student.key.clone());
@@ -105,7 +105,8 @@ impl Grader {
         self.table_for(None)
     }
 
-    /// The same rows and columns, scored for the assignment with this index. An exercise may be in several.
+    /// The score table for the assignment with this index. It has the same rows and columns as `table`, but an exercise
+    /// may be in several assignments.
     pub(crate) fn table_for(&self, assignment: Option<usize>) -> ScoreTable<'_> {
         let mut columns = self.columns();
         columns.retain(|digest| self.is_scored(digest));
@@ -144,7 +145,7 @@ impl Grader {
         table
     }
 
-    /// Steps of the course that only ask for predictions have no score.
+    /// Whether an exercise has a score. Steps of the course that only ask for predictions have none.
     pub(crate) fn is_scored(&self, exercise: &str) -> bool {
         self.catalog.find(exercise).is_none_or(|it| tasks(it).next().is_some())
     }
@@ -157,9 +158,9 @@ impl Grader {
         })
     }
 
-    /// The exercises of the assignments for which something was handed in, then the others with hand-ins. A hand-in
-    /// belongs to the assignment that drew its values, or else to the first with its exercise, so that drafting the next
-    /// one lowers no average.
+    /// The digests of the columns: the exercises of the assignments that have hand-ins, then other exercises with
+    /// hand-ins. A hand-in belongs to the assignment that generated its values, or else to the first with its exercise,
+    /// so that drafting the next assignment lowers no average.
     fn columns(&self) -> Vec<&str> {
         if !self.only.is_empty() {
             return self.only.iter().map(String::as_str).collect();

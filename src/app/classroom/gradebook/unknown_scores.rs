@@ -1,10 +1,10 @@
-//! The students whose score is not known, because work of theirs was not read or is not due yet.
+//! Finds the students whose score is not known, because some of their work could not be read or is not due yet.
 //!
 //! Invariant: an unknown score is never exported as 0.
 
 use super::{Grader, InputError, Owners, ScoreTable, StudentScores, receipt_for};
 
-/// A picture beside a hand-in is not taken for more work.
+/// The extensions of image files, which are not treated as unread work when submitted with a hand-in.
 const PICTURES: [&str; 6] = [".png", ".jpg", ".jpeg", ".gif", ".heic", ".webp"];
 
 /// Why a score is not known.
@@ -23,7 +23,7 @@ pub(crate) enum UnknownScore {
 pub(crate) struct UnreadInput<'a> {
     pub(crate) source: &'a str,
     error: &'a InputError,
-    /// The students whose it may be, by its name.
+    /// The rows of the students that it may belong to, judged by its name.
     pub(crate) rows: Vec<usize>,
     has_account: bool,
 }
@@ -38,7 +38,7 @@ impl UnreadInput<'_> {
         !path.is_empty() && self.source.strip_prefix(path).is_some_and(|it| it.starts_with(':'))
     }
 
-    /// Whether its student still lacks a score, so that their row names it.
+    /// Whether its student still lacks a score, in which case their row names this input.
     pub(crate) fn is_outstanding(
         &self,
         table: &ScoreTable<'_>,
@@ -52,7 +52,7 @@ impl UnreadInput<'_> {
 }
 
 impl Grader {
-    /// One for each item of the gradebook's `unreadable`.
+    /// One `UnreadInput` for each item in the gradebook's `unreadable`.
     pub(crate) fn unread_inputs(&self) -> Vec<UnreadInput<'_>> {
         let directory = &self.owners().directory;
         let inputs = self.book.unreadable.iter().map(|(source, error)| {
@@ -141,7 +141,8 @@ impl Grader {
             .any(|it| columns.contains(&it))
     }
 
-    /// With `is_resent`, a hand-in for these columns was sent separately and replaces what was unreadable.
+    /// Whether some of the student's work may be missing from the score. With `is_resent`, a hand-in for these columns
+    /// was sent separately and replaces what was unreadable.
     fn is_incomplete(
         &self,
         student: &StudentScores<'_>,

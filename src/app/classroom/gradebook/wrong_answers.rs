@@ -5,7 +5,7 @@ use crate::teach::{AnswerValue, ParsedLesson};
 use crate::words::order::Arrange;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Mistakes that count as the same.
+/// A group of equivalent mistakes, with the students who made them.
 pub(crate) struct CommonMistake<'a> {
     pub(crate) exercise: &'a ParsedLesson,
     pub(crate) part: usize,
@@ -15,7 +15,7 @@ pub(crate) struct CommonMistake<'a> {
     pub(crate) handed_in: usize,
     /// Its most common form.
     pub(crate) example: &'a MistakeKind,
-    /// The name and the assignment that drew the values of a student who made `example`.
+    /// The name and the assignment that generated the values of a student who made `example`.
     pub(crate) drawn_for: (&'a str, &'a str),
 }
 
@@ -86,12 +86,12 @@ impl Grader {
     }
 }
 
-/// A mistake without what differs between students who misunderstood the same thing.
+/// The key for grouping a mistake. It omits the details that differ between students who misunderstood the same thing.
 fn group_key(mistake: &StudentMistake, is_individual: bool) -> MistakeKind {
     match &mistake.kind {
         MistakeKind::Answer(AnswerValue::Typed(question, text)) => {
             let text = match &mistake.named {
-                // Each student has another right answer.
+                // In an individual exercise each student has a different right answer, so ignore the text.
                 _ if is_individual => String::new(),
                 Some(named) => named.clone(),
                 None => crate::teach::normalized_answer(text),

@@ -1,4 +1,4 @@
-//! Which grade cells the file for upload fills, and why it leaves the others as they are.
+//! Decides which grade cells the file for upload to the learning system fills, and why it leaves the others unchanged.
 
 use super::UploadPlan;
 use crate::app::classroom::gradebook::UnknownScore;
@@ -16,7 +16,7 @@ pub(crate) struct PlannedCell {
 
 #[derive(PartialEq)]
 pub(crate) enum CellOutcome {
-    /// It is 0 for a copy, and if the roster says that nothing was submitted.
+    /// The score is written. It is 0 for copied work, and if the roster says that nothing was submitted.
     Score,
     Locked,
     /// Nothing was handed in, and the cell has a grade.
@@ -28,11 +28,12 @@ pub(crate) enum CellOutcome {
 /// A grade in the roster that differs from the student's score.
 #[derive(PartialEq)]
 pub(crate) struct GradeConflict {
-    /// It changes with either grade and with the roster, so an answer applies only to what the teacher saw.
+    /// An id that changes with either grade and with the roster, so that an answer applies only to what the teacher
+    /// saw.
     pub(crate) id: u64,
     pub(crate) existing: String,
     pub(crate) computed: String,
-    /// None until the teacher answers.
+    /// Whether the existing grade is replaced; `None` until the teacher answers.
     pub(crate) is_replaced: Option<bool>,
 }
 
@@ -52,7 +53,7 @@ impl UploadPlan<'_> {
         self.grader.unknown_scores(&self.table, &self.source.columns)
     }
 
-    /// Empty while the score, the column or the scale is open.
+    /// The plan for each grade cell. Empty while the score, the column or the scale is undecided.
     pub(crate) fn cells(&self) -> Vec<PlannedCell> {
         let (roster, columns) = (self.grader.roster(), &self.source.columns);
         let (Ok((column, scale)), false) = (self.target(), columns.is_empty()) else {
@@ -80,7 +81,7 @@ impl UploadPlan<'_> {
         rows.map(|(student, row)| plan(student, row)).collect()
     }
 
-    /// Each different grade, with its student.
+    /// Each grade in the roster that differs from the computed one, with its student.
     pub(crate) fn conflicts(&self) -> Vec<(usize, GradeConflict)> {
         let conflict = |cell: PlannedCell| {
             let CellOutcome::Conflict(conflict) = cell.outcome else { return None };

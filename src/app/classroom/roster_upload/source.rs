@@ -1,4 +1,5 @@
-//! The scores that can be exported, and which of them a roster is for.
+//! Lists the scores that can be exported (the average, an assignment or an exercise), and guesses which one a roster is
+//! for.
 
 use crate::app::classroom::gradebook::scoring::Scoring;
 use crate::app::classroom::gradebook::{Grader, ScoreTable, exercise_key};
@@ -60,7 +61,7 @@ pub(super) fn default_source<'a>(
 ) -> Result<&'a ExportSource, &'a ExportSource> {
     let average = &sources[0];
     if !grader.only.is_empty() {
-        // All that was selected on the command line, under its own title if it has one.
+        // Export everything that was selected on the command line, under its own title if it has one.
         return Ok(sources[1..]
             .iter()
             .find(|it| it.columns.len() == average.columns.len())
@@ -71,7 +72,7 @@ pub(super) fn default_source<'a>(
     );
     let assignments: Vec<_> = assignments.collect();
     let guess = if let [only] = assignments[..] { only } else { average };
-    // A worksheet's participant numbers tell its hand-ins from those of other weeks.
+    // A worksheet's participant numbers distinguish its hand-ins from those of other weeks.
     let submitted = grader.worksheet_entries();
     let students = |has_column: &dyn Fn(&usize) -> bool| {
         let rows = table.students.iter().filter(|row| {
@@ -81,7 +82,7 @@ pub(super) fn default_source<'a>(
         });
         rows.count()
     };
-    // A few students who hand in the wrong exercise raise no doubt.
+    // Tolerate a few students who handed in the wrong exercise.
     let fits = |source: &&ExportSource| {
         2 * students(&|it| !source.columns.contains(it))
             < students(&|it| source.columns.contains(it))

@@ -1,10 +1,10 @@
-//! How a roster's columns are named, and how the teacher is asked for the column and the scale.
+//! Formats the labels of a roster's columns, and the messages that ask the teacher for the column and the scale.
 
 use crate::app::classroom::gradebook::roster::TargetError;
 use crate::app::classroom::gradebook::{ClassRoster, cell_at, clean_cell};
 use crate::say::{Lang, text, word};
 
-/// `title` is that of the exported score.
+/// The message for a `TargetError`. `title` is the title of the exported score.
 pub(super) fn target_error(
     lang: Lang,
     roster: &ClassRoster,

@@ -69,7 +69,7 @@ pub fn check_class(
     Ok(format!("{} · {}", course.title.replace(char::is_control, " "), summary(lang, &course)))
 }
 
-/// Its duration, and how many questions, your-turn screens and homework exercises it has.
+/// A summary of a class: its duration, and its numbers of questions, your-turn screens and homework exercises.
 pub(super) fn summary(lang: Lang, course: &Course) -> String {
     let parts = course.steps().filter_map(|at| course.part(at));
     let counts = [
@@ -118,7 +118,7 @@ fn screen(
             (text(lang, "classes-turn", &args), task, Vec::new())
         }
     };
-    // A paragraph with values of the run would have gaps.
+    // Skip paragraphs with values from the run, because they would have gaps.
     let paragraphs = part.before.iter().filter_map(|piece| match piece {
         Piece::Text(text) => fill(text, |_| Err(())).ok()?.as_deref().map(Rich::marked),
         _ => None,

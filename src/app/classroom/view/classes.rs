@@ -1,4 +1,4 @@
-//! The tab Teach: a card for each class, and the editor of an own class.
+//! View data for the Teach tab of the teacher's dialog: a card for each class, and the editor for the teacher's own.
 
 use super::class_plan::{plan, step_title, summary};
 use crate::app::Session;

@@ -1,4 +1,5 @@
-//! An exercise that is made of a moment: what can be checked there, and two lights that say whether it works.
+//! View data for authoring an exercise from a moment of a run: the suggested checks, and two indicators that show
+//! whether the exercise starts unsolved and can be solved.
 
 pub use slotlab_protocol::view::author::AuthorView;
 
@@ -11,7 +12,7 @@ use crate::say::{Arg, Lang, text, word};
 use crate::teach::{Predicate, TABLE};
 use crate::words::Slot;
 
-/// The exercise, while somebody makes it.
+/// The authoring dialog, while it is open.
 pub fn draw(session: &Session) -> Option<AuthorView> {
     if session.page.dialog != Some(Dialog::Author) {
         return None;
@@ -80,13 +81,13 @@ pub(super) fn error(session: &Session, view: &AuthorView) -> Option<String> {
     }
 }
 
-/// Time may have run on between the failure that was meant and the press that made it an exercise.
+/// Says at which time the exercise starts, because time may have passed since the failure that the author meant.
 fn begin(lang: Lang, session: &Session, draft: &ExerciseDraft) -> String {
     let Some(run) = &session.run else { return String::new() };
     text(lang, "author-begins", &[("at", seconds(run.zero(), draft.begins_at()).into())])
 }
 
-/// Checks that fit the moment: what is false there can be brought about, what is true can be kept.
+/// Suggests checks for the starting moment: conditions that are false there as goals, and some standard rules.
 fn offers(session: &Session, draft: &ExerciseDraft) -> Vec<DraftCheck> {
     let (Some(run), lang) = (&session.run, session.page.lang) else { return Vec::new() };
     let mut all = vec![
@@ -197,9 +198,9 @@ fn check(lang: Lang, id: &str, ask: &str, args: &[(&'static str, Arg)]) -> Draft
     DraftCheck { says: text(lang, id, args), ask: ask.to_owned(), stays: false }
 }
 
-/// The server that is looked at; all, if there are few.
+/// The servers to suggest checks for: all if there are few, otherwise the selected one or the first few.
 fn names(run: &Run, session: &Session) -> Vec<String> {
-    /// More make a list that nobody reads.
+    /// More servers would make the list too long to read.
     const FEW: usize = 6;
     let all = run.shown_servers().iter().copied();
     let chosen = session.selected.filter(|_| FEW < run.shown_servers().len());

@@ -1,4 +1,4 @@
-//! One student's feedback, and the task beside a run that is being watched.
+//! View data for one student's feedback report, and for the task that is shown beside a watched run.
 
 use super::gradebook::feedback;
 use super::results::part_refused;

@@ -1,4 +1,5 @@
-//! Points and outside work in words: the gradebook's notes, the teacher's prompts and the command line's report.
+//! Formats points and work done outside an assignment, for the gradebook's notes, the teacher's prompts and the command
+//! line's report.
 
 use crate::app::classroom::gradebook::outside_work::OutsideWork;
 use crate::app::classroom::gradebook::scoring::{CountedEntry, Scoring};
@@ -10,7 +11,7 @@ use crate::protocol::internal::teacher::Prompt;
 use crate::say::{Lang, text, word};
 use crate::teach::points::{Points, points_text};
 
-/// How a hand-in counts, unless its score says it all.
+/// A note on how a hand-in counts, unless its score needs no explanation.
 pub(super) fn scoring_note(lang: Lang, counted: CountedEntry<'_>) -> Option<String> {
     let is_partial = |(earned, possible): &Points| (1..*possible).contains(earned);
     match counted.scoring {
@@ -50,7 +51,7 @@ pub(super) fn scoring_notes(
     notes
 }
 
-/// Whether an individual exercise was done with values that none of its assignments without points draws.
+/// Whether an individual exercise was done with values that none of its assignments without points generates.
 fn has_other_values(grader: &Grader, entry: &GradebookEntry) -> bool {
     let exercise = grader.exercise(&entry.exercise).filter(|it| it.is_individual());
     let Some(findings) = exercise.and(grader.findings(entry)) else { return false };

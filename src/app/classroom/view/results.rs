@@ -1,6 +1,6 @@
-//! The hand-ins of a class in words: a table for the page, for a terminal, and for a spreadsheet.
+//! Formats the results of a class's hand-ins for one exercise as a table: for the page, a terminal or a spreadsheet.
 //!
-//! Absent: what counts as solved (`classroom::grading`).
+//! `classroom::grading` decides what counts as solved.
 
 #[doc(hidden)]
 pub use slotlab_protocol::view::grades::Bars;
@@ -19,7 +19,7 @@ use crate::teach::hand_in::HandInError;
 use crate::teach::{ParsedLesson, PartError, Task};
 use std::collections::BTreeMap;
 
-/// The columns, in their order.
+/// The message ids of the column headers, in order.
 pub const COLUMNS: [&str; 8] = [
     "grade-name",
     "grade-result",
@@ -267,7 +267,7 @@ pub(crate) fn bars(exercise: &ParsedLesson, marks: &ClassMarks) -> Vec<Predictio
     exercise.parts.iter().enumerate().skip(exercise.steps().start).filter_map(ask).collect()
 }
 
-/// `Two masters down at once: 25 of 29 solved`
+/// The table's headline, such as `Two masters down at once: 25 of 29 solved`.
 pub(crate) fn headline(lang: Lang, exercise: &ParsedLesson, marks: &ClassMarks) -> String {
     let args = [
         ("title", Arg::from(exercise.title.as_str())),
@@ -301,7 +301,7 @@ pub(crate) fn csv(
     csv_with(lang, exercise, marks, scores, &[])
 }
 
-/// The same with the scores as they count in a gradebook.
+/// The CSV table with the scores as they count in a gradebook.
 pub(crate) fn graded_csv(
     lang: Lang,
     exercise: &ParsedLesson,

@@ -14,7 +14,8 @@ pub(crate) fn draw(session: &Session) -> ScormView {
     }
 }
 
-/// Without an id, the values and the score are those of the exercise alone.
+/// The link of an assignment with only this exercise and its solutions withheld. The assignment has no id, so the
+/// values and the score are those of the exercise alone.
 #[inline(never)]
 fn withheld_link(exercise: &ParsedLesson) -> String {
     let alone = Homework::new(&exercise.title, vec![Handout::of(exercise)]);

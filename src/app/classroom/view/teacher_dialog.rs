@@ -1,4 +1,4 @@
-//! The teacher's dialog: what is handed out, the gradebook, and the details of one exercise.
+//! View data for the teacher's dialog: the exercises to hand out, the gradebook, and the results of one exercise.
 
 pub use slotlab_protocol::view::classroom::{AssignmentForm, ClassroomView, progress};
 
@@ -21,7 +21,7 @@ use crate::say::{Lang, text, word};
 use crate::teach::{Handout, OWN, ParsedLesson, drill, editions, parse_exercise};
 use crate::words::order::Arrange;
 
-/// The desk, while it is open.
+/// The teacher's dialog, while it is open.
 pub fn draw(session: &Session) -> Option<ClassroomView> {
     if session.page.dialog != Some(Dialog::Desk) {
         return None;

@@ -1,4 +1,4 @@
-//! The card "Why is it down?": what is open and selected in it.
+//! State of the "Why is it down?" card: the opened evidence, the selected remedy, and the remedy trials.
 
 pub(crate) mod trials;
 pub(crate) mod view;
@@ -21,14 +21,14 @@ pub(crate) struct DiagnosisCard {
     pub(crate) selected: Option<u32>,
     pub(crate) trials: Option<Box<Trials>>,
     pub(crate) press: Option<Press>,
-    /// When the remedy begins in the copy that is watched. None for a copy of What if.
+    /// The time at which the remedy starts in the copy that is being watched. `None` for a copy made by What if.
     pub(crate) copy_start: Option<Time>,
 }
 
-/// A press of Watch or Apply at a moment that the remedy had not been tried on.
+/// A click on Watch or Apply for a remedy that had not yet been tried at the current moment of the run.
 #[derive(Debug)]
 pub(crate) enum Press {
-    /// It waits for the trial, and has effect if the result is still this one.
+    /// The click waits for the trial, and takes effect if the trial gives this same verdict.
     Deferred(DiagnosisMessage, Option<trials::Verdict>),
     Refused,
 }

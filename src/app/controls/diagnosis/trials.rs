@@ -1,7 +1,7 @@
-//! Keeps the results of the remedies up to date with the run.
+//! Keeps the results of trying each remedy up to date with the run.
 //!
-//! A change of the cluster discards them. While only time passes they are replaced in the background, and whenever time
-//! stops they are tried on exactly that moment.
+//! An action that changes the cluster discards the results. While time merely passes, they are refreshed in the
+//! background. Whenever playback stops, the remedies are tried again at exactly that moment.
 
 use crate::app::simulation::run::keys::Position;
 use crate::app::simulation::run::{Run, action_impact};
@@ -12,14 +12,14 @@ use crate::words::Millis;
 use std::mem::{Discriminant, discriminant};
 use std::sync::Arc;
 
-/// While time runs, results of this age are replaced.
+/// During playback, results are refreshed once they reach this age.
 const REFRESH_AGE: Millis = Millis(1000);
-/// After a longer jump they are no longer shown.
+/// After a longer jump in time, the previous results are hidden.
 const MAX_JUMP: Millis = Millis(5000);
-/// The shortest rest between two searches while time runs, in wall microseconds.
+/// The minimum pause between two searches during playback, in wall microseconds.
 const MIN_REST_US: u64 = 1_500_000;
 
-/// Whether service returns, and whether data is lost.
+/// A comparable summary of a trial: the kind of recovery, whether the remedy works, and the number of lost shards.
 pub(crate) type Verdict = (Discriminant<Recovery>, bool, usize);
 
 pub(crate) fn verdict(remedy: &Remedy) -> Option<Verdict> {
@@ -36,7 +36,7 @@ pub(crate) struct Trials {
     latest: Remedies,
     position: Position,
     diagnosis: Arc<Diagnosis>,
-    /// The finished search that is listed until the latest is done, and whether its results still count.
+    /// The finished search that stays listed until the latest is done, and whether its results are still valid.
     previous: Option<(Remedies, bool)>,
     /// When the latest search began and last advanced, in wall microseconds.
     wall: (u64, u64),
@@ -54,7 +54,7 @@ impl Trials {
         }
     }
 
-    /// Begins another search if the run calls for it.
+    /// Starts a new search if the run has changed or advanced enough.
     #[inline(never)]
     pub(crate) fn follow(&mut self, run: &Run, wall: u64, is_playing: bool) {
         if self.position == run.position() {
@@ -88,7 +88,7 @@ impl Trials {
             })
     }
 
-    /// Runs one slice. Returns whether the list has changed.
+    /// Runs one slice of the search. Returns whether the list has changed.
     pub(crate) fn advance(&mut self, wall: u64) -> bool {
         let has_changed = self.latest.advance(SLICE);
         self.wall.1 = wall;
@@ -104,7 +104,7 @@ impl Trials {
         self.previous.as_ref().map_or(&self.latest, |it| &it.0)
     }
 
-    /// Whether the listed remedies only keep their place, with results that may no longer hold.
+    /// Whether the listed remedies are only placeholders, because their results may be stale.
     pub(crate) fn is_outdated(&self) -> bool {
         matches!(self.previous, Some((_, false)))
     }
@@ -113,7 +113,7 @@ impl Trials {
         Some(self.listed()).filter(|it| it.is_done() && !self.is_outdated())
     }
 
-    /// A remedy that was tried on exactly the run's moment.
+    /// Returns the remedy if it has been tried at exactly the run's current position.
     pub(crate) fn current(&self, run: &Run, id: u32) -> Option<&Remedy> {
         let is_current = self.position == run.position() && self.previous.is_none();
         self.latest.get(id).filter(|it| is_current && it.outcome.is_some())

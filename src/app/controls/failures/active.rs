@@ -1,4 +1,4 @@
-//! The faults that are active at the cursor, whatever caused them, and the actions that end each.
+//! Finds the faults that are active at the cursor, whatever caused them, and the actions that end them.
 
 use crate::app::context::Context;
 use crate::app::controls::cluster_commands::wait_until;
@@ -30,7 +30,7 @@ pub(crate) fn all(run: &Run) -> Vec<ActiveFault> {
     faults
 }
 
-/// The servers that are down. Those of a host are one fault until one of them is started.
+/// Finds the servers that are down. Those that lost power together count as one fault until one of them is started.
 fn stopped(run: &Run) -> Vec<ActiveFault> {
     let world = run.world();
     let is_down = |ix: &ContainerIx| match world.state(*ix) {
@@ -96,7 +96,8 @@ pub(crate) fn missing_owner(run: &Run, server: ContainerIx) -> Option<ContainerI
     (!world.nodes().any(|(ix, _)| is_connected(ix))).then_some(owner)
 }
 
-/// Applies actions until one is refused. A container cannot join a network whose owner is still starting, so it waits for that.
+/// Applies actions until one is refused. Before starting a container it waits for the owner of its network, since a
+/// container cannot join a network whose owner is still starting.
 pub(crate) fn apply(cx: &mut Context<'_>, actions: Vec<Action>) -> Option<()> {
     for (index, action) in actions.into_iter().enumerate() {
         if let (1.., Action::Start(ix) | Action::Restart(ix)) = (index, &action)

@@ -1,4 +1,4 @@
-//! The option `keys` of an address: the compared keys, written as the arguments of a redis-cli command.
+//! Reads and writes the URL option `keys`: the keys being compared, quoted like the arguments of a `redis-cli` command.
 
 use super::{Hashing, MAX_FIELDS, MAX_KEY_CHARS};
 use crate::say::{Lang, text};

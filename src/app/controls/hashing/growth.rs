@@ -1,4 +1,4 @@
-//! Which keys move when a master joins: with `redis-cli --cluster rebalance`, and with hash mod N.
+//! Counts the keys that move when a master joins, both with `redis-cli --cluster rebalance` and with hash mod N.
 
 use super::key_list::KeyList;
 use crate::manager::balance::{SlotShare, compute_balances, distribute_remainder, transfers};
@@ -50,7 +50,7 @@ pub(super) fn with_slots(
     moves
 }
 
-/// With the same checksum and hash tags, but the number of masters as the modulus.
+/// Counts the moves under hash mod N, using the same checksum and hash tags but the number of masters as the modulus.
 pub(super) fn with_modulo(list: &KeyList, masters: usize) -> Moves {
     let mut moves = Moves::default();
     for checksum in list.checksums().map(usize::from) {

@@ -7,7 +7,7 @@ use crate::words::slot::{checksum, hash_tag};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) const MAX_KEYS: usize = 100_000;
-/// The name of each written key is stored with the run.
+/// The maximum number of keys written to the cluster, limited because each name is stored with the run.
 pub(super) const MAX_WRITTEN: usize = 5_000;
 const FULLEST_SLOTS: usize = 3;
 
@@ -20,11 +20,11 @@ pub(super) struct KeyList {
     /// The slots with the most keys, if they have more than one.
     pub(super) fullest: Vec<CrowdedSlot>,
     pub(super) duplicates: usize,
-    /// Lines after the first [`MAX_KEYS`] keys.
+    /// The number of lines ignored after the first [`MAX_KEYS`] keys.
     pub(super) beyond_limit: usize,
-    /// Prompts and status lines of redis-cli.
+    /// The number of lines skipped as prompts or status lines of `redis-cli`.
     pub(super) not_keys: usize,
-    /// The id of the remark on a text that seems to have another format.
+    /// The message ID of a warning that the text seems to be in another format.
     pub(super) format_remark: Option<&'static str>,
     /// The first [`MAX_WRITTEN`] keys, or why they cannot be written. `None` for an empty list.
     pub(super) to_write: Option<Result<KeySet, KeySetError>>,

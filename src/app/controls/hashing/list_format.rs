@@ -1,11 +1,11 @@
-//! Recognizes a key list in a format that is not read, to say that each line was taken as one key.
+//! Detects a key list in an unsupported format, so that the user can be warned that each line was taken as one key.
 
 use crate::internal::key_set::{is_redis_cli_text, key_in, list_lines};
 
-/// The start of a list shows its format.
+/// The number of lines at the start of a list that are examined.
 const SAMPLE_LINES: usize = 200;
 
-/// The id of the remark on a text that looks like `--cluster call` output, JSON or CSV.
+/// The message ID of the warning for a text that looks like `--cluster call` output, JSON or CSV.
 #[inline(never)]
 pub(crate) fn remark(text: &str) -> Option<&'static str> {
     let lines = list_lines(text).map(|(.., line)| line).take(SAMPLE_LINES);
@@ -39,7 +39,7 @@ pub(crate) fn is_json_line(line: &str) -> bool {
     begins_json(line) && line.ends_with([']', '}'])
 }
 
-/// A key may begin with a hash tag or a bracket too.
+/// Whether a line starts like JSON. A bracket alone is not enough, since a key may begin with a hash tag or a bracket.
 fn begins_json(line: &str) -> bool {
     let rest = line.trim_start_matches(['[', '{', ' ']);
     let has_string = rest.starts_with(['"', '\''])
@@ -47,7 +47,7 @@ fn begins_json(line: &str) -> bool {
     rest != line && (["", "]"].contains(&rest) || has_string)
 }
 
-/// A separator within redis-cli's quotes or a hash tag is part of a key.
+/// Whether a line contains a CSV separator. One inside `redis-cli`'s quotes or a hash tag is part of the key.
 fn has_columns(line: &str) -> bool {
     let mut outside_tags = line.split(['{', '}']).step_by(2);
     key_in(line) == line.as_bytes() && outside_tags.any(|it| it.contains([',', ';', '\t']))

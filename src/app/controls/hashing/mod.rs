@@ -1,4 +1,4 @@
-//! The topic "Hash a key": the keys whose steps are shown, and a list of keys.
+//! State of the "Hash a key" topic: the typed keys whose hashing is shown step by step, and a pasted key list.
 
 mod address;
 mod growth;
@@ -19,7 +19,7 @@ use key_list::KeyList;
 const MAX_FIELDS: usize = 5;
 /// The longest key in a field, in characters.
 const MAX_KEY_CHARS: usize = 1_000;
-/// A longer list is neither editable nor saved, so that it leaves the browser's storage to the labs. In bytes.
+/// The maximum size in bytes of a list that is editable and saved. The limit leaves the browser's storage to the labs.
 const MAX_SAVED_LIST: usize = 100_000;
 const STORAGE_KEY: &str = "key-list";
 /// The storage key of the typed keys, a JSON array.
@@ -29,7 +29,7 @@ const TYPED_KEY: &str = "hash-key";
 
 #[derive(Debug)]
 pub(crate) struct Hashing {
-    /// Never empty.
+    /// The key in each input field. Never empty.
     keys: Vec<String>,
     selected: usize,
     pub(crate) is_list_open: bool,
@@ -113,7 +113,7 @@ impl Hashing {
         }
     }
 
-    /// Makes the files the list, if any is readable. Returns the others.
+    /// Replaces the list with the contents of the readable files, if there are any. Returns the skipped files.
     pub(crate) fn take_uploads(
         &mut self,
         uploads: Vec<Upload>,

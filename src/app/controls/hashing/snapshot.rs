@@ -27,7 +27,7 @@ impl Hashing {
         self.save_keys(cx);
     }
 
-    /// Shows the key that an address names, and keeps the other fields.
+    /// Shows the key named in a URL, and keeps the other fields.
     pub(crate) fn return_to(&mut self, key: &str, cx: &mut Context<'_>) {
         match self.keys.iter().position(|own| own == key) {
             Some(index) => self.selected = index,

@@ -19,7 +19,7 @@ use crate::words::Argv;
 use crate::words::order::Arrange;
 use crate::words::quote::for_shell;
 
-/// The number of addresses that a workload is given.
+/// The number of seed addresses that a workload is given.
 const SEEDS: usize = 3;
 
 /// Starts adding the keys, and lets time run. False if the action was refused.
@@ -74,7 +74,7 @@ pub(crate) fn add_commands(run: &Run, keys: &KeySet) -> Vec<String> {
     cli(run, None).iter().map(|cli| format!("{} | {cli}", shell_line(keys))).collect()
 }
 
-/// `redis-cli`, connecting from a place to a node, or else as the workloads do.
+/// The `redis-cli` invocation that connects along `route`, or the way the workloads do if it is `None`.
 pub(crate) fn cli(run: &Run, route: Option<(Place, ContainerIx)>) -> Option<String> {
     let (at, mut access) = access(run);
     let (at, node) = route.or(access.seeds.first().map(|it| (at, *it)))?;
@@ -106,7 +106,7 @@ pub(crate) fn traffic_commands(lang: Lang, run: &Run, traffic: Option<&Traffic>)
     [comment(lang, "commands-traffic", "")].into_iter().chain(command).collect()
 }
 
-/// The message for the field. It names the place unless that is the start of the text.
+/// Formats a parse error for the field, with its line or column unless it is at the very start.
 pub(crate) fn error_text(lang: Lang, error: &KeySetError) -> String {
     let (id, limit) = key_set_message(error.kind);
     let cause = text(lang, id, &[("limit", grouped(limit).into())]);
@@ -172,14 +172,15 @@ pub(crate) fn access(run: &Run) -> (Place, Access) {
     (at, Access { seeds, credentials, is_cluster })
 }
 
-/// The host, or a container if the servers announce addresses that the host cannot reach.
+/// Chooses where a workload runs: on the host, or in a container if the servers announce addresses that the host cannot
+/// reach.
 fn place(world: &World) -> Place {
     let connected = || world.nodes().filter(|(ix, _)| !world.has_lost_network(*ix));
     let is_hidden = |ix| world.answer_of(ix) == SlotAnswer::Silent(Silence::NoPort);
     if !connected().any(|(ix, _)| is_hidden(ix)) {
         return Place::Host;
     }
-    // The workload ends with its container, and a master is the likeliest to be killed.
+    // Prefer a replica: the workload ends with its container, and a master is the most likely to be killed.
     let inside = connected().max_by_key(|(_, node)| node.cluster().is_replica());
     inside.map_or(Place::Host, |(ix, _)| Place::Container(ix))
 }

@@ -1,4 +1,4 @@
-//! The options `keys` and `traffic` of an address or an embed.
+//! Parses the options `keys` and `traffic` of a URL or an embed, which start a lab with data and load.
 
 use super::actions::error_text;
 use crate::app::address::value;
@@ -16,7 +16,7 @@ pub(crate) struct KeysRequest {
 }
 
 impl KeysRequest {
-    /// None if the address asks for neither. The error is a sentence.
+    /// Parses the options. Returns `None` if neither is set. An error is a message for the user.
     pub(crate) fn read(
         pairs: &[(String, String)],
         lang: Lang,

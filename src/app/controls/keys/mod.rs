@@ -1,4 +1,5 @@
-//! The panel Keys: what is typed and selected in it. The keys and the traffic themselves are part of the run.
+//! State of the Keys panel: the text in its field and its selection. The keys and the traffic themselves are part of
+//! the run.
 
 pub(crate) mod actions;
 pub(crate) mod address;
@@ -14,11 +15,11 @@ use crate::internal::key_workload::Traffic;
 use crate::protocol::internal::keys::TrafficMode;
 use crate::words::Slot;
 
-/// The field's first text.
+/// The initial text of the field.
 pub(crate) const DEFAULT_PATTERN: &str = "user:1..300";
-/// The key under which the field's text survives a reload.
+/// The storage key under which the field's text survives a reload.
 const STORAGE_KEY: &str = "add-keys";
-/// A longer text is not stored. In bytes.
+/// The maximum size of a stored text, in bytes.
 const MAX_STORED: usize = 100_000;
 
 #[derive(Debug)]
@@ -26,17 +27,17 @@ pub(crate) struct KeysPanel {
     /// The field's text.
     text: String,
     parsed: Result<KeySet, KeySetError>,
-    /// Empty once the keys were added.
+    /// The number of typed keys per slot. Empty once the keys have been added.
     preview: Vec<(Slot, u32)>,
-    /// The typed name, until it is pinned.
+    /// The existing key whose name is typed in the field, until it is pinned.
     pub(crate) selected: Option<Vec<u8>>,
     /// The slots whose keys are listed.
     pub(crate) sector: Option<(Slot, Slot)>,
-    /// The switch while there is no traffic.
+    /// The setting for replica reads, remembered here while there is no traffic.
     reads_from_replicas: bool,
     /// Text that is typed in a lesson must not replace the playground's stored one.
     pub(crate) is_in_lesson: bool,
-    /// What the page's address asks for, until the run has opened.
+    /// The keys and traffic that the page's URL requests, kept until the run has opened.
     pub(crate) requested: Option<address::KeysRequest>,
 }
 
@@ -87,7 +88,7 @@ impl KeysPanel {
     pub(crate) fn add(&mut self, cx: &mut Context<'_>) {
         if self.parsed.clone().is_ok_and(|keys| actions::add_keys(cx, keys)) {
             self.preview.clear();
-            // Every view would copy a pasted list, which is now part of the run.
+            // Clear a pasted list, or every view would copy it. The run already holds the keys.
             if self.text.contains('\n') {
                 self.set_text(String::new(), cx.effects);
             }
@@ -147,7 +148,7 @@ impl KeysPanel {
         actions::traffic(run).map_or(self.reads_from_replicas, |it| it.reads_from_replicas)
     }
 
-    /// The settings that a mode stands for now. None for Off, and for Hot in a cluster without keys.
+    /// The traffic settings for a mode. `None` for `Off`, and for `Hot` in a cluster without keys.
     fn traffic(&self, run: &Run, mode: TrafficMode, pinned: Option<&[u8]>) -> Option<Traffic> {
         let hot_key = match mode {
             TrafficMode::Off => return None,
@@ -157,7 +158,8 @@ impl KeysPanel {
         Some(Traffic { hot_key, reads_from_replicas: self.reads_from_replicas(run) })
     }
 
-    /// The first that exists of: the typed key, the pinned one, the present hot key, the field's first key, any key.
+    /// Chooses the hot key: the first existing one among the typed key, the pinned key, the current hot key and the
+    /// field's first key, or else any key.
     fn hot_key(&self, run: &Run, pinned: Option<&[u8]>) -> Option<Vec<u8>> {
         let present = actions::traffic(run).and_then(|it| it.hot_key.clone());
         let typed = self.parsed.as_ref().ok().and_then(|keys| keys.iter().next());

@@ -14,11 +14,12 @@ use crate::sim::{Action, ClientId, Place};
 use crate::teach::data_line::{Request, Words};
 use crate::words::{Argv, Millis, Slot};
 
-/// A command that takes longer ends while time runs.
+/// How long to wait for a reply. A command that takes longer finishes during normal playback.
 pub(crate) const REPLY_TIMEOUT: Millis = Millis(50);
 const STEP: Millis = Millis(2);
 
-/// `front` tells on which side of a partition the learner has put the client.
+/// Sends a request and waits for its reply. `front` determines the side of a partition on which the learner has put the
+/// client.
 pub(crate) fn send(
     run: &mut Run,
     lang: Lang,

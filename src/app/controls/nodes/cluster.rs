@@ -1,4 +1,5 @@
-//! The cluster as `redis-cli --cluster` would find it: whether its layout can change now, and the commands for that.
+//! Inspects the cluster as `redis-cli --cluster` would, to decide whether its layout can change now, and builds the
+//! commands for such changes.
 
 use crate::app::controls::cluster_commands::{cli_at, manager};
 use crate::app::controls::drain::{has_slots, replicas};
@@ -13,7 +14,7 @@ use crate::sim::World;
 use crate::words::Slot;
 use std::net::{Ipv4Addr, SocketAddrV4};
 
-/// `rebalance` leaves a difference of so many percent as it is.
+/// The imbalance in percent that `rebalance` tolerates.
 const THRESHOLD: f32 = 2.0;
 
 /// Why the layout cannot change now.
@@ -27,18 +28,19 @@ pub(crate) enum Blocker {
     OpenSlots,
     Joining(ContainerIx),
     Down,
-    /// Only for moving a replica.
+    /// There is no other master for a replica to move to.
     NoOtherMaster,
 }
 
 impl Blocker {
-    /// Whether it ends by itself when time passes.
+    /// Whether the blocker goes away by itself as time passes.
     pub(crate) fn is_temporary(self) -> bool {
         matches!(self, Blocker::Moving | Blocker::Busy | Blocker::Joining(_))
     }
 }
 
-/// `is_moving_range`: the commands that move a range of slots have not all been sent.
+/// Why the layout cannot change now, if it cannot. `is_moving_range` is true while the commands that move a slot range
+/// have not all been sent.
 pub(crate) fn blocker(run: &Run, is_moving_range: bool) -> Option<Blocker> {
     blocker_among(run, is_moving_range, false)
 }
@@ -152,7 +154,8 @@ pub(crate) fn contact(world: &World, role: Role) -> Option<ContainerIx> {
     }
 }
 
-/// `add-node` would wait for a node that cannot be reached, so its commands are then sent directly.
+/// The commands that add a node to the cluster. If a node is unreachable, `add-node` would wait for it, so the
+/// underlying commands are sent directly.
 pub(crate) fn join_commands(
     world: &World,
     newcomer: SocketAddrV4,

@@ -1,4 +1,4 @@
-//! The fields of "Move slots…", and what is wrong with them.
+//! State and validation of the "Move slots…" form.
 
 use crate::app::controls::slot_selection::{DEFAULT_SELECTION_SIZE, eligible_targets, owner};
 use crate::app::simulation::run::Run;

@@ -31,11 +31,11 @@ pub(crate) struct NodesPanel {
     pub(crate) queue: VecDeque<request::Request>,
     /// Whether a fault or a failed change has emptied the queue.
     pub(crate) is_cancelled: bool,
-    /// The branch and the time at the last message.
+    /// The branch and the time when the last message was handled, to detect a rewind or a branch switch.
     seen: Option<(BranchId, Time)>,
 }
 
-/// The latest change that a control has started.
+/// The latest topology change that a control has started.
 #[derive(Debug)]
 pub(crate) struct LayoutChange {
     branch: BranchId,
@@ -50,7 +50,7 @@ pub(crate) struct LayoutChange {
 }
 
 impl LayoutChange {
-    /// Call it after the first action, which may have begun another branch.
+    /// Records a change. Call it after the change's first action, which may have started a new branch.
     pub(crate) fn new(run: &Run, program: Option<ClientId>, has_failed: bool) -> LayoutChange {
         let (branch, began) = (run.timeline().current_branch(), run.world().now());
         LayoutChange {
@@ -75,7 +75,8 @@ impl NodesPanel {
         !self.queue.is_empty() || self.change.as_ref().is_some_and(|change| !change.is_over)
     }
 
-    /// Whether the console's last command is a control's and has not failed, so that nobody waits for its output.
+    /// Whether the console's last command was issued by a control and has not failed, so that its output need not be
+    /// shown.
     pub(crate) fn hides_output(&self, run: &Run) -> bool {
         let last = until(run.index().typed(), run.log().len()).last();
         let change = self.change.as_ref().filter(|change| !change.has_failed);

@@ -1,6 +1,6 @@
-//! Remove: the cluster forgets a node, and its server stops. `run::removed` then hides it.
+//! Removes a node: the cluster forgets it, and its server stops. `run::removed` then hides it.
 //!
-//! In a lesson Remove ends with `del-node`, because checks count a stopped server as a fault.
+//! In a lesson, removal ends with `del-node`, because checks count a stopped server as a fault.
 
 use super::cluster::{connected, is_connected, unreachable};
 use crate::app::context::Context;
@@ -11,7 +11,8 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::terminal::docker::containers;
 use crate::sim::{Action, ContainerState, Group, World};
 
-/// Whether its slots have to move first. A master that was replaced while cut off only believes that it has some.
+/// Whether the node's slots have to be moved away first. A master that was replaced while cut off only believes that it
+/// has some.
 pub(crate) fn needs_drain(world: &World, node: ContainerIx) -> bool {
     drain::has_slots(world, node) && world.service().owners().contains(&node)
 }
@@ -47,7 +48,8 @@ fn is_forgotten(run: &Run, node: ContainerIx) -> bool {
     !run.forgotten(&|ix| ix == node).is_empty()
 }
 
-/// `docker stop`, unless other servers need the container or a frozen process would ignore the signal.
+/// The action that stops the server: `docker stop`, or killing the process if other servers need the container or a
+/// frozen process would ignore the signal.
 pub(super) fn stop(run: &Run, node: ContainerIx) -> Option<Action> {
     let world = run.world();
     let is_shared =

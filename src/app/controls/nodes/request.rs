@@ -1,4 +1,4 @@
-//! A change of the layout that a press asks for. It waits in a queue while an earlier one runs.
+//! A change of the cluster's layout that the user has requested. It is queued while an earlier one runs.
 
 use crate::protocol::internal::nodes::Role;
 use crate::shapes::spec::ContainerIx;

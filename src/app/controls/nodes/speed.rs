@@ -10,13 +10,13 @@ use crate::story::StoryOutcome;
 const MOVE_US: u64 = 4_000_000;
 /// A typed command that moves fewer slots is narrated chapter by chapter.
 const MIN_TYPED_SLOTS: usize = 500;
-/// While gossip spreads, in percent of real time.
+/// The speed while gossip spreads, in percent of real time.
 const WAITING: u64 = 400;
-/// While a range of slots moves in separate steps.
+/// The speed while a slot range moves in separate steps, in percent of real time.
 const STEPWISE: u64 = 150;
 
-/// In percent of real time; None if the narration sets the speed.
-/// `is_own`: a control has started the change.
+/// The playback speed in percent of real time, or `None` if the narration sets it. `is_own` is true if a control
+/// started the change.
 pub(crate) fn percent(run: &Run, is_own: bool, is_moving_range: bool) -> Option<u64> {
     let now = run.world().now();
     if run.stories().told().any(|(_, story)| story.outcome == StoryOutcome::Open) {

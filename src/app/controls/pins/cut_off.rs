@@ -9,7 +9,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::service::SlotAnswer;
 use crate::words::Slot;
 
-/// So many names are tried for a new key in the master's slots.
+/// The maximum number of names tried when looking for a new key in the master's slots.
 const MAX_NAMES: u32 = 10_000;
 
 /// The first master behind the latest partition that still accepts writes.

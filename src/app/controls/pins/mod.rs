@@ -1,4 +1,5 @@
-//! Pinned keys: which are pinned and selected. Their values are part of the run, and their names of the address.
+//! State of the pinned keys: which are pinned and which is selected. Their values are part of the run, and their names
+//! are stored in the URL.
 
 pub(crate) mod cut_off;
 pub(crate) mod request;
@@ -13,7 +14,7 @@ use std::mem::{replace, take};
 
 const DEFAULT_VALUE: &str = "paid";
 
-/// Each lab, and each part of a lesson, has its own pins.
+/// The lab or lesson part that a set of pins belongs to. Each has its own pins.
 #[derive(PartialEq, Eq, Debug, Default)]
 pub(crate) struct Scope {
     pub(crate) lab: Option<LabId>,
@@ -26,7 +27,7 @@ pub(crate) struct Scope {
 
 #[derive(Debug, Default)]
 pub(crate) struct Pins {
-    /// The oldest comes first. A key need not exist.
+    /// The pinned keys, oldest first. A key need not exist.
     keys: Vec<Vec<u8>>,
     selected: usize,
     /// The replica that Read asks.
@@ -36,7 +37,7 @@ pub(crate) struct Pins {
     /// Whether Write also sends `WAIT`.
     pub(crate) waits_for_replica: bool,
     pub(crate) sent: Option<request::Sent>,
-    /// What the address asks for, until its run has opened.
+    /// The pins that the URL requests, kept until its run has opened.
     pub(crate) requested: Option<Vec<Vec<u8>>>,
     scope: Scope,
     /// The pins of the scopes that were left in this visit.
@@ -87,14 +88,14 @@ impl Pins {
         self.scope.first.clone().into_iter().for_each(|key| self.select(&key, None));
     }
 
-    /// The option `pin`, unless the page would open with these pins anyway.
+    /// The URL option `pin`, unless the page would open with these pins anyway.
     pub(crate) fn address(&self) -> Option<(&'static str, String)> {
         let keys = self.requested.as_ref().unwrap_or(&self.keys);
         let names: Vec<_> = keys.iter().map(|it| display_name(it)).collect();
         (*keys != self.scope.preset).then(|| ("pin", names.join(" ")))
     }
 
-    /// The same as text, after a separator; empty without the option.
+    /// The `pin` option as query text after `separator`, or an empty string if there is none.
     pub(crate) fn query(&self, separator: char) -> String {
         self.address().map(|it| format!("{separator}{}", query(&[it]))).unwrap_or_default()
     }

@@ -13,7 +13,8 @@ use crate::teach::data_line::Words;
 use crate::words::quote::for_shell;
 use crate::words::{Millis, Reply, Slot, Time};
 
-/// A healthy replica has a write after this time, so a paused page does not show it as stale.
+/// The time in which a healthy replica receives a write. It is simulated after each reply, so that a paused page does
+/// not show the replica as stale.
 const REPLICATION_TIME: Millis = Millis(5);
 /// The timeout of `WAIT`.
 const WAIT_TIMEOUT: Millis = Millis(500);
@@ -21,12 +22,12 @@ const WAIT_TIMEOUT: Millis = Millis(500);
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Verb {
     Write,
-    /// From this replica, or else from the master.
+    /// Read from this replica, or from the master if it is `None`.
     Read(Option<ContainerIx>),
     Delete,
 }
 
-/// Where the client is.
+/// The client's location and the node that it starts from.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Origin {
     /// The node beside which it runs, if it is behind a partition.
@@ -42,7 +43,7 @@ pub(crate) struct Request {
     pub(super) node: ContainerIx,
     pub(super) commands: Vec<Words>,
     place: Place,
-    /// A cut-off master pauses time for a write, after which it goes on.
+    /// Whether playback resumes after the reply, as it does for a write to a master that is cut off.
     resumes_time: bool,
     /// How long its reply is awaited before time runs.
     timeout: Millis,
@@ -56,7 +57,7 @@ pub(crate) struct Sent {
 }
 
 impl Request {
-    /// The client connects to the prompt's node if that answers, and follows redirects from there.
+    /// Builds a request. The client connects to the prompt's node if that responds, and follows redirects from there.
     pub(crate) fn new(
         run: &Run,
         origin: Origin,
@@ -105,7 +106,7 @@ impl Request {
         Some(format!("printf '%s\\n' {} | {cli}", lines.join(" ")))
     }
 
-    /// Waits briefly for the reply. If none comes, time runs.
+    /// Sends the request and waits briefly for the reply. If none arrives, playback starts.
     pub(crate) fn send(self, cx: &mut Context<'_>) -> Option<Sent> {
         let run = cx.run.as_ref()?;
         let (at, job) =
@@ -160,7 +161,7 @@ fn command(run: &Run, key: &[u8], verb: Verb, value: &str) -> Words {
 }
 
 impl Sent {
-    /// False after an Undo or a rewind.
+    /// Whether the request is in the run's past. False after an Undo or a rewind.
     pub(super) fn has_happened(&self, run: &Run) -> bool {
         run.timeline().actions_played().contains(&self.action)
     }

@@ -4,9 +4,9 @@ use crate::app::effects::{BrowserState, Effects};
 use crate::app::simulation::run::Run;
 use crate::protocol::internal::bar::ControlTab;
 
-/// `www/first.js` reads both keys too.
+/// The storage key of the open tab. `www/first.js` reads this key and `ALL_TOOLS_KEY` too.
 const TAB_KEY: &str = "tab";
-/// Earlier releases stored it for a visitor who wanted to see every control.
+/// The storage key that earlier releases set for a visitor who wanted to see every control.
 const ALL_TOOLS_KEY: &str = "tools";
 
 #[derive(Debug, Default)]
@@ -17,7 +17,7 @@ pub(crate) struct Playground {
     seen: Option<RunCounts>,
 }
 
-/// What a run contains. A count that grows is news for one of the tabs.
+/// Counts of what a run contains. An increase switches to the tab that shows it.
 #[derive(Clone, Copy, Debug)]
 struct RunCounts {
     run: u64,

@@ -1,4 +1,4 @@
-//! The Node panel: the truth about one server, what it believes, and its keys.
+//! Builds the Node panel: one server's actual state, its view of the cluster, its keys and its log.
 
 pub use slotlab_protocol::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
 
@@ -19,7 +19,7 @@ use crate::shapes::message::Flags;
 use crate::words::SlotSet;
 use crate::words::order::Arrange;
 
-/// All servers, while the panel is open and none is chosen.
+/// Lists the servers to choose from. Empty unless the panel is open and no server is selected.
 pub fn entries(session: &Session, members: &Members, discs: &[Disc]) -> Vec<ServerChoice> {
     if !session.page.open.node || session.selected.is_some() {
         return Vec::new();
@@ -91,7 +91,7 @@ fn values(lang: Lang, run: &Run, members: &Members, member: &Member) -> Vec<(Ric
         (None, None) => dash(),
     };
     let state = match member.state {
-        // Who does not run sees nothing.
+        // A server that is not running has no cluster state.
         ProcessState::Off | ProcessState::Loading => dash(),
         ProcessState::Paused => word(lang, "tag-paused"),
         ProcessState::Up => match member.cluster_ok {
@@ -127,7 +127,7 @@ fn key_count(run: &Run, member: &Member) -> String {
     run.world().node(member.ix).map(|node| node.keyspace().len().to_string()).unwrap_or_default()
 }
 
-/// At most so many lines of a body: the rest is a command away.
+/// The maximum number of log lines in the panel. The rest is available through a command.
 const MAX_LINES: usize = 200;
 
 fn body(session: &Session, run: &Run, members: &Members, member: &Member) -> TabView {
@@ -168,7 +168,7 @@ fn log(lang: Lang, run: &Run, member: &Member) -> TabView {
     }
 }
 
-/// What `CLUSTER NODES` answers there.
+/// The server's reply to `CLUSTER NODES`.
 fn raw(run: &Run, member: &Member) -> String {
     run.world()
         .node(member.ix)
@@ -176,7 +176,7 @@ fn raw(run: &Run, member: &Member) -> String {
         .unwrap_or_default()
 }
 
-/// So many ranges of slots are listed of each node: after a few moves there are many.
+/// The number of slot ranges listed per node before the list is abbreviated. A few migrations create many ranges.
 const MAX_RANGES: usize = 4;
 
 fn rows(members: &Members, member: &Member) -> Vec<BeliefRow> {

@@ -1,4 +1,4 @@
-//! The keys of a server, and their values.
+//! Builds the inspector's Keys tab: the keys of a server, and the value of the opened key.
 
 use crate::app::Session;
 use crate::app::simulation::run::Run;
@@ -11,12 +11,12 @@ use crate::say::{Arg, Lang, text, word};
 use crate::shapes::message::Flags;
 use crate::words::Slot;
 
-/// At most so many keys, and parts of a value, are listed.
+/// The maximum number of keys, and of elements of a value, that are listed.
 const MAX: usize = 100;
 /// The maximum number of characters shown of one element.
 const MAX_CHARS: usize = 600;
 
-/// The tab of keys of a server; None while it does not run.
+/// Builds the Keys tab of a server. Returns `None` if the server is not running.
 pub(crate) fn draw(
     session: &Session,
     run: &Run,
@@ -103,7 +103,7 @@ fn value(
     Some(ValueView { key: key.to_owned(), facts, lines, rest, moves: moves.collect() })
 }
 
-/// What a value holds, part by part.
+/// The elements of a value as pairs of label (index, field, score or ID) and text.
 fn content(value: &Value) -> Box<dyn Iterator<Item = (String, String)> + '_> {
     match value {
         Value::Text(text) => Box::new(std::iter::once((String::new(), shown(&text.bytes)))),
@@ -128,7 +128,7 @@ fn content(value: &Value) -> Box<dyn Iterator<Item = (String, String)> + '_> {
     }
 }
 
-/// Bytes as text, cut where they are long.
+/// Converts bytes to text, truncated to `MAX_CHARS` characters.
 fn shown(bytes: &[u8]) -> String {
     let text = String::from_utf8_lossy(bytes);
     match text.char_indices().nth(MAX_CHARS) {

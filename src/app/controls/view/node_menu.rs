@@ -11,11 +11,11 @@ use crate::shapes::message::Flags;
 
 /// The width of a card with descriptions, in pixels, as in the style sheet.
 const WIDTH: f64 = 288.0;
-/// The width of the menu, likewise.
+/// The width of the menu, in pixels, as in the style sheet.
 const MENU_WIDTH: f64 = 200.0;
 /// The room for a node's label between the node and its menu.
 const LABEL_WIDTH: f64 = 100.0;
-/// What stays free around it, in pixels.
+/// The margin around a menu or card, in pixels.
 const MARGIN: f64 = 8.0;
 
 /// Builds the open node menu, if there is one.
@@ -23,7 +23,7 @@ pub(crate) fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Opti
     let run = session.run.as_ref()?;
     let ix = session.menu.as_ref()?.node;
     let (member, disc) = (members.get(ix)?, discs.iter().find(|disc| disc.ix == ix));
-    // In a diagram it stands at the right edge.
+    // A diagram has no disc for the node, so the menu goes to the right edge.
     let corner = Point { x: session.page.stage.0 + MARGIN, y: 0.0 };
     let (at, radius) = disc.map_or((corner, 0.0), |disc| (disc.at, disc.radius));
     let lang = session.page.lang;
@@ -36,7 +36,7 @@ pub(crate) fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Opti
     })
 }
 
-/// Outside the ring and the node's label if there is room, and otherwise on the node's inner side.
+/// Places the menu outside the ring and the node's label if there is room, and otherwise on the node's inner side.
 fn position(width: f64, at: Point, radius: f64) -> (f64, f64) {
     let right = |gap: f64| at.x + radius + gap;
     let left = |gap: f64| at.x - radius - gap - MENU_WIDTH;
@@ -49,7 +49,7 @@ fn position(width: f64, at: Point, radius: f64) -> (f64, f64) {
     (x.unwrap_or(inner), (at.y - 56.0).max(MARGIN))
 }
 
-/// The upper left corner of a card of this height beside something round: to its right if there is room.
+/// Returns the top left corner of a card of height `high` next to a circle, to its right if there is room.
 pub(crate) fn beside((width, height): (f64, f64), at: Point, radius: f64, high: f64) -> (f64, f64) {
     let right = at.x + radius + 2.0 * MARGIN;
     let x =

@@ -1,5 +1,5 @@
-//! What a partition means, beside the ring: who is cut off, what they can still do, and the way back.
-//! While a line is drawn, how to draw it.
+//! Builds the partition card beside the ring. It shows which nodes are cut off, what they can still do, and how to heal
+//! the partition. While a partition is being drawn, it shows instructions instead.
 
 pub use slotlab_protocol::view::partition::{Choice, PartitionNote};
 
@@ -21,7 +21,7 @@ use crate::protocol::view::stage::Stage;
 use crate::say::{Arg, Lang, text, word};
 use crate::shapes::spec::ContainerIx;
 
-/// The note, if a line is there or is being drawn.
+/// Builds the card if a partition exists or is being drawn.
 pub fn draw(session: &Session, members: &Members, stage: &Stage) -> Option<PartitionNote> {
     match &session.drawing {
         Some(draft) => Some(drawing(session, draft, stage)),
@@ -34,7 +34,7 @@ pub fn draw(session: &Session, members: &Members, stage: &Stage) -> Option<Parti
     }
 }
 
-/// The commands of the note's first button, which makes or heals the partition.
+/// The shell commands equivalent to the card's first button, which creates or heals the partition.
 pub(crate) fn commands(session: &Session) -> Vec<String> {
     let Some(run) = &session.run else { return Vec::new() };
     let rule = match &session.drawing {
@@ -49,8 +49,8 @@ fn step(step: PartitionMsg) -> Option<Msg> {
     Some(Msg::Partition(step))
 }
 
-/// All that can be chosen of a line; `pair` are the names of two nodes that it may part from each other alone.
-/// While it is drawn that can be seen before there are two.
+/// Builds the option rows for effect, direction and scope. `pair` holds the node names if there are exactly two. During
+/// drawing the scope row is shown even before two nodes are marked.
 fn choices(
     lang: Lang,
     (harm, way, scope): (Option<PartitionEffect>, CutDirection, Scope),
@@ -99,7 +99,7 @@ fn direction_description(lang: Lang, way: CutDirection, harm: Option<PartitionEf
 
 fn drawing(session: &Session, draft: &PartitionDraft, stage: &Stage) -> PartitionNote {
     let lang = session.page.lang;
-    // A disc that stands for a shard is behind it with all its nodes.
+    // A disc that represents a whole shard is named with the number of its other nodes.
     let name = |disc: &Disc| match disc.count {
         Some(count) => {
             let args = [("name", Arg::from(disc.name.as_str())), ("count", (count - 1).into())];
@@ -173,7 +173,7 @@ fn existing_partition_card(
     }
 }
 
-/// The names of two nodes.
+/// The names of `nodes`, if there are exactly two.
 fn pair(run: &Run, nodes: &[ContainerIx]) -> Option<(String, String)> {
     let &[one, other] = nodes else { return None };
     Some((run.name_of(one), run.name_of(other)))

@@ -1,7 +1,7 @@
-//! What a line through the network means for those on its two sides, and what clients get there.
+//! Explains the effect of a network partition on the nodes of both sides, and the replies that clients get there.
 //!
-//! Said is what follows from it now: a side without most masters refuses, but only once it has noticed; and the
-//! larger side refuses as well while nobody answers for the slots of those who are gone.
+//! The text describes the current state. A side without a majority of the masters refuses commands, but only after it
+//! has noticed. The majority side refuses them too while the slots of the unreachable masters are not served.
 
 #[doc(hidden)]
 pub use slotlab_protocol::view::partition::ClientGets;
@@ -16,14 +16,14 @@ use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Silence, SlotAnswer};
 
-/// A master with slots, of how many masters it knows, and how many of them it reaches.
+/// A master with slots, with the number of slot-owning masters that it knows and the number that it can reach.
 struct Voter<'a> {
     ix: ContainerIx,
     name: &'a str,
     refuses: bool,
     masters: u64,
     reached: u64,
-    /// Who has its slots now.
+    /// The node that has taken over this master's slots, if any.
     successor: Option<&'a str>,
 }
 
@@ -55,7 +55,7 @@ impl<'a> PartitionExplainer<'a> {
         let open = !self.cuts.blocks(one, other) && !self.cuts.blocks(other, one);
         one == other || open && self.members.0[other].answers()
     }
-    /// The places of those on one side of the line that run.
+    /// The indices in `members` of the responsive nodes on one side of the partition.
     fn side(&self, behind: bool) -> Vec<usize> {
         let members = self.members.0.iter().enumerate();
         let runs = |member: &Member| member.answers();
@@ -116,7 +116,7 @@ impl<'a> PartitionExplainer<'a> {
         }
     }
 
-    /// What it means for the masters on both sides, of whom this one is behind the line.
+    /// Returns the title and explanation for the case that `master` is among the nodes that are cut off.
     fn of_masters(&self, master: &Voter<'_>) -> (String, String) {
         let side = self.side(true);
         let all = self.names(&side);
@@ -146,7 +146,7 @@ impl<'a> PartitionExplainer<'a> {
         (say(title), why.join(" "))
     }
 
-    /// Why the side that is not behind the line refuses as well, if it does.
+    /// Explains why the side that is not cut off also refuses commands, if it does.
     fn other_side(&self, behind: &Voter<'_>) -> Option<String> {
         let other = self.voter(false).filter(|other| other.refuses)?;
         Some(if other.has_majority() {
@@ -169,7 +169,7 @@ impl<'a> PartitionExplainer<'a> {
         text(self.lang, "story-and", &args)
     }
 
-    /// Two servers that are parted from each other alone.
+    /// Returns the title and explanation for two servers that are separated only from each other.
     fn of_pair(&self) -> (String, String) {
         let place = |ix: &ContainerIx| self.members.0.iter().position(|member| member.ix == *ix);
         let pair: Vec<usize> = self.cut.behind.iter().filter_map(place).collect();
@@ -197,7 +197,7 @@ impl<'a> PartitionExplainer<'a> {
         (text(self.lang, title, &[("all", all.into())]), says)
     }
 
-    /// What it means that no master is behind the line.
+    /// Returns the explanation for the case that no master with slots is cut off.
     fn of_replicas(&self) -> String {
         let served =
             self.run.world().service().spans.iter().all(|s| s.answer == SlotAnswer::Served);

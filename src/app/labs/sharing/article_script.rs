@@ -1,16 +1,16 @@
-//! What an article wants to have happened before its reader comes: a script, a moment, a lesson.
+//! Parses and limits the options with which an article prepares an embedded lab: a script and a starting time.
 //!
-//! It is done once, as soon as the run is there. What does not work is said on the page, where its author sees it.
+//! They are applied once, as soon as the run exists. Errors are shown on the page, where the author sees them.
 
 use crate::internal::duration;
 use crate::say::{Lang, text};
 use crate::teach::LessonLine;
 use crate::words::Millis;
 
-/// An address can ask for no more lines, and for no more virtual microseconds, than these.
+/// Limits on what a URL can request: script lines here, and virtual microseconds in `LONGEST_US`.
 const MAX_LINES: usize = 100;
 const LONGEST_US: u64 = 600_000_000;
-/// So long a line that is typed has for its answer, in virtual microseconds.
+/// The time allowed for the reply to a typed line, in virtual microseconds.
 pub(crate) const ANSWER_US: u64 = 20_000;
 
 /// How long before a failure its replay begins, in virtual microseconds.
@@ -18,7 +18,7 @@ pub(crate) const REPLAY_LEAD_IN_US: u64 = 2_000_000;
 /// The value of the `at` option that asks for a replay instead of a time.
 pub(crate) const REPLAY: &str = "replay";
 
-/// The lines of a script, or why it is too long.
+/// Parses a script into lines, or returns a message if it is too long.
 pub(crate) fn lines(script: &str, lang: Lang) -> Result<Vec<LessonLine>, String> {
     let lines = script.split([';', '\n']).map(str::trim).filter(|line| !line.is_empty());
     let lines: Vec<LessonLine> = lines.map(crate::teach::loose_line).collect();
@@ -30,7 +30,7 @@ pub(crate) fn lines(script: &str, lang: Lang) -> Result<Vec<LessonLine>, String>
     Ok(lines)
 }
 
-/// A moment in seconds as microseconds, or why it is none.
+/// Parses a time, by default in seconds, into microseconds, or returns an error message.
 pub(crate) fn moment(at: &str, lang: Lang) -> Result<u64, String> {
     let micros = duration::parse_micros(at, Some(Millis::from_s(1)));
     let Some(micros) = micros.filter(|it| *it <= LONGEST_US) else {

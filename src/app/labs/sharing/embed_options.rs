@@ -1,4 +1,6 @@
-//! What an author chooses for the lab in their article. Absent: the lines that come of it (`sharing::view::embed_snippets`).
+//! The options that an author picks for embedding a lab in an article.
+//!
+//! `sharing::view::embed_snippets` turns them into code to paste.
 
 #[doc(hidden)]
 pub use slotlab_protocol::msg::embedding::Pick;
@@ -12,21 +14,22 @@ use std::cell::OnceCell;
 /// The height of an embed that is as high as its content.
 pub(crate) const AUTO_HEIGHT: u32 = 0;
 
-/// All choices; they last for the visit.
+/// The state of the embed dialog. It lasts until the page is closed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Embedding {
-    /// What the frame will be asked for.
+    /// The options that are passed to the embedded frame.
     pub article: Article,
-    /// When it starts; None until somebody says.
+    /// When the embed loads; `None` until the author chooses.
     pub launch: Option<LoadWhen>,
     /// In pixels; 0 for the height of its content.
     pub height: u32,
-    /// How a lesson or a replay looks at first, once a view has asked: it has to be played for that.
+    /// The preview sketch of a lesson's or replay's first moment. It is computed on demand, because that needs a
+    /// simulation.
     pub first_sketch: OnceCell<String>,
 }
 
 impl Embedding {
-    /// The first minute's `steps` would lead away from anything that the author did.
+    /// `steps` enables the introductory steps. They are unwanted if they would lead away from what the author did.
     pub(crate) fn new(lang: Lang, steps: bool) -> Embedding {
         let article = Article { lang: Some(lang), steps, ..Article::default() };
         Embedding { article, launch: None, height: AUTO_HEIGHT, first_sketch: OnceCell::new() }

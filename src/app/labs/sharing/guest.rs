@@ -1,22 +1,22 @@
-//! A run that came from somebody else.
+//! Metadata about a run that was opened from another person's link or file.
 
 use crate::app::simulation::ids::LabId;
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
 
-/// What is known of a run that came from elsewhere.
+/// The origin and state of a run that another person shared.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Guest {
     /// How many actions it has.
     pub actions: usize,
     /// The recorded moment.
     pub at: Time,
-    /// Whether it came to the same moment here; None if nobody wrote down what that looks like.
+    /// Whether the replay here matched the recorded fingerprint; `None` if the recording has no fingerprint.
     pub same: Option<bool>,
-    /// What the learner had open before.
+    /// The lab that was open before this one.
     pub before: Option<LabId>,
-    /// Whether it is still said that this is somebody else's lab: until it was read, or something is done.
+    /// Whether to show the notice that this lab was shared. It stays until it is dismissed or the user acts.
     pub greets: bool,
-    /// If a student handed it in: who, and what they did.
+    /// For a student's submission: the student's name and the actions they took.
     pub student: Option<(String, Vec<String>)>,
 }

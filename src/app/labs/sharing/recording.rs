@@ -1,7 +1,7 @@
-//! Moments that travel: this one as a link or a file, and what is known of one that came from elsewhere.
+//! Builds the recording of a run that is shared as a link or a file.
 //!
-//! With the run go the files it was built from and the panels that are open, so that whoever opens it sees
-//! what its sender saw, and boots the same. Absent: the clipboard, files, and the page's address (`ui`).
+//! A recording includes the lab's files and the open panels, so that the recipient starts the same lab and sees the
+//! same screen. The `ui` code handles the clipboard, files and the page's address.
 
 use crate::app::simulation::run::Run;
 use crate::compose::{Files, labs};
@@ -9,18 +9,18 @@ use crate::protocol::page::Page;
 use crate::script::fingerprint;
 use crate::timeline::{Recording, Setting};
 
-/// A moment that can be told to others; made when the dialog opens, for time stands still meanwhile.
+/// The link to the current moment. It is built once when the dialog opens, because time is paused meanwhile.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SharedMoment {
-    /// From the `#` on.
+    /// The link's fragment, from the `#` on.
     pub link: String,
 }
 
-/// So many actions are told after each of them, for a panic; more take too long.
+/// The maximum number of actions in a crash report link. The link is rebuilt after each action, so more take too long.
 const MAX_REPORTED: usize = 2_000;
 
 impl Run {
-    /// The run up to where it was seen.
+    /// A recording of the whole branch, including what lies after the cursor.
     pub(crate) fn whole_recording(&self) -> Recording {
         self.with_zero(self.timeline().whole_recording())
     }
@@ -29,7 +29,7 @@ impl Run {
     }
 }
 
-/// The moment at the run's cursor, with its fingerprint and its surroundings.
+/// A recording up to the run's cursor, with its fingerprint, files, language and open panels.
 pub(crate) fn of(run: &Run, lab_name: &str, files: &Files, page: &Page) -> Recording {
     let ready = labs::find_unmodified(files);
     let setting = Setting {
@@ -46,7 +46,7 @@ pub(crate) fn of(run: &Run, lab_name: &str, files: &Files, page: &Page) -> Recor
     }
 }
 
-/// The moment as a link for a crash report; None if too much was done.
+/// A link to the current moment for a crash report; `None` if the run has too many actions.
 pub(crate) fn report(run: &Run) -> Option<String> {
     let few = run.timeline().actions_played().len() <= MAX_REPORTED;
     few.then(|| run.with_zero(run.timeline().recording()).to_link())

@@ -1,4 +1,4 @@
-//! One key of the browser's storage: which kind of record it holds, in which version, and what it replaces.
+//! Parses one entry of the browser's storage: the kind of record it holds, its version, and the copies it replaces.
 //!
 //! Current keys are `saved.<kind>.<id>.<tab>` and hold `{"version", "date", "replaces", "data"}`. Legacy keys, those
 //! of Slotlab 0.1.0, hold version 1 without that envelope. They are read in place and never written; one is removed
@@ -70,7 +70,7 @@ pub(crate) enum ReadError {
     Damaged(String),
 }
 
-/// What stands around a record's data.
+/// The metadata that is stored around a record's data.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct RecordHeader {
     pub(super) version: u32,

@@ -1,4 +1,4 @@
-//! A lab and its runs as a browser keeps them. What an older Slotlab wrote stays readable.
+//! The format in which a lab and its runs are saved in the browser. Data from older versions stays readable.
 
 use crate::app::lessons::LessonVisit;
 use crate::compose::labs::ReadyLab;
@@ -8,15 +8,15 @@ use crate::timeline::BranchId;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// A lab as it is kept.
+/// A saved lab.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Lab {
-    /// The name that somebody gave it, or none.
+    /// The name that the user gave it; empty if there is none.
     pub name: String,
-    /// The ready lab that it began as, or none.
+    /// The name of the built-in lab that it was created from; empty if there is none.
     pub ready: String,
-    /// How many of the same name there were before it.
+    /// The number of earlier labs with the same name.
     #[serde(skip_serializing_if = "is_zero")]
     pub nth: u32,
     /// Its files.
@@ -25,19 +25,20 @@ pub struct Lab {
     pub runs: Vec<SavedRun>,
     /// When something was last done in it, in milliseconds since 1970.
     pub date: u64,
-    /// What can be undone and redone in it, packed.
+    /// Its undo history, in packed text form.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub past: String,
-    /// The lesson that it belongs to: then it is in no list.
+    /// The lesson that it belongs to. Such a lab is not listed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lesson: Option<LessonVisit>,
-    /// Whether it is only watched, as a student's run or a copy from What if: then it is in no list, and is not saved.
+    /// Whether it is only being viewed, like a student's run or a copy from "What if". Such a lab is not listed or
+    /// saved.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_hand_in: bool,
 }
 
 impl Lab {
-    /// Leaves out what only undo needs.
+    /// Removes the data that only undo needs.
     pub(crate) fn forget_past(&mut self) {
         self.past.clear();
         for run in &mut self.runs {
@@ -46,11 +47,11 @@ impl Lab {
             run.numbers.clear();
         }
     }
-    /// The ready lab that it began as.
+    /// The built-in lab that it was created from.
     pub fn project(&self) -> Option<&'static ReadyLab> {
         labs::find(&self.ready)
     }
-    /// The name it was given, or that of the ready lab that it began as; the second one of a name says so.
+    /// The display name: its own, or that of its built-in lab. A repeated name gets a number.
     pub fn title(&self, lang: Lang) -> String {
         let name = match (self.name.as_str(), self.project()) {
             ("", Some(project)) => word(lang, project.title),
@@ -62,7 +63,7 @@ impl Lab {
             before => format!("{name} ({})", before + 1),
         }
     }
-    /// Whether somebody did anything in it. Another one is as good as a fresh one: it is not listed.
+    /// Whether the user has changed anything in it. An unused lab equals a fresh one, and is not listed.
     pub fn is_used(&self) -> bool {
         self.lesson.is_none()
             && !self.is_hand_in
@@ -76,34 +77,34 @@ fn is_zero(count: &u32) -> bool {
     *count == 0
 }
 
-/// A run as it is kept.
+/// A saved run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct SavedRun {
     /// The run's number within its lab.
     pub nth: u32,
-    /// The run up to where it was seen, as a link.
+    /// The recording of the current branch up to its end, encoded as a link.
     pub link: String,
-    /// The moment that was shown, in virtual microseconds since the start,
+    /// The moment that was shown, in virtual microseconds since the start.
     pub at: u64,
-    /// and since the clock's zero.
+    /// The same moment in microseconds relative to the displayed clock's zero.
     pub clock: i64,
-    /// How many things were done in it.
+    /// The number of user actions in it.
     pub acts: usize,
-    /// When, in milliseconds since 1970.
+    /// When it was saved, in milliseconds since 1970.
     pub date: u64,
-    /// Whether the page stopped in it.
+    /// Whether the page stopped unexpectedly during this run. Such a run is not reopened automatically.
     #[serde(default)]
     pub stopped: bool,
-    /// Its other branches, packed; an older Slotlab kept none.
+    /// Its other branches, in packed text form. Empty in older saves.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub lanes: String,
-    /// Those that were undone.
+    /// The branches that were undone.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub aside: BTreeSet<BranchId>,
-    /// The numbers of all branches; an older Slotlab kept none.
+    /// The displayed number of each branch. Empty in older saves.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub numbers: Vec<usize>,
-    /// The run's number, which undo knows it by; 0 if it begins anew.
+    /// The unique ID by which the undo history refers to this run; 0 if it gets a new one.
     #[serde(default)]
     pub life: u64,
 }

@@ -1,4 +1,4 @@
-//! Labs as records: which stored copy is which lab, and what follows when another tab changes one.
+//! Saves labs as storage records, maps stored copies to lab IDs, and detects labs that another tab has changed.
 //!
 //! If two tabs changed a lab independently, both copies stay and are listed as two labs.
 

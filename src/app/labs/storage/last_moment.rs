@@ -1,8 +1,8 @@
-//! The moment that a window showed last, for its next load.
+//! Remembers the cursor time that a window last showed, so that a reload opens at the same moment.
 //!
-//! To write down a run takes time, so while only its clock moves that is done seldom. This note is so small that each
-//! frame can have one. Invariant: it counts only for the run and the acts that it was made with, and only forwards;
-//! then the moment follows from what was kept, and from nothing else.
+//! Saving a whole run is slow, so it is done rarely while only the clock advances. This note is small enough to write
+//! on every frame. It applies only to the same run with the same number of actions, and only moves the cursor forwards,
+//! so the state at that time follows from the saved run alone.
 
 use crate::app::effects::{BrowserState, Effect};
 use crate::app::labs::store::LabStore;

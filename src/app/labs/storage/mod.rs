@@ -73,7 +73,7 @@ pub(crate) struct RecordCopy {
 /// The records of this browser, as far as this tab knows.
 #[derive(Debug, Default)]
 pub(crate) struct Storage {
-    /// Ends every key that this tab writes.
+    /// This tab's ID, which is the suffix of every key that it writes.
     tab: u64,
     entries: BTreeMap<String, StoredValue>,
     /// Keys whose last write the browser refused.
@@ -122,7 +122,7 @@ impl Storage {
     /// Every copy of a kind, in the order of [`Storage::copies`].
     pub(crate) fn load<T: SavedRecord>(&mut self) -> Vec<T> {
         loop {
-            // A copy that turns out to be damaged no longer hides the one that it replaces.
+            // A copy that turns out to be damaged stops hiding the one that it replaces, so try again.
             let copies = self.copies(T::KIND);
             if let Some(all) = copies.iter().map(|copy| self.read(&copy.key)).collect() {
                 return all;
@@ -226,7 +226,7 @@ impl Storage {
             .to_owned();
         Some(self.delete(&[key]))
     }
-    /// Takes in what another tab wrote or removed; the kind that it changes, if it is a record.
+    /// Applies a write or removal by another tab. Returns the kind of record that changed, if the key holds one.
     pub(crate) fn apply_external(&mut self, key: &str, text: Option<&str>) -> Option<RecordKind> {
         let Some(text) = text else {
             // This tab may have written its key again since. A copy that replaces it has removed it here already.
@@ -244,7 +244,7 @@ impl Storage {
         kind
     }
 
-    /// The browser refused or took the last write of a key.
+    /// Records whether the browser accepted the last write of a key.
     pub(crate) fn set_saved(&mut self, key: &str, is_saved: bool) {
         if is_saved {
             self.unsaved.remove(key);
@@ -252,7 +252,7 @@ impl Storage {
             self.unsaved.insert(key.to_owned());
         }
     }
-    /// The refused writes once more.
+    /// The writes that retry the refused records.
     pub(crate) fn retry(&self) -> Vec<StorageWrite> {
         let write = |key: &String| Some(self.write_of(key, self.entries.get(key)?));
         self.unsaved.iter().filter_map(write).collect()

@@ -8,18 +8,18 @@ use crate::timeline::Branches;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// What a window has open, for its next load.
+/// The lab and run that a window has open, saved for its next load.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Open {
     pub(crate) spot: RunRef,
     /// The lab itself, if it is unused and therefore not in the list of labs.
     pub(crate) lab: Option<Lab>,
-    /// Whose run it is, if it came from somebody else.
+    /// The origin of the run, if another person shared it.
     #[serde(default)]
     pub(crate) guest: Option<Guest>,
 }
 
-/// A run with more actions takes too long to be written down again and again.
+/// A run with more actions is not saved, because saving it repeatedly takes too long.
 pub(crate) const MAX_ACTIONS: usize = 20_000;
 
 /// The stored form of a run; None if it has too many actions.
@@ -27,7 +27,7 @@ pub(crate) fn to_saved_run(run: &Run, nth: u32, date: u64) -> Option<SavedRun> {
     let count = run.timeline().actions().len();
     let now = run.world().now();
     let others = run.timeline().branches();
-    // With too many of them this branch is kept alone, and undo begins anew.
+    // If the other branches have too many actions, only this branch is saved, and the undo history starts afresh.
     let fit = others.as_ref().is_none_or(|others| count + others.actions() <= MAX_ACTIONS);
     (count <= MAX_ACTIONS).then(|| SavedRun {
         lanes: others.filter(|_| fit).map(|others| others.to_text()).unwrap_or_default(),

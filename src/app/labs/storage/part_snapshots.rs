@@ -1,6 +1,7 @@
-//! A lesson's lab as it was when each part was left, for Back and Forward.
+//! Saves a snapshot of a lesson's lab whenever a part is left, so that the browser's Back and Forward can restore it.
 //!
-//! The snapshots are in session storage, which lasts as long as the tab's history.
+//! The snapshots are in session storage, which lasts as long as the tab's history. `BrowserState::noted` holds its
+//! entries, and `Effect::Note` writes one, or removes it if the value is `None`.
 
 use super::lab_format::Lab;
 use crate::app::effects::{BrowserState, Effect, Effects};

@@ -1,10 +1,10 @@
-//! How features save and delete records.
+//! `Records`: the interface through which features save and delete records in the browser's storage.
 
 use super::{RecordKind, SavedRecord};
 use crate::app::effects::{Effect, Effects};
 use crate::app::labs::storage::Storage;
 
-/// The saved records, and the way to write them to the browser.
+/// The saved records, with the effect queue that writes them to the browser.
 pub(crate) struct Records<'a> {
     pub(crate) storage: &'a mut Storage,
     pub(crate) effects: &'a mut Effects,

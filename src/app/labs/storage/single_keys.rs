@@ -8,7 +8,7 @@ use super::Storage;
 use crate::app::effects::Effect;
 
 impl Storage {
-    /// The same wishes without [`Effect::Store`], unless the driver asked for it.
+    /// Replaces each [`Effect::Store`] with single-key effects, unless the driver supports atomic writes.
     pub(crate) fn for_driver(&mut self, effects: Vec<Effect>) -> Vec<Effect> {
         if self.has_atomic_writes { effects } else { self.split_writes(effects) }
     }

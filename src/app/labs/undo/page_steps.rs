@@ -7,7 +7,7 @@ use crate::design::Design;
 use crate::protocol::msg::builder::{CreateStepsMsg, LayoutField};
 use crate::protocol::page::{StageKind, Topic};
 
-/// What is open.
+/// The topic and view that are open.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Location {
     pub(crate) topic: Topic,
@@ -16,7 +16,7 @@ pub(crate) struct Location {
     pub(crate) has_create_steps: bool,
 }
 
-/// What can be edited in the open topic.
+/// The editable settings of the open topic.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) enum Settings {
     Failover {
@@ -79,7 +79,7 @@ pub(crate) enum Field {
     Option(String),
 }
 
-/// What recording needs to remember between messages.
+/// The state that the recording of undo steps keeps between messages.
 #[derive(Debug, Default)]
 pub(crate) struct Recorder {
     /// Whether a message is being handled. The messages that it causes belong to its step.

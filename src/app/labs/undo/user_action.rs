@@ -1,53 +1,53 @@
-//! What a person did, as undo and its toast name it.
+//! The kinds of user action that the undo history records, with the data needed to describe them.
 
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Entry;
 use crate::timeline::BranchId;
 use serde::{Deserialize, Serialize};
 
-/// What a person did, to be named.
+/// An undoable user action, as the undo button and its toast describe it.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum UserAction {
-    /// Something in the run; its sentence is that of the log.
+    /// An action in the run, described by the sentence of its log entry.
     Acted(#[serde(with = "acted")] Box<Entry>),
-    /// Slots go to another master.
+    /// Slots were moved to another master.
     Slots {
         /** The first and the last slot. */
         slots: (u16, u16),
         /** The master that receives the slots. */
         to: ContainerIx,
     },
-    /// The files were booted.
+    /// The lab was started from its files.
     Booted,
     /// Another lab was opened.
     Opened,
     /// The learner went to this branch of the run.
     Switched(BranchId),
-    /// Somebody wrote in this file.
+    /// This file was edited.
     Edited(String),
-    /// A file was made.
+    /// This file was created.
     Made(String),
-    /// A file was given another path, which is the second.
+    /// A file was moved from the first path to the second.
     Moved(String, String),
     /// A file was deleted.
     Removed(String),
-    /// So many files joined the project.
+    /// This many files were added to the project.
     Joined(usize),
-    /// So many servers' files got the same change.
+    /// The same change was applied to the files of this many servers.
     Spread(usize),
     /// A lab was given this name.
     Named(String),
-    /// The lab with this name was taken away.
+    /// The lab with this name was deleted.
     Deleted(String),
     /// The lab with this name was copied.
     Copied(String),
-    /// The lab with this name was deleted, and is back.
+    /// The deleted lab with this name was restored.
     Restored(String),
     /// The lab was started again on the server version with this label.
     Server(String),
 }
 
-/// What a person did in a run, as it is kept: of the entry what its sentence needs.
+/// Serializes the log entry of an action, keeping only the fields that its description needs.
 mod acted {
     use crate::sim::{Action, Entry, EntryId, What, Who};
     use crate::words::Time;

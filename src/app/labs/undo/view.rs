@@ -1,4 +1,4 @@
-//! What can be taken back and done again: the top bar's button, and what is said right after.
+//! Builds the labels of the Undo and Redo buttons, and the toast that follows an action, an undo or a redo.
 
 pub use slotlab_protocol::view::undo::{Toast, Undo};
 
@@ -35,7 +35,7 @@ pub fn draw(session: &Session) -> Undo {
     }
 }
 
-/// What the last press did besides changing the run: a note on a new branch, or else a confirmation.
+/// The feedback for the last action besides its effect on the run: a note about a new branch, or else a confirmation.
 pub(crate) fn beside_run(session: &Session, undo: &Undo) -> (Option<String>, String) {
     let (past, says) = (&session.past, undo.toast.as_ref().map(|it| it.says.clone()));
     let changes_run = matches!(past.last(), Some(UserAction::Acted(_) | UserAction::Slots { .. }));
@@ -106,7 +106,8 @@ fn describe_action(session: &Session, action: &UserAction) -> String {
     }
 }
 
-/// The log tells of an application when it ends, not when it is told to; and a `redis-cli` by what it prints.
+/// Describes an action in the run. Some have no log sentence: the log shows an application's end but not the request to
+/// stop it, and only the output of a `redis-cli`.
 fn acted(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
     match entry.kind() {
         EntryKind::Action(SimAction::CloseClient(_)) => {
@@ -129,7 +130,7 @@ fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<
     let lang = session.page.lang;
     let parted = done.and_then(|done| parted(session, done));
     let done = parted.as_deref().or(done);
-    // Whoever is greeted hears that another lab is open, and has the way back.
+    // The greeting of a shared run already says that another lab is open, and links back.
     if session.guest.as_ref().is_some_and(|guest| guest.greets) {
         return None;
     }
@@ -196,7 +197,7 @@ fn several_actions(session: &Session) -> Option<String> {
     }
 }
 
-/// What was done, and where that is which had come after it or had been taken back before.
+/// The action's description, with the branch that keeps what came after it or was undone before it.
 fn parted(session: &Session, done: &str) -> Option<String> {
     let (past, run) = (&session.past, session.run.as_ref()?);
     let after = past.parted().map(|branch| ("deed-parted", branch));
@@ -205,7 +206,7 @@ fn parted(session: &Session, done: &str) -> Option<String> {
     Some(text(session.page.lang, id, &[("deed", done.into()), ("number", number.into())]))
 }
 
-/// Where slots are that were moved; the way back, unless something else was done since.
+/// The toast for a finished slot move. It offers Undo unless something else was done since.
 fn arrived(session: &Session, Arrival { slots, from, to, keys }: &Arrival) -> Toast {
     let name = |ix| session.run.as_ref().map(|run| run.name_of(ix)).unwrap_or_default();
     let args = [
@@ -230,7 +231,7 @@ fn undo(lang: Lang, says: String) -> Toast {
     Toast { says, button: word(lang, "undo"), keys: "Ctrl Z", msg: Msg::Undo }
 }
 
-/// Nothing comes of what was done until time goes on.
+/// A toast with a Play button, for an action that has no effect until time advances.
 fn play(lang: Lang, says: String) -> Toast {
     Toast { says, button: word(lang, "toast-play"), keys: "Space", msg: Msg::TogglePlay }
 }
@@ -239,7 +240,7 @@ fn play(lang: Lang, says: String) -> Toast {
 fn deserves_toast(action: &UserAction) -> bool {
     match action {
         UserAction::Acted(entry) => {
-            // What is piped leaves no line in the console.
+            // Piped commands leave no line in the console.
             let piped = matches!(entry.action(), Some(SimAction::RunJob { stdin: Some(_), .. }));
             piped || Weight::Major <= weight(entry)
         }

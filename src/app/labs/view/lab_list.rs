@@ -1,4 +1,4 @@
-//! The lab that is open, and the list of all labs: ready ones and one's own.
+//! Builds the lab menu: the name of the open lab, and the lists of built-in, saved and deleted labs.
 
 #[doc(hidden)]
 pub use slotlab_protocol::view::lab_store::Mine;
@@ -17,7 +17,7 @@ use crate::protocol::msg::lab::EMPTY_LAB;
 use crate::say::{Lang, text, word};
 use crate::words::Time;
 
-/// The labs of a session.
+/// Builds the lab menu. The lists are only included while they are shown.
 pub fn draw(session: &Session) -> LabMenu {
     let (lang, open) = (session.page.lang, session.shelf.open());
     let name = session.shelf.get(open.lab).map(|lab| lab.title(lang)).unwrap_or_default();
@@ -113,7 +113,7 @@ fn describe_run(lang: Lang, run: &SavedRun, now: u64) -> String {
     text(lang, id, &args)
 }
 
-/// How long ago a date was.
+/// Formats how long ago `date` was.
 fn ago(lang: Lang, date: u64, now: u64) -> String {
     let minutes = now.saturating_sub(date) / 60_000;
     let (id, count) = match minutes {

@@ -1,4 +1,5 @@
-//! The dialog into which a cluster is pasted: what was recognised, and what is otherwise in the lab.
+//! Builds the dialog for pasting a cluster: what was recognised, and how the simulated lab differs from the real
+//! cluster.
 
 pub use slotlab_protocol::view::paste::Paste;
 
@@ -6,7 +7,7 @@ use crate::app::Session;
 use crate::paste::{PasteNote, Summary};
 use crate::say::word;
 
-/// What is shown of the text.
+/// Builds the dialog, if it is open.
 pub fn draw(session: &Session) -> Option<Paste> {
     let lang = session.page.lang;
     let draft = session.pasted.as_ref()?;

@@ -1,4 +1,4 @@
-//! The Lab rail: files, the open file with its diagnostics at their lines, and Boot.
+//! Builds the Lab sidebar: the file tabs, the open file with its diagnostics, and the Boot button.
 
 #[doc(hidden)]
 pub use slotlab_protocol::view::files_panel::Rail;
@@ -15,7 +15,7 @@ use crate::internal::diagnostic::Diagnostic;
 use crate::say::{Arg, Lang, text, word};
 use crate::shapes::files::split_encoding;
 
-/// So many servers are named.
+/// The maximum number of servers that are listed by name.
 const MAX_NAMES: usize = 8;
 /// The maximum file size for syntax highlighting, in bytes. Larger files would make the view data enormous.
 const MAX_HIGHLIGHTED_BYTES: usize = 200_000;
@@ -52,7 +52,7 @@ pub fn draw(session: &Session) -> FilesPanelView {
     }
 }
 
-/// So many settings are named.
+/// The maximum number of settings that are listed by name.
 const MAX_SETTINGS: usize = 2;
 
 fn spread(session: &Session) -> Option<SpreadView> {
@@ -68,7 +68,8 @@ fn spread(session: &Session) -> Option<SpreadView> {
     Some(SpreadView { label, settings: settings.join(", ") })
 }
 
-/// A cluster's servers often look alike and have a file each: who changes one has changed one server.
+/// Says which servers read the open file. Servers often have similar files, and an edit of one affects only its
+/// readers.
 fn readers(session: &Session) -> String {
     let lang = session.page.lang;
     let (mine, others) = session.bench.readers();
@@ -124,7 +125,7 @@ fn lines(path: &str, source: &str, diagnostics: &[Diagnostic]) -> Vec<SourceLine
         .collect()
 }
 
-/// Key, value, comment: enough colour to read by.
+/// Splits a line into key, value and comment for simple syntax highlighting.
 fn pieces(line: &str, yaml: bool) -> Vec<(&'static str, String)> {
     let comment =
         line.find('#').filter(|&at| line[..at].trim().is_empty() || line[..at].ends_with(' '));

@@ -1,4 +1,5 @@
-//! The list of challenges, the course's end and shared challenges: which is open, and the link that was received.
+//! The state of the challenge screens (the list, the course's end and a shared challenge): which one is open, and the
+//! link that was received.
 
 pub(crate) mod received;
 mod record;
@@ -14,12 +15,12 @@ use received::Received;
 
 #[derive(Debug, Default)]
 pub(crate) struct Challenges {
-    /// What is shown in place of the dialog Lessons.
+    /// The screen of the Learn page that is open; `None` for the whole page.
     pub(crate) screen: Option<ChallengeScreen>,
-    /// Whether the link to share covers `screen`, or else the open challenge.
+    /// Whether the dialog for sharing the open challenge is shown.
     pub(crate) is_sharing: bool,
     pub(crate) includes_solution: bool,
-    /// Whether the dialog Lessons was open after the previous message.
+    /// Whether the Learn page was open after the previous message.
     pub(crate) was_open: bool,
     pub(crate) received: Option<Box<Received>>,
     /// The state of the open part whose results were saved last.

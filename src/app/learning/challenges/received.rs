@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 pub(super) const STORAGE_KEY: &str = "challenge";
 const EVENTS_PER_FRAME: u64 = 5_000;
 
-/// What the tab keeps for a reload.
+/// The received link and its state, saved per tab so that they survive a reload.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct SavedLink {
     pub(crate) text: String,
@@ -82,7 +82,7 @@ impl Received {
         Some(())
     }
 
-    /// A replay overrules the claim. A solution that fails leaves nothing to beat.
+    /// The score to beat. A replayed score overrides the claimed one, and a solution that fails gives `None`.
     pub(crate) fn target(&self) -> Option<Target> {
         match &self.replayed {
             Some(Ok(replayed)) => replayed.score.map(Target::Verified),

@@ -1,4 +1,5 @@
-//! Saves the best score and the mistakes of the open part. Assigned work is left out: a class may share a browser.
+//! Saves the best score and the mistakes of the open lesson part. Assigned work is not saved here, because a class may
+//! share a browser.
 
 use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
@@ -8,7 +9,7 @@ use crate::protocol::view::rich::Rich;
 use crate::say::{Arg, Lang, text};
 use crate::teach::{ParsedLesson, Task};
 
-/// Changes whenever there may be a new result.
+/// A summary of the open part's state that changes whenever there may be a new result to save.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Revision {
     run: u64,
@@ -20,7 +21,7 @@ pub(crate) struct Revision {
 }
 
 impl Revision {
-    /// None outside of self-study.
+    /// The current revision; `None` outside of self-study.
     pub(crate) fn of(state: LessonState<'_>) -> Option<Revision> {
         state.visit.filter(|visit| visit.is_self_study())?;
         let at = state.class.at.as_ref()?;
@@ -44,7 +45,7 @@ impl Lessons {
 }
 
 impl LessonState<'_> {
-    /// What the learner has reached in this visit of the open challenge, and that challenge's name.
+    /// The name of the open challenge, and the learner's result in this visit.
     pub(crate) fn challenge_result(self) -> Option<(String, SavedChallenge)> {
         let (id, at) = (&self.class.open_challenge()?.id, self.class.at.as_ref()?);
         let Task::Exercise(exercise) = &self.part()?.task else { return None };
@@ -59,7 +60,7 @@ impl LessonState<'_> {
     }
 }
 
-/// A wrong prediction or answer in the open step of the course, or a `mistake` line that holds.
+/// A wrong prediction or answer in the open step of the course.
 pub(crate) fn current_mistake(state: LessonState<'_>, lang: Lang) -> Option<String> {
     let filled = |it: &str| Rich::marked(&state.filled(lang, When::Now, it));
     let (part, at) = (state.part()?, state.class.course_step().and(state.class.at.as_ref())?);

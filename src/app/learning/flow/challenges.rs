@@ -50,7 +50,8 @@ pub(crate) fn open_link(session: &mut Session, text: &str) {
     course_steps::wait_for_lessons(session, Destination::Screen(ChallengeScreen::Received));
 }
 
-/// Unfinished work on the challenge continues. A teacher's own opens like any exercise that is handed out.
+/// Opens the received challenge and continues any unfinished work on it. A challenge that a teacher wrote opens like
+/// any other handed-out exercise.
 fn accept(session: &mut Session) -> Option<()> {
     let received = session.challenges.received.as_mut()?;
     received.saved.target = received.target();

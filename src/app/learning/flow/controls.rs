@@ -1,4 +1,4 @@
-//! Prepares the playground's controls for a lesson's part, and handles the part's own.
+//! Resets the playground's controls for each part of a lesson, and handles the part's own buttons.
 
 use crate::app::Session;
 use crate::app::controls::cluster_commands::wait_until;

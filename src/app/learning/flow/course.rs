@@ -1,4 +1,5 @@
-//! Exercises and assignments: a student opens, resumes and hands in; a teacher drafts, collects and watches.
+//! Handles exercises and assignments: a student opens, resumes and hands them in, and a teacher drafts them, collects
+//! the hand-ins and watches their runs.
 
 use crate::app::Session;
 use crate::app::classroom::backup::is_backup;
@@ -145,7 +146,7 @@ impl Session {
         Some(())
     }
 
-    /// Replays saved work in the part that has just begun.
+    /// Replays the student's saved work in the part that has just begun.
     fn resume_part(&mut self, work: &Work) -> Option<()> {
         let at = self.class.at.as_mut().filter(|at| at.part == work.part)?;
         at.hints = work.hints;
@@ -202,7 +203,7 @@ impl Session {
     /// Moves to `part` while an exercise is being replayed.
     pub(crate) fn replay_to_part(&mut self, lesson: &ParsedLesson, part: usize) {
         let Some(at) = self.class.at.as_mut().filter(|at| at.part != part) else { return };
-        // Parts in which there is only to read were passed over.
+        // Parts that only have text to read were skipped, so fill in their start points.
         if let Some(first) = at.begins.first().copied() {
             at.begins.resize(part, first);
         }

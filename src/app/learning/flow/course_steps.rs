@@ -1,4 +1,4 @@
-//! Going to a step of the course or of a lesson: from a button, from the address, or with the browser's Back.
+//! Navigates to a step of the course or of a lesson, from a button, from the address or with the browser's Back.
 
 use super::{lab, presentation};
 use crate::app::effects::{Effect, HistoryUpdate};
@@ -112,7 +112,7 @@ fn go_to_pending(session: &mut Session) {
     }
 }
 
-/// Self-study in a step that has left the course continues in its lesson in the library.
+/// Moves self-study work on a step that was removed from the course to the library lesson that the step came from.
 #[inline(never)]
 pub(crate) fn migrate_retired_steps(session: &mut Session) {
     for excerpt in session.class.built_in().filter(|it| it.is_retired && it.is_excerpt()) {
@@ -171,7 +171,7 @@ fn go(session: &mut Session, target: Destination) {
     }
 }
 
-/// `step` is a name, or the numbers that the step had in the first edition.
+/// Opens the course step in an address. `step` is its name, or its numbers in the first edition of the course.
 fn open_course_address(session: &mut Session, step: &str) -> Option<()> {
     let (chapter, number) = step.split_once('.').unwrap_or((step, "1"));
     let name = match index_of(chapter).zip(index_of(number)) {

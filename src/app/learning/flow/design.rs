@@ -1,4 +1,5 @@
-//! The design editor's messages: edits a draft, builds it into the run, tests it, and saves the course's design.
+//! Handles the design editor's messages: edits the draft, builds it into the run, tests it against failures, and saves
+//! the course's design.
 
 use crate::app::Session;
 use crate::app::controls::keys::address::KeysRequest;
@@ -19,7 +20,8 @@ use crate::protocol::page::{StageKind, Topic};
 use crate::timeline::BranchId;
 use crate::what_if::failure_test::FailureTest;
 
-/// An edit is drawn first, and quick edits are built once. In wall microseconds.
+/// The delay from an edit to its build, in wall-clock microseconds. It lets the page draw the edit first, and combines
+/// quick edits into one build.
 const BUILD_DELAY_US: u64 = 300_000;
 /// The number of events that one frame simulates in a copy of the run. They take a few milliseconds.
 const EVENTS_PER_FRAME: u32 = 10_000;
@@ -71,7 +73,7 @@ pub(crate) fn follow(session: &mut Session) {
     }
 }
 
-/// None if the open part has neither an editor nor failures.
+/// Resets the design task if the part or its run has changed. `None` if the part has neither an editor nor failures.
 #[inline(never)]
 fn follow_task(session: &mut Session) -> Option<()> {
     let part =
@@ -94,7 +96,8 @@ fn follow_task(session: &mut Session) -> Option<()> {
     Some(())
 }
 
-/// A part has opened, or else something other than the editor has changed its run.
+/// Derives the draft from the run after a part opens, or (`is_changed`) after something other than the editor changed
+/// the run.
 fn adopt_run(session: &mut Session, is_changed: bool) -> Option<()> {
     if is_changed && session.lesson_state().part()?.failures.is_some() {
         session.lessons().reopen();
@@ -134,7 +137,7 @@ pub(crate) fn draft(session: &Session) -> Option<&Design> {
     session.class.at.as_ref()?.design.as_ref()
 }
 
-/// Takes an edited draft, unless it exceeds the task's limits.
+/// Stores an edited draft, unless it exceeds the task's limits.
 #[inline(never)]
 pub(crate) fn set_draft(session: &mut Session, design: Design) -> Option<()> {
     let error = spec(session)?.check_limits(&design).err();
@@ -195,7 +198,7 @@ fn start_test(session: &mut Session) -> Option<()> {
     Some(())
 }
 
-/// The lesson line `test`, which returns when the results are there.
+/// Runs the lesson line `test`, and returns only when the results are complete.
 #[inline(never)]
 pub(crate) fn run_test(session: &mut Session) {
     follow(session);
@@ -205,7 +208,7 @@ pub(crate) fn run_test(session: &mut Session) {
     }
 }
 
-/// A frame: builds an edited draft, tests or simulates for one slice, or plays on.
+/// Does one frame's work: builds an edited draft, simulates one slice of a test, or advances a test's playback.
 #[inline(never)]
 pub(crate) fn advance_frame(session: &mut Session, elapsed_us: u64) -> Option<()> {
     if let Some(left) = &mut session.design.task.as_mut()?.build_in_us {
@@ -268,13 +271,14 @@ fn saved_lab(session: &Session) -> Option<LabId> {
     Some(saved::find(&session.shelf, &session.class.results().design()?, session.page.lang)?.0)
 }
 
-/// A project holds no data, so the course's design gets the sample keys while nothing was done in it.
+/// Requests the sample keys when the lab of the course's design opens without any actions, because project files hold
+/// no data.
 #[inline(never)]
 pub(crate) fn prepare_saved(session: &mut Session, lab: LabId) {
     if saved_lab(session) != Some(lab) {
         return;
     }
-    // Whoever has built it is past the first tour.
+    // A learner who has built a design does not need the introductory tour.
     session.steps.dismiss_first_tour(&mut session.effects);
     if session.shelf.get(lab).is_some_and(|it| it.runs.iter().all(|run| run.acts == 0)) {
         session.play_at_once();

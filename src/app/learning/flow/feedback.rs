@@ -1,4 +1,5 @@
-//! Opens feedback, applies the teacher's edits to it, and leads from it to a run or a presentation.
+//! Handles a teacher's feedback on a student's work: opens it, applies the teacher's edits, and opens the student's run
+//! or a presentation from it.
 
 use crate::app::Session;
 use crate::app::classroom::feedback::export::{feedback_csv, wrong_answers_csv};
@@ -80,7 +81,7 @@ fn adjust(session: &mut Session, value: AdjustedValue) {
     }
 }
 
-/// A text that is not a score removes the override, so that typing 150 does not leave 15.
+/// Overrides an exercise's score. Invalid text removes the override, so that typing 150 does not leave 15.
 fn override_score(session: &mut Session, index: usize, text: String) {
     let (grader, state) = (&session.desk.grader, &mut session.desk.feedback);
     let table = grader.table();
@@ -96,7 +97,8 @@ fn override_score(session: &mut Session, index: usize, text: String) {
     adjust(session, AdjustedValue::Score { exercise, percent });
 }
 
-/// Opens the run anew each time, because the viewer may have changed the one on the stage.
+/// Plays the student's run of a task; with `stops`, it pauses at the first mistake. The run is opened again each time,
+/// because the viewer may have changed the one on the stage.
 fn watch(session: &mut Session, exercise: usize, part: usize, stops: bool) {
     let state = &mut session.desk.feedback;
     let found = state.reviews.get(exercise).and_then(|it| it.task(part));
@@ -123,7 +125,7 @@ pub(crate) fn watch_details(session: &mut Session, link: &str) {
     state.watched = Some(WatchedTask { exercise: 0, part, stop_at: None, lab: None });
 }
 
-/// After every message while feedback is shown or watched.
+/// Runs after every message while feedback is shown or one of its runs is watched.
 #[inline(never)]
 pub(crate) fn sync(session: &mut Session) {
     session.desk.feedback.is_shown &= session.page.dialog == Some(Dialog::HandIn);
@@ -163,7 +165,7 @@ fn follow_run(session: &mut Session, watched: WatchedTask) {
     let (true, Some(guest), Some(run)) = (has_opened, &mut session.guest, &session.run) else {
         return;
     };
-    // The greeting leads to the teacher's dialog.
+    // The banner of a watched run leads to the teacher's dialog, so show it only for runs opened from there.
     guest.greets = state.origin == Some(FeedbackOrigin::Details);
     session.navigation.open(Topic::Failover);
     if let Some(moment) = watched.stop_at.map(|at| run.zero().plus_micros(at)) {

@@ -1,4 +1,4 @@
-//! The messages of a lesson's input form, and the lesson lines about keys, traffic and settings.
+//! Handles the messages of a lesson's input form, and runs the lesson lines that concern keys, traffic and settings.
 
 use crate::app::Session;
 use crate::app::controls::keys::{actions, requests};
@@ -11,7 +11,8 @@ use crate::teach::data_line::DataLine;
 use crate::teach::input::{FieldKind, FilledLine};
 use crate::words::Millis;
 
-/// Keys whose master does not reply are written, or fail, while time runs.
+/// How long to wait for keys to be added. Keys whose master has not replied by then are written, or fail, during
+/// playback.
 const ADD_TIMEOUT: Millis = Millis(2_000);
 
 #[inline(never)]
@@ -20,7 +21,7 @@ pub(crate) fn update(session: &mut Session, message: LessonInputMessage) {
         return;
     }
     match message {
-        // The field may be one of the previous part.
+        // Errors are ignored, because the field may belong to the previous part.
         LessonInputMessage::Type(field, text) => _ = set_text(session, field, text),
         LessonInputMessage::Submit(button) => {
             let is_done = submit(session, &button).is_ok();
@@ -98,7 +99,7 @@ fn submit(session: &mut Session, button: &str) -> Result<(), String> {
     result
 }
 
-/// Nothing happens unless every field that the button uses is valid.
+/// Runs the lines of a form's button. Nothing happens unless every field that the button uses is valid.
 fn run_button(session: &mut Session, name: &str) -> Result<(), String> {
     let (open, lang) = (open(session)?, session.page.lang);
     let button = open.form.button(name).map_err(|it| it.why(lang))?;
@@ -110,7 +111,7 @@ fn run_button(session: &mut Session, name: &str) -> Result<(), String> {
         run.seek(begin.at + PART_START_GAP);
         session.card.leave();
     }
-    // A typed line waits for its reply only while time stands still.
+    // A typed line waits for its reply only while playback is paused.
     let was_playing = session.playback.playing;
     session.playback.pause();
     let result = lines.into_iter().try_for_each(|line| match line {

@@ -1,5 +1,5 @@
-//! Opening and closing a lesson's lab. It is in no list, and is saved only while a part is unfinished. Back and
-//! Forward open the snapshot that was taken when a part was left.
+//! Opens and closes a lesson's lab. Such a lab is not shown in the list of labs, and is saved only while a part is
+//! unfinished. The browser's Back and Forward open the snapshot that was taken when a part was left.
 
 use crate::app::Session;
 use crate::app::effects::{Effect, HistoryUpdate};
@@ -73,7 +73,8 @@ pub(crate) fn return_to(session: &mut Session, id: &str, part: usize) -> Option<
     Some(())
 }
 
-/// A tab has one lab for a lesson of the library. Forward finds the removed work in its snapshot.
+/// Removes this browser tab's unfinished lab for a library lesson, because a tab has only one. Forward can still
+/// restore the removed work from its snapshot.
 fn discard_own_unfinished(session: &mut Session, id: &str) {
     for lab in session.shelf.unfinished(id) {
         if session.shelf.get(lab).is_some_and(|it| session.shelf.snapshots.contains(it)) {

@@ -1,4 +1,5 @@
-//! Opening a lesson, going through its parts and leaving it. A lesson's lines act through the console and the controls.
+//! Opens a lesson, moves through its parts and leaves it. A lesson's scripted lines act through the console and the
+//! controls.
 
 mod lines;
 
@@ -212,7 +213,7 @@ impl Session {
         } else if part != 0 && self.open_attempt().is_some() {
             self.rebuild_run_for_part(lesson, part);
         } else {
-            // What was watched may have run on beyond its end: the first act here shall not part from that.
+            // Playback may have run past the watched part's end. Drop that, so the first action starts no branch.
             if let Some(run) = &mut self.run {
                 run.rewind_to_mark(&run.mark());
                 run.refresh_derived_state();
@@ -314,7 +315,7 @@ impl Session {
         match back.filter(|spot| self.shelf.get(spot.lab).is_some()) {
             Some(spot) => {
                 self.go_to(spot);
-                // What somebody does first there is seen to have consequences.
+                // The first action resumes playback, so that the user sees its consequences.
                 self.waits = true;
             }
             None => {
@@ -365,7 +366,7 @@ impl Session {
         }
     }
 
-    /// Goes on there; None if there is none that counts.
+    /// Resumes the lesson at its bookmark. `None` if there is no bookmark for this run and lesson version.
     fn open_at_bookmark(&mut self) -> Option<()> {
         let Bookmark { digest, mut at, asked, screen } = *self.lesson_visit()?.bookmark.clone()?;
         let run = self.run.as_ref().filter(|run| run.instance_id() == at.life)?;
@@ -478,7 +479,7 @@ impl Session {
                     self.finish_prediction();
                 }
             }
-            // What the grader would refuse is not solved, whatever its checks say.
+            // Work that the grader would reject does not count as solved, even if its checks pass.
             PartPhase::Work if at.error.is_some() => {}
             // Wait for the layout change to end, so that the step's figures do not depend on the frame rate.
             PartPhase::Work

@@ -20,7 +20,7 @@ const POLL: Millis = Millis(100);
 /// Two simulated minutes.
 const MAX_POLLS: usize = 1_200;
 
-/// An error says in the page's language why the change was not made.
+/// Runs the line. The error says, in the page's language, why the change was not made.
 #[inline(never)]
 pub(crate) fn perform(session: &mut Session, line: NodeLine) -> Result<(), String> {
     settle(session, None);
@@ -108,7 +108,7 @@ fn program(
     (run.index().ended(client, run.log().len()) == Some(0)).then_some(())
 }
 
-/// Lets time pass until the program has ended and the layout can change again.
+/// Advances the run until the program has ended and the layout can change again.
 fn settle(session: &mut Session, program: Option<ClientId>) {
     let Some(run) = &mut session.run else { return };
     for _ in 0..MAX_POLLS {

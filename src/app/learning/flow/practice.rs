@@ -12,14 +12,14 @@ use crate::teach::{HandIn, OWN, ParsedLesson, Piece};
 use crate::words::{Rng, Seed};
 
 impl Drill {
-    /// A question about a topic; another seed asks another one.
+    /// Generates a question about a topic. A different seed gives a different question.
     pub fn new(topic: Topic, seed: Seed) -> Drill {
         question(topic, seed, Lang::En)
     }
 }
 
-/// One part of a topic's exercise, as a student whose name is the seed gets it. The result is the same in every language;
-/// `lang` saves the page from loading another.
+/// Builds a question from one part of the topic's exercise, using the seed as the student's name. The result is the
+/// same in every language; `lang` only avoids loading a second language.
 #[inline(never)]
 pub(crate) fn question(topic: Topic, seed: Seed, lang: Lang) -> Drill {
     let (exercise, file) = (&templates(lang)[topic as usize], PracticeFile::of(topic));

@@ -114,7 +114,7 @@ fn resume(session: &mut Session, saved: SavedPresentation) -> Option<()> {
     begin(session, saved, deck)
 }
 
-/// Without one, the teacher's dialog offers the classes.
+/// Resumes the last presentation. If there is none, it opens the teacher's dialog, which lists the classes.
 #[inline(never)]
 pub(crate) fn resume_unfinished(session: &mut Session) {
     if session.class.last_presentation.clone().and_then(|it| resume(session, it)).is_none() {
@@ -122,7 +122,7 @@ pub(crate) fn resume_unfinished(session: &mut Session) {
     }
 }
 
-/// After a reload, or a return from the playground.
+/// Restores a presentation after a reload or a return from the playground.
 #[inline(never)]
 pub(crate) fn restore(session: &mut Session, visit: LessonVisit) {
     let restored = match visit.presentation {
@@ -135,7 +135,7 @@ pub(crate) fn restore(session: &mut Session, visit: LessonVisit) {
     }
 }
 
-/// Earlier releases saved the part of one lesson, and one vote.
+/// Restores a presentation from the format of earlier releases, which saved one lesson's part and one round of votes.
 fn restore_legacy(session: &mut Session, visit: &LessonVisit) -> Option<()> {
     let lesson = session.class.named(&visit.id)?.clone();
     present_lesson(session, &lesson, visit.presents?)?;
@@ -148,7 +148,7 @@ fn restore_legacy(session: &mut Session, visit: &LessonVisit) -> Option<()> {
     Some(())
 }
 
-/// The lessons have arrived in another language.
+/// Rebuilds the slides after the lessons have loaded in another language.
 #[inline(never)]
 pub(crate) fn translate(session: &mut Session) -> Option<()> {
     let saved = session.class.presentation.as_ref()?.saved.clone();
@@ -162,7 +162,7 @@ pub(crate) fn translate(session: &mut Session) -> Option<()> {
     Some(())
 }
 
-/// Shows a slide in a new lab, at this place within it.
+/// Shows the slide `index` in a new lab, at the position `cursor` within the slide.
 fn open(session: &mut Session, index: usize, cursor: Cursor) -> Option<()> {
     let has_history_entry = session.lesson_visit().is_some_and(|it| it.presents.is_some());
     let presentation = session.class.presentation.as_mut()?;
@@ -240,7 +240,7 @@ pub(crate) fn go_to_part(session: &mut Session, part: usize) -> Option<()> {
     open(session, slide, Cursor::START)
 }
 
-/// Runs after every message during a presentation.
+/// Runs after every message during a presentation, and saves its position when that has changed.
 #[inline(never)]
 pub(crate) fn follow(session: &mut Session) -> Option<()> {
     if session.class.presented().is_none() {

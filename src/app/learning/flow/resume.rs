@@ -1,4 +1,4 @@
-//! Continuing the work that the page around a frame has stored.
+//! Resumes a student's work from the state that the host page of an embedded exercise has stored.
 
 use crate::app::Session;
 use crate::app::classroom::score_replay::regraded;

@@ -97,7 +97,7 @@ pub(crate) fn restore(session: &mut Session, saved: Option<SavedScreen>) -> Opti
     Some(())
 }
 
-/// An article and a teacher's exercise may have chosen their panels.
+/// Closes the panels, except in an article or a teacher's exercise, which may have chosen its own.
 fn close_panels(session: &mut Session) {
     if session.article.is_none() && !session.class.allows_all() {
         session.page.open = Panels::default();
@@ -121,7 +121,7 @@ fn replay(session: &mut Session) {
     session.effects.push(Effect::Focus("lesson-main"));
 }
 
-/// The lesson's lab stays as it is, with its bookmark.
+/// Opens a copy of the lesson's run as a playground lab. The lesson's lab and bookmark stay unchanged.
 fn open_in_playground(session: &mut Session) {
     let Some((lesson, at)) = session.class.open_lesson() else { return };
     // The course shows the titles of its steps, not of the lessons that they come from.

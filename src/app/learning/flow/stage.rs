@@ -1,4 +1,4 @@
-//! The view that a lesson's part asks for, and what its lines do to the cluster and the application.
+//! Shows the view that a lesson's part asks for, and runs the part's directives on the cluster and the application.
 
 use crate::app::Session;
 use crate::app::picture::diagrams::part_picture::PartPicture;

@@ -1,4 +1,4 @@
-//! Undoing a mistake in a task without starting the task again.
+//! Undoes a mistake in a lesson's task without starting the task again.
 
 use crate::app::Session;
 use crate::app::labs::undo::history::{Transition, UndoStep};
@@ -9,7 +9,8 @@ use crate::teach::Task;
 
 const REPLAY_EVENTS: u64 = 100_000;
 
-/// A read changes nothing, but its reply can break a rule. In a task that has rules or mistakes it is an undo step.
+/// Records a read command as an undo step if the task has rules or known mistakes. A read changes nothing, but its
+/// reply can break a rule.
 #[inline(never)]
 pub(crate) fn record_read(session: &mut Session, mark: RunMark, way: Transition) {
     let can_fail = session.lesson_state().part().is_some_and(|part| {

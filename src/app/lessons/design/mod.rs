@@ -1,7 +1,8 @@
-//! The design editor in a lesson, and "Test my design". The builder shares `edit` and the board.
+//! State of a lesson's cluster design editor and of its "Test my design" feature. The "Build a cluster" tool draws the
+//! same board, and both apply drag-and-drop edits with `src/app/tools/builder/design_edit.rs`.
 //!
-//! The draft is part of the lesson's bookmark. After each edit it is built anew from the start of the part, so that
-//! checks, scores and hand-ins see ordinary actions. Failures are tested and played on copies.
+//! The draft is stored in the lesson's bookmark. After each edit the run is rebuilt from the start of the lesson part,
+//! so that checks, scores and hand-ins see ordinary actions. Failures are tested and played back on copies of the run.
 
 pub(crate) mod playback;
 pub(crate) mod saved;
@@ -18,17 +19,18 @@ use playback::FailurePlayback;
 pub(crate) struct DesignEditor {
     /// Present while a part with a `design` or `failures` block is open.
     pub(crate) task: Option<Box<DesignTask>>,
-    /// Whether this message has replaced the run, so that earlier marks are invalid.
+    /// Whether handling the current message has replaced the run. The position that was noted before the message then
+    /// belongs to another run, so the change is not recorded as an undo step.
     pub(crate) has_replaced_run: bool,
-    /// Grows when a frame changes what is shown.
+    /// A counter that is incremented when a frame changes what the editor shows.
     pub(crate) revision: u64,
 }
 
 #[derive(Debug, Default)]
 pub(crate) struct DesignTask {
-    /// The run's number and the part.
+    /// The number of the run and the index of the lesson part that this task belongs to.
     pub(crate) subject: (u64, usize),
-    /// The run's branch and number of actions, when it was last looked at.
+    /// The run's branch and number of actions at the last check.
     pub(crate) position: Option<(BranchId, usize)>,
     /// The run at the start of the part.
     pub(crate) start: Option<Run>,
@@ -43,7 +45,7 @@ pub(crate) struct DesignTask {
 #[derive(Debug)]
 pub(crate) struct Test {
     pub(crate) failures: FailureTest,
-    /// None if the task's checks do not hold.
+    /// The solution that the design represents. `None` if the task's checks do not hold.
     pub(crate) solution: Option<Solution>,
     pub(crate) playback: Option<FailurePlayback>,
 }
@@ -62,13 +64,13 @@ impl DesignEditor {
         self.task.as_mut()?.test.as_mut()
     }
 
-    /// Whether a copy is being simulated.
+    /// Whether a test or a playback is still simulating a copy of the run.
     pub(crate) fn is_working(&self) -> bool {
         self.test()
             .is_some_and(|it| !it.failures.is_done() || it.playback.iter().any(|it| !it.is_ready()))
     }
 
-    /// Whether something waits for wall time to pass.
+    /// Whether a delayed rebuild or a playback is waiting for wall time to pass.
     pub(crate) fn has_timer(&self) -> bool {
         self.task.iter().any(|it| it.build_in_us.is_some())
             || self.test().is_some_and(|it| it.playback.iter().any(FailurePlayback::is_playing))

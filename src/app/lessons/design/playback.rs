@@ -1,4 +1,5 @@
-//! Plays one tested failure: simulates it again on a copy, and keeps a step for each change of the cluster.
+//! Plays back one tested failure. It is simulated again on a copy of the world, and each change of the cluster becomes
+//! a step.
 
 use crate::internal::diagnosis::{flagged_peers, is_served, master_of};
 use crate::shapes::message::Flags;
@@ -7,7 +8,7 @@ use crate::sim::{Action, World};
 use crate::what_if::failure_test::FailureResult;
 use crate::words::{Millis, Time};
 
-/// Shorter than an election's delay, so that FAIL and the promotion are separate steps.
+/// The sampling interval. It is shorter than an election's delay, so that FAIL and the promotion are separate steps.
 const SAMPLE: Millis = Millis(200);
 /// How long a step is shown, in wall microseconds.
 const STEP_US: u64 = 1_500_000;
@@ -22,12 +23,12 @@ pub(crate) enum Condition {
     Down,
 }
 
-/// A server at one moment. One that is down keeps its last role.
+/// The state of a server at one moment. A server that is down keeps its last role.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct NodeState {
     pub(crate) condition: Condition,
     pub(crate) is_master: bool,
-    /// An index among the servers.
+    /// The index of its master in the list of servers.
     pub(crate) master: Option<usize>,
     pub(crate) shard: Option<usize>,
     pub(crate) keys: usize,
@@ -46,7 +47,7 @@ pub(crate) enum Change {
 
 #[derive(Debug)]
 pub(crate) struct Step {
-    /// None in the last step, which shows the outcome.
+    /// The change in this step. `None` in the last step, which shows the outcome.
     pub(crate) change: Option<Change>,
     /// The indexes of the servers that changed.
     pub(crate) changed: Vec<usize>,
@@ -56,15 +57,15 @@ pub(crate) struct Step {
 
 #[derive(Debug)]
 pub(crate) struct FailurePlayback {
-    /// The index of the result.
+    /// The index of the test result that is played.
     pub(crate) result: usize,
     pub(crate) before: Vec<NodeState>,
     pub(crate) steps: Vec<Step>,
     pub(crate) step: usize,
-    /// For how long the step has been shown; None while paused.
+    /// How long the current step has been shown, in microseconds. `None` while paused.
     shown_us: Option<u64>,
     copy: World,
-    /// Those still to apply, the next one last.
+    /// The actions that remain to be applied, in reverse order.
     actions: Vec<(Time, Action)>,
     fault_at: Time,
     end: Time,
@@ -101,7 +102,7 @@ impl FailurePlayback {
         self.shown_us.is_some() && self.step + 1 < self.steps.len()
     }
 
-    /// Simulates about so many events.
+    /// Simulates approximately `events` more events.
     pub(crate) fn advance(&mut self, events: u32) {
         let limit = self.copy.events_handled() + u64::from(events);
         while !self.is_ready() && self.copy.events_handled() < limit {
@@ -109,7 +110,7 @@ impl FailurePlayback {
             let now = (self.copy.now() + SAMPLE).min(next_action).min(self.end);
             self.copy.run_until(now, &mut ());
             while let Some((_, action)) = self.actions.pop_if(|it| it.0 <= now) {
-                // The test applied the same action to the same world.
+                // The result can be ignored: the test already applied the same action to the same world.
                 let _ = self.copy.apply(&action, &mut ());
             }
             if self.fault_at <= now {
@@ -164,7 +165,7 @@ fn change(old: &NodeState, new: &NodeState) -> Option<Change> {
     })
 }
 
-/// The state of each server, given an earlier one or none.
+/// Returns the state of each server. `before` holds the previous states, or is empty.
 fn states(world: &World, before: &[NodeState]) -> Vec<NodeState> {
     let servers: Vec<ContainerIx> = world.spec().servers().map(|it| it.0).collect();
     let service = world.service();

@@ -1,4 +1,4 @@
-//! The course's design as a lab in My labs.
+//! Saves the cluster design from the course as a lab in My labs, and finds it there again.
 
 use crate::app::labs::storage::lab_format::Lab;
 use crate::app::labs::store::LabStore;
@@ -6,7 +6,7 @@ use crate::app::simulation::ids::LabId;
 use crate::design::Design;
 use crate::say::{Lang, word};
 
-/// The lab that has a design's files. Their comments may be in another language.
+/// Finds the lab whose files match a design. Comments are ignored, since they may be in another language.
 pub(crate) fn find<'a>(
     labs: &'a LabStore,
     design: &Design,
@@ -23,7 +23,7 @@ pub(crate) fn find<'a>(
     })
 }
 
-/// Puts a design into My labs. It replaces the previous one, unless that was opened.
+/// Saves a design in My labs. It replaces the lab of the previous design, unless that lab has been opened.
 pub(crate) fn store(
     labs: &mut LabStore,
     design: &Design,

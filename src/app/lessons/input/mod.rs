@@ -1,4 +1,4 @@
-//! The state of a lesson's input form. The typed texts are in `Attended`, which is saved with the run.
+//! The state of a lesson's input form. The typed texts are in `ActiveLesson`, which is saved with the run.
 
 pub(crate) mod view;
 
@@ -12,17 +12,17 @@ use crate::words::Slot;
 
 #[derive(Debug, Default)]
 pub(crate) struct LessonInput {
-    /// The part that the other fields belong to.
+    /// The part that the other fields belong to, as its index and the point in the run at which it began.
     part: Option<(usize, Option<Begin>)>,
     /// The text of each field, and its value.
     values: Vec<(String, Result<FieldValue, LessonError>)>,
     /// For each field, how many keys of its pattern each slot would get. Empty until one is edited.
     previews: Vec<Vec<(Slot, u32)>>,
-    /// Their sum.
+    /// How many keys each slot would get from all fields together, which is the sum of `previews`.
     preview: Vec<(Slot, u32)>,
     /// The key field that was edited last, or else the first.
     key_field: Option<usize>,
-    /// Why the last press failed.
+    /// The error from the last submission of the form.
     error: Option<String>,
 }
 
@@ -46,7 +46,7 @@ impl<'a> OpenForm<'a> {
         Some(OpenForm { form, part_name: &part.name, at, view, run: run.as_ref()? })
     }
 
-    /// A form would give away the answer of a prediction.
+    /// Whether the form is visible. It is hidden during a prediction, whose answer it would give away.
     pub(crate) fn is_shown(self) -> bool {
         !matches!(self.at.stage, PartPhase::Ask { .. } | PartPhase::Watch(_))
     }

@@ -1,4 +1,4 @@
-//! The slides of a class, an assignment or one exercise. Speaker notes are never copied here.
+//! Builds the slide deck for a class, an assignment or one exercise. Speaker notes are never copied into it.
 
 use crate::protocol::storage::checksum;
 use crate::teach::course::Screen;
@@ -11,14 +11,14 @@ pub(crate) struct Deck {
     pub(crate) goals: Vec<String>,
     /// The titles of the exercises on the last slide.
     pub(crate) homework: Vec<String>,
-    /// Their link, from the `#` on. A class's assignment is created only when that slide is reached.
+    /// The link to the homework, from the `#` on. A class's assignment is created only when the last slide is reached.
     pub(crate) homework_link: Option<String>,
     pub(crate) lessons: Vec<ParsedLesson>,
-    /// Never empty.
+    /// The slides, in order. Never empty.
     pub(crate) slides: Vec<Slide>,
 }
 
-/// Every slide has an open part, even if it does not show it.
+/// One slide. Each refers to a lesson part that is open behind it, even if the slide does not show that part.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Slide {
     pub(crate) kind: SlideKind,
@@ -128,7 +128,7 @@ impl Deck {
         Some(self)
     }
 
-    /// The same in every language.
+    /// A checksum of the deck's structure, which is the same in every language.
     pub(crate) fn outline(&self) -> u64 {
         let name = |it: &Slide| {
             format!("{} {} {}", self.lessons[it.lesson].id, it.part, it.kind == SlideKind::Step)

@@ -1,4 +1,4 @@
-//! Decides what Next and Back do within a presented step. `session::presentation` does it.
+//! Decides what Next and Back do within a presented step. `session::presentation` carries it out.
 
 use super::saved::{Cursor, Round};
 use crate::app::lessons::query::LessonState;
@@ -24,7 +24,7 @@ pub(crate) enum Press {
     AnswerFollowUp(usize),
 }
 
-/// One of the things that follow a task.
+/// One item that is revealed to the class after a task.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) enum Reveal {
     Outcome,
@@ -77,7 +77,7 @@ impl<'a> LessonState<'a> {
         })
     }
 
-    /// None at the end of the step.
+    /// The action of the next press of Next, or `None` at the end of the step.
     pub(crate) fn next_press(self) -> Option<Press> {
         let follow_up = self.part()?.follow_up();
         match self.cursor()? {
@@ -156,7 +156,7 @@ impl<'a> LessonState<'a> {
         })
     }
 
-    /// What follows the task, in order.
+    /// The items to reveal after the task, in order.
     pub(crate) fn reveals(self) -> Vec<Reveal> {
         let (Some(part), Some(at)) = (self.part(), &self.class.at) else { return Vec::new() };
         let mut all = Vec::new();

@@ -1,6 +1,6 @@
-//! The stored form of a presentation. Its names are part of the format.
+//! The stored form of a presentation. Field and variant names are part of the format.
 //!
-//! Each tab has its own in its open lab. The last one is also kept for the whole browser.
+//! Each tab stores its presentation in its open lab. The most recent one is also stored for the whole browser.
 
 use crate::app::effects::BrowserState;
 use crate::protocol::internal::presentation::Countdown;
@@ -26,7 +26,7 @@ pub(crate) struct SavedPresentation {
     #[serde(default)]
     pub(crate) is_finished: bool,
     pub(crate) votes: Vec<(Ballot, u32)>,
-    /// By slide.
+    /// The countdown timers, by slide index.
     pub(crate) timers: BTreeMap<usize, Countdown>,
 }
 
@@ -36,7 +36,7 @@ pub(crate) struct SavedPresentation {
 pub(crate) enum Source {
     /// The id of a course file.
     Class(String),
-    /// The students' link may lack the solutions, so each exercise has its own.
+    /// An assignment. Each exercise has its own link, because the students' link may lack the solutions.
     Assignment {
         title: String,
         exercises: Vec<String>,
@@ -119,7 +119,8 @@ impl SavedPresentation {
         from_json::<SavedPresentation>(text).ok().filter(|it| it.version == VERSION)
     }
 
-    /// Whether it becomes the browser's last presentation. An opening screen still offers to continue the previous one.
+    /// Whether to store this as the browser's last presentation. One on its opening slide is not, so that it can still
+    /// offer to continue the previous one.
     pub(crate) fn is_kept(&self) -> bool {
         0 < self.slide && !matches!(self.source, Source::Exercise(_))
     }

@@ -1,6 +1,7 @@
-//! The state that a page around the frame stores: a hand-in with its results, so that resuming needs no replay.
+//! Encodes the state that the page embedding Slotlab stores: a hand-in with its results, so that resuming needs no
+//! replay.
 //!
-//! Invariant: shortening it changes no points and gives no tries back. Grading ignores the results.
+//! Invariant: shortening the state changes no points and gives no tries back. Grading ignores the results.
 
 use crate::app::lessons::StudentAttempt;
 use crate::teach::hand_in::{HAND_IN, HandInError, unpack_json};
@@ -13,7 +14,7 @@ use crate::words::order::Arrange;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// What a [`Given`] has besides its hand-in. Field names are part of the format.
+/// The fields of a [`StudentAttempt`] other than its hand-in. Field names are part of the format.
 #[derive(Serialize, Deserialize)]
 struct AttemptResults {
     part: usize,
@@ -115,7 +116,7 @@ impl StudentAttempt {
         self.log.omitted.set_actions(part, true);
     }
 
-    /// The other answers lose their times, which no score depends on.
+    /// Replaces long answers with their verdicts. The other answers lose their times, which no score depends on.
     fn omit_long_answers(&mut self) {
         self.log.answers.retain_mut(|answer| {
             answer.at = 0;

@@ -8,9 +8,9 @@ use std::collections::BTreeMap;
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct SavedResults {
-    /// By the challenge's name.
+    /// The results of each challenge, by its name.
     pub(crate) challenges: BTreeMap<String, SavedChallenge>,
-    /// By the step's name.
+    /// The last mistake in each step, by the step's name.
     pub(crate) mistakes: BTreeMap<String, SavedMistake>,
     /// When the course's design passed its test, and the design as a lesson's line.
     design: Option<(u64, String)>,
@@ -34,7 +34,8 @@ pub(crate) struct BestScore {
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct SavedMistake {
-    /// A sentence with values of a run that is gone. None once the step was done again without a mistake.
+    /// The explanation of the mistake, with its run's values filled in. `None` once the step was repeated without a
+    /// mistake.
     pub(crate) text: Option<String>,
     /// The tag of the sentence's language.
     pub(crate) lang: String,
@@ -79,7 +80,7 @@ impl SavedResults {
         self.design = Some((date, design.to_string()));
     }
 
-    /// Returns the names of the challenges that changed.
+    /// Merges another copy, and returns the names of the challenges that changed.
     pub(super) fn merge(&mut self, other: SavedResults) -> Vec<String> {
         self.design = self.design.take().max(other.design);
         for (step, theirs) in other.mistakes {

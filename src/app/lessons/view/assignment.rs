@@ -1,4 +1,5 @@
-//! An assignment as a student sees it: the name form, the list of exercises, the way between them, and the hand-in.
+//! Builds the student's views of an assignment: the name form, the list of exercises, the navigation between them, and
+//! the hand-in.
 
 use super::attempt_warnings;
 use crate::app::Session;
@@ -59,7 +60,7 @@ pub(crate) fn offer(session: &Session) -> Option<ExerciseOffer> {
     })
 }
 
-/// The score so far before a sentence, if the assignment gives points.
+/// Prefixes a sentence with the score so far, if the assignment gives points.
 fn with_score(session: &Session, assignment: &OpenAssignment, sentence: String) -> String {
     match session.lesson_state().assignment_percent().filter(|_| assignment.has_points) {
         Some(score) => {
@@ -129,7 +130,7 @@ fn unavailable(lang: Lang, nth: usize, reason: &UnavailableExercise<'_>) -> Exer
     ExerciseRow { title, state, is_solved: false, open: None }
 }
 
-/// Where the open exercise stands in its assignment, if it belongs to one.
+/// Builds the navigation bar for the open exercise, if it belongs to an assignment.
 pub(crate) fn nav(session: &Session) -> Option<AssignmentNav> {
     let (lang, nth) = (session.page.lang, session.assigned_position()?);
     let of = session.class.assignment.as_ref()?.exercises.len();
@@ -142,7 +143,8 @@ pub(crate) fn nav(session: &Session) -> Option<AssignmentNav> {
     })
 }
 
-/// The way to the next unfinished exercise, if there is one. `titled`: the button has room for its title.
+/// The button for the next unfinished exercise, if there is one. With `titled`, its label includes the exercise's
+/// title.
 pub(crate) fn next(session: &Session, titled: bool) -> Option<Button> {
     let (nth, lesson) = session.next_assigned()?;
     let id = if titled { "assignment-next-titled" } else { "assignment-next" };

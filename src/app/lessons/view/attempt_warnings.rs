@@ -36,7 +36,7 @@ pub(crate) fn for_exercise(session: &Session) -> Vec<String> {
     ungradable(session).into_iter().chain(omitted(session)).chain(unsaved(session)).collect()
 }
 
-/// That the open part was resumed without some of its work.
+/// The warning that the open part was resumed without some of its work.
 fn omitted(session: &Session) -> Option<String> {
     let is_omitted = session.open_attempt()?.log.omitted.affects(session.class.at.as_ref()?.part);
     is_omitted.then(|| word(session.page.lang, "scorm-part-restored"))
@@ -52,7 +52,7 @@ pub(super) fn unchecked(lang: Lang, given: &StudentAttempt, lesson: &ParsedLesso
     titles.map(|title| text(lang, "hand-in-unchecked", &[("part", title.into())])).collect()
 }
 
-/// That the browser refuses to save, if it does.
+/// The warning that the browser refuses to save, if it does.
 pub(crate) fn unsaved(session: &Session) -> Option<String> {
     let storage = &session.storage;
     let id = if storage.is_forbidden { "work-unsaved-forbidden" } else { "work-unsaved-full" };

@@ -1,4 +1,5 @@
-//! The course's card, header and outline. The card needs only the saved progress, not the lessons.
+//! Builds the card that offers the course, and the header above a course step. The card needs only the saved progress,
+//! not the lessons.
 
 use super::steps;
 use crate::app::Session;
@@ -52,7 +53,7 @@ pub(crate) fn numbered(lang: Lang, id: &str, index: usize, of: usize) -> String 
     text(lang, id, &[("nth", Arg::from(index.saturating_add(1))), ("of", of.into())])
 }
 
-/// Continues what the learner did last: a lesson of the library, or the course.
+/// Builds the card that starts the course, or continues the course or library lesson that the learner worked on last.
 fn offer(session: &Session, progress: &[(usize, usize)]) -> CourseLink {
     let (lang, saved) = (session.page.lang, &session.class.progress);
     let say = |id: &str| word(lang, id);

@@ -1,4 +1,4 @@
-//! A drill on the screen: a question, what can be answered, and why it is so.
+//! Builds the drill dialog: the question, its choices, and the explanation after an answer.
 
 pub use slotlab_protocol::view::drill::{DrillChoice, DrillView};
 

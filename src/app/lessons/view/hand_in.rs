@@ -1,4 +1,4 @@
-//! An exercise that was handed out, as a student sees it: the name that is asked for, and what is handed in.
+//! Builds the student's dialogs for an exercise that was handed out: the one that asks for their name, and the hand-in.
 
 #[doc(hidden)]
 pub use slotlab_protocol::view::exercise::Offer;
@@ -62,7 +62,7 @@ fn single_offer(session: &Session) -> Option<ExerciseOffer> {
     })
 }
 
-/// What will be handed in, while it is shown.
+/// Builds the hand-in dialog, while it is shown.
 pub fn hand_in(session: &Session) -> Option<HandInView> {
     if session.page.dialog != Some(Dialog::HandIn) || session.desk.feedback.is_shown {
         return None;
@@ -79,7 +79,7 @@ fn single_hand_in(session: &Session) -> Option<HandInView> {
     let tasks = lesson.parts.iter().enumerate().skip(lesson.steps().start);
     let tasks = tasks.filter(|(_, part)| matches!(part.task, Task::Exercise(_)));
     let task = |(nth, part): (usize, &ParsedPart)| {
-        // The part that is open goes on where it is.
+        // For the open part, only close the dialog, so that the student continues where they were.
         let back = if nth == at.part { Msg::Dialog(None) } else { Msg::Class(ClassMsg::Part(nth)) };
         let is_solved = fits && given.has_solved(nth);
         HandedTask { title: part.title.clone(), back: (!is_solved).then_some(back) }

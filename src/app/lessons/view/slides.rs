@@ -1,4 +1,5 @@
-//! A presentation's position, its votes, and the slides without a cluster: the opening, "Your turn" and the homework.
+//! Builds the view of a presentation: its position, its votes, and the slides without a cluster (the opening, "Your
+//! turn" and the homework).
 
 use crate::app::Session;
 use crate::app::labs::sharing::view::qr;
@@ -15,7 +16,7 @@ use crate::protocol::view::rich::{Rich, RichPiece};
 use crate::say::{Lang, text, word};
 use crate::teach::{Handout, Piece, Task};
 
-/// Nobody types a longer address from a projector.
+/// The longest URL that is shown in full. Students would not type a longer one from a projector.
 const MAX_TYPED_ADDRESS: usize = 100;
 const MAX_LISTED_EXERCISES: usize = 8;
 
@@ -121,7 +122,7 @@ fn step(session: &Session, presentation: &Presentation) -> Option<SlideContent> 
     })
 }
 
-/// A vote that nobody counted has no column.
+/// Builds the table of a vote. A round that is closed and has no counted votes gets no column.
 fn vote(
     lang: Lang,
     Presentation { saved, .. }: &Presentation,

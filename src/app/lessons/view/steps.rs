@@ -1,4 +1,4 @@
-//! The open step's number and address, and the way to the next and the previous step.
+//! Navigation between lesson steps: the open step's number and URL, and the Next and Back actions.
 
 use crate::app::Session;
 use crate::app::address::query;
@@ -59,9 +59,9 @@ pub(crate) fn back(session: &Session) -> Option<Msg> {
     Some(CourseMsg::Step(previous.chapter, previous.step).into())
 }
 
-/// An assigned step has no address: opened from one, its work would not count.
+/// The URL destination of the open step. An assigned step has none, since work opened from a URL would not count.
 ///
-/// A step goes by its number while that is still the one of the first edition, and otherwise by its name.
+/// A step is identified by its number if that is unchanged since the first edition, and otherwise by its name.
 fn open_step(session: &Session) -> Option<Destination> {
     if session.lesson_visit()?.presentation.as_ref().is_some_and(|it| it.is_kept()) {
         return Some(Destination::Presentation);

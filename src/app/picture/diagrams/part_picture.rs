@@ -1,4 +1,4 @@
-//! What the picture of a lesson's part keeps between frames.
+//! State that the diagram of a lesson part keeps between frames, such as each node's role at the start of the part.
 
 use crate::app::lessons::handler::PART_START_GAP;
 use crate::app::lessons::{ActiveLesson, Begin, Lessons, PartPhase};
@@ -12,18 +12,18 @@ use crate::sim::{Service, World};
 use crate::teach::part_view::{LessonPicture, PartView};
 use bytes::Bytes;
 
-/// So many of the latest operations are searched for typed keys.
+/// The number of recent operations that are searched for typed keys.
 const RECENT_OPERATIONS: usize = 256;
 
 #[derive(Debug, Default)]
 pub(crate) struct PartPicture {
-    /// The run, the part and its beginning.
+    /// Identifies the open part: the run's number, the part's index, and where the part began.
     part: Option<(u64, usize, Option<Begin>)>,
-    /// Whether it was answered, and the number of changes in service, at the last update.
+    /// Whether the part was answered, and the number of service changes, as of the last update.
     seen: Option<(bool, usize)>,
     /// Each node's role when the part began. It decides the node's place for the whole part.
     pub(crate) roles: Vec<FutureRole>,
-    /// The masters that had lost their slots by then, without knowing it.
+    /// The masters that had already been replaced when the part began, but still claimed their slots.
     pub(crate) replaced: Vec<ContainerIx>,
     pub(crate) create: Option<CreateSteps>,
 }
@@ -44,7 +44,8 @@ impl Lessons {
 }
 
 impl PartPicture {
-    /// Returns the part's first view and its current one if the part or its phase has changed.
+    /// Updates the state from the run. Returns the part's initial and current view if the part or its phase has
+    /// changed.
     #[inline(never)]
     pub(crate) fn sync<'a>(&mut self, run: &Run, class: &'a Lessons) -> Option<[&'a PartView; 2]> {
         let (lesson, at) = class.open_lesson().filter(|_| !class.is_headless)?;
@@ -72,7 +73,8 @@ impl PartPicture {
     }
 }
 
-/// Each server's role, also in an unfinished cluster. Before any slot is assigned, it is the forecast one.
+/// Returns each server's role, even in an unfinished cluster. Before any slot is assigned, the predicted roles are
+/// used.
 fn roles(run: &Run, world: &World, service: &Service) -> Vec<FutureRole> {
     let (servers, owners) = (run.shown_servers(), service.owners());
     let role = |(&ix, &forecast): (&ContainerIx, &FutureRole)| {

@@ -12,9 +12,10 @@ use crate::sim::EntryId;
 use crate::teach::part_view::{Detail, PartView};
 use crate::words::Slot;
 
-/// The stage's least width, with the narrowest text column beside it. In pixels, like the others.
+/// The minimum width of the stage together with the narrowest text column, in pixels.
 const MIN_SCENE: f64 = 820.0;
-/// In a narrower window, a column for node details would shrink the ring.
+/// The minimum window width for a separate column of node details, in pixels. In a narrower window it would shrink the
+/// ring.
 const MIN_NODE_COLUMN: f64 = 1600.0;
 
 #[derive(Debug)]
@@ -104,7 +105,7 @@ impl Navigation {
         self.requests.follow_key(None);
         self.picture = PartPicture::default();
     }
-    /// Applies what a part's current view changes in its first one.
+    /// Applies the differences between a lesson part's first view and its current one.
     fn show_part(&mut self, [first, current]: [&PartView; 2]) {
         if (first.kind, first.picture) != (current.kind, current.picture) {
             let topic = std::mem::replace(&mut self.topic, Topic::Failover);

@@ -1,7 +1,8 @@
-//! The application panel: the client library of the application that keeps writing.
+//! The state of the application panel, in which the user chooses the client library and options of a simulated
+//! application that writes continuously.
 //!
-//! The library and its options are part of the action that starts the application, so saving,
-//! links and undo need nothing of their own.
+//! The library and its options are part of the action that starts the application, so saving, links and undo need no
+//! extra state.
 
 pub(crate) mod setup;
 pub(crate) mod view;
@@ -19,7 +20,7 @@ use crate::words::Millis;
 
 /// The storage key of the last replay's client.
 pub(crate) const REPLAY_CLIENT_KEY: &str = "replay-client";
-/// Longer than the default timeout of some libraries, and shorter than the usual node timeouts.
+/// The length of a brief freeze: longer than some libraries' default timeout, and shorter than usual node timeouts.
 pub(crate) const SHORT_FREEZE: Millis = Millis::from_s(3);
 
 #[derive(Debug, Default)]
@@ -29,7 +30,7 @@ pub(crate) struct ApplicationPanel {
     pub(crate) snippet: usize,
     /// The `client` of the page's address, until the run has opened.
     pub(crate) requested_client: Option<String>,
-    /// The same for its `replay`.
+    /// The `replay` of the page's address, until the run has opened.
     pub(crate) requested_replay: Option<String>,
     /// Whether the address also names a view, which opening the panel then leaves alone.
     pub(crate) keeps_view: bool,
@@ -56,7 +57,7 @@ impl ApplicationPanel {
     }
 }
 
-/// A client as parameters of the page's address.
+/// Encodes a client configuration as parameters of the page's address.
 pub(crate) fn address_of(config: &ClientConfig) -> Vec<(&'static str, String)> {
     let options = changed_options(config);
     let name = requested_name(config).unwrap_or_else(|| config.preset().name().to_owned());

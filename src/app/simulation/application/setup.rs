@@ -5,7 +5,7 @@ use crate::client::{ApplicationSpec, ClientConfig, Library};
 use crate::shapes::spec::ContainerIx;
 use crate::what_if::credentials;
 
-/// The number of addresses that a library is configured with.
+/// The number of seed addresses that a library is configured with.
 const SEEDS: usize = 3;
 
 /// The application with another client and the same workload.

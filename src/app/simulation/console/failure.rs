@@ -1,4 +1,4 @@
-//! Whether a typed command has failed, by its exit status or its reply.
+//! Determines whether a typed command has failed, from its exit status or its Redis reply.
 
 use super::shell::ShellReply;
 use super::shell::command::{self, ConsoleCommand};
@@ -36,7 +36,7 @@ pub(crate) fn failures(run: &Run, since: usize) -> Vec<(&str, Failure<'_>)> {
     failed.collect()
 }
 
-/// `next` is the line that was typed after it.
+/// The failure of the line `typed`, if any. `next` is the line that was typed after it.
 fn failure<'a>(run: &'a Run, typed: &Entry, next: Option<EntryId>) -> Option<Failure<'a>> {
     // A program starts in the entry after its line.
     let client = run.branch_data().terminals.client_in(typed.id..=EntryId(typed.id.0 + 1));

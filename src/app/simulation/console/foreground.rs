@@ -1,7 +1,8 @@
-//! The keyboard of a run: who has it, at which prompt a line is typed, and what a shell answers.
+//! Tracks the console's foreground program in a run: which program receives input, at which prompt each line was typed,
+//! and what the shell replied.
 //!
-//! All of it follows from the actions and their moments, so that a run that is repeated has the same.
-//! Absent: what is being typed, which is no part of a run.
+//! All of this is derived from the run's actions and their times, so a replayed run gets the same result. The line that
+//! is still being typed is not part of a run.
 
 use super::shell;
 use super::shell::{LineEffect, ShellReply, address};
@@ -16,26 +17,26 @@ pub(crate) enum ForegroundChange {
     None,
     Typed(ClientId, String),
     Shell(String, Box<shell::LineResult>),
-    /// Against which node, whether it follows redirections, and whether it reads commands.
+    /// A `redis-cli` starts: its node and whether it follows redirections, and whether it is interactive.
     Opened(Option<(ContainerIx, bool)>, bool),
-    /// A script for the line before, and whether that ends with `&`.
+    /// A script starts for the preceding shell line. The flag is true if the line ends with `&`.
     Script(bool),
 }
 
 impl Run {
-    /// The terminal against `node` that exists at the cursor.
+    /// The interactive `redis-cli` for `node` that exists at the cursor, if any.
     pub fn terminal(&self, node: ContainerIx, follow: bool) -> Option<ClientId> {
         let terminals = &self.branch_data().terminals;
         terminals.find(self.world(), node, follow).map(|terminal| terminal.client)
     }
-    /// Who has the keyboard at the cursor; None if nobody had it yet.
+    /// The foreground program at the cursor; `None` if none has been started yet.
     pub fn foreground(&self) -> Option<Foreground> {
         let log = self.log();
         let index = self.index();
         let left = |client| index.ended(client, log.len()) == Some(0);
         self.branch_data().terminals.foreground(self.world(), log.last()?.id, left)
     }
-    /// The program that was started last of those that run and read nothing now.
+    /// The most recently started console program that is running and not waiting for input.
     pub fn busy(&self) -> Option<ClientId> {
         let busy = self.world().clients().filter(|view| {
             let typed = self.branch_data().terminals.get(view.id).is_some();
@@ -43,7 +44,7 @@ impl Run {
         });
         busy.last().map(|view| view.id)
     }
-    /// What a shell answered to the line of this entry.
+    /// The shell's reply to the line in this log entry.
     pub fn reply(&self, typed: &Entry) -> Option<&ShellReply> {
         self.branch_data().reply(typed.id)
     }
@@ -109,7 +110,7 @@ impl Run {
                 ForegroundChange::Typed(*client, self.prompt_of(*client))
             }
             SimAction::Shell { at, line } => {
-                // If a script follows, it takes this answer back.
+                // If a script action follows, it replaces this reply.
                 let mut answer = shell::direct_answer(self, line, *at);
                 if matches!(answer.then, LineEffect::Enter(_) | LineEffect::Leave) {
                     answer.then = shell::answer(self, line, *at).then;
@@ -123,14 +124,14 @@ impl Run {
                 cli_target(self, *at, argv),
                 crate::cli::args::reads_commands(argv),
             ),
-            // One that nobody typed is no business of the keyboard.
+            // A job that the user did not type does not affect the foreground.
             SimAction::RunJob { at, argv, .. } if self.was_typed() => {
                 ForegroundChange::Opened(cli_target(self, *at, argv), false)
             }
             _ => ForegroundChange::None,
         }
     }
-    /// Whether the last entry is a line in a shell: what is done now follows from it.
+    /// Whether the last log entry is a shell line, in which case the current action results from it.
     fn was_typed(&self) -> bool {
         let last = self.log().last().map(|entry| &entry.what);
         matches!(last, Some(What::Action(Action::Shell { .. })))
@@ -166,8 +167,8 @@ impl Run {
             }
         }
     }
-    /// The prompt at which a line is typed. One that is typed before its prompt is there (the terminal
-    /// connects, or is busy) is taken for typed at the prompt before.
+    /// The prompt at which a line is typed. If the terminal shows none yet, because it is connecting or busy, its
+    /// previous prompt is used.
     fn prompt_of(&self, client: ClientId) -> String {
         let shown = self.world().clients().find(|view| view.id == client);
         let shown =

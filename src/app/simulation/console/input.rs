@@ -1,7 +1,7 @@
-//! The console: a line that is typed, and what comes of it.
+//! Handles console input: special keys, and sending a typed line to a `redis-cli` or the shell.
 //!
-//! Who gets the line is [`Foreground`]'s business, what a shell makes of it `shell`'s. While time stands still a
-//! command takes the time that its answer takes. Absent: what it looks like.
+//! [`Foreground`] determines which program gets the line, and `shell` interprets shell lines. While playback is paused,
+//! a command advances the simulation just until its reply arrives. The console is drawn in `view`.
 
 #[doc(hidden)]
 pub use slotlab_protocol::msg::console::Press;
@@ -43,11 +43,11 @@ pub enum PanelAutoOpen {
     /// No reply is awaited. A button's command does not open the panel, because the user is watching the stage.
     #[default]
     Rests,
-    /// That of the line which was typed now does.
+    /// The reply to the line that was just typed opens the panel if it is long.
     May,
-    /// It did.
+    /// A long reply has opened the panel.
     Did,
-    /// The learner closed it again: it stays as they left it.
+    /// The learner closed the panel after it opened, so it does not open automatically again.
     Never,
 }
 
@@ -100,10 +100,11 @@ impl ConsoleHandler<'_> {
         }
     }
 
-    /// Enter. An empty line runs nothing: what is suggested there, nobody has typed. But it looks typed to some, so
-    /// the first Enter types it, and the second one runs it. To a question nobody says yes by accident.
+    /// Handles Enter. An empty line runs nothing, because the user has not typed the suggestion shown there. It can
+    /// look typed, though, so the first Enter fills it in and the second runs it. A program's question is never
+    /// answered this way, so that "yes" is not sent by accident.
     ///
-    /// A line runs at the moment that is on the screen, however one came there.
+    /// A line runs at the moment that is on the screen, even after a rewind.
     pub(crate) fn submit(&mut self) {
         let blank = self.typing.line.trim().is_empty() && !self.typing.is_searching();
         let (line, was_pasted) = (self.typing.take(), std::mem::take(&mut self.queue.was_pasted));
@@ -163,7 +164,7 @@ impl ConsoleHandler<'_> {
         self.wait_for_prompt(client);
     }
 
-    /// Whether a program gets a line although it looks like a shell's: it is a shell itself, or has asked for "yes".
+    /// Whether a program gets a line that looks like a shell command: it is a shell itself, or has asked for "yes".
     fn takes_any_line(&self, client: ClientId, line: &str) -> bool {
         let view = self
             .cx
@@ -220,7 +221,7 @@ impl ConsoleHandler<'_> {
         while run.world().now() < end && !run.is_at_prompt(client) {
             run.advance(run.world().now().plus_micros(100), wall);
         }
-        // In so short a time a vote can be over: what is told is what is there.
+        // Even this short wait can include a whole election, so bring the narration up to date.
         self.cx.playback.follow_reply(run, self.cx.page.lang);
     }
 
@@ -255,7 +256,7 @@ impl ConsoleHandler<'_> {
         self.cx.page.update(Msg::Panel(Panel::Console));
     }
 
-    /// Starts `redis-cli` against a node; in a container that is down Docker says so.
+    /// Starts `redis-cli` for a node. If it would run in a container that is down, Docker's error is shown instead.
     fn connect(&mut self, node: ContainerIx) -> Option<ClientId> {
         let run = self.cx.run.as_ref()?;
         let (at, mut argv) = run.cli_invocation(node, self.follow);
@@ -286,7 +287,7 @@ impl ConsoleHandler<'_> {
         }
     }
 
-    /// Ctrl-C: forgets the line; if there is none, ends what runs.
+    /// Handles Ctrl-C: clears the input line, or if that is empty, interrupts the running program.
     fn interrupt(&mut self) {
         if !self.typing.line.is_empty() || self.typing.is_searching() {
             return self.typing.end_search(false);
@@ -313,8 +314,8 @@ impl ConsoleHandler<'_> {
         let before = self.prompt().asked();
         self.cx.act(Action::Interrupt(client));
         self.wait_for_prompt(client);
-        // redis-cli has ended, and the next one is started where the prompt was: it may have followed a
-        // redirection since it was started, and one that was used before talks to another node.
+        // redis-cli has exited, so start the next one at the node where the prompt was. It may have followed a
+        // redirection since it started, and an earlier redis-cli may be connected to another node.
         if !matches!(self.prompt().foreground(), Some(Foreground::Shell(_))) {
             *self.asked = before;
         }
@@ -324,13 +325,13 @@ impl ConsoleHandler<'_> {
         self.cx.run.as_ref().is_some_and(shell::is_following)
     }
 
-    /// Ctrl-D on an empty line: the program ends, and what is below it has the keyboard.
+    /// Handles Ctrl-D on an empty line: the foreground program exits, and the previous one gets the input.
     fn end_of_input(&mut self) {
         match self.prompt().foreground().filter(|_| self.typing.line.is_empty()) {
             Some(Foreground::Cli(_) | Foreground::Shell(Place::Container(_))) => {
                 self.send_to_foreground("exit".into())
             }
-            // There is nothing below; but a shell is what was wanted.
+            // No redis-cli is running yet, so start one and exit it to reach the shell.
             Some(Foreground::Fresh(node)) => {
                 self.open(node);
                 self.send_to_foreground("exit".into());
@@ -339,7 +340,7 @@ impl ConsoleHandler<'_> {
         }
     }
 
-    /// The Tab key.
+    /// Handles Tab: fills in the suggestion on an empty line, and otherwise completes the line.
     fn complete(&mut self) {
         if let (true, Some(Suggestion::Line(line))) =
             (self.typing.line.is_empty(), self.prompt().offer())
@@ -351,12 +352,12 @@ impl ConsoleHandler<'_> {
         self.typing.complete(|line| complete::lines(run, line, redis));
     }
 
-    /// Ctrl-L: the screen begins anew.
+    /// Handles Ctrl-L: clears the screen.
     fn clear_screen(&mut self) {
         *self.wiped = self.cx.run.as_ref().and_then(|run| run.log().last()).map(|entry| entry.id);
     }
 
-    /// To the first moment, and on from there.
+    /// Rewinds to the start of the run and plays it, showing the output of Docker Compose.
     pub(crate) fn watch_boot(&mut self) {
         self.cx.page.update(Msg::Console(ConsoleTab::Compose));
         if let Some(run) = &mut self.cx.run {
@@ -365,8 +366,8 @@ impl ConsoleHandler<'_> {
         }
     }
 
-    /// Opens a tab of the panel; in the console's own one types, unless that would bring up a phone's
-    /// keyboard over it.
+    /// Opens a tab of the panel. The terminal tab also focuses the prompt, except in a narrow window, where a phone's
+    /// keyboard would cover the panel.
     pub(crate) fn show_tab(&mut self, tab: ConsoleTab) {
         self.cx.page.update(Msg::Console(tab));
         if tab == ConsoleTab::Cli && MIN_WINDOW_FOR_PANEL.0 <= self.cx.page.window.0 {
@@ -374,7 +375,7 @@ impl ConsoleHandler<'_> {
         }
     }
 
-    /// Somebody wants to talk to a node.
+    /// Points the console at a node and focuses the prompt.
     pub(crate) fn talk_to(&mut self, node: ContainerIx) {
         *self.asked = Some(node);
         self.cx.effects.push(Effect::Focus("cli"));
@@ -387,7 +388,7 @@ impl ConsoleHandler<'_> {
         if is_frame && heard == self.detour.log_len {
             return;
         }
-        // In the past others had the slots.
+        // Forget the fallback after a rewind, because other nodes may have owned the slots then.
         let at = self.cx.run.as_ref().map_or(Time::default(), |run| run.world().now());
         if at < self.detour.at {
             *self.detour = FallbackNode::default();
@@ -404,11 +405,11 @@ impl ConsoleHandler<'_> {
         self.stop_waiting();
         *self.asked = Some(to);
         self.typing.set(line.unwrap_or_default());
-        // Some type it anew without a look.
+        // Select the line, so that a user who retypes it without looking replaces it.
         self.cx.effects.push(Effect::Select("cli"));
     }
 
-    /// Ctrl-C for whoever waits in vain: one keyboard is one program's.
+    /// Interrupts the foreground program if it is waiting for a reply, because only one program can have the input.
     fn stop_waiting(&mut self) {
         if let (Some(Foreground::Cli(client)), true) =
             (self.prompt().foreground(), self.prompt().is_busy())
@@ -432,7 +433,7 @@ impl ConsoleHandler<'_> {
     }
 }
 
-/// Whether what came of the line that was typed last has no room above the prompt.
+/// Whether the output of the last typed line does not fit above the prompt.
 fn has_long_answer(run: &Run) -> bool {
     let log = run.log();
     let Some(&typed) = until(run.index().typed(), log.len()).last() else { return false };

@@ -1,22 +1,22 @@
-//! What the learner types: the line, the lines before it, Tab, and the search in them.
+//! The console's line editor: the input line, its history, Tab completion and history search.
 //!
-//! Pure text; it lasts for the visit, whatever runs. Absent: where the cursor stands, which the browser
-//! knows; [`edit`] has the keys of a terminal that a browser's field lacks.
+//! It only handles text, and lasts until the page is closed, whichever run is open. The browser tracks the caret;
+//! [`edit`] implements the terminal keys that a browser's input field lacks.
 
 pub use slotlab_protocol::msg::console::edit;
 
-/// The line, and the lines before it.
+/// The console's input line and its history.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct LineEditor {
     /// The current input, or the search text during a history search.
     pub line: String,
     history: Vec<String>,
-    /// How far back in the history; 0 is the line itself.
+    /// The number of steps back in the history; 0 is the current line.
     back: usize,
     draft: String,
-    /// What was typed before Tab, and which of its completions the line is.
+    /// The text before Tab was first pressed, and the index of the completion that is shown.
     tab: Option<(String, usize)>,
-    /// Which of the lines that fit is shown, the last first, if one searches.
+    /// During a history search, the index of the match that is shown, counted from the newest.
     search: Option<usize>,
 }
 
@@ -40,7 +40,7 @@ impl LineEditor {
         self.search = None;
         line
     }
-    /// Keeps a line for the arrow keys.
+    /// Adds a line to the history.
     pub(crate) fn remember(&mut self, line: &str) {
         if !line.trim().is_empty() && self.history.last().is_none_or(|last| last != line) {
             self.history.push(line.to_owned());
@@ -66,7 +66,7 @@ impl LineEditor {
         };
         self.tab = None;
     }
-    /// Completes the line; the next way with every further call. `ways`: what a line may become.
+    /// Completes the line. Repeated calls cycle through the completions, which `ways` returns for a given line.
     pub(crate) fn complete(&mut self, ways: impl Fn(&str) -> Vec<String>) {
         let (stem, nth) = match self.tab.take() {
             Some((stem, nth)) => (stem, nth + 1),
@@ -75,12 +75,12 @@ impl LineEditor {
         let ways = ways(&stem);
         if let Some(way) = ways.get(nth % ways.len().max(1)) {
             self.line = way.clone();
-            // The only way is gone on, not gone over again.
+            // With a single completion there is nothing to cycle through, so the next Tab continues from it.
             self.tab = (1 < ways.len()).then_some((stem, nth));
         }
     }
 
-    /// Begins to look for an earlier line; again: for one before the one that was found.
+    /// Starts a history search, or moves to the next older match.
     pub(crate) fn search(&mut self) {
         self.search = Some(match self.search {
             None => 0,
@@ -88,7 +88,7 @@ impl LineEditor {
             Some(nth) => nth,
         });
     }
-    /// Ends the search; `take`: the line that was found is the line now.
+    /// Ends the search. With `take`, the match becomes the input line.
     pub(crate) fn end_search(&mut self, take: bool) {
         let found = self.found().filter(|_| take).map(str::to_owned);
         self.set(found.unwrap_or_default());

@@ -1,4 +1,5 @@
-//! The console: the prompt, the shell behind it, and the panel with its output.
+//! The console in which the user types `redis-cli` and shell commands: the prompt, the shell behind it, and the panel
+//! with its output.
 
 pub(crate) mod failure;
 pub(crate) mod fallback_node;

@@ -6,10 +6,10 @@ use super::shell::command::is_for_a_shell;
 use crate::internal::shell::{self as prompt, Prompt, without_second_prompt};
 use crate::shell::is_incomplete;
 
-/// For whom a command is, as far as its prompt says.
+/// The program that a command is meant for, according to its prompt.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Reader {
-    /// Whoever has the keyboard.
+    /// The foreground program.
     Any,
     Shell,
     /// `redis-cli`, connected to this `host:port` or port.
@@ -23,13 +23,13 @@ pub(crate) struct Command {
     pub(crate) reader: Reader,
 }
 
-/// What a text holds.
+/// The result of splitting a text into commands.
 #[derive(Default, PartialEq, Eq, Debug)]
 pub(crate) struct Commands {
     pub(crate) complete: Vec<Command>,
     /// The beginning of a command that needs more lines.
     pub(crate) unfinished: Option<Command>,
-    /// How many lines were taken for output.
+    /// The number of lines that were skipped as output.
     pub(crate) skipped: usize,
 }
 
@@ -47,7 +47,8 @@ fn split_prompt(line: &str, hash: bool) -> Option<(Reader, &str)> {
     Some((reader, command.trim_start()))
 }
 
-/// Splits `text`. `begun` is what was typed before it; `for_shell`: whether a shell has the keyboard.
+/// Splits `text` into commands. `begun` is an unfinished command before it; `for_shell` is true if a shell is in the
+/// foreground.
 pub(crate) fn split(text: &str, begun: Option<Command>, for_shell: bool) -> Commands {
     let text = text
         .replace(['\u{a0}', '\u{202f}'], " ")
@@ -94,7 +95,7 @@ pub(crate) fn split(text: &str, begun: Option<Command>, for_shell: bool) -> Comm
             Reader::Shell => true,
             Reader::Redis(_) => false,
         };
-        // Web pages leave spaces behind a backslash; PowerShell and cmd continue with other signs.
+        // Web pages leave spaces after a backslash; PowerShell and cmd use other continuation characters.
         if let Some(start) = [" \\", " `", " ^"]
             .iter()
             .find_map(|sign| command.text.trim_end().strip_suffix(sign))

@@ -1,4 +1,4 @@
-//! Where the prompt leads, and what it suggests.
+//! Read-only queries on the console: which program and node the prompt sends commands to, and what it suggests.
 
 use crate::app::simulation::console::fallback_node::FallbackNode;
 use crate::app::simulation::console::line_editor::LineEditor;
@@ -14,7 +14,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::{ClientId, Place};
 use crate::story::StoryOutcome;
 
-/// The console's state, for reading.
+/// A read-only view of the console's state.
 #[derive(Clone, Copy)]
 pub(crate) struct Prompt<'a> {
     pub(crate) run: &'a Option<Run>,
@@ -27,7 +27,7 @@ pub(crate) struct Prompt<'a> {
 }
 
 impl Prompt<'_> {
-    /// Whether whoever has the keyboard reads nothing now.
+    /// Whether the foreground program is busy and does not read input.
     pub(crate) fn is_busy(self) -> bool {
         let (Some(run), Some(Foreground::Cli(client))) = (&self.run, self.foreground()) else {
             return false;
@@ -35,7 +35,7 @@ impl Prompt<'_> {
         !run.is_at_prompt(client)
     }
 
-    /// Who has the keyboard: the server that was chosen last, or whoever had it in the run.
+    /// The foreground program: that of the server chosen last, or else the one last used in the run.
     pub(crate) fn foreground(self) -> Option<Foreground> {
         let run = self.run.as_ref()?;
         if let Some(node) = self.asked.filter(|ix| run.shown_servers().contains(ix)) {
@@ -56,7 +56,7 @@ impl Prompt<'_> {
         Some(self.promoted_successor(run, front).map_or(front, Foreground::Fresh))
     }
 
-    /// The node that the prompt leads to.
+    /// The node that the prompt sends commands to.
     pub(crate) fn asked(self) -> Option<ContainerIx> {
         let run = self.run.as_ref()?;
         match self.foreground()? {
@@ -67,7 +67,7 @@ impl Prompt<'_> {
         }
     }
 
-    /// What the prompt suggests while nothing is typed.
+    /// The suggestion that the prompt shows while its input is empty.
     pub(crate) fn offer(self) -> Option<Suggestion> {
         let run = self.run.as_ref()?;
         match suggest::offer(run, self.foreground()?, self.follow) {
@@ -89,13 +89,13 @@ impl Prompt<'_> {
         }
     }
 
-    /// Whether what is typed is for the node, not for a shell.
+    /// Whether typed input goes to a Redis node rather than a shell.
     pub(crate) fn types_to_redis(self) -> bool {
         let shell = matches!(self.foreground(), Some(Foreground::Shell(_)));
         !shell && !is_for_a_shell(&self.typing.line)
     }
 
-    /// Whether a new line would be a command, not an answer.
+    /// Whether a new line would be a command, not an answer to a program's question.
     pub(super) fn is_at_command(self) -> bool {
         match (&self.run, self.foreground()) {
             (Some(run), Some(Foreground::Cli(client))) => run.is_at_command(client),
@@ -128,7 +128,7 @@ impl Prompt<'_> {
     /// shows the dead connection, and in a lesson, whose questions are about a specific node.
     fn promoted_successor(self, run: &Run, front: Foreground) -> Option<ContainerIx> {
         let silent = match front {
-            // The user put it behind a partition.
+            // The user deliberately put this terminal behind a partition.
             Foreground::Cli(client) if is_cut_off(run, client) => return None,
             Foreground::Cli(client) if run.is_at_prompt(client) => connected_server(run, client)?,
             Foreground::Fresh(node) => node,

@@ -1,4 +1,5 @@
-//! Commands that wait for the one before them. They are no part of a run until they are typed into it.
+//! Queues console commands until the previous one has finished. They are not part of a run until they are typed into
+//! it.
 
 use super::pasted_lines::{self, Command, Reader};
 use super::shell::availability;
@@ -12,32 +13,32 @@ use crate::sim::{Action, Life, What};
 use crate::words::{Millis, Time};
 use std::collections::VecDeque;
 
-/// The most commands that wait.
+/// The maximum number of queued commands.
 pub(crate) const MAX_COMMANDS: usize = 1000;
 /// The longest pasted text, in bytes.
 pub(crate) const MAX_BYTES: usize = 100_000;
-/// A container that has not followed Docker by then is not waited for.
+/// How long to wait for a Docker command to take effect on its containers.
 const DOCKER_TIMEOUT: Millis = Millis(30_000);
 
-/// What was typed or pasted and has not run yet.
+/// The commands that were typed or pasted and have not run yet.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct CommandQueue {
     commands: VecDeque<Command>,
     /// A command that needs more lines.
     pub(crate) unfinished: Option<Command>,
-    /// How many lines of the last text were taken for output.
+    /// The number of lines in the last text that were skipped as output.
     pub(crate) skipped: usize,
     /// Whether the last text was too long.
     pub(crate) is_refused: bool,
-    /// Whether several commands came at once: then each waits for an answer, however long that takes.
+    /// Whether several commands were added at once. Each then waits for the previous reply, however long that takes.
     is_batch: bool,
-    /// Whether time was let pass for the first command.
+    /// Whether the simulation has already been advanced to unblock the first command.
     pub(crate) has_hurried: bool,
-    /// Whether the last text was pasted and ran at once: Enter is not needed then, and takes no suggestion.
+    /// Whether the last text was pasted and ran at once. An Enter after it must not accept the suggestion.
     pub(crate) was_pasted: bool,
 }
 
-/// What the next command waits for.
+/// The reason why the next command cannot run yet.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Blocker {
     Docker,
@@ -67,13 +68,13 @@ impl CommandQueue {
         }
     }
 
-    /// Makes a command the next one. It waits for the answer to the last.
+    /// Makes a command the next one. It waits for the reply to the previous command.
     pub(crate) fn push_front(&mut self, command: Command) {
         self.is_batch = true;
         self.commands.push_front(command);
     }
 
-    /// What keeps the first command from running.
+    /// The reason why the first command cannot run yet, if any.
     pub(crate) fn blocker(&self, run: &Run) -> Option<Blocker> {
         let next = self.commands.front()?;
         let is_asked = || self.is_batch && is_question(run) && !is_answer(next);
@@ -90,7 +91,8 @@ impl CommandQueue {
     }
 }
 
-/// What the last command is still doing, if that will end. Only a batch waits for a reply at redis-cli's prompt.
+/// The previous command's unfinished work, if it will end by itself. Only a batch waits for a reply at redis-cli's
+/// prompt.
 pub(crate) fn unfinished_work(run: &Run, is_batch: bool) -> Option<Blocker> {
     if docker_is_busy(run) {
         return Some(Blocker::Docker);
@@ -100,7 +102,7 @@ pub(crate) fn unfinished_work(run: &Run, is_batch: bool) -> Option<Blocker> {
     if view.prompt.is_some() {
         return None;
     }
-    // What never ends by itself is as good as another terminal.
+    // Do not wait for a program that never ends by itself; treat it as running in another terminal.
     let repeats = last_line(run).is_some_and(|line| line.contains(" -r -1"));
     let reads = run.branch_data().terminals.get(client).is_some_and(|terminal| terminal.reads);
     let is_endless = view.listens
@@ -114,7 +116,7 @@ fn is_answer(command: &Command) -> bool {
     command.reader == Reader::Any && !is_for_a_shell(&command.text) || command.text.trim() == "yes"
 }
 
-/// Whether the program that has the keyboard waits for something else than a command.
+/// Whether the foreground program is waiting for the answer to a question rather than for a command.
 pub(crate) fn is_question(run: &Run) -> bool {
     let Some(Foreground::Cli(client)) = run.foreground() else { return false };
     let prompt = run.world().clients().find(|view| view.id == client).and_then(|view| view.prompt);

@@ -1,4 +1,4 @@
-//! Takes typed and pasted text into the queue, and runs each command when it is its turn.
+//! Adds typed and pasted text to the console's queue, and runs each command once the previous one has finished.
 
 use super::input::{ConsoleHandler, PanelAutoOpen};
 use super::pasted_lines::{Command, Reader};
@@ -11,7 +11,7 @@ use crate::compose;
 use crate::sim::Place;
 use crate::words::Millis;
 
-/// For so long a waiting command may move the clock itself, so that a quick predecessor needs no Play or Next.
+/// How far a queued command may advance the simulation, so that a quick predecessor needs no Play or Next.
 const CATCH_UP: Millis = Millis(2000);
 
 impl ConsoleHandler<'_> {
@@ -39,13 +39,13 @@ impl ConsoleHandler<'_> {
         self.queue.pop(run)
     }
 
-    /// Types a command to whom its prompt says.
+    /// Sends a command to the program that its prompt names.
     pub(crate) fn run_command(&mut self, Command { text, reader }: Command) {
         let Some(front) = self.prompt().foreground() else { return };
         let is_in_script = matches!((front, &*self.cx.run), (Foreground::Cli(client), Some(run))
             if run.world().is_script(client) && run.is_at_prompt(client));
         match (reader, front) {
-            // The post has left its container without saying so.
+            // Docker only exists on the host, so the pasted text must have left its container without an `exit`.
             (Reader::Shell, _) if is_docker(&text) => {
                 self.send_to_shell(Foreground::Shell(Place::Host), text)
             }

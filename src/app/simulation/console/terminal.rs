@@ -1,9 +1,10 @@
-//! Who has the keyboard: a `redis-cli` that runs, one that the next line starts, or a shell.
+//! Tracks the console's terminals and finds the foreground program: a running `redis-cli`, one that the next line will
+//! start, or a shell.
 //!
-//! The console is one screen. Programs lie on each other as in a terminal: whoever was started or typed to
-//! last is on top, and when it ends, the one below has the keyboard again. All of it follows from the
-//! run's own log, so that another moment, another branch and a shared link have the right prompt.
-//! Invariant: what was opened after the cursor does not exist at the cursor.
+//! The console is one screen, and its programs form a stack as in a terminal. The one that was started or typed to last
+//! is on top, and when it ends, the one below gets the input again. All of this is derived from the run's log, so that
+//! another moment, another branch and a shared link have the right prompt. Invariant: a terminal that was opened after
+//! the cursor does not exist at the cursor.
 
 use super::shell::address;
 use crate::shapes::Spec;
@@ -14,32 +15,32 @@ use std::collections::BTreeMap;
 /// A `redis-cli` that the learner started.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Terminal {
-    /// Its client.
+    /// The simulated client that runs it.
     pub client: ClientId,
-    /// Against which node.
+    /// The node that it was started for.
     pub node: ContainerIx,
     /// Whether it follows redirections.
     pub follow: bool,
-    /// Whether it reads commands, rather than carrying out one.
+    /// Whether it is interactive, rather than running a single command.
     pub reads: bool,
 }
 
-/// Who has the keyboard.
+/// The program that receives the console's input.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Foreground {
-    /// This program.
+    /// A running program, usually `redis-cli`.
     Cli(ClientId),
-    /// A `redis-cli` against this server, which the first line starts.
+    /// A `redis-cli` for this server that is not running yet. The next line starts it.
     Fresh(ContainerIx),
     /// A shell, on the host or in a container.
     Shell(Place),
 }
 
-/// What happened at the keyboard.
+/// An event that changes the stack of console programs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum TerminalEvent {
     Opened(Terminal),
-    /// A script that ends with `&`: it prints, and does not get the keyboard.
+    /// A script that ends with `&`: it prints output, but does not receive input.
     Background(Terminal),
     Typed(ClientId),
     /// `docker exec -it NODE sh`
@@ -48,13 +49,13 @@ enum TerminalEvent {
     Left,
 }
 
-/// All that happened at the keyboard of a branch, by the entry that tells of it.
+/// The terminal events of one branch of a run, keyed by their log entry.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Terminals(BTreeMap<EntryId, TerminalEvent>);
 
 impl Terminals {
-    /// The last terminal against `node` that exists at the cursor. One whose server was gone meanwhile would answer
-    /// the next line with that news: whoever turns to a node gets a fresh one.
+    /// The latest interactive terminal for `node` that exists at the cursor. One whose connection was lost is skipped,
+    /// because it would answer the next line with a connection error.
     pub fn find(&self, world: &World, node: ContainerIx, follow: bool) -> Option<&Terminal> {
         let is_sound = |client| world.clients().any(|view| view.id == client && !view.cut);
         self.opened().rev().find(|own| {
@@ -69,8 +70,8 @@ impl Terminals {
     pub fn get(&self, client: ClientId) -> Option<&Terminal> {
         self.opened().rev().find(|terminal| terminal.client == client)
     }
-    /// Who has the keyboard after the entry `last`; None if nobody had it yet. `left`: whether a program
-    /// ended because somebody wanted it to.
+    /// The foreground program after the entry `last`; `None` if none has been started yet. `left` returns whether the
+    /// user exited a program deliberately.
     pub fn foreground(
         &self,
         world: &World,
@@ -138,7 +139,7 @@ impl Terminals {
         self.0.insert(at, TerminalEvent::Opened(terminal));
     }
     pub(crate) fn open_script(&mut self, at: EntryId, client: ClientId, is_background: bool) {
-        // It reads no commands of Redis, so its node is never asked for.
+        // A script reads no Redis commands, so its node is never used.
         let terminal = Terminal { client, node: ContainerIx(0), follow: false, reads: false };
         self.0.insert(
             at,
@@ -164,7 +165,8 @@ impl Terminals {
     }
 }
 
-/// Its server is back in another network, which its connection does not reach: the prompt needs a new session.
+/// Whether the terminal's server is back in a network that the old connection does not reach, so a new session is
+/// needed.
 fn is_stale(world: &World, terminal: &Terminal) -> bool {
     world.has_dead_connection(terminal.client)
         && world.node(terminal.node).is_some()
@@ -180,8 +182,8 @@ fn is_up(world: &World, ix: ContainerIx) -> bool {
     !matches!(world.state(ix), S::Absent | S::Created | S::Starting | S::Exited(_))
 }
 
-/// How `redis-cli` is started against a node: from the host through a published port if there is one,
-/// otherwise in the node's container.
+/// The place and the arguments for starting `redis-cli` for a node: on the host through a published port if there is
+/// one, otherwise in the node's container.
 pub fn command(spec: &Spec, node: ContainerIx, follow: bool) -> (Place, Vec<String>) {
     let port = match spec.container(node).map(|own| &own.program) {
         Some(Program::Server(server)) => server.config.port,
@@ -215,7 +217,7 @@ pub fn is_manager(argv: &[String]) -> bool {
     argv.iter().any(|word| word == "--cluster")
 }
 
-/// What a terminal that is yet to be opened will show.
+/// The prompt that a `redis-cli` with these arguments will show once it is started.
 pub fn fresh_prompt(argv: &[String]) -> String {
     let port = argv.last().map(String::as_str).unwrap_or("6379");
     format!("127.0.0.1:{port}> ")

@@ -1,4 +1,5 @@
-//! "Why?" beside a cluster error, a line of `--cluster create` or a line of `CLUSTER NODES`.
+//! The "Why?" button, which explains a cluster error, a line of `--cluster create` or a line of `CLUSTER NODES`. This
+//! file finds the command that produced a line.
 
 pub(crate) mod view;
 
@@ -8,7 +9,7 @@ use crate::protocol::msg::why::is_create_line;
 use crate::sim::{Action, Entry, What};
 use crate::words::Time;
 
-/// The last line that was typed up to a moment, with its entry.
+/// The last line typed at or before `at`, with its log entry.
 pub(crate) fn command_before(run: &Run, at: Time) -> Option<(&Entry, &str)> {
     let log = run.log();
     let typed = until(run.index().typed(), log.len()).iter().rev().map(|place| &log[*place]);
@@ -20,7 +21,7 @@ pub(crate) fn command_before(run: &Run, at: Time) -> Option<(&Entry, &str)> {
     })
 }
 
-/// Whether a printed line comes from a create. Other `--cluster` commands print some of the same lines.
+/// Whether a printed line comes from `--cluster create`. Other `--cluster` commands print some of the same lines.
 pub(crate) fn is_of_create(run: Option<&Run>, line: &str, at: Time) -> bool {
     let command = run.and_then(|run| command_before(run, at)).map_or("", |(_, line)| line);
     is_create_line(line) && (!command.contains("--cluster") || command.contains("create"))

@@ -1,7 +1,8 @@
-//! What stands beside the stage: the chapter that is told now, or the card of a story that was told.
+//! Decides what the narration beside the stage shows: the current chapter of a failure's story, or the summary card of
+//! a finished story.
 //!
-//! The card comes when the last chapter has stood its time, and stays until it is closed, wherever its
-//! numbers lead. Who goes to a chapter reads that one. Absent: the words (`view`).
+//! The card appears once the last chapter has been shown long enough. It stays until it is closed, even if the user
+//! seeks to other moments from it, but seeking to a chapter shows that chapter. The texts are in `view`.
 
 use crate::app::simulation::playback::state::Playback;
 use crate::app::simulation::run::Run;
@@ -13,7 +14,7 @@ use crate::words::Time;
 /// Identifies a story independently of its index in a branch: its node and its start time.
 type StoryId = (ContainerIx, Time);
 
-/// Which story was told.
+/// Tracks the story that was narrated last, and the state of its summary card.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct NarrationState {
     told: Option<StoryId>,
@@ -23,7 +24,7 @@ pub struct NarrationState {
     is_reading_chapter: bool,
     /// Whether the user has moved the cursor since closing the card.
     returned: bool,
-    /// The moment on the screen is one that they went to, not one that came.
+    /// Whether the current moment was reached by seeking instead of by playback.
     sought: bool,
     /// The story and chapter that were shown when the user chose this card. That chapter does not replace the card.
     suppressed_chapter: Option<(usize, usize)>,
@@ -37,7 +38,7 @@ pub use self::NarrationState as ToldStory;
 pub enum NarrationItem {
     /// A chapter, given as story index and chapter index.
     Chapter(usize, usize),
-    /// The card of this story.
+    /// The summary card of the story with this index.
     Card(usize),
 }
 
@@ -52,15 +53,15 @@ impl NarrationState {
     pub(crate) fn close(&mut self) {
         (self.open, self.returned) = (false, false);
     }
-    /// The learner went to a chapter.
+    /// Records that the user went to a chapter.
     pub(crate) fn read(&mut self) {
         self.is_reading_chapter = true;
     }
-    /// The learner went to some moment.
+    /// Records that the user moved the cursor to some other moment.
     pub(crate) fn leave(&mut self) {
         (self.is_reading_chapter, self.returned, self.sought) = (false, true, true);
     }
-    /// A story is told again from its beginning.
+    /// Resets the state, so that a story is narrated again from its beginning.
     pub(crate) fn again(&mut self) {
         *self = NarrationState::default();
     }
@@ -79,8 +80,8 @@ fn ended_operation(run: &Run, story: usize) -> Option<StoryId> {
     (operation.end()?.0 <= run.world().now()).then(|| (operation.node, operation.began()))
 }
 
-/// Whether a story goes on after a moment. That the old master came back later, or a replica moved, belongs to it, but
-/// its end is when clients had again what they asked for.
+/// Whether a story continues after `now`. It ends when service is restored, so later chapters about the old master's
+/// return or a replica's migration do not count.
 pub fn goes_on(story: &Story, now: Time) -> bool {
     story.chapters.iter().any(|chapter| now < chapter.at && !chapter.kind.is_afterword())
 }
@@ -100,7 +101,7 @@ impl NarrationState {
     fn latest(&self, run: &Run, playback: &Playback) -> Option<NarrationItem> {
         let stories = run.stories();
         let now = run.world().now();
-        // Who went back to before it was known reads of what was before.
+        // If the cursor is before the story was known, the earlier narration is shown instead.
         let is_told = |story: &Story| Some(name(story)) == self.told && story.until(now).is_some();
         let told = stories.all().position(is_told).or_else(|| {
             let mut all = run.operations().all().map(|(story, _)| story);
@@ -119,7 +120,7 @@ impl NarrationState {
         };
         match beat.is_some_and(|beat| is_news(beat.of.0, beat.of.1)) {
             true if playback.playing || !self.sought || card.is_none() => chapter,
-            // Who goes back into a story whose card was closed reads its chapters again.
+            // Seeking back into a story whose card was closed shows its chapters again.
             _ if card.is_none() && self.returned => {
                 let story = beat.and_then(|beat| stories.all().nth(beat.of.0));
                 chapter.filter(|_| story.is_some_and(|story| goes_on(story, now)))
@@ -155,7 +156,7 @@ impl NarrationState {
         }
     }
 
-    /// Another failure's card takes the place of the one that is open.
+    /// Replaces the open card with that of another failure.
     pub(crate) fn open_card(&mut self, run: &Run, playback: &Playback, story: usize) {
         let story = run.stories().all().nth(story);
         if let Some(name) = story.map(name) {
@@ -164,7 +165,7 @@ impl NarrationState {
         }
     }
 
-    /// Whether the story on the screen has been told by now; then its card comes.
+    /// Opens the card once the narration of the current story has finished.
     pub(crate) fn update(&mut self, run: &Run, playback: &Playback) {
         self.sought &= !playback.playing;
         let Some(beat) = playback.director.beat() else { return };
@@ -199,8 +200,8 @@ impl NarrationState {
     }
 }
 
-/// Whether this chapter only tells that an old master is back, and has stood its time, while nobody can take over
-/// from the master whose story was told last: that matters more.
+/// Whether this chapter should yield to the card of the story `told`. It does if it only reports an old master's return
+/// and has been shown long enough, while the failover in `told` is stuck, which matters more.
 fn gives_way(
     run: &Run,
     playback: &Playback,
@@ -217,8 +218,8 @@ fn gives_way(
         && playback.director.has_stood()
 }
 
-/// Whether this chapter tells that the old master is back, and has not stood its time: a story was told before
-/// that, and what comes after it is read all the same.
+/// Whether this chapter reports the old master's return and has not been shown long enough. It is shown even though its
+/// story has already finished.
 fn is_return(run: &Run, playback: &Playback, place: usize, nth: usize) -> bool {
     let story = run.stories().all().nth(place);
     let chapter = story.and_then(|story| story.chapters.get(nth));

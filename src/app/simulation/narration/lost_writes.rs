@@ -1,4 +1,4 @@
-//! The acknowledged writes that were lost recently.
+//! Finds the acknowledged writes that were lost recently, for the narration to report.
 
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_importance::Weight;
@@ -9,7 +9,7 @@ use crate::words::order::Arrange;
 
 /// The writes that were lost since the last fault, and those that a replaced master still has.
 pub(crate) struct LostWrites<'a> {
-    /// The user's own come first. There is at least one.
+    /// The lost writes, with the user's own first. There is at least one.
     pub(crate) writes: Vec<&'a Operation>,
     /// The loss of the run's last lost write.
     pub(crate) last: Loss,

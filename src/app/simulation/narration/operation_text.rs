@@ -1,4 +1,4 @@
-//! The text of an operation's chapters. Playback needs it too, for the time that it takes to read.
+//! The text of the chapters of a node join or a slot migration. Playback uses it too, to estimate the reading time.
 
 use crate::app::numbers::grouped;
 use crate::app::simulation::run::Run;

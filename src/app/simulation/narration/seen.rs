@@ -1,4 +1,5 @@
-//! Which chapters this browser has seen in slow motion. The playground plays those briskly from then on.
+//! Remembers which kinds of chapter this browser has already shown in slow motion. The playground plays those quickly
+//! from then on.
 
 use crate::app::effects::{BrowserState, Effects};
 use crate::app::simulation::run::Run;
@@ -7,7 +8,7 @@ use crate::app::simulation::run::story_steps::Beat;
 use crate::story::{ChapterKind, Fault};
 use std::collections::BTreeSet;
 
-/// The value is a list of chapter names, separated by spaces.
+/// The storage key. Its value is a list of chapter names, separated by spaces.
 const STORAGE_KEY: &str = "narrated";
 
 #[derive(Debug, Default)]

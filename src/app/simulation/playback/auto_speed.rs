@@ -1,26 +1,26 @@
-//! The director: where virtual time is a frame later, while the speed is "Auto".
+//! The Auto speed: decides how far virtual time advances in each frame.
 //!
-//! A failure is told in beats. Each stands on the screen for its time, however short it was: while
-//! packets decide, their microseconds last seconds; dead time between two beats passes quickly. A beat
-//! that came too early (two at one moment, or a command that had to be answered first) waits its turn,
-//! and time stands still until it is told.
+//! A failure is narrated in beats, each of which stays on the screen for a minimum wall time, however short it was in
+//! virtual time. While packets are decisive, microseconds are stretched to seconds. Idle time between two beats passes
+//! quickly. A beat that comes too early (two at one moment, or after a command that had to be answered first) is
+//! queued, and time stops until it has been shown.
 //!
-//! Invariants: no beat is left out, and none makes room for the next before it stood its time, unless a
-//! person begins something new; time never runs backwards; how it moves within a beat depends on the
-//! wall clock alone, not on the length of frames.
-//! Absent: what a beat is (`run::story_steps`), how the next one is known (`lookahead`), and every word.
+//! Invariants: no beat is skipped or replaced before its minimum time, unless the user starts something new; time never
+//! runs backwards; and progress within a beat depends only on the wall clock, not on the length of frames.
+//!
+//! Beats are defined in `run::story_steps`, and `lookahead` finds the next one.
 
 use crate::app::simulation::run::story_steps::{Beat, Pace};
 use crate::words::Time;
 
-/// What is known of the next beat.
+/// The known timing of the next beat.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Next {
-    /// It comes at this moment.
+    /// The next beat is at this time.
     At(Time),
-    /// None is in sight.
+    /// No further beat is expected within the lookahead.
     Far,
-    /// One is waited for, but nobody looks ahead: this world is too large for a copy.
+    /// A beat is expected, but its time is unknown because the world is too large to copy for a lookahead.
     Hidden,
 }
 
@@ -34,7 +34,7 @@ const SLOW_MOTION_FACTOR: u64 = 20_000;
 const MAX_IDLE_WALL_US: u64 = 3_000_000;
 /// The maximum wall time of a segment once the user has asked for the next beat, in microseconds.
 const HURRIED_US: u64 = 200_000;
-/// How long a way lasts during a brisk beat, unless the beat stays longer. In wall microseconds.
+/// The maximum wall time of a segment during a brisk beat, in microseconds, unless the beat itself stays longer.
 const BRISK_WAY_US: u64 = 400_000;
 /// The wall time for accelerating or decelerating, in microseconds.
 const RAMP_US: u64 = 240_000;
@@ -42,10 +42,10 @@ const RAMP_US: u64 = 240_000;
 const SPEED_WITHOUT_LOOKAHEAD: u64 = 4;
 /// How long the reply to a typed command takes priority over the narration, in wall microseconds.
 const ANSWER_US: u64 = 600_000;
-/// a virtual microsecond lasts no longer than this many wall microseconds.
+/// While a reply has priority, the most wall microseconds that one virtual microsecond may last.
 const ANSWER_LASTS_US: u64 = 1_000;
 
-/// A way from one moment to another, and the wall time it takes.
+/// A segment of playback from one virtual time to another, and the wall time that it takes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct Segment {
     from: Time,
@@ -80,11 +80,12 @@ fn share(way: u64, part: u64, whole: u64) -> u64 {
     (u128::from(way) * u128::from(part) / u128::from(whole.max(1))) as u64
 }
 
-/// How far one is who starts and stops softly and is even between.
+/// The distance covered after `done` of `lasts`, accelerating at the start, decelerating at the end, and at a constant
+/// speed between.
 fn eased(way: u64, lasts: u64, done: u64) -> u64 {
     let turn = RAMP_US.min(lasts / 2).max(1);
     let even = lasts - turn;
-    // At full speed the way would take `even`; a turn covers half of what it would at full speed.
+    // At full speed the distance would take `even`. A ramp covers half of what it would at full speed.
     let ramp = |time: u64| share(share(way, time, even), time, 2 * turn);
     match done {
         _ if done < turn => ramp(done),
@@ -98,23 +99,23 @@ fn idle_wall_time(way: u64) -> u64 {
     (way.isqrt() * 670).min(MAX_IDLE_WALL_US)
 }
 
-/// Who decides how time passes.
+/// Controls the progress of virtual time at the Auto speed, and tracks which beat is on the screen.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Director {
-    /// Wall time while time runs, in microseconds.
+    /// The wall time spent playing, in microseconds.
     clock: u64,
-    /// How many beats of this run were told.
+    /// The number of this run's beats that have been shown.
     told: usize,
-    /// The one that is on the screen,
+    /// The beat on the screen.
     beat: Option<Beat>,
-    /// and since when.
+    /// The value of `clock` when that beat appeared.
     since: u64,
     leg: Option<Segment>,
     /// The value of `clock` until which the reply to a command has priority.
     answer: u64,
-    /// A person did something: what begins with it does not wait for what was told before.
+    /// Whether the user has just acted, so that the beat which the action starts need not wait for earlier ones.
     begun: bool,
-    /// How long the beat on the screen stays instead of its own time, in wall microseconds.
+    /// Overrides the minimum time of the beat on the screen, in wall microseconds.
     duration: Option<u64>,
     /// Whether the user asked for the next beat while time ran.
     is_hurried: bool,
@@ -123,7 +124,7 @@ pub struct Director {
 }
 
 impl Director {
-    /// How many beats were told.
+    /// The number of beats that have been shown.
     pub fn told(&self) -> usize {
         self.told
     }
@@ -131,20 +132,21 @@ impl Director {
     pub fn beat(&self) -> Option<&Beat> {
         self.beat.as_ref()
     }
-    /// Whether the beat on the screen has stood its time.
+    /// Whether the beat on the screen has been shown for its minimum time.
     pub fn has_stood(&self) -> bool {
         self.since + self.min_duration() <= self.clock
     }
-    /// Whether nothing is known to follow the beat on the screen.
+    /// Whether the beat on the screen has had its minimum time, and no other is known to follow.
     pub fn is_done(&self) -> bool {
         self.leg.is_none() && self.has_stood()
     }
-    /// Whether the beat on the screen has stood its time for so long already, and none is known to follow.
+    /// Whether the minimum time of the beat on the screen ended at least `long` wall microseconds ago, and no other is
+    /// known to follow.
     pub fn rests_since(&self, long: u64) -> bool {
         self.leg.is_none() && self.since + self.min_duration() + long <= self.clock
     }
-    /// How much of the time of the beat on the screen is over, and how much it has, in wall
-    /// microseconds; None if it stays until something happens.
+    /// The elapsed and the total time of the beat on the screen, in wall microseconds. `None` if it stays until
+    /// something happens.
     pub fn bar(&self) -> Option<(u64, u64)> {
         self.beat?;
         let leg = self.leg?;
@@ -154,7 +156,7 @@ impl Director {
             (leg.began + leg.lasts + rest).saturating_sub(self.since).max(self.min_duration());
         Some(((self.clock - self.since).min(whole), whole))
     }
-    /// How long a virtual microsecond lasts where packets are seen flying, in wall microseconds.
+    /// The wall microseconds per virtual microsecond, while packets are shown in slow motion.
     pub fn magnified(&self) -> Option<u64> {
         let leg = self.leg.filter(|leg| !leg.is_eased && self.clock < leg.began + leg.lasts)?;
         Some(leg.lasts / leg.to.micros_since(leg.from).max(1))
@@ -166,7 +168,7 @@ impl Director {
         self.beat = self.told.checked_sub(1).map(|place| beats[place]);
         self.restart();
     }
-    /// Another beat is on the screen.
+    /// Resets the timing for a new beat on the screen.
     fn restart(&mut self) {
         (self.since, self.leg, self.duration, self.is_hurried) = (self.clock, None, None, false);
         self.is_brisk = false;
@@ -175,22 +177,22 @@ impl Director {
     fn min_duration(&self) -> u64 {
         self.beat.map_or(0, |beat| self.duration.unwrap_or(beat.stands))
     }
-    /// The beat on the screen stays at least so long, in wall microseconds.
+    /// Keeps the beat on the screen for at least `duration` wall microseconds.
     pub(crate) fn hold_for(&mut self, duration: u64) {
         (self.duration, self.leg) = (Some(duration.max(self.min_duration())), None);
     }
-    /// The beat on the screen stays only so long, in wall microseconds.
+    /// Shortens the beat on the screen to `duration` wall microseconds.
     pub(crate) fn play_briskly(&mut self, duration: u64) {
         (self.duration, self.leg, self.is_brisk) = (Some(duration), None, true);
     }
     pub(crate) fn is_brisk(&self) -> bool {
         self.is_brisk
     }
-    /// The beat on the screen was read. If `is_hurried`, the way to the next one is cut short too.
+    /// Ends the minimum time of the beat on the screen. With `is_hurried`, the time to the next one is shortened too.
     pub(crate) fn release(&mut self, is_hurried: bool) {
         (self.duration, self.leg, self.is_hurried) = (Some(0), None, is_hurried);
     }
-    /// Somebody took something back, or went to another run: what is on the screen may never have happened.
+    /// Resynchronises with `beats` after an undo or a change of run, when the beat on the screen may not exist in them.
     pub(crate) fn check(&mut self, beats: &[Beat]) {
         let here = self.told.checked_sub(1).and_then(|place| beats.get(place));
         if here != self.beat.as_ref() {
@@ -201,31 +203,31 @@ impl Director {
             }
         }
     }
-    /// Time passes without a director, or was put somewhere: all beats up to now are told.
+    /// Marks all of `beats` as shown. Used when time advances at a fixed speed or jumps.
     pub(crate) fn follow(&mut self, elapsed: u64, beats: &[Beat]) {
         self.clock += elapsed;
         if self.told != beats.len() || self.beat != beats.last().copied() {
             self.jump_to_beat(beats, beats.len());
         }
     }
-    /// Somebody typed a line and waits for the answer.
+    /// Gives priority to the reply to a line that the user has just typed.
     pub(crate) fn answer_first(&mut self) {
         self.answer = self.clock + ANSWER_US;
     }
-    /// The line has begun a story: its answer comes when that is told.
+    /// Withdraws that priority, because the typed line has started a story that must be narrated first.
     pub(crate) fn answer_in_turn(&mut self) {
         self.answer = 0;
     }
-    /// Somebody did something to the cluster.
+    /// Records that the user has acted on the cluster.
     pub(crate) fn begin(&mut self) {
         self.begun = true;
     }
-    /// Whether somebody waits for an answer: then time does not stop for a beat.
+    /// Whether a reply has priority, in which case time does not stop for a beat.
     fn is_answering(&self) -> bool {
         self.clock < self.answer
     }
 
-    /// Where time shall be after a frame that took `elapsed`. `beats` are those up to `now`.
+    /// Returns the virtual time to reach after a frame that took `elapsed`. `beats` are those up to `now`.
     pub(crate) fn frame(
         &mut self,
         elapsed: u64,
@@ -272,7 +274,7 @@ impl Director {
         self.told = self.told.min(beats.len());
         let last = self.told.checked_sub(1).map(|last| beats[last].of);
         if let Some(beat) = self.beat.filter(|beat| Some(beat.of) != last) {
-            // What was done since in the same moment stands before it, or in its place.
+            // A later action at the same moment has inserted a beat before the current one, or replaced it.
             let known = beats.iter().position(|other| other.of == beat.of);
             self.told = match known {
                 Some(place) => place + 1,

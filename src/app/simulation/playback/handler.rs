@@ -1,6 +1,6 @@
-//! Advancing the run with each frame, and going to chapters and moments.
+//! Advances the run with each frame, and handles the messages that seek to chapters and moments.
 //!
-//! Whoever goes to a moment stays there: time stands still until it is played again.
+//! Seeking pauses playback until the user starts it again.
 
 use crate::app::Notice;
 use crate::app::context::Context;
@@ -22,11 +22,11 @@ use crate::protocol::page::NarrationPace;
 use crate::sim::Action;
 use crate::words::{Millis, Time};
 
-/// A seek goes so far beyond what was seen and no farther.
+/// The furthest that a seek may go beyond the time simulated so far.
 const HORIZON: Millis = Millis::from_s(120);
 
-/// At 1× so much time that was lost to work is made up for, in microseconds: nodes that began together ping in waves,
-/// and between two of them the engine has time to spare. After a longer frame nobody was looking.
+/// The maximum lag that is caught up at 1×, in microseconds. Nodes that started together ping in waves, and the engine
+/// has spare time between two of them. A frame longer than this means that the page was hidden.
 const MAX_BEHIND_US: u64 = 4_000_000;
 
 /// At the speed Auto, time passes this much faster while only the application is still down.
@@ -35,7 +35,7 @@ const CLIENT_WAIT_SPEED: u64 = 20;
 /// A frame may handle this many events while keys are added, so that drawing does not take most of the time.
 const ADDING_BUDGET: u64 = 6_000;
 
-/// Handles the messages about time.
+/// Handles the playback messages: frames, seeking, speed and zoom.
 pub(crate) struct PlaybackHandler<'a> {
     pub(crate) lens: &'a mut TimelineZoom,
     pub(crate) card: &'a mut NarrationState,
@@ -43,8 +43,8 @@ pub(crate) struct PlaybackHandler<'a> {
 }
 
 impl PlaybackHandler<'_> {
-    /// A frame of the screen: virtual time advances, but never for so long that the page freezes.
-    /// `can_wait`: a chapter may wait for the Next button.
+    /// Advances virtual time for a frame that took `really` wall microseconds, within a budget that keeps the page
+    /// responsive. With `can_wait`, a chapter may wait for the Next button.
     pub(crate) fn frame(&mut self, really: u64, can_wait: bool) {
         let playback = &mut *self.cx.playback;
         let (elapsed, behind) =
@@ -67,7 +67,7 @@ impl PlaybackHandler<'_> {
                 let (step, carry) = FIXED_SPEEDS[rung].advance(elapsed, playback.carry);
                 playback.carry = carry;
                 let from = run.world().now();
-                // Never more than twice as fast.
+                // Catch up at no more than twice the normal speed.
                 let target = from.plus_micros(step + behind.min(step));
                 advance_within(run, target, playback.wall, playback.budget);
                 if step == elapsed && really < MAX_BEHIND_US {
@@ -82,7 +82,7 @@ impl PlaybackHandler<'_> {
         playback.seen.store(self.cx.effects);
     }
 
-    /// Notes whether the present is paused, for when the learner returns to it.
+    /// Records whether playback is paused at the end of the timeline, so that returning there restores that state.
     fn note_pause(&mut self) {
         if self.cx.run.as_ref().is_none_or(|run| run.world().now() == run.timeline().horizon()) {
             self.cx.playback.was_paused_at_end = !self.cx.playback.playing;
@@ -130,7 +130,7 @@ impl PlaybackHandler<'_> {
         self.cx.effects.persist("speed", tempo.to_stored());
     }
 
-    /// To the next chapter, or one second on if none is in sight.
+    /// Goes to the next chapter, or one second forward if none is found.
     pub(crate) fn step_forward(&mut self) {
         const STEP_US: i64 = 1_000_000;
         self.note_pause();
@@ -158,7 +158,7 @@ impl PlaybackHandler<'_> {
         let Some(run) = &mut self.cx.run else { return false };
         let place = self.cx.playback.director.told().min(run.beats().len());
         if run.all_beats().len() <= place {
-            // Nothing comes in what was seen: first to where that ends, and only from there into the new.
+            // No beat remains in the simulated time. Go to its end first, and only from there simulate further.
             let horizon = run.timeline().horizon();
             if run.world().now() < horizon {
                 self.seek(horizon);
@@ -171,8 +171,8 @@ impl PlaybackHandler<'_> {
         true
     }
 
-    /// To where what was seen ends, and on from there.
-    /// Time goes on there, unless the learner had stopped it before they looked back.
+    /// Goes to the end of the simulated time, and resumes playback unless it was paused when the learner left from
+    /// there.
     fn go_to_now(&mut self) {
         let horizon = self.cx.run.as_ref().map(|run| run.timeline().horizon());
         if let Some(horizon) = horizon {
@@ -198,7 +198,7 @@ impl PlaybackHandler<'_> {
         }
     }
 
-    /// To a chapter of a story, if it was seen.
+    /// Goes to a chapter of a story, if it has been simulated.
     fn go_to_chapter(&mut self, story: usize, chapter: usize) {
         let Some(run) = &self.cx.run else { return };
         let place = run.all_beats().iter().rposition(|b| b.of.0 == story && b.of.1 <= chapter);
@@ -236,7 +236,7 @@ impl PlaybackHandler<'_> {
         }
     }
 
-    /// To the next entry of the log.
+    /// Goes to the next log entry.
     fn next_event(&mut self) {
         self.cx.playback.pause();
         let wall = self.cx.playback.wall;
@@ -255,7 +255,7 @@ impl PlaybackHandler<'_> {
         }
     }
 
-    /// Goes to a moment, and stays there.
+    /// Goes to a moment and pauses there.
     pub(crate) fn seek(&mut self, to: Time) {
         self.cx.playback.pause();
         if let Some(run) = &mut self.cx.run {
@@ -286,7 +286,7 @@ impl PlaybackHandler<'_> {
         }
     }
 
-    /// A run is on the page again, at the moment at which it was left: so is the story that was told there.
+    /// Restores the narration when a run is reopened at the moment at which it was left.
     pub(crate) fn recall(&mut self) {
         self.cx.run.iter().for_each(|run| self.card.restore(run, self.cx.playback));
     }
@@ -309,7 +309,7 @@ fn advance_at_auto_speed(run: &mut Run, playback: &mut Playback, elapsed: u64, s
         None => {}
     }
     playback.done = done.len();
-    // CLUSTER FAILOVER is over sooner than an answer is waited for: the stage would be ahead of what is told.
+    // `CLUSTER FAILOVER` finishes within the time given to a reply, so the stage would run ahead of the narration.
     let since = |beat: &&Beat| done.last().is_some_and(|(at, _)| *at < beat.at);
     if run.beats().iter().rev().take_while(since).any(|beat| beat.begins) {
         director.answer_in_turn();
@@ -331,7 +331,7 @@ fn advance_at_auto_speed(run: &mut Run, playback: &mut Playback, elapsed: u64, s
     run.advance_to_beat(target, playback.wall, budget)
 }
 
-/// While the cluster has recovered and a client library has not: until when that is waited for.
+/// The time until which to wait for a client library that is still down after the cluster has recovered.
 fn client_wait_limit(run: &Run) -> Option<Time> {
     let incident = Incident::latest(run)?;
     let limit = Some(incident.at + RECOVERY_LIMIT).filter(|limit| run.world().now() < *limit)?;
@@ -340,12 +340,12 @@ fn client_wait_limit(run: &Run) -> Option<Time> {
     matches!(incident.impact(run)?.downtime, Downtime::Ongoing(_)).then_some(limit)
 }
 
-/// Whether somebody waits for an answer to it.
+/// Whether the action is a command whose reply the user waits for.
 fn is_asked(action: &Action) -> bool {
     SimAction::decode(action).category() == ActionCategory::Command
 }
 
-/// Runs towards `target` in slices until it is reached or so many events were handled.
+/// Runs towards `target` in slices until it is reached or `budget` events have been handled.
 fn advance_within(run: &mut Run, target: Time, wall: u64, budget: u64) {
     const SLICE_US: u64 = 20_000;
     let handled = run.world().events_handled();

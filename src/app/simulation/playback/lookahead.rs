@@ -1,9 +1,9 @@
-//! The scout: a copy of the world that is a few steps ahead, so that the director knows how long the
-//! present lasts.
+//! Finds the time of the next beat by simulating a copy of the world ahead of the run, so that the Auto speed can plan
+//! how fast to get there.
 //!
-//! It is asked in every frame and then goes on by a few events, so that no frame waits for it. What it
-//! sees is shown to nobody; when somebody acts it starts anew. Absent: worlds too large to be copied in
-//! passing.
+//! The copy advances by a limited number of events in each frame, so that no frame waits for it. Its results are never
+//! displayed, and it restarts when the user acts. A very large world gets no lookahead, because copying it would take
+//! too long.
 
 use super::auto_speed::Next;
 use crate::app::simulation::run::Run;
@@ -20,12 +20,12 @@ const MAX_WORLD_WEIGHT: u64 = 2_400;
 const EVENTS_PER_FRAME: u64 = 1_500;
 /// The multiple of `EVENTS_PER_FRAME` that is handled when the user asks for the next beat.
 const SEARCHES: u64 = 200;
-/// So far it looks at least,
+/// The base distance of the lookahead.
 const REACH: Millis = Millis::from_s(10);
-/// and so many times the node timeout.
+/// The number of node timeouts that are added to `REACH`.
 const TIMEOUTS: u64 = 4;
 
-/// A copy that is ahead.
+/// A copy of the world and its stories that is simulated ahead of the run.
 #[derive(Debug)]
 pub(crate) struct Lookahead {
     world: World,
@@ -34,11 +34,11 @@ pub(crate) struct Lookahead {
     has_operations: bool,
     /// The time of the last log entry. Operations begin shortly after one.
     last_entry: Time,
-    /// Up to which of the world's stirs the stories know what clients get.
+    /// The value of `World::stirs` when the stories were last given the state of service.
     looked: u64,
-    /// The next beat that it saw.
+    /// The time of the next beat, once found.
     next: Option<Time>,
-    /// Of which future: the branch and how much was done in it.
+    /// The state that the copy is valid for: the branch, and the number of actions and operation chapters in it.
     of: (BranchId, usize),
 }
 
@@ -50,7 +50,7 @@ impl Lookahead {
             return Next::At(at);
         }
         if now < run.timeline().horizon() {
-            // In what was seen already, what somebody did is worth coming to as well.
+            // Within the time already simulated, the next recorded action is a target too.
             let mut done = run.timeline().actions().iter().map(|(at, _)| *at);
             return done.find(|at| now < *at).map_or(Next::Far, Next::At);
         }
@@ -70,7 +70,7 @@ impl Lookahead {
         }
     }
 
-    /// The next beat, however long the look takes; None if none is in sight.
+    /// Searches for the next beat at once, with a much larger event budget. Returns `None` if none is found.
     pub(crate) fn search(run: &Run) -> Option<Time> {
         let now = run.world().now();
         if let Some(at) = after(run.all_beats(), now) {
@@ -100,7 +100,7 @@ impl Lookahead {
         }
     }
 
-    /// Goes on by a few events, unless it knows the next beat.
+    /// Simulates up to `EVENTS_PER_FRAME` more events unless the next beat is known, and returns its time if found.
     fn look(&mut self, now: Time) -> Option<Time> {
         self.next = self.next.filter(|&at| now < at);
         let reach = now + self.reach();

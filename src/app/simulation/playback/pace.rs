@@ -14,11 +14,12 @@ use crate::teach::part_view::Pace;
 
 /// The time to read one letter, in microseconds: about 230 English words a minute.
 const LETTER_US: u64 = 45_000;
-/// A Hangul syllable says as much as so many letters.
+/// The number of letters that one Hangul syllable counts as.
 const LETTERS_PER_SYLLABLE: u64 = 2;
 /// How long a repeated chapter stays, in microseconds.
 const BRISK_US: u64 = 400_000;
-/// The same for a first chapter. It leaves time to see the keys become unavailable, or to cause a second failure.
+/// How long a repeated first chapter stays, in microseconds. It leaves time to see the keys become unavailable, or to
+/// cause a second failure.
 const BRISK_FIRST_US: u64 = 2_500_000;
 
 impl Playback {
@@ -27,13 +28,14 @@ impl Playback {
         effects.persist(NarrationPace::STORAGE_KEY, pace.name());
     }
 
-    /// Next was pressed.
+    /// Handles the Next button: releases the current chapter and resumes playback.
     pub(crate) fn go_on(&mut self) {
         self.director.release(self.playing);
         self.play();
     }
 
-    /// Time was advanced for a reply. An operation that began meanwhile is told from its first chapter.
+    /// Updates the narration after time was advanced for a reply. An operation that began meanwhile is narrated from
+    /// its first chapter.
     pub(crate) fn follow_reply(&mut self, run: &Run, lang: Lang) {
         let begins = |beat: &Beat| beat.begins && run.operations().get(beat.of.0).is_some();
         match run.beats().iter().rposition(begins).filter(|it| self.director.told() <= *it) {
@@ -45,7 +47,7 @@ impl Playback {
         }
     }
 
-    /// Gives the beat that has just come on the screen its time. Only where `can_wait` is there a Next button.
+    /// Sets how long the beat that has just appeared stays on the screen. `can_wait` is whether there is a Next button.
     pub(super) fn pace_beat(
         &mut self,
         run: &Run,

@@ -7,23 +7,24 @@ use crate::protocol::msg::speed::PlaybackSpeed;
 use crate::protocol::page::NarrationPace;
 use crate::teach::part_view::Pace;
 
-/// A frame longer than this (a hidden tab) counts as this, in wall microseconds.
+/// The most wall time counted for one frame, in microseconds. Longer frames occur in a hidden tab.
 const LONGEST_FRAME_US: u64 = 100_000;
-/// A frame that took longer makes the next one do less; in wall microseconds.
+/// A frame that takes at least this many wall microseconds halves the event budget.
 const SLOW_FRAME_US: u64 = 40_000;
-/// Bounds of the events that one frame may handle. Frames are also slow for reasons that fewer events do not mend (a
-/// busy machine, much to draw): with a lower bound of 200 it took minutes to move a thousand slots, at any speed.
+/// The bounds on the number of events per frame. The lower one is high because frames can be slow for reasons that
+/// fewer events do not fix, such as a busy machine or much drawing. At 200, moving a thousand slots takes minutes at
+/// any speed.
 const BUDGET: std::ops::RangeInclusive<u64> = 1_000..=40_000;
 /// Whether and how fast time runs.
 #[derive(Debug)]
 pub struct Playback {
-    /// Whether it runs.
+    /// Whether simulated time is running.
     pub playing: bool,
     /// The playback speed.
     pub tempo: PlaybackSpeed,
     /// Wall time since the page was opened, in microseconds.
     pub wall: u64,
-    /// Who decides while the speed is Auto.
+    /// Controls time while the speed is Auto.
     pub director: Director,
     /// How long a chapter stays at the speed Auto.
     pub(crate) pace: NarrationPace,
@@ -32,7 +33,7 @@ pub struct Playback {
     pub(crate) seen: SeenChapters,
     /// Whether the last beat that was paced repeated a chapter that was seen before.
     pub(super) is_repeat: bool,
-    /// Something is being read that holds time: an explained word, the menu of speeds.
+    /// Whether something that is being read holds time, such as a glossary card or the speed menu.
     pub(crate) held: bool,
     /// Whether a panel covers the chapters' text, which then needs no reading time.
     pub(crate) hides_chapters: bool,
@@ -42,7 +43,7 @@ pub struct Playback {
     /// How many actions had been done when the last frame was drawn.
     pub(super) done: usize,
     pub(super) carry: u64,
-    /// By how much real time is ahead at 1×, in microseconds.
+    /// How far the simulation lags behind real time at 1×, in microseconds.
     pub(super) behind: u64,
     pub(super) budget: u64,
     /// For each [`Interaction`], whether time ran when it began.
@@ -79,7 +80,7 @@ impl Playback {
             resumes: [false; 3],
         }
     }
-    /// Another run is on the page, and stands still; the wall's clock goes on.
+    /// Resets the state for another run, paused. The wall clock and the user's preferences are kept.
     pub(crate) fn renew(&mut self) {
         *self = Playback {
             playing: false,
@@ -116,7 +117,7 @@ impl Playback {
         let elapsed = elapsed.min(LONGEST_FRAME_US);
         self.wall += elapsed;
         self.budget = match elapsed {
-            // While time stands still frames are rare, not slow.
+            // While paused, long gaps between frames do not mean that they are slow.
             _ if !self.playing => self.budget,
             SLOW_FRAME_US.. => self.budget / 2,
             _ => self.budget + self.budget / 8,

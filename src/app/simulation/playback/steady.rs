@@ -8,7 +8,7 @@ use crate::app::simulation::run::operations::sample::running_manager;
 const SLICE_US: u64 = 10_000;
 
 impl PlaybackHandler<'_> {
-    /// A frame at this speed, in percent of real time.
+    /// Advances the run for one frame at a constant speed, given in percent of real time.
     pub(crate) fn steady_frame(&mut self, elapsed: u64, speed_percent: u64) {
         let playback = &mut *self.cx.playback;
         let elapsed = playback.record_frame(elapsed);

@@ -1,13 +1,14 @@
-//! Which part of the run the track shows: all of it, or a stretch that the learner looks at closely.
+//! The timeline's zoom: whether the track shows the whole run or a part of it.
 //!
-//! While time runs the stretch follows the playhead, a page at a time. Invariant: it lies within the run.
+//! During playback the visible window follows the playhead, a page at a time. Invariant: the window lies within the
+//! run.
 
 pub use slotlab_protocol::msg::zoom::Zoom;
 
 use crate::app::simulation::run::Run;
 use crate::words::Time;
 
-/// A stretch of the run: from when on, and how long, in virtual microseconds. None: all of it.
+/// The timeline's zoom window, as start time and length in virtual microseconds. `None` shows the whole run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct TimelineZoom(Option<(Time, u64)>);
 
@@ -16,7 +17,7 @@ pub use self::TimelineZoom as Lens;
 
 /// The minimum length of the track when it shows the whole run, in virtual microseconds.
 const SHORTEST_RUN: u64 = 20_000_000;
-/// The shortest stretch: packets can be told apart.
+/// The minimum length of the zoom window, in virtual microseconds. It is short enough to tell packets apart.
 const SHORTEST: u64 = 200;
 
 impl TimelineZoom {
@@ -24,11 +25,11 @@ impl TimelineZoom {
     pub fn is_near(self) -> bool {
         self.0.is_some()
     }
-    /// From when on the track shows the run, and how much of it, in virtual microseconds.
+    /// The start and the length of the visible window, in virtual microseconds.
     pub fn window(self, run: &Run) -> (Time, u64) {
         self.0.unwrap_or_else(|| whole(run))
     }
-    /// Turns the page when the playhead has left it.
+    /// Moves the window by a page when the playhead has left it.
     pub(crate) fn follow(&mut self, now: Time) {
         if let Some((from, span)) = &mut self.0
             && (now < *from || *span * 19 / 20 < now.micros_since(*from))
@@ -38,7 +39,7 @@ impl TimelineZoom {
     }
 }
 
-/// The whole run; it grows in steps, so that the axis stands still most of the time.
+/// The window that shows the whole run. It grows in steps, so that the axis rarely changes.
 fn whole(run: &Run) -> (Time, u64) {
     let from = run.zero().min(run.world().now());
     let last =
@@ -69,7 +70,7 @@ impl TimelineZoom {
     }
 }
 
-/// The last failure with a little before and after it; without one, a few seconds around now.
+/// The window around the last failure, or around the last few seconds if there is none.
 fn failure(run: &Run) -> (Time, u64) {
     let now = run.world().now();
     let ends = run.stories().all().rev().find(|story| story.began <= now);

@@ -1,4 +1,4 @@
-//! The open run again with another client library, as a new branch that is simulated in pieces.
+//! Replays the open run with another client library, as a new branch that is simulated incrementally.
 
 use super::change::Change;
 use super::script::Script;

@@ -1,6 +1,7 @@
-//! A replay beside its original. It is a run of its own, because branches share one specification.
+//! Compares a replay with its original. The replay is a separate run, because all branches of a run share one
+//! specification.
 //!
-//! Both are simulated, in pieces, until the cluster and the application have recovered in each.
+//! Both are simulated incrementally until the cluster and the application have recovered in each.
 
 use super::change::Change;
 use super::script::{Script, piece_end};
@@ -65,11 +66,11 @@ pub(crate) struct Comparison {
     /// The run that is not on the stage.
     pub(crate) other: Option<Box<Run>>,
     pub(crate) is_staged: bool,
-    /// Those of the original and of the replay.
+    /// The results of the original and of the replay, once they are known.
     pub(crate) results: Option<[RunResult; 2]>,
     /// The servers that do not have the change.
     pub(crate) unchanged: Vec<ContainerIx>,
-    /// How much later the replay's cluster is complete, in microseconds. All actions wait as long.
+    /// How much later the replay's cluster is complete, in microseconds. All actions are delayed by the same amount.
     pub(crate) delay: u64,
     phase: Phase,
     /// Where the cursor was. The comparison may move it forward, but does not leave it further back.

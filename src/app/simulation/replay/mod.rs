@@ -1,7 +1,7 @@
-//! Replay with one change: an incident again with another client, node timeout or server version.
+//! State of the feature that replays an incident with one change: another client, node timeout or server version.
 //!
-//! A replay is derived from its original and the change, which is in the page's address. Only the
-//! original is saved and shared, until the user acts in the replay and so makes it a run of the lab.
+//! A replay is derived from its original run and the change, which is stored in the page's URL. Only the original is
+//! saved and shared, until the user acts in the replay and so makes it a run of the lab.
 
 pub(crate) mod branch;
 pub(crate) mod change;

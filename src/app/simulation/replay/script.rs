@@ -126,7 +126,7 @@ impl Script {
     fn translate(&self, step: &Step) -> Option<Action> {
         let mut action = step.action.clone();
         match &mut action {
-            // The same number would be another packet.
+            // A packet ID would refer to a different packet once the runs have diverged.
             Action::DropPacket(_) | Action::DelayPacket(..) | Action::DeliverNow(_)
                 if self.differs_from <= step.at =>
             {
@@ -137,7 +137,7 @@ impl Script {
             | Action::CloseClient(client)
             | Action::Bytes { client, .. }
             | Action::Took { client, .. } => {
-                // A client that a script started keeps its distance from that script's ID.
+                // A client that a script started keeps its offset from that script's ID.
                 if let Some((old, new)) = self.clients.range(..=*client).next_back() {
                     client.0 = (*new)?.0 + (client.0 - old.0);
                 }
@@ -153,7 +153,8 @@ pub(super) fn piece_end(run: &Run) -> Time {
     run.world().now() + Millis((3000 / run.shown_servers().len().max(6) as u64).max(1))
 }
 
-/// Shortly before the fault, but not before the cluster first served all slots.
+/// The start time for an added application: shortly before the fault, but not before the cluster first served all
+/// slots.
 fn warm_up_start(run: &Run, incident: Incident) -> Time {
     let mut services = run.timeline().services_of(run.timeline().current_branch()).iter();
     let served = services.find(|(_, service)| service.served() == u32::from(Slot::COUNT));

@@ -1,4 +1,5 @@
-//! An operation of the history as a few hops. Equal retries are one hop with a count.
+//! Converts an operation from the history into the few hops that the Requests view draws. Equal retries are merged into
+//! one hop with a count.
 
 use crate::app::simulation::run::Run;
 use crate::client::WaitReason;
@@ -10,7 +11,7 @@ use crate::words::order::Arrange;
 use crate::words::{Millis, Slot, Time};
 
 const MAX_HOPS: usize = 6;
-/// For so long after a write, a replay looks for a replica that got it and is down by now.
+/// How long after a write a replay searches for a replica that received it and is down by now.
 const COPY_SEARCH: Millis = Millis(2000);
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -53,9 +54,9 @@ impl HopKind {
 #[derive(Clone, Debug)]
 pub(crate) struct Hop {
     pub(crate) kind: HopKind,
-    /// For a replication, the time at which the master executed the write.
+    /// The time of the hop. For a replication, the time at which the master executed the write.
     pub(crate) at: Time,
-    /// None if the address belongs to no node.
+    /// The node involved, or `None` if the address belongs to no node.
     pub(crate) node: Option<ContainerIx>,
     /// The index of its attempt.
     pub(crate) attempt: usize,
@@ -119,7 +120,7 @@ fn request_kind(attempt: &Attempt) -> HopKind {
     if is_unsent { HopKind::Connect } else { HopKind::Send }
 }
 
-/// What equal attempts have in common.
+/// The properties that must match for two attempts to count as equal.
 fn signature(attempt: &Attempt) -> impl PartialEq {
     let kinds = (request_kind(attempt), response_kind(attempt));
     (attempt.node, kinds, attempt.error_code(), attempt.applied.is_some())
@@ -160,7 +161,7 @@ fn of_attempt(operation: &Operation, index: usize, count: usize) -> Vec<Hop> {
     hops
 }
 
-/// What happens in the client between and after its attempts.
+/// The hops within the client, between and after its attempts.
 fn in_client(world: &World, operation: &Operation) -> Vec<Hop> {
     let (last, next) = (operation.attempts.last(), operation.attempts.len());
     let responded = last.and_then(|it| it.response.as_ref()).map(|(at, _)| *at);
@@ -182,7 +183,7 @@ fn in_client(world: &World, operation: &Operation) -> Vec<Hop> {
     hops
 }
 
-/// What becomes of a write on the servers.
+/// The hops of a write on the servers: late execution, replication and loss.
 fn in_cluster(world: &World, operation: &Operation, copies: &[ContainerIx]) -> Vec<Hop> {
     let executions = || {
         let attempts = operation.attempts.iter().enumerate();
@@ -221,7 +222,8 @@ fn main_execution(operation: &Operation) -> Option<(usize, Time)> {
     applied.max_by_key(|(_, it)| (it.loss.is_none(), it.at)).map(|(index, it)| (index, it.at))
 }
 
-/// The operation with only this attempt. Of a write that was applied twice, a node may have just one execution.
+/// A copy of the operation with only this attempt. If a write was applied twice, a node may have just one of the
+/// executions.
 fn execution(operation: &Operation, attempt: usize) -> Operation {
     let mut write = operation.clone();
     write.attempts = operation.attempts.get(attempt).cloned().into_iter().collect();

@@ -1,4 +1,6 @@
-//! Which request is followed by default. Each operation is read once, so a frame does not depend on their number.
+//! Indexes the client operations of a run, and chooses the request that the page follows by default.
+//!
+//! Each operation is read once, so the cost of a frame does not depend on how many there are.
 
 use crate::app::simulation::run::Run;
 use crate::shapes::spec::ContainerIx;
@@ -8,7 +10,7 @@ use crate::words::{Millis, Time};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 
-/// How many of the latest calls are searched for one that waits or failed.
+/// How many of the latest calls are searched for a waiting or failed one.
 const RECENT: usize = 256;
 /// While time runs, a call counts as waiting only after this long.
 const NOTICEABLE: Millis = Millis(50);
@@ -16,13 +18,13 @@ const NOTICEABLE: Millis = Millis(50);
 /// The numbers of operations up to the playhead, in ascending order.
 #[derive(Debug, Default)]
 pub(crate) struct RequestIndex {
-    /// The key that followed requests have to name.
+    /// If set, only requests that use this key are followed.
     pub(crate) key: Option<Bytes>,
     /// Commands that were typed before this time, as the setup of a lesson, are not followed unless a failure lost them.
     pub(crate) since: Option<Time>,
     /// The run and the branch that were read.
     source: Option<(u64, BranchId)>,
-    /// The first operation that was not read.
+    /// The number of the first operation that has not been indexed yet.
     end: u64,
     typed: Vec<u64>,
     /// The calls of applications.
@@ -30,16 +32,16 @@ pub(crate) struct RequestIndex {
     /// The writes that each node executed, up to `writes_end`.
     writes: BTreeMap<ContainerIx, Vec<u64>>,
     writes_end: u64,
-    /// The typed command that gave way to the application.
+    /// The typed command that was dismissed, so that the application's calls are followed instead.
     dismissed: Option<u64>,
 }
 
-/// Whether it comes from a person, a script or a real client, not from a simulated application.
+/// Whether the operation comes from a person, a script or a real client, not from a simulated application.
 pub(crate) fn is_typed(operation: &Operation) -> bool {
     !matches!(operation.kind, ClientKind::Application | ClientKind::Load)
 }
 
-/// The operations among `numbers` that a history has, the newest first.
+/// The operations among `numbers` that `history` still holds, newest first. Looks at no more than `RECENT`.
 fn newest<'a>(numbers: &[u64], history: &'a History) -> impl Iterator<Item = &'a Operation> {
     let end = numbers.partition_point(|number| *number < history.end());
     numbers[..end].iter().rev().take(RECENT).filter_map(|number| history.numbered(*number))
@@ -50,7 +52,7 @@ impl RequestIndex {
         RequestIndex { key, ..RequestIndex::default() }
     }
 
-    /// Forgets what lies after the playhead. Returns whether this is another run or branch.
+    /// Drops the operations after the playhead. If the run or branch has changed, clears the index and returns true.
     pub(super) fn rewind(&mut self, run: &Run) -> bool {
         let (source, end) = (
             Some((run.instance_id(), run.timeline().current_branch())),
@@ -94,7 +96,8 @@ impl RequestIndex {
         self.typed.len() - before
     }
 
-    /// The node of a write is known only after its redirections.
+    /// Indexes writes by the node that executed them. That node is known only after all redirections, so a write is
+    /// indexed once it has ended or has waited for `NOTICEABLE`.
     fn read_writes(&mut self, history: &History, now: Time) {
         let is_settled =
             |it: &&Operation| it.ended_at.is_some() || it.started_at + NOTICEABLE <= now;
@@ -125,11 +128,11 @@ impl RequestIndex {
         self.dismissed = self.typed.last().copied();
     }
 
-    /// The typed command, otherwise the oldest waiting call, otherwise the latest. A typed command gives way to an
-    /// application at the next action.
+    /// Chooses the request to follow: the latest typed command, otherwise the oldest waiting call, otherwise the latest
+    /// call. After the next action, an active application takes over from the typed command.
     ///
-    /// While all calls succeed, those with the key of `steady` are preferred: an application that rotates its keys would
-    /// rearrange the picture many times a second.
+    /// While all calls succeed, those in the slot of `steady` are preferred: following an application that rotates its
+    /// keys would rearrange the picture many times a second.
     pub(super) fn choose<'a>(
         &self,
         run: &'a Run,

@@ -1,4 +1,6 @@
-//! The searchable lists. A list shows the moment at which it was opened, so its rows stay in place while time runs.
+//! Searchable, paged lists of requests, of a node's keys, and of the items in a value.
+//!
+//! A list shows the moment at which it was opened, so its rows stay in place while time runs.
 
 use super::index::is_typed;
 use super::text;
@@ -12,7 +14,7 @@ use bytes::Bytes;
 
 pub(crate) const PAGE_ROWS: usize = 50;
 
-/// What is listed.
+/// The content of a list: requests, the keys of a node, or the value of one key on a node.
 #[derive(Clone, Debug)]
 pub(crate) enum Subject {
     Requests(RequestFilter),
@@ -77,7 +79,7 @@ impl List {
     }
 }
 
-/// Whether it waits, failed, was lost, or was retried for another reason than a redirection.
+/// Whether the operation is waiting, failed, was lost, or was retried for a reason other than a redirection.
 pub(crate) fn has_problem(operation: &Operation) -> bool {
     let mut earlier = operation.attempts.iter().rev().skip(1);
     operation.outcome != Outcome::Acknowledged

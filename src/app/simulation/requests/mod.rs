@@ -24,10 +24,10 @@ const HOP_US: u64 = 800_000;
 /// Commands that come faster than this are from a script, and are not played. In wall microseconds.
 const TYPING_GAP_US: u64 = 300_000;
 
-/// How time passes on the page.
+/// The page's wall clock and playback state.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Clock {
-    /// In microseconds.
+    /// The wall time, in microseconds.
     pub(crate) wall: u64,
     /// Whether simulated time runs.
     pub(crate) is_running: bool,
@@ -58,9 +58,9 @@ pub(crate) struct Requests {
     pub(crate) only: Vec<String>,
     /// The number of the followed operation.
     followed: Option<u64>,
-    /// Whether the user chose it.
+    /// Whether the user chose the followed operation, so that a newer one does not replace it.
     is_pinned: bool,
-    /// The nodes that were seen to get it by replication. They may be down by now.
+    /// The nodes that were seen to receive the followed write by replication. They may be down by now.
     copies: Vec<ContainerIx>,
     selection: Option<Box<Selection>>,
     /// The playhead at the last update; None while the view is closed.
@@ -76,7 +76,7 @@ impl Requests {
         *self = Requests { index: RequestIndex::new(key), ..Requests::default() };
     }
 
-    /// Another view is shown.
+    /// Clears the selection and the list when another view is shown.
     pub(crate) fn close(&mut self) {
         (self.seen, self.list, self.selection, self.is_pinned) = (None, None, None, false);
     }
@@ -114,7 +114,8 @@ impl Requests {
         self.selection.as_ref().map(|it| (it.hop, it.next_at.is_some()))
     }
 
-    /// What a key does here. Space starts and stops simulated time unless the user has selected a hop.
+    /// The message for a keyboard shortcut in this view. Space starts and stops simulated time unless the user has
+    /// selected a hop.
     pub(crate) fn shortcut(&self, key: &str) -> Option<RequestsMsg> {
         match key {
             "Escape" if self.list.is_some() => Some(RequestsMsg::CloseList),
@@ -135,7 +136,7 @@ impl Requests {
             (self.followed, self.list) = (None, None);
         }
         let typed = self.index.read(run);
-        // Whoever acts or moves the playhead wants to see the result.
+        // After an action or a seek, drop the selection so that the user sees the result.
         let has_moved = before.is_some_and(|before| {
             let has_sought = before.at < mark.at && !clock.is_running && !was_running;
             before.played != mark.played || mark.at < before.at || has_sought
@@ -231,7 +232,8 @@ impl Requests {
         self.selection = world.map(|world| Box::new(Selection { hop, world, next_at }));
     }
 
-    /// After the last hop the present is shown again, unless the user chose the request.
+    /// Moves to the next hop when it is due. After the last hop the present is shown again, unless the user chose the
+    /// request.
     fn advance(&mut self, run: &Run) {
         let Some(Selection { hop, next_at: Some(at), .. }) = self.selection.as_deref() else {
             return;

@@ -1,13 +1,13 @@
-//! Commands, keys, replies and values as redis-cli writes them, on one line.
+//! Formats commands, keys, replies and values in the style of redis-cli, on one line.
 
 use crate::node::keyspace::{StreamId, Value};
 use crate::sim::history::{Attempt, Response};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
-/// More bytes than this fit no label or row.
+/// Longer byte strings are truncated, because they fit no label or row.
 const MAX_BYTES: usize = 160;
-/// The same for the words of a command and the elements of a reply.
+/// The maximum number of command arguments or reply elements that are shown.
 const MAX_WORDS: usize = 12;
 
 /// All of the bytes, with escapes for those that cannot be printed.
@@ -26,7 +26,7 @@ pub(crate) fn escaped(bytes: &[u8]) -> String {
     text
 }
 
-/// Their beginning.
+/// Like `escaped`, but truncated to `MAX_BYTES` at a character boundary, with an ellipsis.
 pub(crate) fn short(bytes: &[u8]) -> String {
     if bytes.len() <= MAX_BYTES {
         return escaped(bytes);
@@ -50,7 +50,7 @@ pub(crate) fn command_name(argv: &Argv) -> String {
     argv.first().map(|name| short(&name.to_ascii_uppercase())).unwrap_or_default()
 }
 
-/// The arguments of commands that can carry a password are left out: pictures get shared.
+/// Formats a command. Arguments that can carry a password are left out, because users share pictures of the page.
 pub(crate) fn command(argv: &Argv) -> String {
     let name = command_name(argv);
     let shown = match name.as_str() {
@@ -85,7 +85,7 @@ pub(crate) fn reply(of: &Reply) -> String {
 
 /// Every item of a value in full, each after its index, field, score or ID.
 pub(super) fn items(value: &Value) -> Vec<(String, String)> {
-    /// A longer string is split into rows of so many characters.
+    /// Characters per row when a long string is split.
     const ROW: usize = 4096;
     let words = |words: &[Bytes]| words.iter().map(|it| escaped(it)).collect::<Vec<_>>().join(" ");
     match value {

@@ -1,7 +1,7 @@
-//! Whether what a person did changed anything: the cluster, its data, or its network.
+//! Decides whether a user action changes the cluster, its data or its network.
 //!
-//! Only that is an action for undo. Who reads, lists, or opens a terminal has changed nothing. What is not
-//! known to be harmless counts as a change. Absent: whether a command worked.
+//! Only such actions become undo steps. Reading, listing and opening a terminal change nothing. Anything that is not
+//! known to be harmless counts as a change, whether or not the command succeeded.
 
 use super::log_importance::{Weight, weight};
 use crate::cli::args;
@@ -52,7 +52,7 @@ const HARMLESS: [&str; 38] = [
     "unwatch",
     "watch",
 ];
-/// What such a command changes after all.
+/// The subcommands of `HARMLESS` commands that do change something.
 const HARMFUL: [&str; 22] = [
     "acl deluser",
     "acl setuser",
@@ -151,7 +151,7 @@ fn is_read_only_line(line: &str, counts: CommandFilter) -> bool {
 /// Whether a line typed at a redis-cli prompt counts as a change.
 fn typed_line_has_effect(line: &str, counts: CommandFilter) -> bool {
     let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
-    // `5 incr hits` does it five times.
+    // A leading number is a repeat count, as in `5 incr hits`.
     let repeats = words.first().is_some_and(|word| word.parse::<u32>().is_ok());
     counts(&words[usize::from(repeats)..])
 }
@@ -187,7 +187,7 @@ pub(crate) fn most_significant_action<'a>(acts: &[&'a Entry]) -> Option<&'a Entr
         acts.find(|entry| entry.action().is_some_and(wanted)).copied()
     };
     let loud = acts.iter().filter(|entry| weight(entry) == Weight::Major).count();
-    // A server that dies, loses its files and starts lost its files; a line that stops two says so.
+    // A kill, disk loss and restart is described by the disk loss; a shell line that stops two servers, by the line.
     is(|action| matches!(action, SimAction::LoseDisk(_)))
         .or_else(|| is(|action| matches!(action, SimAction::Shell { .. })).filter(|_| loud != 1))
         .or_else(|| acts.iter().max_by_key(|entry| weight(entry)).copied())

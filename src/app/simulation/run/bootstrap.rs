@@ -1,8 +1,8 @@
-//! Where a visit begins: at the first moment at which the cluster is whole.
+//! Advances a new run to its starting point: the first moment at which the cluster has fully formed.
 //!
-//! Whoever kills a master before its replica has a copy sees no failover, and learns something false. So the
-//! clock's zero is when every server sees the cluster as ok and every replica follows its master. What was
-//! before can be looked at. Absent: waiting for the learner, which is the session's business.
+//! Killing a master before its replica has a copy causes no failover, which would mislead a learner. So the clock's
+//! zero is the moment when every server sees the cluster as ok and every replica follows its master. Earlier moments
+//! can still be viewed. Pausing for the learner is left to the session.
 
 use super::Run;
 use super::forecast::{self, FutureRole};
@@ -12,22 +12,22 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::{Refusal, World};
 use crate::words::{Millis, Seed, Time};
 
-/// For so long a cluster may take to form.
+/// How long to wait for the cluster to form.
 const WAIT_TIMEOUT: Millis = Millis::from_s(20);
-/// Masters that come back serve nothing for two seconds.
+/// Time allowed for restarted masters, which serve nothing for their first two seconds.
 const SETTLED: Millis = Millis(3000);
 /// The interval between checks of whether the cluster has formed.
 const CHECK_INTERVAL: Millis = Millis(100);
 
 impl Run {
-    /// A run of `spec` that has come to its beginning: its cluster is whole, or, if it never is, its servers
-    /// are up and have the slots that they get.
+    /// Creates a run of `spec` and advances it until its cluster has formed. If it never forms, the run starts when its
+    /// servers are up and their slots are assigned.
     pub fn whole(spec: &Spec, seed: Seed, warnings: Vec<String>) -> Run {
         let mut run = Run::new(spec, seed, warnings);
         run.go_to_beginning();
         run
     }
-    /// The same with pins, and with the actions of `old` up to its cursor.
+    /// Like `whole`, but applies `pins` first and then replays the actions of `old` up to its cursor.
     pub(crate) fn pinned(spec: &Spec, pins: &Pins, old: &Run) -> Result<Run, Refusal> {
         let origin = World::new(spec, old.world().seed());
         let mut ahead = origin.clone();
@@ -79,7 +79,7 @@ impl Run {
     }
 }
 
-/// Looks ahead in a copy of the world, which is thrown away.
+/// Finds the starting point of a run step by step, in a disposable copy of the world.
 #[derive(Debug)]
 pub(crate) struct BeginningSearch {
     world: World,
@@ -97,7 +97,7 @@ impl BeginningSearch {
             world,
         }
     }
-    /// Simulates one step; the beginning once it is known.
+    /// Simulates one step. Returns the starting time once it is known.
     pub(crate) fn advance(&mut self) -> Option<Time> {
         let Some(next) = self.find.next(&self.world, &self.servers) else {
             return Some(self.find.formed_at);
@@ -107,7 +107,7 @@ impl BeginningSearch {
     }
 }
 
-/// The beginning, as far as it is known.
+/// The state of the search for the moment at which the cluster has formed.
 #[derive(Debug)]
 struct FormationSearch {
     /// The best starting time found so far.
@@ -127,11 +127,11 @@ impl FormationSearch {
         let end = start + World::made_within(origin.spec()) + WAIT_TIMEOUT;
         FormationSearch { formed_at: start, max_progress: (0, 0), start, serving_from: None, end }
     }
-    /// When to look again; None once it is found.
+    /// Checks the world and returns the time of the next check, or `None` when the search is over.
     fn next(&mut self, world: &World, servers: &[ContainerIx]) -> Option<Time> {
         let now = world.now();
         if self.start < now {
-            // Where some were down before, what follows from that is to be seen.
+            // If some servers start out down, start early so that the user sees the consequences.
             let is_down = |ix| world.spec().container(ix).is_some_and(|container| container.down);
             let is_there = |&ix: &ContainerIx| is_down(ix) || world.node(ix).is_some();
             if servers.iter().any(|&ix| is_down(ix)) && servers.iter().all(is_there) {
@@ -139,7 +139,7 @@ impl FormationSearch {
                 self.formed_at = now.max(serves);
                 return (now < self.end && world.is_copying()).then_some(now + CHECK_INTERVAL);
             }
-            // One that waits for ever to be joined is as far as it comes once its slots are handed out.
+            // A cluster that is never joined gets no further than having its slots assigned.
             let running = servers.iter().filter(|&&ix| world.node(ix).is_some()).count();
             let all = (running, world.service().owners().len());
             if self.max_progress < all {

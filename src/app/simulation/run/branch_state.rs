@@ -1,8 +1,7 @@
-//! What is known of a branch beside its history: what happened at the keyboard in it, what its shells said,
-//! and an index of its log.
+//! The state that a run keeps for each branch besides its timeline: terminals, shell replies, stories and a log index.
 //!
-//! Branches part where the learner acts in the past. The new one keeps what was before; its log is read
-//! anew, since another future may follow there.
+//! A branch forks when the user acts in the past. The new branch keeps the earlier terminal state, but its log is
+//! indexed again, since its future may differ.
 
 use super::log_index::{Index, KnownClients};
 use super::operations::Operations;
@@ -16,14 +15,14 @@ use crate::story::Stories;
 use crate::timeline::Timeline;
 use std::collections::BTreeMap;
 
-/// The book of a branch.
+/// The terminal state and derived data of one branch.
 #[derive(Clone, Debug)]
 pub(crate) struct BranchData {
     pub(crate) terminals: Terminals,
     pub(crate) index: Index,
-    /// What happened to its servers,
+    /// The server failures in this branch and their consequences.
     pub(crate) stories: Stories,
-    /// in beats.
+    /// The narrated steps of `stories` and `operations`.
     pub(crate) beats: Vec<Beat>,
     pub(crate) operations: Operations,
     pub(crate) seats: ServerPlacement,
@@ -31,11 +30,11 @@ pub(crate) struct BranchData {
     pub(crate) started_clients: Vec<Option<ClientId>>,
     /// The prompts at which lines were typed, by the entry of the line.
     prompts: BTreeMap<EntryId, (Option<ClientId>, String)>,
-    /// What a shell answered, by the entry of the line: it follows from the line and its moment.
+    /// The shell's reply to each line, by the line's log entry. It is determined by the line and its time.
     replies: BTreeMap<EntryId, ShellReply>,
 }
 
-/// Where clients run or ran.
+/// The host or container in which each client runs or ran.
 pub(crate) type ClientPlaces = BTreeMap<ClientId, Place>;
 
 impl BranchData {
@@ -68,7 +67,7 @@ impl BranchData {
         book.replies.split_off(&entry);
         book
     }
-    /// Reads what the log has more than before.
+    /// Indexes the new log entries, and updates the stories and beats.
     pub(crate) fn read(&mut self, timeline: &Timeline, places: &ClientPlaces) {
         let known = Known { terminals: &self.terminals, places };
         self.index.read(timeline.whole_log(), timeline.world().spec(), &known);
@@ -85,7 +84,7 @@ impl BranchData {
     pub(crate) fn prompt(&self, line: EntryId) -> &str {
         self.prompts.get(&line).map_or("", |(_, prompt)| prompt)
     }
-    /// What a shell answered to a line.
+    /// The shell's reply to a line.
     pub(crate) fn reply(&self, line: EntryId) -> Option<&ShellReply> {
         self.replies.get(&line)
     }

@@ -1,13 +1,11 @@
-//! Going over from one line of a run's history to another; how an action is taken back.
+//! Switches between the branches of a run, and implements undo and redo with them.
 //!
-//! An action that made a branch of its own (it was done in the past) is taken back by returning to the branch
-//! before. One that was done at the horizon is taken back by a new branch without it, which then plays on to
-//! the moment that is shown: undo removes the action, not the time. Branches that were left so are put aside;
-//! they are there for redo.
+//! An action in the past creates a branch, and is undone by returning to the previous branch. An action at the horizon
+//! is undone by creating a branch without it and simulating that up to the current moment: undo removes the action, not
+//! the elapsed time. Undone branches are hidden and kept for redo.
 //!
-//! Whoever undoes something is still in the same run: the new branch has the number of the one that is put aside.
-//! Once something else is done they are two: the one that goes on keeps the number, and what was undone gets the next
-//! one.
+//! The branch that an undo creates takes the displayed number of the hidden one. If the user then does something else,
+//! the current branch keeps that number and the undone one gets the next free number.
 
 use super::{Run, action_impact};
 use crate::internal::sim::EntryExt;
@@ -16,15 +14,15 @@ use crate::timeline::{self, BranchId};
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
 
-/// A place in a run at which something is about to be done.
+/// A position in a run, recorded before an action so that the action can be undone.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct RunMark {
     place: timeline::HistoryMark,
-    /// The last entry before it.
+    /// The last log entry before the mark.
     last: EntryId,
-    /// How many actions had been done.
+    /// The number of user actions before the mark.
     done: usize,
-    /// The run's number.
+    /// The unique ID of the run.
     life: u64,
 }
 
@@ -40,7 +38,7 @@ impl RunMark {
     }
 }
 
-/// Events that a branch is played on for at most when it is gone to: a fraction of a second.
+/// The maximum number of events simulated to catch up after a branch switch. They take a fraction of a second.
 const MAX_EVENTS: u64 = 150_000;
 
 impl Run {
@@ -52,7 +50,7 @@ impl Run {
             life: self.instance_id(),
         }
     }
-    /// The place before everything that was done at this time.
+    /// A mark before all the actions at time `at`.
     pub(crate) fn mark_before(&self, at: Time) -> RunMark {
         let played = self.timeline.actions().partition_point(|(time, _)| *time < at);
         let last = self.timeline.whole_log().iter().rfind(|entry| entry.at < at);
@@ -62,7 +60,8 @@ impl Run {
             ..self.mark()
         }
     }
-    /// What was done after `mark`, which was at this moment; None if the cursor's branch does not come from there.
+    /// The actions played after `mark`, whose time is `at`. `None` if the current branch does not descend from that
+    /// point.
     pub(crate) fn acts_since(&self, mark: &RunMark, at: Time) -> Option<&[(Time, Action)]> {
         let parted = self.timeline.parting(mark.branch_id(), self.timeline.current_branch());
         let acts = self.timeline.actions_played().get(mark.place.played..)?;
@@ -100,7 +99,7 @@ impl Run {
         since
             .iter()
             .filter(|entry| entry.who == Who::Person && matches!(entry.what, What::Action(_)))
-            // What a script does may fail, and its output tells.
+            // Skip actions caused by a script: they may fail, and the script's output reports that.
             .filter(|entry| entry.cause.is_none())
             .collect()
     }
@@ -126,7 +125,7 @@ impl Run {
         self.numbers.push(self.number_of(from));
         self.undone_branches.insert(from);
     }
-    /// The number of the next run.
+    /// The next unused branch number.
     pub(crate) fn next_number(&self) -> usize {
         self.numbers.iter().max().map_or(1, |last| last + 1)
     }

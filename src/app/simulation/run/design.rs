@@ -1,4 +1,4 @@
-//! Building a design in a run.
+//! Implements `BuildTarget` for `Run`, so that a cluster design can be built by actions in a run.
 
 use super::Run;
 use crate::design::{BuildTarget, Design, DesignError};
@@ -7,7 +7,7 @@ use crate::sim::{Action, World};
 use crate::words::Millis;
 
 impl Run {
-    /// Acts at the cursor, and leaves it where the cluster has settled.
+    /// Builds the design starting at the cursor, and leaves the cursor where the cluster has settled.
     pub(crate) fn build_design(
         &mut self,
         design: &Design,

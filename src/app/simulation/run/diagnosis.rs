@@ -1,4 +1,4 @@
-//! The diagnosis of the cluster at the cursor.
+//! Computes and caches the diagnosis of the cluster at the cursor, including clusters built from pasted node listings.
 
 use super::Run;
 use super::action_impact::changes_cluster;
@@ -26,7 +26,7 @@ impl Run {
         if self.is_as_pasted() { pasted::diagnose(self.world(), diagnosis) } else { diagnosis }
     }
 
-    /// What takes the place of remedies while the outage is that of a pasted text, and not one that the user caused.
+    /// The advice shown instead of remedies while the outage comes from a pasted listing, not from the user's actions.
     pub(crate) fn next_step(&self) -> Option<NextStep> {
         if !self.is_pasted() {
             return None;
@@ -66,7 +66,7 @@ impl Run {
         self.key_census().total().total() == 0 && self.is_pasted()
     }
 
-    /// Whether the run stands for a listing. Writing keys does not end that.
+    /// Whether the cluster is still as the pasted listing describes it. Writing keys does not count as a change.
     pub(crate) fn is_as_pasted(&self) -> bool {
         self.is_pasted()
             && !self.timeline.actions_played().iter().any(|(_, action)| changes_cluster(action))

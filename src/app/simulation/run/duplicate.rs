@@ -1,4 +1,4 @@
-//! A copy of a run, for work that should leave no branch behind.
+//! Copies a run, for trial simulations that must not add branches to the original.
 
 use super::Run;
 

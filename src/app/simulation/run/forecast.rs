@@ -1,33 +1,32 @@
-//! What the cluster will be when it has formed: a look ahead in a copy of the world.
+//! Predicts the role of each server once the cluster has formed, by simulating a disposable copy of the world.
 //!
-//! Nodes stand on the stage where they will belong, from the first moment on. Nothing
-//! else looks ahead, and the copy is thrown away.
+//! This lets the page draw each node at its final position from the first moment on.
 
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::topology::NodeLine;
 use crate::sim::{Action, World};
 use crate::words::{Millis, NodeId, Slot, SlotSet, Time};
 
-/// What a node will be when its cluster has formed.
+/// The role that a node will have once its cluster has formed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FutureRole {
-    /// A master whose largest range is this.
+    /// A master, with its largest slot range.
     Master {
         /** First slot. */
         first: u16,
         /** Last slot. */
         last: u16,
     },
-    /// A replica of the node with this place in the list.
+    /// A replica of the server at this index in the server list.
     ReplicaOf(usize),
-    /// Neither: no slots, or no cluster.
+    /// Neither: it has no slots, or is in no cluster.
     Alone,
-    /// It came when the others had their places.
+    /// A server that was added after the others had been placed.
     Joined,
 }
 
 impl FutureRole {
-    /// That of a master with these slots.
+    /// The role of a master with these slots.
     fn of_slots(slots: &SlotSet) -> FutureRole {
         let length = |(first, last): &&(Slot, Slot)| last.number() - first.number();
         match slots.ranges().iter().rev().max_by_key(length) {
@@ -37,7 +36,8 @@ impl FutureRole {
             None => FutureRole::Alone,
         }
     }
-    /// With whom the server with this place is drawn where a shard is one disc: its master, or itself.
+    /// The index of the server that represents this one when a shard is drawn as one disc: its master, or else its own
+    /// index `place`.
     pub const fn host(self, place: usize) -> usize {
         match self {
             FutureRole::ReplicaOf(master) => master,
@@ -51,26 +51,26 @@ const WAIT_TIMEOUT: Millis = Millis::from_s(20);
 /// The interval between checks of whether the cluster has formed.
 const CHECK_INTERVAL: Millis = Millis(250);
 
-/// A part for each server, in the order of the list.
+/// The future role of each server, in the order of `servers`.
 pub fn parts(origin: &World, servers: &[ContainerIx]) -> Vec<FutureRole> {
     let mut enough = u64::MAX;
     let parts = Forecast::new(origin, servers, &[]).look(&mut enough);
     parts.unwrap_or_else(|| vec![FutureRole::Alone; servers.len()])
 }
 
-/// A look ahead that can be taken in pieces.
+/// A role prediction that can be computed incrementally.
 #[derive(Debug)]
 pub struct Forecast {
     world: World,
     servers: Vec<ContainerIx>,
     end: Time,
     next_look: Time,
-    /// What will be done meanwhile, the first one last.
+    /// The actions still to apply, in reverse order.
     actions: Vec<(Time, Action)>,
 }
 
 impl Forecast {
-    /// From `origin` on, where `actions` will be done.
+    /// Starts a prediction at `origin`, during which `actions` are applied at their times.
     pub fn new(origin: &World, servers: &[ContainerIx], actions: &[(Time, Action)]) -> Forecast {
         let end = origin.now() + World::made_within(origin.spec()) + WAIT_TIMEOUT;
         let soon = actions.iter().take_while(|(at, _)| *at < end);
@@ -107,7 +107,7 @@ impl Forecast {
         };
         Some(self.servers.iter().map(part).collect())
     }
-    /// Looks on, handling at most so many events; a part for each server once that is known.
+    /// Continues the simulation within the budget `events`. Returns the role of each server once the roles are known.
     pub fn look(&mut self, events: &mut u64) -> Option<Vec<FutureRole>> {
         if let Some(parts) = self.roles_from_spec() {
             return Some(parts);
@@ -120,7 +120,7 @@ impl Forecast {
             }
             self.world.run_until(stop, &mut ());
             if let Some((_, action)) = self.actions.pop_if(|(at, _)| *at <= stop) {
-                // What is refused here is refused in the run, too, and told there.
+                // An action that is refused here is also refused in the run, which reports it.
                 _ = self.world.apply(&action, &mut ());
                 continue;
             }
@@ -139,7 +139,7 @@ pub(crate) fn observed_roles(world: &World, servers: &[ContainerIx]) -> Vec<Futu
 
 fn observed_role(world: &World, servers: &[ContainerIx], ix: ContainerIx) -> FutureRole {
     let Some(node) = world.node(ix) else {
-        // A master that had failed before it was pasted has its slots still.
+        // A master that was already down in a pasted listing still has its slots.
         let was_down = world.spec().container(ix).filter(|container| container.down);
         let line = was_down.and_then(|_| world.last_belief(ix));
         return line.map_or(FutureRole::Alone, |line| FutureRole::of_slots(&line.slots));

@@ -1,4 +1,4 @@
-//! How somebody on the host reaches a server.
+//! The addresses and `redis-cli` options with which a user on the host machine reaches a server.
 
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Silence, SlotAnswer};
@@ -6,12 +6,12 @@ use crate::sim::{Place, World};
 use crate::what_if::credentials;
 use std::net::SocketAddrV4;
 
-/// A server's address as the host reaches it, as `redis-cli --cluster` wants it.
+/// A server's address as seen from the host, in the `ip:port` form that `redis-cli --cluster` takes.
 pub fn address(world: &World, node: ContainerIx) -> String {
     world.door_from(Place::Host, node).to_string()
 }
 
-/// How a shell on the host talks to a server.
+/// The `redis-cli` command line that connects from the host to a server.
 pub fn shell_to(world: &World, node: ContainerIx) -> String {
     let at: SocketAddrV4 = world.door_from(Place::Host, node);
     match (at.ip(), at.port()) {

@@ -1,4 +1,6 @@
-//! The hosts of a run, and changes to them. A new lab is given `hosts` in its `lab.json` if the guess would matter.
+//! Groups the servers of a run by host, and computes the `hosts` of `lab.json` after the user changes the grouping.
+//!
+//! Without declared `hosts`, the grouping is guessed. A new lab declares them if the guess would matter.
 
 use super::Run;
 use crate::compose::Files;
@@ -13,7 +15,7 @@ use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
 
-/// Whether the guess for older labs puts servers with different addresses on one host.
+/// Whether the guess for labs without declared `hosts` puts servers with different addresses on one host.
 pub(crate) fn guess_matters(spec: &Spec) -> bool {
     spec.servers().any(|(ix, _)| {
         spec.machine_of(ix).iter().any(|other| namespace(spec, *other) != namespace(spec, ix))
@@ -38,7 +40,7 @@ fn declarations(spec: &Spec, hosts: &[Host]) -> Vec<DeclaredHost> {
 }
 
 impl Run {
-    /// Takes over the hosts that these files declare.
+    /// Loads the hosts that these files declare.
     pub(crate) fn declare_hosts(&mut self, files: &Files) {
         self.declared_hosts = hosts::read(files);
     }
@@ -47,7 +49,7 @@ impl Run {
         self.declared_hosts.is_some()
     }
 
-    /// The servers on the host of this one, itself among them.
+    /// All servers on the same host as `ix`, including `ix`.
     pub(crate) fn servers_beside(&self, ix: ContainerIx) -> Vec<ContainerIx> {
         let spec = self.world().spec();
         if !self.has_declared_hosts() && is_placed_by_network(spec, ix) {
@@ -78,13 +80,14 @@ impl Run {
         group(self.world().spec(), self.declared_hosts.as_deref(), &|ix| self.model_of(ix))
     }
 
-    /// What a directive asks for, given the hosts of this run.
+    /// Parses a script directive, resolving hosts against those of this run.
     pub(crate) fn directive(&self, line: &str) -> Result<ScriptRequest, ScriptError> {
         let hosts = self.hosts_with_removed().into_iter().map(|host| host.servers).collect();
         live(&self.world().with_hosts(hosts), line)
     }
 
-    /// What `lab.json` has to declare after a server or a host has moved. Added servers follow their models.
+    /// The `hosts` for `lab.json` after a server or a host has moved. An added server stays with the one it was
+    /// modelled on.
     pub(crate) fn regrouped(&self, change: HostMsg) -> Option<Vec<DeclaredHost>> {
         let all = self.hosts_with_removed();
         let unused_name = free_name(&all);
@@ -108,7 +111,7 @@ impl Run {
         Some(declarations(self.built(), &hosts))
     }
 
-    /// What `lab.json` has to declare given a table of pods; `None` if it has no pod of this pasted cluster.
+    /// The `hosts` for `lab.json` according to a table of pods; `None` if the table has no pod of this pasted cluster.
     #[inline(never)]
     pub(crate) fn regrouped_by_pods(&self, table: &Listing) -> Option<Vec<DeclaredHost>> {
         let (spec, mut hosts, mut is_placed) = (self.built(), self.hosts_with_removed(), false);

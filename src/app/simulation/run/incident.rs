@@ -1,4 +1,4 @@
-//! One failure of a run, and what it has cost the cluster and the application up to the cursor.
+//! Measures what one node failure has cost the cluster and the application, up to the cursor.
 
 use super::Run;
 use crate::client::ApplicationSpec;
@@ -10,7 +10,7 @@ use crate::sim::{Action, ClientId, Place};
 use crate::story::{Fault, Story};
 use crate::words::{Millis, Time};
 
-/// How long after a fault a recovery is waited for.
+/// How long to wait for a recovery after a fault.
 pub(crate) const RECOVERY_LIMIT: Millis = Millis::from_s(120);
 /// A call counts as waiting after this time.
 pub(crate) const LONG_WAIT: Millis = Millis::from_s(1);
@@ -37,7 +37,7 @@ pub(crate) struct ApplicationStart {
     pub(crate) client: Option<ClientId>,
 }
 
-/// A length in microseconds.
+/// The length of an outage, in microseconds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Downtime {
     Ended(u64),
@@ -46,7 +46,7 @@ pub(crate) enum Downtime {
     Unknown,
 }
 
-/// What an incident has cost the application.
+/// The effect of an incident on the application.
 #[derive(Clone, Debug)]
 pub(crate) struct ApplicationImpact {
     pub(crate) downtime: Downtime,
@@ -61,7 +61,8 @@ pub(crate) struct ApplicationImpact {
 
 impl Incident {
     pub(crate) fn of(run: &Run, story: &Story) -> Incident {
-        // Such a story begins with a suspicion, whose time depends on the node timeout.
+        // A `Fault::Unheard` story begins at the first suspicion, whose time depends on the node timeout. Use the time
+        // of the network change that caused it.
         let actions = run.timeline().actions().iter().filter(|_| story.fault == Fault::Unheard);
         let cause = actions.rev().find(|(at, action)| {
             *at <= story.began && matches!(action, Action::Rule(_) | Action::Latency(_))
@@ -106,7 +107,7 @@ impl Incident {
         open.map(|it| it.from).filter(|from| *from + STABLE < self.at).unwrap_or(self.at)
     }
 
-    /// From when on failed calls have another cause: the next fault, or a lasting recovery.
+    /// The time after which failed calls have another cause: the next fault, or an outage after a lasting recovery.
     fn end(self, run: &Run) -> Option<Time> {
         let next_fault = self.next_fault(run);
         let settled = self.story(run).and_then(|story| {
@@ -133,7 +134,7 @@ impl Incident {
         })
     }
 
-    /// `None` once the application was stopped: its successors then count as the same one.
+    /// The application's client. `None` once it was stopped, so that later applications count as the same one.
     fn client(self, run: &Run) -> Option<ClientId> {
         let client = self.application(run)?.client?;
         run.world().clients().any(|it| it.id == client).then_some(client)

@@ -1,4 +1,4 @@
-//! The keys at the cursor: their counts and states, and which of them the latest migration has moved.
+//! Queries about the keys at the cursor: their counts and states, and which of them the latest migration has moved.
 
 use super::Run;
 use super::operations::Kind;
@@ -11,7 +11,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 /// Identifies a state of the run: the branch, the time, and the numbers of events and actions so far.
 pub(crate) type Position = (BranchId, Time, u64, usize);
 
-/// The last census, which the next one starts from.
+/// The last key census, which is updated incrementally.
 #[derive(Debug, Default)]
 pub(super) struct CensusCache(Mutex<(Option<Position>, Arc<KeyCensus>)>);
 
@@ -37,7 +37,7 @@ impl MovedKeys {
         self.slots.iter().map(|it| it.keys).sum()
     }
 
-    /// Those in the slots `first..=last`.
+    /// The number of moved keys in the slots `first..=last`.
     pub(crate) fn range(&self, first: Slot, last: Slot) -> u32 {
         let rest = &self.slots[self.slots.partition_point(|it| it.slot < first)..];
         rest.iter().take_while(|it| it.slot <= last).map(|it| it.keys).sum()

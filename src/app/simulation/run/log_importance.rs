@@ -1,5 +1,4 @@
-//! How much an entry of the log matters: what a step stops at, what a skim stops at, what the
-//! timeline marks.
+//! Rates the importance of each log entry. The rating decides where stepping stops and what the timeline marks.
 
 use crate::internal::action::{ActionCategory, ScriptMode, SimAction};
 use crate::internal::event::LogEvent;
@@ -7,14 +6,14 @@ use crate::internal::sim::{EntryExt, EntryKind};
 use crate::shapes::Fact;
 use crate::sim::{Entry, Life, WriteOutcome};
 
-/// How much an entry matters.
+/// The importance of a log entry.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Weight {
-    /// Housekeeping: left out of stops and marks.
+    /// Routine activity. Stepping skips it and the timeline does not mark it.
     Quiet,
-    /// A step in a story.
+    /// An intermediate step, such as a vote or a resynchronization.
     Plain,
-    /// What a story is about: a fault, a suspicion, an agreement, a vote won, the state.
+    /// A key event, such as a fault, a PFAIL or FAIL flag, a won election or a change of the cluster state.
     Major,
 }
 

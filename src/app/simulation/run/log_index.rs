@@ -1,9 +1,8 @@
-//! An index of a run's log: where what the page shows stands in it.
+//! An index of a branch's log, which lists the positions of each kind of entry that the page shows.
 //!
-//! It is kept as the log grows, so that a refresh costs what is shown, however long the run is. It knows
-//! the whole log of one branch; who looks from a cursor cuts it there ([`until`]). A new branch reads its
-//! log anew.
-//! Absent: the entries themselves, and every word about them.
+//! It is updated as the log grows, so the cost of a refresh depends on what is shown, not on the length of the run. It
+//! covers the whole log of one branch; callers cut a list at the cursor with [`until`]. A new branch builds a new
+//! index.
 
 use super::log_importance::{Weight, weight};
 use crate::app::simulation::console::terminal::is_manager;
@@ -22,7 +21,7 @@ use std::collections::BTreeMap;
 pub struct DockerLine {
     /// The log position of the entry that completed the line.
     pub place: usize,
-    /// Whose line it is.
+    /// The container that the line belongs to.
     pub of: ContainerIx,
     /// The content of the line.
     pub says: DockerOutput,
@@ -36,9 +35,9 @@ pub use self::DockerLine as Printed;
 pub enum DockerOutput {
     /// A line that the container printed.
     Line(String),
-    /// It ended with this code.
+    /// The container exited with this code.
     Exited(i32),
-    /// Docker cannot start it, and says why.
+    /// Docker could not start the container, for this reason.
     Refused(String),
 }
 
@@ -53,7 +52,7 @@ pub(crate) trait KnownClients {
     fn place(&self, client: ClientId) -> Option<Place>;
 }
 
-/// The index. Places count entries of the log from 0 and go up in each list.
+/// Lists of log positions by kind of entry. Positions count from 0, and each list is ascending.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Index {
     /// How many entries were read.
@@ -75,7 +74,7 @@ pub struct Index {
     membership: Vec<usize>,
 }
 
-/// The part of a list of places that lies before `end`.
+/// The prefix of an ascending list of log positions that lies before `end`.
 pub fn until(places: &[usize], end: usize) -> &[usize] {
     &places[..places.partition_point(|&place| place < end)]
 }
@@ -99,7 +98,7 @@ impl Index {
             membership: Vec::new(),
         }
     }
-    /// Entries of at least this weight, which is not the least of all.
+    /// The entries of at least this weight. `Quiet` entries are never included.
     pub fn at_least(&self, weight: Weight) -> &[usize] {
         match weight {
             Weight::Quiet | Weight::Plain => &self.by_weight[0],
@@ -110,11 +109,11 @@ impl Index {
     pub fn logged(&self, ix: ContainerIx) -> &[usize] {
         self.logged.get(usize::from(ix.0)).map_or(&[], Vec::as_slice)
     }
-    /// Entries about a container, its server's own log left out.
+    /// The entries about a container, except for its server's own log lines.
     pub fn of(&self, ix: ContainerIx) -> &[usize] {
         self.by_container.get(usize::from(ix.0)).map_or(&[], Vec::as_slice)
     }
-    /// Lines that the learner typed, what their terminals printed, and what programs outside said.
+    /// The lines that the learner typed, the output of their terminals, and the bytes that external clients sent.
     pub fn terminals(&self) -> &[usize] {
         &self.terminals
     }
@@ -122,7 +121,7 @@ impl Index {
     pub fn typed(&self) -> &[usize] {
         &self.typed
     }
-    /// What `docker compose up -d` did.
+    /// The steps that `docker compose up -d` performed.
     pub fn up_steps(&self) -> &[usize] {
         &self.up_steps
     }
@@ -138,16 +137,16 @@ impl Index {
     pub(crate) fn key_workloads(&self) -> &[usize] {
         &self.key_workloads
     }
-    /// Where a node forgot or met another, from the first time that one was forgotten.
+    /// The entries in which a node forgot or met another, starting with the first in which one was forgotten.
     pub(super) fn membership(&self) -> &[usize] {
         &self.membership
     }
-    /// With which code one of the learner's programs has ended in a log of so many entries.
+    /// The exit code of one of the learner's programs, if it ended within the first `end` log entries.
     pub fn ended(&self, client: ClientId, end: usize) -> Option<i32> {
         self.ended.get(&client).filter(|(place, _)| *place < end).map(|(_, code)| *code)
     }
 
-    /// Reads what the log has more than before.
+    /// Indexes the log entries that were added since the last call.
     pub(crate) fn read(&mut self, log: &[Entry], spec: &Spec, clients: &impl KnownClients) {
         for (place, entry) in log.iter().enumerate().skip(self.read) {
             self.index_entry(place, entry, log, spec, clients);
@@ -205,7 +204,7 @@ impl Index {
                 SimAction::RunJob { stdin: Some(_), .. }
                 | SimAction::Script { mode: ScriptMode::Procedure, .. },
             ) => self.typed.push(place),
-            // In a run of somebody who had no shell: the command line is the only sign of it.
+            // Without a preceding shell line, this action is the only record of the command.
             EntryKind::Action(SimAction::OpenClient { argv, .. }) if is_manager(argv) && !typed => {
                 self.terminals.push(place);
             }
@@ -263,7 +262,7 @@ impl Index {
     ) {
         let lists =
             if entry.logged().is_some() { &mut self.logged } else { &mut self.by_container };
-        // It may have been added to the running lab.
+        // The container may have been added to the running lab.
         let nth = usize::from(of.0);
         lists.resize(lists.len().max(nth + 1), Vec::new());
         lists[nth].push(place);
@@ -278,7 +277,7 @@ impl Index {
                 }
                 return;
             }
-            // Docker watches the first process of a container, and that one is still there.
+            // Docker watches only a container's first process, which is still running.
             What::Life(Life::Exited(_)) if killed_inside(entry, log) => return,
             What::Life(Life::Exited(code)) => DockerOutput::Exited(*code),
             What::Life(life) => match refusal(*life) {
@@ -293,7 +292,7 @@ impl Index {
     }
 }
 
-/// Whether a person ended the server alone, in a container that stays.
+/// Whether the user killed only the server process, leaving its container running.
 fn killed_inside(exited: &Entry, log: &[Entry]) -> bool {
     let Some(Cause::Entry(because)) = exited.cause else { return false };
     let found = log.binary_search_by_key(&because, |entry| entry.id);

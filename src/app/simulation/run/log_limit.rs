@@ -1,22 +1,22 @@
-//! The page keeps all that a run has said, and some runs say without end.
+//! Limits the growth of a run's log, which the page keeps entirely in memory.
 //!
-//! `4294967296 ping` is a line that redis-cli obeys: the page presses Ctrl-C. That is an action like any other, so a
-//! link plays it again and undo takes it back. Against servers that flap for hours there is no key:
-//! time stops, and all that was stays.
+//! redis-cli accepts a line such as `4294967296 ping`. When a terminal floods the log like that, the page sends it
+//! Ctrl-C. That is an ordinary action, so a shared link replays it and undo reverts it. Servers that flap for hours
+//! cannot be interrupted: once the branch is full, time stops and the history is kept.
 
 use super::Run;
 use crate::sim::{ClientId, Entry, What, Who};
 use crate::words::Time;
 
-/// So many entries may follow one action while terminals repeat themselves.
+/// The number of entries that may follow one action while terminals repeat commands.
 const LONGEST_FLOOD: usize = 20_000;
 /// It is a flood if at least one in this many entries is a new reply in a terminal. A long reply counts once, because
 /// it is printed at one moment.
 const MAX_ENTRIES_PER_FLOOD_REPLY: usize = 4;
 
-/// So many entries a branch may have: five times all that an application writes,
+/// The base limit on a branch's entries: five times all the writes of an application.
 const MAX_PER_BRANCH: usize = 250_000;
-/// and so many more for each server, for each tells of all others.
+/// Additional entries allowed per server, because each server logs facts about all the others.
 const MAX_PER_SERVER: usize = 750;
 
 impl Run {
@@ -35,7 +35,7 @@ impl Run {
         if !is_long || self.world().now() < self.timeline.horizon() {
             return Vec::new();
         }
-        // `--cluster` talks to no one node, and comes to its end however much it has to say.
+        // `redis-cli --cluster` is left out: it has no single address, and it terminates however much it prints.
         let busy =
             self.world().clients().filter(|own| own.prompt.is_none() && own.address.is_some());
         let answers = |client| {
@@ -49,7 +49,7 @@ impl Run {
         busy.into_iter().filter(|own| is_flood && 0 < own.1).map(|own| own.0).collect()
     }
 
-    /// As [`Run::seek`], but no farther than to a flood, or to where the branch is full.
+    /// Like [`Run::seek`], but stops at a flood or when the branch is full.
     pub(crate) fn seek_before_flood(&mut self, to: Time) {
         while to <= self.world().now() || (self.flooding_terminals().is_empty() && !self.is_full())
         {

@@ -1,4 +1,6 @@
-//! A run of a lab: its history, and what is known of it for as long as it lasts.
+//! `Run`: one simulation of a lab, with its branching timeline and the data that the page derives from it.
+//!
+//! The cursor is the moment of the timeline that is shown. The horizon is the latest moment simulated in a branch.
 
 pub(crate) mod action_impact;
 pub mod bootstrap;
@@ -49,7 +51,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::net::SocketAddrV4;
 use story_steps::Beat;
 
-/// A run.
+/// A simulation of a lab: its timeline, the names of its servers, and the derived state of each branch.
 #[derive(Debug)]
 pub struct Run {
     /// The interval at which the world is sampled while simulating beyond the horizon.
@@ -58,12 +60,12 @@ pub struct Run {
     pub(crate) has_operations: bool,
     pub(crate) timeline: Timeline,
     start: Time,
-    /// What it was built from; servers can be added later.
+    /// The spec that the run was built from. Servers can be added later.
     built: Spec,
-    /// What the clock counts from.
+    /// The time at which the displayed clock shows 0.
     zero: Time,
     warnings: Vec<String>,
-    /// Those that exist at the cursor: one can be added to a running lab, and another branch has it not.
+    /// The servers that exist at the cursor. A server added to a running lab may be missing from another branch.
     servers: Vec<ContainerIx>,
     names: Vec<String>,
     /// Whether removed servers are hidden. A lesson shows them.
@@ -76,13 +78,13 @@ pub struct Run {
     /// The ids that servers had when they were last seen running.
     pub(crate) ids: BTreeMap<ContainerIx, NodeId>,
     pub(crate) places: ClientPlaces,
-    /// Where programs outside connected to.
+    /// The address that each external client connected to.
     dialed: BTreeMap<ClientId, SocketAddrV4>,
     /// The derived state of each branch, indexed by branch ID.
     pub(crate) all_branch_data: Vec<BranchData>,
     /// Recently arrived packets, each with the wall-clock time of its arrival in microseconds.
     arrived: VecDeque<(u64, PacketNote)>,
-    /// The last packet that was taken from the world.
+    /// The simulated time up to which packets have been copied into `arrived`.
     seen_until: Time,
     /// Undone branches. They are kept for redo but not listed.
     pub(crate) undone_branches: BTreeSet<BranchId>,
@@ -109,7 +111,7 @@ const MAX_ARRIVED_PACKETS: usize = 512;
 const SAMPLE_INTERVAL: Millis = Millis(100);
 
 impl Run {
-    /// A run of `spec` from its first moment; `warnings` is what compose says before it.
+    /// Creates a run of `spec` at its first moment. `warnings` are the messages that Compose prints before it starts.
     pub fn new(spec: &Spec, seed: Seed, warnings: Vec<String>) -> Run {
         let origin = World::new(spec, seed);
         let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
@@ -133,7 +135,7 @@ impl Run {
     pub(crate) fn headless(origin: World, parts: Vec<FutureRole>, warnings: Vec<String>) -> Run {
         let spec = origin.spec().clone();
         let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
-        // Servers that had failed before have ids already, and the others speak of them.
+        // Servers that start out failed already have IDs, which the other nodes refer to.
         let ids = servers.iter().filter_map(|&ix| Some((ix, origin.node_id(ix)?))).gather();
         Run {
             sample_interval: Millis::from_s(3600),
@@ -171,12 +173,11 @@ impl Run {
     pub fn world(&self) -> &World {
         self.timeline.world()
     }
-    /// The history.
+    /// The timeline, with all its branches.
     pub fn timeline(&self) -> &Timeline {
         &self.timeline
     }
-    /// The branches of its history that somebody wanted, in the order they were made; those that were undone
-    /// are left out.
+    /// The branches in order of creation, without those that were undone.
     pub fn branch_views(&self) -> impl Iterator<Item = BranchView> {
         self.timeline.branch_views().filter(|branch| !self.undone_branches.contains(&branch.id))
     }
@@ -184,23 +185,23 @@ impl Run {
     pub fn number_of(&self, branch: BranchId) -> usize {
         self.numbers.get(branch.0).copied().unwrap_or_default()
     }
-    /// What became true up to the cursor.
+    /// The log entries up to the cursor.
     pub fn log(&self) -> &[Entry] {
         self.timeline.log()
     }
-    /// When it began.
+    /// The time at which the run began.
     pub fn start(&self) -> Time {
         self.start
     }
-    /// The moment at which the clock shows 0: when it began, or when its cluster was whole. What was
-    /// before has negative times.
+    /// The moment at which the displayed clock shows 0: the start of the run, or the moment its cluster had formed.
+    /// Earlier moments are shown as negative times.
     pub fn zero(&self) -> Time {
         self.zero
     }
     pub(crate) fn set_clock_zero(&mut self, zero: Time) {
         self.zero = zero;
     }
-    /// How many things a person did in it.
+    /// The number of user actions in this run.
     pub fn user_actions(&self) -> usize {
         self.user_action_count
     }
@@ -214,11 +215,11 @@ impl Run {
             self.instance_id = life();
         }
     }
-    /// What it was built from.
+    /// The spec that the run was built from.
     pub fn built(&self) -> &Spec {
         &self.built
     }
-    /// What compose said before it began.
+    /// The warnings that Compose printed before the run began.
     pub fn warnings(&self) -> &[String] {
         &self.warnings
     }
@@ -226,7 +227,7 @@ impl Run {
     pub fn servers(&self) -> &[ContainerIx] {
         &self.servers
     }
-    /// Whether somebody added this server to the running lab.
+    /// Whether this server was added to the running lab, rather than declared in its files.
     pub fn is_added(&self, ix: ContainerIx) -> bool {
         self.initial_container_count <= usize::from(ix.0)
     }
@@ -234,7 +235,7 @@ impl Run {
     pub fn seats(&self) -> &ServerPlacement {
         &self.branch_data().seats
     }
-    /// The name of the server at this place of the list.
+    /// The name of the server at index `place` of `servers`.
     pub fn name(&self, place: usize) -> &str {
         &self.names[place]
     }
@@ -249,15 +250,15 @@ impl Run {
     pub fn container_name(&self, ix: ContainerIx) -> &str {
         self.world().spec().container(ix).map(|c| c.name.as_str()).unwrap_or_default()
     }
-    /// Where what the page shows stands in the log of this branch.
+    /// The index of this branch's log, which locates the entries that the page shows.
     pub fn index(&self) -> &Index {
         &self.branch_data().index
     }
-    /// Where what the page shows stands in the log of another branch.
+    /// The log index of the given branch.
     pub fn index_of(&self, branch: BranchId) -> Option<&Index> {
         self.all_branch_data.get(branch.0).map(|book| &book.index)
     }
-    /// The stories of this branch, as far as it was seen.
+    /// The stories of this branch, up to its horizon. A story describes one server failure and its consequences.
     pub fn stories(&self) -> &Stories {
         &self.branch_data().stories
     }
@@ -265,7 +266,7 @@ impl Run {
     pub fn stories_of(&self, branch: BranchId) -> Option<&Stories> {
         self.all_branch_data.get(branch.0).map(|book| &book.stories)
     }
-    /// The beats of this branch, as far as it was seen.
+    /// The beats (narrated steps of stories and operations) of this branch, up to its horizon.
     pub fn all_beats(&self) -> &[Beat] {
         &self.branch_data().beats
     }
@@ -274,7 +275,7 @@ impl Run {
         let beats = self.all_beats();
         &beats[..beats.partition_point(|beat| beat.at <= self.world().now())]
     }
-    /// Where a program outside connected to.
+    /// The address that an external client connected to.
     pub fn dialed(&self, client: ClientId) -> Option<SocketAddrV4> {
         self.dialed.get(&client).copied()
     }
@@ -289,7 +290,7 @@ impl Run {
             None => id.to_string()[..8].to_owned(),
         }
     }
-    /// The first replica of the server in this container, as it believes.
+    /// The first running server that considers itself a replica of the server in this container.
     pub fn replica_of(&self, ix: ContainerIx) -> Option<ContainerIx> {
         let master = self.world().node(ix)?.cluster().myself();
         self.servers.iter().copied().find(|&server| {
@@ -299,7 +300,7 @@ impl Run {
             })
         })
     }
-    /// Packets that arrived a moment ago, and when that was on the wall, in microseconds.
+    /// Recently arrived packets, each with the wall-clock time of its arrival in microseconds.
     pub fn arrived(&self) -> impl DoubleEndedIterator<Item = &(u64, PacketNote)> {
         self.arrived.iter()
     }
@@ -317,7 +318,7 @@ impl Run {
         self.refresh_derived_state();
         Ok(done)
     }
-    /// Goes on towards `to`, handling at most so many events; true when it is there.
+    /// Simulates towards `to`, deducting handled events from the budget `events`. Returns true on reaching `to`.
     pub(crate) fn approach(&mut self, to: Time, events: &mut u64) -> bool {
         while self.timeline.horizon() + self.sample_interval < to {
             let next = self.timeline.horizon() + self.sample_interval;
@@ -372,7 +373,8 @@ impl Run {
         self.record_foreground_change(keys, done);
         Ok(done)
     }
-    /// Goes over to another branch, to where one was there last, or to its end; false if that is not possible.
+    /// Switches to another branch, at its last cursor position or else its horizon. Returns false if that is not
+    /// possible.
     pub(crate) fn switch(&mut self, to: BranchId) -> bool {
         let (from, now) = (self.timeline.current_branch(), self.world().now());
         let goes = self.timeline.switch(to);
@@ -383,7 +385,7 @@ impl Run {
         }
         goes
     }
-    /// Moves the cursor; what was in the air is forgotten, for it is not this moment's.
+    /// Moves the cursor, and discards the recently arrived packets, which belong to another moment.
     pub(crate) fn seek(&mut self, to: Time) {
         while self.step_beyond_horizon(to) {}
         self.timeline.seek(to.max(self.start));
@@ -400,12 +402,12 @@ impl Run {
         }
         next < to
     }
-    /// Lets time pass; what arrives is remembered with `wall`.
+    /// Advances to `to`, and stamps the packets that arrive with the wall-clock time `wall`.
     pub(crate) fn advance(&mut self, to: Time, wall: u64) {
         self.timeline.seek(to);
         self.remember_arrived(wall);
     }
-    /// Lets time pass to `to`, to the moment of the next beat, or until so many events were handled.
+    /// Advances to `to`, but stops at the next beat or after `events` events.
     pub(crate) fn advance_to_beat(&mut self, to: Time, wall: u64, events: u64) {
         let told = self.beats().len();
         let stop = self.world().events_handled() + events;
@@ -422,12 +424,12 @@ impl Run {
         }
         self.remember_arrived(wall);
     }
-    /// To the next entry of at least this weight.
+    /// Advances to the next log entry whose weight is at least `least`.
     pub(crate) fn next_event(&mut self, wall: u64, least: Weight) {
         self.timeline.next_event(|entry| least <= weight(entry));
         self.remember_arrived(wall);
     }
-    /// To the entry of at least this weight before the cursor; to the start if there is none.
+    /// Goes back to the previous log entry whose weight is at least `least`, or to the start if there is none.
     pub(crate) fn previous_event(&mut self, least: Weight) {
         if !self.timeline.previous_event(|entry| least <= weight(entry)) {
             self.timeline.seek(self.start);
@@ -453,7 +455,7 @@ impl Run {
     pub(crate) fn expire_arrived_packets(&mut self, wall: u64) {
         self.arrived.retain(|(at, _)| wall < at + IMPORTANT_GHOST_US);
     }
-    /// Within a branch the number of containers says which ones there are.
+    /// Refreshes `servers` and `names` if the branch, the container count or the spec revision has changed.
     fn look_up_servers(&mut self) {
         let spec = self.timeline.world().spec();
         let here = (

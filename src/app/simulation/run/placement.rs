@@ -1,10 +1,9 @@
-//! Where the servers of a branch belong on the stage, and of which shard they are.
+//! Assigns each server of a branch a stable layout role and a shard number.
 //!
-//! Places are settled once: by a look ahead when the lab builds its cluster by itself, else when the
-//! cluster that somebody creates has formed. Whoever joins later gets a place of its own, and
-//! nobody moves but who comes to another shard. A shard keeps its number for life: a replica that takes over goes on with that of
-//! its master. Both hold for every moment of the branch, also for those before it was settled.
-//! Absent: pixels and hues.
+//! Roles are fixed once: by a forecast if the lab creates its own cluster, otherwise when the cluster that the user
+//! creates has formed. A server that joins later gets a new position, and a server moves only if it changes shard. A
+//! shard keeps its number: a promoted replica inherits that of its master. Roles and numbers apply to the whole branch,
+//! including the time before they were fixed. Pixels and colours are computed elsewhere.
 
 use super::forecast;
 use super::forecast::FutureRole;
@@ -15,15 +14,15 @@ use crate::words::{Millis, NodeId, SlotSet, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// A cluster that serves all slots is taken as it is after so long, though a master has none.
+/// A cluster that has served all slots for this long counts as formed, even if a master has no slots.
 const WAIT_TIMEOUT: Millis = Millis::from_s(5);
 
-/// The seats of a branch.
+/// The layout role and the shard history of each server in a branch.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ServerPlacement {
     /// The role of each server.
     parts: Vec<FutureRole>,
-    /// Of which shard a server is since when, one list a server.
+    /// For each server, the shards that it has belonged to, each with the time at which it joined.
     shards: Vec<Vec<(Time, usize)>>,
     settled: Settled,
 }
@@ -34,21 +33,21 @@ pub use self::ServerPlacement as Seats;
 /// Whether and since when the roles are fixed.
 #[derive(Clone, Copy, PartialEq, Debug)]
 enum Settled {
-    /// There was no cluster yet; one that serves all slots is there since then.
+    /// No cluster has formed yet. `served_since` is the time since which all slots have been served.
     No { served_since: Option<Time> },
-    /// From the first moment on.
+    /// Fixed from the first moment, by a forecast.
     Always,
-    /// By what was seen then.
+    /// Fixed from the state observed at this time.
     At(Time),
 }
 
-/// What a server is now.
+/// The current role of a server.
 enum Role {
     /// It does not run, or has no slots and no master.
     None,
-    /// Master of these.
+    /// A master of these slots.
     Master(Arc<SlotSet>),
-    /// Of the server with this place in the list.
+    /// A replica of the server at this index.
     ReplicaOf(usize),
 }
 
@@ -61,16 +60,16 @@ impl ServerPlacement {
         seats.number_shards();
         seats
     }
-    /// What each server is, or will be when the cluster has formed.
+    /// The role that each server has, or will have once the cluster has formed.
     pub fn parts(&self) -> &[FutureRole] {
         &self.parts
     }
-    /// The number of a server's shard at a moment; None if it is of none.
+    /// The shard number of the server at index `place` at a given time; `None` if it is in no shard.
     pub fn shard(&self, place: usize, now: Time) -> Option<usize> {
         let since = self.shards.get(place)?;
         since[..since.partition_point(|(at, _)| *at <= now)].last().map(|&(_, shard)| shard)
     }
-    /// If a server is of another shard than it began in: the one with which that shard began.
+    /// If a server has moved to another shard, the index of that shard's first member.
     pub fn moved_to(&self, place: usize, now: Time) -> Option<usize> {
         let shard = self.shard(place, now)?;
         if self.shards[place].first() == Some(&(Time::default(), shard)) {
@@ -83,7 +82,7 @@ impl ServerPlacement {
         let (.., first) = self.shards.iter().enumerate().filter_map(since).min()?;
         (first != place).then_some(first)
     }
-    /// Whether a cluster is there by which places were given.
+    /// Whether the roles have been fixed, which requires a cluster.
     pub fn are_settled(&self) -> bool {
         !matches!(self.settled, Settled::No { .. })
     }
@@ -181,7 +180,7 @@ impl ServerPlacement {
     fn update_shards(&mut self, world: &World, servers: &[ContainerIx]) {
         let now = world.now();
         let roles = roles(world, servers);
-        // Nearly always a shard has one master, and nobody needs to be compared with it.
+        // A shard nearly always has one master, and then no masters need to be compared.
         let mut masters = vec![0_usize; self.next_shard()];
         let is_master = |place: &usize| matches!(roles[*place], Role::Master(_));
         let led = (0..roles.len()).filter(is_master).filter_map(|place| self.shard(place, now));

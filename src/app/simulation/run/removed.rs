@@ -1,7 +1,7 @@
-//! The servers that the cluster has forgotten and that no longer run. The page hides them.
+//! Finds the servers that the cluster has forgotten and that are not running, so that the page can hide them.
 //!
-//! This follows from the log and the world at the cursor, whoever sent the commands. A server is shown again when it
-//! starts, or when a master learns of it again from a node that missed CLUSTER FORGET.
+//! The result is derived from the log and the world at the cursor, regardless of who sent the commands. A server is
+//! shown again when it starts, or when a master learns of it again from a node that missed CLUSTER FORGET.
 
 use super::Run;
 use super::host_access::is_reachable;
@@ -14,14 +14,14 @@ use crate::timeline::BranchId;
 use crate::words::{Millis, NodeId, Time};
 use std::collections::BTreeMap;
 
-/// The actions of one removal take less time.
+/// An upper bound on the time that the actions of one removal take.
 pub(crate) const REMOVAL_DURATION: Millis = Millis(250);
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Removed {
     /// The branch and the length of the log for which `servers` was found.
     found_at: Option<(BranchId, usize)>,
-    /// Each with the time at which it was forgotten.
+    /// The removed servers, each with the time at which it was forgotten.
     servers: BTreeMap<ContainerIx, Time>,
     /// The other servers and their seats; None while none is removed.
     remaining: Option<(Vec<ContainerIx>, ServerPlacement)>,
@@ -39,7 +39,7 @@ impl Run {
         self.removed.remaining.as_ref().map_or(&self.branch_data().seats, |(_, seats)| seats)
     }
 
-    /// The name of the server at this place among them.
+    /// The name of the server at index `place` of `shown_servers`.
     pub(crate) fn shown_name(&self, place: usize) -> &str {
         let ix = self.shown_servers()[place];
         &self.names[self.servers.partition_point(|other| *other < ix)]

@@ -1,7 +1,7 @@
-//! A recording that is played again, in pieces so small that the page never stands still.
+//! Replays a recording in small batches of events, so that the page stays responsive.
 //!
-//! First it is looked what the servers will be, then the run is repeated, action by action. Absent: how
-//! many pieces fit into a frame; whoever plays them has a clock.
+//! It first predicts the servers' roles, then replays the actions one by one. The caller, which has a clock, decides
+//! how many batches fit into a frame.
 
 use super::Run;
 use super::forecast::Forecast;
@@ -24,13 +24,13 @@ pub struct Replay {
     zero: Time,
     fingerprint: Option<u64>,
     forecast: Forecast,
-    /// From the moment on at which the forecast is known.
+    /// The run being rebuilt; `None` until the forecast is complete.
     run: Option<Box<Run>>,
     played: usize,
 }
 
 impl Replay {
-    /// Of a recording that was checked.
+    /// Prepares the replay of a recording that has already been validated.
     pub fn new(recording: Recording) -> Replay {
         let Recording { spec, seed, actions, at, fingerprint, zero, setting: _ } = recording;
         let origin = World::new(&spec, seed);
@@ -42,18 +42,18 @@ impl Replay {
         let (end, zero) = (start.plus_micros(at), start.plus_micros(zero));
         Replay { origin, actions, end, zero, fingerprint, forecast, run: None, played: 0 }
     }
-    /// How far it is: virtual microseconds since the start, of so many.
+    /// The virtual microseconds replayed so far, and the total.
     pub fn progress(&self) -> (u64, u64) {
         let start = self.origin.now();
         let now = self.run.as_ref().map_or(start, |run| run.world().now());
         (now.micros_since(start), self.end.micros_since(start))
     }
-    /// What the last moment looked like to whoever recorded it.
+    /// The fingerprint of the final state, as it was recorded.
     pub fn fingerprint(&self) -> Option<u64> {
         self.fingerprint
     }
 
-    /// Plays a piece; gives the run, with the cursor on the recorded moment, once it is there.
+    /// Replays one batch. After the last one, returns the run with its cursor at the recorded moment.
     pub fn play(&mut self) -> Result<Option<Box<Run>>, RecordingError> {
         let mut events = EVENTS_PER_BATCH;
         let Some(run) = &mut self.run else {
@@ -83,7 +83,7 @@ impl Replay {
 /// The maximum number of batches for reaching the starting point of an exercise.
 const MAX_BATCHES: usize = 4_000;
 
-/// The moment with which an exercise begins.
+/// Replays a recording at once, as the starting point of an exercise. `None` if it fails or is too long.
 pub(crate) fn played(recording: Recording) -> Option<Run> {
     let mut replay = Replay::new(recording);
     Some(*(0..MAX_BATCHES).find_map(|_| replay.play().transpose())?.ok()?)

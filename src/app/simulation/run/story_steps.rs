@@ -1,50 +1,49 @@
-//! Beats: the moments at which a story goes on, and how long each stands on the screen.
+//! Computes beats: the narrated steps of failures and operations, each with its minimum time on screen.
 //!
-//! A beat is a chapter of a story. Where many masters vote the first answers have a beat each and the
-//! others share one, so that an election lasts no longer than one can watch. Invariant: beats are in
-//! the order of time. Absent: when they come on the screen (`playback::auto_speed`).
+//! Each chapter of a story is one beat, except that only the first few votes of an election get their own, which keeps
+//! large elections watchable. Beats are sorted by time. `playback::auto_speed` decides when they are shown.
 
 use super::operations::Operations;
 use crate::story::{Chapter, ChapterKind, Fault, Stories, Story};
 use crate::words::Time;
 use crate::words::order::Arrange;
 
-/// How time passes after a beat.
+/// How playback proceeds after a beat.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Pace {
-    /// Packets that it sent decide how the story goes on: they are seen flying.
+    /// The packets sent at the beat decide what happens next, so they are shown in flight.
     Packets,
     /// Nothing happens for a while.
     Waiting,
 }
 
-/// A moment at which a story goes on.
+/// One narrated step of a failure or an operation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Beat {
-    /// When.
+    /// The simulated time of the step.
     pub at: Time,
-    /// How time passes after it.
+    /// How playback proceeds after it.
     pub pace: Pace,
-    /// The least time that it is on the screen, in wall microseconds.
+    /// The minimum time on screen, in wall-clock microseconds.
     pub stands: u64,
-    /// A story begins with it.
+    /// Whether it is the first beat of its story.
     pub begins: bool,
-    /// Which story, and which of its chapters.
+    /// The index of the story, and that of the chapter within it.
     pub of: (usize, usize),
 }
 
 /// The number of votes or refusals in an election that get a beat. The remaining ones share the last.
 const MAX_VOTE_BEATS: usize = 3;
 
-/// The least time of a chapter of an operation, in wall microseconds.
+/// The minimum time on screen for a chapter of an operation, in wall-clock microseconds.
 const OPERATION_US: u64 = 1_500_000;
 
 /// The beats of all failures and operations.
 pub(crate) fn beats(stories: &Stories, operations: &Operations) -> Vec<Beat> {
     let mut beats: Vec<Beat> = Vec::new();
     let mut told: Vec<(usize, &Story)> = stories.told().collect();
-    // Of what begins in one moment the fault comes last, which is what a person did: that others are out
-    // of reach follows from it.
+    // Among stories that begin at the same time, the fault that the user caused comes last. That other nodes are
+    // unreachable is only its consequence.
     told.arrange_by(|(_, story)| (story.began, story.fault != Fault::Unreached));
     for (story, told) in told {
         let mut answers = 0;
@@ -74,7 +73,7 @@ pub(crate) fn beats(stories: &Stories, operations: &Operations) -> Vec<Beat> {
 /// The delay after a beat at which its packets are shown in flight, in virtual microseconds.
 const IN_FLIGHT_DELAY_US: u64 = 20;
 
-/// From where a beat is looked at: its packets are on their way then.
+/// The cursor time for showing the beat at index `place`: slightly after it, if its packets should be in flight.
 pub fn view_of(beats: &[Beat], place: usize) -> Time {
     let beat = beats[place];
     let next = beats.get(place + 1).map_or(u64::MAX, |next| next.at.micros_since(beat.at));
@@ -84,7 +83,7 @@ pub fn view_of(beats: &[Beat], place: usize) -> Time {
     }
 }
 
-/// From where one looks at what began at a moment: as at its beat, if it has one.
+/// The cursor time for showing what happened at `at`: that of the beat at this time, if there is one.
 pub fn view_at(beats: &[Beat], at: Time) -> Time {
     beats.iter().rposition(|beat| beat.at == at).map_or(at, |place| view_of(beats, place))
 }
@@ -93,7 +92,7 @@ fn beat(chapter: &Chapter, of: (usize, usize)) -> Beat {
     let (pace, millis) = match chapter.kind {
         ChapterKind::Silence | ChapterKind::Handover => (Pace::Waiting, 1_800),
         ChapterKind::Suspected | ChapterKind::ServedAgain => (Pace::Waiting, 1_500),
-        // Often the last thing that is told, and the longest to read.
+        // This is often the last chapter, and has the most text to read.
         ChapterKind::Returned => (Pace::Waiting, 3_000),
         ChapterKind::Migrated(_) => (Pace::Waiting, 4_500),
         ChapterKind::Agreed | ChapterKind::Promoted => (Pace::Packets, 1_500),

@@ -1,4 +1,5 @@
-//! The steps of a create in an address: `create` says whose they are, and `step` which one is open.
+//! Reads and writes the address options for the `--cluster create` walkthrough: `create` names the cluster or output
+//! that it explains, and `step` the open step.
 
 use super::layout::FIELDS;
 use super::steps::{CreateSteps, Origin, Source, Step};
@@ -8,13 +9,13 @@ use crate::app::simulation::run::Run;
 use crate::say::{Lang, text, word};
 use crate::timeline::link::{pack, unpack};
 
-/// The values of `create` for the layout in the address, and for the open lab. Any other is a packed output.
+/// The values of `create` for the layout in the address and for the open lab. Any other value is packed output.
 const LAYOUT: &str = "steps";
 const LAB: &str = "lab";
-/// Web servers commonly refuse a request line of 8 KB.
+/// The size limit for packed output, because web servers commonly refuse a request line of 8 KB.
 const MAX_OUTPUT_BYTES: usize = 6000;
 
-/// The steps that an address asks for. They wait until its run has opened.
+/// The walkthrough that an address asks for. It is opened once the run has opened.
 #[derive(Debug)]
 pub(crate) struct StepsRequest {
     create: String,
@@ -25,7 +26,7 @@ pub(crate) fn has_layout(pairs: &[(String, String)]) -> bool {
     FIELDS.iter().any(|(_, name)| value(pairs, name).is_some())
 }
 
-/// The value of `create` for a text, if that is the output of a create.
+/// Packs a text as the value of `create`. `None` if it is not the output of `--cluster create`.
 #[inline(never)]
 pub(crate) fn packed_output(text: &str) -> Option<String> {
     let steps = CreateSteps::pasted(text).ok()?;
@@ -51,13 +52,14 @@ impl StepsRequest {
 }
 
 impl CreateSteps {
-    /// `create` and `step`. The number of reruns follows a comma.
+    /// The options `create` and `step`. The number of reruns is appended to `create` after a comma.
     fn pairs(&self, create: &str) -> Vec<(&'static str, String)> {
         let reruns = if self.reruns == 0 { String::new() } else { format!(",{}", self.reruns) };
         vec![("create", format!("{create}{reruns}")), ("step", self.step.name().to_owned())]
     }
 
-    /// Only create's own lines: a pasted command may hold a password. None if they are too long for an address.
+    /// Packs the output for an address; `None` if it is too long. Only the lines that create prints are included,
+    /// because a pasted command may hold a password.
     fn packed(&self) -> Option<String> {
         let lines = self.transcript.lines.iter();
         let own = lines.filter(|line| line.step.is_some() && !line.text.contains("redis-cli "));
@@ -67,7 +69,7 @@ impl CreateSteps {
 }
 
 impl Builder {
-    /// For the page's own address, which always has the form's layout and never a pasted text.
+    /// The options for the page's own address, which always has the form's layout and never a pasted text.
     #[inline(never)]
     pub(crate) fn address(&self) -> Vec<(&'static str, String)> {
         let steps = self.steps().map(|steps| match steps.origin {
@@ -77,7 +79,7 @@ impl Builder {
         [self.layout.to_pairs(), steps.unwrap_or_default()].concat()
     }
 
-    /// For a link or an embed. None if a pasted output is too long for that.
+    /// The options for a link or an embed. `None` if a pasted output is too long for that.
     #[inline(never)]
     pub(crate) fn shared_address(&self) -> Option<Vec<(&'static str, String)>> {
         let Some(steps) = self.steps() else { return Some(self.layout.to_pairs()) };
@@ -88,7 +90,7 @@ impl Builder {
         })
     }
 
-    /// What a shared link does with a pasted output, if one is shown.
+    /// The note that says whether a shared link includes the pasted output, if one is shown.
     pub(crate) fn sharing_note(&self, lang: Lang) -> Option<String> {
         let steps = self.steps().filter(|it| matches!(it.origin, Origin::Output))?;
         Some(word(
@@ -97,7 +99,8 @@ impl Builder {
         ))
     }
 
-    /// Leaves the focus alone, because moving it would scroll an article to its embed.
+    /// Opens the requested walkthrough. It leaves the focus alone, because moving it would scroll an article to its
+    /// embed.
     #[inline(never)]
     pub(crate) fn open_requested(
         &mut self,

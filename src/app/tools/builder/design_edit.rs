@@ -1,9 +1,9 @@
-//! What dropping an item does to a design.
+//! Applies drag-and-drop edits to a cluster design: adding, moving, pairing and removing nodes.
 
 use crate::design::{Design, Role};
 use crate::protocol::internal::design::{Item, Target};
 
-/// The design after a drop; None if that item cannot go there.
+/// Returns the design after `item` is dropped on `target`, or `None` if it cannot go there.
 pub(crate) fn dropped(design: &Design, item: Item, target: Target) -> Option<Design> {
     let host = match target {
         Target::Host(host) => Some((host < design.hosts).then_some(host)?),

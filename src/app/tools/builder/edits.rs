@@ -1,4 +1,5 @@
-//! Converts between the editor's design and a layout, which stores only how that differs from create's plan.
+//! Converts between the editor's `Design` and a `ClusterLayout`, which stores only the differences from the plan of
+//! `--cluster create`.
 
 use super::layout::{ClusterLayout, LayoutError, MAX_NODES, MIN_MASTERS, port};
 use super::plan::Plan;
@@ -9,7 +10,7 @@ fn planned_role(plan: &Plan, node: usize) -> Option<Role> {
     Some(plan.nodes.get(node)?.master.map_or(Role::Master, |it| Role::Replica(Some(port(it)))))
 }
 
-/// Create's plan with the layout's edits.
+/// The design that results from applying the layout's edits to create's plan.
 pub(super) fn design(layout: &ClusterLayout, plan: &Plan) -> Design {
     let mut design = Design::new(layout.hosts);
     design.set(Setting::NodeTimeout, layout.timeout_ms as u32);

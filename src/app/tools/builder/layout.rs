@@ -1,4 +1,5 @@
-//! The numbers that describe a cluster to build, and where its nodes stand.
+//! Describes a cluster to build: the numbers of masters, replicas, hosts and zones, and the host of each node. Also
+//! validates the layout and converts it to and from address options.
 
 use crate::design::Role;
 use crate::hosts::zone_name;
@@ -21,11 +22,11 @@ pub(crate) const FIELDS: [(LayoutField, &str); 5] = [
     (LayoutField::Timeout, "timeout"),
 ];
 
-/// Node `n` listens on port 7001 + `n` and stands on host `n` modulo the hosts, unless it was moved.
+/// A cluster to build. Node `n` listens on port 7001 + `n` and runs on host `n % hosts`, unless it was moved.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct ClusterLayout {
     pub(crate) masters: usize,
-    /// Per master.
+    /// The number of replicas per master.
     pub(crate) replicas: usize,
     pub(crate) hosts: usize,
     pub(crate) zones: usize,
@@ -37,13 +38,13 @@ pub(crate) struct ClusterLayout {
     pub(crate) roles: BTreeMap<usize, Option<Role>>,
 }
 
-/// Why a value was not taken.
+/// Why a value for the layout was rejected.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum LayoutError {
     TooFewMasters,
-    /// It would make so many.
+    /// The layout would have this many nodes, which is over the limit.
     TooManyNodes(usize),
-    /// It is no whole number in this range.
+    /// The field's value is not an integer in this range.
     OutOfRange(LayoutField, RangeInclusive<usize>),
     /// An entry of `moved` in the address names no node or host.
     UnknownMove(String),
@@ -93,7 +94,7 @@ fn write_role((node, role): (&usize, &Option<Role>)) -> String {
 }
 
 impl ClusterLayout {
-    /// Before any edit.
+    /// The number of nodes before any edit.
     pub(super) fn planned_nodes(&self) -> usize {
         self.masters * (1 + self.replicas)
     }
@@ -110,7 +111,7 @@ impl ClusterLayout {
     pub(crate) fn host_of(&self, node: usize) -> usize {
         self.moved.get(&node).copied().unwrap_or(self.first_host(node))
     }
-    /// Empty if there is only one zone.
+    /// The name of a host's zone; empty if there is only one zone.
     pub(crate) fn zone_of(&self, host: usize) -> String {
         if 1 < self.zones { zone_name(host % self.zones) } else { String::new() }
     }
@@ -120,7 +121,7 @@ impl ClusterLayout {
     pub(super) fn unedited(&self) -> ClusterLayout {
         ClusterLayout { moved: BTreeMap::new(), roles: BTreeMap::new(), ..*self }
     }
-    /// False if there is no such node or host.
+    /// Moves a node to a host. Returns false if there is no such node or host.
     pub(super) fn move_node(&mut self, node: usize, host: usize) -> bool {
         let exists = self.has_node(node) && host < self.hosts;
         if exists && host == self.first_host(node) {
@@ -151,7 +152,8 @@ impl ClusterLayout {
         }
     }
 
-    /// The layout with another value. Hosts and zones shrink to fit, and other nodes or hosts undo the edits.
+    /// A copy with one field changed. Hosts and zones shrink to fit, and changing the number of nodes or hosts discards
+    /// the edits.
     pub(super) fn with(
         &self,
         field: LayoutField,
@@ -184,12 +186,12 @@ impl ClusterLayout {
         Ok(next)
     }
 
-    /// Whether create gives both the same roles and slots.
+    /// Whether `--cluster create` assigns the same roles and slots in both layouts.
     pub(super) fn assigns_like(&self, other: &ClusterLayout) -> bool {
         (self.masters, self.replicas, self.hosts) == (other.masters, other.replicas, other.hosts)
     }
 
-    /// As the page's address has it. `moved` lists `port:host`, with hosts from 1.
+    /// The layout as address options. `moved` lists `port:host`, with hosts numbered from 1.
     pub(crate) fn to_pairs(&self) -> Vec<(&'static str, String)> {
         let is_told = |(field, _): &(LayoutField, &str)| {
             let is_optional = matches!(field, LayoutField::Zones | LayoutField::Timeout);
@@ -214,7 +216,7 @@ impl ClusterLayout {
     pub(super) fn from_pairs(pairs: &[(String, String)]) -> (ClusterLayout, Option<LayoutError>) {
         let value =
             |name: &str| pairs.iter().find(|(own, _)| own == name).map(|(_, it)| it.as_str());
-        // Up to 100 masters fit before the replicas are known.
+        // Start without replicas, so that up to 100 masters are accepted before `replicas` is read.
         let mut layout = ClusterLayout { replicas: 0, ..ClusterLayout::default() };
         let mut error = None;
         for (field, name) in FIELDS {

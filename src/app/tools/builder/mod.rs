@@ -30,7 +30,7 @@ use std::cell::OnceCell;
 use steps::{CreateSteps, Origin, Source, Step};
 use transcript::TranscriptError;
 
-/// Under this key the layout is stored, as the query of its address.
+/// The storage key of the layout, which is stored as a query string.
 const STORAGE_KEY: &str = "layout";
 /// The name of the downloaded project.
 pub(crate) const ARCHIVE: &str = "slotlab-cluster.zip";
@@ -60,7 +60,7 @@ pub(crate) enum Screen {
 #[derive(Debug)]
 pub(crate) enum BuildError {
     Layout(LayoutError),
-    /// Create makes no plan for the open lab's servers.
+    /// `--cluster create` produces no plan for the open lab's servers.
     NoCreate,
 }
 
@@ -74,7 +74,7 @@ impl Builder {
         Builder::of_pairs(&pairs)
     }
 
-    /// With the layout that an address describes.
+    /// Creates a builder with the layout that an address describes.
     pub(crate) fn of_pairs(pairs: &[(String, String)]) -> Builder {
         let (mut layout, mut error) = ClusterLayout::from_pairs(pairs);
         if !layout.roles.is_empty()

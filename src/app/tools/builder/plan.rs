@@ -1,4 +1,5 @@
-//! What `--cluster create` decides for a list of nodes, computed by the functions that the simulated redis-cli uses.
+//! Computes the roles, slots and replica pairs that `--cluster create` assigns to a list of nodes, using the same
+//! functions as the simulated redis-cli.
 
 use crate::facade::plan::Draft;
 use crate::manager::affinity::{Placement, Swap, optimise_observed};
@@ -6,10 +7,10 @@ use crate::manager::allocate::group_by_host;
 use crate::words::NodeId;
 use crate::words::order::Arrange;
 
-/// So many swaps can be looked at one by one.
+/// The number of anti-affinity swaps that can be viewed one by one.
 const MAX_SHOWN_SWAPS: usize = 10;
 
-/// A node of the plan. Other nodes are given by their places among create's arguments.
+/// A node of the plan. Other nodes are referred to by their index among create's arguments.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct PlannedNode {
     pub(crate) host: String,
@@ -17,9 +18,9 @@ pub(crate) struct PlannedNode {
     pub(crate) id: NodeId,
     /// Its first and last slot, if it becomes a master.
     pub(crate) slots: Option<(u32, u32)>,
-    /// Its master in the "Adding replica" lines.
+    /// Its initial master, as printed in the "Adding replica" lines.
     pub(crate) draft: Option<usize>,
-    /// Its master in the end.
+    /// Its final master, after the anti-affinity swaps.
     pub(crate) master: Option<usize>,
 }
 
@@ -39,7 +40,7 @@ impl PlannedNode {
     }
 }
 
-/// What the anti-affinity optimiser did.
+/// The replica swaps of the anti-affinity optimiser: the first few, and how many were tried and kept.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Swaps {
     pub(crate) first: Vec<Swap>,
@@ -50,11 +51,11 @@ pub(crate) struct Swaps {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Plan {
     pub(crate) nodes: Vec<PlannedNode>,
-    /// None if they cannot be known: they depend on the second in which create ran.
+    /// `None` if the swaps are unknown, because they depend on the second in which create ran.
     pub(crate) swaps: Option<Swaps>,
 }
 
-/// A master that got another replica than the draft gave it.
+/// A master whose final replica differs from the one in the draft (the initial assignment).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct PairChange {
     pub(crate) master: usize,
@@ -79,7 +80,7 @@ impl Plan {
         Plan { swaps: Some(swaps), ..plan }
     }
 
-    /// The final pairs that the draft leads to in this second, and the swaps on the way.
+    /// Runs the anti-affinity optimiser on the draft, seeded with `second`. Returns the final pairs and the swaps.
     pub(super) fn optimise(&self, second: u64) -> (Pairs, Swaps) {
         let ids: Vec<NodeId> = self.nodes.iter().map(|node| node.id).collect();
         let masters: Vec<_> = self.nodes.iter().map(|node| Some(ids[node.draft?])).collect();
@@ -103,7 +104,7 @@ impl Plan {
     pub(crate) fn groups(&self) -> Vec<Vec<usize>> {
         group_by_host(&self.hosts())
     }
-    /// In the order of their slots.
+    /// The masters, in the order of their slots.
     pub(crate) fn masters(&self) -> Vec<usize> {
         let mut masters: Vec<usize> =
             (0..self.nodes.len()).filter(|node| self.nodes[*node].slots.is_some()).collect();
@@ -130,7 +131,7 @@ impl Plan {
         concerned.into_iter().chain(self.masters()).find_map(of)
     }
 
-    /// The pairs before the swap with this index, and with it.
+    /// The swap with this index, and the pairs before and after it.
     pub(crate) fn around_swap(&self, index: usize) -> Option<(Swap, Pairs, Pairs)> {
         let all = &self.swaps.as_ref()?.first;
         let swap = *all.get(index)?;
@@ -143,7 +144,7 @@ impl Plan {
         Some((swap, before, after))
     }
 
-    /// What the shard of one master adds to the anti-affinity score.
+    /// The contribution of one master's shard to the anti-affinity score.
     pub(crate) fn shard_score(&self, pairs: &Pairs, master: usize) -> u64 {
         let replicas = (0..pairs.len()).filter(|node| pairs[*node] == Some(master));
         let shard: Vec<usize> = std::iter::once(master).chain(replicas).collect();

@@ -1,7 +1,7 @@
-//! A layout as an ordinary compose project.
+//! Turns a layout into an ordinary Docker Compose project.
 //!
-//! The preview and the project agree although create's swaps are random: `lab.json` fixes the node ids, and a start
-//! time that makes create run in the second that the preview assumed.
+//! The swaps of `--cluster create` are random, yet the preview and the project agree: `lab.json` fixes the node ids,
+//! and a start time that makes create run in the second that the preview assumed.
 
 use super::layout::{ClusterLayout, port};
 use super::plan::{Plan, PlannedNode};
@@ -44,7 +44,7 @@ pub(crate) fn create_command(layout: &ClusterLayout, plan: &Plan) -> String {
     )
 }
 
-/// The same for a design whose roles create did not choose.
+/// The plan for a design whose roles the user chose, instead of create.
 pub(super) fn edited_plan(design: &Design) -> Plan {
     let mut rng = Rng::new(Seed(SEED), ID_STREAM);
     let node = |node: &DesignNode| {

@@ -1,4 +1,4 @@
-//! Gets the output of `--cluster create`: from a run's log, or from a scratch world that nobody sees.
+//! Gets the output of `--cluster create`, from a run's log or by simulating it in a hidden temporary world.
 
 use crate::app::simulation::console::shell::address;
 use crate::app::simulation::run::seed::SEED;
@@ -11,17 +11,17 @@ use crate::words::{Millis, Seed, Time};
 const FIRST_LINE: &str = ">>> Performing hash slots allocation";
 /// The start of the check's last section.
 const LAST_SECTION: &str = ">>> Check slots coverage";
-/// How long a lab's own job gets to begin, after its containers were made.
+/// How long to wait for a lab's own create job to begin, after its containers were created.
 const START_TIMEOUT: Millis = Millis::from_s(20);
 /// Long enough for redis-cli to say which bus ports are closed.
 const JOIN_TIMEOUT: Millis = Millis::from_s(40);
 const STEP: Millis = Millis(100);
 
-/// What one create printed.
+/// The output of one `--cluster create`.
 #[derive(Debug, Default)]
 pub(super) struct CreateOutput {
     pub(super) text: String,
-    /// When it made its plan, and who printed that.
+    /// The time at which it made its plan, and the program that printed it.
     began: Option<(Time, Who)>,
 }
 
@@ -48,7 +48,7 @@ impl CreateOutput {
         }
     }
 
-    /// Runs a world until `is_done`, for at most so long.
+    /// Runs a world and collects its output until `is_done` or the timeout.
     fn follow(&mut self, world: &mut World, timeout: Millis, is_done: fn(&CreateOutput) -> bool) {
         let end = world.now() + timeout;
         while !is_done(self) && world.now() < end {
@@ -69,7 +69,7 @@ impl Log for CreateOutput {
     }
 }
 
-/// A world of this spec at the moment when its own job has made a plan, or has had its time.
+/// Simulates `spec` until its own create job has made a plan, or until the timeout.
 fn until_plan(spec: &Spec, seed: Seed) -> (CreateOutput, World) {
     let (mut output, mut world) = (CreateOutput::default(), World::new(spec, seed));
     let timeout = Millis(World::made_within(spec).0 + START_TIMEOUT.0);
@@ -77,12 +77,12 @@ fn until_plan(spec: &Spec, seed: Seed) -> (CreateOutput, World) {
     (output, world)
 }
 
-/// When a project's own job makes its plan.
+/// The time at which a project's own create job makes its plan.
 pub(super) fn planned_at(spec: &Spec) -> Option<Time> {
     until_plan(spec, Seed(SEED)).0.planned_at()
 }
 
-/// What the lab's own create prints; or, if it has none, a create of all its servers with so many replicas each.
+/// The output of the lab's own create job. If it has none, runs create on all its servers with `replicas` per master.
 pub(super) fn run_create(spec: &Spec, seed: Seed, replicas: usize) -> Option<CreateOutput> {
     let own = spec.is_fresh().then(|| until_plan(spec, seed));
     own.and_then(|(output, world)| output.finish(world))

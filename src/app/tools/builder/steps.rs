@@ -1,4 +1,4 @@
-//! Going through one `--cluster create`, step by step.
+//! The state of the step-by-step walkthrough of one `--cluster create`.
 
 use super::layout::{ClusterLayout, MAX_NODES};
 use super::simulation::{self, CreateOutput};
@@ -62,22 +62,22 @@ impl Step {
     }
 }
 
-/// How long a step stays while they play, in microseconds.
+/// How long each step is shown during automatic playback, in microseconds.
 const STEP_US: u64 = 12_000_000;
 
-/// Whose create it is.
+/// Where the explained create comes from.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Source {
     /// The builder's layout, which can then be created.
     Layout,
-    /// The one that made the open lab's cluster.
+    /// The create that formed the open lab's cluster.
     Lab,
-    /// One that the open lab has not run.
+    /// A simulated create that the open lab has not run.
     Hypothetical,
     Pasted,
 }
 
-/// What a create can be repeated from.
+/// The input from which a create can be repeated, such as for a link.
 #[derive(Clone, Debug)]
 pub(super) enum Origin {
     Lab,
@@ -90,9 +90,9 @@ pub(crate) struct CreateSteps {
     pub(crate) transcript: Transcript,
     pub(crate) source: Source,
     pub(super) origin: Origin,
-    /// How often it was run again.
+    /// The number of times that the create was run again.
     pub(super) reruns: u16,
-    /// What can be created again.
+    /// The spec and seed for running the create again; `None` for pasted output.
     spec: Option<(Spec, Seed)>,
     pub(crate) step: Step,
     /// The swap that is shown instead of the result.
@@ -127,7 +127,7 @@ impl CreateSteps {
         Transcript::read(text).map(|transcript| CreateSteps::new(transcript, Source::Pasted, None))
     }
 
-    /// The swaps are taken only if they lead to the pairs that were printed.
+    /// Builds the steps from simulated output. The recomputed swaps are only used if they lead to the printed pairs.
     fn of_output(
         output: &CreateOutput,
         source: Source,
@@ -177,7 +177,7 @@ impl CreateSteps {
         self.spec.is_some()
     }
 
-    /// The same create one second later for each rerun, in a scratch world.
+    /// Runs the same create again in a temporary world, one second later for each rerun.
     pub(super) fn again(&self, reruns: u16) -> Option<CreateSteps> {
         let (spec, seed) = self.spec.as_ref()?;
         let mut later = Spec { start: spec.start + Millis::from_s(reruns.into()), ..spec.clone() };

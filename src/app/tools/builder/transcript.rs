@@ -13,7 +13,7 @@ pub(crate) const MAX_NODES: usize = 300;
 const PLAN_STEP: usize = 3;
 const MEET_STEP: usize = 5;
 
-/// How lines begin that belong to the line or step before them.
+/// Text that marks a line as belonging to the line or step before it.
 const DETAILS: [&str; 8] = [
     "slots:",
     "replicates ",
@@ -24,14 +24,14 @@ const DETAILS: [&str; 8] = [
     "redis-cli ",
     "Using ",
 ];
-/// How lines begin that report a failure.
+/// Text that marks a line as reporting a failure.
 const FAILURES: [&str; 5] =
     ["[ERR]", "*** ", "Could not connect", "may be unreachable", "Invalid address"];
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Line {
     pub(crate) text: String,
-    /// None if create does not print such a line.
+    /// The index of the step that prints the line. `None` if create does not print such a line.
     pub(crate) step: Option<usize>,
     /// The nodes that it is about.
     pub(crate) nodes: Vec<usize>,
@@ -89,13 +89,13 @@ impl Transcript {
         self.lines.iter().find(|line| line.is_failure)
     }
 
-    /// The last step that it has a line of.
+    /// The last step for which the output has a line.
     pub(crate) fn last_step(&self) -> usize {
         self.lines.iter().filter_map(|line| line.step).max().unwrap_or(0)
     }
 }
 
-/// The line from where redis-cli's own text begins.
+/// Strips whatever precedes redis-cli's own text, such as a container name or a timestamp.
 fn without_prefix(line: &str) -> &str {
     let line = line.trim_start_matches('\u{feff}').trim_end();
     let line =
@@ -106,7 +106,7 @@ fn without_prefix(line: &str) -> &str {
     &line[known.chain(headings).min().unwrap_or(0)..]
 }
 
-/// The step that prints a line, if its beginning tells.
+/// The step that prints a line, if the line's beginning identifies it.
 fn step_of(line: &str) -> Option<usize> {
     CREATE_LINES.iter().find(|(start, _)| line.starts_with(start)).map(|(_, step)| *step)
 }
@@ -140,7 +140,8 @@ impl Reader {
         })
     }
 
-    /// The same for a heading. The final check lists a node by its IP address even if create was given a host name.
+    /// The index of the node in an `M:` or `S:` heading, which is added if it is new. The final check is matched by id,
+    /// because it lists a node by its IP address even if create was given a host name.
     fn identified(&mut self, id: NodeId, address: &str) -> usize {
         let known = self.transcript.plan.nodes.iter().position(|node| node.id == id);
         let node = known.filter(|_| MEET_STEP < self.step).unwrap_or_else(|| self.node(address));
@@ -168,7 +169,7 @@ impl Reader {
         self.transcript.lines.push(Line { text: text.to_owned(), step, nodes, is_failure });
     }
 
-    /// Takes what a line says into the plan, and returns the nodes that it is about.
+    /// Adds the values in a line to the plan, and returns the nodes that the line is about.
     fn take_values(&mut self, text: &str) -> Vec<usize> {
         let words: Vec<&str> = text.split_whitespace().collect();
         match (&words[..], self.current) {

@@ -1,4 +1,4 @@
-//! Why a tool has no results.
+//! The errors that keep a "What if" tool from producing results, and their messages.
 
 use crate::say::Lang;
 use crate::what_if::{Error, ScriptError};

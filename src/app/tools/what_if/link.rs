@@ -1,4 +1,4 @@
-//! What the page's address and a link to results hold: no script, no password, and no truncated option.
+//! Builds the URL options and result links of "What if". They contain no script, no password and no truncated option.
 
 use super::options::Options;
 use crate::app::address::query;

@@ -115,7 +115,7 @@ impl WhatIf {
         }
     }
 
-    /// An address shows what its sender saw, so its options replace the saved ones.
+    /// Applies the options of a URL. They replace the saved ones, so that the page shows what the sender saw.
     #[inline(never)]
     pub(crate) fn follow_address(&mut self, pairs: &[(String, String)]) {
         let options = Options::of_pairs(pairs);
@@ -186,12 +186,12 @@ impl WhatIf {
         self.task().is_some_and(Task::lacks_cluster)
     }
 
-    /// The cluster was changed in a way that the results should follow.
+    /// Marks the results as needing a refresh after the cluster has changed.
     pub(crate) fn refresh(&mut self) {
         self.should_refresh = true;
     }
 
-    /// After every message. `run` is None while another topic is open.
+    /// Updates the analysis after every message. `run` is `None` while another topic is open.
     pub(crate) fn follow(&mut self, run: Option<&Run>, files: &Files) {
         let open_on = run.map(Run::instance_id);
         if std::mem::replace(&mut self.open_on, open_on) != open_on {
@@ -232,7 +232,7 @@ impl WhatIf {
         if self.task().is_some_and(stays) {
             return;
         }
-        // The others begin with the choice of a goal or a script.
+        // The other tools wait until the user has chosen a goal or a script.
         let starts = matches!(tool, Tool::Report | Tool::Compare);
         let mut task = starts.then(|| Task::new(run, &self.options, "", files));
         if let Some(task) = task
@@ -250,7 +250,7 @@ impl WhatIf {
         self.revision += 1;
     }
 
-    /// Returns a run to watch, with its title.
+    /// Handles a message. Returns a recording and its title if the user asked to watch a run.
     #[inline(never)]
     pub(crate) fn update(
         &mut self,
@@ -421,17 +421,17 @@ impl WhatIf {
         self.refresh();
     }
 
-    /// Whether a job can be had or is running.
+    /// Whether the open tool has a job that is waiting or running.
     pub(crate) fn is_running(&self) -> bool {
         self.open_on.is_some() && self.task().is_some_and(Task::is_running)
     }
 
-    /// Whether frames have jobs to run.
+    /// Whether jobs have to be run on this thread, one per frame.
     pub(crate) fn needs_frames(&self) -> bool {
         !self.has_pool && self.is_running()
     }
 
-    /// Runs one job here.
+    /// Runs one job on this thread.
     #[inline(never)]
     pub(crate) fn run_job(&mut self) {
         if let Some((id, job)) = self.lend() {
@@ -439,26 +439,26 @@ impl WhatIf {
             self.accept(id, output);
         }
         if !self.is_running() {
-            // Its snapshot is as large as the cluster.
+            // Free the runner's snapshot, which is as large as the cluster.
             self.runner = Runner::default();
         }
     }
 
-    /// Tells whether other workers run the jobs. If they no longer do, those that they have are run here.
+    /// Sets whether a worker pool runs the jobs. If the pool goes away, its unfinished jobs are run on this thread.
     pub(crate) fn set_pool(&mut self, has_pool: bool) {
         if std::mem::replace(&mut self.has_pool, has_pool) && !has_pool {
             self.tasks.iter_mut().flatten().for_each(Task::reclaim);
         }
     }
 
-    /// The next job with its id.
+    /// Hands out the next job with its ID.
     pub(crate) fn lend(&mut self) -> Option<(u64, Job)> {
         self.last_job += 1;
         let id = self.open_on.and(Some(self.last_job))?;
         Some((id, self.task_mut().as_mut()?.lend(id)?.clone()))
     }
 
-    /// The output of a job whose analysis was cancelled or replaced is dropped.
+    /// Takes a job's output. It is dropped if the analysis was cancelled or replaced.
     pub(crate) fn accept(&mut self, id: u64, output: Output) {
         if let Some(task) = self.tasks.iter_mut().flatten().find(|task| task.has_lent(id)) {
             task.accept(id, output);

@@ -19,7 +19,7 @@ const MAX_SEEDS: u64 = 200;
 const MAX_SEARCH_RUNS: u64 = 100_000;
 pub(super) const DEFAULT_SEARCH_RUNS: u64 = 500;
 const DEFAULT_REHEARSAL_SEEDS: u64 = 5;
-/// The options of several lines. Every tool depends on them.
+/// The options whose values have several lines. Every tool depends on them.
 const MULTILINE: [&str; 3] = ["conf", "host", "zone"];
 /// The value of `vary` and of `goal` that stands for the text in `directive` or `check`.
 pub(super) const OTHER: &str = "other";
@@ -63,7 +63,7 @@ impl Tool {
     }
 }
 
-/// What a tool works on.
+/// The analysis of one tool.
 #[derive(Debug)]
 pub(super) enum ToolAnalysis {
     Report(Report),
@@ -151,7 +151,7 @@ impl Options {
         Tool::ALL.into_iter().find(|tool| tool.name() == self.get("tool")).unwrap_or(Tool::Report)
     }
 
-    /// Those that the open tool's results depend on.
+    /// The options that the open tool's results depend on.
     pub(super) fn relevant(&self) -> Options {
         let is_shared = |name: &str| {
             ["tool", "omitted", CLIENT, CLIENT_OPTION].contains(&name)
@@ -174,12 +174,12 @@ impl Options {
     /// The chosen client library with those of its options that are valid.
     pub(super) fn client(&self) -> Option<ClientConfig> {
         let mut client = ClientConfig::parse(self.0.get(CLIENT)?).ok()?;
-        // The analysis reports the others.
+        // Invalid options are skipped here; the analysis reports them.
         self.list(CLIENT_OPTION).into_iter().for_each(|option| _ = client.assign(option));
         Some(client)
     }
 
-    /// Removes what belongs to the chosen library, before another is chosen.
+    /// Removes the options of the chosen client library, before another is chosen.
     pub(super) fn clear_client_options(&mut self) {
         let options = self.client().map_or(&[][..], |client| client.preset().options);
         if options.iter().any(|option| option_setting(option) == self.get("vary")) {

@@ -84,12 +84,12 @@ impl ScriptChoice<'_> {
     }
 }
 
-/// What the user has typed, by storage key.
+/// The scripts that the user has written or edited, by storage key.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct Scripts(BTreeMap<String, String>);
 
 impl Scripts {
-    /// Takes over an entry of the browser's storage, if it is a script.
+    /// Loads an entry of the browser's storage, if it is a script.
     pub(crate) fn load(&mut self, key: &str, text: Option<&str>) {
         match text {
             _ if !key.starts_with(STORAGE_KEY) => {}
@@ -98,7 +98,7 @@ impl Scripts {
         }
     }
 
-    /// Takes over all scripts, and stores those that differ.
+    /// Replaces all scripts with `other`, and stores those that differ.
     pub(super) fn replace(&mut self, other: &Scripts, effects: &mut Effects) {
         for key in self.0.keys().filter(|key| !other.0.contains_key(*key)) {
             effects.push(Effect::Forget(key.clone()));
@@ -113,7 +113,7 @@ impl Scripts {
         self.0.get(&choice.storage_key()?).map(String::as_str)
     }
 
-    /// Empty if the lab has no such file.
+    /// The text of the chosen script; empty if the lab has no such file.
     pub(super) fn text<'a>(&'a self, choice: ScriptChoice<'_>, files: &'a Files) -> &'a str {
         self.edited(choice).unwrap_or_else(|| match choice {
             ScriptChoice::Own => "",

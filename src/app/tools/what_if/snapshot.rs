@@ -23,7 +23,7 @@ impl WhatIf {
         self.refresh();
     }
 
-    /// Sets the options in which an earlier address differs. What no address holds, such as passwords, stays.
+    /// Sets the options in which an earlier URL differs. Options that URLs never contain, such as passwords, are kept.
     pub(crate) fn return_to(&mut self, pairs: &[(String, String)], cx: &mut Context<'_>) {
         let wanted = Options::of_pairs(pairs);
         if wanted.tool() != self.options.tool() {

@@ -35,7 +35,7 @@ pub(crate) fn finish_creation(run: &mut Run) {
     run.set_clock_zero(run.world().now());
 }
 
-/// Whether this error may end without the user doing anything.
+/// Whether this error may resolve itself as time passes.
 pub(super) fn may_pass(run: &Run, error: &Error) -> bool {
     match error {
         Error::NoCluster => has_job(run.world()) || run.world().now() < run.zero(),

@@ -1,4 +1,4 @@
-//! One analysis on the page, and its jobs that other workers are running.
+//! Tracks one "What if" analysis: its inputs, its state, and the jobs that it has handed to workers.
 
 use super::error::TaskError;
 use super::options::{Options, Tool, ToolAnalysis};
@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum TaskState {
-    /// It would take long, so it waits for Run.
+    /// The analysis would take long, so it waits for the user to press Run.
     Waiting,
     Started,
     Cancelled,
@@ -114,7 +114,7 @@ impl Task {
         }
     }
 
-    /// The lent jobs will not come back, and are handed out again.
+    /// Queues the jobs of failed workers to be handed out again.
     pub(super) fn reclaim(&mut self) {
         self.retry_jobs.extend(std::mem::take(&mut self.running_jobs).into_values());
     }

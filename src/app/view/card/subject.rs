@@ -1,4 +1,5 @@
-//! Ranks what there is to say about the displayed moment: running changes first, then everything else, newest first.
+//! Ranks the possible subjects of the card for the displayed moment: running changes first, then the rest, newest
+//! first.
 
 use crate::app::controls::keys::actions;
 use crate::app::simulation::client_side;
@@ -21,7 +22,7 @@ use std::cmp::Reverse;
 /// The number of the latest failures and operations that are ranked.
 const MAX_STORIES: usize = 8;
 
-/// Stories, operations and their chapters are given by their indexes in the run.
+/// A subject that the card can describe. Stories (failures), operations and their chapters are indexes into the run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Subject {
     Chapter {
@@ -48,9 +49,9 @@ pub(crate) enum Subject {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Status {
-    /// It ends by itself, and outranks the others until then.
+    /// The subject is in progress, and outranks the others until it ends by itself.
     Running,
-    /// It is still so, but gives way to newer results.
+    /// The subject is an ongoing state, but newer results outrank it.
     Lasting,
     Ended,
 }
@@ -59,11 +60,11 @@ pub(crate) enum Status {
 pub(crate) struct Candidate {
     pub(crate) subject: Subject,
     pub(crate) status: Status,
-    /// The time of its latest news.
+    /// The time of its latest event.
     pub(crate) at: Time,
 }
 
-/// The list is never empty: its last entry is [`Subject::Start`].
+/// The candidates, best first. The list is never empty: its last entry is [`Subject::Start`].
 pub(crate) fn ranked(run: &Run, director: &Director) -> Vec<Candidate> {
     // Of two with the same time, the one that is listed first wins.
     let mut all = stories(run, director);
@@ -80,11 +81,11 @@ pub(crate) fn ranked(run: &Run, director: &Director) -> Vec<Candidate> {
     all.into_iter().map(|(_, it)| it).chain([start]).collect()
 }
 
-/// The beats that have been on the screen. At the speed Auto, several beats of one instant come one after the other.
+/// The beats (narrated events) shown so far. At the speed Auto, beats of the same instant are shown one by one.
 fn shown_beats<'a>(run: &'a Run, director: &Director) -> &'a [Beat] {
     let beats = run.beats();
     let begins_failure = |it: &Beat| it.begins && run.operations().get(it.of.0).is_none();
-    // A new fault does not wait for the next frame, which never comes while time is paused.
+    // Include a new fault at once, because the next frame never comes while playback is paused.
     let latest_fault = beats.iter().rposition(begins_failure).map_or(0, |it| it + 1);
     &beats[..director.told().max(latest_fault).min(beats.len())]
 }
@@ -133,13 +134,13 @@ fn failure(run: &Run, Beat { at, of: (story, chapter), .. }: Beat) -> Option<Can
         _ if !known.is_told() || later.iter().any(|it| !it.kind.is_afterword()) => {
             (as_chapter, Status::Running)
         }
-        // The other masters reject commands until they have heard of the promotion.
+        // The other masters reject commands until they learn of the promotion.
         _ if shown.kind == ChapterKind::Promoted
             && known.down.is_some_and(|it| it.to.is_none()) =>
         {
             (as_chapter, Status::Running)
         }
-        // The old master of a manual failover steps down as part of it. After a fault, its return is news.
+        // In a manual failover the old master steps down as part of it. After a fault, its return is a new event.
         _ if shown.kind.is_afterword() && known.fault != Fault::Handover => {
             (as_chapter, Status::Ended)
         }
@@ -153,7 +154,7 @@ pub(crate) fn known_story(run: &Run, story: usize) -> Option<Story> {
     run.stories().all().nth(story)?.until(run.world().now())
 }
 
-/// The failover that has lost writes and the repairs after it are less important than the loss.
+/// The candidate for recently lost writes. It outranks the failover that lost them and the repairs after it.
 fn lost_writes(run: &Run, others: &[Candidate]) -> Option<Candidate> {
     let lost = LostWrites::recent(run)?;
     let is_related = |it: &&Candidate| match it.subject {
@@ -167,7 +168,7 @@ fn lost_writes(run: &Run, others: &[Candidate]) -> Option<Candidate> {
     Some(Candidate { subject: Subject::LostWrites, status: Status::Ended, at })
 }
 
-/// It outranks the actions that it consists of.
+/// The candidate for the last removal of a node. It outranks the actions that the removal consists of.
 fn removal(run: &Run) -> Option<Candidate> {
     let (at, node) = run.last_removed()?;
     Some(Candidate {

@@ -1,4 +1,5 @@
-//! What the user must know before running a fix: where it exposes the cluster, and what it needs.
+//! The warnings that the user must read before running a fix: the steps during which a failure is fatal, and the
+//! prerequisites.
 
 use super::{MAX_NAMED, names};
 use crate::say::{Lang, text, word};

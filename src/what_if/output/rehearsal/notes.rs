@@ -1,4 +1,4 @@
-//! The sentences under a rehearsal's verdict: what happened at which line, what was tried, and the next step.
+//! Builds the sentences under a rehearsal's verdict: what happened at which line, what was tried, and the next step.
 
 use crate::say::{Lang, text, word};
 use crate::what_if::output::list;
@@ -9,7 +9,7 @@ use crate::what_if::secrets::Secrets;
 use crate::what_if::{Analysis, Rehearsal};
 use crate::words::order::Arrange;
 
-/// So many lines are named in a sentence.
+/// The maximum number of script lines that one sentence names.
 const MAX_LINES: usize = 6;
 
 pub(super) fn numbers(lines: impl Iterator<Item = Line>) -> Vec<u32> {
@@ -28,7 +28,7 @@ pub(super) fn with_lines(lang: Lang, id: &str, numbers: &[u32]) -> String {
     )
 }
 
-/// What went wrong in the undisturbed run, and where.
+/// Sentences on what went wrong in the undisturbed run, and at which lines.
 pub(super) fn observations(lang: Lang, first: &Undisturbed, secrets: &Secrets) -> Vec<String> {
     let mut details = restart_notes(lang, first, secrets);
     let about = |id, ix, error: &str| {

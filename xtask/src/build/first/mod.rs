@@ -1,8 +1,8 @@
-//! The first screens as HTML, and a picture of each ready lab for articles.
+//! Prerenders the first screens as HTML, and a picture of each preset lab for articles.
 //!
-//! Same seed, same bytes: what the programs draw now is what they will draw for a reader. They do so in a browser and
-//! not on a server, because the ring is laid out for the room that the style sheets leave it. Absent: who is shown
-//! it (`www/first.js`).
+//! The simulation is deterministic, so what the programs draw at build time is what they will draw for a reader. They
+//! run in a browser and not on a server, because the ring's layout depends on the space that the CSS leaves it.
+//! `www/first.js` decides which screen a visitor gets.
 
 use std::fs;
 use std::path::Path;
@@ -12,7 +12,7 @@ use anyhow::Result;
 use super::{hash_widget, visit};
 use crate::{progress, project};
 
-/// Writes them into the page in `folder`. `built` is where cargo left the programs.
+/// Writes the prerendered screens into the page in `folder`. `built` is Cargo's output directory.
 pub(super) fn draw(folder: &Path, built: &Path) -> Result<()> {
     let drawn = progress::step("Drawing the first screens", || {
         visit::run_script("first/draw.mjs", folder)
@@ -23,7 +23,7 @@ pub(super) fn draw(folder: &Path, built: &Path) -> Result<()> {
     Ok(fs::write(&index, fs::read_to_string(&index)?.replace("</body>", &end))?)
 }
 
-/// Writes the program of `www/key-preview.js`, and returns its messages as HTML.
+/// Writes the program of `www/key-preview.js` and `www/first-keys.js`, and returns their messages as HTML.
 fn key_preview(folder: &Path, built: &Path) -> Result<String> {
     const PROGRAM: &str = "pkg/hash.wasm";
     let script = fs::read_to_string(folder.join("www/key-preview.js"))?;

@@ -1,4 +1,4 @@
-//! The manifest and the service worker, with which a second visit starts from the cache.
+//! Writes the web app manifest and the service worker, which lets a second visit start from the cache.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -32,12 +32,13 @@ pub(super) fn write(folder: &Path) -> Result<()> {
     let script = format!("const FILES = {digests:?};\n{}", include_str!("keeper.js"));
     let digest = Sha256::digest(fs::read_to_string(folder.join("index.html"))? + &script);
     let version = URL_SAFE_NO_PAD.encode(&digest[..12]);
-    // Installed workers look for their successor under this name.
+    // Installed workers check for updates under this name, so it must not change.
     fs::write(folder.join("keeper.js"), format!("const VERSION = {version:?};\n{script}"))?;
     add_to_head(folder, &format!(r#"<meta name="slotlab-version" content="{version}" />"#))
 }
 
-/// The files beside index.html are for articles, and the picture is for link previews.
+/// Whether the service worker caches this file. It skips top-level files, which are for articles, and the link preview
+/// picture.
 fn is_cached(name: &str) -> bool {
     (name.contains('/') || name.starts_with("app."))
         && !Path::new(name).starts_with(hash_widget::FOLDER)

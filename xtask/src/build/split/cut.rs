@@ -1,10 +1,11 @@
-//! Cuts a wasm program into parts, by functions.
+//! Splits a wasm program by function into parts that load separately.
 //!
-//! The first part has the memory, the data and the tables. A part imports what it needs from the earlier ones, under
-//! their names. For a function of a later part it has a stub, which calls the import `missing.NAME` unless the global
-//! `has_NAME` is set, and then the function through a table that the later part fills. `crates/worker/glue.js` links them.
+//! The first part has the memory, the data and the tables. Each part imports what it needs from earlier parts, using
+//! their names as module names. A function of a later part is replaced by a stub, which calls the import `missing.NAME`
+//! unless the global `has_NAME` is set, and then calls the function through a table that the later part fills.
+//! `crates/worker/glue.js` links the parts.
 //!
-//! All parts begin as copies of the whole program, whose items are then in the same order.
+//! Every part starts as a copy of the whole program, so item indices are the same in all of them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,7 +26,7 @@ pub(super) fn parse(program: &[u8]) -> Result<Module> {
     config.parse(program)
 }
 
-/// The functions that have a body here, in their order.
+/// The locally defined functions, in order.
 fn functions(module: &Module) -> Vec<FunctionId> {
     module.funcs.iter_local().map(|(id, _)| id).collect()
 }
@@ -34,7 +35,7 @@ fn flag(module: &mut Module) -> GlobalId {
     module.globals.add_local(ValType::I32, true, false, ConstExpr::Value(Value::I32(0)))
 }
 
-/// The program, which notes for each function whether it was called: `called_3` is 1 then.
+/// Instruments the program to record calls: the exported global `called_N` becomes 1 when function N is called.
 pub(super) fn traced(mut module: Module) -> Vec<u8> {
     for (nth, id) in functions(&module).into_iter().enumerate() {
         let global = flag(&mut module);
@@ -49,7 +50,7 @@ pub(super) fn traced(mut module: Module) -> Vec<u8> {
 /// The parts, in the order of [`PARTS`].
 pub(super) fn cut(program: &[u8], plan: &Plan) -> Result<Vec<Vec<u8>>> {
     let mut parts = Vec::new();
-    // By the part that must export them, which is why the last part comes first.
+    // The items that each part must export. Later parts add to it, so the parts are processed in reverse.
     let mut imported: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
     for (part, name) in PARTS.iter().enumerate().rev() {
         let mut module = parse(program)?;
@@ -83,7 +84,7 @@ fn add_link(module: &mut Module, name: &str, size: u64) -> Link {
     Link { is_loaded, missing, table }
 }
 
-/// Turns the whole program into one part, and returns its [`items`]. What it no longer refers to is left to remove.
+/// Turns the whole program into one part, and returns its [`items`]. The caller must remove the unused items.
 fn reduce(module: &mut Module, plan: &Plan, part: usize) -> Vec<ExportItem> {
     let all = functions(module);
     let links: Vec<(usize, Link)> = (1..PARTS.len())
@@ -146,12 +147,13 @@ fn import(module: &mut Module, item: ExportItem, part: &str, name: &str) {
             let import = module.imports.add(part, name, id);
             module.globals.get_mut(id).kind = GlobalKind::Import(import);
         }
-        // rustc makes none for a page.
+        // rustc emits no exception tags for this target.
         ExportItem::Tag(_) => {}
     }
 }
 
-/// A later part fills its table when it is instantiated, and does nothing else by itself.
+/// Makes a later part fill its table on instantiation, and removes its start function, exports, data and other
+/// elements.
 fn fill_table(module: &mut Module, table: TableId, functions: Vec<FunctionId>) {
     module.start = None;
     let exports: Vec<_> = module.exports.iter().map(|it| it.id()).collect();

@@ -1,7 +1,9 @@
-//! The engine in three files: for the tour and an embed, for the start of the course, and the rest.
+//! Splits the engine's wasm into three files that load on demand: one for the tour, the three tabs and embeds, one for
+//! the start of the course, and one for the rest.
 //!
-//! A first visit calls about a third of the engine's functions. `trace.mjs` finds out which, `plan` assigns each function
-//! to a part, and `cut` writes the parts. A wrong assignment only costs time: the engine waits for the part that it lacks.
+//! A first visit calls about a third of the engine's functions. `trace.mjs` finds out which, `plan` assigns each
+//! function to a part, and `cut` writes the parts. A wrong assignment only costs time: the engine waits for the part
+//! that it lacks.
 
 mod cut;
 mod plan;
@@ -15,13 +17,14 @@ use super::{files, visit};
 use crate::{progress, project};
 use plan::CallGraph;
 
-/// Each needs those before it.
+/// The parts in load order. Each needs those before it.
 const PARTS: [&str; 3] = ["first", "course", "rest"];
 
-/// The whole engine, and afterwards its first part.
+/// The file that holds the whole engine before the split, and its first part afterwards.
 const ENGINE: &str = "pkg/engine_bg.wasm";
 
-/// Cuts the engine of the page in `folder`. Without Node or a browser it stays whole, and the page only opens later.
+/// Splits the engine of the page in `folder`. Without Node or a browser it stays whole, and the page only loads more
+/// slowly.
 pub(super) fn engine(folder: &Path) -> Result<()> {
     let whole = fs::read(folder.join(ENGINE))?;
     let module = cut::parse(&whole)?;

@@ -1,14 +1,17 @@
-//! Which part each function belongs to. A function is known by its position among those that have a body.
+//! Decides which part of the split engine each wasm function goes into, from call traces and the call graph. Functions
+//! are identified by their index among the locally defined ones.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use walrus::ir::{Visitor, dfs_in_order};
 use walrus::{ElementItems, ExportItem, FunctionId, LocalFunction, Module};
 
-/// Instructions. What a traced function calls stays with it up to this size, counted with everything that it calls in turn.
-/// Such code drops a value, grows a list or splits a B-tree node, which depends on the data and on when a key was pressed.
+/// An untraced callee stays with its traced caller if it has at most this many instructions, including its own callees.
+/// Such code drops a value, grows a list or splits a B-tree node, so whether it runs depends on the data and on input
+/// timing.
 const MAX_HELPER_SIZE: u64 = 250;
-/// Instructions. The same for a function that is called through a pointer. Its stub would be nearly as large.
+/// The corresponding limit, in instructions, for a function that is called through a pointer. Its stub would be nearly
+/// as large.
 const MAX_INDIRECT_SIZE: u64 = 16;
 
 pub(super) struct Plan {

@@ -1,7 +1,8 @@
-//! `SLOTLAB docker ...`, `SLOTLAB sh LINE` and their like: lines for the shell that the page's console uses.
+//! Runs `SLOTLAB docker ...`, `SLOTLAB sh LINE` and similar commands in the simulated host's shell, the same one that
+//! the page's console uses.
 //!
-//! A line is answered with all that it printed when it has ended, or when it asks a question. `SLOTLAB answer` goes on
-//! from there, on any connection.
+//! The reply is the line's whole output, sent when it ends or prompts for input. `SLOTLAB answer` then supplies the
+//! input, from any connection.
 
 use crate::world::Simulation;
 use crate::world::commands::{CommandReply, error};
@@ -15,7 +16,7 @@ use slotlab::words::quote::for_shell;
 /// Arguments that join commands, if a command follows them.
 const OPERATORS: [&str; 4] = ["|", "&&", "||", ";"];
 
-/// The shell's line that the words of a request stand for; None if they are no such line.
+/// The shell line that a request's words represent, or `None` if they are not a shell command.
 pub(super) fn line_of(words: &[String]) -> Option<String> {
     let first = words.first()?.to_lowercase();
     match words {
@@ -80,12 +81,13 @@ pub(super) fn run(simulation: &mut Simulation, line: &str, from: ClientId) -> Co
             return Some(error(&refusal.to_string()));
         }
     }
-    // The names that `docker kill` prints have no newline behind them, so that a client can compare them.
+    // Drop the final newline after the names that commands such as `docker kill` print, so that a client can compare
+    // them.
     let trims = changes_containers && call.is_some_and(|call| call.tool == DockerTool::Docker);
     simulation.run_for(from, &Action::script_job(Place::Host, line), trims)
 }
 
-/// While time is paused nothing can be waited for: the reply names the containers that were told.
+/// Applies a Docker command without waiting, since time is paused. The reply names the affected containers.
 fn act_at_once(simulation: &mut Simulation, line: &str) -> Option<Reply> {
     let words = slotlab::shell::literal_command(line)?;
     let ConsoleCommand::Errand(errand) = of_words(&words, simulation.world.spec(), Place::Host)

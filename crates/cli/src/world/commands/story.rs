@@ -1,4 +1,5 @@
-//! `SLOTLAB STORY`: the failures so far, what is wrong now, and the remedies that were tried on copies.
+//! Builds the reply to `SLOTLAB STORY`: the failures so far, what is wrong now, and the remedies that were tried on
+//! copies.
 
 use crate::world::Simulation;
 use slotlab::internal::diagnosis::{Diagnosis, Waiting};
@@ -10,7 +11,7 @@ use slotlab::script::told;
 use slotlab::sim::terminal::docker::containers;
 use slotlab::sim::{Place, World};
 
-/// The most events of all copies together. Clients wait while they run.
+/// The maximum number of events for all copies together. It is limited because clients wait while the copies run.
 const MAX_EVENTS: u32 = 5_000_000;
 
 pub(super) fn text(simulation: &mut Simulation, chapters: bool) -> String {

@@ -1,4 +1,4 @@
-//! The options that [`super::Options`] has no field for, and those that are not simulated.
+//! Parses the `redis-cli` options that [`super::Options`] has no field for, and rejects those that are not simulated.
 
 use super::EarlyExit;
 use crate::words::Millis;
@@ -15,7 +15,7 @@ const NEWER: &str = "-t -4 -6 --count --cursor --top --keystats --keystats-sampl
     --mptcp --test-hint --test-hint-file --vset-recall --vset-recall-ele --vset-recall-count \
     --vset-recall-ef --cluster-use-atomic-slot-migration";
 
-/// What a command line asks for besides [`super::Options`].
+/// The command-line options that are not in [`super::Options`].
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct Modes {
     /// `--scan`

@@ -1,4 +1,4 @@
-//! `-u redis://user:password@host:port/db`, where every part may be left out.
+//! Parses the URI of `redis-cli -u redis://user:password@host:port/db`. Every part is optional.
 //!
 //! In Redis: `parseRedisUri`. As there, an IPv6 address in brackets is not understood.
 

@@ -25,7 +25,7 @@ pub enum ClientInput {
     Timer(u32),
 }
 
-/// What a client asks of the network, or tells the history.
+/// An output of the client: a network or timer request, or an event for the history.
 #[derive(Clone, Debug)]
 pub enum ClientEffect {
     /// Opens a connection. A number is used again only after its connection has ended.
@@ -56,7 +56,7 @@ pub enum ClientEffect {
 pub enum SendPurpose {
     /// It is a try of a call.
     Call(CallId),
-    /// It accompanies one: `ASKING` or `WAIT`.
+    /// It is an `ASKING` or `WAIT` that accompanies a call.
     Auxiliary,
     /// A handshake, or loading the slot map.
     Internal,

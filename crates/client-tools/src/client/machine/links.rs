@@ -142,7 +142,7 @@ impl ClusterClient {
     pub(super) fn on_reply(&mut self, id: LinkId, reply: Reply) {
         let Some(link) = self.links.get_mut(&id) else { return };
         let waiter = link.pending.pop_front();
-        // Pipelined replies that come together share one timer, because each stays queued until it is due.
+        // Pipelined replies that arrive together share one timer, because every timer stays queued until it is due.
         let is_same_moment = replace(&mut link.replied_at, self.now) == self.now;
         let is_pipelined = matches!(link.pending.front(), Some(Waiter::Call(next))
             if self.calls.get(next).is_some_and(|it| it.mode != CallMode::Blocking));
@@ -174,7 +174,7 @@ impl ClusterClient {
         }
     }
 
-    /// Closes a connection that nobody waits for.
+    /// Closes a connection that has no waiters.
     pub(super) fn close(&mut self, id: LinkId) {
         self.effects.push(ClientEffect::Close(id));
         self.remove_link(id);
@@ -195,7 +195,7 @@ impl ClusterClient {
         Some(link)
     }
 
-    /// A connection has ended, or could not be opened.
+    /// Handles a connection that has ended or could not be opened.
     #[inline(never)]
     pub(super) fn fail_link(&mut self, id: LinkId, failure: &Failure) {
         let Some(link) = self.links.get_mut(&id) else { return };

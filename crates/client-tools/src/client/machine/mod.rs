@@ -1,11 +1,12 @@
 //! The state machine of a cluster client. It does no I/O, and knows libraries only by their policy.
 //!
-//! `calls` routes a command, `retry` decides what follows a failure, `links` keeps the connections
-//! with their queues, `refresh` loads the slot map, and `pipeline` has calls that nobody waits for.
+//! `calls` routes a command, `retry` handles failures, `links` manages the connections and their queues, `refresh`
+//! loads the slot map, and `pipeline` runs calls that do not block the caller.
 //!
-//! Invariants: the caller waits for at most one call, which gets at most one result. Every loop
-//! either uses up a call's budget or waits for a timer.
-//! Absent: concurrent callers, TCP keepalive.
+//! Invariants: the caller waits for at most one call, which gets at most one result. Every loop either counts against a
+//! call's retry limits or waits for a timer.
+//!
+//! Not simulated: concurrent callers, TCP keepalive.
 
 mod calls;
 mod io;
@@ -61,7 +62,7 @@ pub(crate) struct ClusterClient {
     pub(crate) result: Option<CallResult>,
     /// The pipelined calls that have ended.
     pub(crate) ended: Vec<(CallId, CallEnd)>,
-    /// Which node of each master's shard got the last read.
+    /// The round-robin position for replica reads in each master's shard.
     read_turns: BTreeMap<NodeAddress, usize>,
 }
 
@@ -75,7 +76,7 @@ struct Call {
     stage: Stage,
     /// The node of the current or last try.
     node: Option<NodeAddress>,
-    /// Whether that node was picked although nothing says that it has the slot.
+    /// Whether that node was picked arbitrarily, not from the slot map or a redirection.
     is_guess: bool,
     is_asking: bool,
     /// Whether a try got no reply.
@@ -106,7 +107,7 @@ enum Stage {
     Sent,
 }
 
-/// What a call does when its wait is over.
+/// The next step of a call once its wait is over.
 #[derive(Clone, Debug)]
 enum Next {
     Mapped,
@@ -129,14 +130,14 @@ struct Link {
     dialed_at: Time,
     /// The number of failures since it was last ready.
     failures: u32,
-    /// The time of the first of them, or of the last reload that they caused.
+    /// The time of the first of those failures, or of the last reload that they caused.
     failing_since: Time,
     timer: Option<u32>,
     /// When the last reply came.
     replied_at: Time,
-    /// Who waits until it is ready.
+    /// The waiters whose commands are sent once the connection is ready.
     queue: Vec<Waiter>,
-    /// Who waits for each outstanding reply.
+    /// The waiter for each outstanding reply, oldest first.
     pending: VecDeque<Waiter>,
 }
 

@@ -31,7 +31,7 @@ pub enum FailureCause {
     Loading,
     /// The redirections did not end.
     Redirects,
-    /// Slotlab's limit for keys made in bulk. The command was not sent.
+    /// Slotlab's limit on keys generated in bulk was reached. The command was not sent.
     Limit,
     /// Another error reply.
     Other,

@@ -20,7 +20,7 @@ pub(super) struct RefreshState {
     /// When the last background or deferred load began.
     triggered_at: Option<Time>,
     pub(super) failed_node: Option<NodeAddress>,
-    /// Where [`Order::Rotating`] begins.
+    /// Where [`DiscoveryOrder::Rotating`] begins.
     rotation: usize,
     loaded_at: Option<Time>,
     loads: u32,
@@ -33,7 +33,7 @@ struct Load {
     remaining: Vec<NodeAddress>,
     /// The connections that have neither replied nor failed.
     sources: Vec<LinkId>,
-    /// Those of them that are ready and were not asked yet.
+    /// The `sources` that are ready and have not been queried yet.
     ready: Vec<LinkId>,
     best: Option<SlotMap>,
     error: Option<(NodeAddress, Failure)>,
@@ -147,7 +147,8 @@ impl ClusterClient {
         nodes
     }
 
-    /// Asks the nodes once all their connections are ready, or connects to further ones, or ends.
+    /// Advances the load: queries the nodes once all their connections are ready, connects to further nodes, or
+    /// finishes.
     fn advance_load(&mut self) {
         let order = self.policy.discovery.order;
         let Some(load) = &mut self.refresh.running else { return };
@@ -206,7 +207,7 @@ impl ClusterClient {
         self.advance_load();
     }
 
-    /// Does nothing unless the running load uses this connection.
+    /// Records a failed connection, if the running load uses it.
     pub(super) fn on_source_failed(&mut self, id: LinkId, node: &NodeAddress, failure: &Failure) {
         let Some(load) = self.refresh.running.as_mut().filter(|it| it.sources.contains(&id)) else {
             return;

@@ -1,4 +1,4 @@
-//! What follows a failed try: a pause, a reload of the slot map, and another try or an error.
+//! Handles a failed try of a call: pauses, reloads the slot map, and then retries or returns an error.
 
 use super::io::CallId;
 use super::pipeline::FailureCause;
@@ -29,7 +29,7 @@ impl ClusterClient {
             if reaction.limit.is_some() && !budget.learns_from_last {
                 return self.fail(id, error.clone());
             }
-            // A backoff precedes a try, whereas a fixed pause belongs to the reload.
+            // No retry follows, so skip a backoff. A fixed pause is kept because it belongs to the reload.
             if !matches!(reaction.delay, Delay::Fixed(_)) {
                 reaction.delay = Delay::Fixed(0);
             }
@@ -110,7 +110,7 @@ impl ClusterClient {
         })
     }
 
-    /// A redirection has named a node.
+    /// Records a node that a redirection named.
     fn learn_node(&mut self, node: &NodeAddress, is_followed: bool) {
         self.map.nodes.insert(node.clone());
         self.failures.remove(node);

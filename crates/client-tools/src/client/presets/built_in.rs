@@ -86,7 +86,7 @@ pub(crate) const PIPELINE: Policy = Policy {
     ..STANDALONE_PIPELINE
 };
 
-/// The same for a server without cluster mode.
+/// The policy for pipelined calls to a server without cluster mode.
 pub(crate) const STANDALONE_PIPELINE: Policy = Policy {
     routing: Routing::FirstSeed,
     timeouts: Timeouts { read: Some(Millis(2000)), ..BASE.timeouts },

@@ -12,7 +12,7 @@ use crate::client::option::OptionKind::{
 };
 use crate::client::option::OptionValue::{self, Count, Ignored, Off, On};
 
-/// What a run with a real library observed.
+/// The behaviour that a run with a real library measured.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Measurement {
     /// Whether the client follows a failover.

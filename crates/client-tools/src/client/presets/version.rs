@@ -4,7 +4,7 @@ use super::Preset;
 use std::cmp::Reverse;
 use std::fmt;
 
-/// A model says little about a release that is more major versions away.
+/// A preset is not used for a release that is more than this many major versions away.
 const MAX_MAJOR_DISTANCE: u32 = 2;
 
 /// The major version, and the minor and patch versions if they are given.

@@ -1,4 +1,4 @@
-//! What the reader of a result must know about its client: where the real library may differ.
+//! Notes that accompany a result and explain where the real client library may differ from its model.
 
 use super::go;
 use crate::client::config::{ClientConfig, changed_options, requested_name};
@@ -18,7 +18,7 @@ pub fn notes(lang: Lang, config: &ClientConfig) -> Vec<String> {
     notes
 }
 
-/// Says which model is used for a version that has none of its own.
+/// Names the preset that is used for a version without a preset of its own.
 pub fn version_note(lang: Lang, config: &ClientConfig) -> Option<String> {
     let args = [
         ("name", requested_name(config)?.into()),
@@ -28,7 +28,7 @@ pub fn version_note(lang: Lang, config: &ClientConfig) -> Option<String> {
     Some(text(lang, "client-note-version", &args))
 }
 
-/// Says what was never measured with these options.
+/// Names the behaviour that was not measured with these options.
 pub fn unmeasured_note(lang: Lang, config: &ClientConfig) -> Option<String> {
     let measurements = [Measurement::Recovery, Measurement::Duplicates];
     let id = match measurements.map(|it| it.is_missing_for_options(config)) {

@@ -1,4 +1,5 @@
-//! What will surprise: networks shared, ports forgotten, files shared, data that will not be there.
+//! Checks the built servers for common mistakes, such as shared networks, unpublished ports, shared files and missing
+//! persistence.
 
 use super::namespaces::Namespaces;
 use super::{PlannedContainer, server::BuiltServer};
@@ -9,9 +10,9 @@ use crate::words::Millis;
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
 
-/// Below this a busy machine alone makes nodes suspect each other.
+/// Below this node timeout, load on the machine is enough to make nodes suspect each other.
 const LOW_TIMEOUT: Millis = Millis(500);
-/// Above this nobody waits for a failover.
+/// Above this node timeout, a failover takes too long to be useful.
 const HIGH_TIMEOUT: Millis = Millis(60_000);
 
 /// A container that runs a server.
@@ -43,7 +44,7 @@ pub(super) fn check(
     ports_unused(planned, spaces, &servers, diagnostics);
 }
 
-/// Several servers in the network of one container: when that stops, all lose theirs.
+/// Reports servers that share one container's network namespace. They all lose their network when it stops.
 fn shared_namespaces(
     planned: &[PlannedContainer],
     spaces: &Namespaces,
@@ -53,7 +54,7 @@ fn shared_namespaces(
     for (number, namespace) in spaces.list.iter().enumerate() {
         let Some(owner) = namespace.owner.map(|ix| &planned[usize::from(ix.0)]) else { continue };
         let inside = servers.iter().filter(|s| usize::from(spaces.of[s.ix].0) == number).count();
-        // A container that only holds an address, one of several, stands for a host on purpose.
+        // One of several containers that only hold an address is a deliberate stand-in for a host.
         let is_server =
             servers.iter().any(|s| namespace.owner.is_some_and(|ix| usize::from(ix.0) == s.ix));
         if 1 < inside && (is_server || inside == servers.len()) {
@@ -106,7 +107,7 @@ fn check_host_port_conflicts(
     }
 }
 
-/// A port is published to which nothing in the container listens.
+/// Reports a published port that no server in the container listens on.
 fn ports_unused(
     planned: &[PlannedContainer],
     spaces: &Namespaces,
@@ -193,13 +194,13 @@ fn check_published_ports(
         return;
     }
     let at = &port_place(server, spaces).unwrap_or_else(|| server.it.service.at.clone());
-    // Where the job that makes the cluster needs that port, this was said already, and for certain.
+    // Skip the warning if the check of the create job has already reported this as an error.
     if port_of(config.bus_port()).is_none() && !diagnostics.has(Code::BusPortClosed) {
         let args = [("port", config.port.to_string()), ("bus", config.bus_port().to_string())];
         diagnostics.add_once(at, Code::BusPortNotPublished, args);
     }
     if config.preferred_endpoint_type != EndpointType::Ip {
-        // Clients are told no address at all.
+        // Clients are not redirected to an IP address.
         if let Some(name) = config.endpoint_name().filter(|name| namespace.names.contains(name)) {
             let at = server.built.place("cluster-preferred-endpoint-type");
             diagnostics.add_once(at, Code::AnnounceInnerName, [("name", name.clone())]);
@@ -236,7 +237,7 @@ fn check_shared_resources(servers: &[ServerContainer], diagnostics: &mut Diagnos
     for ServerContainer { it, built, .. } in servers {
         let config = &built.server.config;
         let name = it.name.as_str();
-        // Of two containers with one name only one is made: that was said.
+        // Duplicate container names are reported elsewhere, and only one such container is created.
         if let Some(first) = files.insert(&built.server.disk, name).filter(|first| *first != name) {
             let args = [("file", config.cluster_config_file.clone()), ("first", first.into())];
             diagnostics.add(built.place("cluster-config-file"), Code::NodesConfShared, args);
@@ -250,7 +251,7 @@ fn check_shared_resources(servers: &[ServerContainer], diagnostics: &mut Diagnos
         }
         let port = if config.announce_port == 0 { config.port } else { config.announce_port };
         let Some(ip) = &config.announce_ip else { continue };
-        // That it leads nobody anywhere was said, once for all.
+        // The loopback address has already been reported, once for all servers.
         if is_loopback(ip) && diagnostics.has(Code::AnnounceLoopback) {
             continue;
         }

@@ -88,12 +88,12 @@ fn read_file(
     })
 }
 
-/// The first list of nodes, which is the plan and has the order of the arguments. Prefixes of lines are ignored.
+/// Parses the first list of nodes, which is the plan and is in argument order. Line prefixes are ignored.
 fn entries(text: &str) -> Option<Vec<Entry<'_>>> {
     let mut entries: Vec<Entry> = Vec::new();
     let mut words = text.split_whitespace();
     while let Some(word) = words.next() {
-        // The previous line's colour ends on this one.
+        // Strip the ANSI colour reset left over from the previous line.
         let word = word.rsplit_once("[0m").map_or(word, |(_, rest)| rest);
         let word = word.trim_start_matches(|letter: char| !letter.is_ascii_graphic());
         if word == "replicates" {

@@ -1,7 +1,8 @@
-//! What a script comes to, found out before it runs: which servers it starts, and what it asks of them.
+//! Dry-runs a container's script before the simulation, to find the servers that it starts and the `redis-cli` calls
+//! that it makes.
 //!
-//! The script runs with guesses for answers: every server is up, every name leads somewhere. What follows from
-//! a guess is never told as the reader's mistake.
+//! System calls get guessed results: every server is assumed to be up and every name to resolve. Problems that follow
+//! from a guess are never reported as the user's mistake.
 
 use crate::cli::args::parse;
 use crate::shapes::start::Start;
@@ -16,11 +17,11 @@ pub(super) struct StartedServer {
     /// The program name and its arguments.
     pub(super) argv: Vec<String>,
     pub(super) folder: String,
-    /// The files as they are at that moment.
+    /// The container's files when the server starts.
     pub(super) files: ContainerFiles,
 }
 
-/// Text files by their whole path.
+/// Text files by absolute path.
 pub(super) type ContainerFiles = BTreeMap<String, Arc<str>>;
 
 /// A `redis-cli` that a script runs.
@@ -31,11 +32,11 @@ pub(super) struct CliCall {
     pub(super) input: Option<String>,
     /// How long the script slept before.
     pub(super) sleep: Millis,
-    /// Whether it looked before whether somebody is there.
+    /// Whether the script has checked by then that a server responds.
     pub(super) waited: bool,
 }
 
-/// What came of a script.
+/// The result of a dry run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct DryRun {
     /// Servers in the background.
@@ -57,7 +58,7 @@ pub(super) struct DryRun {
     pub(super) crlf_scripts: Vec<String>,
 }
 
-/// What a script does when its container starts again and its server is then killed.
+/// The behaviour of a script when its container restarts and its server is then killed.
 pub(super) struct SecondStart {
     /// The files that are left.
     pub(super) files: ContainerFiles,
@@ -90,7 +91,7 @@ pub(super) fn dry_run_restart(mut start: Start) -> SecondStart {
     let resolve = |_: &str| Some("127.0.0.1".to_owned());
     let mut run = ScriptRun::new(start.clone()).guessing();
     let found = answer_all(&mut run, &resolve);
-    // A start has no empty folders, so each that the script made gets a file.
+    // `Start` cannot hold empty directories, so each one that the script made gets a placeholder file.
     start
         .files
         .extend(run.session().folders().iter().map(|it| (format!("{it}/.keep"), String::new())));
@@ -135,8 +136,8 @@ fn answer_all(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>) -> 
                 let said = guess(&argv);
                 let looks = said != CHANGES;
                 waited |= looks;
-                // A single call becomes a job with its input. Of later ones only create's answer is read, and a loop
-                // may pass a large file to each.
+                // A single call becomes a job and needs its whole input. Later inputs are truncated: only create's
+                // confirmation is read from them, and a loop may pass a large file to each call.
                 let kept =
                     if found.calls.is_empty() { input } else { input.chars().take(1024).collect() };
                 let input = Some(kept).filter(|input| !input.is_empty());
@@ -197,10 +198,10 @@ fn answer_all(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>) -> 
     found
 }
 
-/// What is answered where `redis-cli` may change something.
+/// The value that `guess` returns for a `redis-cli` call that may change something.
 const CHANGES: &str = "";
 
-/// What a fresh server says to who only looks.
+/// The output of a read-only `redis-cli` call on a fresh server, or `CHANGES` for any other call.
 fn guess(argv: &[String]) -> &'static str {
     let Ok(options) = parse(argv) else { return "\n" };
     if let Some(cluster) = &options.cluster {

@@ -1,4 +1,5 @@
-//! Finds the gaps of a project's servers, and records them in their containers.
+//! Finds the aspects of each server's setup that the simulation does not model ("gaps"), such as tmpfs storage or
+//! renamed commands, and records them in the server's container.
 
 use super::dry_run::{SecondStart, dry_run_restart};
 use super::launch::{Launch, command_place};
@@ -15,7 +16,7 @@ use crate::shapes::Profile;
 use crate::shapes::spec::Container;
 use std::collections::BTreeMap;
 
-/// The text of a server's files while its start-up script is tried on them.
+/// The dummy contents of a server's data files during a dry run of its startup script.
 const PLACEHOLDER: &str = "data\n";
 
 #[inline(never)]
@@ -174,7 +175,7 @@ fn data_files(built: &BuiltServer) -> [String; 6] {
     ]
 }
 
-/// Tries the script of the container `outer` on the files of all its servers.
+/// Dry-runs a restart of the script of the container `outer`, with the data files of all its servers present.
 fn second_start(
     planned: &[PlannedContainer],
     outer: usize,

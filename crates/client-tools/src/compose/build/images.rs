@@ -1,4 +1,4 @@
-//! The image and the variables of a service.
+//! Resolves a service's image, pulled or built, and its environment variables.
 
 use super::BuildInputs;
 use crate::compose::diagnostics::{Code, Diagnostics};
@@ -62,7 +62,7 @@ impl ImageStore<'_> {
         ))
     }
 
-    /// The image that another service than `user` builds under this name.
+    /// The image that a service other than `user` builds under this name.
     fn built_as(
         &self,
         name: &str,
@@ -91,7 +91,7 @@ impl ImageStore<'_> {
     }
 }
 
-/// The variables that the processes of `service` have: not those of `.env`, unless they are named.
+/// The environment of the processes of `service`. Variables from `.env` are included only if the service names them.
 pub(super) fn environment(
     service: &ComposeService,
     around: &BuildInputs,

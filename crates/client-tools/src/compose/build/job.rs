@@ -1,4 +1,5 @@
-//! The job that makes the cluster: whether `redis-cli --cluster create` will find what it names.
+//! Checks the job that creates the cluster: the arguments and timing of `redis-cli --cluster create`, and whether it
+//! can reach the nodes that it lists.
 
 use super::dry_run::CliCall;
 use super::launch::{Launch, command_place};
@@ -12,13 +13,13 @@ use crate::shapes::spec::{Restart, Until};
 use crate::words::Millis;
 use std::net::IpAddr;
 
-/// A node's bus port is as much above its client port, if nothing else is said.
+/// The default offset of a node's bus port from its client port.
 const BUS_OFFSET: u16 = 10_000;
 
 /// The minimum number of masters that `create` accepts.
 const MIN_MASTERS: usize = 3;
 
-/// More nodes of one command are not looked up: there are never so many containers.
+/// The maximum number of nodes looked up for one command. No project has more containers.
 pub(super) const MAX_NODES: usize = 2000;
 
 /// A `redis-cli --cluster create`.
@@ -30,9 +31,9 @@ pub(super) struct CreateJob<'a> {
     pub(super) replicas: usize,
     confirmed: bool,
     sleep: Millis,
-    /// Whether its script looked before whether the nodes answer.
+    /// Whether its script first checks that the nodes respond.
     waited: bool,
-    /// Whether its container ends with it.
+    /// Whether its container exits when it finishes.
     ends: bool,
 }
 
@@ -53,7 +54,7 @@ pub(super) fn check(project: &Project, ways: &Routes, diagnostics: &mut Diagnost
     if jobs.is_empty() && MIN_MASTERS <= clustered && starts_apart {
         diagnostics.add(&project.at, Code::CreateMissing, []);
     }
-    // What a broken script passes to redis-cli is no second mistake.
+    // If a script is broken, the arguments that it passes to redis-cli are not reported as well.
     let is_broken = diagnostics.has(Code::ScriptLineEnds);
     let joined = joined_later(ways);
     for job in jobs.iter().filter(|_| !is_broken) {
@@ -184,7 +185,7 @@ impl<'a> CreateJob<'a> {
             diagnostics.add(at, Code::CreateUnconfirmed, []);
         }
         let by_name = self.nodes.iter().find(|(host, _)| host.parse::<IpAddr>().is_err());
-        // Where nodes announce names, names are what everybody sees.
+        // If nodes announce hostnames, using hostnames here needs no hint.
         let announced = planned.iter().filter_map(|it| it.server()?.config.announce_ip.as_ref());
         let named = announced.clone().any(|name| name.parse::<IpAddr>().is_err());
         if let Some((name, _)) = by_name.filter(|(name, _)| !named && !name.is_empty()) {
@@ -280,7 +281,7 @@ impl PlannedContainer<'_> {
     }
 }
 
-/// `host:port[@bus]`.
+/// Parses `host:port[@bus]`.
 pub(super) fn address(word: &str) -> Option<(&str, u16)> {
     let word = word.rsplit_once('@').map_or(word, |(address, _)| address);
     let (host, port) = word.rsplit_once(':')?;

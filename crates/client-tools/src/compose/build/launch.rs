@@ -1,7 +1,7 @@
-//! From image, entry point and command to the programs that run.
+//! Determines the programs that a container runs, from its image, entrypoint and command.
 //!
-//! Most containers start one program, which is read off their words. Where it is a shell, that is rehearsed:
-//! servers that it starts are built as any other, and if it does more, it runs in the simulation, too.
+//! Most containers start one program, which their argv names directly. A shell script gets a dry run instead. The
+//! servers that it starts are built like any other, and if it does more than that, it also runs in the simulation.
 
 use super::dry_run::{CliCall, ContainerFiles, DryRun, StartedServer, dry_run, may_change_state};
 use crate::compose::diagnostic::DiagnosticCode;
@@ -52,7 +52,7 @@ impl Launched {
     }
 }
 
-/// What the containers of a service start with; their names and addresses come later.
+/// The startup settings that all containers of a service share. Names and addresses are added later.
 #[derive(Clone, Debug)]
 pub(super) struct StartTemplate {
     argv: Vec<String>,
@@ -67,15 +67,15 @@ pub(super) struct StartTemplate {
 pub(super) struct ContainerContext<'a> {
     pub(super) hostname: String,
     pub(super) addresses: Vec<String>,
-    /// Files that are mounted, by their path inside.
+    /// The mounted files, by their path in the container.
     pub(super) mounted: BTreeMap<String, String>,
-    /// The address behind a name.
+    /// Resolves a hostname to its addresses.
     pub(super) resolve: &'a dyn Fn(&str) -> Option<String>,
-    /// The project's file that has a text.
+    /// Finds the path of the project file with these contents.
     pub(super) origin: &'a dyn Fn(&str) -> Option<String>,
 }
 
-/// Reads the words of a service.
+/// Combines a service's entrypoint, command and variables with those of its image.
 pub(super) fn recipe(
     service: &ComposeService,
     image: ImageContents,
@@ -84,7 +84,7 @@ pub(super) fn recipe(
     let own = |words: &Option<crate::compose::model::fields::CommandWords>| {
         words.as_ref().map(|words| words.words.clone())
     };
-    // Another entry point does not get the image's words.
+    // Overriding the entrypoint discards the image's command.
     let argv = match (own(&service.entrypoint), own(&service.command)) {
         (Some(entrypoint), command) => [entrypoint, command.unwrap_or_default()].concat(),
         (None, command) => {
@@ -104,17 +104,17 @@ pub(super) fn recipe(
     StartTemplate { argv, variables, folder, image, files, has_own_entry_script }
 }
 
-/// Where a reader looks for what a service runs.
+/// The source position for diagnostics about a service's command.
 pub(super) fn command_place(service: &ComposeService) -> &FilePlace {
     let words = service.command.as_ref().or(service.entrypoint.as_ref());
     let build = service.build.as_ref().map(|build| &build.at);
     words.map(|words| &words.at).or(build).unwrap_or(&service.at)
 }
 
-/// Programs that only start what follows.
+/// Wrapper programs and flags that only run the command after them.
 const WRAPPERS: [&str; 5] = ["tini", "dumb-init", "exec", "--", "-g"];
 
-/// The size of the variables that a container keeps for `docker exec`. Every link carries them.
+/// The size limit on the variables that a container keeps for `docker exec`. Every share link includes them.
 const MAX_VARIABLE_BYTES: usize = 4096;
 
 impl StartTemplate {
@@ -146,7 +146,7 @@ impl StartTemplate {
         }
     }
 
-    /// What its containers start with, given the files that are mounted.
+    /// The start settings of its containers, with the mounted files added.
     pub(super) fn start(&self, mounted: BTreeMap<String, String>) -> Start {
         let mut files = self.image.files.clone();
         files.extend(mounted);
@@ -161,7 +161,7 @@ impl StartTemplate {
         !self.image.has_redis && names.iter().any(|name| self.image.name.contains(name))
     }
 
-    /// The program, if it is one that needs no shell to be known.
+    /// The program, if it can be determined without running a shell.
     pub(super) fn direct(&self) -> Option<Launch> {
         let mut argv = self.argv.as_slice();
         let mut official = false;

@@ -24,7 +24,7 @@ pub(super) fn report(planned: &mut [PlannedContainer], diagnostics: &mut Diagnos
             diagnostic.missing_file().filter(|path| is_absolute(path) || clean(path).is_none());
         let Some(path) = path.map(str::to_owned) else { return Some(diagnostic) };
         outside.push(diagnostic.at.clone());
-        // The first one stands for all: a project's paths share their root.
+        // Report only the first, because a project's paths share their root.
         (outside.len() == 1).then(|| Diagnostic {
             at: diagnostic.at,
             code: Code::PathOutside.into(),

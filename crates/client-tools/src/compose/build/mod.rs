@@ -1,7 +1,7 @@
-//! From the file as written to what is to be built.
+//! Builds a simulation `Spec` from a parsed Compose project.
 //!
-//! Containers stand in the spec in the order of the file; addresses are given in the order in which
-//! they start. What cannot be built is left out and remarked on; the rest still boots.
+//! Containers appear in the spec in file order, and get their addresses in start order. Anything that cannot be built
+//! is left out with a diagnostic, and the rest still starts.
 
 mod checks;
 mod create_output;
@@ -54,7 +54,7 @@ pub(super) struct BuildInputs<'a> {
     /// How the version of its servers is chosen.
     pub(super) server: Option<super::server_choice::ServerChoice>,
     pub(super) env: &'a Env,
-    /// The containers and networks that are there already, if it joins any.
+    /// The existing containers and networks that the project joins, if any.
     pub(super) running: Option<&'a Spec>,
 }
 
@@ -68,17 +68,17 @@ struct PlannedContainer<'a> {
     name: String,
     recipe: Arc<StartTemplate>,
     launch: Launch,
-    /// The container in which it is one more program.
+    /// For an additional program, the index of the container that it runs in.
     inside: Option<usize>,
-    /// Whether something in it is not known: then nothing is claimed of what depends on it.
+    /// Whether it runs something that is not simulated. Diagnostics that would depend on that are suppressed.
     unclear: bool,
-    /// Whether it is made and not started.
+    /// Whether it is created but not started.
     is_down: bool,
     /// Its server, if it runs one.
     server: Option<server::BuiltServer>,
 }
 
-/// The spec of `project`, and the files that its servers read; none if nothing in it can run.
+/// Builds the spec of `project`, and lists each server's configuration file. Returns `None` if nothing can run.
 pub(super) fn build(
     project: &Project,
     around: &BuildInputs,
@@ -164,7 +164,7 @@ pub(super) fn service_images(project: &Project, around: &BuildInputs) -> Vec<(St
     project.services.iter().map(|it| (it.name.clone(), store.of(it, diagnostics).name)).collect()
 }
 
-/// The project's name: that of the environment, of the file, or of the folder.
+/// The project's name, from `COMPOSE_PROJECT_NAME`, the Compose file or the directory, in that order.
 fn project_name(
     project: &Project,
     lab: &LabFile,
@@ -252,10 +252,10 @@ fn plan<'a>(
     Some(planned)
 }
 
-/// The most containers whose scripts are followed.
+/// The maximum number of containers whose scripts are analysed.
 const MAX_SCRIPTS: usize = 300;
 
-/// Finds out what each container runs. Programs beside the first one are put behind all containers.
+/// Determines the programs of each container. Additional programs are appended to `planned` after all containers.
 fn launch_all<'a>(
     planned: &mut Vec<PlannedContainer<'a>>,
     spaces: &mut Namespaces,
@@ -333,7 +333,7 @@ fn name_programs(planned: &mut [PlannedContainer]) {
     }
 }
 
-/// Addresses that servers announce and that are in no network of the project: the host's machine has them.
+/// The announced addresses that are in none of the project's networks. They are assumed to belong to the host.
 fn host_addresses(
     planned: &[PlannedContainer],
     networks: &Networks,

@@ -1,4 +1,5 @@
-//! Network namespaces: who shares whose network, and who has which address.
+//! Assigns each container to a network namespace, following `network_mode`, and gives the namespaces their addresses
+//! and DNS names.
 
 use super::PlannedContainer;
 use super::network::Networks;
@@ -20,7 +21,7 @@ enum Origin {
     Own,
     Host,
     None,
-    /// Another container's.
+    /// The namespace of the container with this index.
     Of(usize),
 }
 
@@ -116,7 +117,7 @@ impl Namespaces {
         NamespaceIx((self.list.len() - 1) as u16)
     }
 
-    /// The addresses behind a name, as a resolver in a container answers when all containers run.
+    /// Resolves a name as DNS in the container `from` would while all containers are running.
     pub(super) fn resolve(&self, from: usize, name: &str, networks: &[Network]) -> Vec<Ipv4Addr> {
         let mine = &self.of(from).addresses;
         match (name.parse(), name) {
@@ -143,7 +144,7 @@ impl Namespaces {
     }
 }
 
-/// The container whose network `ix` sees in the end; none if it is its own, round a cycle.
+/// The container whose namespace `ix` ends up using, or `None` if the chain is a cycle.
 fn end_of_chain(ix: usize, origins: &[Origin]) -> Option<usize> {
     let step = |&at: &usize| match origins[at] {
         Origin::Of(other) => Some(other),

@@ -1,4 +1,4 @@
-//! Networks, namespaces and addresses.
+//! Creates a project's Docker networks, and assigns IP addresses and published host ports.
 //!
 //! Docker gives each network of a project the next free /16 from 172.18.0.0 on, its gateway the first
 //! address, and containers the following ones as they start.
@@ -17,11 +17,11 @@ use std::net::Ipv4Addr;
 pub(super) struct Networks<'a> {
     pub(super) list: Vec<Network>,
     by_key: BTreeMap<String, NetworkIx>,
-    /// Addresses that are taken or reserved and by whom, for each network.
+    /// For each network, the addresses that are taken or reserved, with their holders.
     taken: Vec<BTreeMap<Ipv4Addr, String>>,
-    /// The next port of the host that Docker draws.
+    /// The next host port that Docker assigns automatically.
     free_port: u16,
-    /// The containers that are there already.
+    /// The containers that are already running.
     running: Option<&'a Spec>,
 }
 
@@ -108,7 +108,7 @@ impl<'a> Networks<'a> {
         networks
     }
 
-    /// The namespace that a container of this name has already.
+    /// The namespace owned by the running container with this name.
     fn running_namespace(&self, container: &str) -> Option<&'a Namespace> {
         let spec = self.running?;
         let (ix, own) =
@@ -157,8 +157,8 @@ impl<'a> Networks<'a> {
         }
     }
 
-    /// The addresses of a container of `service`: the fixed ones, or the next free ones. Two may have
-    /// one address: Docker finds that out when the second starts.
+    /// The addresses of a container of `service`: its fixed ones, or the next free ones. Two containers can have the
+    /// same fixed address, which Docker detects only when the second starts.
     pub(super) fn addresses(
         &mut self,
         service: &ComposeService,
@@ -187,7 +187,8 @@ impl<'a> Networks<'a> {
         addresses
     }
 
-    /// What a service's container of this `number` publishes; a port of the host that the file leaves open is drawn.
+    /// The published ports of a service's container with this `number`. Unspecified host ports are assigned
+    /// automatically.
     pub(super) fn published(
         &mut self,
         service: &ComposeService,
@@ -256,7 +257,7 @@ pub(super) fn uses_default_bridge(service: &ComposeService) -> bool {
         .is_some_and(|mode| mode.value == "bridge" || mode.value == "default")
 }
 
-/// The subnet of a network that was created by hand, which only its containers' fixed addresses tell.
+/// Infers the subnet of a manually created network from its containers' fixed addresses.
 fn implied_subnet(def: &NetworkDef, services: &[&ComposeService]) -> Option<(Ipv4Addr, u8)> {
     let attachments = services
         .iter()
@@ -299,7 +300,7 @@ fn configured(
     network
 }
 
-/// `172.20.0.0/16`.
+/// Parses a subnet such as `172.20.0.0/16`.
 fn subnet(text: &PlacedText, diagnostics: &mut Diagnostics) -> Option<(Ipv4Addr, u8)> {
     let parsed = text.value.split_once('/').and_then(|(ip, bits)| {
         let (ip, bits): (Ipv4Addr, u8) = (ip.parse().ok()?, bits.parse().ok()?);
@@ -339,7 +340,7 @@ fn next(ip: Ipv4Addr) -> Ipv4Addr {
     Ipv4Addr::from_bits(ip.to_bits().wrapping_add(1))
 }
 
-/// `name` as compose makes a project's name of it.
+/// Normalizes `name` to a project name, as Compose does.
 pub(in crate::compose) fn project_name(name: &str) -> String {
     let lower = clean(name).unwrap_or_default().to_lowercase();
     let kept = lower.chars().filter(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '_'));

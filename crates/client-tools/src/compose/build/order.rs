@@ -1,23 +1,23 @@
-//! Who is started before whom.
+//! Computes the start order of services from `depends_on` and `network_mode: service:`, and reports cycles.
 
 use crate::compose::diagnostics::{Code, Diagnostics};
 use crate::compose::model::{ComposeService, Project};
 use crate::words::order::Gather;
 use std::collections::BTreeMap;
 
-/// Which services each service waits for, by their places in the file; free of cycles.
+/// The dependencies of each service, as indices in file order. They contain no cycles.
 pub(super) struct StartOrder {
     pub(super) waits: Vec<Vec<usize>>,
-    /// All services, those that nobody waits for last; else as in the file.
+    /// All services, each after its dependencies and otherwise in file order.
     pub(super) sequence: Vec<usize>,
 }
 
-/// Places of services by name.
+/// Maps service names to their indices.
 pub(super) fn index(services: &[&ComposeService]) -> BTreeMap<String, usize> {
     services.iter().enumerate().map(|(ix, service)| (service.name.clone(), ix)).gather()
 }
 
-/// The order of `services`. An edge that closes a cycle is remarked on and left out.
+/// Computes the start order. A dependency that closes a cycle is reported and dropped.
 pub(super) fn order(
     project: &Project,
     services: &[&ComposeService],
@@ -55,7 +55,7 @@ pub(super) fn shares_network_of(service: &ComposeService) -> Option<&str> {
     service.network_mode.as_ref()?.value.strip_prefix("service:")
 }
 
-/// How a walk through the services marks them.
+/// The state of a service during the depth-first search.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Mark {
     New,
@@ -64,7 +64,7 @@ enum Mark {
     Done,
 }
 
-/// Depth first, without recursion: a file may chain a thousand services.
+/// Sorts topologically, without recursion because a file may chain a thousand services.
 fn sequence(
     services: &[&ComposeService],
     waits: &mut [Vec<usize>],
@@ -100,7 +100,7 @@ fn sequence(
     done
 }
 
-/// Comes back to `service` later, at its wait number `next`.
+/// Pushes `service` back on the stack, to continue at its dependency number `next`.
 fn resume(path: &mut Vec<(usize, usize)>, marks: &mut [Mark], service: usize, next: usize) {
     if next == 0 {
         marks[service] = Mark::New;

@@ -1,4 +1,4 @@
-//! From a path inside a container to what is there: a file of the project, or a place on some disk.
+//! Resolves a path inside a container through its mounts, to a project file or to a storage location.
 
 use crate::compose::diagnostics::FilePlace;
 use crate::compose::model::mounts::{Mount, MountSource};
@@ -11,13 +11,13 @@ use std::sync::Arc;
 pub(super) enum PathContents<'a> {
     /// A file with this text, which begins at this source position.
     File { text: &'a str, at: FilePlace },
-    /// Docker makes an empty folder in the place of a missing file: `source` as written at `at`.
+    /// The empty directory that Docker creates for a missing bind source. `source` is as written at `at`.
     EmptyFolder { source: &'a str, at: &'a FilePlace },
     /// No such file.
     Nothing,
 }
 
-/// Where the processes of the official image start.
+/// The working directory of the official image.
 pub(super) const WORKING_DIR: &str = "/data";
 
 /// `path` of a container, made absolute and clean.
@@ -28,7 +28,7 @@ pub(super) fn absolute(service: &ComposeService, dir: Option<&str>, path: &str) 
     format!("/{}", clean(inside).unwrap_or_else(|| inside.into()))
 }
 
-/// The mount that covers `path`, and what of the path is left behind its target.
+/// The most specific mount that covers `path`, and the rest of the path below its target.
 pub(super) fn covering<'a, 'p>(
     service: &'a ComposeService,
     path: &'p str,
@@ -121,8 +121,8 @@ fn config<'a>(files: &'a Files, configs: &'a [ConfigDef], name: &str) -> PathCon
     }
 }
 
-/// A name for the place on some disk that `path` of this container is: equal for two containers
-/// exactly if they share it.
+/// An identifier for the storage behind `path` in this container. Two containers get the same identifier exactly if
+/// they share that storage.
 pub(super) fn disk(service: &ComposeService, container: &str, path: &str) -> Arc<str> {
     let own = || format!("{container}:{path}");
     let place = match covering(service, path) {

@@ -1,8 +1,8 @@
-//! Where an address leads, seen from a container, when everything runs: to another container's, to the
-//! host's (the gateway of a network) and from there to whoever publishes the port.
+//! Predicts where a connection from a container ends up when all containers run: in another container, or at the host
+//! (a network's gateway) and from there in the container that publishes the port.
 //!
-//! The world decides the same way while it runs (`sim::route`); a test boots every project and holds what
-//! is remarked here against what then happens.
+//! The running simulation routes the same way (`sim::route`). A test boots every project and compares the diagnostics
+//! from here with what happens.
 
 use super::PlannedContainer;
 use super::launch::Launch;
@@ -15,7 +15,7 @@ pub(super) struct Routes<'a> {
     pub(super) planned: &'a [PlannedContainer<'a>],
     pub(super) spaces: &'a Namespaces,
     pub(super) networks: &'a [Network],
-    /// Addresses of the host beyond its networks.
+    /// The host's addresses outside the project's networks.
     pub(super) host: &'a [Ipv4Addr],
 }
 
@@ -39,7 +39,7 @@ impl Routes<'_> {
         (0..self.planned.len()).filter(there).collect()
     }
 
-    /// Whether somebody lives there of whom nothing is known: perhaps a server.
+    /// Whether the namespace has an unknown program, which might be a server.
     pub(super) fn is_unclear(&self, end: NamespacePort) -> bool {
         let there = |(ix, it): (usize, &PlannedContainer)| {
             self.spaces.of[ix] == end.namespace && (it.unclear || it.launch == Launch::Other)
@@ -92,7 +92,7 @@ impl Routes<'_> {
         Some(NamespacePort { namespace: NamespaceIx(namespace as u16), port })
     }
 
-    /// A program on the host itself goes first, then whoever publishes the port.
+    /// Resolves a host port: a server on the host network comes first, then a container that publishes the port.
     fn on_the_host(&self, address: Ipv4Addr, port: u16) -> Option<NamespacePort> {
         let spaces = || self.spaces.list.iter().enumerate();
         let end = |ix: usize, port| NamespacePort { namespace: NamespaceIx(ix as u16), port };

@@ -1,4 +1,4 @@
-//! A `redis-server`: its configuration from file and flags, its disk, its id.
+//! Builds a container's `redis-server`: its configuration from file and flags, its storage and its node ID.
 
 use super::PlannedContainer;
 use super::launch::{Launch, command_place};
@@ -25,7 +25,7 @@ pub(super) struct BuiltServer {
     pub(super) at: FilePlace,
     /// The file that it reads, if it is one of the project.
     pub(super) file: Option<Arc<str>>,
-    /// The place of its data folder on some disk.
+    /// The storage identifier of its data directory, which is equal for servers that share it.
     pub(super) folder: String,
     /// The paths of its data folder and its `nodes.conf` in the container.
     pub(super) paths: [String; 2],
@@ -34,7 +34,7 @@ pub(super) struct BuiltServer {
     pub(super) lacks_config_file: bool,
 }
 
-/// What the servers of a project share while they are built.
+/// A cache that the servers of a project share while they are built.
 #[derive(Default)]
 pub(super) struct ConfigCache {
     /// Parsed configuration files by source position and version. A thousand servers may share one.
@@ -64,7 +64,7 @@ impl PlannedContainer<'_> {
         let folder = folder.as_deref();
         let command = command_place(self.service);
         let mut unsaid = Diagnostics::default();
-        // What follows from something unknown is nobody's mistake.
+        // Problems that may be caused by an unknown program are not reported.
         let diagnostics = if self.unclear { &mut unsaid } else { diagnostics };
         let (service, unclear) = (self.service, self.unclear);
         let sight = ServerFiles { files, configs, service, folder, written, unclear };
@@ -165,7 +165,7 @@ fn load_config(
         sheet.read_file(text, file, find, diagnostics);
         sheet
     };
-    // What is included depends on who reads it.
+    // Includes depend on the container's mounts, so such a file is not cached.
     let includes = text.to_ascii_lowercase().contains("include");
     let mut loaded = if includes {
         read()

@@ -1,6 +1,6 @@
-//! The files that a server sees when its configuration says `include`.
+//! Resolves the `include` directives of a server's configuration against its container's files.
 //!
-//! In Redis: `loadServerConfig` (config.c). A pattern may find nothing; a plain name has to be there.
+//! In Redis: `loadServerConfig` (config.c). A glob pattern may match nothing, but a plain name must exist.
 
 use super::paths;
 use super::paths::PathContents;
@@ -18,9 +18,9 @@ pub(super) struct ServerFiles<'a> {
     pub(super) configs: &'a [ConfigDef],
     pub(super) service: &'a ComposeService,
     pub(super) folder: Option<&'a str>,
-    /// What the container's scripts wrote, by path.
+    /// The files that the container's scripts wrote, by path.
     pub(super) written: &'a BTreeMap<String, Arc<str>>,
-    /// Somebody unknown may have written more.
+    /// Whether an unknown program may have written further files.
     pub(super) unclear: bool,
 }
 

@@ -1,12 +1,11 @@
-//! What servers accept in their configuration beyond the table of 7.0.15, by version.
+//! Directives that servers accept beyond Slotlab's table for Redis 7.0.15, by version.
 //!
-//! The names are those that CONFIG GET answers for in Redis 7.0.15, 7.2.11, 7.4.7 and 8.8.0 and in Valkey 9.1.0,
-//! hidden ones included. A minor version of Redis 8 or of Valkey gets its whole family's list. Absent: checking
-//! their values.
+//! The names are those that CONFIG GET returns in Redis 7.0.15, 7.2.11, 7.4.7 and 8.8.0 and in Valkey 9.1.0, including
+//! hidden ones. Any minor version of Redis 8 or Valkey gets the list of its whole family. Values are not validated.
 
 use crate::compose::image::ServerVersion::{self, Redis8, Redis70, Redis72, Redis74, Valkey};
 
-/// Names that every version skips without a word.
+/// Deprecated directives that every version silently ignores.
 const DEPRECATED: &str = "list-max-ziplist-entries list-max-ziplist-value lua-replicate-commands";
 
 /// Directives without effect here, by the version that brought them. `name=word` is a new value of a known
@@ -65,16 +64,16 @@ const ADDED: [(ServerVersion, &str); 5] = [
 /// Letters of `notify-keyspace-events` that Redis 8 added.
 const EVENT_CLASSES: [char; 7] = ['a', 'c', 'o', 'I', 'S', 'T', 'V'];
 
-/// A line in the terms of 7.0.15.
+/// A configuration line translated for Redis 7.0.15.
 #[derive(PartialEq, Eq, Debug, Default)]
 pub(super) struct Translated {
     /// The directive and its values, if something is left to apply.
     pub(super) line: Option<(String, Vec<String>)>,
-    /// What was left out, each with the version that brought it.
+    /// The directives or values that were dropped, each with the version that introduced it.
     pub(super) ignored: Vec<(ServerVersion, String)>,
 }
 
-/// Translates a line for a server of this version. What it does not know is left as it is, to be refused.
+/// Translates a line for a server of this version. An unknown directive is returned unchanged, to be rejected later.
 pub(super) fn translate(version: ServerVersion, name: &str, args: &[String]) -> Translated {
     if args.len() == 1 && DEPRECATED.split(' ').any(|old| old == name) {
         return Translated::default();

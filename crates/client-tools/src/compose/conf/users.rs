@@ -1,7 +1,7 @@
 //! ACL users in a server's files: `user` lines and the `aclfile`, with the errors of a starting server.
 //!
 //! In Redis: `ACLAppendUserForLoading`, `ACLLoadUsersAtStartup`, `ACLLoadFromFile` (acl.c 7.0.15).
-//! Absent: selectors, which are left out with a diagnostic.
+//! Selectors are not simulated and produce a diagnostic.
 
 use super::{IncludeResolver, LoadedConfig, MAX_DIRECTIVE_BYTES};
 use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
@@ -35,7 +35,7 @@ impl LoadedConfig {
                 format!("Error loading ACL rule '{rule}' for the user named '{name}': {error}")
             }
             _ => {
-                // Redis takes the index of the rule for that of a word, and so quotes an earlier one.
+                // Redis uses the rule's index as an index into the whole line, and so quotes an earlier word.
                 let quoted = if error == AclError::Duplicate { name } else { words[index] };
                 let text = format!("Error in user declaration '{quoted}': {error}");
                 return self.refuse(line, &text, at, diagnostics);
@@ -69,7 +69,8 @@ impl LoadedConfig {
         self.aborts = Some(text);
     }
 
-    /// `file` is where the text begins in the project, `directive` where it is named.
+    /// Reads the lines of an ACL file. `file` is its position in the project, and `directive` that of the `aclfile`
+    /// line.
     fn read_acl_lines(
         &mut self,
         path: &str,

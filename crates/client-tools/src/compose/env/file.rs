@@ -5,7 +5,7 @@ use crate::compose::causes::compose_text;
 use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 
 impl Env {
-    /// Reads a file into it. Where its values name a variable, one of `outer` wins over the file's own.
+    /// Reads the variables of an env file. During interpolation, those of `outer` override the file's own.
     pub(in crate::compose) fn read(
         &mut self,
         file: &str,
@@ -69,7 +69,7 @@ impl Env {
             {
                 None
             }
-            // A name alone passes the variable on.
+            // A name without a value inherits the outer value.
             None => Some((self.outer.get(name).cloned(), next)),
             Some(value) if value.starts_with(['"', '\'']) => {
                 let start = whole_line.len() - value.len();

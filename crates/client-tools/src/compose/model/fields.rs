@@ -1,11 +1,12 @@
-//! Reading fields: the shapes that the compose specification allows for a value.
+//! Reads YAML fields in the forms that the Compose specification allows: scalars, lists, mappings, commands and
+//! durations.
 
 use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
 use crate::compose::split;
 use crate::compose::yaml::{YamlKind, YamlStyle, YamlValue};
 use crate::words::Millis;
 
-/// A text and where it stands.
+/// A string with its source position.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::compose) struct PlacedText {
     pub(in crate::compose) value: String,
@@ -23,7 +24,7 @@ pub(super) fn report_wrong_type(
     diagnostics.add(at, Code::WrongType, args);
 }
 
-/// A scalar; nothing at all is no mistake.
+/// Reads a scalar. A null value gives `None` without a diagnostic.
 pub(super) fn text(
     value: &YamlValue,
     key: &str,
@@ -178,7 +179,7 @@ pub(in crate::compose) fn duration(text: &str) -> Option<Millis> {
     Some(Millis(total))
 }
 
-/// `1.5` as 1500.
+/// Parses a decimal number as thousandths: `1.5` gives 1500.
 pub(in crate::compose) fn thousandths(number: &str) -> Option<u64> {
     let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
     let digits: String = fraction.chars().chain("000".chars()).take(3).collect();

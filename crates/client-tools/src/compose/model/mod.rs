@@ -1,6 +1,6 @@
-//! The compose file as written: services, networks and configs with their places, nothing decided.
+//! The data model of a Compose file: its services, networks and configs, with their source positions.
 //!
-//! Absent: what it means. Names are not resolved, paths not followed, commands not understood.
+//! This module only parses. Resolving names, paths and commands is left to `build`.
 
 pub(super) mod fields;
 pub(super) mod mounts;
@@ -25,7 +25,7 @@ pub(super) struct Project {
     pub(super) tmpfs_volumes: Vec<String>,
     /// The path in [`CREATE_OUTPUT`].
     pub(super) create_output: Option<PlacedText>,
-    /// Where `services:` stands.
+    /// The position of `services:`.
     pub(super) at: FilePlace,
 }
 

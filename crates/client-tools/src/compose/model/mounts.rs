@@ -1,4 +1,4 @@
-//! `volumes:` and `configs:` of a service: what a path inside the container shows.
+//! Parses the mounts of a service: `volumes:`, `configs:`, `secrets:` and `tmpfs:`.
 
 use super::fields::{PlacedText, field, text, texts};
 use crate::compose::diagnostics::{Diagnostics, FilePlace};
@@ -8,19 +8,19 @@ use crate::compose::yaml::{YamlKind, YamlValue};
 #[derive(Clone, Debug)]
 pub(in crate::compose) struct Mount {
     pub(in crate::compose) at: FilePlace,
-    /// What is mounted.
+    /// The source of the mount.
     pub(in crate::compose) source: MountSource,
-    /// Where, as an absolute path in the container.
+    /// The mount point, as an absolute path in the container.
     pub(in crate::compose) target: String,
     pub(in crate::compose) is_read_only: bool,
 }
 
-/// What is mounted.
+/// The source of a mount.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::compose) enum MountSource {
     /// A file or folder of the host, as written.
     Host(String),
-    /// A volume with a name, shared by all who name it.
+    /// A named volume, shared by all containers that mount it.
     Volume(String),
     /// An anonymous volume of this container.
     Anonymous,
@@ -94,7 +94,7 @@ fn short_volume(text: &PlacedText) -> Mount {
     Mount { at: text.at.clone(), source: source_of(source), target: target.into(), is_read_only }
 }
 
-/// Where a volume in its short form is mounted.
+/// The mount point of a volume in short syntax.
 pub(in crate::compose) fn target(text: &str) -> &str {
     split_volume(text).1
 }

@@ -1,4 +1,5 @@
-//! `ports:` — `8001:7001`, `127.0.0.1:8001:7001/tcp`, `7001-7006:7001-7006`, and the long form.
+//! Parses a service's `ports:`, such as `8001:7001`, `127.0.0.1:8001:7001/tcp`, `7001-7006:7001-7006`, and the long
+//! syntax.
 
 use super::fields::{PlacedText, field, text};
 use crate::compose::diagnostics::{Code, Diagnostics, FilePlace};
@@ -7,8 +8,7 @@ use crate::compose::yaml::{YamlKind, YamlValue};
 use crate::shapes::spec::Publish;
 use std::net::Ipv4Addr;
 
-/// One published port, and its line. Where the file names no port of the host, that is 0: Docker draws
-/// one when the container starts.
+/// A published port with its source position. A host port of 0 means that Docker assigns one when the container starts.
 #[derive(Clone, Debug)]
 pub(in crate::compose) struct PublishedPort {
     pub(in crate::compose) at: FilePlace,
@@ -59,7 +59,7 @@ pub(super) fn read(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<Publ
     ports
 }
 
-/// Ports of the host and of the container, both from a first one.
+/// A mapping of port ranges, each given as its first and last port.
 struct Range {
     host_ip: Ipv4Addr,
     host: Option<(u16, u16)>,
@@ -114,7 +114,7 @@ fn host_ip(text: &str) -> Option<Ipv4Addr> {
     }
 }
 
-/// What two entries have in common if they publish the same thing, in whichever form.
+/// A key that is equal for two entries that publish the same ports, in either syntax.
 pub(in crate::compose) fn identity(item: &YamlValue) -> Option<String> {
     let unsaid = &mut Diagnostics::default();
     let range = if item.map().is_some() {
@@ -125,7 +125,8 @@ pub(in crate::compose) fn identity(item: &YamlValue) -> Option<String> {
     Some(format!("{} {:?} {:?} {}", range.host_ip, range.host, range.container, range.udp))
 }
 
-/// `target:`, `published:`, `host_ip:`, `protocol:`. A wrong field is remarked on where it stands.
+/// Parses the long syntax: `target:`, `published:`, `host_ip:`, `protocol:`. A field of the wrong type is reported at
+/// its own position.
 fn long(value: &YamlValue, diagnostics: &mut Diagnostics) -> Option<Option<Range>> {
     let mut part = |key: &str| field(value, key, diagnostics).map(|text| text.value);
     let (target, published) = (part("target"), part("published"));

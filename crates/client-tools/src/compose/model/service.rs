@@ -1,4 +1,4 @@
-//! One service of the file.
+//! Parses one entry of a Compose file's `services:`.
 
 use super::fields::{self, CommandWords, PlacedText, field, report_wrong_type, text, texts};
 use super::mounts::{self, Mount};
@@ -12,7 +12,7 @@ use crate::words::Millis;
 #[derive(Clone, Debug)]
 pub(in crate::compose) struct ComposeService {
     pub(in crate::compose) name: String,
-    /// Where its name stands.
+    /// The position of its name.
     pub(in crate::compose) at: FilePlace,
     pub(in crate::compose) image: Option<PlacedText>,
     pub(in crate::compose) build: Option<Build>,
@@ -28,7 +28,7 @@ pub(in crate::compose) struct ComposeService {
     pub(in crate::compose) ports: Vec<PublishedPort>,
     pub(in crate::compose) mounts: Vec<Mount>,
     pub(in crate::compose) env_files: Vec<EnvFile>,
-    /// A variable without a value has that of the caller.
+    /// A variable without a value inherits it from the environment of `docker compose`.
     pub(in crate::compose) environment: Vec<(String, Option<String>)>,
     /// `links:`: a service, and another name for it.
     pub(in crate::compose) links: Vec<(String, String)>,
@@ -37,7 +37,7 @@ pub(in crate::compose) struct ComposeService {
     pub(in crate::compose) depends_on: Vec<DependsOn>,
     pub(in crate::compose) restart: Restart,
     pub(in crate::compose) restart_at: FilePlace,
-    /// A key that changes what a stop or start does, and is not followed.
+    /// A key that changes how the container stops or starts, and is not simulated.
     pub(in crate::compose) lifecycle_key: Option<PlacedText>,
     /// A limit of open files so low that it may refuse clients.
     pub(in crate::compose) file_limit: Option<PlacedText>,
@@ -58,7 +58,7 @@ pub(in crate::compose) struct EnvFile {
     pub(in crate::compose) raw: bool,
 }
 
-/// The key under which the loader gives a `build:` the folder of its file.
+/// The internal key in which the loader stores the default context of a `build:`: the directory of its file.
 pub(in crate::compose) const DEFAULT_CONTEXT: &str = "x-default-context";
 
 /// `build:`.
@@ -97,7 +97,7 @@ pub(in crate::compose) enum Condition {
     Completed,
 }
 
-/// How often a health check runs unless the file says so.
+/// The default interval of a health check.
 const HEALTH_INTERVAL: Millis = Millis(30_000);
 
 /// Keys of a service in the compose specification, in alphabetical order.
@@ -119,7 +119,7 @@ const KEYS: [&str; 92] = [
     "working_dir",
 ];
 
-/// Keys that would change what runs, and that are not followed.
+/// Keys that would change what runs, and are not simulated.
 const IGNORED: [&str; 2] = ["provider", "volumes_from"];
 
 impl ComposeService {
@@ -184,7 +184,7 @@ impl ComposeService {
     }
 }
 
-/// What `read` makes of the value under `key`; nothing if there is none.
+/// Parses the value under `key` with `read`. A missing key gives an empty list.
 fn list<T>(
     of: &YamlValue,
     key: &str,
@@ -244,7 +244,7 @@ fn networks(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<Attachment>
         .collect()
 }
 
-/// `a:b`, `a=b`, `a` for both, or a mapping.
+/// Parses the pairs of `links:` or `extra_hosts:`: `a:b`, `a=b`, `a` for both parts, or a mapping.
 fn names(value: Option<&YamlValue>, diagnostics: &mut Diagnostics) -> Vec<(String, String)> {
     let pairs = value
         .filter(|value| value.text().is_none())

@@ -1,7 +1,7 @@
-//! Words and operators of a shell script, variables put in.
+//! Splits a shell line into words and operators, expanding variables.
 //!
-//! Quotes, escapes, `$NAME`, `${NAME}`, `${NAME:-word}`, comments and redirections are understood.
-//! Absent: command substitution and here-documents; they only set `unclear`.
+//! It handles quotes, escapes, `$NAME`, `${NAME}`, `${NAME:-word}`, comments and redirections. Command substitution and
+//! here-documents are not supported and only set `unclear`.
 
 use crate::compose::env::{Env, name_len};
 use std::iter::Peekable;
@@ -86,7 +86,7 @@ impl Lexer<'_> {
         }
     }
 
-    /// `2>&1` has an `&` that ends nothing.
+    /// Ends a command, unless `c` is the `&` of a redirection such as `2>&1`.
     fn end_command(&mut self, c: char) {
         if c == '&' && self.redirects && self.word.is_none() {
             return;
@@ -101,7 +101,7 @@ impl Lexer<'_> {
         self.out.tokens.push(if or { ScriptToken::End } else { ScriptToken::Pipe });
     }
 
-    /// The number before `>` names a stream, and is no word.
+    /// Starts a redirection. A number before `>` is a file descriptor, not a word.
     fn redirect(&mut self, c: char) {
         let stream = |word: &String| word.chars().all(|c| c.is_ascii_digit());
         if self.word.as_ref().is_some_and(stream) {
@@ -133,7 +133,7 @@ impl Lexer<'_> {
         }
     }
 
-    /// What follows a dollar sign.
+    /// Expands the text after a `$`.
     fn variable(&mut self) {
         match self.chars.peek() {
             Some('(') => self.substitution(),

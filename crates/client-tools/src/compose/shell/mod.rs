@@ -1,6 +1,6 @@
-//! Lines of the page's console: their commands and their words.
+//! Splits a line typed in the page's console into commands and words.
 //!
-//! What a script does is found out by [`crate::shell`]; here a line is only taken apart, however broken it is.
+//! It accepts malformed input and runs nothing. Scripts are executed by [`crate::shell`].
 
 mod lex;
 
@@ -9,7 +9,7 @@ use lex::ScriptToken;
 
 /// The commands of a line: a pipeline for each, and its stages from left to right.
 ///
-/// Redirections are passed over, variables are empty: a line that a person types has none here.
+/// Redirections are skipped. Variables expand to nothing, because none are defined here.
 #[doc(hidden)]
 pub fn pipelines(line: &str) -> Vec<Vec<Vec<String>>> {
     let mut all = vec![vec![Vec::new()]];

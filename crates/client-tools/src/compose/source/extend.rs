@@ -1,4 +1,4 @@
-//! `extends:`: a service that begins with what another one says.
+//! Resolves `extends:`, which makes a service inherit the settings of another.
 
 use super::{Loader, Scope, relocate};
 use crate::compose::diagnostics::{Code, FilePlace};
@@ -26,7 +26,7 @@ impl Bases {
 }
 
 impl Loader<'_> {
-    /// The tree of `file` with every service whole.
+    /// Resolves `extends:` for every service in the tree of `file`.
     pub(super) fn extended(
         &mut self,
         root: &YamlValue,
@@ -79,7 +79,7 @@ impl Loader<'_> {
         value
     }
 
-    /// The service that `extends` names, and the file that it stands in.
+    /// The service that `extends` names, and the services of its file.
     fn base(
         &mut self,
         extends: &YamlValue,

@@ -1,4 +1,4 @@
-//! `include:`: another project's services, networks and configs beside one's own.
+//! Resolves `include:`, which adds another project's services, networks and other resources to this one.
 
 use super::{Loader, Scope, relocate};
 use crate::compose::env::Env;
@@ -8,11 +8,11 @@ use crate::shapes::files::clean;
 use crate::words::order::Gather;
 use std::collections::BTreeMap;
 
-/// What an include brings.
+/// The top-level sections that an include imports.
 const RESOURCES: [&str; 5] = ["services", "networks", "volumes", "configs", "secrets"];
 
 impl Loader<'_> {
-    /// The tree with all that it includes; `trail` names the files on the way to it.
+    /// Merges all included files into the tree. `trail` lists the files that led to it, for detecting cycles.
     pub(super) fn included(
         &mut self,
         root: YamlValue,
@@ -32,8 +32,7 @@ impl Loader<'_> {
         root
     }
 
-    /// One entry of the list: a path, or a mapping with `path:`, whose second file is laid over the
-    /// first.
+    /// Loads one `include:` entry: a path, or a mapping with `path:`, whose later files override the first.
     fn import(
         &mut self,
         item: &YamlValue,
@@ -62,7 +61,7 @@ impl Loader<'_> {
         self.merged(&found, &mut inner, trail)
     }
 
-    /// Variables of the included project's own; those that are set already stay.
+    /// Reads the included project's env files. Variables that are already set keep their values.
     fn variables(&mut self, item: &YamlValue, dir: &str, env: &mut Env) {
         let outer = env.clone();
         let own = item.with_text(&format!("./{dir}/.env"));

@@ -1,7 +1,7 @@
-//! Laying one tree over another: an override over its base, a service over the one that it extends.
+//! Merges one YAML tree over another: an override file over its base, or a service over the one that it extends.
 //!
-//! Mappings are joined, lists are put behind each other, of two texts the upper one stays. What differs
-//! from that is in [`rule`]. In compose: compose-go's `override` package.
+//! Mappings are merged by key, lists are concatenated, and an overriding scalar replaces the base. The exceptions are
+//! in [`rule`]. In Compose: compose-go's `override` package.
 
 use super::{Loader, MAX_COPIED_VALUES};
 use crate::compose::diagnostics::Code;
@@ -10,17 +10,17 @@ use crate::compose::yaml::{YamlEntry, YamlKind, YamlStyle, YamlValue};
 use crate::words::order::Gather;
 use std::collections::BTreeMap;
 
-/// How two values at one place become one.
+/// The way in which two values at the same path are merged.
 enum Rule {
-    /// By what they are.
+    /// Merge according to the values' types.
     Deep,
-    /// The upper one stays.
+    /// The overriding value wins.
     Replace,
-    /// Both as mappings, whichever form each was written in.
+    /// Convert both to mappings and merge them by key.
     Mapping,
-    /// Both as lists of `name=address`.
+    /// Convert both to lists of `name=address` and concatenate them.
     Hosts,
-    /// Both as lists, each item of them once: of two for the same place the later one.
+    /// Concatenate both as lists. A later item replaces an earlier one with the same target.
     List,
 }
 
@@ -98,7 +98,7 @@ impl Loader<'_> {
                 over.with_items(items)
             }
             Rule::Deep => match (&base.kind, &over.kind) {
-                // A variable without a value is the caller's.
+                // A variable without a value inherits it from the environment, so the null must be kept.
                 (_, YamlKind::Null) if matches!(path[..], [.., "environment" | "args", _]) => {
                     over.clone()
                 }
@@ -115,7 +115,7 @@ impl Loader<'_> {
         }
     }
 
-    /// Two mappings, key by key; what only one of them has is taken as it is.
+    /// Merges two mappings key by key.
     fn join(&mut self, base: &YamlValue, over: &YamlValue, path: &[&str]) -> YamlValue {
         let (below, above) = (base.entries(), over.entries());
         if !self.charge_copies(below.len() + above.len(), over) {
@@ -138,7 +138,7 @@ impl Loader<'_> {
         base.with_entries(entries)
     }
 
-    /// What cannot be laid over is left out; compose would refuse.
+    /// Reports an override of the wrong type and keeps the base. Compose would reject the project.
     fn keep(
         &mut self,
         base: &YamlValue,
@@ -183,7 +183,7 @@ fn as_mapping(value: &YamlValue, path: &[&str]) -> YamlValue {
             YamlValue { at: item.at.clone(), kind: YamlKind::Null, style: YamlStyle::Normal };
         let value = match text {
             Some(text) => null.with_text(text),
-            // In its short form it says this, and that replaces another condition.
+            // The short syntax means `service_started`, which overrides an earlier condition.
             None if waits => null.with("condition", item.with_text("service_started")),
             None => null,
         };

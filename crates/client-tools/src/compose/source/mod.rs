@@ -1,12 +1,13 @@
-//! Which files make the project, and the one tree that they come to.
+//! Finds a project's Compose files and merges them into one YAML tree.
 //!
-//! `docker-compose.yml` and its override, or what COMPOSE_FILE lists; in each of them first `include:`,
-//! then `extends:` is followed; then the later file is laid over the earlier. What is not among the
-//! given files is remarked on and left out, where compose would refuse the whole project.
+//! The files are `docker-compose.yml` and its override, or those listed in `COMPOSE_FILE`. In each file, `include:` is
+//! resolved first and then `extends:`. Later files override earlier ones. A missing file is reported and skipped,
+//! whereas Compose would reject the whole project.
 //!
-//! Invariants: every path in the tree is relative to the project's folder; no more than [`COPIED`]
-//! values are copied and no more than [`MAX_FILES`] files read, however the files name each other.
-//! In compose: compose-go's loader. Absent: files of other machines (`include: oci://...`).
+//! Invariants: every path in the tree is relative to the project directory. At most [`MAX_COPIED_VALUES`] values are copied and at
+//! most [`MAX_FILES`] files are read, however the files refer to each other.
+//!
+//! In Compose: compose-go's loader. Remote includes (`include: oci://...`) are not supported.
 
 mod extend;
 mod include;
@@ -27,7 +28,7 @@ use std::sync::Arc;
 /// The maximum number of values that merging may copy.
 const MAX_COPIED_VALUES: usize = 200_000;
 
-/// The most compose files that are read for one project.
+/// The maximum number of Compose files that are read for one project.
 const MAX_FILES: usize = 100;
 
 /// The tree of the project's compose files, and of all that they include and extend.
@@ -65,7 +66,7 @@ pub(super) fn load(
     root.map(|root| root.without_reset())
 }
 
-/// What `COMPOSE_FILE` names, or what compose finds by itself.
+/// The files listed in `COMPOSE_FILE`, or else the default file and its override.
 fn main_files(
     files: &Files,
     host: &HostPaths,
@@ -81,7 +82,7 @@ fn main_files(
         let both = found.into_iter().chain(found.and_then(|_| files.override_file()));
         return both.map(str::to_owned).collect();
     };
-    // A path of Windows holds a colon, and one of no system a semicolon.
+    // A Windows path contains a colon, so prefer a semicolon as the separator if there is one.
     let between = if listed.contains(';') { ";" } else { ":" };
     let between =
         env.get("COMPOSE_PATH_SEPARATOR").filter(|sep| !sep.is_empty()).unwrap_or(between);
@@ -102,7 +103,7 @@ fn main_files(
 
 const PROJECT_NAME: &str = "COMPOSE_PROJECT_NAME";
 
-/// Sets `COMPOSE_PROJECT_NAME` to the files' `name:`, unless it is set; whether it is set now.
+/// Sets `COMPOSE_PROJECT_NAME` to the files' `name:` unless it is already set. Returns whether it is set afterwards.
 fn project_name(files: &Files, paths: &[String], env: &mut Env) -> bool {
     let is_set = |env: &Env| env.get(PROJECT_NAME).is_some_and(|name| !name.is_empty());
     if is_set(env) {
@@ -126,11 +127,11 @@ fn project_name(files: &Files, paths: &[String], env: &mut Env) -> bool {
     is_set(env)
 }
 
-/// What files are read under: variables, and the folder that paths are relative to.
+/// The context for reading files: the variables, and the directory that paths are relative to.
 struct Scope<'a> {
     env: &'a mut Env,
     dir: String,
-    /// Tells the variables of one scope from those of another.
+    /// A unique number, so that scopes with different variables do not share cache entries.
     number: usize,
 }
 
@@ -146,13 +147,12 @@ struct Loader<'a> {
     copies: usize,
     /// How many more files may be read.
     reads: usize,
-    /// How many scopes there are beside the first.
+    /// The number of scopes besides the first.
     scopes: usize,
 }
 
 impl Loader<'_> {
-    /// The files at `paths`, each laid over those before it; `trail` names the files that include
-    /// these.
+    /// Merges the files at `paths`, each overriding those before it. `trail` lists the files that include them.
     fn merged(
         &mut self,
         paths: &[String],

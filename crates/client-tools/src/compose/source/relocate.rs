@@ -5,23 +5,23 @@ use crate::compose::diagnostics::{Code, FilePlace};
 use crate::compose::model::{CREATE_OUTPUT, DEFAULT_CONTEXT, mounts};
 use crate::compose::yaml::{YamlEntry, YamlKind, YamlValue};
 
-/// The folder of a path; nothing if it is the project's own.
+/// The directory of a path; empty for the project directory itself.
 pub(super) fn folder(path: &str) -> &str {
     path.rsplit_once('/').map_or("", |(folder, _)| folder)
 }
 
-/// What a text at some place of the tree is.
+/// The meaning of a scalar at a given path in the tree.
 enum Text {
     /// A path.
     Path,
     /// `source:target`; the source is a path if it looks like one.
     Volume,
-    /// The source alone.
+    /// The `source:` of a volume in long syntax.
     Source,
     Other,
 }
 
-/// An item of a list goes by the name `*`.
+/// Classifies the scalar at `path`, in which `*` stands for a list item.
 fn text_at(path: &[&str]) -> Text {
     match path {
         ["services", _, "env_file"]
@@ -42,7 +42,8 @@ fn text_at(path: &[&str]) -> Text {
 }
 
 impl Loader<'_> {
-    /// The tree of a file whose paths are relative to `dir`; `value` stands at `path` in it.
+    /// Rewrites the paths in `value` from relative to `dir` to relative to the project. `path` is the position of
+    /// `value` in the tree.
     pub(super) fn relocated<'a>(
         &mut self,
         value: &'a YamlValue,

@@ -1,16 +1,16 @@
-//! Small changes of a YAML tree: it is shared, so each makes another tree.
+//! Helpers for editing YAML trees. Trees are shared, so each edit returns a new one.
 
 use crate::compose::yaml::{YamlEntry, YamlKind, YamlStyle, YamlValue};
 
 impl YamlValue {
-    /// The same mapping without `key`.
+    /// A copy of the mapping without `key`.
     pub(super) fn without(&self, key: &str) -> YamlValue {
         self.with_entries(
             self.entries().iter().filter(|entry| &*entry.key != key).cloned().collect(),
         )
     }
 
-    /// The same mapping with another value under `key`, which it need not have had.
+    /// A copy of the mapping with `key` set to `value`.
     pub(super) fn with(&self, key: &str, value: YamlValue) -> YamlValue {
         let mut entries = self.entries().to_vec();
         match entries.iter_mut().find(|entry| &*entry.key == key) {
@@ -20,22 +20,22 @@ impl YamlValue {
         self.with_entries(entries)
     }
 
-    /// A mapping with these entries at the same place.
+    /// A mapping with these entries and this value's position and style.
     pub(super) fn with_entries(&self, entries: Vec<YamlEntry>) -> YamlValue {
         YamlValue { at: self.at.clone(), kind: YamlKind::Map(entries.into()), style: self.style }
     }
 
-    /// A list of these values at the same place.
+    /// A list with these items and this value's position and style.
     pub(super) fn with_items(&self, items: Vec<YamlValue>) -> YamlValue {
         YamlValue { at: self.at.clone(), kind: YamlKind::List(items.into()), style: self.style }
     }
 
-    /// A text at the same place.
+    /// A scalar with this text and this value's position and style.
     pub(super) fn with_text(&self, text: &str) -> YamlValue {
         YamlValue { at: self.at.clone(), kind: YamlKind::Scalar(text.into()), style: self.style }
     }
 
-    /// The same tree without the entries that are tagged `!reset`.
+    /// A copy of the tree without the entries that are tagged `!reset`.
     pub(super) fn without_reset(&self) -> YamlValue {
         let Some(entries) = self.map() else { return self.clone() };
         let kept = entries.iter().filter(|entry| entry.value.style != YamlStyle::Reset);

@@ -1,13 +1,13 @@
-//! Lines that libyaml takes, moved to where the parser takes them, too.
+//! Re-indents YAML that libyaml accepts, so that Slotlab's stricter parser accepts it too.
 //!
-//! Inside of brackets and quotes YAML asks for more indentation than the key has; libyaml, whose child reads
-//! compose files, does not care, and people write `]` at the column of the key. Such lines get spaces here, and
-//! places in them lose these again. A tab behind a colon becomes a space.
+//! Inside brackets and quotes, YAML requires more indentation than the key has. Compose reads files with a descendant
+//! of libyaml, which does not enforce this, and people put `]` in the column of the key. Such lines get extra spaces
+//! here, which are subtracted again from source positions. A tab after a colon becomes a space.
 
 /// The re-indented text, and the indentation that was added.
 pub(super) struct Reindented {
     pub(super) text: String,
-    /// By line, from 0.
+    /// The number of spaces added to each line, indexed from 0.
     margins: Vec<usize>,
 }
 
@@ -44,14 +44,14 @@ pub(super) fn reindent(text: &str) -> Reindented {
     moved
 }
 
-/// What is open where a line ends.
+/// The brackets, quote and block scalar that are still open at the end of a line.
 #[derive(Default)]
 struct OpenConstructs {
     /// Columns of brackets.
     brackets: Vec<usize>,
     /// A quote and its column.
     quote: Option<(char, usize)>,
-    /// A text that is taken as it is: all that stands further to the right than this.
+    /// Inside a block scalar: the column to the right of which all lines belong to it.
     text: Option<usize>,
 }
 
@@ -115,7 +115,7 @@ impl OpenConstructs {
     }
 }
 
-/// `|`, `>-`, `|2+`: a text follows that is taken as it is.
+/// Whether `rest` is a block scalar header, such as `|`, `>-` or `|2+`.
 fn is_header(rest: &str) -> bool {
     let rest = rest.split(" #").next().unwrap_or_default().trim_end();
     rest[1..].chars().all(|sign| matches!(sign, '+' | '-' | '0'..='9'))

@@ -153,7 +153,7 @@ impl Interpreter<'_, '_> {
     }
 }
 
-/// What `%c` prints: the character with a number's code, or the first one of a text.
+/// The character for `%c`: the one with a number's code, or the first one of a string.
 fn character(value: Value) -> Option<char> {
     match value.numeric() {
         Some(code) => char::from_u32(code as u32),

@@ -14,7 +14,7 @@ pub(super) enum Token<'a> {
     Symbol(&'static str),
 }
 
-/// Each comes before those that it starts with.
+/// The operators, separated by spaces. Each comes before those that are a prefix of it.
 const OPERATORS: &str = "&& || == != <= >= !~ ++ -- += -= *= /= %= ^= { } ( ) [ ] ; , $ = < > ~ ! \
     + - * / % ^ ? : \n";
 const KEYWORDS: &str = "BEGIN END print printf if else while do for in break continue next exit \

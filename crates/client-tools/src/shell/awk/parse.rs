@@ -4,7 +4,7 @@ use super::lex::{Token, tokens};
 use super::syntax::{Control, Expr, Pattern, Rule, Statement};
 use super::value::compile;
 
-/// A chain of operators is as deep as it is long.
+/// Limits the depth of the tree, because a chain of operators is as deep as it is long.
 const MAX_TOKENS: usize = 1000;
 const MAX_DEPTH: u32 = 60;
 

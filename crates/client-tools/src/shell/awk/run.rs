@@ -15,7 +15,7 @@ const WORK_PER_NODE: usize = 16;
 
 type Table = BTreeMap<String, Value>;
 
-/// What can be assigned to, with its subscripts evaluated.
+/// An assignable location, with its subscripts evaluated.
 pub(super) enum Place<'a> {
     Variable(&'a str),
     Element(&'a str, String),
@@ -185,7 +185,7 @@ impl<'a, 'b> Interpreter<'a, 'b> {
         Ok(Control::Normal)
     }
 
-    /// Runs a loop's body; how the loop ends, if it does.
+    /// Runs a loop's body. Returns how the loop ends, if the body ends it.
     fn iterate(&mut self, body: &Statement) -> ToolResult<Option<Control>> {
         Ok(match self.execute(body)? {
             Control::Normal | Control::Continue => None,
@@ -394,7 +394,7 @@ impl<'a, 'b> Interpreter<'a, 'b> {
             }
             Place::Element(array, key) => (key.len(), self.array(array)?.insert(key, value)),
         };
-        // Memory is paid for when it grows.
+        // Growth in memory counts as work.
         let grown = match before {
             Some(before) => bytes.saturating_sub(before.bytes()),
             None => bytes + key_bytes + WORK_PER_ITEM,

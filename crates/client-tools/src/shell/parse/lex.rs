@@ -1,7 +1,7 @@
-//! From letters to words and operators.
+//! Splits a shell script into words and operators.
 //!
-//! What a letter means depends on where it stands, so the parser asks for one token at a time. The text of a
-//! here-document is read where it is announced, and passed over when its line comes.
+//! A character's meaning depends on its context, so the parser requests one token at a time. The body of a
+//! here-document is read at its `<<` operator, and skipped when the lexer reaches its lines.
 
 use super::SyntaxError;
 use crate::shell::syntax::{CommandList, ParameterOp, Word, WordPart, unescaped};
@@ -25,12 +25,12 @@ const OPERATORS: [&str; 21] = [
 /// The deepest nesting.
 pub(super) const MAX_DEPTH: u32 = 60;
 
-/// A text and where one is in it.
+/// The script's text and the current position in it.
 #[derive(Debug)]
 pub(super) struct Lexer {
     pub(super) text: Vec<char>,
     pub(super) at: usize,
-    /// Where to go on behind a newline that a here-document follows.
+    /// For each newline that a here-document follows, the position after that document.
     jumps: BTreeMap<usize, usize>,
     pub(super) depth: u32,
     /// Whether a here-document lacks its last line.

@@ -1,10 +1,10 @@
-//! From a pattern to instructions. Whatever is invalid or not simulated gives `None`.
+//! Compiles a regular expression to instructions. An invalid or unsupported pattern gives `None`.
 
 use super::Instruction::{self, Any, Assert, Char, Jump, Look, Save, Set, Split};
 use super::{CharSet, Dialect, Extent, Regex, Syntax};
 
 const MAX_INSTRUCTIONS: usize = 4000;
-/// Each open group is a level of the stack.
+/// The limit on nested groups, each of which adds a level of recursion.
 const MAX_DEPTH: u32 = 20;
 
 const START: Instruction = Assert(|before, _| before.is_none());
@@ -81,7 +81,7 @@ fn repeat(atom: &[Instruction], min: usize, max: Option<usize>, lazy: bool) -> O
     Some(code)
 }
 
-/// `digit` in `[[:digit:]]`.
+/// The test for a character class, such as `digit` in `[[:digit:]]`.
 pub(in crate::shell) fn class(name: &str) -> Option<fn(char) -> bool> {
     Some(match name {
         "alnum" => char::is_alphanumeric,
@@ -132,7 +132,7 @@ impl<'a> Compiler<'a> {
     fn take(&mut self, text: &str) -> bool {
         self.rest.strip_prefix(text).map(|rest| self.rest = rest).is_some()
     }
-    /// What follows an operator that comes next. The basic syntax writes it with a backslash.
+    /// If `operator` comes next, the text after it. In the basic syntax it needs a backslash.
     fn after(&self, operator: char) -> Option<&'a str> {
         let backslash = if self.syntax == Syntax::Basic { "\\" } else { "" };
         self.rest.strip_prefix(backslash)?.strip_prefix(operator)
@@ -287,7 +287,7 @@ impl<'a> Compiler<'a> {
         })
     }
 
-    /// What follows `[`.
+    /// Parses a bracket expression after its `[`.
     fn bracket(&mut self) -> Option<Instruction> {
         // `[:digit:]` for `[[:digit:]]` is a mistake that the real programs point out.
         let inside = self.rest.split(']').next()?;

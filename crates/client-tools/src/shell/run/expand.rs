@@ -1,7 +1,7 @@
-//! Putting words together: variables, output of commands, numbers, braces, patterns of files.
+//! Word expansion: variables, command substitution, arithmetic, braces and file globs.
 //!
-//! First a word becomes pieces, which know whether they are quoted; from these come the words of a command, a
-//! single text, or a pattern.
+//! A word is first expanded into pieces that record whether they are quoted. These then become the arguments of a
+//! command, a single string, or a pattern.
 
 use super::Shell;
 use crate::shell::braces::braces;
@@ -24,11 +24,11 @@ struct Piece {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
-    /// Written in the script: may be a pattern.
+    /// Unquoted literal text, which may be a glob pattern.
     Written,
     /// Neither split nor a pattern.
     Quoted,
-    /// Out of a variable or a command: split into words, may be a pattern.
+    /// The result of an unquoted expansion, which is split into words and may be a glob pattern.
     Split,
     /// A word ends here, as between the arguments of `"$@"`.
     End,
@@ -39,7 +39,7 @@ enum Kind {
 /// The values that a variable has.
 enum Values {
     One(Option<String>),
-    /// Each a word of its own; or joined, if that is true.
+    /// Several values, which stay separate words (`$@`) unless the flag says to join them (`$*`).
     Many(Vec<String>, bool),
 }
 
@@ -52,7 +52,7 @@ impl Values {
     }
 }
 
-/// A word as it grows.
+/// A word that is being built, both as text and as a glob pattern.
 #[derive(Default)]
 struct Field {
     text: String,
@@ -72,13 +72,13 @@ impl Field {
     }
 }
 
-/// The letters of a word that nothing is done with.
+/// The text of a word that is only unquoted literal text.
 pub(in crate::shell) fn letters(word: &Word) -> Option<&str> {
     word.literal()
 }
 
 impl Shell<'_> {
-    /// The words of a command.
+    /// Expands words into the arguments of a command.
     pub(in crate::shell) fn words(&mut self, words: &[Word]) -> ShellFlow<Vec<String>> {
         let mut all = Vec::new();
         for word in words {
@@ -110,7 +110,7 @@ impl Shell<'_> {
         Ok(text)
     }
 
-    /// A word as a pattern.
+    /// Expands a word into a glob pattern.
     pub(in crate::shell) fn pattern(&mut self, word: &Word) -> ShellFlow<String> {
         let mut text = String::new();
         for piece in self.nested(|shell| shell.pieces(word))? {
@@ -254,7 +254,7 @@ impl Shell<'_> {
         }
     }
 
-    /// What a variable has, before anything is done with it.
+    /// The values of a variable, before any operator is applied.
     fn values(&mut self, name: &str, index: Option<&Word>) -> ShellFlow<Values> {
         let state = &self.state;
         let args = || state.args.get(1..).unwrap_or_default().to_vec();

@@ -122,7 +122,7 @@ impl Shell<'_> {
         Ok(())
     }
 
-    /// Runs something with its streams redirected.
+    /// Runs `run` with these redirections, and restores the streams afterwards.
     pub(super) fn redirected(
         &mut self,
         redirects: &[Redirect],
@@ -149,7 +149,7 @@ impl Shell<'_> {
         result
     }
 
-    /// Turns streams elsewhere; false if a file cannot be read.
+    /// Applies redirections to the shell's streams. Returns false if a file cannot be opened.
     pub(super) fn redirect(&mut self, redirects: &[Redirect]) -> ShellFlow<bool> {
         for Redirect { stream, kind } in redirects {
             if 2 < *stream {
@@ -207,7 +207,7 @@ impl Shell<'_> {
         }
         if let Some((host, port)) = path.strip_prefix("/dev/tcp/").and_then(|at| at.split_once('/'))
         {
-            // How bash looks whether somebody listens. Nothing is sent.
+            // Bash's way to test whether a port is open. Nothing is sent.
             return Ok(self
                 .is_open(host, port.parse().unwrap_or(0))?
                 .then(|| self.state.out.clone()));

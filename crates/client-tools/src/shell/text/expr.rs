@@ -1,13 +1,11 @@
-//! `expr`.
-//!
-//! Absent: integers beyond 64 bits.
+//! The `expr` command, which evaluates arithmetic, comparisons and pattern matches. Integers are limited to 64 bits.
 
 use super::tool::{Tool, ToolResult, require, supported};
 use crate::shell::regex::Regex;
 
 /// Binary operators, from the loosest to the tightest.
 const LEVELS: [&str; 6] = ["|", "&", "< <= = == != >= >", "+ -", "* / %", ":"];
-/// Each word can be a level of the stack.
+/// Limits the recursion, because each word can add a level.
 const MAX_WORDS: usize = 100;
 
 pub(super) fn expr(tool: &mut Tool, words: &[String]) -> ToolResult {

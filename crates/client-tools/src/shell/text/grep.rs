@@ -1,6 +1,6 @@
-//! `grep`, `egrep` and `fgrep`.
+//! Simulates `grep`, `egrep` and `fgrep`.
 //!
-//! Absent: searching folders, and the message about binary files. `--color=auto` prints no colours.
+//! Searching directories and the message about binary files are not simulated. `--color=auto` prints no colours.
 
 use super::args::Args;
 use super::tool::{Tool, ToolResult, lines, require, supported};
@@ -104,7 +104,7 @@ struct Grep<'a> {
 }
 
 impl Grep<'_> {
-    /// Searches one file; whether a line was selected.
+    /// Searches one file and returns whether a line was selected.
     fn file(&mut self, tool: &mut Tool, name: &str, text: &str) -> ToolResult<bool> {
         let args = self.args;
         let (mut all, mut count) = (Vec::new(), 0);

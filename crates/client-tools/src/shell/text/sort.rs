@@ -108,7 +108,7 @@ impl Key {
         line.get(start..end.max(start))
     }
 
-    /// Numbers whose lexicographic order is that of the key.
+    /// Converts a key's text to a sequence of numbers whose lexicographic order is the key's sort order.
     fn rank(&self, text: &str) -> Option<Vec<i32>> {
         let has = |modifier| self.modifiers.contains(modifier);
         let text = if has('f') { &text.to_ascii_uppercase() } else { text };
@@ -128,7 +128,7 @@ fn split_digits(text: &str) -> (&str, &str) {
     text.split_at(text.bytes().take_while(u8::is_ascii_digit).count())
 }
 
-/// The length first, so that integers of any size compare.
+/// The rank of an integer. Its length comes first, so that integers of any size compare correctly.
 fn integer_rank(digits: &str) -> impl Iterator<Item = i32> {
     let digits = digits.trim_start_matches('0');
     [digits.len() as i32].into_iter().chain(digits.bytes().map(i32::from))

@@ -1,4 +1,4 @@
-//! One call of a text program: what it reads, what it prints, and how much work it may still do.
+//! The context of one call of a text utility such as `grep`: its input, its output and its remaining work budget.
 
 use crate::shell::budget::check_bytes;
 use crate::shell::regex::charge;
@@ -26,12 +26,12 @@ impl From<ShellStop> for ToolError {
 
 pub(in crate::shell) type ToolResult<T = ()> = Result<T, ToolError>;
 
-/// The value, or else the call is not simulated.
+/// Unwraps the value, or fails the call as not simulated.
 pub(in crate::shell) fn supported<T>(value: Option<T>) -> ToolResult<T> {
     value.ok_or(ToolError::NotSimulated)
 }
 
-/// Unless this holds, the call is not simulated.
+/// Fails the call as not simulated unless the condition holds.
 pub(in crate::shell) fn require(holds: bool) -> ToolResult {
     supported(holds.then_some(()))
 }
@@ -50,7 +50,7 @@ pub(in crate::shell) struct Tool<'a> {
     pub(in crate::shell) status: i32,
     /// The remaining budget.
     pub(in crate::shell) work: usize,
-    /// `tail -f`
+    /// Whether the program blocks for ever after its output, as `tail -f` does.
     pub(super) never_ends: bool,
 }
 

@@ -1,6 +1,4 @@
-//! `tr`, which works on bytes.
-//!
-//! Absent: `[c*n]` and `[=c=]`.
+//! Simulates `tr`, which translates, deletes or squeezes bytes. `[c*n]` and `[=c=]` are not supported.
 
 use super::args::Args;
 use super::tool::{Tool, ToolResult, require, supported};

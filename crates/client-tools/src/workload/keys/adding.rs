@@ -7,15 +7,16 @@ use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The writes of a larger set would push everything else out of the history of operations.
+/// The largest key set whose writes are recorded. A larger one would push everything else out of the history of
+/// operations.
 pub const MAX_RECORDED_KEYS: u32 = 5_000;
 pub(super) const INTERVAL: Millis = Millis(10);
 /// A set is spread over half a second, so that its keys can be seen arriving.
 const BATCHES: u32 = 50;
-/// Bounds the work of one moment, which a frame cannot split.
+/// Limits the work at one simulated instant, which cannot be split across frames.
 const MAX_BATCH: u32 = 250;
 
-/// What has become of the keys of a set.
+/// The results so far of adding a key set.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct AddProgress {
     /// The number of keys in the set.

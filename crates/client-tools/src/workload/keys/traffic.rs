@@ -1,4 +1,4 @@
-//! The requests of traffic: 200 a second, four reads to one write.
+//! Generates background traffic for existing keys: 200 requests a second, with four reads to one write.
 //!
 //! Its writes are routed and refused like any other, but change nothing. One that stored a value could arrive after the
 //! user has edited or deleted the key.
@@ -8,7 +8,7 @@ use crate::words::{Argv, Millis};
 use bytes::Bytes;
 use std::sync::Arc;
 
-/// Of more keys than this, a new sample is taken for each pass.
+/// The maximum sample size. With more keys, a new sample is taken for each pass.
 pub const MAX_SAMPLED_KEYS: usize = 3000;
 pub(super) const INTERVAL: Millis = Millis(25);
 /// The requests of one tick. The last is the write.

@@ -1,8 +1,7 @@
-//! ACL users and their rules, as `user` lines, an ACL file and ACL SETUSER write them.
+//! Parses and stores ACL users and their rules, as given by `user` lines, an ACL file or `ACL SETUSER`.
 //!
-//! Rules about commands are kept in order and the last one that matches decides; the engine evaluates them,
-//! because it knows the categories of commands. In Redis: `ACLSetUser`, `ACLSetSelector` (acl.c 7.0.15).
-//! Absent: selectors.
+//! Command rules are kept in order, and the last one that matches decides. The engine evaluates them, because it knows
+//! the categories of commands. Selectors are not simulated. In Redis: `ACLSetUser`, `ACLSetSelector` (acl.c 7.0.15).
 
 use super::Config;
 use crate::words::glob::matches;
@@ -260,7 +259,7 @@ impl AclUser {
         Ok(())
     }
 
-    /// `~pattern`, or `%`, some of `R` and `W`, and `~pattern`.
+    /// Adds a key pattern: `~pattern`, or `%R~pattern`, `%W~pattern` or `%RW~pattern`.
     fn add_key_pattern(&mut self, rule: &[u8]) -> Result<(), AclError> {
         if self.all_keys {
             return Err(AclError::KeyAfterAll);

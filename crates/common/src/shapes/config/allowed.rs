@@ -1,4 +1,4 @@
-//! `enable-debug-command` and its like: who may use what is dangerous.
+//! The value of `enable-debug-command` and similar directives, which decide which clients may run a protected command.
 //!
 //! In Redis: `allowProtectedAction`, `islocalClient` (networking.c).
 
@@ -48,7 +48,7 @@ impl ConfigValue for Allowed {
     }
 }
 
-/// As recordings have it: there was a time without `local`.
+/// The serialized form: a boolean for `yes` and `no`, as in older recordings, or the word `local`.
 #[derive(Serialize, Deserialize)]
 #[serde(untagged)]
 enum SerializedAllowed {

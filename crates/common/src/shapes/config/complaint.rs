@@ -1,4 +1,4 @@
-//! What is wrong with a directive, in the server's words.
+//! The errors for an invalid configuration directive, with the error texts of Redis.
 
 use std::fmt;
 

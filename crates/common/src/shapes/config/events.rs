@@ -1,8 +1,9 @@
-//! `notify-keyspace-events`: which events of keys are published, and on which channels.
+//! Parses and formats `notify-keyspace-events`, which selects the keyspace events that are published and their
+//! channels.
 //!
-//! An event belongs to a class, and a class is a letter: `l` for lists, `x` for what expired. Two letters more
-//! are no classes: `K` publishes on the key's channel, `E` on the event's.
-//! In Redis: `keyspaceEventsStringToFlags` and back, `notifyKeyspaceEvent` (notify.c).
+//! Each event belongs to a class, which is written as a letter, such as `l` for lists and `x` for expired keys. Two
+//! more letters select channels: `K` publishes on the key's channel, and `E` on the event's.
+//! In Redis: `keyspaceEventsStringToFlags` and its inverse, `notifyKeyspaceEvent` (notify.c).
 
 use super::complaint::Complaint;
 use super::setting::ConfigValue;
@@ -10,10 +11,10 @@ use serde::{Deserialize, Serialize};
 
 /// All letters, in the order of CONFIG GET.
 const LETTERS: &str = "g$lshzxetdnKEm";
-/// What `A` stands for; neither new keys nor missed ones are in it.
+/// The classes that the alias `A` stands for. It excludes new keys (`n`) and key misses (`m`).
 const ALL: &str = "g$lshzxetd";
 
-/// Which events are in which class. There are no modules.
+/// The events of each class. The module class has none, since modules are not simulated.
 const CLASSES: [(char, &[&str]); 11] = [
     ('g', &["del", "expire", "persist", "rename_from", "rename_to", "copy_to", "restore"]),
     ('$', &["set", "setrange", "append", "incrby", "incrbyfloat", "setbit", "pfadd"]),
@@ -70,7 +71,7 @@ impl Events {
             |letter| LETTERS.find(letter).map(|place| 1 << place).ok_or(Complaint::EventClass);
         all.chars().try_fold(0, |bits, letter| Ok(bits | bit(letter)?)).map(Events)
     }
-    /// One bit for each letter. Fingerprints contain it, so a letter keeps its bit.
+    /// The flags, with one bit for each letter. Fingerprints contain this value, so a letter's bit must never change.
     #[doc(hidden)]
     pub const fn bits(self) -> u16 {
         self.0
@@ -91,7 +92,7 @@ impl Events {
 }
 
 impl ConfigValue for Events {
-    /// Beside `A`, a real server does not say `n`, though it has it.
+    /// Like a real server, this omits `n` when it prints `A`, even if `n` is set.
     fn read(&self) -> String {
         let has_all = ALL.chars().all(|letter| self.has(letter));
         let folded = |letter: &char| has_all && (ALL.contains(*letter) || *letter == 'n');
@@ -103,7 +104,7 @@ impl ConfigValue for Events {
     }
 }
 
-/// The letters as they were written, if all of them mean something.
+/// Returns the text unchanged if all its letters are valid flags.
 pub(super) fn checked(text: &str) -> Result<String, Complaint> {
     Events::of(text).map(|_| text.to_owned())
 }

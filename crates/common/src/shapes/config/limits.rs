@@ -1,4 +1,5 @@
-//! `client-output-buffer-limit`: how much may wait for a client of a class until it is closed.
+//! Parses and formats `client-output-buffer-limit`: how much output may be queued for each class of client before the
+//! client is disconnected.
 //!
 //! In Redis: `clientBufferLimitsConfig` (server.h), `updateClientOutputBufferLimit` (config.c).
 
@@ -75,7 +76,7 @@ impl ConfigValue for OutputLimits {
         };
         ClientClass::ALL.map(one).join(" ")
     }
-    /// Classes that are not named keep theirs.
+    /// Classes that the text does not name keep their limits.
     fn write(&mut self, text: &str) {
         let named = named_limits(text).expect("the shape of the directive fits its field");
         for (class, limit) in named {
@@ -94,7 +95,7 @@ pub(super) fn named_limits(text: &str) -> Result<Vec<(ClientClass, OutputLimit)>
         let class = ClientClass::named(words[0]).ok_or(Complaint::LimitClass)?;
         let hard = memory(words[1]).ok_or(Complaint::LimitNumbers)?;
         let soft = memory(words[2]).ok_or(Complaint::LimitNumbers)?;
-        // A long is kept as an int.
+        // Redis parses a `long` and stores it in an `int`.
         let seconds = words[3].parse::<i64>().map_err(|_| Complaint::LimitNumbers)? as i32;
         let seconds = u64::try_from(seconds).map_err(|_| Complaint::LimitNumbers)?;
         Ok((class, OutputLimit { hard, soft, seconds }))

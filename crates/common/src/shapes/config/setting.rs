@@ -1,18 +1,18 @@
-//! Where a directive's value lives: in a field that the engine acts on, or kept as text.
+//! Defines where a directive's value is stored: in a typed field of `Config` that the engine acts on, or as plain text.
 //!
-//! A [`ConfigValue`] is a field that can be read and written in the form of CONFIG GET; the text that is
-//! written has passed its directive's shape, so that a mismatch is our own mistake.
+//! A [`ConfigValue`] is a field that can be read and written in the format of `CONFIG GET`. Text is validated against
+//! its directive's `Shape` before it is written, so a mismatch is a bug in Slotlab.
 
 use super::{AppendFsync, Config, EndpointType};
 use crate::words::Millis;
 use std::fmt;
 use std::net::IpAddr;
 
-/// Where a value lives.
+/// Where a directive's value is stored.
 pub(super) enum ConfigField {
     /// In a field of [`Config`].
     Field(fn(&Config) -> &dyn ConfigValue, fn(&mut Config) -> &mut dyn ConfigValue),
-    /// Among [`Config::others`]; this is its default.
+    /// As text in [`Config::others`]. Holds the default value.
     Kept(&'static str),
 }
 

@@ -1,7 +1,7 @@
-//! What may be written after a directive, and what the server says when it is not that.
+//! Validates the arguments of a configuration directive against its type, and normalizes them.
 //!
-//! In Redis: the `set` functions of config.c. The words of a [`Complaint`] are Redis's: they appear in
-//! `*** FATAL CONFIG FILE ERROR` and in the errors of CONFIG SET.
+//! In Redis: the `set` functions of config.c. The text of a [`Complaint`] is Redis's own, as it appears in `*** FATAL
+//! CONFIG FILE ERROR` and in the errors of `CONFIG SET`.
 
 use super::complaint::Complaint;
 use super::events;
@@ -47,7 +47,7 @@ pub enum Shape {
 }
 
 impl Shape {
-    /// The value in the form in which CONFIG GET shows it.
+    /// Validates the arguments, and returns the value as `CONFIG GET` shows it.
     pub(super) fn check(self, args: &[&str]) -> Result<String, Complaint> {
         match self {
             Shape::Addresses => return addresses(args),
@@ -84,7 +84,8 @@ fn one_of(text: &str, words: &[&str]) -> Option<String> {
     words.iter().find(|word| word.eq_ignore_ascii_case(text)).map(|word| (*word).into())
 }
 
-/// Each word once, in the order of the table; the first one, `default`, says nothing beside others.
+/// Normalizes shutdown options to each word once, in the order of `words`. The first of those, `default`, is dropped if
+/// there are others.
 fn shutdown(args: &[&str], words: &'static [&'static str]) -> Result<String, Complaint> {
     let given: Vec<&str> = args.iter().flat_map(|arg| arg.split(' ')).collect();
     if given.is_empty() || given.iter().any(|word| one_of(word, words).is_none()) {

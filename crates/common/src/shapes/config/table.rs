@@ -11,7 +11,7 @@ use super::shape::Shape::{
 pub(super) const BOOL: Shape = Shape::Bool;
 pub(super) const TEXT: Shape = Shape::Text;
 pub(super) const MEMORY: Shape = Shape::Memory;
-/// Not less than a megabyte.
+/// A memory size of at least one megabyte.
 const LARGE: Shape = Shape::MemoryFrom(1 << 20);
 pub(super) const PORT: Shape = int(0, 65_535);
 pub(super) const I32: i64 = i32::MAX as i64;

@@ -1,8 +1,8 @@
-//! Settings that turn on something the simulator does not have.
+//! Lists the settings that turn on a feature that the simulator does not have.
 //!
 //! A project's diagnostics and CONFIG SET both read this table, so neither accepts one silently.
 
-/// A directive, and whether a value, as CONFIG GET shows it, asks for what is absent.
+/// A directive, and a test for whether its value (as `CONFIG GET` shows it) enables an unsimulated feature.
 type Row = (&'static str, fn(&str) -> bool);
 
 const NOT_ZERO: fn(&str) -> bool = |value| value != "0" && value != "0%";

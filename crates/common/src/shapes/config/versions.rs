@@ -121,7 +121,7 @@ static VALKEY_9_1: &[ConfigDirective] = &[
 ];
 
 impl Profile {
-    /// Its tables of directives. A row hides those of the same name in later tables.
+    /// The version's tables of directives. A row overrides rows of the same name in later tables.
     fn directive_tables(self) -> [&'static [ConfigDirective]; 3] {
         match self {
             Profile::Redis70 => [&[], &[], DIRECTIVES],
@@ -131,7 +131,7 @@ impl Profile {
         }
     }
 
-    /// The directive that it knows by this name.
+    /// Looks up a directive of this version by name or alias.
     #[doc(hidden)]
     pub fn directive(self, name: &str) -> Option<&'static ConfigDirective> {
         let in_table =
@@ -139,7 +139,7 @@ impl Profile {
         self.directive_tables().into_iter().find_map(in_table)
     }
 
-    /// All its directives.
+    /// All directives of this version.
     #[doc(hidden)]
     pub fn directives(self) -> impl Iterator<Item = &'static ConfigDirective> {
         let tables = self.directive_tables();

@@ -1,7 +1,7 @@
 //! Reads the zip format: the central directory, ZIP64, and stored or deflated entries.
 //!
-//! Spec: PKWARE's APPNOTE.TXT, sections 4.3 to 4.6 and appendix D. Invariant: no input panics, and an entry never
-//! unpacks to more than its declared size. Limits are the caller's business (`upload`).
+//! Spec: PKWARE's APPNOTE.TXT, sections 4.3 to 4.6 and appendix D. No input causes a panic, and an entry never unpacks
+//! to more than its declared size. The caller (`upload`) enforces the size limits.
 
 use super::UploadError;
 use super::encoding::{cp949, is_cp949, single_byte};
@@ -50,7 +50,7 @@ pub(super) fn entries(archive: &[u8]) -> Option<Vec<ZipEntry<'_>>> {
     while records.len() < count || rest.starts_with(b"PK\x01\x02") {
         records.push(DirectoryRecord::read(&mut rest)?);
     }
-    // A short CP949 name can be valid UTF-8 by chance, so the names decide together.
+    // A short CP949 name can be valid UTF-8 by chance, so detect the encoding from all names together.
     let unmarked = records.iter().filter(|record| record.unicode_name().is_none());
     let names = unmarked.map(|record| record.name).collect::<Vec<_>>().join(&b'\n');
     let is_korean = str::from_utf8(&names).is_err() && is_cp949(&names);
@@ -131,7 +131,7 @@ impl<'a> DirectoryRecord<'a> {
         str::from_utf8(flagged.or(field).filter(|name| !name.is_empty())?).ok()
     }
 
-    /// macOS writes UTF-8 without the flag, and Windows its own code page.
+    /// Decodes the entry's name. macOS writes UTF-8 without setting the flag, and Windows uses its own code page.
     fn decoded_name(&self, is_korean: bool) -> String {
         let utf8 = str::from_utf8(self.name).ok();
         if let Some(name) = self.unicode_name().or(utf8.filter(|_| !is_korean)) {

@@ -12,7 +12,7 @@ const WINDOWS_1252: &str = "€\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}
 
 static CP949_DECODER: OnceLock<fn(&[u8]) -> String> = OnceLock::new();
 
-/// Supplies the CP949 decoder of a wasm program; native programs have one built in. The first call counts.
+/// Supplies the CP949 decoder of a wasm program; native programs have one built in. Only the first call has an effect.
 #[doc(hidden)]
 pub fn set_cp949_decoder(decoder: fn(&[u8]) -> String) {
     CP949_DECODER.get_or_init(|| decoder);
@@ -40,7 +40,8 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> String {
     char::decode_utf16(units).map(|c| c.unwrap_or(char::REPLACEMENT_CHARACTER)).collect()
 }
 
-/// Even Korean text has ASCII spaces and line ends, and they are ASCII in the right byte order only.
+/// Decodes UTF-16 without a byte order mark, or returns `None` for binary data. It picks the byte order that gives more
+/// ASCII, since even Korean text has ASCII spaces and line ends.
 fn utf16_without_bom(bytes: &[u8]) -> Option<String> {
     /// A binary file is recognised by its beginning, without decoding all of it.
     const SAMPLE_BYTES: usize = 4096;
@@ -58,7 +59,7 @@ fn utf16_without_bom(bytes: &[u8]) -> Option<String> {
     is_text.then(|| utf16(bytes, unit))
 }
 
-/// Text that is not valid UTF-8; None if it is binary.
+/// Decodes text that is not valid UTF-8. `None` if it is binary.
 fn legacy(bytes: &[u8]) -> Option<String> {
     // One in ten random bytes is such a control character.
     if bytes.len() < 50 * bytes.iter().filter(|byte| is_binary(**byte)).count() {
@@ -76,7 +77,8 @@ fn is_binary(byte: u8) -> bool {
     matches!(byte, 0..=6 | 0x0e..=0x19 | 0x1c..=0x1f)
 }
 
-/// One broken character must not garble all the others. Legacy text is valid UTF-8 only here and there.
+/// Whether the bytes are UTF-8 with a few invalid sequences, so that one broken character does not garble the rest.
+/// Text in a legacy encoding forms valid UTF-8 only occasionally.
 fn is_damaged_utf8(bytes: &[u8]) -> bool {
     let (mut valid, mut invalid) = (0, 0);
     for chunk in bytes.utf8_chunks() {
@@ -86,8 +88,9 @@ fn is_damaged_utf8(bytes: &[u8]) -> bool {
     3 * invalid < valid
 }
 
-/// Whether the bytes are more likely Korean than Western. Validity does not tell: Windows-1252's `’t` is a valid but
-/// rare syllable. So the common characters (KS X 1001's symbols and syllables) must be at least half of all.
+/// Whether the bytes are more likely CP949 (Korean) than Windows-1252. Validity is not enough: Windows-1252's `’t` is a
+/// valid but rare syllable. So at least half of the non-ASCII characters must be common ones (KS X 1001's symbols and
+/// syllables).
 pub(super) fn is_cp949(bytes: &[u8]) -> bool {
     let (mut rest, mut common, mut other) = (bytes, 0, 0);
     loop {
@@ -107,7 +110,7 @@ pub(super) fn is_cp949(bytes: &[u8]) -> bool {
     }
 }
 
-/// None in a wasm program that has no decoder.
+/// Decodes CP949. `None` in a wasm program that has no decoder.
 pub(super) fn cp949(bytes: &[u8]) -> Option<String> {
     if let Some(decode) = CP949_DECODER.get() {
         return Some(decode(bytes));

@@ -1,7 +1,8 @@
-//! Remembers how a project file was encoded, where the program that reads it would refuse that encoding.
+//! Marks a decoded project file with its original encoding, if the program that reads the file would refuse that
+//! encoding.
 //!
-//! Files are held as text, so the encoding is a first character that no text has: the byte order mark itself for
-//! UTF-8, and a Unicode noncharacter otherwise. The editor hides it, so editing a file makes it plain UTF-8.
+//! Files are held as text, so the mark is a first character that ordinary text never has: the byte order mark itself
+//! for UTF-8, and a Unicode noncharacter otherwise. The editor hides it, so editing a file makes it plain UTF-8.
 
 use super::{UploadError, decode_text};
 

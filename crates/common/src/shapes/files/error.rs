@@ -1,4 +1,4 @@
-//! Why a file that a user brought has no text. The sentences are in `say::upload_error`.
+//! The reasons why an uploaded file cannot be read as text. `say::upload_error` formats them.
 
 use serde::{Deserialize, Serialize};
 

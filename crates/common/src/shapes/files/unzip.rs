@@ -1,4 +1,4 @@
-//! The text files of a zip as a project; what makes one is [`super::zip()`].
+//! Extracts the text files of a zip archive as a project. [`super::zip()`] creates such an archive.
 
 use super::{Files, Upload, archive};
 

@@ -1,7 +1,7 @@
-//! A file that a user brought, as text or with the reason why it has none. Zips are unpacked.
+//! Turns uploaded files into decoded text, or into the reason why they cannot be read. Zips are unpacked.
 //!
-//! Invariant: every file and every zip entry becomes exactly one [`Upload`], except folders and what [`is_noise`].
-//! Time and memory are bounded for a whole batch, whatever its zips claim.
+//! Every file and every zip entry becomes exactly one [`Upload`], except folders and paths for which [`is_noise`]
+//! holds. Time and memory are bounded for a whole batch, whatever sizes its zips claim.
 
 use super::archive::{self, ZipEntry};
 use super::{UploadError, decode_project_file, is_noise};
@@ -15,7 +15,7 @@ pub(crate) const MAX_ZIP_BYTES: usize = 256 << 20;
 const MAX_TEXT_BYTES: usize = 128 << 20;
 /// The most files in one batch: ten for each student of a class of 1,000.
 pub(crate) const MAX_FILES: usize = 10_000;
-/// A learning management system's download, a student's zip in it, and one more.
+/// The maximum nesting of zips: a learning management system's download, a student's zip in it, and one more.
 pub(crate) const MAX_ZIP_DEPTH: usize = 3;
 /// Larger files may use only half of a batch's limits, so that they cannot crowd out a class's hand-ins.
 const SMALL_FILE_BYTES: usize = 256 << 10;
@@ -39,7 +39,7 @@ impl Upload {
     }
 }
 
-/// Files that are brought together and share one set of limits.
+/// Files that are uploaded together and share one set of limits.
 #[doc(hidden)]
 #[derive(Debug, Default)]
 pub struct UploadBatch {
@@ -69,7 +69,7 @@ impl UploadBatch {
         }
     }
 
-    /// Lists a file that has no text.
+    /// Records a file that cannot be read, with the reason.
     pub fn reject(&mut self, path: &str, error: UploadError) {
         self.push(path, Err(error));
     }

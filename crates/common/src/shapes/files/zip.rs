@@ -1,4 +1,4 @@
-//! A zip file: files, each packed on its own. In the format's words: version 2.0, method 8, names in UTF-8.
+//! Writes zip archives: format version 2.0, with each file compressed by Deflate (method 8) and names in UTF-8.
 
 use crc::{CRC_32_ISO_HDLC, Crc};
 use miniz_oxide::deflate::compress_to_vec;
@@ -10,7 +10,8 @@ const COMPRESSION_LEVEL: u8 = 6;
 /// Names are UTF-8.
 const UTF8: u16 = 1 << 11;
 const DEFLATE: u16 = 8;
-/// The first day that the format knows: 1 January 1980. The same run gives the same file.
+/// The date of every entry: 1 January 1980, the earliest in the format. It is fixed so that the same input gives the
+/// same archive.
 const DATE: u16 = 1 << 5 | 1;
 /// The Unix attributes of an executable file. `MODE_REGULAR` has those of an ordinary file.
 const MODE_EXECUTABLE: u32 = 0o100_755 << 16;

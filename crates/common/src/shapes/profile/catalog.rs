@@ -58,13 +58,13 @@ impl Profile {
         }
     }
 
-    /// Whether it prints anything differently from Redis 7.0.15.
+    /// Whether this version prints anything differently from Redis 7.0.15.
     #[doc(hidden)]
     pub const fn has_catalog(self) -> bool {
         !self.catalogs().is_empty()
     }
 
-    /// The lines that it prints in place of a line of Redis 7.0.15; None if that is the same.
+    /// The lines that this version prints in place of a line of Redis 7.0.15. `None` if it prints the same line.
     #[doc(hidden)]
     pub fn translate(self, section: Section, line: &str) -> Option<Vec<String>> {
         self.catalogs().iter().find_map(|catalog| {
@@ -113,7 +113,7 @@ impl Profile {
     }
 }
 
-/// What the placeholders of a pattern stand for in a line, each as short as it can be.
+/// Matches a line against a pattern, and returns the text of each placeholder, as short as possible.
 fn captures<'a>(pattern: &str, line: &'a str) -> Option<Vec<&'a str>> {
     if !pattern.starts_with('{') && pattern.as_bytes().first() != line.as_bytes().first() {
         return None;

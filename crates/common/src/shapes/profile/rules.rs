@@ -1,4 +1,4 @@
-//! What the versions do differently, as named rules. Each was measured: see
+//! The differences in behaviour between the simulated Redis and Valkey versions, as named rules. Each was measured: see
 //! `tests/oracle/versions`.
 //!
 //! Other code asks for a rule and never compares versions. Text that differs is in `catalog`.

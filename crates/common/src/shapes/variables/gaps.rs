@@ -1,4 +1,5 @@
-//! Reasons to withhold a verdict, as a container's variables store them.
+//! Defines gaps: things in a project or a pasted listing that are unclear or not simulated, and that may make an
+//! analysis withhold its verdict. They are stored in a container's variables.
 
 use super::Variables;
 use crate::shapes::spec::Container;
@@ -31,13 +32,13 @@ pub enum GapKind {
     StartsOnce,
 }
 
-/// One gap of a server.
+/// Something that a project does to a server but that is not simulated.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ServerGap {
-    /// Its kind.
+    /// The kind of gap.
     pub kind: GapKind,
-    /// `file:line`.
+    /// Where the project causes it, as `file:line`.
     pub place: String,
     /// The setting or command.
     pub what: String,
@@ -57,7 +58,7 @@ pub fn server_gap(kind: GapKind, place: String, what: String) -> ServerGap {
     ServerGap { kind, place, what }
 }
 
-/// What a pasted listing leaves open. The names are stored in labs.
+/// Something that a pasted listing leaves unclear, or that was assumed about it. The names are stored in labs.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ListingGap {

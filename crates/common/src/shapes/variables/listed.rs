@@ -1,4 +1,4 @@
-//! What a pasted text shows of one server, and its configuration and `nodes.conf` cannot hold.
+//! The facts that a pasted text shows about one server, and that its configuration and `nodes.conf` cannot hold.
 
 use super::Variables;
 use crate::shapes::spec::Container;
@@ -41,7 +41,7 @@ pub struct ListedServer {
     /// Whether its replication link went down while its master still answered other nodes.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_behind: bool,
-    /// What the text shows to be wrong with it, and its copy does not have.
+    /// The faults that the text shows for it, and that its simulated copy does not have.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub faults: Vec<ListedFault>,
     /// Whether it answered at another address than the one that its peers know.
@@ -84,9 +84,9 @@ pub enum ListedFault {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ListedLink {
-    /// As `master_link_down_since_seconds` shows.
+    /// The link has been down for this long, according to `master_link_down_since_seconds`.
     DownFor(u64),
-    /// That field is -1: the replica has not synced since its start.
+    /// `master_link_down_since_seconds` is -1: the replica has not synced since its start.
     NeverUp,
     /// The replica is assumed to have been in sync until its master was last heard.
     AssumedDownFor(u64),
@@ -95,7 +95,7 @@ pub enum ListedLink {
 }
 
 impl ListedServer {
-    /// That of a container; empty if it was not pasted.
+    /// Reads the facts from a container's variables. Empty if the server was not pasted.
     #[inline(never)]
     pub fn of(container: &Container) -> ListedServer {
         Variables::of(container).listed.and_then(|json| json.decode()).unwrap_or_default()

@@ -1,4 +1,4 @@
-//! How certain it is that a host is a machine.
+//! Records whether a host is known to be a separate machine, or was only guessed to be one.
 
 use serde::{Deserialize, Serialize};
 

@@ -50,13 +50,14 @@ pub(super) fn is_info(reply: &str) -> bool {
     reply.contains("\r\n# ")
 }
 
-/// Names and values. A line that is no field is all name.
+/// The field names and values. A line without a colon becomes a name with an empty value.
 fn fields(reply: &str) -> Vec<(&str, &str)> {
     let lines = reply.lines().filter(|line| !line.starts_with('$'));
     lines.map(|line| line.split_once(':').unwrap_or((line, ""))).collect()
 }
 
-/// One case for the names and their order, and one for each value that differs, so that a listed one hides no other.
+/// Yields one case for the field names and their order, and one per differing value, so that a known difference hides
+/// no other.
 pub(super) fn compare(id: &str, real: &str, ours: &str) -> Vec<Case> {
     let (real, ours, constants) = (fields(real), fields(ours), constants());
     if !real.iter().map(|it| it.0).eq(ours.iter().map(|it| it.0)) {

@@ -1,4 +1,5 @@
-//! What no two real runs have in common is left out of a comparison: random ids, times, counters, hash table order.
+//! Masks the parts of a scene's results that differ between any two real runs: random IDs, times, counters and hash
+//! table order.
 
 use serde_json::Value;
 
@@ -42,7 +43,8 @@ fn is_timestamp(digits: &str) -> bool {
     [10, 13, 16].contains(&digits.len()) && "1577836800" <= digits
 }
 
-/// The tool visits nodes in the order of a hash table, so adjacent entries about nodes are sorted. All else keeps its order.
+/// redis-cli visits nodes in hash table order, so adjacent entries about nodes are sorted. All other lines keep their
+/// order.
 fn cli_output(lines: impl Iterator<Item = String>) -> Vec<String> {
     let mut entries: Vec<String> = Vec::new();
     for line in lines {
@@ -66,7 +68,7 @@ fn sorted(lines: impl Iterator<Item = String>) -> Vec<String> {
     lines
 }
 
-/// Replaces those longest runs of some characters for which `new` has a text.
+/// Replaces each maximal run of characters that satisfy `is_part`, if `new` returns a replacement for it.
 fn replace_runs(
     text: &str,
     is_part: fn(char) -> bool,
@@ -105,7 +107,7 @@ fn without_between(line: &str, start: &str, end: &str) -> String {
     format!("{before}{start}{}", rest.find(end).map_or("", |at| &rest[at..]))
 }
 
-/// Without the dots of a wait and the commit of the build.
+/// Masks the progress dots and the build's commit hash in a line of redis-cli's output.
 fn cli_line(line: &str) -> String {
     if line.contains("atomic") {
         line.replace('.', "")
@@ -114,7 +116,7 @@ fn cli_line(line: &str) -> String {
     }
 }
 
-/// Without the times of the last ping and pong, but for a node's own.
+/// Masks the ping and pong times in a `CLUSTER NODES` line, except in the node's own line.
 fn node_line(line: &str) -> String {
     let mut words: Vec<&str> = line.split(' ').collect();
     if 8 <= words.len() && !words[2].contains("myself") {
@@ -123,7 +125,7 @@ fn node_line(line: &str) -> String {
     words.join(" ")
 }
 
-/// Which kinds of messages a node has counted is chance, and so is their number.
+/// Masks the bus message counters of `CLUSTER INFO`, since their values, and which of them appear, are random.
 fn cluster_info_line(line: &str) -> Option<String> {
     let is_by_kind = line.starts_with("cluster_stats_messages_") && line.matches('_').count() == 4;
     (!is_by_kind).then(|| {

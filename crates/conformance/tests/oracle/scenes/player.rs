@@ -1,4 +1,4 @@
-//! The steps of a scene in the simulator, as `versions/record/scenes.mjs` takes them on real servers.
+//! Runs the steps of a scene in the simulator, as `versions/record/scenes.mjs` runs them on real servers.
 
 use crate::recording::ids;
 use bytes::Bytes;
@@ -14,7 +14,7 @@ use std::net::Ipv4Addr;
 /// Decades after the recordings, so that a mask which depends on the date fails at once.
 const START: Time = Time::from_unix_s(2_500_000_000);
 
-/// What servers have logged and what the tool has printed.
+/// Collects the servers' logs and redis-cli's output.
 #[derive(Default)]
 struct CapturedOutput {
     logs: BTreeMap<ContainerIx, String>,
@@ -167,7 +167,7 @@ impl Player {
         self.wait(1500);
     }
 
-    /// With ids for `{A}` and addresses for `{@A}`.
+    /// Replaces `{A}` with the ID of node A, and `{@A}` with its address.
     fn expand(&self, text: &str) -> String {
         self.names.iter().zip(7001..).fold(text.to_owned(), |text, (name, port)| {
             text.replace(&format!("{{{name}}}"), &self.ids[name].to_string())

@@ -1,7 +1,7 @@
-//! The ACL command: making, showing and deleting users.
+//! The `ACL` command: creates, lists and deletes users.
 //!
-//! Users belong to one node; neither replication nor the bus carries them. In Redis: `aclCommand` (acl.c).
-//! Absent: selectors, and writing the ACL file.
+//! Users are local to a node; neither replication nor the bus carries them. In Redis: `aclCommand` (acl.c). Not
+//! simulated: selectors, and writing the ACL file.
 
 use super::acl_log::too_many;
 use super::facts::Facts;

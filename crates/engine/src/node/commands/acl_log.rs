@@ -1,7 +1,7 @@
-//! ACL LOG: failed logins, and commands that were denied.
+//! `ACL LOG`: records failed logins and denied commands.
 //!
-//! Refusals of a minute that look alike are one entry, the newest first. In Redis: `addACLLogEntry`,
-//! `ACLLogMatchEntry` (acl.c).
+//! Similar denials within a minute are merged into one entry. Entries are listed newest first. In Redis:
+//! `addACLLogEntry`, `ACLLogMatchEntry` (acl.c).
 
 use super::users::Denial;
 use super::{Call, Command};
@@ -37,7 +37,7 @@ struct Entry {
     object: Bytes,
     user: Bytes,
     at: Time,
-    /// Its line of CLIENT LIST.
+    /// The client's `CLIENT LIST` line.
     client: String,
 }
 
@@ -62,7 +62,7 @@ impl AclLog {
     }
 }
 
-/// Where a command comes from.
+/// Where the denied command was issued: directly by a client, in `EXEC`, or in a script.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Context {
     Client,
@@ -90,7 +90,7 @@ pub(super) fn check_and_log(
     Err(denial)
 }
 
-/// Notes that somebody gave a wrong password.
+/// Logs a failed authentication.
 pub(super) fn note_failed_login(node: &mut Node, call: &Call<'_>, user: &[u8]) {
     let (subject, user) = (("auth", call.argv[0].clone()), Bytes::copy_from_slice(user));
     note(node, call.now, (call.conn, &call.argv), Context::Client, subject, user);

@@ -1,9 +1,8 @@
-//! Clients that wait: for a key, for replicas, for the end of a pause.
+//! Times out, redirects and unblocks clients that wait for a key, for replicas or for a pause to end.
 //!
-//! A blocked client's later requests queue behind it. Deadlines are looked at before the process
-//! sleeps and by its cron, as in Redis, so that a timeout may be up to 100 ms late. What becomes of them
-//! when a key changes is [`super::ready`]'s business. In Redis: blocked.c,
-//! `handleBlockedClientsTimeout`, `clusterRedirectBlockedClientIfNeeded`.
+//! A blocked client's later requests are queued. As in Redis, deadlines are checked in `before_sleep` and on cron
+//! ticks, so a timeout may be up to 100 ms late. [`super::ready`] serves the clients whose keys have changed. In Redis:
+//! blocked.c, `handleBlockedClientsTimeout`, `clusterRedirectBlockedClientIfNeeded`.
 
 use crate::node::Node;
 use crate::node::clients::{Blocked, Clients, CloseMode, Ending};
@@ -12,7 +11,7 @@ use crate::node::route::{Query, Route};
 use crate::words::{Reply, Time};
 
 impl Node {
-    /// Answers a client that waited, and goes on with what it asked since.
+    /// Replies to a blocked client, then processes the requests that it has sent since.
     pub(in crate::node) fn unblock(
         &mut self,
         now: Time,
@@ -76,11 +75,11 @@ impl Node {
         }
     }
 
-    /// A wait is over, whether it was long enough or not.
+    /// Ends a client's wait because it timed out, the pause ended or the client was unblocked.
     pub(super) fn end_of_wait(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
         let blocked = self.clients.get(conn).and_then(|client| client.blocked.clone());
         match blocked {
-            // Whatever the command would answer otherwise (`replyToBlockedClientOnTimeout`).
+            // A timeout is always a null array, whatever the command's usual reply (`replyToBlockedClientOnTimeout`).
             Some(Blocked::Keys { .. }) => self.unblock(now, conn, Reply::NilArray, out),
             Some(Blocked::Replicas { .. }) if self.waits.has(conn) => {
                 self.end_later_wait(now, conn, out)
@@ -116,7 +115,7 @@ impl Node {
         }
     }
 
-    /// Clients that wait for keys which another node serves by now are sent there.
+    /// Unblocks, with a redirection or `CLUSTERDOWN`, the clients that wait for keys which this node does not serve.
     fn redirect_blocked(&mut self, now: Time, out: &mut Outbox) {
         let mut elsewhere = Vec::new();
         for (conn, client) in self.clients.iter() {

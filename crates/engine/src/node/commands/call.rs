@@ -1,8 +1,8 @@
-//! Running a command: its handler, what it changed, and who hears of that.
+//! Executes a command: runs its handler, propagates its changes, and notifies monitors and other clients.
 //!
-//! Invariants: what a command, transaction or script changed goes to the replicas before its answer
-//! goes to the client, in MULTI and EXEC if it is more than one write. In Redis: `call`,
-//! `propagatePendingCommands` (server.c).
+//! Invariants: the changes of a command, transaction or script are propagated to the replicas before the client gets
+//! its reply. More than one write is wrapped in `MULTI` and `EXEC`. In Redis: `call`, `propagatePendingCommands`
+//! (server.c).
 
 use super::index::look_up;
 use super::monitor::{MonitorSource, line_of};
@@ -24,7 +24,7 @@ use bytes::Bytes;
 const MAX_STRING_LEN: u64 = 512 << 20;
 
 impl Node {
-    /// Runs a command that passed the gate, tells the replicas, then answers.
+    /// Runs a command that passed all checks, propagates its writes, then replies.
     pub(super) fn run_for_client(
         &mut self,
         now: Time,
@@ -44,7 +44,8 @@ impl Node {
         }
     }
 
-    /// What is done after a command, transaction or script; `line` is what those who monitor are shown.
+    /// Propagates, replies and notifies after a command, transaction or script. `line` is the output for `MONITOR`
+    /// clients.
     pub(super) fn after_run(
         &mut self,
         now: Time,
@@ -67,7 +68,7 @@ impl Node {
         if ends {
             self.disconnect(now, conn, out);
         }
-        // A client that monitors is answered before it sees what it asked.
+        // A monitoring client gets its reply before the `MONITOR` line for its own command.
         self.in_clients(now, out, |clients, cx| {
             clients.show(line, cx);
             clients.send_deferred_messages(conn, cx);
@@ -80,7 +81,8 @@ impl Node {
         self.clients.kept.current = None;
     }
 
-    /// Runs a command's handler and shows it to those who monitor; what it changed is kept in `effects`.
+    /// Runs a command's handler and shows the command to `MONITOR` clients. Its writes are collected in
+    /// `clients.effects`.
     pub(super) fn run(&mut self, call: &mut Call<'_>) -> Outcome {
         let (outcome, line) = self.run_deferring_monitor(call);
         self.in_clients(call.now, call.out, |clients, cx| clients.show(line, cx));
@@ -97,23 +99,23 @@ impl Node {
         let errors = self.clients.stats.error_replies;
         let outcome = self.handle(call);
         self.slowlog.note(call, &outcome, before, &self.clients, &self.config);
-        // MIGRATE holds up the process: it is shown and counted when it is done.
+        // `MIGRATE` blocks the process, and is shown and counted only when it finishes.
         if outcome == Outcome::Blocked && self.migrations.is_running() {
             return (outcome, None);
         }
-        // INFO does not count itself, nor the EXEC around it.
+        // Counting happens after the handler, so `INFO` includes neither itself nor the enclosing `EXEC`.
         if outcome != Outcome::Blocked || !self.profile.rules().counts_blocked_at_end {
             self.clients.stats.count_call(call.command.name, outcome.ending());
         }
         if errors < self.clients.stats.error_replies && call.command.name != "exec" {
-            // CLIENT UNBLOCK told somebody else an error: to a real server that is its own.
+            // `CLIENT UNBLOCK` sent an error to another client. A real server counts that as a failure of this command.
             self.clients.stats.count_failed(call.command.name);
         }
         remember_keys(self, call);
         (outcome, line)
     }
 
-    /// Runs a command's handler, and nobody counts it.
+    /// Runs a command's handler without updating the command statistics.
     pub(super) fn handle(&mut self, call: &mut Call<'_>) -> Outcome {
         let outcome = match call.command.handler {
             Handler::Server(handler) => handler(self, call),
@@ -173,7 +175,8 @@ impl Node {
         done
     }
 
-    /// The disk counts what was changed, and clients hear of it. `by`: the client that changed it.
+    /// Counts the changes for persistence, and records them for client notifications. `by` is the client that made
+    /// them.
     pub(super) fn note_effects(&mut self, effects: Effects, by: Option<ConnId>) {
         self.persistence.changed(effects.changes);
         self.clients.note_effects(effects, by);
@@ -186,7 +189,7 @@ impl Node {
         self.propagate_all(now, &effects, out);
     }
 
-    /// The same for the effects of a client's request, which are one write.
+    /// Propagates the effects of a client's request as one write with a new write ID, and records it in the journal.
     pub(super) fn propagate_write(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
         self.in_clients(now, out, Clients::publish_events);
         let mut commands = std::mem::take(&mut self.clients.effects);
@@ -204,8 +207,8 @@ impl Node {
         if waits { Expired::IsHidden } else { Expired::IsDeleted }
     }
 
-    /// Executes a command of the master's stream, or of the append-only file: no gate, no expiry, no
-    /// answer, and nothing is propagated, for the stream is passed on as it is.
+    /// Executes a command from the master's stream or the append-only file. It skips the request checks, expires no
+    /// keys, sends no reply and propagates nothing, because the stream is forwarded unchanged.
     pub(in crate::node) fn apply_from_master(&mut self, now: Time, argv: &Argv, out: &mut Outbox) {
         let Ok(command) = look_up(self.profile, argv) else { return };
         let Handler::Data(handler) = command.handler else { return };
@@ -222,11 +225,11 @@ impl Node {
         self.note_effects(effects, None);
         self.in_clients(now, out, Clients::publish_events);
         self.clients.effects.clear();
-        // Nobody waits here to take something, only to read it: XREAD.
+        // On a replica, clients can block only to read (`XREAD`), never to pop.
         self.serve_ready_keys(now, out);
     }
 
-    /// Counts a command of the master's stream: INFO does as if a client had sent it.
+    /// Counts a command from the master's stream in `INFO`, as if a client had sent it.
     pub(in crate::node) fn count_from_master(&mut self, argv: &Argv) {
         if let Ok(command) = look_up(self.profile, argv) {
             self.clients.stats.count_call(command.name, Ending::Done);

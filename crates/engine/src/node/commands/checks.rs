@@ -1,8 +1,8 @@
-//! The gate: what stands between a request and its command, in Redis's order.
+//! Receives client requests and runs the checks that precede a command, in Redis's order.
 //!
-//! The first reason that holds is the answer. Invariants: unknown command and arity come before
-//! everything; redirection comes before READONLY, MASTERDOWN and LOADING; a request that is refused
-//! inside MULTI breaks the transaction. In Redis: `processCommand` (server.c 7.0.15). Spec: redirections 1.
+//! The first check that fails determines the error. Invariants: unknown commands and arity are checked first;
+//! redirection comes before `READONLY`, `MASTERDOWN` and `LOADING`; a request that is rejected inside `MULTI` makes the
+//! transaction fail. In Redis: `processCommand` (server.c 7.0.15). Spec: redirections 1.
 
 use super::Command;
 use super::FEW_REPLICAS;
@@ -25,14 +25,14 @@ use crate::words::resp::Protocol;
 use crate::words::{Argv, Reply, Time};
 use bytes::Bytes;
 
-/// Replicas may hear of it.
+/// Flags of commands that may be propagated to replicas.
 const REPLICATES: CommandFlags = CommandFlags::WRITE.or(CommandFlags::MAY_REPLICATE);
 
-/// A command to a server that reads its dataset.
+/// The error for a command that arrives while the server loads its dataset.
 pub(in crate::node) const LOADING: &str = "LOADING Redis is loading the dataset in memory";
 
 impl Node {
-    /// A client asks something. What it asked before may still wait for its answer.
+    /// Handles a parsed request. It is queued if an earlier request of the client still awaits its reply.
     pub(in crate::node) fn client_request(
         &mut self,
         now: Time,
@@ -62,7 +62,7 @@ impl Node {
         self.process(now, conn, argv, out);
     }
 
-    /// Bytes came from a program outside. In Redis: `readQueryFromClient`.
+    /// Handles raw protocol bytes from a program outside the simulation. In Redis: `readQueryFromClient`.
     pub(in crate::node) fn client_bytes(
         &mut self,
         now: Time,
@@ -84,8 +84,7 @@ impl Node {
         self.process_waiting(now, conn, out);
     }
 
-    /// Runs the requests that waited behind one that was answered now. In Redis:
-    /// `processInputBuffer`.
+    /// Runs the requests that were queued behind one that has just been answered. In Redis: `processInputBuffer`.
     pub(super) fn process_waiting(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
         loop {
             match self.next_request(conn) {
@@ -99,7 +98,8 @@ impl Node {
         }
     }
 
-    /// What a client asks next, unless it or all must wait. Its bytes are not looked at before.
+    /// The client's next request, unless the client or the whole process is blocked. Raw input is not parsed until
+    /// then.
     fn next_request(&mut self, conn: ConnId) -> Result<Option<Argv>, Malformed> {
         let busy = self.migrations.is_running();
         let is_open = self.users.is_open();
@@ -115,7 +115,7 @@ impl Node {
         }
     }
 
-    /// Passes one request through the gate.
+    /// Checks one request, then runs, queues or rejects it.
     pub(super) fn process(&mut self, now: Time, conn: ConnId, argv: Argv, out: &mut Outbox) {
         if self.profile.rules().client_traffic
             && let Some(client) = self.clients.get_mut(conn)
@@ -139,7 +139,8 @@ impl Node {
             return;
         }
         if ["host:", "post"].iter().any(|word| is(&argv[0], word)) {
-            // A web page has been made to talk to us: it gets nothing, not even what it was to get.
+            // This is an HTTP request, probably a cross-protocol attack by a web page. Close and discard pending
+            // replies.
             return self.close_at_once(now, conn, out);
         }
         let command = match look_up(self.profile, &argv) {
@@ -194,8 +195,8 @@ impl Node {
         if let Some(transaction) = &mut client.transaction
             && !command.flags.has(CommandFlags::NEVER_QUEUED)
         {
-            // In Redis: `queueMultiCommand`. What EXEC will refuse anyway is not kept, so its keys do
-            // not count when EXEC asks whose slots they are.
+            // In Redis: `queueMultiCommand`. If `EXEC` will fail anyway, the command is not queued, so its keys do not
+            // affect the routing of `EXEC`.
             if !(transaction.broken || client.watch_broken) {
                 transaction.commands.push(Queued {
                     flags: command.flags,
@@ -217,7 +218,7 @@ impl Node {
         }
     }
 
-    /// The gates before redirection.
+    /// The checks that precede redirection: arity, protected commands, authentication and `MULTI` restrictions.
     fn may_run(&self, conn: ConnId, command: &'static Command, argv: &Argv) -> Result<(), String> {
         // Not a row in `versions`: its handler looks commands up there, and the imports would form a cycle.
         let is_bare_getkeys = || {
@@ -246,7 +247,7 @@ impl Node {
         if client.transaction.is_some() { may_queue(self.profile, command) } else { Ok(()) }
     }
 
-    /// Whether the cluster lets this node serve it.
+    /// Routes a request: decides whether this node serves it or replies with a cluster error.
     fn redirect(&self, now: Time, conn: ConnId, command: &'static Command, argv: &Argv) -> Route {
         if !self.config.cluster_enabled || !(command.may_have_keys() || command.name == "exec") {
             return Route::Here;
@@ -293,7 +294,7 @@ impl Node {
         }
     }
 
-    /// Whether the cluster lets this node serve a query.
+    /// Routes a query using this node's cluster view and unexpired keys.
     pub(super) fn route(&self, now: Time, query: &Query<'_>) -> Route {
         let is_here = |key: &Bytes| {
             let entry = self.keyspace.get(key);
@@ -302,7 +303,8 @@ impl Node {
         route(query, &self.cluster, &self.config, is_here)
     }
 
-    /// Whether a full server refuses it. Queuing any command takes memory.
+    /// Whether the command is rejected when the server is over `maxmemory`. Queuing any command in `MULTI` needs
+    /// memory.
     fn needs_memory(&self, conn: ConnId, command: &'static Command) -> bool {
         let Some(client) = self.clients.get(conn) else { return false };
         let ends_transaction = ["exec", "discard", "quit", "reset"].contains(&command.name);
@@ -317,7 +319,7 @@ impl Node {
             && 0 < self.config.min_replicas_max_lag
     }
 
-    /// The gates after redirection.
+    /// The checks that follow redirection, which depend on the state of the server and the connection.
     fn may_run_now(
         &self,
         now: Time,
@@ -359,7 +361,7 @@ impl Node {
         Ok(())
     }
 
-    /// Whether a pause of all clients concerns this command.
+    /// Whether the command must wait because clients are paused.
     fn is_postponed(&self, now: Time, conn: ConnId, command: &'static Command) -> bool {
         let by_failover = self.writes_are_paused(now).then_some(PauseKind::Writes);
         let paused = self.clients.paused(now).max(by_failover);
@@ -413,7 +415,7 @@ impl Node {
         format!("NOPERM {who} has no permissions to {what}")
     }
 
-    /// In Redis: `rejectCommand`.
+    /// Rejects a request with an error, and marks an open transaction as failed. In Redis: `rejectCommand`.
     fn refuse(
         &mut self,
         now: Time,
@@ -441,7 +443,7 @@ impl Node {
     }
 }
 
-/// What a dangerous command is answered with, unless it was enabled.
+/// The error for a protected command that the configuration has not enabled.
 fn protected(option: &str) -> String {
     let name = option.to_ascii_uppercase();
     format!(
@@ -451,7 +453,7 @@ fn protected(option: &str) -> String {
     )
 }
 
-/// The flags of a command; of EXEC, with those of all that it would run.
+/// A command's flags. For `EXEC`, they are combined with those of all queued commands.
 fn all_flags(client: &Client, command: &Command) -> CommandFlags {
     let transaction = client.transaction.as_ref().filter(|_| command.name == "exec");
     let queued = transaction.iter().flat_map(|transaction| &transaction.commands);

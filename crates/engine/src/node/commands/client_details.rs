@@ -1,4 +1,5 @@
-//! What a client says of itself after Redis 7.0: CLIENT SETINFO, NO-TOUCH and CAPA, and where that is shown.
+//! Client attributes added after Redis 7.0: `CLIENT SETINFO`, `NO-TOUCH` and `CAPA`, and their fields in `CLIENT LIST`
+//! and the log.
 
 use super::table::node;
 use super::{Call, Command, Outcome};
@@ -107,7 +108,7 @@ impl Node {
         line
     }
 
-    /// A client as Valkey's log names it.
+    /// Describes a client as Valkey's log does.
     pub(in crate::node) fn requester(&self, conn: ConnId) -> String {
         let Some(client) = self.clients.get(conn) else { return String::new() };
         let is_hidden =

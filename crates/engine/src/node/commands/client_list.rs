@@ -19,7 +19,7 @@ const FILTERS: [&str; 12] = [
     "db", "ip",
 ];
 
-/// The line of a client that asks, and its end.
+/// `CLIENT INFO`: the calling client's line, with a trailing newline.
 pub(super) fn info(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let client = node.clients.get(call.conn);
     let line = client.map(|client| describe(node, call, call.conn, client) + "\n");
@@ -76,7 +76,7 @@ fn with_id(node: &Node, call: &Call<'_>, id: i64) -> Option<String> {
     Some(describe(node, call, conn, client))
 }
 
-/// The line of a client, without its end, as it is during a call.
+/// A client's `CLIENT LIST` line during `call`, without the trailing newline.
 pub(super) fn describe(node: &Node, call: &Call<'_>, conn: ConnId, client: &Client) -> String {
     let request = Some((call.conn, &call.argv));
     let occasion = ClientLineContext { now: call.now, request, replicas: &node.replication };
@@ -91,7 +91,7 @@ pub(super) fn describe(node: &Node, call: &Call<'_>, conn: ConnId, client: &Clie
 const MEMORY: &str = "qbuf=0 qbuf-free=20474 argv-mem=0 multi-mem=0 rbs=1024 rbp=0 obl=0 oll=0 omem=0 \
     tot-mem=22272";
 
-/// The link to the master, while it is up: nobody asks on it but the master.
+/// The `CLIENT LIST` line for the link to the master, if it is up. Only the master sends commands on it.
 fn master(node: &Node) -> Option<String> {
     let (_, master) = node.replication.master_link()?;
     let line = format!(

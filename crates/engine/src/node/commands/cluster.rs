@@ -1,8 +1,7 @@
-//! CLUSTER: its subcommands, and what they have in common.
+//! The `CLUSTER` command: the table of its subcommands, the check for cluster mode, and shared argument parsing.
 //!
-//! Reports are in `cluster_read`, changes of the map in `cluster_slots`, changes of who is who in
-//! `cluster_nodes`. Here are their rows, the check that this is a cluster node, and HELP. In Redis:
-//! `clusterCommand`. Spec: commands 1 to 3.
+//! The handlers are in submodules: `read` for reports, `slots` and `setslot` for slot ownership, and `nodes` for
+//! membership and roles. In Redis: `clusterCommand`. Spec: commands 1 to 3.
 
 mod nodes;
 mod read;
@@ -89,7 +88,8 @@ pub(in crate::node) const fn row(
     node(name, arity, flags, KeyPlaces::None, handler)
 }
 
-/// Runs a subcommand on a cluster node. A log line gets its client in place of `from ''`.
+/// Runs a subcommand, or rejects it if cluster mode is off. Fills the requesting client into log lines that contain
+/// `from ''`.
 pub(in crate::node) fn on(
     node: &mut Node,
     call: &mut Call<'_>,
@@ -117,7 +117,7 @@ pub(in crate::node) fn slot(word: &[u8]) -> Result<Slot, CommandError> {
     number.and_then(Slot::new).ok_or_else(|| CommandError::text("ERR Invalid or out of range slot"))
 }
 
-/// The node with the id that a word says.
+/// Finds the known node whose ID is `word`.
 pub(super) fn find(node: &Node, word: &[u8]) -> Option<PeerIx> {
     NodeId::from_hex(word).and_then(|id| node.cluster.find(&id))
 }

@@ -1,8 +1,8 @@
-//! COMMAND: the table of commands, as clients ask for it.
+//! The `COMMAND` command: describes the command table to clients.
 //!
-//! A row says what decides here (arity, flags, keys), `facts` what is only told. The order of the rows
-//! is that of our table; a real one has a hash table. In Redis: `commandCommand` and its siblings
-//! (server.c).
+//! Arity, flags and key positions come from the table entries, which also control execution. Purely descriptive
+//! metadata comes from `facts`. Commands are listed in table order, whereas a real server lists them in hash table
+//! order. In Redis: `commandCommand` and related functions (server.c).
 
 use super::command_keys::{getkeys, getkeysandflags};
 use super::facts::{self, Facts};
@@ -39,12 +39,12 @@ fn every_row(profile: Profile) -> impl Iterator<Item = &'static Command> {
     facts::every_row().filter(is_kept).chain(versions::rows(profile))
 }
 
-/// Those that are no subcommands.
+/// The rows of a version's top-level commands.
 fn rows(profile: Profile) -> impl Iterator<Item = &'static Command> {
     every_row(profile).filter(|row| !row.name.contains('|'))
 }
 
-/// The row of `get` or of `config|get`.
+/// Finds a row by its full name, such as `get` or `config|get`.
 fn named(profile: Profile, name: &Bytes) -> Option<&'static Command> {
     if let Some(later) = versions::rows(profile).find(|row| is(name, row.name)) {
         return Some(later);
@@ -98,7 +98,7 @@ fn describe(command: &Command, facts: &Facts) -> Reply {
     ])
 }
 
-/// COMMAND DOCS: of all, or of those that there are.
+/// `COMMAND DOCS`: documents all commands, or those of the named ones that exist.
 fn documentation(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let facts = Facts::read();
     let page = |row: &'static Command| (Reply::bulk(row.name), facts.documentation(row));

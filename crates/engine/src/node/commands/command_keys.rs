@@ -1,6 +1,6 @@
-//! COMMAND GETKEYS and GETKEYSANDFLAGS: which words of a command are keys.
+//! `COMMAND GETKEYS` and `GETKEYSANDFLAGS`: finds the arguments of a command that are keys.
 //!
-//! Key specifications are asked first; where they do not tell, the command itself is, as it is for
+//! Key specifications are tried first. If they are inconclusive, the command's own key positions are used, as for
 //! redirection. In Redis: `getKeysSubcommandImpl` (server.c), `getKeysFromCommandWithSpecs` (db.c).
 
 use super::facts::Facts;
@@ -14,7 +14,7 @@ use crate::node::Node;
 use crate::words::Reply;
 use bytes::Bytes;
 
-/// Its place among the words, and how it is used.
+/// A key's argument index and its access flags.
 type Key = (usize, &'static str);
 
 const READ: &str = "RO access";
@@ -52,7 +52,7 @@ fn found(profile: crate::shapes::Profile, words: &[Bytes]) -> Result<Vec<Key>, C
     Ok(keys)
 }
 
-/// The keys of a command that has the right number of words, for ACL.
+/// The keys and access flags of a command with a valid number of arguments, for ACL checks.
 pub(super) fn keys_and_uses(facts: &Facts, command: &Command, words: &[Bytes]) -> Vec<Key> {
     if !command.may_have_keys() {
         return Vec::new();
@@ -61,7 +61,7 @@ pub(super) fn keys_and_uses(facts: &Facts, command: &Command, words: &[Bytes]) -
     by_specs(&specs, words).unwrap_or_else(|| by_command(command, words))
 }
 
-/// None if they do not tell.
+/// Finds the keys from the key specifications. `None` if they are inconclusive.
 fn by_specs(specs: &[KeySpec], words: &[Bytes]) -> Option<Vec<Key>> {
     if specs.iter().any(KeySpec::has_variable_flags) {
         return None;
@@ -108,7 +108,7 @@ fn by_command(command: &Command, words: &[Bytes]) -> Vec<Key> {
     places.into_iter().enumerate().map(used).collect()
 }
 
-/// Whether BITFIELD was told nothing but to GET.
+/// Whether the arguments of `BITFIELD` contain no operation other than `GET`.
 fn only_reads(mut words: &[Bytes]) -> bool {
     while let [word, rest @ ..] = words {
         words = match rest {

@@ -1,6 +1,6 @@
-//! CONFIG GET, SET, RESETSTAT, REWRITE over the table of directives.
+//! `CONFIG GET`, `SET`, `RESETSTAT` and `REWRITE`, based on the table of configuration directives.
 //!
-//! SET is all or nothing. In Redis: `configGetCommand`, `configSetCommand` (config.c).
+//! `CONFIG SET` applies all changes or none. In Redis: `configGetCommand`, `configSetCommand` (config.c).
 
 use super::acl::has_file;
 use super::table::node;
@@ -114,7 +114,7 @@ fn apply_maxmemory(node: &mut Node, call: &mut Call<'_>) {
     }
 }
 
-/// Users go into the configuration unless they have a file of their own.
+/// Writes the ACL users into the configuration, unless an ACL file is in use.
 fn write_users(node: &mut Node) {
     let is_declared = node.config.others.iter().any(|(name, _)| name == "user");
     if has_file(node) || !(node.users.edited || is_declared) {
@@ -163,7 +163,7 @@ fn changed(node: &Node, words: &[Bytes]) -> Result<crate::shapes::Config, Comman
     for (directive, name, value) in asked {
         config.set(directive, &value).map_err(|why| failed(&name, &why.to_string()))?;
         let is_new = config.read(directive) != node.config.read(directive);
-        // No simulated client is refused for being remote.
+        // `protected-mode` is not simulated: no client is refused for being remote.
         let protects = directive.name == "protected-mode" && value.eq_ignore_ascii_case("yes");
         if protects || is_new && config.unsimulated().any(|absent| absent == directive.name) {
             return Err(CommandError::text(format!(

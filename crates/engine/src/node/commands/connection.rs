@@ -1,4 +1,4 @@
-//! What a connection says about itself: PING, AUTH, HELLO, CLIENT, ASKING, READONLY ...
+//! Connection commands, such as `PING`, `AUTH`, `HELLO`, `CLIENT`, `ASKING` and `READONLY`.
 //!
 //! In Redis: networking.c, `askingCommand` (cluster.c). Spec: redirections 4.
 
@@ -302,7 +302,7 @@ fn no_evict(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     Reply::OK.into()
 }
 
-/// CLIENT UNBLOCK: somebody who waits is answered as if the time were over, or with an error.
+/// `CLIENT UNBLOCK`: ends another client's wait, either as a timeout or with an error.
 fn unblock(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let with_error = match &call.argv[3..] {
         [] => false,
@@ -330,7 +330,7 @@ fn unblock(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     } else {
         node.end_of_wait(call.now, conn, call.out);
     }
-    // Whatever it was told, its command has failed.
+    // The unblocked command counts as failed, whichever reply it got.
     node.clients.stats.count_served(command, &Reply::error("UNBLOCKED"));
     Reply::Int(1).into()
 }

@@ -1,7 +1,9 @@
-//! Commands that are containers of subcommands and have little to tell of a node in a simulation.
+//! `LATENCY`, `MEMORY` and `MODULE`, and the table entries of `ACL`, `FUNCTION` and `SLOWLOG`. All of them are
+//! containers of subcommands.
 //!
-//! Here nothing is slow (but DEBUG SLEEP), memory is only estimated and no module is loaded; what follows
-//! from that is answered, the rest is known by name. In Redis: latency.c, module.c, object.c.
+//! In the simulation only `DEBUG SLEEP` takes time, memory is estimated and no module can be loaded. Subcommands whose
+//! reply follows from that are answered; the others reply that they are not simulated. In Redis: latency.c, module.c,
+//! object.c.
 
 use super::table::node;
 use super::unsimulated::{not_simulated, unsimulated};
@@ -55,7 +57,7 @@ const LATENCY: &[Command] = &[
 
 const MEMORY: &[Command] = &[
     node("memory|doctor", 2, CommandFlags::NONE, KeyPlaces::None, |node, call| {
-        /// Below this Redis gives no diagnosis.
+        /// Below this memory usage, Redis's `MEMORY DOCTOR` gives no diagnosis.
         const LITTLE_BYTES: u64 = 5 << 20;
         let report = node.memory_report();
         if LITTLE_BYTES <= report.empty + report.dataset {
@@ -84,7 +86,8 @@ const MODULE: &[Command] = &[
     unsimulated("module|unload", 3, LOAD, KeyPlaces::None),
 ];
 
-/// The reply of a server whose latency monitor is off. With it on, a real one would have samples.
+/// Returns `reply` if the latency monitor is off. Otherwise the command is not simulated, since a real server would
+/// have samples.
 fn unless_monitoring(node: &mut Node, call: &mut Call<'_>, reply: Reply) -> Outcome {
     let is_off = node.config.get("latency-monitor-threshold").is_none_or(|ms| ms == "0");
     if is_off { reply.into() } else { not_simulated(node, call) }
@@ -94,8 +97,8 @@ fn no_samples(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     unless_monitoring(node, call, Reply::Array(Vec::new()))
 }
 
-/// How long commands took, as steps of microseconds with how many took no longer: here all took none. A
-/// container stands for its subcommands.
+/// `LATENCY HISTOGRAM`: cumulative call counts per duration in microseconds. Commands take no time here, so there is
+/// one bucket. A container's name selects all its subcommands.
 fn histogram(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let row = |(name, calls): (&'static str, u64)| {
         let steps = Reply::Map(vec![(Reply::Int(1), Reply::Int(calls as i64))]);
@@ -120,7 +123,7 @@ fn histogram(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     Reply::Map(rows).into()
 }
 
-/// A key whose deadline has passed still takes its memory.
+/// `MEMORY USAGE`. An expired key that has not been deleted yet still counts.
 fn memory_usage(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let mut samples = 5;
     for option in call.argv[3..].chunks(2) {

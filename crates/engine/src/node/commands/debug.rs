@@ -1,6 +1,6 @@
-//! DEBUG, where `enable-debug-command` allows it.
+//! The `DEBUG` command, available if `enable-debug-command` allows it.
 //!
-//! In Redis: debug.c. Absent: all that looks into the process's memory.
+//! In Redis: debug.c. Not simulated: subcommands that inspect the process's memory.
 
 use super::cluster::known;
 use super::{Call, Outcome};
@@ -13,7 +13,7 @@ use crate::node::log::Level;
 use crate::words::{Millis, Reply};
 use bytes::Bytes;
 
-/// Subcommands that a real server has.
+/// Subcommands that a real server has but that are not simulated.
 const NOT_SIMULATED: &str = "aof-flush-sleep assert client-eviction config-rewrite-force-all \
     crash-and-recover error htstats htstats-key leak listpack log mallctl mallctl-str oom pause-cron \
     protocol quicklist quicklist-packed-threshold replicate replybuffer restart sdslen \

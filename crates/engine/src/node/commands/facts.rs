@@ -1,10 +1,12 @@
-//! What 7.0.15 tells of its commands beyond their rows: categories, tips, keys, documentation.
+//! Command metadata of Redis 7.0.15 that is not in the command table: ACL categories, tips, key specifications and
+//! documentation.
 //!
-//! `facts.txt` has a block for each command and subcommand: its name, then a line for each fact, then
-//! its arguments as a tree. It is a recording of a real server (`REWRITE=1 cargo test --test
-//! live facts`), kept as text, for what serves the page compresses it as well as we could. What a
-//! command does is said in our own words (`words::summary`).
-//! In Redis: `addReplyCommandDocs`, `addReplyCommandArgList` (server.c), src/commands/*.json.
+//! `facts.txt` has a block for each command and subcommand: its name, a line for each property, then its arguments as a
+//! tree. It is recorded from a real server (`REWRITE=1 cargo test --test live facts`). It is stored as plain text
+//! because the web server compresses it as well as a custom format would. The command summaries are Slotlab's own
+//! (`words::summary`).
+//!
+//! In Redis: `addReplyCommandDocs`, `addReplyCommandArgList` (server.c), `src/commands/*.json`.
 
 use super::key_specs::{KeySpec, flags};
 use super::{COMMANDS, Command};
@@ -17,7 +19,7 @@ const TEXT: &str = include_str!("facts.txt");
 /// The categories and keys of the simulated commands of later versions, for ACL rules.
 const LATER: &str = include_str!("facts-later.txt");
 
-/// What COMMAND DOCS says of a command, in its order; subcommands follow.
+/// The fields of a `COMMAND DOCS` entry, in reply order. `subcommands` comes after them.
 const DOCUMENTATION: [&str; 9] = [
     "summary",
     "since",
@@ -30,16 +32,16 @@ const DOCUMENTATION: [&str; 9] = [
     "arguments",
 ];
 
-/// The facts about all commands, by name.
+/// The metadata of all commands, by name.
 #[derive(Debug)]
 pub(super) struct Facts(BTreeMap<&'static str, CommandMetadata>);
 
-/// The facts about one command.
+/// The metadata of one command: its block of `facts.txt`.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct CommandMetadata(&'static str);
 
 impl Facts {
-    /// Reads them.
+    /// Parses the embedded metadata files.
     pub(super) fn read() -> Facts {
         let named = |block: &'static str| {
             block.split_once('\n').map(|(name, rest)| (name, CommandMetadata(rest)))
@@ -50,12 +52,12 @@ impl Facts {
     pub(super) fn of(&self, command: &Command) -> CommandMetadata {
         self.0.get(command.name).copied().unwrap_or_default()
     }
-    /// The names of all commands and subcommands of a category.
+    /// The table entries of all commands and subcommands in an ACL category.
     pub(super) fn in_category(&self, category: &str) -> impl Iterator<Item = &'static Command> {
         let is_in = move |row: &&Command| self.of(row).is_in(category);
         every_row().filter(is_in)
     }
-    /// What COMMAND DOCS says of a command.
+    /// A command's `COMMAND DOCS` entry.
     pub(super) fn documentation(&self, command: &Command) -> Reply {
         let about = self.of(command);
         let field = |name: &&'static str| {
@@ -95,11 +97,11 @@ impl CommandMetadata {
     pub(super) fn is_in(self, category: &str) -> bool {
         self.categories().any(|own| own == category)
     }
-    /// What a client that distributes it should know.
+    /// The command tips, which are hints for cluster clients and proxies.
     pub(super) fn tips(self) -> impl Iterator<Item = &'static str> {
         self.values("tip")
     }
-    /// Where its keys are.
+    /// The command's key specifications.
     pub(super) fn key_specs(self) -> impl Iterator<Item = KeySpec> {
         self.values("key").map(KeySpec::read)
     }
@@ -119,13 +121,13 @@ impl CommandMetadata {
     }
 }
 
-/// A version, and what it changed.
+/// Parses a history line: a version, and what changed in it.
 fn change(line: &'static str) -> Option<Reply> {
     let (version, what) = line.split_once(' ')?;
     Some(Reply::Array(vec![Reply::bulk(version), Reply::bulk(what)]))
 }
 
-/// The arguments at one depth, with those that they are made of.
+/// Parses the arguments at one indentation depth, including their nested arguments.
 fn arguments(lines: &mut Peekable<impl Iterator<Item = &'static str>>, depth: usize) -> Reply {
     let is_here = |line: &&str| line.len() - line.trim_start_matches(' ').len() == depth;
     let mut all = Vec::new();

@@ -1,7 +1,8 @@
-//! FUNCTION, where nobody has any: what `--cluster add-node` asks of a node.
+//! The `FUNCTION` and `FCALL` commands for a server without any function libraries. `redis-cli --cluster add-node`
+//! needs them.
 //!
-//! Functions are not simulated, so there is never a library to dump, list or delete. In Redis: functions.c.
-//! Absent: LOAD.
+//! Functions are not simulated, so there is never a library to dump, list or delete, and `FUNCTION LOAD` is rejected.
+//! In Redis: functions.c.
 
 use super::scripting::{COUNTED, SCRIPTED, not_busy};
 use super::table::node;
@@ -56,7 +57,7 @@ fn fcall(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     CommandError::text("ERR Function not found").into()
 }
 
-/// Nothing runs; of the one language that there is, nothing is loaded.
+/// `FUNCTION STATS`: no function is running, and the only engine, Lua, has no libraries.
 fn stats(_: &mut Node, _: &mut Call<'_>) -> Outcome {
     let named = |name: &'static str, value| (Reply::bulk(name), value);
     let nothing = ["libraries_count", "functions_count"].map(|name| named(name, Reply::Int(0)));

@@ -1,15 +1,17 @@
-//! HELP of the commands that have subcommands.
+//! The `HELP` subcommand of container commands.
 //!
-//! The texts are those of a running 7.0.15, a file each; CLIENT and CLUSTER have one for each version. In Redis: `addReplyHelp`.
+//! Each text is a file recorded from Redis 7.0.15. `CLIENT` and `CLUSTER` also have files for later versions. In Redis:
+//! `addReplyHelp`.
 
 use super::Call;
 use crate::shapes::profile::{Profile, Section};
 use crate::words::Reply;
 use bytes::Bytes;
 
-/// The lines about the command that is called.
+/// The help lines for the container of the called command.
 pub(super) fn text(profile: Profile, call: &Call<'_>) -> Reply {
-    // No table: what only code names need not be in the first part of a published page.
+    // A `match`, not a table: data that only code refers to can stay out of the first part of the split WebAssembly
+    // module.
     let text = match call.command.container() {
         "client" if profile == Profile::Valkey91 => include_str!("help/valkey-9.1/client.txt"),
         "client" if profile != Profile::Redis70 => include_str!("help/redis-7.4/client.txt"),

@@ -1,7 +1,7 @@
-//! From the first words of a request to its row.
+//! Looks up a request's command or subcommand in the command table.
 //!
-//! Every request and every command of a master's stream is looked up, so the compiler sorts the rows by name; it
-//! also refuses a name that two of them have. In Redis: `lookupCommand` (server.c).
+//! Every request and every replicated command is looked up, so the entries are sorted by name at compile time. A
+//! duplicate name is a compile error. In Redis: `lookupCommand` (server.c).
 
 use super::versions;
 use super::{COMMANDS, Command};
@@ -39,7 +39,7 @@ static BY_NAME: [&Command; ROWS] = {
     sorted
 };
 
-/// `<`, which constants cannot use.
+/// Compares strings like `<`, which is not available in constant evaluation. Panics on equal names.
 const fn comes_before(one: &str, other: &str) -> bool {
     let (mut one, mut other) = (one.as_bytes(), other.as_bytes());
     while let ([a, after_a @ ..], [b, after_b @ ..]) = (one, other) {

@@ -1,7 +1,7 @@
-//! INFO: the process in sections.
+//! The `INFO` command: formats a server's state and statistics in sections.
 //!
-//! In Redis: `genRedisInfoString` (server.c). A section that nobody knows is empty. What only real
-//! memory, sockets and processors can tell is constant, and docs/reference/info.md lists each such field.
+//! In Redis: `genRedisInfoString` (server.c). An unknown section is empty. Fields that measure real memory, sockets or
+//! CPUs are constant; docs/reference/info.md lists them.
 
 use super::{Call, Outcome};
 use crate::data::arguments::lower;
@@ -11,7 +11,7 @@ use crate::words::{Reply, Time};
 use bytes::Bytes;
 use std::fmt::Write;
 
-/// What writes a section, without its title.
+/// A function that formats a section, without its title.
 type Section = fn(&Node, Time) -> String;
 
 /// The sections in INFO's order.
@@ -37,7 +37,7 @@ const SECTIONS: [(&str, Section); 13] = [
     ("Keyspace", keyspace),
 ];
 
-/// The sections that only those get who ask for them, or for all.
+/// Sections that are included only when requested by name, or with `all` or `everything`.
 const ON_DEMAND: [&str; 2] = ["Commandstats", "Latencystats"];
 
 pub(super) fn info(node: &mut Node, call: &mut Call<'_>) -> Outcome {
@@ -140,7 +140,7 @@ fn memory(node: &Node, _: Time) -> String {
     MEMORY.iter().map(|name| format!("{name}:{}\r\n", known(name))).collect()
 }
 
-/// `1.81M`. In Redis: `bytesToHuman`.
+/// Formats a size such as `1.81M`. In Redis: `bytesToHuman`.
 fn human(bytes: u64) -> String {
     let power = bytes.checked_ilog2().unwrap_or(0) / 10;
     match power.checked_sub(1).and_then(|at| ["K", "M", "G", "T", "P"].get(at as usize)) {
@@ -242,7 +242,7 @@ fn persistence(node: &Node, now: Time) -> String {
     ])
 }
 
-/// What is counted is in `known`; the rest has nothing to count here.
+/// The `Stats` section. Counters that are not simulated are 0.
 fn counters(node: &Node, now: Time) -> String {
     let stats = &node.clients.stats;
     let syncs = node.replication.syncs();
@@ -359,7 +359,8 @@ fn keyspace(node: &Node, now: Time) -> String {
     }
 }
 
-/// A real server learns it while it expires keys, which a replica does not do.
+/// The `avg_ttl` field. It is 0 on a replica, because a real server samples it while expiring keys, which a replica
+/// does not do.
 fn mean_ttl_ms(node: &Node, now: Time) -> u128 {
     if node.keyspace.expiring() == 0 || node.replication.master().is_some() {
         return 0;
@@ -369,7 +370,7 @@ fn mean_ttl_ms(node: &Node, now: Time) -> u128 {
     sum / u128::max(count, 1)
 }
 
-/// A text as a bulk string that RESP3 marks as text.
+/// A verbatim string reply in RESP3, a bulk string in RESP2.
 fn verbatim(text: String) -> Outcome {
     Reply::Verbatim(Bytes::from(text)).into()
 }

@@ -1,6 +1,8 @@
-//! INFO and CLUSTER INFO after Redis 7.0: the catalog says where the new fields go, and here they get their values.
+//! Adds the fields that versions after Redis 7.0 have in `INFO` and `CLUSTER INFO`. The version's catalog gives their
+//! positions, and this file computes their values.
 //!
-//! A field that has its value in the catalog measures something that is not simulated. docs/reference/info.md lists those.
+//! A field with a fixed value in the catalog measures something that is not simulated. docs/reference/info.md lists
+//! those.
 
 use crate::data::wait::BlockedOperation;
 use crate::node::Node;
@@ -11,12 +13,12 @@ use crate::words::order::Gather;
 use crate::words::{Millis, Time};
 use std::collections::BTreeSet;
 
-/// A client counts as active for so long after its last request.
+/// How long a client counts as active after its last request.
 const ACTIVE_FOR: Millis = Millis(512);
 /// Fields that a replica has only while its link is up.
 const LINK_UP_FIELDS: [&str; 2] = ["master_link_up_since_seconds", "master_client_io_thread"];
 
-/// The text of Redis 7.0.15 as this node's version has it.
+/// Converts the output of Redis 7.0.15 to that of this node's version.
 pub(super) fn adapt(node: &Node, now: Time, text: String) -> String {
     if !node.profile.has_catalog() {
         return text;
@@ -160,7 +162,7 @@ fn awaited_keys(client: &Client) -> &[bytes::Bytes] {
     if let Some(Blocked::Keys { keys, .. }) = &client.blocked { keys } else { &[] }
 }
 
-/// XREADGROUP, which also ends when its key is deleted.
+/// Whether the client is blocked in `XREADGROUP`, which also unblocks when its key is deleted.
 fn waits_in_group(client: &Client) -> bool {
     matches!(&client.blocked, Some(Blocked::Keys { wants: BlockedOperation::Read(reader), .. }) if reader.by.is_some())
 }

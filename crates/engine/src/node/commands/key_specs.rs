@@ -1,7 +1,7 @@
 //! Key specifications: how a client finds the keys of a command that it does not know.
 //!
-//! Each says where to begin to look and what follows there. In Redis: `keySpec` (server.h),
-//! `getKeysUsingKeySpecs` (db.c).
+//! A specification has two steps: where the search begins (`begin_search`), and how to find the keys from there
+//! (`find_keys`). In Redis: `keySpec` (server.h), `getKeysUsingKeySpecs` (db.c).
 
 use crate::data::arguments::is;
 use crate::data::number::integer;
@@ -11,37 +11,38 @@ use bytes::Bytes;
 /// One group of keys of a command.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct KeySpec {
-    /// How they are used: `RO access`.
+    /// The keys' access flags, such as `RO access`.
     pub flags: &'static str,
     begin: BeginSearch,
     find: FindKeys,
     notes: Option<&'static str>,
 }
 
-/// Where to begin.
+/// The `begin_search` step: the argument at which the search for keys starts.
 #[derive(Clone, Copy, Debug)]
 enum BeginSearch {
     Unknown,
-    /// At this word.
+    /// At this argument index.
     Index(i64),
-    /// After the first such word from there on; backwards, if that counts from the end.
+    /// After the first `keyword` found from index `start`. A negative `start` searches backwards from the end.
     Keyword {
         keyword: &'static str,
         start: i64,
     },
 }
 
-/// What is there.
+/// The `find_keys` step: which arguments are keys, relative to the start position.
 #[derive(Clone, Copy, Debug)]
 enum FindKeys {
     Unknown,
-    /// Keys up to `last`: counted from the first, from the end if negative; a `limit` shares what is left.
+    /// Keys up to `last`, which is relative to the first key, or to the end if negative. A nonzero `limit` takes only
+    /// `1 / limit` of the remaining arguments.
     Range {
         last: i64,
         step: i64,
         limit: i64,
     },
-    /// Their number and the keys, counted from where the search ended.
+    /// The argument at offset `count` gives the number of keys, and the keys begin at offset `first`.
     Counted {
         count: i64,
         first: i64,
@@ -49,12 +50,12 @@ enum FindKeys {
     },
 }
 
-/// Words that a specification does not fit, or one that does not tell all.
+/// The arguments do not fit the specification, or the specification is unknown or incomplete.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Unclear;
 
 impl KeySpec {
-    /// Reads `RO access`, `index 1`, `range 0 1 0` and notes, with tabs between them.
+    /// Parses tab-separated flags, steps and notes, such as `RO access`, `index 1`, `range 0 1 0`.
     pub(super) fn read(line: &'static str) -> KeySpec {
         let mut cells = line.split('\t');
         let flags = cells.next().unwrap_or_default();
@@ -62,18 +63,18 @@ impl KeySpec {
         let find = FindKeys::read(cells.next().unwrap_or_default());
         KeySpec { flags, begin, find, notes: cells.next() }
     }
-    /// Whether the cluster looks at it as at a key, though it is none.
+    /// Whether the argument is routed like a key but is not one, such as a shard channel.
     pub(super) fn is_no_key(&self) -> bool {
         self.has("not_key")
     }
-    /// Whether the words say how it is used, so that only the command itself can tell.
+    /// Whether the access flags depend on the arguments, so that only the command's own code can determine them.
     pub(super) fn has_variable_flags(&self) -> bool {
         self.has("variable_flags")
     }
     fn has(&self, flag: &str) -> bool {
         self.flags.split(' ').any(|one| one == flag)
     }
-    /// As COMMAND INFO has it.
+    /// The specification as `COMMAND INFO` reports it.
     pub(super) fn reply(&self) -> Reply {
         let notes = self.notes.map(|notes| ("notes", Reply::bulk(notes)));
         let rest = [
@@ -83,7 +84,7 @@ impl KeySpec {
         ];
         map(notes.into_iter().chain(rest))
     }
-    /// Their places in the words of a command.
+    /// The argument indexes of the keys in a request.
     pub(super) fn places(&self, words: &[Bytes]) -> Result<Vec<usize>, Unclear> {
         let Some(begin) = self.begin.place(words)? else { return Ok(Vec::new()) };
         let len = words.len() as i64;
@@ -133,7 +134,8 @@ impl BeginSearch {
             BeginSearch::Index(at) => Ok(Some(at)),
             BeginSearch::Keyword { keyword, start } => {
                 let len = words.len() as i64;
-                // The last word is never the keyword, nor is, backwards, the second: no key could be there.
+                // The last argument is never the keyword, nor is the second when searching backwards: no key could
+                // follow.
                 let from_there: Vec<i64> = match start {
                     1.. => (start..len - 1).collect(),
                     _ => (2..=len + start).rev().collect(),
@@ -184,7 +186,7 @@ fn number(text: &str) -> i64 {
     text.parse().unwrap_or_default()
 }
 
-/// Words as a set.
+/// Converts space-separated flags to a set reply.
 pub(super) fn flags(words: &'static str) -> Reply {
     let words = words.split(' ').filter(|word| !word.is_empty());
     Reply::Set(words.map(|word| Reply::Simple(Bytes::from_static(word.as_bytes()))).collect())

@@ -1,4 +1,4 @@
-//! CLIENT KILL: connections are closed, whoever is at the other end.
+//! `CLIENT KILL`: closes the connections that match a filter.
 //!
 //! The links of replicas and the link to the master are clients too. In Redis: `clientCommand`,
 //! `getClientType` (networking.c).
@@ -13,7 +13,7 @@ use crate::node::io::ConnId;
 use crate::words::Reply;
 use bytes::Bytes;
 
-/// Whom to close; all that is given must fit.
+/// The filters of `CLIENT KILL`. A connection must match all that are set.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 struct Filter {
     address: Option<String>,
@@ -24,7 +24,7 @@ struct Filter {
     skip_me: bool,
 }
 
-/// A connection as a filter sees it.
+/// The attributes of a connection that filters are compared with.
 struct Candidate {
     conn: ConnId,
     address: String,

@@ -1,6 +1,6 @@
-//! LOLWUT.
+//! The `LOLWUT` command, which prints the server version.
 //!
-//! In Redis: lolwut.c. Absent: the drawings of versions 5, 6, 8 and 9, which C's `rand` makes.
+//! In Redis: lolwut.c. Not simulated: the drawings of versions 5, 6, 8 and 9, which depend on C's `rand`.
 
 use super::table::node;
 use super::unsimulated::not_simulated;
@@ -13,7 +13,7 @@ use crate::words::Reply;
 
 pub(super) const COMMANDS: &[Command] = &[node("lolwut", -1, READ_FAST, KeyPlaces::None, lolwut)];
 
-/// Without a drawing of its own, a version tells its number.
+/// A version that has no drawing replies with only its version number.
 fn lolwut(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let major =
         node.profile.version().split('.').next().and_then(|it| it.parse().ok()).unwrap_or(0);

@@ -1,9 +1,9 @@
-//! MIGRATE: keys on their way to another node.
+//! The `MIGRATE` command, which moves keys to another node.
 //!
-//! The source asks the target to restore each key and deletes what was acknowledged. The process does
-//! nothing else meanwhile (`Node::step`): a target that does not answer makes its source look dead.
-//! In Redis: `migrateCommand` (cluster.c).
-//! Spec: commands 4.
+//! The source sends a `RESTORE` for each key and deletes the keys that the target acknowledges. Meanwhile the process
+//! handles nothing else (see `Node::step`), so an unresponsive target makes the source appear to have failed.
+//!
+//! In Redis: `migrateCommand` (cluster.c). Spec: commands 4.
 
 use super::index::look_up;
 use super::monitor::MonitorSource;
@@ -29,7 +29,7 @@ pub(super) const COMMANDS: &[Command] = &[node(
     migrate,
 )];
 
-/// A timeout of 0 or less means this.
+/// The timeout in milliseconds if the request gives 0 or less.
 const DEFAULT_TIMEOUT: i64 = 1000;
 
 fn migrate(node: &mut Node, call: &mut Call<'_>) -> Outcome {
@@ -125,7 +125,7 @@ impl Node {
         }
     }
 
-    /// What is gone is deleted, its client is answered, and the process goes on.
+    /// Finishes `MIGRATE`: deletes the moved keys, replies to its client, and resumes the other clients.
     pub(in crate::node) fn end_migration(
         &mut self,
         now: Time,
@@ -147,7 +147,7 @@ impl Node {
         if self.migrations.is_running() {
             return;
         }
-        // What the others asked meanwhile was still in their sockets.
+        // Process the requests that other clients sent while the process was blocked.
         let waiting: Vec<ConnId> = self.clients.iter().map(|(conn, _)| conn).collect();
         for conn in waiting {
             self.process_waiting(now, conn, out);

@@ -66,7 +66,7 @@ use crate::node::clients::Ending;
 use crate::node::io::{ConnId, Outbox};
 use crate::words::{Argv, Reply, Time};
 
-/// A write to a master that has too few replicas (`min-replicas-to-write`).
+/// The error for a write to a master that has too few replicas (`min-replicas-to-write`).
 pub(in crate::node) const FEW_REPLICAS: &str = "NOREPLICAS Not enough good replicas to write.";
 
 /// The result of a command handler that has access to the whole node.
@@ -81,7 +81,7 @@ pub enum Outcome {
 }
 
 impl Outcome {
-    /// What INFO counts it as.
+    /// How the outcome is counted in `INFO`'s command statistics.
     fn ending(&self) -> Ending {
         match self {
             Outcome::Reply(Reply::Error(_)) => Ending::Failed,
@@ -161,7 +161,7 @@ pub static COMMANDS: &[&[Command]] = &[
     data::picks::rows(),
 ];
 
-// Names from the first release.
+// Aliases that keep the names of the first release working.
 #[doc(hidden)]
 pub use crate::data::Answer;
 #[doc(hidden)]

@@ -1,8 +1,9 @@
-//! MONITOR: a client that is shown every command that runs.
+//! The `MONITOR` command, which streams every executed command to a client.
 //!
-//! A line comes after the command has run, but EVAL's before those of its script. Commands of
-//! administrators are hidden and passwords replaced. What was refused, redirected or queued did not
-//! run. To the server a monitor is a kind of replica: it may not touch keys, and is never paused.
+//! A command is shown after it has run, but `EVAL` is shown before the commands of its script. Administrative commands
+//! are hidden and passwords redacted. Rejected, redirected and queued commands are not shown. The server treats a
+//! monitor like a replica: it may not access keys, and is never paused.
+//!
 //! In Redis: `monitorCommand`, `call` (server.c), `replicationFeedMonitors` (replication.c),
 //! `redactClientCommandArgument` (networking.c).
 
@@ -32,14 +33,14 @@ pub(super) const COMMANDS: &[Command] = &[node(
 /// What is shown in place of a password.
 pub(super) const REDACTED: &[u8] = b"(redacted)";
 
-/// How a command that runs is shown.
+/// How `MONITOR` attributes a command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::node) enum MonitorSource {
     /// With the client's address.
     ByClient,
-    /// As a script's.
+    /// With `lua` in place of an address.
     ByScript,
-    /// It was shown when its client began to wait.
+    /// Not at all: it was already shown when its client blocked.
     Already,
 }
 
@@ -54,11 +55,11 @@ fn monitor(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     Reply::OK.into()
 }
 
-/// Whether MONITOR hides it, or its handler shows it in time.
+/// Flags of commands that `MONITOR` hides, or that their handler shows itself at the right moment.
 const HIDDEN: CommandFlags = CommandFlags::SKIP_MONITOR.or(CommandFlags::ADMIN);
 
 impl Node {
-    /// Shows a script's command, before those of the script.
+    /// Shows a command to monitors immediately, so that `EVAL` appears before the commands of its script.
     pub(super) fn show_now(&mut self, call: &mut Call<'_>) {
         if !self.clients.monitors.is_empty() {
             let line = whole_line(&self.clients, call);
@@ -66,7 +67,7 @@ impl Node {
         }
     }
 
-    /// Shows a command that is done by now.
+    /// Shows a client's command to monitors after it has finished.
     pub(super) fn show_command_of(
         &mut self,
         now: Time,
@@ -103,7 +104,7 @@ impl Node {
     }
 }
 
-/// What monitors will be shown of a command that is about to run, if there are any.
+/// The `MONITOR` line for a command that is about to run. `None` if it is hidden or there are no monitors.
 pub(super) fn line_of(clients: &Clients, call: &Call<'_>) -> Option<Reply> {
     let hidden = call.command.flags.has(HIDDEN) || call.shown == MonitorSource::Already;
     if hidden || clients.monitors.is_empty() {
@@ -120,7 +121,7 @@ fn whole_line(clients: &Clients, call: &Call<'_>) -> Option<Reply> {
     Some(line(call.now, &by, call.command, &call.argv))
 }
 
-/// `1700000000.000000 [0 127.0.0.1:50000] "get" "key"`
+/// Formats a line such as `1700000000.000000 [0 127.0.0.1:50000] "get" "key"`.
 fn line(now: Time, by: &str, command: &Command, argv: &Argv) -> Reply {
     let mut text = format!("{}.{:06} [0 {by}]", now.0 / 1_000_000, now.0 % 1_000_000).into_bytes();
     let secret = secrets(command, argv);
@@ -138,7 +139,7 @@ const HELLO_OPTIONS: &[OptionSpec] = &[("auth", 2, true), ("setname", 1, false)]
 const MIGRATE_OPTIONS: &[OptionSpec] =
     &[("copy", 0, false), ("replace", 0, false), ("auth", 1, true), ("auth2", 2, true)];
 
-/// The places of passwords, as far as the command reads its words.
+/// The indexes of the arguments to redact. The search stops where the command's own parsing would.
 pub(super) fn secrets(command: &Command, argv: &Argv) -> Vec<usize> {
     match command.name {
         "auth" if argv.len() <= 3 => (1..argv.len()).collect(),

@@ -1,9 +1,8 @@
-//! Keys that others wait for have changed: who waited longest is served first.
+//! Serves blocked clients after a key that they wait for has changed, longest waiting first.
 //!
-//! A client that waits for several keys gets what the one that changed has, and nothing of the others.
-//! Only those who wait for the type that the key has are served; a stream that is gone ends the waits
-//! of the consumers of its groups. In Redis: `handleClientsBlockedOnKeys` and its siblings (blocked.c
-//! 7.0).
+//! A client that waits for several keys is served only from the key that changed. Only clients that wait for the key's
+//! current type are served. Deleting a stream unblocks the consumers of its groups with an error. In Redis:
+//! `handleClientsBlockedOnKeys` and related functions (blocked.c 7.0).
 
 use super::index::look_up;
 use super::monitor::MonitorSource;
@@ -39,7 +38,7 @@ impl Node {
                 Some(Blocked::Keys { wants, keys, place: still, .. }) if still == place => {
                     self.serve_one(now, conn, (wants, &keys), (key, holds), out);
                 }
-                // Another one's turn has ended its wait.
+                // Serving an earlier client has already ended this wait.
                 _ => {}
             }
         }
@@ -76,7 +75,7 @@ impl Node {
 
     fn pop_again(&mut self, now: Time, conn: ConnId, argv: Argv, out: &mut Outbox) {
         let Ok(command) = look_up(self.profile, &argv) else { return };
-        // It must not take a new turn if it still has to wait.
+        // `may_block` is false so that a client that must keep waiting keeps its place in the queue.
         let mut call =
             Call { now, conn, argv, command, may_block: false, shown: MonitorSource::Already, out };
         // The command was counted when it blocked.
@@ -93,7 +92,7 @@ impl Node {
         }
     }
 
-    /// Answers a client with what it waited for.
+    /// Unblocks a client with the reply that it waited for.
     fn serve(
         &mut self,
         now: Time,
@@ -113,12 +112,12 @@ fn error(refused: &CommandError) -> Reply {
     Reply::error(refused.to_string())
 }
 
-/// The type of which a command takes something out.
+/// The type of value that a blocking pop command takes from.
 fn popped_type(argv: &Argv) -> &'static str {
     if lower(&argv[0]).starts_with("bz") { "zset" } else { "list" }
 }
 
-/// The command with one of its keys alone.
+/// Rewrites a blocking pop command so that `key` is its only key.
 fn with_only(argv: &Argv, key: &Bytes) -> Argv {
     let words: &[Bytes] = argv;
     let one = Bytes::from_static(b"1");

@@ -1,8 +1,8 @@
-//! EVAL and SCRIPT: the script cache of a node, and the few forms of Lua that run.
+//! `EVAL` and `SCRIPT`: a node's script cache, and execution of a small subset of Lua.
 //!
 //! A script's keys are routed before it runs; every call inside is routed again. The cache is not
 //! replicated and ends with the process. In Redis: eval.c. Spec: redirections 6.
-//! Absent: the rest of Lua (see [`syntax`]), functions.
+//! Not simulated: the rest of Lua (see [`syntax`]), and functions.
 
 mod run;
 mod syntax;
@@ -23,7 +23,7 @@ use syntax::Statement;
 
 const NOT_SIMULATED: &str = "ERR this Lua script is not simulated: Slotlab runs only redis.call, \
     local, if and return, without arithmetic, loops or functions";
-/// A SHA-1 in hex.
+/// The length of a SHA-1 digest in hex.
 const DIGEST_LEN: usize = 40;
 
 /// The scripts that a node has seen, by their digests.
@@ -47,14 +47,14 @@ impl Scripts {
     }
 }
 
-/// What runs a script, be it sent along or kept as a function.
+/// Flags of the commands that run a script or a function.
 pub(super) const SCRIPTED: CommandFlags = CommandFlags::NOSCRIPT
     .or(CommandFlags::STALE)
     .or(CommandFlags::SKIP_MONITOR)
     .or(CommandFlags::NO_MANDATORY_KEYS)
     .or(CommandFlags::MOVABLE)
     .or(CommandFlags::RUNS_SCRIPT);
-/// Its keys: as many as the second word says.
+/// Key positions of those commands: argument 2 gives the number of keys that follow it.
 pub(super) const COUNTED: KeyPlaces = KeyPlaces::Counted { count: 2, store: 0 };
 
 pub(super) const COMMANDS: &[Command] = &[
@@ -94,7 +94,7 @@ pub(super) const COMMANDS: &[Command] = &[
     ),
 ];
 
-/// No script runs longer than a moment.
+/// `SCRIPT KILL` and `FUNCTION KILL`. Scripts finish instantly, so none is ever running.
 pub(super) fn not_busy(_: &mut Node, _: &mut Call<'_>) -> Outcome {
     CommandError::text("NOTBUSY No scripts in execution right now.").into()
 }

@@ -1,6 +1,6 @@
-//! The process: its role, its replicas, its clock, its end.
+//! Server administration and replication commands, such as `TIME`, `ROLE`, `WAIT`, `PSYNC`, `SAVE` and `SHUTDOWN`.
 //!
-//! In Redis: server.c, replication.c, debug.c. What a cluster node refuses is refused here.
+//! In Redis: server.c, replication.c, debug.c. Commands that Redis rejects in cluster mode are rejected here too.
 
 use super::table::node;
 use super::unsimulated::not_simulated;
@@ -77,7 +77,7 @@ pub(super) const COMMANDS: &[Command] = &[
         Reply::OK.into()
     }),
     node("bgsave", -1, OFFLINE, KeyPlaces::None, |node, call| {
-        // The fork sees the dataset of this moment, and is done before anybody could look.
+        // The snapshot has the current dataset, and is complete before any client can observe it.
         node.in_persistence(call.now, call.out, Persistence::save_in_background);
         node.clients.stats.rdb_saves += 1;
         Reply::Simple("Background saving started".into()).into()
@@ -96,7 +96,7 @@ pub(super) const COMMANDS: &[Command] = &[
     },
 ];
 
-/// The part of an INFO answer, an option of a handler that may have answered already.
+/// Converts a handler's optional reply to an outcome. `None` means that nothing more is sent.
 fn optional(reply: Option<Reply>) -> Outcome {
     reply.map_or(Outcome::Silent, Outcome::Reply)
 }
@@ -132,7 +132,7 @@ fn replconf(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     }))
 }
 
-/// The replication stream has no form in bytes, so only a simulated replica can follow it.
+/// The simulated replication stream is not serialized to bytes, so only a simulated replica can follow it.
 const EXTERNAL_REPLICA: &str = "ERR replication to a server outside of Slotlab is not simulated";
 
 fn psync(node: &mut Node, call: &mut Call<'_>) -> Outcome {
@@ -151,7 +151,7 @@ fn psync(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     Outcome::Silent
 }
 
-/// A copy of the dataset for a client; replicas use PSYNC. The fork is done before anybody could look.
+/// `SYNC`: replies at once with an RDB snapshot of the dataset. It serves clients; replicas use `PSYNC`.
 fn sync(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     if node.clients.get(call.conn).is_some_and(|client| client.is_external && !client.rdb_only) {
         return CommandError::text(EXTERNAL_REPLICA).into();

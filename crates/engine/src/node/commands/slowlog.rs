@@ -1,8 +1,8 @@
-//! SLOWLOG: the commands that took long, the newest first.
+//! The `SLOWLOG` command, which lists slow commands, newest first.
 //!
-//! Commands take no time here but for DEBUG SLEEP, so that only who sets `slowlog-log-slower-than` to 0
-//! sees others. Passwords are replaced, long words and long requests cut. In Redis: slowlog.c, `call`
-//! (server.c). Absent: a command that waited, which a real server notes when it is served.
+//! Only `DEBUG SLEEP` takes simulated time, so other commands appear only if `slowlog-log-slower-than` is 0. Passwords
+//! are redacted, and long arguments and argument lists are truncated. In Redis: slowlog.c, `call` (server.c). Not
+//! simulated: blocked commands, which a real server logs when they are served.
 
 use super::monitor::{MonitorSource, REDACTED, secrets};
 use super::table::node;
@@ -18,7 +18,7 @@ use crate::words::{Reply, Time};
 use bytes::Bytes;
 use std::collections::VecDeque;
 
-/// The most words of an entry, and the longest.
+/// Maximum number of arguments in an entry.
 const MAX_WORDS: usize = 32;
 /// Maximum length of an argument in an entry, in bytes.
 const MAX_WORD_LEN: usize = 128;
@@ -46,7 +46,7 @@ pub(in crate::node) struct SlowLog {
     pub(super) totals: Totals,
 }
 
-/// Of all commands that were logged since CONFIG RESETSTAT.
+/// Totals over all commands logged since `CONFIG RESETSTAT`.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Totals {
     pub(super) count: u64,
@@ -65,7 +65,7 @@ struct Entry {
 }
 
 impl SlowLog {
-    /// A command ran; `before`: how many effects there were when it began.
+    /// Logs a finished command if it was slow. `before` is the number of effects in the outbox when it started.
     pub(super) fn note(
         &mut self,
         call: &Call<'_>,
@@ -81,7 +81,7 @@ impl SlowLog {
         let took_us: u64 = own.iter().map(slept_us).sum();
 
         if !skips && u64::try_from(limit).is_ok_and(|limit| limit <= took_us) {
-            // A script is a client of its own, which comes from nowhere.
+            // A script runs as a separate client, which has no address or name.
             let client = clients.get(call.conn);
             let client = client.filter(|_| call.shown != MonitorSource::ByScript);
             self.entries.push_front(Entry {
@@ -105,7 +105,7 @@ fn slept_us(effect: &Effect) -> u64 {
     if let Effect::Sleep(span) = effect { span.micros() } else { 0 }
 }
 
-/// The words of a request, as far as they are kept.
+/// A request's arguments as they are logged: redacted and truncated.
 fn shown(call: &Call<'_>) -> Vec<Bytes> {
     let secret = secrets(call.command, &call.argv);
     let cut = |(place, word): (usize, &Bytes)| match word.len() {

@@ -15,7 +15,7 @@ impl Executor for Node {
     type Outcome = Outcome;
 }
 
-/// A row for a command on the process.
+/// A table entry for a command whose handler has access to the whole node.
 pub(super) const fn node(
     name: &'static str,
     arity: i32,
@@ -33,7 +33,7 @@ pub(super) const fn node(
     }
 }
 
-// Names from the first release.
+// Aliases that keep the names of the first release working.
 #[doc(hidden)]
 pub use self::CommandFlags as Flags;
 #[doc(hidden)]

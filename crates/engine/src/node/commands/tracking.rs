@@ -1,8 +1,8 @@
-//! CLIENT TRACKING and what is asked about it: CACHING, GETREDIR, TRACKINGINFO.
+//! Client-side caching commands: `CLIENT TRACKING`, `CACHING`, `GETREDIR` and `TRACKINGINFO`.
 //!
-//! In Redis: `clientCommand` (networking.c), `checkPrefixCollisionsOrReply`, `enableTracking`
-//! (tracking.c). Of two prefixes that were given and overlap, a real server complains and goes on all the
-//! same unless the first is among them; so does ours.
+//! In Redis: `clientCommand` (networking.c), `checkPrefixCollisionsOrReply`, `enableTracking` (tracking.c). If two
+//! prefixes of one request overlap, a real server sends an error but still enables tracking, unless one of them is the
+//! first prefix. This is reproduced here.
 
 use super::monitor::MonitorSource;
 use super::table::node;
@@ -29,7 +29,7 @@ pub(super) const TRACKING: Command = node("client|tracking", -3, CLIENT, KeyPlac
 pub(super) const TRACKINGINFO: Command =
     node("client|trackinginfo", 2, CLIENT, KeyPlaces::None, info);
 
-/// What CLIENT TRACKING was told.
+/// The options of `CLIENT TRACKING`.
 #[derive(Clone, Default)]
 struct Options {
     broadcast: bool,
@@ -244,7 +244,8 @@ fn info(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     .into()
 }
 
-/// A command ran: if it reads, its client may keep what it got. In Redis: `trackingRememberKeys`.
+/// After a read command, records its keys for a tracking client, which may cache them. In Redis:
+/// `trackingRememberKeys`.
 pub(super) fn remember_keys(node: &mut Node, call: &Call<'_>) {
     let Some(client) = node.clients.get(call.conn) else { return };
     let remembers = client.tracking.as_ref().is_some_and(Tracking::remembers);

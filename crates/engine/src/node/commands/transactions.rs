@@ -1,8 +1,8 @@
-//! MULTI, EXEC, DISCARD, WATCH.
+//! Transaction commands: `MULTI`, `EXEC`, `DISCARD`, `WATCH` and `UNWATCH`.
 //!
-//! What a transaction changed is propagated as one, between MULTI and EXEC. The answer to EXEC is an array
-//! of as many values as there are commands, whatever is said meanwhile: a message to who publishes it comes
-//! in the middle, and what does not fit follows after. MIGRATE holds up the process and so its
+//! A transaction's writes are propagated together, between `MULTI` and `EXEC`. The reply to `EXEC` is an array with one
+//! element per command, filled with whatever is sent to the client meanwhile: a message that the client publishes to
+//! itself takes up an element, and the excess follows the array. `MIGRATE` blocks the process, and so suspends its
 //! transaction. In Redis: multi.c.
 
 use super::acl_log::{Context, check_and_log};
@@ -114,7 +114,7 @@ fn exec(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 }
 
 impl Node {
-    /// Runs what is left of the transaction, until MIGRATE holds it up or it is over.
+    /// Runs the remaining queued commands, until the transaction ends or `MIGRATE` suspends it.
     pub(super) fn execute(&mut self, now: Time, conn: ConnId, out: &mut Outbox) -> Outcome {
         while let Some(argv) = self.clients.next_queued(conn) {
             let command = look_up(self.profile, &argv).expect("it passed the gate");
@@ -149,7 +149,7 @@ fn no_longer_allowed(denial: Denial) -> Reply {
     ))
 }
 
-/// Whether a watched key's deadline has passed since: it counts as changed.
+/// Whether a watched key has expired since `WATCH`, which counts as a change.
 fn watch_expired(node: &Node, now: Time, conn: ConnId) -> bool {
     let Some(client) = node.clients.get(conn) else { return false };
     let past =

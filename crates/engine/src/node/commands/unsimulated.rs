@@ -1,7 +1,8 @@
-//! Commands of 7.0.15 that are known here by name only.
+//! Placeholders for the commands of Redis 7.0.15 that are not simulated.
 //!
-//! They pass the gate like all others, so that a wrong number of arguments, a foreign slot or a cluster
-//! that is down is answered as by a real server; what would run says that it is not simulated.
+//! They go through the usual checks, so a wrong number of arguments, another node's slot or a cluster that is down gets
+//! the same error as on a real server. A request that passes the checks gets an error saying that the command is not
+//! simulated.
 
 use super::table::node;
 use super::{Call, Command, Outcome};

@@ -20,13 +20,13 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub(in crate::node) struct Users {
     all: Arc<Vec<AclUser>>,
-    /// Categories and key specifications. They are read once some user is restricted.
+    /// Command categories and key specifications. Loaded only once a user is restricted.
     facts: Option<Arc<Facts>>,
     /// Whether a command has changed a user, so that CONFIG REWRITE has something to write.
     pub(super) edited: bool,
 }
 
-/// What a user lacks the permission for. A key or channel comes with its index among the words.
+/// What a user lacks permission for. A key or channel comes with its argument index.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Denial {
     Command,
@@ -35,7 +35,7 @@ pub(super) enum Denial {
 }
 
 impl Denial {
-    /// As ACL LOG names it, and the name that was denied.
+    /// The reason as `ACL LOG` names it, and the denied command, key or channel.
     pub(super) fn subject(self, command: &Command, words: &[Bytes]) -> (&'static str, Bytes) {
         match self {
             Denial::Command => ("command", Bytes::from(command.name)),
@@ -53,7 +53,7 @@ impl Users {
         users
     }
 
-    /// Whether a connection is logged in from the start.
+    /// Whether new connections are authenticated automatically, because the default user needs no password.
     pub(in crate::node) fn is_open(&self) -> bool {
         self.all[0].enabled && self.all[0].nopass
     }
@@ -66,7 +66,7 @@ impl Users {
         self.all.iter().find(|user| user.name == name)
     }
 
-    /// All of them, by name.
+    /// All users, sorted by name.
     pub(super) fn sorted(&self) -> Vec<&AclUser> {
         let mut all: Vec<&AclUser> = self.all.iter().collect();
         all.arrange(|a, b| a.name.cmp(&b.name));
@@ -84,7 +84,7 @@ impl Users {
         self.read_facts_if_needed();
     }
 
-    /// Removes a user other than the default one; whether it existed.
+    /// Removes a user other than the default one. Returns whether it existed.
     pub(super) fn remove(&mut self, name: &[u8]) -> bool {
         let Some(at) = self.all[1..].iter().position(|user| user.name == name) else {
             return false;
@@ -94,7 +94,7 @@ impl Users {
         true
     }
 
-    /// CONFIG SET requirepass.
+    /// Sets the default user's password, for `CONFIG SET requirepass`.
     pub(super) fn require_password(&mut self, password: Option<&str>) {
         Arc::make_mut(&mut self.all)[0].require_password(password);
     }
@@ -194,7 +194,7 @@ pub(crate) fn accepts_replica(master: Option<&Node>, config: &Config, replica: &
     })
 }
 
-/// The last rule that is about the command decides.
+/// Whether the user's command rules allow the command. The last matching rule decides.
 fn may_run(facts: &Facts, user: &AclUser, command: &Command, argument: Option<&Bytes>) -> bool {
     let is_about_it = |(_, subject): &&(bool, String)| match subject.strip_prefix('@') {
         Some(category) => is_covered(facts, command, category),
@@ -208,7 +208,7 @@ fn may_run(facts: &Facts, user: &AclUser, command: &Command, argument: Option<&B
     user.commands.iter().rfind(is_about_it).map_or(user.all_commands, |(allow, _)| *allow)
 }
 
-/// The `0` of `select|0`, if the rule is about this command.
+/// Extracts the first-argument restriction of a rule for this command, such as the `0` of `select|0`.
 fn first_argument<'a>(subject: &'a str, command: &Command) -> Option<&'a str> {
     subject.strip_prefix(command.name)?.strip_prefix('|').filter(|_| command.subcommands.is_empty())
 }

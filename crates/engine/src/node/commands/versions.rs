@@ -1,4 +1,4 @@
-//! The commands that versions after Redis 7.0 add or replace. A subcommand has a row of its own here.
+//! Command table entries that versions after Redis 7.0 add or replace. Subcommands are listed as separate entries.
 
 use super::unsimulated::unsimulated;
 use super::{Command, client_details, cluster, waits};
@@ -8,7 +8,7 @@ use crate::data::row::{CommandFlags, GROW, READ, WRITE, key};
 use crate::node::slot_migration;
 use crate::shapes::Profile;
 
-/// Rows for commands on the key at place 1 that are not simulated.
+/// Entries for commands that are not simulated and whose first argument is their key.
 macro_rules! on_one_key {
     ($flags:expr; $($name:literal)*) => { &[$(unsimulated($name, -2, $flags, key(1))),*] };
 }
@@ -62,7 +62,7 @@ pub(super) fn rows(profile: Profile) -> impl Iterator<Item = &'static Command> {
     tables.into_iter().flatten().copied().flatten()
 }
 
-/// The row of a request among them.
+/// Finds a request's entry among those that `profile` adds or replaces.
 pub(super) fn find(profile: Profile, argv: &[bytes::Bytes]) -> Option<&'static Command> {
     let is = |at: usize, name: &str| {
         argv.get(at).is_some_and(|word| word.eq_ignore_ascii_case(name.as_bytes()))

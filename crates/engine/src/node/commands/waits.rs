@@ -1,6 +1,6 @@
-//! The waits for replicas that came after Redis 7.0: WAITAOF, and Valkey's CLUSTER SETSLOT.
+//! Blocking commands added after Redis 7.0 that wait for replicas: `WAITAOF`, and Valkey's `CLUSTER SETSLOT`.
 //!
-//! The client is blocked as by WAIT, and what it really waits for is kept here.
+//! The client is blocked in the same way as by `WAIT`, and its actual wake-up condition is stored here.
 
 use super::FEW_REPLICAS;
 use super::table::node;
@@ -22,19 +22,20 @@ pub(super) const COMMANDS: &[Command] =
 
 #[derive(Clone, Debug)]
 pub(super) enum Wait {
-    /// So many replicas have executed this command.
+    /// Waits until `replicas` replicas have executed the `CLUSTER SETSLOT` in `argv`.
     SetSlot { argv: Argv, replicas: u32 },
-    /// The client's writes are on so many disks. They are on the local one after the flush with this number.
+    /// Waits until `replicas` replicas have fsynced the client's writes and, if `local`, until this node has completed
+    /// fsync number `flush`.
     Fsync { local: bool, replicas: u32, flush: u64 },
 }
 
 #[derive(Clone, Debug, Default)]
 pub(in crate::node) struct Waits {
-    /// By client, with the offset that replicas must reach.
+    /// Each waiting client's condition, with the offset that replicas must reach.
     pending: BTreeMap<ConnId, (u64, Wait)>,
     /// How often the append-only file was flushed to disk.
     flushes: u64,
-    /// Whether anything was written since.
+    /// Whether anything was written since the last flush.
     is_dirty: bool,
 }
 
@@ -92,7 +93,7 @@ fn waitaof(node: &mut Node, call: &mut Call<'_>) -> Result<Outcome, CommandError
 }
 
 impl Node {
-    /// Once a second, as `appendfsync everysec` does.
+    /// Simulates the fsync that `appendfsync everysec` does once a second.
     pub(in crate::node) fn fsync_aof(&mut self) {
         if self.profile.rules().acknowledges_fsync {
             let flushes = self.config.appendonly && self.config.appendfsync != AppendFsync::No;
@@ -152,7 +153,7 @@ impl Node {
         }
     }
 
-    /// Answers a client, whether its wait is over or its time is.
+    /// Replies to a waiting client whose condition is met or whose timeout has passed.
     pub(super) fn end_later_wait(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
         let is_blocked = self.clients.get(conn).is_some_and(|client| client.blocked.is_some());
         if let Some((offset, wait)) = self.waits.pending.remove(&conn).filter(|_| is_blocked) {
@@ -161,7 +162,7 @@ impl Node {
         }
     }
 
-    /// A client no longer waits, for whatever reason.
+    /// Removes a client's pending wait, for whatever reason it ended.
     pub(super) fn forget_wait(&mut self, conn: ConnId) {
         self.waits.pending.remove(&conn);
     }

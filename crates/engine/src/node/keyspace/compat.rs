@@ -1,4 +1,4 @@
-//! The paths that the keyspace had in the first release, before it became the `slotlab-data` package.
+//! Re-exports keyspace types from `slotlab-data` under their paths of the first release, for backward compatibility.
 
 #[doc(hidden)]
 pub use crate::data::NoHll;

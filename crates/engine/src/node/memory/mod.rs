@@ -1,10 +1,11 @@
 //! `maxmemory`: an estimate of the memory in use, and eviction when it exceeds the limit.
 //!
-//! The estimate is a constant for the empty server plus about what MEMORY USAGE says of each key.
-//! Invariants: a server without `maxmemory` and without a policy has no [`Memory`] and measures nothing;
-//! sampling has its own RNG, so a limit that is never reached changes no run.
-//! In Redis: `performEvictions`, `getMaxmemoryState` (evict.c 7.0.15). Absent: buffers of clients,
-//! replicas and the bus; fragmentation.
+//! The estimate is a constant for the empty server, plus roughly the `MEMORY USAGE` of each key. Invariants: a server
+//! with neither `maxmemory` nor a policy has no [`Memory`] and measures nothing; sampling uses its own RNG, so a limit
+//! that is never reached does not change a run.
+//!
+//! In Redis: `performEvictions`, `getMaxmemoryState` (evict.c 7.0.15). Not simulated: client, replica and bus buffers;
+//! fragmentation.
 
 mod usage;
 
@@ -28,7 +29,7 @@ use usage::{KeyUsage, Usage};
 /// The error for a command that may need memory when none can be freed.
 pub(in crate::node) const OOM: &str = "OOM command not allowed when used memory > 'maxmemory'.";
 
-/// What an empty server without a cluster's tables uses, about.
+/// Approximate memory use of an empty server that has no cluster tables.
 const EMPTY_STANDALONE_BYTES: u64 = 950_000;
 /// Commands that look at a key without counting as a use of it.
 const NO_TOUCH: [&str; 6] = ["exists", "type", "ttl", "pttl", "expiretime", "pexpiretime"];
@@ -41,17 +42,17 @@ const IDLE_TIME_NOT_TRACKED: &str = "ERR An LFU maxmemory policy is selected, id
 #[derive(Clone, Debug)]
 pub(super) struct Memory {
     settings: Settings,
-    /// Snapshots of a world share it until one of them uses a key.
+    /// Per-key sizes and access data. Snapshots of a world share it until one of them accesses a key.
     usage: Arc<Usage>,
     rng: Rng,
-    /// The most bytes that the keys ever took.
+    /// The peak size of the dataset, in bytes.
     peak: u64,
     peak_at: Time,
     /// Whether the server was over its limit when the running command began.
     was_full: bool,
 }
 
-/// The directives that matter here, parsed once.
+/// The memory-related configuration directives, parsed once.
 #[derive(Clone, Copy, Debug)]
 struct Settings {
     limit: u64,
@@ -64,7 +65,7 @@ struct Settings {
     lazy: bool,
 }
 
-/// Which keys go first.
+/// The eviction policy's order of keys.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum EvictionOrder {
     NoEviction,
@@ -101,7 +102,7 @@ impl Settings {
     }
 }
 
-/// What INFO shows, in bytes.
+/// The memory figures for `INFO`, in bytes.
 pub(in crate::node) struct MemoryReport {
     pub empty: u64,
     pub dataset: u64,
@@ -109,7 +110,7 @@ pub(in crate::node) struct MemoryReport {
 }
 
 impl Node {
-    /// Follows the configuration, at start and after CONFIG SET.
+    /// Applies the memory settings, at startup and after `CONFIG SET`.
     pub(in crate::node) fn configure_memory(&mut self, now: Time) {
         match (Settings::read(&self.config), &mut self.memory) {
             (Some(settings), Some(memory)) => memory.settings = settings,
@@ -134,7 +135,7 @@ impl Node {
         self.measure_changes(now);
     }
 
-    /// Takes over a dataset from a file or a master. It may come with its last owner's journal.
+    /// Replaces the dataset with one from a file or a master, and discards any change journal that came with it.
     pub(in crate::node) fn replace_keyspace(&mut self, now: Time, keyspace: Keyspace) {
         self.keyspace.replace_contents(keyspace);
         self.keyspace.stop_journal();
@@ -158,7 +159,7 @@ impl Node {
         }
     }
 
-    /// A command has run on the keys: they count as used, and OBJECT gets its answer from what is known here.
+    /// Called after a data command: marks its keys as used, and completes `OBJECT` and `RESTORE` from the usage data.
     #[inline]
     pub(in crate::node) fn track_command(
         &mut self,
@@ -181,7 +182,7 @@ impl Node {
         }
     }
 
-    /// Evicts keys until the estimate is within the limit. Says whether it still is not.
+    /// Evicts keys until the estimate is within the limit. Returns true if it is still over the limit.
     #[inline]
     pub(in crate::node) fn enforce_maxmemory(&mut self, now: Time, out: &mut Outbox) -> bool {
         let Some(settings) = self.memory.as_ref().map(|memory| memory.settings) else {
@@ -205,7 +206,8 @@ impl Node {
         self.memory.as_ref().is_some_and(|memory| memory.was_full)
     }
 
-    /// The estimate. Without a limit or a policy it is computed only here, so no peak is known.
+    /// Computes the memory estimate. Without a limit or a policy it is not tracked, so the peak equals the current
+    /// value.
     pub(in crate::node) fn memory_report(&self) -> MemoryReport {
         let in_cluster = self.config.cluster_enabled;
         let sizes = self.keyspace.entries().map(|(key, it)| estimate_memory(key, it, in_cluster));
@@ -223,7 +225,7 @@ impl Node {
         if self.config.cluster_enabled { used_memory(0) } else { EMPTY_STANDALONE_BYTES }
     }
 
-    /// Says whether the limit is kept in the end.
+    /// Evicts keys until the estimate is within the limit. Returns false if no key is left to evict before that.
     fn evict_to_limit(&mut self, now: Time, settings: &Settings, out: &mut Outbox) -> bool {
         let empty = self.empty_bytes();
         loop {
@@ -240,7 +242,7 @@ impl Node {
         }
     }
 
-    /// Each deletion is propagated on its own, never in a MULTI.
+    /// Evicts one key. Each deletion is propagated on its own, never in a `MULTI`.
     fn evict(&mut self, now: Time, key: Bytes, lazy: bool, out: &mut Outbox) {
         self.keyspace.remove(&key);
         self.clients.stats.evicted_keys += 1;
@@ -284,7 +286,8 @@ impl Memory {
         }
     }
 
-    /// RESTORE's FREQ and IDLETIME, which it has checked. Each counts only under its kind of policy.
+    /// Applies the already validated `FREQ` or `IDLETIME` option of `RESTORE`: `FREQ` under an LFU policy, otherwise
+    /// `IDLETIME`.
     fn restore(&mut self, now: Time, argv: &Argv) {
         let is_lfu = self.settings.order == EvictionOrder::Lfu;
         let option = if is_lfu { "freq" } else { "idletime" };

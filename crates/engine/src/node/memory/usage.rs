@@ -1,4 +1,4 @@
-//! The size and the recent use of each key, and the choice of one to evict.
+//! Tracks the size and recent use of each key, and chooses keys to evict.
 //!
 //! As in Redis, the choice is approximate: a few keys are sampled, and the best candidates so far are
 //! remembered. In Redis: `evictionPoolPopulate`, `LFULogIncr`, `LFUDecrAndReturn` (evict.c 7.0.15).
@@ -11,24 +11,24 @@ use crate::words::{Rng, Time};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 
-/// The counter of a new key, so that it is not the first to go.
+/// The LFU counter of a new key. It is above zero so that new keys are not evicted first.
 const INITIAL_FREQUENCY: u8 = 5;
 /// How many candidates are remembered from one eviction to the next.
 const POOL_SIZE: usize = 16;
 const MS_PER_MINUTE: u64 = 60_000;
 
-/// What is known about the keys of a keyspace.
+/// Size and access data for all keys of a keyspace.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Usage {
     by_key: BTreeMap<Bytes, KeyUsage>,
-    /// All keys, and those with a deadline, in no order: to draw samples from.
+    /// Unordered lists to sample from: all keys, and the keys with an expiry time.
     lists: [Vec<Bytes>; 2],
     /// The sum of all sizes.
     pub(super) bytes: u64,
     pool: Vec<Bytes>,
 }
 
-/// What is known about one key.
+/// Size and access data for one key.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct KeyUsage {
     bytes: u64,
@@ -48,7 +48,7 @@ impl KeyUsage {
         u64::from(self.counter).saturating_sub(periods) as u8
     }
 
-    /// A command used the key. The higher the counter, the less likely it grows.
+    /// Records an access. Under LFU, the higher the counter, the less likely it is to grow.
     pub(super) fn touch(&mut self, now: Time, settings: &Settings, rng: &mut Rng) {
         if settings.order == EvictionOrder::Lfu {
             let counter = self.frequency(now, settings);

@@ -1,4 +1,4 @@
-//! One atomic migration as one of its nodes knows it.
+//! The state of one atomic slot migration on one of its nodes, and helpers that send its `CLUSTER SYNCSLOTS` messages.
 
 use crate::node::io::{ConnId, Outbox};
 use crate::shapes::stream::{ClientData, ReplData};
@@ -6,12 +6,12 @@ use crate::words::{Argv, NodeId, Slot, SlotSet, Time};
 use bytes::Bytes;
 use std::sync::Arc;
 
-/// A job that retries for hours remembers only so many messages.
+/// Maximum number of messages kept per job, since a job may retry for hours.
 const MAX_MESSAGES: usize = 200;
 
 macro_rules! states {
     ($($name:ident $word:literal)*) => {
-        /// The state of a job. Each family uses its own.
+        /// The state of a job. Redis and Valkey use different variants.
         #[derive(Clone, Copy, PartialEq, Eq, Debug)]
         #[non_exhaustive]
         pub enum JobState {
@@ -19,7 +19,7 @@ macro_rules! states {
         }
 
         impl JobState {
-            /// As the server names it.
+            /// The state's name as the server reports it.
             pub const fn word(self) -> &'static str {
                 match self {
                     $(JobState::$name => $word,)*
@@ -32,7 +32,7 @@ macro_rules! states {
 states! {
     Connecting "connecting"
     Failed "failed"
-    // Redis: the target, the source, and the ends.
+    // Redis: states of the target, states of the source, and final states.
     AuthReply "auth-reply"
     HandshakeReply "handshake-reply"
     SyncslotsReply "syncslots-reply"
@@ -45,7 +45,7 @@ states! {
     StreamEof "stream-eof"
     Completed "completed"
     Canceled "canceled"
-    // Valkey, likewise.
+    // Valkey: states of the target, states of the source, and final states.
     WaitingForAck "waiting-for-ack"
     ReceivingSnapshot "receiving-snapshot"
     WaitingForPaused "waiting-for-paused"
@@ -67,11 +67,11 @@ states! {
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct JobMessage {
-    /// When, by the node's clock.
+    /// When it was sent or received, by the node's clock.
     pub at: Time,
     /// Whether this node sent it.
     pub is_sent: bool,
-    /// `SNAPSHOT-EOF`
+    /// The message's name, such as `SNAPSHOT-EOF`.
     pub name: String,
     /// The other node.
     pub peer: NodeId,
@@ -85,25 +85,25 @@ pub struct MigrationJob {
     pub id: NodeId,
     /// Whether the slots come to this node or its master.
     pub is_import: bool,
-    /// The slots.
+    /// The slots being migrated.
     pub slots: Arc<SlotSet>,
-    /// Who has them.
+    /// The node that gives up the slots.
     pub source: NodeId,
-    /// Who gets them.
+    /// The node that receives the slots.
     pub target: NodeId,
-    /// How far it is.
+    /// The job's current state.
     pub state: JobState,
-    /// Why it failed last.
+    /// The message of the latest failure.
     pub error: String,
-    /// When it ended for good.
+    /// When the job ended permanently. `None` while it is active or will be retried.
     pub ended: Option<Time>,
-    /// Since when the source holds back writes for it.
+    /// When the source paused writes for this job. `None` if they are not paused.
     pub paused_since: Option<Time>,
-    /// The messages so far.
+    /// The protocol messages sent and received so far.
     pub messages: Vec<JobMessage>,
-    /// The slots as they were asked for: `3300-3301 10-10`.
+    /// The slot ranges as requested, such as `3300-3301 10-10`.
     pub(super) ranges: String,
-    /// Whether this node knows it only from its master.
+    /// Whether this node is a replica that knows the job only from its master.
     pub(super) is_replicated: bool,
     pub(super) created: Time,
     pub(super) started: Time,
@@ -116,11 +116,11 @@ pub struct MigrationJob {
     pub(super) rdb_conn: Option<ConnId>,
     /// The keys as RESTORE commands: on the source until they are sent, on the target until it owns the slots.
     pub(super) snapshot: Arc<Vec<Argv>>,
-    /// The writes since the snapshot began, likewise.
+    /// The writes since the snapshot began: on the source until they are sent, on the target until it owns the slots.
     pub(super) stream: Vec<Argv>,
-    /// When the source's child is done with the snapshot.
+    /// When the source's child process finishes the snapshot.
     pub(super) snapshot_ends: Option<Time>,
-    /// The number of that child.
+    /// The process ID of the child that writes the snapshot.
     pub(super) child: u32,
     /// How many keys the slots had when they were last counted.
     pub(super) keys: usize,
@@ -165,7 +165,7 @@ impl MigrationJob {
         }
     }
 
-    /// Whether it has not ended. A failed import of Redis has not: it is tried again.
+    /// Whether the job has not ended. In Redis a failed import stays active, because it is retried.
     pub fn is_active(&self) -> bool {
         self.ended.is_none()
     }
@@ -231,7 +231,8 @@ pub(super) fn syncslots(message: &str) -> Argv {
     Argv::new(words.map(|word| Bytes::from(word.to_owned())))
 }
 
-/// Commands travel as a stream, which no client can send. They take no space in a socket's buffer.
+/// Sends commands as replication stream data, which ordinary clients cannot send. They take no space in the socket
+/// buffer.
 pub(super) fn send_commands(conn: ConnId, commands: Vec<Argv>, out: &mut Outbox) {
     out.send_client(conn, ClientData::Stream(ReplData::Commands { commands, bytes: 0 }));
 }

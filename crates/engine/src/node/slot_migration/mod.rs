@@ -1,11 +1,14 @@
-//! Atomic slot migration: a snapshot of the slots, then the writes since, then a short pause and a new owner.
+//! Atomic slot migration: the source sends a snapshot of the slots and the writes since, then briefly pauses writes
+//! while the target takes ownership.
 //!
-//! The source serves the slots until the end, so clients get no ASK. In Redis 8.8 the target drives it (`pull`), in
-//! Valkey the source (`push`); this file passes events to them.
+//! The source serves the slots until the end, so clients get no `ASK`. In Redis 8.8 the target drives the migration
+//! (`pull`), in Valkey the source (`push`). This file dispatches events to those two modules.
 //!
-//! Invariants: the target keeps what it receives outside its keyspace until it owns the slots, so a failure leaves
-//! nothing behind; the source sends its last write before it says that it has paused.
-//! Absent: bandwidth, so the target never lags; the keys reach the target's replicas only at the end.
+//! Invariants: the target keeps received data outside its keyspace until it owns the slots, so a failure leaves nothing
+//! behind; the source sends its last write before it reports that it has paused.
+//!
+//! Simplifications: bandwidth is not simulated, so the target never lags; the keys reach the target's replicas only at
+//! the end.
 
 mod commands;
 mod job;
@@ -35,7 +38,7 @@ const KEEPALIVE: &str = "PING";
 #[derive(Clone, Debug, Default)]
 pub(super) struct SlotMigrations {
     jobs: Vec<MigrationJob>,
-    /// Whether any job is active. Every write and every round asks.
+    /// Whether any job is active. Cached, because it is checked on every write and every event loop iteration.
     pub(super) is_active: bool,
     pub(super) pauses_writes: bool,
 }
@@ -57,7 +60,7 @@ fn message_of(command: &Argv) -> Option<Vec<String>> {
     is_message.then(|| command[2..].iter().map(text).collect())
 }
 
-/// Slot ranges from `3300 3301 10 10`.
+/// Parses slot ranges from pairs of bounds, such as `3300 3301 10 10`.
 fn read_bounds(words: &[&str]) -> Vec<(Slot, Slot)> {
     let slot = |word: &str| Slot::new(word.parse().ok()?);
     words.chunks_exact(2).filter_map(|pair| slot(pair[0]).zip(slot(pair[1]))).collect()
@@ -70,7 +73,7 @@ impl Node {
         &self.slot_migrations.jobs
     }
 
-    /// When the pause of writes for pushed slots ends at the latest.
+    /// The latest time at which the write pause of a source-driven migration ends.
     pub(super) fn migration_pause_end(&self) -> Option<Time> {
         let since = self.slot_migrations.jobs.iter().filter_map(|job| job.paused_since).max()?;
         Some(since + push::longest_pause(self))
@@ -128,7 +131,7 @@ impl Node {
         self.with_job(0, out, start);
     }
 
-    /// Handles an input of a job's connection; gives any other back.
+    /// Handles `input` if it belongs to a migration job's connection. Otherwise returns it.
     pub(super) fn migration_input(
         &mut self,
         now: Time,
@@ -220,7 +223,7 @@ impl Node {
         });
     }
 
-    /// Each `serverCron` while a job is active.
+    /// Sends keepalives and checks timeouts. Runs on each `serverCron` while a job is active.
     pub(super) fn migration_cron(&mut self, now: Time, new_second: bool, out: &mut Outbox) {
         self.with_active_jobs(out, |node, job, out| {
             if let Some(conn) = job.conn.filter(|_| new_second && job.state != JobState::Connecting)
@@ -236,7 +239,7 @@ impl Node {
         });
     }
 
-    /// At the end of each round while a job is active: roles and owners may have changed.
+    /// Checks active jobs against changes of role and slot ownership, at the end of each event loop iteration.
     pub(super) fn migration_before_sleep(&mut self, now: Time, out: &mut Outbox) {
         self.with_active_jobs(out, |node, job, out| match node.migration_kind() {
             Some(Pull) => pull::check_cluster(node, job, now, out),
@@ -244,7 +247,7 @@ impl Node {
         });
     }
 
-    /// A write was executed here: exports of its slot pass it on, and a flush ends all jobs.
+    /// Forwards an executed write to the jobs that export its slot. A flush ends all jobs.
     pub(super) fn migrate_write(&mut self, now: Time, command: &Argv, out: &mut Outbox) {
         if matches!(command.name().as_str(), "flushall" | "flushdb") {
             return self.with_active_jobs(out, |node, job, out| match node.migration_kind() {

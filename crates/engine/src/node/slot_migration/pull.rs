@@ -20,7 +20,7 @@ pub(super) const NOT_STABLE: &str =
     "ERR all slot states must be STABLE to start a slot migration task.";
 pub(super) const ON_REPLICA: &str = "ERR slot migration not allowed on replica.";
 
-/// `Import task <id>`.
+/// The job's name in log lines, such as `Import task <id>`.
 fn title(job: &MigrationJob) -> String {
     format!("{} task {}", if job.is_import { "Import" } else { "Migrate" }, job.id)
 }
@@ -52,7 +52,7 @@ fn peer_address(node: &Node, job: &MigrationJob) -> String {
     address.map(|address| address.to_string()).unwrap_or_default()
 }
 
-/// The target begins an attempt, with whoever owns the slots now.
+/// Starts an import attempt on the target, from the current owner of the slots.
 pub(super) fn start(node: &mut Node, job: &mut MigrationJob, now: Time, out: &mut Outbox) {
     let Some(owner) = node.sole_owner(&job.slots).filter(|owner| *owner != PeerIx::MYSELF) else {
         return cancel(node, job, now, "slots configuration updated", out);
@@ -114,7 +114,7 @@ pub(super) fn disconnected(
     }
 }
 
-/// The source gets a message on a connection that has no job yet.
+/// Handles, on the source, a message on a connection that has no job yet.
 pub(super) fn accept(
     node: &mut Node,
     now: Time,
@@ -211,7 +211,7 @@ fn end_snapshot(node: &mut Node, job: &mut MigrationJob, now: Time, out: &mut Ou
     }
 }
 
-/// A message of the other node.
+/// Handles a message from the job's other node.
 pub(super) fn receive(
     node: &mut Node,
     job: &mut MigrationJob,
@@ -312,7 +312,7 @@ fn log_trim(job: &MigrationJob, keys: usize, out: &mut Outbox) {
     );
 }
 
-/// An attempt ends. An import stays active, for the next one.
+/// Fails the current attempt. An import stays active so that it is retried.
 fn fail(node: &mut Node, job: &mut MigrationJob, now: Time, why: &str, out: &mut Outbox) {
     let channel = match job.state {
         AccumulateBuffer | SendBulkAndStream => "rdbchannel-transfer",

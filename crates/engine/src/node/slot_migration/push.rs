@@ -17,7 +17,7 @@ use crate::words::{Argv, Millis, NodeId, Time};
 pub(super) const ON_REPLICA: &str = "ERR Slot migration can only be used on primary nodes.";
 pub(super) const MANUAL: &str = "ERR Slots are being manually migrated";
 
-/// `{name: …, operation: export, target_node_id: …, slots: …}`.
+/// Describes a job for the log: `{name: …, operation: export, target_node_id: …, slots: …}`.
 fn describe(job: &MigrationJob) -> String {
     let (operation, side) = if job.is_import { ("import", "source") } else { ("export", "target") };
     let peer = if job.peer() == NodeId::ZERO { "unknown".into() } else { job.peer().to_string() };
@@ -42,7 +42,7 @@ fn advance(job: &mut MigrationJob, now: Time, state: JobState, out: &mut Outbox)
     (job.state, job.updated) = (state, now);
 }
 
-/// The source begins.
+/// Starts an export on the source by connecting to the target.
 pub(super) fn start(node: &mut Node, job: &mut MigrationJob, now: Time, out: &mut Outbox) {
     log(
         "Slot migration initiated through CLUSTER MIGRATESLOTS command:",
@@ -76,7 +76,7 @@ pub(super) fn connected(node: &Node, job: &mut MigrationJob, now: Time, out: &mu
     advance(job, now, ReadingEstablish, out);
 }
 
-/// A password may contain anything, and a message is split at spaces.
+/// Hex-encodes credentials, because a password may contain spaces and messages are split at spaces.
 fn hex(text: &str) -> String {
     text.bytes().map(|byte| format!("{byte:02x}")).collect()
 }
@@ -119,7 +119,7 @@ pub(super) fn disconnected(
     }
 }
 
-/// The target gets a message on a connection that has no job yet.
+/// Handles, on the target, a message on a connection that has no job yet.
 pub(super) fn accept(
     node: &mut Node,
     now: Time,
@@ -155,7 +155,7 @@ pub(super) fn accept(
     Ok(())
 }
 
-/// A message of the other node.
+/// Handles a message from the job's other node.
 pub(super) fn receive(
     node: &mut Node,
     job: &mut MigrationJob,
@@ -301,7 +301,7 @@ pub(super) fn check_cluster(node: &mut Node, job: &mut MigrationJob, now: Time, 
 }
 
 impl Node {
-    /// A replica hears from its master that an import has begun or ended.
+    /// Handles, on a replica, its master's notice that an import has begun or ended.
     pub(in crate::node) fn follow_import(&mut self, now: Time, command: &Argv, out: &mut Outbox) {
         let words = message_of(command).unwrap_or_default();
         match &words.iter().map(String::as_str).collect::<Vec<_>>()[..] {

@@ -1,4 +1,4 @@
-//! What both protocols do with connections, keys and slots.
+//! Steps that Redis's and Valkey's atomic slot migration share: connecting, snapshotting keys, and taking over slots.
 
 use super::job::{MigrationJob, send_commands};
 use crate::data::dump::dump;
@@ -17,7 +17,7 @@ impl Node {
         Some(out.connect(address, Port::Client))
     }
 
-    /// Closes a job's connections, drops its data, and lets writes go on.
+    /// Closes a job's connections, drops its buffered data, and ends its write pause.
     pub(super) fn release_job(&mut self, job: &mut MigrationJob, now: Time, out: &mut Outbox) {
         for conn in [job.conn.take(), job.rdb_conn.take()].into_iter().flatten() {
             out.close(conn);
@@ -29,7 +29,7 @@ impl Node {
         }
     }
 
-    /// Starts the child that writes the slots' keys, and gives its number.
+    /// Forks the child process that snapshots the slots' keys, and returns its process ID.
     pub(super) fn begin_snapshot(&mut self, job: &mut MigrationJob, now: Time) -> u32 {
         let keys = job.slots.iter().flat_map(|slot| self.keyspace.slot_keys(slot));
         let restore = |key: &Bytes| {
@@ -58,7 +58,7 @@ impl Node {
         slots.iter().map(|slot| self.keyspace.count_in_slot(slot)).sum()
     }
 
-    /// Who owns all of these slots, if one node does.
+    /// The node that owns all of these slots, if there is one.
     pub(super) fn sole_owner(&self, slots: &SlotSet) -> Option<PeerIx> {
         let owner = self.cluster.owner(slots.iter().next()?)?;
         slots.without(self.cluster.peer(owner).slots()).is_empty().then_some(owner)
@@ -93,7 +93,7 @@ impl Node {
 }
 
 impl MigrationJob {
-    /// Sends the snapshot and the writes since, if the child is done; says whether it was.
+    /// Sends the snapshot and the writes since, if the child process has finished. Returns whether it had.
     pub(super) fn finish_snapshot(&mut self, node: &mut Node, now: Time, out: &mut Outbox) -> bool {
         let Some(conn) = self.conn.filter(|_| self.snapshot_ends.is_some_and(|end| end <= now))
         else {

@@ -1,4 +1,4 @@
-//! Nodes die, are suspected, agreed about, replaced, and come back.
+//! Tests failure detection, automatic failover, and the return of failed nodes.
 
 use super::TestCluster;
 use crate::shapes::Fact;

@@ -1,4 +1,4 @@
-//! Nodes meet, agree on slots and follow one another.
+//! Tests handshakes, agreement on slots and replicas, epoch collisions and `CLUSTER FORGET`.
 
 use super::TestCluster;
 use crate::shapes::Fact;

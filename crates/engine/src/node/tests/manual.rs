@@ -1,4 +1,4 @@
-//! An operator moves a shard's master.
+//! Tests manual failover in its default, `FORCE` and `TAKEOVER` modes.
 
 use super::TestCluster;
 use crate::shapes::Fact;

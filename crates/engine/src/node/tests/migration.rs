@@ -1,4 +1,4 @@
-//! Slots move by command, and replicas move to masters that have none.
+//! Tests slot ownership changes by command, and replica migration to orphaned masters.
 
 use super::TestCluster;
 use crate::shapes::{Epoch, Fact};

@@ -1,7 +1,7 @@
-//! Nodes on a wire: a small world, to check the protocol without the real one.
+//! A minimal test harness that connects nodes directly, to test the cluster protocol without a `World`.
 //!
-//! Every packet takes the same time, every process ticks a little slower than every 100 ms. What
-//! a network can do is absent here; `sim` has it.
+//! Every packet has the same latency, and every process ticks a little slower than every 100 ms. Realistic network
+//! behaviour is simulated only in `sim`.
 
 mod failover;
 mod joining;
@@ -21,7 +21,7 @@ use crate::words::{HostPort, Millis, NodeId, Rng, Seed, Slot, SlotSet, Time};
 use std::collections::{BTreeMap, VecDeque};
 use std::net::SocketAddr;
 
-/// How long everything takes that travels.
+/// The latency of every packet.
 const LATENCY_US: u64 = 100;
 
 enum Event {
@@ -34,11 +34,11 @@ struct Process {
     server: Server,
     disk: Disk,
     life: u32,
-    /// What waits in the kernel while the process is frozen.
+    /// Inputs queued while the process is frozen. `None` if it is not frozen.
     frozen: Option<VecDeque<Input>>,
 }
 
-/// Some nodes, their connections, and what is under way.
+/// A set of nodes, with their connections and pending events.
 pub(super) struct TestCluster {
     pub(super) now: Time,
     processes: Vec<Process>,
@@ -53,7 +53,7 @@ pub(super) struct TestCluster {
 }
 
 impl TestCluster {
-    /// Servers that know nobody yet.
+    /// Starts servers that have not met each other yet.
     pub(super) fn new(nodes: usize, seed: u64, timeout: u64) -> TestCluster {
         let mut ring = TestCluster {
             now: Time::from_unix_s(1_700_000_000),
@@ -84,7 +84,7 @@ impl TestCluster {
         ring
     }
 
-    /// Masters with equal shares, and one replica for each if `replicas`; all agree and are ok.
+    /// Builds a formed cluster whose masters have equal shares of the slots, with `replicas` replicas in total.
     pub(super) fn cluster(masters: usize, replicas: usize, seed: u64, timeout: u64) -> TestCluster {
         let mut ring = TestCluster::new(masters + replicas, seed, timeout);
         let share = usize::from(Slot::COUNT).div_ceil(masters);
@@ -132,7 +132,7 @@ impl TestCluster {
         self.perform(ix, out);
     }
 
-    /// The process ends at once; the kernel closes its connections.
+    /// Kills a process immediately, and closes its connections.
     pub(super) fn kill(&mut self, ix: usize) {
         let process = &mut self.processes[ix];
         process.disk = process.node.take().expect("it runs").disk();
@@ -145,11 +145,11 @@ impl TestCluster {
         }
     }
 
-    /// SIGSTOP: the process does nothing; what comes in waits.
+    /// Pauses a process as `SIGSTOP` does. Its input is queued.
     pub(super) fn freeze(&mut self, ix: usize) {
         self.processes[ix].frozen = Some(VecDeque::new());
     }
-    /// SIGCONT.
+    /// Resumes a frozen process as `SIGCONT` does, and delivers its queued input.
     pub(super) fn thaw(&mut self, ix: usize) {
         for input in self.processes[ix].frozen.take().expect("it is frozen") {
             self.step(ix, input);
@@ -157,7 +157,7 @@ impl TestCluster {
         let life = self.processes[ix].life;
         self.schedule(Millis(1), Event::Cron { node: ix, life });
     }
-    /// Nothing passes between two nodes any more, either way.
+    /// Blocks all traffic between two nodes, in both directions.
     pub(super) fn cut(&mut self, one: usize, other: usize) {
         self.cut.push((one, other));
     }
@@ -195,7 +195,7 @@ impl TestCluster {
         }
         self.now = until;
     }
-    /// Runs until something is true, and says how long that took in ms; fails after a minute.
+    /// Runs until `what` is true, and returns the elapsed milliseconds. Panics after a simulated minute.
     pub(super) fn run_until(&mut self, what: impl Fn(&TestCluster) -> bool) -> u64 {
         let began = self.now;
         while !what(self) {
@@ -214,7 +214,7 @@ impl TestCluster {
     pub(super) fn id(&self, ix: usize) -> NodeId {
         self.view(ix).myself()
     }
-    /// Where `other` stands in the view of `ix`.
+    /// The index of `other` in the node table of node `ix`.
     pub(super) fn place(&self, ix: usize, other: NodeId) -> PeerIx {
         self.view(ix).find(&other).expect("it is known")
     }

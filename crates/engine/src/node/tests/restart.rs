@@ -1,4 +1,4 @@
-//! `nodes.conf` outlives the process.
+//! Tests that a node restores its cluster state from `nodes.conf` after a restart.
 
 use super::TestCluster;
 use crate::shapes::Epoch;

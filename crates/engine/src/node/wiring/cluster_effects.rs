@@ -1,4 +1,4 @@
-//! What follows from the cluster's decisions for replication, clients and keys.
+//! Applies the cluster subsystem's decisions, such as role changes and lost slots, to replication, clients and keys.
 //!
 //! In Redis: `replicationSetMaster`, `disconnectAllBlockedClients`, `emptyData`, `delKeysInSlot`.
 
@@ -20,7 +20,7 @@ pub(super) struct OtherSubsystems<'a> {
     pub replication: &'a mut Replication,
     pub clients: &'a mut Clients,
     pub keyspace: &'a mut Keyspace,
-    /// Whatever follows for them ends their rest.
+    /// The node's `at_rest` flag, which is cleared whenever a cluster decision affects these subsystems.
     pub at_rest: &'a mut bool,
 }
 
@@ -98,7 +98,7 @@ impl OtherSubsystems<'_> {
 
     fn follow(&mut self, master: NodeId, at: HostPort, cx: &mut StepContext<'_>) {
         self.in_replication(master, cx, Replication::leave_master);
-        // Who waits for the end of a pause stays, and will be redirected.
+        // Clients that only wait for a pause to end stay connected, and are redirected later.
         for conn in self.clients.blocked(|blocked| !matches!(blocked, Blocked::Paused { .. })) {
             self.clients.reply(conn, Reply::error(ROLE_CHANGED), &mut cx.with(&*self.replication));
             self.disconnect(conn, cx);
@@ -106,7 +106,8 @@ impl OtherSubsystems<'_> {
         self.in_replication(master, cx, |replication, cx| replication.set_master(at, cx));
     }
 
-    /// In Redis 7.0, here and nowhere else. Who watches or kept one is not told.
+    /// Deletes the keys of these slots. In Redis 7.0 the deletion is not propagated, and clients that watch or track a
+    /// key are not notified.
     fn drop_keys(&mut self, slots: &SlotSet, out: &mut Outbox) {
         let mut count = 0;
         for slot in slots.iter() {

@@ -1,4 +1,5 @@
-//! Connections. A client's may be a replica's, so both subsystems hear what becomes of it.
+//! Replies to clients and closes their connections. A client may be a replica, so both the client and the replication
+//! subsystem are updated.
 //!
 //! In Redis: `freeClient`, `writeToClient` (networking.c).
 
@@ -24,7 +25,7 @@ impl Node {
         self.in_clients(now, out, |clients, cx| clients.reply(conn, reply, cx));
     }
 
-    /// Words an error as this version does, and counts the reply for its client.
+    /// Translates an error to this server version's wording, and adds the reply's size to the client's output bytes.
     fn adapt_reply(&mut self, conn: ConnId, reply: Reply) -> Reply {
         let translated =
             reply.as_error().and_then(|text| self.profile.translate(Section::Errors, text));
@@ -35,13 +36,14 @@ impl Node {
         reply
     }
 
-    /// Closes a client's connection from this side; what was said to it still arrives.
+    /// Closes a client's connection from the server side. Replies already sent still arrive.
     pub(in crate::node) fn disconnect(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
         let (_, mut others, mut cx) = self.subsystems(now, out);
         others.disconnect(conn, &mut cx);
     }
 
-    /// The kernel took only `written` bytes of the first of these, and none of the others.
+    /// Buffers output that the kernel did not accept: it took only `written` bytes of the first item of `unsent`, and
+    /// none of the rest.
     pub(in crate::node) fn client_unsent(
         &mut self,
         conn: ConnId,
@@ -53,7 +55,7 @@ impl Node {
         self.clients.keep_unsent(conn, unsent, bytes);
     }
 
-    /// The kernel has room again.
+    /// Resumes sending to a client whose kernel send buffer has space again.
     pub(in crate::node) fn client_writable(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
         self.replication.keep_unsent(conn, 0);
         self.clients.writable(now, conn, out);
@@ -62,13 +64,13 @@ impl Node {
         }
     }
 
-    /// How many connections its bus has if every node has both of its links. In Redis:
+    /// The number of bus connections, assuming an inbound and an outbound link for every other node. In Redis:
     /// `getClusterConnectionsCount`.
     pub(in crate::node) fn bus_connections(&self) -> usize {
         if self.config.cluster_enabled { 2 * self.cluster.known().saturating_sub(1) } else { 0 }
     }
 
-    /// Closes a connection and forgets what its kernel was not given yet.
+    /// Closes a connection and discards the output that has not been passed to the kernel yet.
     pub(in crate::node) fn close_at_once(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
         out.effects
             .retain(|effect| !matches!(effect, Effect::SendClient { conn: to, .. } if *to == conn));
@@ -82,14 +84,15 @@ impl Node {
         std::mem::take(&mut self.aborted)
     }
 
-    /// Its link to a node that it knows has been up for long.
+    /// Sets up the outbound bus link to a known node as if it had been connected for a long time.
     #[doc(hidden)]
     pub fn restore_link(&mut self, now: Time, peer: &NodeId, conn: ConnId, cards: &mut Cards) {
         let timeout = self.config.cluster_node_timeout;
         self.cluster.restore_link(now, peer, conn, timeout, &mut self.rng, cards);
     }
 
-    /// So has the link of that node to it: `ends` are the other's address and its own.
+    /// Sets up the inbound bus link from a known node as if it had been connected for a long time. `ends` are the
+    /// peer's address and the local one.
     #[doc(hidden)]
     pub fn restore_inbound(
         &mut self,

@@ -1,4 +1,4 @@
-//! Between the disk and the others: the start of a process, what takes time, and what is left of it.
+//! Connects persistence to the other subsystems: loading at startup, periodic saving, and the files left after a crash.
 //!
 //! In Redis: `main`, `serverCron` (server.c). Spec: replication 9, bus 9.
 
@@ -44,7 +44,8 @@ impl Node {
         }
     }
 
-    /// Each `serverCron`: what takes time is looked at again, and snapshots that are due are made.
+    /// Runs on each `serverCron`: advances loading, full synchronization and shutdown, and takes snapshots that are
+    /// due.
     #[inline]
     pub(in crate::node) fn persistence_cron(&mut self, now: Time, out: &mut Outbox) {
         self.persistence.end_start(out);

@@ -1,7 +1,8 @@
-//! Between the subsystems: each is given its turn here, and what one leaves is carried to the next.
+//! Connects a node's subsystems: builds the context for a call into each one, and passes its results to the others.
 //!
-//! Invariant: a subsystem gets itself and a [`StepContext`], never the node. So whatever concerns two subsystems is in this folder,
-//! in the event loop or in a command, and the order in which they act can be read there.
+//! Invariant: a subsystem receives only itself and a [`StepContext`], never the node. All code that involves two
+//! subsystems is therefore in this folder, in the event loop or in a command, where the order of their calls is
+//! visible.
 
 mod cluster_effects;
 mod connections;
@@ -72,7 +73,7 @@ impl Node {
         )
     }
 
-    /// A turn of MIGRATE, which may be its last.
+    /// Runs `act` on the `MIGRATE` state, and finishes the command if `act` returns its result.
     pub(super) fn in_migrations(
         &mut self,
         now: Time,
@@ -86,7 +87,7 @@ impl Node {
         }
     }
 
-    /// REPLICAOF, where there is no cluster to decide whom to follow.
+    /// Handles `REPLICAOF` outside cluster mode: replicates `at`, or becomes a master if it is `None`.
     pub(super) fn replicate(&mut self, now: Time, at: Option<HostPort>, out: &mut Outbox) {
         let (cluster, mut others, mut cx) = self.subsystems(now, out);
         let master = cluster.my_master().unwrap_or(NodeId::ZERO);

@@ -1,4 +1,5 @@
-//! The way of a write: to the file and the stream on a master, from the stream to the keys on a replica.
+//! Propagates writes: a master appends them to the AOF and the replication stream, and a replica applies the stream to
+//! its keys.
 //!
 //! In Redis: `propagateNow` (server.c), `replicationFeedSlaves`, `replicationFeedStreamFromMasterStream`.
 //! Spec: replication 2 and 5.
@@ -64,7 +65,7 @@ impl Node {
         out: &mut Outbox,
     ) {
         for command in commands {
-            // A command may end the link it came by (a role change); the rest is then not ours.
+            // A command may close the link that it arrived on (a role change). The remaining commands are then dropped.
             if self.replication.master_link().is_none_or(|(link, _)| link != conn) {
                 return;
             }
@@ -85,7 +86,7 @@ impl Node {
         }
     }
 
-    /// A replica for which too much waits then is closed.
+    /// Appends a command to the replication stream, and closes replicas that then exceed their output buffer limit.
     fn append(&mut self, now: Time, command: Argv, out: &mut Outbox) {
         for conn in self.replication.append(command, self.config.repl_backlog_size) {
             self.in_clients(now, out, |clients, cx| clients.check_output(conn, cx));

@@ -1,4 +1,4 @@
-//! The way of a dataset: from the keys of a master to those of its replica, and what else happens on their link.
+//! Full synchronization: copies a master's dataset to its replica, and runs the periodic work on the replication link.
 //!
 //! In Redis: `replicationCron`, `readSyncBulkPayload`, `startBgsaveForReplication`. Spec: replication 3 and 4.
 
@@ -13,7 +13,7 @@ use crate::words::Time;
 use slotlab_context::internal::OutboxExt;
 
 impl Node {
-    /// Once a second, first at the start of the process.
+    /// Runs once a second, starting with the process's first cron tick.
     pub(in crate::node) fn replication_cron(&mut self, now: Time, out: &mut Outbox) {
         if self.in_replication(now, out, Replication::gives_up_on_master) {
             self.drop_master_link(now, out);
@@ -29,7 +29,7 @@ impl Node {
         }
     }
 
-    /// A child takes the dataset as it is to all replicas that wait for one.
+    /// Forks a child process that sends the current dataset to all replicas waiting for a full synchronization.
     pub(in crate::node) fn fork_for_replicas(&mut self, now: Time, out: &mut Outbox) {
         let (pid, keyspace) = (self.persistence.fork(), self.keyspace.clone());
         self.in_replication(now, out, |replication, cx| replication.begin_fork(pid, &keyspace, cx));
@@ -60,7 +60,7 @@ impl Node {
         }
     }
 
-    /// Drops the connection and what was under way on it.
+    /// Closes the connection to the master and abandons any transfer on it.
     pub(in crate::node) fn drop_master_link(&mut self, now: Time, out: &mut Outbox) {
         if let Some(conn) = self.replication.master_conn() {
             out.close(conn);
@@ -68,13 +68,14 @@ impl Node {
         }
     }
 
-    /// Redis hears nothing while it loads: that a link is gone it notices afterwards. Here it loads the rest at once.
+    /// Handles the loss of the link to the master. Redis notices it only after it has finished loading, so a load in
+    /// progress is completed first.
     pub(in crate::node) fn master_link_closed(&mut self, now: Time, out: &mut Outbox) {
         self.take_dataset(now, out);
         self.in_replication(now, out, Replication::link_closed);
     }
 
-    /// Whether a dataset is read as it comes, and no file is made of it. In Redis: `useDisklessLoad`.
+    /// Whether a dataset is loaded directly from the socket, without an RDB file. In Redis: `useDisklessLoad`.
     fn loads_from_socket(&self) -> bool {
         let way = self.config.get("repl-diskless-load");
         way.as_deref() == Some("on-empty-db") && self.keyspace.is_empty()
@@ -97,7 +98,7 @@ impl Node {
         }
     }
 
-    /// A file has replaced `dump.rdb` by the time that it turns out to be unreadable.
+    /// Rejects an unreadable RDB from the master. With disk-based loading it has already replaced `dump.rdb`.
     #[inline(never)]
     fn refuse_dataset(&mut self, now: Time, file: Saved, out: &mut Outbox) {
         let format = file.format();
@@ -117,15 +118,15 @@ impl Node {
         }
     }
 
-    /// The dataset that is being loaded, if any, replaces the own one.
+    /// Replaces this node's dataset with the one that is being loaded from the master, if any.
     fn take_dataset(&mut self, now: Time, out: &mut Outbox) {
         let Some((file, history)) = self.replication.loading_file() else { return };
         let snapshot = file.shared();
-        // A world reports each loss earlier, from its history of operations.
+        // A world reports each lost write earlier, from its history of operations.
         if !out.is_for_world() {
             self.replication.note_lost_writes(&self.keyspace, &snapshot, keys_of, out);
         }
-        // What no file has counts as a change.
+        // A dataset that is not in any file counts as an unsaved change.
         if self.loads_from_socket() {
             self.persistence.changed(1);
         } else {

@@ -1,4 +1,5 @@
-//! The syntax of a fingerprint's text, hashed with FNV-1a as it is written.
+//! Writes values in the text syntax that fingerprints are defined on, and hashes that text with FNV-1a as it is
+//! written.
 
 use crate::words::{Host, Millis, NodeId, SlotSet, Time};
 use bytes::Bytes;
@@ -29,7 +30,7 @@ impl Encoder {
     pub(super) fn display(&mut self, value: &dyn Display) {
         write!(self, "{value}").expect("hashing cannot fail");
     }
-    /// `a b` and a newline.
+    /// Writes the values separated by spaces, then a newline.
     pub(super) fn line(&mut self, values: &[&dyn Encode]) {
         for (nth, value) in values.iter().enumerate() {
             self.text(if nth == 0 { "" } else { " " });
@@ -37,14 +38,14 @@ impl Encoder {
         }
         self.text("\n");
     }
-    /// `Name(a, b)`
+    /// Writes `Name(a, b)`.
     pub(super) fn tuple(&mut self, name: &str, values: &[&dyn Encode]) {
         self.text(name);
         self.text("(");
         self.separated(&mut values.iter().copied());
         self.text(")");
     }
-    /// `Name { a: 1, b: 2 }`
+    /// Writes `Name { a: 1, b: 2 }`.
     pub(super) fn record(&mut self, name: &str, fields: &[(&str, &dyn Encode)]) {
         self.text(name);
         for (nth, (field, value)) in fields.iter().enumerate() {
@@ -70,7 +71,7 @@ impl Write for Encoder {
     }
 }
 
-/// Numbers, and values whose text Redis defines.
+/// Implements `Encode` through `Display`, for numbers and for values whose text Redis defines.
 macro_rules! encode_as_displayed {
     ($($type:ty),+) => {$(
         impl Encode for $type {

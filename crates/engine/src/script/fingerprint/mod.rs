@@ -1,8 +1,8 @@
 //! Fingerprints: a hash that tells whether two runs reached the same state.
 //!
-//! Links, recordings and hand-ins store it, so the hashed text is a stored format. This is version 1. Its names are
-//! spelled out in `disk` and `packets`: renaming or adding a Rust field does not change a fingerprint.
-//! Absent: the values of keys, of which only the number in each saved file counts.
+//! Links, recordings and exercise submissions store fingerprints, so the hashed text is a stored format. This is
+//! version 1. Its names are spelled out in `disk` and `packets`, so renaming or adding a Rust field does not change a
+//! fingerprint. The values of keys are not hashed, only the number of keys in each saved file.
 
 mod disk;
 mod encoder;

@@ -1,4 +1,5 @@
-//! Applications in the world: their connections and timers, and their calls in the history.
+//! Runs simulated applications in the world: manages their connections and timers, and records their calls in the
+//! history.
 
 pub(crate) mod keys;
 mod process;
@@ -42,14 +43,14 @@ struct Socket {
     conn: ConnId,
     address: NodeAddress,
     node: Option<ContainerIx>,
-    /// Whether its end will be a TCP reset.
+    /// Whether the connection will end with a TCP reset.
     is_reset: bool,
     /// The commands that wait for a reply, with their attempts if they are recorded.
     unanswered: VecDeque<(SendPurpose, Option<AttemptId>)>,
 }
 
 impl ApplicationClient {
-    /// Its process, unless it works on the user's keys.
+    /// The process of an application that writes its own keys. `None` for one that adds or requests the user's keys.
     pub(in crate::sim) fn writer(&self) -> Option<&ApplicationProcess> {
         if let Process::Writing(process) = &self.process { Some(process) } else { None }
     }
@@ -174,7 +175,7 @@ impl World {
             ClientEvent::Closed => {
                 let (is_reset, unanswered) =
                     (socket.is_reset, std::mem::take(&mut socket.unanswered));
-                // While the server still has its end, closing ours sends a packet.
+                // If the server's endpoint is still open, keep the socket, because closing it must send a packet.
                 if is_gone {
                     sockets.remove(index);
                 }
@@ -185,7 +186,8 @@ impl World {
         self.step_application(client, input, trace)
     }
 
-    /// Gives an application an input and carries out its outputs. `None` if there is none, or it ends.
+    /// Passes an input to an application and performs its effects. `None` if the client is not an application, or has
+    /// ended.
     #[inline(never)]
     pub(super) fn step_application(
         &mut self,
@@ -299,7 +301,7 @@ impl World {
         Some(())
     }
 
-    /// Records a command, and returns its connection.
+    /// Records a command in the history, and returns the connection to send it on.
     fn record_send(
         &mut self,
         client: ClientId,
@@ -354,7 +356,7 @@ impl World {
         }
     }
 
-    /// An application is stopped, perhaps in the middle of a call.
+    /// Records the end of an application, which may be stopped in the middle of a call.
     pub(super) fn record_application_end(
         &mut self,
         client: ClientId,
@@ -369,7 +371,7 @@ impl World {
         self.end_interrupted(id)
     }
 
-    /// The server that an application means by an address, whether or not it runs.
+    /// The server that an address refers to for this application, even if it is not running.
     fn node_at(&self, client: ClientId, address: &NodeAddress) -> Option<ContainerIx> {
         let client = self.clients.all.get(&client)?;
         let ClientKind::Application(application) = &client.kind else { return None };

@@ -1,15 +1,14 @@
-//! Connections of programs outside of the simulation: a real client on a real socket.
+//! Connections of external clients: real programs on real sockets, whose bytes are relayed into the simulation.
 //!
-//! They come from the host, as whatever runs beside the containers does, and say what they say in
-//! bytes. Each piece that a socket gave is an [`Action`](crate::sim::Action), so that a run with outside
-//! clients is told by its spec, seed and actions as any other. What they are answered goes to
-//! [`Log::answer`]: nobody inside keeps it.
+//! They connect from the simulated host. Each chunk read from a socket is an [`Action`](crate::sim::Action), so a run
+//! with external clients is determined by its spec, seed and actions like any other. Replies go to [`Log::answer`] and
+//! are not stored.
 //!
-//! Invariants: their packets take no time and no randomness of the network's; the real ones took theirs
-//! already. Rules of the network hold for them as for all. What their sockets have not taken yet is no
-//! more than a kernel would hold, but for the end of an answer that began before: the node counts that as
-//! not written.
-//! Absent: sockets (the `serve` crate); the replication stream, which no program outside gets.
+//! Invariants: their packets have no simulated latency and use no network randomness, since the real packets already
+//! took time. Network rules apply to them as usual. The output that their sockets have not accepted is limited as by a
+//! kernel buffer; only the rest of a partly sent reply may exceed the limit, and the node counts that as unwritten.
+//!
+//! The real sockets are in the `serve` crate. External clients never get the replication stream.
 
 use crate::node::io::{ConnId, Port};
 use crate::shapes::action::{Place, Verdict};
@@ -27,16 +26,17 @@ use crate::sim::transport::Dial;
 use bytes::Bytes;
 use std::net::SocketAddrV4;
 
-/// A connection of a program outside.
+/// The connection of an external client.
 #[derive(Clone, Debug)]
 pub(in crate::sim) struct ExternalClient {
     pub(in crate::sim) conn: ConnId,
     open: bool,
-    /// What it said before the connection was open.
+    /// Data that the client sent before the connection was open.
     waiting: Vec<Bytes>,
-    /// How many bytes of what it was answered its socket has not taken.
+    /// The number of reply bytes that the real socket has not accepted yet.
     unread: u64,
-    /// Whether the answer that the node has to write again, since it did not fit, is on its way already.
+    /// Whether a reply that did not fit has already been forwarded in full, so that the node's retry must not send it
+    /// again.
     begun: bool,
     /// Whether the end of the connection will be a TCP reset.
     is_reset: bool,
@@ -104,7 +104,8 @@ impl World {
         }
     }
 
-    /// An external client or an application sees the end of this connection as a reset. Other clients cannot tell.
+    /// Marks a connection so that an external client or an application sees its close as a reset. Other clients cannot
+    /// tell the difference.
     pub(in crate::sim) fn end_with_reset(&mut self, conn: ConnId) {
         if let Some(outside) = self.outside_at(conn) {
             outside.is_reset = true;
@@ -134,7 +135,7 @@ impl World {
         !again
     }
 
-    /// The socket of a program outside took some of what it was answered.
+    /// Records that an external client's real socket has accepted `bytes` of its replies.
     pub(in crate::sim) fn outside_took(&mut self, client: ClientId, bytes: u64, log: &mut dyn Log) {
         let Some(outside) = self.outside_mut(client) else { return };
         outside.unread = outside.unread.saturating_sub(bytes);
@@ -161,7 +162,7 @@ impl World {
         }
     }
 
-    /// Whether a program outside holds this end.
+    /// Whether an external client owns this endpoint.
     pub(in crate::sim) fn is_outside(&self, end: End) -> bool {
         let End::Client(client) = end else { return false };
         self.clients.all.get(&client).is_some_and(|c| matches!(c.kind, ClientKind::Outside(_)))

@@ -1,7 +1,7 @@
-//! Programs on a terminal or in a pipe: `redis-cli` in all its forms.
+//! Runs simulated client programs: `redis-cli` in all its modes, container shell scripts and workloads.
 //!
-//! A program asks for one thing at a time ([`crate::cli::io`]); the world carries it out with real
-//! connections in virtual time and resumes it with the answer.
+//! A program makes one request at a time ([`crate::cli::io`]). The world performs it with simulated connections in
+//! virtual time, and resumes the program with the result.
 
 mod operations;
 mod shell_script;
@@ -41,7 +41,7 @@ struct Link {
     replies: VecDeque<Reply>,
 }
 
-/// What a program runs.
+/// The kind of a program, with its state.
 #[derive(Clone, Debug)]
 enum ProgramKind {
     RedisCli(Box<Process>),
@@ -79,21 +79,21 @@ impl ProgramKind {
 pub(in crate::sim) struct ClientProgram {
     run: ProgramKind,
     operations: OpenOperations,
-    /// What it waits for.
+    /// The request that it is blocked on.
     pub(in crate::sim) waiting: Option<Request>,
     links: BTreeMap<LinkId, Link>,
-    /// What was typed or piped and not read yet.
+    /// Typed or piped input that has not been read yet.
     stdin: VecDeque<u8>,
     stdin_ended: bool,
     /// Whether it has read the end of its input.
     read_the_end: bool,
-    /// Counts requests: a wake-up for an earlier one is ignored.
+    /// Counts requests, so that a wake-up for an earlier one is ignored.
     turn: u32,
-    /// The container that ends with it.
+    /// The container that exits when this program does.
     pub(in crate::sim) owner: Option<ContainerIx>,
 }
 
-/// How a program is started.
+/// The parameters for starting a program.
 struct Command<'a> {
     run: ProgramKind,
     stdin: Option<&'a str>,
@@ -101,9 +101,9 @@ struct Command<'a> {
 }
 
 impl World {
-    /// Whether a script or `redis-cli --cluster` is at work, or a container is about to run one.
+    /// Whether a script or `redis-cli --cluster` is running, or a container is about to run one.
     pub(crate) fn is_job_running(&self) -> bool {
-        /// A script that sleeps longer only keeps its container up.
+        /// A script that sleeps longer than this is only keeping its container alive.
         const MAX_SLEEP: Millis = Millis::from_s(300);
         let works = |kind: &ClientKind| match kind {
             ClientKind::Script(job) => job.prompt().is_none(),
@@ -195,7 +195,7 @@ impl World {
         self.follow(client, step, trace);
     }
 
-    /// Shows what a program printed and carries out what it asks, as long as that takes no time.
+    /// Reports a program's output and performs its requests, until one cannot be answered immediately.
     fn follow(&mut self, client: ClientId, mut step: CliStep, trace: &mut Trace<'_>) {
         loop {
             for output in step.printed {
@@ -222,7 +222,7 @@ impl World {
         }
     }
 
-    /// A program waits for an answer.
+    /// Blocks a program until `request` is answered.
     fn wait_for(&mut self, client: ClientId, request: Request) {
         if matches!(request, Request::ReadLine { .. } | Request::ReadBytes { .. }) {
             self.end_procedure(client, ProcedureEnd::WaitsForInput);
@@ -241,7 +241,7 @@ impl World {
         }
     }
 
-    /// Answers a request at once, or starts what will.
+    /// Returns the answer to a request if it is immediate. Otherwise starts the work and returns `None`.
     fn carry_out_request(
         &mut self,
         client: ClientId,
@@ -319,7 +319,7 @@ impl World {
         if port < 0 {
             return Some(CliAnswer::NotConnected("Servname not supported for ai_socktype".into()));
         }
-        // A port of more than 16 bits loses the rest, as in C.
+        // A port number is truncated to 16 bits, as in C.
         let to = match self.resolve_for_client(place, host, port as u16) {
             Ok(to) => to,
             Err(error) => return Some(CliAnswer::NotConnected(error.into())),
@@ -422,7 +422,7 @@ impl World {
     }
 }
 
-/// Whether the folder of a file is there. What is written into it is not kept: nobody reads it.
+/// Whether a file's directory exists. Written files are not stored, because nothing reads them.
 fn folder_exists(path: &str) -> bool {
     let folder = path.rsplit_once('/').map_or(".", |(folder, _)| folder);
     ["", ".", "/data", "/tmp"].contains(&folder)

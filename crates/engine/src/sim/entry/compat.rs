@@ -1,4 +1,4 @@
-//! What users of the released [`What`] see of a [`LogEvent`].
+//! Converts a [`LogEvent`] to the closest variant of the released [`What`] enum, for backward compatibility.
 
 use super::{Life, What};
 use crate::cli::{Output, OutputStream};

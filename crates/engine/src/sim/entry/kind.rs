@@ -1,4 +1,4 @@
-//! A log entry with its action decoded, and with the events that [`What`] cannot hold.
+//! An internal view of a log entry that exposes its decoded action, and the events that [`What`] cannot represent.
 
 use super::{Entry, Life, Payload, What};
 use crate::cli::Output;
@@ -26,7 +26,7 @@ pub enum EntryKind<'a> {
     Write(&'a Write),
 }
 
-/// The methods of an [`Entry`] that are no part of the API.
+/// Methods of an [`Entry`] that are not part of the public API.
 pub trait EntryExt {
     /// What the entry records.
     fn kind(&self) -> EntryKind<'_>;

@@ -1,7 +1,7 @@
-//! Matching the requests and replies of a connection, and its node's journal, to operations.
+//! Matches the requests and replies on client connections, and the nodes' journals, to operations in the history.
 //!
-//! A program sends one request at a time and reports its own results (`client::program::operations`). The other clients
-//! may pipeline, and their replies are matched in order.
+//! A program sends one request at a time and reports its own results (`client::program::operations`). Other clients may
+//! pipeline, and their replies are matched in order.
 
 use super::record::AttemptId;
 use super::{ClientKind, Response};
@@ -18,13 +18,14 @@ use std::collections::VecDeque;
 use std::mem::take;
 use triomphe::Arc;
 
-/// Records of ended connections are removed when there are this many more than twice the last count.
+/// Records of closed connections are pruned when their total exceeds twice the count after the last pruning, plus this.
 const PRUNE_SLACK: usize = 16;
 
-/// It outlives the client's end, because a frozen node may still execute a request that was given up.
+/// The requests in progress on one connection. It outlives the client's endpoint, because a frozen node may still
+/// execute an abandoned request.
 #[derive(Clone, Debug)]
 struct ClientConnection {
-    /// The client's end.
+    /// The client's endpoint.
     conn: ConnId,
     client: ClientId,
     is_external: bool,
@@ -50,14 +51,14 @@ impl ClientConnections {
         Arc::make_mut(&mut self.all).get_mut(index)
     }
 
-    /// An application sends a request, which is None if it is not recorded.
+    /// Registers a request that an application sends. `attempt` is `None` if it is not recorded.
     pub(in crate::sim) fn add_unread(&mut self, conn: ConnId, attempt: Option<AttemptId>) {
         if let Some(connection) = self.get_mut(conn) {
             connection.unread.push_back(attempt);
         }
     }
 
-    /// A program sends a request, which is None if it is not recorded.
+    /// Registers a request that a program sends. `attempt` is `None` if it is not recorded.
     pub(in crate::sim) fn set_executing(&mut self, conn: ConnId, attempt: Option<AttemptId>) {
         if let Some(connection) = self.get_mut(conn) {
             connection.executing = attempt;
@@ -107,13 +108,13 @@ impl World {
         Some(())
     }
 
-    /// A reply arrives at a client.
+    /// Records a reply or push message that has arrived at a client.
     pub(in crate::sim) fn record_reply(&mut self, conn: ConnId, reply: &Reply) -> Option<()> {
         let connection = self.client_connections.get_mut(conn)?;
         let (client, oldest) = (connection.client, connection.unanswered.front().copied());
         if let Reply::Push(items) = reply {
             self.record_push(client, self.accepting_node(conn), items);
-            // SUBSCRIBE and its like are answered by a push that begins with their name.
+            // `SUBSCRIBE` and similar commands are answered by a push that begins with the command's name.
             let name = &self.history.get(oldest?.operation)?.command[0];
             if !matches!(items.first(), Some(Reply::Bulk(kind)) if kind.eq_ignore_ascii_case(name))
             {
@@ -124,7 +125,7 @@ impl World {
         self.client_connections.get_mut(conn)?.unanswered.pop_front().map(drop)
     }
 
-    /// A client's connection has ended, and with it the requests that wait for a reply.
+    /// Ends all unanswered requests of a closed connection with `response`.
     pub(in crate::sim) fn record_disconnect(&mut self, conn: ConnId, response: &Response) {
         let Some(connection) = self.client_connections.get_mut(conn) else { return };
         connection.is_closed = true;
@@ -138,7 +139,7 @@ impl World {
         self.end_operation(attempt.operation, None);
     }
 
-    /// Takes the journal of a process after one of its rounds.
+    /// Moves a process's journal into the history, after each of its event loop iterations.
     #[inline]
     pub(in crate::sim) fn read_journal(&mut self, pid: Pid) {
         if self.process_mut(pid).is_some_and(|process| process.node.keyspace().has_changes()) {
@@ -199,7 +200,8 @@ impl World {
         Some(())
     }
 
-    /// A node begins a request. That of an external client was only bytes until now.
+    /// Finds the attempt for a request that a node begins to process. An external client's operation is created here,
+    /// since until now it was only bytes.
     fn record_read(&mut self, node: ContainerIx, conn: ConnId, argv: Argv) -> Option<AttemptId> {
         let connection = self.client_connections.get_mut(conn).filter(|_| !argv.is_empty())?;
         if !connection.is_external {

@@ -1,4 +1,4 @@
-//! The time during which an application could not write.
+//! Computes from the history how long an application could not write.
 //!
 //! An outage lasts from a shard's last acknowledged write to its next one, if a call failed, was
 //! retried or stalled in between. Writes to other shards do not end it.
@@ -12,11 +12,11 @@ use crate::words::{Millis, Time};
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
-/// A call has stalled if it takes this much longer than its packets can.
+/// A call has stalled if it takes this much longer than network latency can explain.
 const STALL: Millis = Millis(250);
-/// The one-way trips of a call that loads the slot map, connects and is redirected.
+/// The maximum one-way trips of a call that loads the slot map, connects and is redirected.
 const MAX_TRIPS: u64 = 20;
-/// Those of one attempt that connects.
+/// The maximum one-way trips of a single attempt, including connecting.
 const MAX_ATTEMPT_TRIPS: u64 = 4;
 /// The writes of this period before a fault show which keys share a shard.
 const LOOKBACK: Millis = Millis::from_s(60);

@@ -1,7 +1,8 @@
-//! The keys that should exist: those that were created and not deleted since. One without a copy is lost.
+//! Tracks the keys that should exist: those that were created and not deleted since. Such a key is lost if no node has
+//! a copy.
 //!
-//! A node reports only its own changes. Replication, loading a file, handing keys to another node and dropping those of
-//! a lost slot neither create nor delete a key. Unlike the operations, nothing here is dropped to bound memory.
+//! A node reports only its own changes. Replication, loading a file, migrating keys and dropping those of a lost slot
+//! neither create nor delete a key. Unlike the history of operations, this data is never truncated.
 
 use crate::data::Keyspace;
 use crate::data::internal::KeyspaceExt;
@@ -89,7 +90,7 @@ impl ExpectedKeys {
         Some(())
     }
 
-    /// The key has gone from `from` to the node that stored it last.
+    /// Records that a key has migrated from `from` to the node that stored it last.
     pub(super) fn mark_moved(&mut self, at: Time, key: &[u8], from: ContainerIx) -> Option<()> {
         let slot = Slot::of(key);
         let key = Arc::make_mut(self.keys.get_mut(slot).as_mut()?).get_mut(key)?;
@@ -102,7 +103,8 @@ impl ExpectedKeys {
         Some(())
     }
 
-    /// Expects the keys that a node serves in a slot. It may have some whose deletion it never heard of.
+    /// Adds the keys that a node serves in a slot to the expected ones. It may have keys whose deletion never reached
+    /// it.
     fn include(&mut self, node: ContainerIx, dataset: &Keyspace, slot: Slot) {
         if dataset.slot_summaries().value(slot) == self.summaries.value(slot) {
             return;
@@ -133,7 +135,7 @@ impl World {
         }
     }
 
-    /// A flush also deletes the keys that the node should have had.
+    /// Handles a flush, which also deletes the expected keys that the node should have had.
     #[cold]
     fn track_flush(&mut self, ix: ContainerIx) {
         let Some(node) = self.node(ix) else { return };
@@ -158,7 +160,7 @@ impl World {
         flushed.iter().for_each(|(slot, name)| _ = self.expected_keys.remove(*slot, name));
     }
 
-    /// The target of an atomic migration has stored the keys of these slots.
+    /// Records that the target of an atomic migration has stored the keys of these slots.
     pub(super) fn track_imported_keys(&mut self, ix: ContainerIx, slots: &SlotSet) {
         let Some(dataset) = self.node(ix).map(Node::keyspace).cloned() else { return };
         let count = slots.iter().map(|slot| dataset.count_in_slot(slot)).sum();
@@ -178,7 +180,7 @@ impl World {
         }
     }
 
-    /// These ranges have a new owner, or their owner has restarted.
+    /// Adds the keys of each range's owner to the expected ones, after the owner has changed or restarted.
     pub(super) fn track_new_owners(&mut self, ranges: &[(Slot, Slot)]) {
         if ranges.is_empty() {
             return;
@@ -198,7 +200,7 @@ impl World {
         self.expected_keys = expected;
     }
 
-    /// A server's process has ended.
+    /// Records the dataset of a server whose process has exited.
     pub(in crate::sim) fn track_exit(&mut self, ix: ContainerIx, node: &Node) {
         self.tracker.note_exit(ix, node.keyspace());
         if is_standalone_master(node) && !node.keyspace().is_empty() {
@@ -206,8 +208,8 @@ impl World {
         }
     }
 
-    /// Whether a server answers for its keys whoever owns their slots: it is a master without cluster mode, or one of a
-    /// second cluster.
+    /// Whether a server serves its keys regardless of slot ownership: it is a master without cluster mode, or a master
+    /// of a second cluster.
     pub(in crate::sim) fn is_independent(&self, ix: ContainerIx) -> bool {
         let Some(node) = self.node(ix) else { return false };
         let knows =

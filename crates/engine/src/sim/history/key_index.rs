@@ -1,4 +1,4 @@
-//! The executed writes of the history, by slot and key.
+//! An index of the history's executed writes by slot and key, used to find lost writes.
 //!
 //! It is brought up to date only when survival has to be checked, so a healthy cluster does not pay for it.
 
@@ -14,14 +14,14 @@ use triomphe::Arc;
 
 /// Snapshots share the keys of this many slots until one of them changes.
 const SLOTS_PER_BUCKET: usize = 64;
-/// The writes of dropped operations are removed when there may be this many.
+/// The index is pruned once the history has dropped this many more operations.
 const PRUNE_INTERVAL: u64 = 8192;
 
 /// The effect of one write on one key.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct KeyWrite {
     pub(super) attempt: AttemptId,
-    /// The write itself, or the one that brought its key to another shard.
+    /// The ID of the write itself, or of the write that migrated its key to another shard.
     pub(super) id: WriteId,
     /// The write that stored the key on the target of a migration which is not complete.
     pub(super) copy: Option<WriteId>,
@@ -39,7 +39,7 @@ impl KeyWrite {
     pub(super) fn has_copy_in(&self, dataset: &Keyspace) -> bool {
         self.copy.is_some_and(|copy| dataset.writes().contains(copy))
     }
-    /// From now on only the target of the migration has it.
+    /// Marks the migration as complete: from now on only the target's copy counts.
     pub(super) fn complete_migration(&mut self) {
         if let Some(copy) = self.copy.take() {
             (self.id, self.is_migrating) = (copy, true);
@@ -74,7 +74,7 @@ impl KeyIndex {
         }
     }
 
-    /// Adds an executed attempt, unless the next update will.
+    /// Indexes an executed attempt, unless the next `update` will cover it.
     #[inline]
     pub(super) fn add(&mut self, history: &History, attempt: AttemptId) {
         if attempt.operation.0 < self.end

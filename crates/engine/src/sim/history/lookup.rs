@@ -1,4 +1,4 @@
-//! Operations by their numbers, for indexes and messages outside the engine.
+//! Looks up operations by sequence number, for indexes and messages outside the engine.
 
 use super::{History, Operation, OperationId};
 

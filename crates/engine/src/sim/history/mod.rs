@@ -51,7 +51,7 @@ use paged::Paged;
 
 /// The estimated size above which the oldest operations are dropped: about 100,000 small writes.
 const DEFAULT_LIMIT_BYTES: usize = 64 << 20;
-/// Pushed messages, changes and key moves may each take this fraction of the limit in addition.
+/// The lists of pushes, changes and key moves may each use the limit divided by this, on top of the limit.
 const SMALL_LIST_DIVISOR: usize = 8;
 
 /// The client operations so far, as returned by [`World::history`]. Clones share their memory.
@@ -67,7 +67,7 @@ pub struct History {
     pub(in crate::sim) has_unrecorded_writes: bool,
 }
 
-/// A write failed, or its survival changed.
+/// A record that a write failed, was lost or was recovered.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Change {
     pub(crate) at: Time,
@@ -144,7 +144,7 @@ impl History {
         is_complete.then(|| moves.map(|(_, keys)| keys).sum())
     }
 
-    /// The first change at or after an index, and the index behind it.
+    /// The first change at or after `index`, and the index to continue from.
     pub(crate) fn next_change(&self, index: u64) -> Option<(Change, u64)> {
         let index = index.max(self.changes.start());
         Some((*self.changes.get(index)?, index + 1))
@@ -160,7 +160,7 @@ impl World {
     pub fn set_history_limit(&mut self, bytes: usize) {
         self.history.limit_bytes = bytes;
     }
-    /// The same world with the history of another moment, for checks that look back. It must not be run.
+    /// A copy of the world with the history of another time, for checks that look back. It must not be run.
     #[doc(hidden)]
     #[must_use]
     pub fn with_history(&self, history: &History) -> World {

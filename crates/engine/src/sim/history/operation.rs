@@ -58,7 +58,7 @@ pub struct Operation {
     /// The result, as the client knows it.
     pub outcome: Outcome,
     pub(super) access: Access,
-    /// The number of an application's write.
+    /// The sequence number of the write within its application.
     pub(super) nth: Option<u32>,
     pub(super) mapped_node: Option<ContainerIx>,
     pub(super) caller_error: Option<Box<str>>,
@@ -119,7 +119,7 @@ pub struct Applied {
     /// Set while the owner of the write's slot does not have the write.
     pub loss: Option<Loss>,
     pub(super) id: WriteId,
-    /// The number of its keys that lack it.
+    /// The number of its keys for which the write is lost.
     pub(super) lost_keys: u32,
 }
 
@@ -161,14 +161,14 @@ pub struct Push {
     pub items: Vec<Reply>,
 }
 
-/// What the command table says of a command.
+/// How a command accesses data, according to the command table.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Access {
     Read,
     Write,
     /// A script that is allowed to write.
     Script,
-    /// It is a write if it changes something.
+    /// Any other command. It counts as a write only if it changes data.
     Other,
 }
 

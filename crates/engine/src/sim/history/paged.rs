@@ -41,7 +41,7 @@ impl<T: Clone> Paged<T> {
         let offset = index.checked_sub(self.start)? as usize;
         self.pages.get(offset / PAGE_LEN)?.items.get(offset % PAGE_LEN)
     }
-    /// An item that is about to take `more_bytes` of additional memory.
+    /// Returns an item mutably, and adds `more_bytes` to the list's size estimate for the caller's change.
     pub(super) fn get_mut(&mut self, index: u64, more_bytes: usize) -> Option<&mut T> {
         let offset = index.checked_sub(self.start)? as usize;
         let page = Arc::make_mut(Arc::make_mut(&mut self.pages).get_mut(offset / PAGE_LEN)?);

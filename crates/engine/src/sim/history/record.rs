@@ -1,4 +1,4 @@
-//! Adding to the history: the steps of an operation, and the log entries for lost writes.
+//! Records the start, attempts and end of operations in the history, and logs lost writes.
 
 use super::operation::Access;
 use super::{
@@ -18,12 +18,12 @@ use crate::words::{Argv, Reply, Slot, Time};
 use std::collections::BTreeSet;
 
 const MAX_REPLY_BYTES: usize = 16 << 10;
-/// The estimated memory of a word of a command, beside its bytes.
+/// The estimated memory overhead of one command argument, in bytes.
 const WORD_BYTES: usize = 80;
 /// The elements of an array take about this many times the memory of their encoding.
 const ARRAY_FACTOR: usize = 6;
 
-/// An attempt, by its operation and its position there.
+/// Identifies an attempt by its operation and its index in that operation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::sim) struct AttemptId {
     pub(in crate::sim) operation: OperationId,
@@ -178,7 +178,8 @@ impl World {
         self.record_change(id, change);
     }
 
-    /// A transaction is one write: its `EXEC`, or the command whose rejection broke it.
+    /// Reclassifies an operation so that a transaction counts as one write: its `EXEC`, or the command whose rejection
+    /// broke it.
     pub(super) fn record_in_transaction(&mut self, id: OperationId, state: TransactionState) {
         let Some(operation) = self.history.operations.get_mut(id.0, 0) else { return };
         match state {

@@ -1,14 +1,14 @@
-//! The one place that decides whether a write is lost.
+//! Decides whether a write is lost. No other code makes this decision.
 //!
-//! Every dataset knows the writes that it includes, through replication, snapshots and restarts. A write is lost while
+//! Every dataset tracks the writes that it includes, through replication, snapshots and restarts. A write is lost while
 //! the running owner of its slot does not include it. There are three exceptions:
 //!
-//! - A migrated key takes its writes to the target, also if the migration of its slot is never completed.
-//! - A new owner that has the same value as a dataset with the write has lost nothing. This covers keys that were deleted
-//!   or have expired, which no migration moves.
-//! - A slot that moves loses no key that its source had deleted.
+//! - A migrated key takes its writes to the target, even if the slot's migration is never completed.
+//! - A new owner that has the same value as a dataset with the write has lost nothing. This covers deleted and expired
+//!   keys, which no migration moves.
+//! - When a slot moves, a key that its source had deleted is not lost.
 //!
-//! A slot is checked when its owner changes, and a write when another node than the owner may have executed it.
+//! A slot is checked when its owner changes, and a write when a node other than the owner may have executed it.
 
 use super::key_index::{KeyIndex, KeyWrite};
 use super::record::AttemptId;
@@ -33,7 +33,7 @@ use triomphe::Arc;
 /// A range of slots, and the process that owns it if one runs.
 type OwnedRange = (Slot, Slot, Option<Pid>);
 
-/// Where a write is.
+/// Which node has a write.
 enum Location {
     At(ContainerIx),
     /// The node that had it is down.
@@ -55,7 +55,7 @@ pub(in crate::sim) struct SurvivalTracker {
     pub(super) stale_masters: Vec<ContainerIx>,
     /// The slots with writes that only the target of a migration has.
     migrating: SlotSet,
-    /// Those of them whose target is down.
+    /// The slots in `migrating` whose target is down.
     undecided: SlotSet,
     /// The last dataset of each container's previous process.
     exited: Arc<Vec<(ContainerIx, Keyspace)>>,
@@ -73,7 +73,7 @@ impl SurvivalTracker {
         self.is_due = true;
     }
 
-    /// A process has started or ended, or a claim of slots may have changed.
+    /// Marks the slot owners as outdated, because a process started or exited or a slot claim may have changed.
     pub(in crate::sim) fn invalidate_owners(&mut self) {
         (self.is_due, self.knows_owners) = (self.has_writes, false);
     }
@@ -87,7 +87,7 @@ impl SurvivalTracker {
         }
     }
 
-    /// From the first key on, the owners are known after every event.
+    /// Keeps the slot owners up to date after every event from now on. Called once there is a key.
     pub(super) fn follow_owners(&mut self) {
         self.has_writes = true;
         self.is_due |= !self.knows_owners;
@@ -120,7 +120,7 @@ impl World {
         })
     }
 
-    /// A server's keys, or without a process the last that it had.
+    /// A server's dataset or, if it is stopped, the last one that it had.
     pub(in crate::sim) fn last_dataset(&self, ix: ContainerIx) -> Option<&Keyspace> {
         let exited = || self.tracker.exited.iter().find(|it| it.0 == ix).map(|it| &it.1);
         self.node(ix).map(Node::keyspace).or_else(exited)
@@ -139,7 +139,7 @@ impl World {
         }
     }
 
-    /// The target of `MIGRATE` has stored keys that came on `conn`.
+    /// Records that the target of `MIGRATE` has stored keys that arrived on `conn`.
     pub(super) fn track_restore(&mut self, conn: ConnId, id: WriteId, commands: &[Argv]) {
         let mut index = self.take_index();
         let source = match self.connections.get(conn).map(|it| it.places[0]) {
@@ -156,7 +156,7 @@ impl World {
         self.tracker.index = index;
     }
 
-    /// The source of `MIGRATE` has deleted these keys.
+    /// Records that the source of `MIGRATE` has deleted these keys.
     pub(super) fn track_migration(&mut self, keys: &[Bytes]) {
         let mut index = self.take_index();
         for key in keys {
@@ -166,7 +166,7 @@ impl World {
         self.tracker.index = index;
     }
 
-    /// The target of an atomic migration has stored the keys of these slots.
+    /// Records that the target of an atomic migration has stored the keys of these slots.
     pub(super) fn track_import(&mut self, slots: &SlotSet, id: WriteId) {
         let mut index = self.take_index();
         for range in slots.ranges() {
@@ -178,7 +178,7 @@ impl World {
         self.tracker.index = index;
     }
 
-    /// A node has deleted the keys of slots that it lost. Their writes stay lost if the slots return to it.
+    /// Records that a node deleted the keys of slots that it lost. Their writes stay lost if the slots return to it.
     pub(in crate::sim) fn track_dropped_keys(&mut self, ix: ContainerIx) {
         let mut index = self.take_index();
         if let Some(dataset) = self.node(ix).map(Node::keyspace) {
@@ -189,7 +189,7 @@ impl World {
         self.tracker.index = index;
     }
 
-    /// Runs after every event and action.
+    /// Checks for lost and recovered writes if anything relevant changed. Runs after every event and action.
     #[inline(always)]
     pub(in crate::sim) fn check_survival(&mut self, log: &mut dyn Log) {
         if self.tracker.is_due {
@@ -254,7 +254,7 @@ impl World {
         changed
     }
 
-    /// Whether a master, running or not, claims slots of which none is its own any more.
+    /// Whether a master, running or not, still claims slots but owns none of them.
     fn is_replaced(&self, ix: ContainerIx) -> bool {
         let has_claim = match self.node(ix) {
             Some(_) => self.tracker.stale_masters.contains(&ix),
@@ -292,8 +292,8 @@ impl World {
         }
     }
 
-    /// Checks all writes of a key, or those from a `new` one on. An equal value does not excuse a new write: the owner
-    /// has never seen it.
+    /// Updates the survival of all writes to a key, or only of those from `new` on. A new write counts as lost even if
+    /// the owner has an equal value, since the owner has never seen it.
     fn check_key(
         &mut self,
         index: &mut KeyIndex,
@@ -331,7 +331,7 @@ impl World {
                         && new.is_none()
                         && (has_equal_value() || self.was_deleted_before_move(&write, key)) =>
                 {
-                    // From now on it shares the fate of the owner's value, if there is one.
+                    // From now on the write survives exactly as long as the owner's value, if there is one.
                     let Some(id) = dataset.get(key).and(dataset.writes().last()) else { continue };
                     (write.id, write.holder, write.is_migrating) = (id, owner, false);
                 }
@@ -358,7 +358,7 @@ impl World {
             && !self.is_replaced(write.holder)
     }
 
-    /// The datasets, also those of exited processes, in which a client would find the same under `key` as in `owner`.
+    /// The datasets, including those of exited processes, that have the same value and expiry for `key` as `owner`.
     fn datasets_with_value(&self, owner: &Keyspace, key: &Bytes) -> Vec<&Keyspace> {
         let now = self.now.unix_ms();
         let deadline = |dataset: &Keyspace| {
@@ -374,7 +374,7 @@ impl World {
             .collect()
     }
 
-    /// One key of a write was lost, or found again.
+    /// Records that a write was lost or recovered for one of its keys.
     fn record_survival(&mut self, write: &KeyWrite, owner: ContainerIx) -> Option<()> {
         let operation = self.history.operations.get_mut(write.attempt.operation.0, 0)?;
         let lost_before = operation.lost_at();

@@ -1,4 +1,5 @@
-//! What would happen, read from the present state: where a connection would lead, and which containers start or stop.
+//! Predictions from the current state: which server a connection would reach, and which containers are about to start
+//! or stop.
 
 use crate::node::clients::PausePurpose;
 use crate::node::io::Port;
@@ -28,7 +29,7 @@ impl World {
         }
     }
 
-    /// Whether a container is starting, or is going to without anybody's help.
+    /// Whether a container is starting, or will start without further action.
     pub(crate) fn will_start(&self, ix: ContainerIx) -> bool {
         let (runtime, container) = (self.runtime(ix), &self.spec.containers[usize::from(ix.0)]);
         let starts_with_outer = || container.inside.is_some_and(|outer| self.will_start(outer));

@@ -1,4 +1,5 @@
-//! Where keys can be, and which node a client would ask for them.
+//! Collects the inputs of a key census: every node's memory and files, and the node that a client would ask for each
+//! slot.
 
 use super::status::NodeKeys;
 use crate::data::Keyspace;
@@ -84,7 +85,7 @@ pub(super) fn node_keys(world: &World, ix: ContainerIx) -> NodeKeys {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Routes {
     owners: Vec<(Slot, Slot, Option<ContainerIx>)>,
-    /// Only those for which the owner replies, and the target accepts the client.
+    /// The `ASK` target of each migrating slot, if its owner replies and the target accepts the client.
     ask_targets: BTreeMap<Slot, ContainerIx>,
 }
 
@@ -117,7 +118,7 @@ impl Routes {
         self.ask_targets.get(&slot).copied()
     }
 
-    /// Visits each slot that is routed otherwise in `other`.
+    /// Visits each slot that `other` routes differently.
     pub(super) fn for_each_difference(&self, other: &Routes, visit: &mut dyn FnMut(Slot)) {
         for &(first, last, owner) in &self.owners {
             let rest = other.owners[other.owners.partition_point(|it| it.1 < first)..].iter();

@@ -1,9 +1,10 @@
-//! How many keys are served, unavailable and lost, by slot and by node.
+//! Counts how many keys are served, unavailable and lost, by slot and by node.
 //!
-//! A census compares the keys that should exist (`history::expected_keys`) with every node's memory and files. It is a
-//! function of one world. An update counts only the slots whose inputs differ, so it also follows a rewind.
+//! A census compares the keys that should exist (`history::expected_keys`) with every node's memory and files. Its
+//! result depends only on the given world. An update recounts only the slots whose inputs differ, so it also works
+//! after a rewind.
 //!
-//! Absent: data in flight is no copy, and passwords and ACLs make no key unavailable.
+//! Data in flight does not count as a copy, and passwords and ACLs do not make a key unavailable.
 
 mod datasets;
 mod slot_keys;
@@ -30,7 +31,7 @@ use std::sync::Arc;
 pub struct KeyCensus {
     inputs: Inputs,
     slots: SlotTable<SlotCensus>,
-    /// The sum of each page of `slots`.
+    /// The total counts of each page of `slots`, and the period for which they are valid.
     pages: Vec<(KeyCounts, Validity)>,
     total: KeyCounts,
     /// By container index.
@@ -38,7 +39,7 @@ pub struct KeyCensus {
     revision: u64,
 }
 
-/// All that the counts depend on, except for the time. It holds no keys or values.
+/// Everything that the counts depend on, except for the time. It holds no keys or values.
 #[derive(Clone, Debug, Default)]
 struct Inputs {
     routes: Routes,
@@ -93,7 +94,8 @@ impl KeyCensus {
         census
     }
 
-    /// Makes this the census of `world`, which may be any world. Returns how many slots it had to count.
+    /// Updates the census to match `world`, which need not follow from the previous one. Returns how many slots it
+    /// recounted.
     pub fn update(&mut self, world: &World) -> usize {
         let datasets = datasets(world);
         let old = replace(&mut self.inputs, Inputs::of(world, &datasets));
@@ -196,7 +198,7 @@ impl KeyCensus {
         pages.filter(|page| self.pages.get(*page).is_some_and(|(counts, _)| 0 < counts.total()))
     }
 
-    /// The slots in which a clock may have crossed a deadline, in either direction.
+    /// The slots whose counts may be outdated because a clock has crossed an expiry time, in either direction.
     fn slots_with_expiry(&self, world: &World) -> impl Iterator<Item = Slot> {
         let now_ms = world.now.unix_ms();
         let clocks = world.nodes().map(|(ix, _)| world.clock(ix).unix_ms());

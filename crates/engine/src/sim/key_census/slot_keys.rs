@@ -1,4 +1,4 @@
-//! The one place that decides the state of a key, from the copies of its slot.
+//! Decides whether each key of a slot is served, unavailable or lost, from the datasets that have copies of it.
 
 use super::datasets::{Dataset, Routes, Storage};
 use super::status::{KeyCounts, KeyDetails, KeyState, KeyStatus};
@@ -11,7 +11,7 @@ use crate::words::Slot;
 use crate::words::order::Arrange;
 use bytes::Bytes;
 
-/// What a dataset is to a slot, in the order in which a key is looked for.
+/// A dataset's role for a slot. Keys are looked up in this order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Role {
     /// Clients read from it.
@@ -31,7 +31,7 @@ struct SlotCopy<'a> {
 }
 
 impl SlotCopy<'_> {
-    /// Whether a key exists because this copy has it. Any other copy may have missed its deletion.
+    /// Whether a key in this copy certainly exists. Any other copy may have missed the key's deletion.
     fn is_authoritative(&self) -> bool {
         self.role <= Role::Failing
     }
@@ -42,7 +42,7 @@ impl SlotCopy<'_> {
 pub(super) struct SlotCensus {
     pub(super) counts: KeyCounts,
     pub(super) moved: u32,
-    /// How many keys only this node has.
+    /// For each node, the number of keys that no other node has.
     pub(super) only_copies: Vec<(ContainerIx, u32)>,
     pub(super) validity: Validity,
 }
@@ -167,7 +167,7 @@ impl<'a> SlotKeys<'a> {
         census
     }
 
-    /// The first keys by name.
+    /// The first `limit` keys, ordered by name.
     pub(super) fn list(&self, limit: usize) -> Vec<KeyStatus> {
         let status = |name: &Bytes| self.status(name, &mut Validity::default());
         let mut keys: Vec<_> = self.expected_names().filter_map(status).take(limit).collect();
@@ -226,8 +226,8 @@ impl<'a> SlotKeys<'a> {
         })
     }
 
-    /// Whether all keys count alike, so that the summaries are enough. An incomplete copy, such as an old snapshot, then
-    /// changes neither a state nor who has the only copy.
+    /// Whether all keys have the same state and holders, so that the slot summaries suffice for counting. An incomplete
+    /// copy, such as an old snapshot, is allowed if it affects neither.
     fn is_uniform(&self) -> bool {
         let holder = self.complete_copies().next().map(|copy| copy.node);
         let is_replicated = self.complete_copies().any(|copy| Some(copy.node) != holder);
@@ -242,7 +242,7 @@ impl<'a> SlotKeys<'a> {
         self.copies.iter().filter(|copy| copy.summary == self.expected)
     }
 
-    /// An old copy ends at its own deadline, even if the key's has been extended since.
+    /// The copies that have a key. A stale copy expires at its own deadline, even if the key's has been extended since.
     fn copies_of<'b>(&'b self, name: &'b [u8]) -> impl Iterator<Item = &'b SlotCopy<'b>> {
         let now_ms = self.world.now.unix_ms();
         self.copies.iter().filter(move |copy| {
@@ -256,7 +256,7 @@ impl<'a> SlotKeys<'a> {
         self.world.expected_keys.in_slot(self.slot).map(|(name, _)| name)
     }
 
-    /// The keys that were deleted on one server, and that another still answers for.
+    /// The keys that were deleted on one server, but that another still serves.
     fn unexpected_names(&self) -> Vec<&'a Bytes> {
         let differing =
             self.copies.iter().filter(|it| it.is_authoritative() && it.summary != self.expected);

@@ -1,4 +1,4 @@
-//! The states of keys, and their counts.
+//! The result types of a key census: the state of a key, and counts by state and by node.
 
 use crate::shapes::spec::ContainerIx;
 use crate::words::{Slot, Time};

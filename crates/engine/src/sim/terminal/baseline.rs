@@ -1,4 +1,5 @@
-//! The project as a procedure found it.
+//! Captures a Compose project at the start of a procedure (a whole script run on the host), so that only the script's
+//! changes are applied later.
 //!
 //! A procedure may run on a copy of a cluster, whose containers differ from the project's files: they have assumed
 //! settings, host labels and no jobs. Whenever Docker reads the files again, only what the script has changed since the
@@ -16,12 +17,12 @@ pub(super) fn is_definition(path: &str) -> bool {
     [".yml", ".yaml", ".env"].iter().any(|end| path.ends_with(end))
 }
 
-/// What a container was created from.
+/// The project files and Compose invocation that a container was created from.
 #[derive(Debug)]
 pub(super) struct Source {
     pub(super) caller: Caller,
     files: Files,
-    /// By service.
+    /// Each service's definition as JSON, by name.
     definitions: BTreeMap<String, String>,
 }
 
@@ -38,7 +39,8 @@ impl Source {
         })
     }
 
-    /// The files that a restart sees: the present ones, but the Compose files and variables that created the container.
+    /// The files that a restart sees: the current ones, except for the Compose and `.env` files, which stay those that
+    /// created the container.
     pub(super) fn files_at_restart(&self, mut present: Files) -> Files {
         let replaced: Vec<String> =
             present.iter().filter(|it| is_definition(it.0)).map(|it| it.0.to_owned()).collect();
@@ -109,7 +111,7 @@ impl Baseline {
         self.diagnostics.iter().any(|it| it.code == diagnostic.code && it.args == diagnostic.args)
     }
 
-    /// Gives the containers of a new reading what the running ones had beyond the files.
+    /// Merges into a newly read `spec` the settings of the running containers that the files did not define.
     pub(super) fn merge_into(&self, spec: &mut Spec) {
         for new in &mut spec.containers {
             let (Some(base), Some(running)) =
@@ -134,7 +136,8 @@ impl Baseline {
     }
 }
 
-/// A copy's spec with the jobs and dynamic addresses of its project. They take effect when a container next starts.
+/// Restores the project's jobs and dynamic addresses in the spec of a copied cluster. They take effect when a container
+/// next starts.
 fn restored(mut spec: Spec, defined: &Spec) -> Spec {
     for container in &mut spec.containers {
         let Some(base) = named(defined, &container.name) else { continue };

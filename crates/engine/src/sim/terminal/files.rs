@@ -15,7 +15,7 @@ use crate::sim::ids::ClientId;
 use crate::words::Time;
 use std::sync::Arc;
 
-/// The path of the compose file that stands for a line's options.
+/// The path of the generated Compose file that represents a command line's options.
 pub(super) const OPTIONS_FILE: &str = ".options.yml";
 
 /// With more servers, the `nodes.conf` files of the running ones are too large to render for every line.
@@ -24,7 +24,7 @@ const MAX_DATA_FILES: usize = 100;
 /// Commands and subcommands that may read the project without naming a file.
 const READERS: &str = "up run config scale build start restart compose docker-compose redis-server sh bash cat cd make";
 
-/// Folders that articles enter without making them.
+/// Directories that articles use without creating them.
 const SYSTEM_FOLDERS: &str = "/data /etc /mnt /opt /root /srv /tmp /usr/local/bin /usr/local/etc /usr/local/src /var/lib /var/log";
 
 /// A server's `nodes.conf`, as a file of a shell.
@@ -35,7 +35,7 @@ pub(super) struct DataFile {
     text: Arc<str>,
 }
 
-/// `path` from `folder`, without `.` and `..`.
+/// Resolves `path` relative to `folder`, and removes `.` and `..`.
 pub(super) fn absolute(folder: &str, path: &str) -> String {
     let whole = if path.starts_with('/') { path.to_owned() } else { format!("{folder}/{path}") };
     let mut parts = Vec::new();
@@ -234,7 +234,7 @@ impl World {
         )
     }
 
-    /// How the project was read when a container was made.
+    /// How the project was read when a container was created.
     pub(super) fn origin(&self, ix: ContainerIx, host: &ShellSession) -> Arc<Origin> {
         self.terminal.origins.get(&ix).cloned().unwrap_or_else(|| {
             Arc::new(Origin {
@@ -246,7 +246,7 @@ impl World {
         })
     }
 
-    /// What the project's files say that a container starts with.
+    /// The command, variables and files that the project's files define for a container.
     pub(super) fn service_start(&self, ix: ContainerIx) -> Option<Start> {
         let session = self.shell_session(Place::Host)?;
         let origin = self.origin(ix, session);
@@ -258,7 +258,7 @@ impl World {
         )
     }
 
-    /// Somebody who calls Compose in the project's folder.
+    /// The context of a Compose invocation in the project's directory, with these variables.
     pub(super) fn caller(
         &self,
         mut variables: std::collections::BTreeMap<String, String>,
@@ -275,7 +275,7 @@ impl World {
         }
     }
 
-    /// The host's files as Compose reads them. Servers' data is no part of them.
+    /// The host's files as Compose reads them, excluding the servers' data files.
     pub(super) fn project_files(
         &self,
         session: &ShellSession,
@@ -341,8 +341,8 @@ impl World {
         Some(())
     }
 
-    /// A stopped server's `nodes.conf` can be edited, and deleting it deletes the server's data. A change of a running
-    /// server's file is not simulated.
+    /// Applies a script's changes to `nodes.conf` files. A stopped server's file can be edited, and deleting it deletes
+    /// the server's data. Changing a running server's file is not simulated.
     pub(super) fn apply_data_file_changes(&mut self, client: ClientId, trace: &mut Trace<'_>) {
         self.note_hidden_data_files(client, trace);
         let Some(job) = self.job_mut(client) else { return };
@@ -377,7 +377,7 @@ impl World {
         Some(since) <= self.terminal.skipped_data_removal
     }
 
-    /// Names [`MAX_DATA_FILES`] after an error that mentions a file which it may hide.
+    /// Prints a note about the [`MAX_DATA_FILES`] limit after an error that mentions a file which the limit may hide.
     fn note_hidden_data_files(&mut self, client: ClientId, trace: &mut Trace<'_>) {
         let Some(job) = self.job(client) else { return };
         let may_be_hidden = |(_, error): &(u32, String)| {
@@ -403,7 +403,7 @@ impl World {
         Some(())
     }
 
-    /// Keeps what a line has changed.
+    /// Saves a finished line's file changes in its session and, if it was typed, also its variables and directory.
     pub(super) fn save_session(&mut self, client: ClientId, status: i32) {
         let Some(place) = self.clients.all.get(&client).map(|own| own.place) else { return };
         let Some(job) = self.job_mut(client) else { return };
@@ -427,7 +427,7 @@ impl World {
         }
     }
 
-    /// A container is gone, and so is what was written into it.
+    /// Discards the shell session and files of a removed container.
     pub(in crate::sim) fn forget_shell(&mut self, at: Place) {
         if let (true, Place::Container(ix)) = (self.terminal.sessions.contains_key(&at), at) {
             self.terminal_mut().sessions.remove(&at);

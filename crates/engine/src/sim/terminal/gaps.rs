@@ -1,4 +1,5 @@
-//! Ends a procedure that restarts or recreates a server whose real files or release would give another result.
+//! Stops a procedure (a whole script run on the host) as not simulated if it restarts or recreates a server whose real
+//! files or release would give a different result.
 
 use crate::compose::Reading;
 use crate::compose::gaps::{GapKind, ServerGap, is_compatibility_simulated};
@@ -33,20 +34,21 @@ pub(super) struct PreviousServers {
 }
 
 impl World {
-    /// A container has started.
+    /// Stops the procedure if a container that has started with stored files has a setup that is not simulated on
+    /// restart.
     #[inline(never)]
     pub(in crate::sim) fn check_start(&mut self, ix: ContainerIx) -> Option<()> {
         let container = self.spec.container(ix).filter(|_| self.has_stored_files(ix))?;
         self.stop_at_gap(&describe(container, &AT_RESTART)?)
     }
 
-    /// A process has exited without being stopped by Docker.
+    /// Stops the procedure if a server that exited by itself runs under a supervisor that is not simulated.
     #[inline(never)]
     pub(in crate::sim) fn check_shutdown(&mut self, ix: ContainerIx) -> Option<()> {
         self.stop_at_gap(&describe(self.spec.container(ix)?, &[GapKind::Supervised])?)
     }
 
-    /// A container is about to start with its mounted files as they are now.
+    /// Stops the procedure if restarting a container with its current mounted files is not simulated.
     #[inline(never)]
     pub(super) fn check_reload(&mut self, ix: ContainerIx, reading: &Reading) -> Option<()> {
         let what = self.inside(ix).into_iter().chain([ix]).find_map(|ix| {
@@ -72,7 +74,8 @@ impl World {
         }
     }
 
-    /// The containers `created` have been defined, and are about to start.
+    /// Stops the procedure if the containers in `created`, which are about to start, mix releases or reuse files in a
+    /// way that is not simulated.
     #[inline(never)]
     pub(super) fn check_deployment(
         &mut self,
@@ -116,7 +119,8 @@ pub(super) fn describe(container: &Container, kinds: &[GapKind]) -> Option<Strin
     ServerGap::find(container, kinds).map(|gap| format!("{} ({})", gap.what, gap.place))
 }
 
-/// Why a real container would find other files of its predecessor than the simulated one.
+/// The reason, if any, why a real container would find different files from its predecessor than the simulated one
+/// does.
 fn lost_files(old: &Container, new: &Container) -> Option<String> {
     let (Program::Server(before), Program::Server(after)) = (&old.program, &new.program) else {
         return None;

@@ -18,7 +18,7 @@ pub(super) struct InitialImages {
     by_container: BTreeMap<ContainerIx, String>,
     /// Whether each server's tag selects its version.
     select_versions: bool,
-    /// Whether a Docker command has seen them. Later edits of the files are new definitions.
+    /// Whether a Docker command has used these tags. From then on, edits of the files count as new definitions.
     is_final: bool,
 }
 

@@ -1,4 +1,5 @@
-//! A running line: it goes on until it has to wait for time, for a program, for Docker or for input.
+//! Runs a shell command line as a client of the world, suspending it whenever it waits for time, a program, Docker or
+//! input.
 
 use super::docker::task::DockerTask;
 use super::files::DataFile;
@@ -18,35 +19,36 @@ use crate::sim::event_queue::Event;
 use crate::sim::ids::{ClientId, EntryId};
 use crate::words::{Millis, Time};
 
-/// How long a program takes at least, so that no loop stops the clock.
+/// The minimum duration of a program, so that a loop cannot stall virtual time.
 const MIN_RUN_TIME: Millis = Millis(1);
-/// What starting a process adds to each program of a procedure. A loop that polls without `sleep` needs it.
+/// The process startup time added to each program of a procedure, so that a loop that polls without `sleep` makes
+/// progress.
 const PROCESS_TIME: Millis = Millis(5);
-/// How often a script looks whether Docker is done.
+/// How often a script checks whether a Docker command has finished.
 const POLL_INTERVAL: Millis = Millis(10);
-/// The most output of one program that a pipe holds; the shell's text limit refuses more.
+/// The maximum output of one program that a pipe captures. The shell's text limit rejects more.
 const MAX_CAPTURED_BYTES: usize = 4 << 20;
 
-/// A line that runs.
+/// A running command line.
 #[derive(Clone, Debug)]
 pub(in crate::sim) struct ScriptJob {
     pub(super) run: ScriptRun,
-    /// The session as the line found it.
+    /// The shell session before the line's changes.
     pub(super) before: ShellSession,
     /// The servers' files that the line can see and delete.
     pub(super) data_files: Vec<DataFile>,
     pub(super) tty: bool,
-    /// Whether it was typed, so that its variables and directory stay.
+    /// Whether the user typed it, so that its variables and directory persist.
     pub(super) is_typed: bool,
     pub(super) began: Time,
     waiting: Waiting,
-    /// Counts wake-ups: one for an earlier wait is ignored.
+    /// Counts wake-ups, so that one for an earlier wait is ignored.
     turn: u32,
 }
 
 #[derive(Clone, Debug)]
 enum Waiting {
-    /// It goes on with this answer when it wakes.
+    /// A timer. The script continues with this result when it fires.
     Timer(SyscallResult),
     Child(Child),
     Task(Box<DockerTask>),
@@ -64,17 +66,17 @@ struct Child {
     since: Time,
     /// Whether only its success matters.
     is_probe: bool,
-    /// The container that ends with it, and whether that is then removed.
+    /// The container that exits with it, and whether that container is then removed.
     ends: Option<(Place, bool)>,
 }
 
 impl ScriptJob {
-    /// When `timeout` ends what it waits for.
+    /// The time at which an enclosing `timeout` command expires.
     fn deadline(&self) -> Option<Time> {
         Some(Time(self.began.0.saturating_add(self.run.observation().deadline_us?)))
     }
 
-    /// The prompt at which it waits for a line itself.
+    /// The prompt, if the script itself is waiting for a line of input.
     pub(in crate::sim) fn prompt(&self) -> Option<&str> {
         match &self.waiting {
             Waiting::Line(prompt) => Some(prompt),
@@ -217,7 +219,7 @@ impl World {
         }
     }
 
-    /// Ends a script whose procedure cannot go on; whether it did.
+    /// Exits a script if its procedure has ended. Returns whether it did.
     fn stop_ended_procedure(&mut self, client: ClientId, trace: &mut Trace<'_>) -> bool {
         let Some(end) = self.procedure_of(client).and_then(|it| it.end(self.now)) else {
             return false;
@@ -243,7 +245,7 @@ impl World {
         }
     }
 
-    /// Answers at once, or makes the script wait.
+    /// Performs a script's system call. Returns the result if it is immediate, otherwise suspends the script.
     fn system_call(
         &mut self,
         client: ClientId,
@@ -320,7 +322,7 @@ impl World {
         None
     }
 
-    /// The next client is this script's child.
+    /// Suspends a script until the next client to be created, which becomes its child, exits.
     fn await_child(&mut self, client: ClientId, child: Child) -> Option<()> {
         let since = self.now;
         self.job_mut(client)?.waiting = Waiting::Child(Child { since, ..child });
@@ -377,7 +379,7 @@ impl World {
         self.report_output(client, Output { stream, bytes: text.into() }, trace);
     }
 
-    /// A program's output goes to the log, or to the script that started it.
+    /// Sends a program's output to the log, or to the script that started it.
     pub(in crate::sim) fn report_output(
         &mut self,
         client: ClientId,
@@ -400,7 +402,7 @@ impl World {
         }
     }
 
-    /// A program's exit code goes to the log, or to the script that started it.
+    /// Sends a program's exit code to the log, or to the script that started it.
     pub(in crate::sim) fn report_exit(
         &mut self,
         client: ClientId,
@@ -443,7 +445,7 @@ impl World {
         self.end_client(client, trace.log);
     }
 
-    /// A script is about to end, and the program that it waits for ends with it.
+    /// Ends the program that a script is waiting for, because the script is ending.
     pub(in crate::sim) fn end_script(&mut self, client: ClientId, log: &mut dyn Log) {
         let child = self.clients.parents.iter().find(|(_, parent)| **parent == client);
         if let Some((&child, _)) = child {
@@ -452,7 +454,7 @@ impl World {
         }
     }
 
-    /// A line of input. If nothing reads it, it is lost, as after the end of a program.
+    /// Passes a typed line to the script or to the program that it is running. If neither reads it, it is discarded.
     pub(in crate::sim) fn type_to_script(
         &mut self,
         client: ClientId,
@@ -475,7 +477,7 @@ impl World {
         }
     }
 
-    /// Ctrl-C.
+    /// Handles Ctrl-C: exits the script with code 130.
     pub(in crate::sim) fn interrupt_script(
         &mut self,
         client: ClientId,

@@ -1,9 +1,12 @@
-//! The terminal: the containers' shell as a person uses it, on the host or in a container, with `redis-cli` and Docker.
+//! The simulated terminal: runs the user's shell command lines on the host or in a container, including `redis-cli` and
+//! Docker.
 //!
-//! A line is a client of the world (`ScriptJob`). It runs in virtual time, and what it does to containers is logged
-//! as the actions that a button would take. So a recording holds the line alone, and the page and `SLOTLAB` behave alike.
+//! Each line runs as a client of the world (`ScriptJob`) in virtual time. Its effects on containers are logged as the
+//! same actions that the UI's buttons apply. A recording therefore needs only the line, and the web page and the
+//! `SLOTLAB` command behave alike.
 //!
-//! Invariant: what is not simulated says so, in a line that begins with [`NOTE_PREFIX`](crate::shell::NOTE_PREFIX).
+//! Invariant: anything that is not simulated is reported in a line that begins with
+//! [`NOTE_PREFIX`](crate::shell::NOTE_PREFIX).
 
 mod baseline;
 mod container_id;
@@ -29,22 +32,22 @@ use docker::task::DockerTask;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// What shells and Docker keep between two lines.
+/// The shell and Docker state that persists between command lines.
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct TerminalState {
     sessions: BTreeMap<Place, ShellSession>,
     /// The project's files as they were last copied to the host, by absolute path.
     copied: BTreeMap<String, Arc<str>>,
-    /// Whether every start of a server reads them, and not only `docker start` and `restart`.
+    /// Whether every server start rereads the copied files, and not only `docker start` and `docker restart`.
     is_mounted: bool,
-    /// Whether one of them is known to have changed since it was first copied.
+    /// Whether a copied file is known to have changed since it was first copied.
     has_edits: bool,
-    /// The procedure, unless another line has started since.
+    /// The client of the latest procedure, unless another line has started since.
     latest_procedure: Option<crate::sim::ClientId>,
-    /// The files that each container's image and mounts had when its shell last looked.
+    /// The files of each container's image and mounts when its shell was last opened.
     mounted: BTreeMap<ContainerIx, BTreeMap<String, String>>,
     initial_images: Arc<image_tags::InitialImages>,
-    /// How containers were made that a line has started.
+    /// How each container that a command line started was defined.
     origins: BTreeMap<ContainerIx, Arc<Origin>>,
     /// The names of the networks that `docker network create` made.
     networks: BTreeSet<String>,
@@ -52,15 +55,16 @@ pub(in crate::sim) struct TerminalState {
     images: BTreeMap<String, String>,
     procedure: Option<procedure::Procedure>,
     errors: Vec<script_errors::ScriptError>,
-    /// When the last line began that tried to remove an RDB or AOF file. A printed note would change stored runs.
+    /// The start time of the last line that tried to remove an RDB or AOF file. It is recorded rather than printed,
+    /// because a note would change stored runs.
     skipped_data_removal: Option<crate::words::Time>,
 }
 
-/// How a line has read a project.
+/// How a command line read the project from which it created containers.
 #[derive(Clone, Debug)]
 struct Origin {
     caller: Caller,
-    /// A compose file that stands for the line's options.
+    /// A generated Compose file that represents the line's options.
     options: String,
     /// The name of the project; None for `docker run`.
     project: Option<String>,
@@ -73,17 +77,17 @@ struct Origin {
 pub(in crate::sim) struct Spawn {
     pub(in crate::sim) at: Place,
     pub(in crate::sim) argv: Vec<String>,
-    /// What is piped into it; None if it reads the terminal.
+    /// Its piped input. `None` if it reads from the terminal.
     pub(in crate::sim) input: Option<String>,
     /// Whether it prints to a terminal.
     pub(in crate::sim) tty: bool,
     pub(in crate::sim) variables: BTreeMap<String, String>,
     folder: Option<String>,
-    /// Set if its container ends with it: whether that is then removed.
+    /// Set if its container exits with it. The value says whether the container is then removed.
     ends_container: Option<bool>,
 }
 
-/// What comes of a program call.
+/// The result of calling a program: it has finished, or the script must wait for something.
 enum Outcome {
     Ended(SyscallResult),
     Spawn(Spawn),
@@ -92,13 +96,13 @@ enum Outcome {
     Prompt(String),
 }
 
-/// A program that ends at once with an error.
+/// The error of a program that fails immediately.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Failure {
-    /// The real program prints this.
+    /// The error message that the real program prints.
     Error(String),
-    /// This is not simulated.
+    /// The command or option that is not simulated.
     NotSimulated(String),
 }
 
@@ -117,12 +121,12 @@ impl Outcome {
         Outcome::Ended(SyscallResult::success(text))
     }
 
-    /// It succeeds, and has something to say on standard error.
+    /// A successful result that prints `err` on standard error.
     fn notes(err: String) -> Outcome {
         Outcome::Ended(SyscallResult::Ended { code: 0, out: String::new(), err })
     }
 
-    /// It fails if there are errors.
+    /// A result with exit code 1 if `err` is not empty, otherwise 0.
     fn with_errors(out: String, err: String) -> Outcome {
         Outcome::Ended(SyscallResult::Ended { code: i32::from(!err.is_empty()), out, err })
     }

@@ -1,4 +1,5 @@
-//! What a rehearsal reads of a procedure, of the files that it writes, and of the servers' users.
+//! Read-only access for rehearsals: the progress of a procedure (a whole script run on the host), the files that it
+//! wrote, and the servers' ACL users.
 
 use super::baseline::Source;
 use super::gaps::{AT_RESTART, describe};
@@ -30,7 +31,7 @@ impl<'a> ScriptView<'a> {
         Some(ScriptView { world, procedure: world.procedure()? })
     }
 
-    /// How many programs it has started, and how many answers they have got.
+    /// The number of programs that it has started, and of server responses that they have received.
     #[inline]
     pub fn counts(self) -> (u64, u64) {
         (self.procedure.calls, self.procedure.answers)
@@ -47,12 +48,12 @@ impl<'a> ScriptView<'a> {
         self.procedure.last_write
     }
 
-    /// The words of the program call that ended it by not being simulated.
+    /// The arguments of the program call that ended it because it is not simulated.
     pub fn refused(self) -> &'a [String] {
         &self.procedure.refused
     }
 
-    /// The first thing that it went past although the real effect may differ, and its line.
+    /// The first step whose real effect may differ from the simulated one, with its line number.
     pub fn unmodelled(self) -> Option<&'a (u32, Unmodelled)> {
         self.procedure.unmodelled.as_ref()
     }
@@ -71,7 +72,8 @@ impl<'a> ScriptView<'a> {
             .collect()
     }
 
-    /// Each of these servers as it would start from the present files. An error names what is not simulated in them.
+    /// Each of these servers as it would start from the current files, or a description of what is not simulated in
+    /// them.
     #[inline(never)]
     pub fn next_starts(
         self,
@@ -92,7 +94,7 @@ impl<'a> ScriptView<'a> {
         starts.collect()
     }
 
-    /// A running server whose service the files define otherwise than when its container was created.
+    /// A running server whose service definition in the files has changed since its container was created.
     #[inline(never)]
     pub fn outdated_server(self) -> Option<ContainerIx> {
         let (world, (session, data)) = (self.world, self.world.host_files()?);

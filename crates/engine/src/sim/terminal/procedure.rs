@@ -1,6 +1,6 @@
-//! A procedure: a whole script on the host, without input, whose progress and errors the world records.
+//! Tracks the progress and errors of a procedure: a whole shell script that runs on the host without input.
 //!
-//! Invariant: it ends at the first thing that is not simulated, however the script treats the error.
+//! Invariant: a procedure ends at the first thing that is not simulated, even if the script handles the error.
 
 use super::baseline::{Baseline, Source};
 use super::unmodelled::Unmodelled;
@@ -23,7 +23,8 @@ pub const MAX_DURATION: Millis = Millis::from_s(30 * 60);
 pub const MAX_CALLS: u64 = 50_000;
 /// The most characters of a message that are kept.
 const MAX_MESSAGE: usize = 300;
-/// Part of every error by which a server or redis-cli refuses what it lacks. An error in RESP has no other field.
+/// The text in every error with which a server or `redis-cli` rejects an unsimulated feature. A RESP error has no other
+/// field to mark that.
 const NOT_SIMULATED: &str = " not simulated";
 
 /// Why a procedure ended.
@@ -32,7 +33,7 @@ const NOT_SIMULATED: &str = " not simulated";
 pub enum ProcedureEnd {
     /// It exited with this code and this last message.
     Exited(i32, String),
-    /// It reached this command or construct.
+    /// It reached this command or construct, which is not simulated.
     NotSimulated(String),
     /// It asked for input.
     WaitsForInput,
@@ -45,21 +46,21 @@ pub enum ProcedureEnd {
 pub struct Procedure {
     /// How many programs and sleeps it has started.
     pub calls: u64,
-    /// Where it is, or where it ended.
+    /// Its current position in the script, or where it ended.
     pub position: Position,
-    /// The first untested error of each line.
+    /// By line number, the first error whose exit status the script does not test.
     pub warnings: BTreeMap<u32, String>,
     /// Whether it has tried to reach a server.
     pub has_connected: bool,
-    /// How many answers its programs have got.
+    /// The number of server responses that its programs have received.
     pub(super) answers: u64,
     pub(super) last_write: Position,
-    /// The words of the program call that is not simulated.
+    /// The arguments of the program call that is not simulated.
     pub(super) refused: Vec<String>,
-    /// The first thing that it went past although the real effect may differ, and its line.
+    /// The first step whose real effect may differ from the simulated one, with its line number.
     pub(super) unmodelled: Option<(u32, Unmodelled)>,
     pub(super) baseline: Option<Arc<Baseline>>,
-    /// What the containers that it has created came from, by name.
+    /// The source files of each container that it has created, by container name.
     pub(super) sources: BTreeMap<String, Arc<Source>>,
     pub(super) client: ClientId,
     deadline: Time,
@@ -100,7 +101,7 @@ impl Procedure {
         self.end.as_ref().or(is_over.then_some(&ProcedureEnd::LimitExceeded))
     }
 
-    /// What a container was created from.
+    /// The project files that a container was created from.
     pub(super) fn source(&self, name: &str) -> Option<&Arc<Source>> {
         self.sources
             .get(name)
@@ -124,7 +125,7 @@ impl World {
         self.terminal.procedure.as_ref()
     }
 
-    /// The next client is a procedure.
+    /// Starts tracking a procedure, which will be the next client to be created.
     #[inline(never)]
     pub(super) fn begin_procedure(&mut self) {
         let session = self.host_session();
@@ -179,7 +180,7 @@ impl World {
         self.procedure().filter(|it| self.ancestors(client).last() == Some(it.client))
     }
 
-    /// The same, unless it has ended.
+    /// The procedure that a client belongs to, mutably, unless it has ended.
     pub(super) fn running_procedure(&mut self, client: ClientId) -> Option<&mut Procedure> {
         self.procedure_of(client).filter(|it| it.end(self.now).is_none())?;
         Arc::make_mut(&mut self.terminal).procedure.as_mut()
@@ -192,7 +193,7 @@ impl World {
         }
     }
 
-    /// A client has reached something that is refused, skipped or only approximated.
+    /// Ends a client's procedure because it reached something that is refused, skipped or only approximated.
     pub(super) fn note_unsupported(&mut self, client: ClientId, what: &str) {
         let what = what.replace('\n', " ");
         self.end_procedure(
@@ -201,14 +202,14 @@ impl World {
         );
     }
 
-    /// The procedure does something whose real effect may differ, and goes on.
+    /// Records a step whose real effect may differ from the simulated one. The procedure continues.
     pub(super) fn note_unmodelled(&mut self, what: Unmodelled) -> Option<()> {
         let procedure = self.running_procedure(self.procedure()?.client)?;
         procedure.unmodelled.get_or_insert((procedure.position.line, what));
         Some(())
     }
 
-    /// A script has changed a file in a way that no server sees.
+    /// Ends a client's procedure because it changed a file in a way that no simulated server sees.
     pub(super) fn note_unsupported_write(&mut self, client: ClientId, path: &str) -> Option<()> {
         let position = self.job(client)?.run.observation().last_write;
         let procedure = self.running_procedure(client)?;
@@ -224,7 +225,7 @@ impl World {
         scripts.any(|client| self.job(client).is_some_and(|job| job.run.observation().is_tested))
     }
 
-    /// A script has stopped at a call or at its end.
+    /// Records a script's position and errors each time it pauses for a call or exits.
     #[inline(never)]
     pub(super) fn observe_script(&mut self, client: ClientId) -> Option<()> {
         let Observation { position, last_write, unsupported, errors, .. } =
@@ -252,7 +253,7 @@ impl World {
         Some(())
     }
 
-    /// The program that a script waited for has ended.
+    /// Records the failure, if any, of the program that a script waited for.
     #[inline(never)]
     pub(super) fn observe_result(
         &mut self,
@@ -284,7 +285,7 @@ impl World {
         Some(())
     }
 
-    /// A program has got an answer. `is_command` tells whether it is to a command of the script's own.
+    /// Records a server's response to a program. `is_command` is true if it answers one of the script's own commands.
     #[inline(never)]
     pub(in crate::sim) fn observe_answer(
         &mut self,
@@ -327,7 +328,7 @@ impl World {
             return self.note_unsupported_write(client, &path);
         }
         let procedure = self.running_procedure(client)?;
-        // The script did not go past the error that ended it.
+        // The error that ended the script is its exit message, not a warning.
         let error =
             (code != 0).then(|| procedure.warnings.remove(&procedure.position.line)).flatten();
         let message = procedure.output[1].clone().or(error).or_else(|| procedure.last_message());
@@ -336,7 +337,7 @@ impl World {
     }
 }
 
-/// What an error says is not simulated.
+/// Extracts from an error message the name of what is not simulated.
 fn subject(error: &str) -> String {
     let subject = error.split(NOT_SIMULATED).next().unwrap_or(error).trim_start_matches("ERR ");
     last_line(subject.trim_end_matches(" is").trim_end_matches(" are")).unwrap_or_default()

@@ -1,4 +1,5 @@
-//! `ps`, `pgrep`, `kill` and their like. The only processes are the servers; the host sees all, as on Linux.
+//! Simulates `ps`, `pgrep`, `kill` and similar commands. The only processes are the servers, and the host sees all of
+//! them, as on Linux.
 
 use super::{Failure, Outcome};
 use crate::shapes::action::{Action, Place};
@@ -83,7 +84,8 @@ impl World {
         };
         let found: Vec<&ServerProcess> =
             all.iter().filter(|own| targets.iter().any(|target| matches(own, target))).collect();
-        // A real machine has other processes, and a container's first one ignores most signals.
+        // Not simulated: a real machine has other processes that could match, and a container's PID 1 ignores most
+        // signals.
         let is_ignored = |it: &&ServerProcess| {
             it.pid == 1 && ["KILL", "9", "STOP", "19"].contains(&signal.trim_start_matches("SIG"))
         };

@@ -1,4 +1,5 @@
-//! The programs of a terminal that the shell leaves to the world.
+//! Runs the programs that the shell does not implement itself because they need the world, such as `redis-cli`,
+//! `docker` and `ps`.
 
 use super::docker::Context;
 use super::files::absolute;
@@ -12,7 +13,7 @@ use crate::sim::entry::Log;
 use crate::sim::ids::ClientId;
 use std::net::Ipv4Addr;
 
-/// Programs that prepare a real machine. A script that calls one goes on.
+/// Programs that set up a real machine. They are skipped, and the script continues.
 const SETUP_PROGRAMS: [&str; 11] = [
     "apt-get",
     "apt",
@@ -34,7 +35,7 @@ const SERVER_VERSION: &str =
     "Redis server v=7.0.15 sha=00000000:0 malloc=jemalloc-5.2.1 bits=64 build=0\n";
 
 impl World {
-    /// Runs the program that a script has stopped for; `name` is what the shell calls it.
+    /// Runs the program that a script is waiting for. `name` is the command name as the shell saw it.
     pub(super) fn run_program(
         &mut self,
         client: ClientId,
@@ -86,7 +87,7 @@ impl World {
                 }
                 Ok(Outcome::notes(note("shell-note-skipped", &[("line", name)])))
             }
-            // A known program has an option or a construct that is not.
+            // The shell knows this program, but not the option or construct that was used.
             (name, _) if crate::shell::is_program(name) => {
                 Err(Failure::NotSimulated(cx.call.argv.join(" ")))
             }
@@ -113,7 +114,7 @@ impl World {
     }
 }
 
-/// The note for a step of an article that has nothing to do here.
+/// Skips, with a note, a step of an article that has no effect in the simulation. `None` for any other command.
 #[inline(never)]
 fn skipped_in_article(name: &str, cx: &Context) -> Option<Outcome> {
     let words: Vec<&str> =

@@ -1,10 +1,11 @@
-//! The failures inside typed lines. A loop, a pipeline or a later command hides them from the line's exit status.
+//! Records the programs that fail inside typed command lines, because a loop, a pipeline or a later command hides them
+//! from the line's exit status.
 
 use crate::sim::World;
 use crate::sim::ids::ClientId;
 use crate::words::Time;
 
-/// So many of the latest are kept.
+/// The number of recent errors that are kept.
 const MAX_ERRORS: usize = 256;
 
 /// The failure of a program whose status its script does not test.
@@ -12,7 +13,7 @@ const MAX_ERRORS: usize = 256;
 pub struct ScriptError {
     /// When the program ended.
     pub at: Time,
-    /// The typed line.
+    /// The client that runs the typed line.
     pub client: ClientId,
     /// The exit status.
     pub status: i32,

@@ -1,9 +1,10 @@
-//! What a procedure does here with one result, where a real machine may give another.
+//! Detects steps of a procedure (a whole script run on the host) that have one result in the simulation but may have
+//! another on a real machine.
 
 use crate::shapes::spec::{ContainerIx, Namespace};
 use crate::sim::{ContainerState, World};
 
-/// Something that a procedure went past.
+/// A step whose real effect may differ from the simulated one. The procedure continues past it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Unmodelled {
     /// The first server may get the address that the second had.
@@ -15,8 +16,9 @@ pub enum Unmodelled {
 }
 
 impl World {
-    /// A container joins its network. A new one gets the address that the spec foresees, and those that start together
-    /// do so in one random order; Docker promises neither.
+    /// Checks whether a container that joins its network could take another node's address. In the simulation a new
+    /// container gets the address in the spec, and containers that start together do so in one random order; Docker
+    /// guarantees neither.
     #[inline(never)]
     pub(in crate::sim) fn check_address_order(&mut self, ix: ContainerIx) -> Option<()> {
         let nodes = || self.spec.servers().filter_map(|(node, _)| self.dynamic_address(node));

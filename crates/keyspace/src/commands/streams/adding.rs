@@ -1,6 +1,6 @@
-//! XADD, XDEL and XSETID.
+//! `XADD`, `XDEL` and `XSETID`.
 //!
-//! XADD is propagated with the id it got. In Redis: `xaddCommand`, `xdelCommand`, `xsetidCommand`.
+//! `XADD` is propagated with the ID that it generated. In Redis: `xaddCommand`, `xdelCommand`, `xsetidCommand`.
 
 use super::options::{NewId, StreamCommand, StreamOptions};
 use super::{id, trimming};
@@ -57,7 +57,7 @@ fn new_id(asked: NewId, last: StreamId, now_ms: u64) -> Result<StreamId, Command
     let id = match asked {
         NewId::Time if last.ms < now_ms => StreamId { ms: now_ms, seq: 0 },
         NewId::Time => next,
-        // Whatever went wrong before is said here: an overflow has no words of its own.
+        // Redis has no separate error for an overflowing sequence number, and falls back on this one.
         NewId::NextIn(ms) if ms == last.ms => {
             let seq = last.seq.checked_add(1);
             let too_large = || CommandError::text("ERR Elements are too large to be stored");
@@ -136,7 +136,7 @@ pub(super) fn xsetid(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     Ok(Reply::OK)
 }
 
-/// Whether a stream with entries up to `top` may get these numbers.
+/// Checks the arguments of `XSETID` against a stream whose last entry is `top`.
 fn may_set(
     marks: &StreamMetadata,
     top: StreamId,

@@ -1,4 +1,4 @@
-//! XCLAIM and XAUTOCLAIM: what one consumer does not acknowledge becomes another's.
+//! `XCLAIM` and `XAUTOCLAIM`, which transfer pending entries from one consumer to another.
 //!
 //! A pending entry that is no longer in the stream is dropped on the way. In Redis: `xclaimCommand`,
 //! `xautoclaimCommand`.
@@ -15,25 +15,25 @@ struct ClaimOptions {
     min_idle_ms: i64,
     delivered_ms: i64,
     deliveries: Option<i64>,
-    /// Entries that are not pending become so.
+    /// `FORCE`: also claim entries that are not pending.
     force: bool,
-    /// Only ids are answered, and it counts as no delivery.
+    /// `JUSTID`: reply with IDs only, and do not increment the delivery count.
     just_id: bool,
-    /// The group has read up to here at least.
+    /// `LASTID`: advance the group's last delivered ID to at least this.
     last: StreamId,
 }
 
-/// What came of one id.
+/// The outcome of claiming one ID.
 enum Claimed {
-    /// It is the consumer's.
+    /// The entry was claimed; holds its part of the reply.
     Yes(Reply),
-    /// It is no longer in the stream, and was pending.
+    /// The entry was pending, but has been deleted from the stream.
     Gone,
-    /// Nothing.
+    /// The entry was not claimed.
     No,
 }
 
-/// One claim on its way.
+/// The state of a claim command while it goes through its IDs.
 struct Claiming<'a> {
     key: &'a Bytes,
     group: &'a Bytes,
@@ -81,7 +81,7 @@ pub(super) fn xclaim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 /// `XAUTOCLAIM key group consumer min-idle-time start [COUNT n] [JUSTID]`.
 pub(super) fn xautoclaim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let (key, name) = (&argv[1], &argv[2]);
-    // The key is looked up before any word is read.
+    // The key is looked up, and the hit or miss counted, before any argument is parsed.
     db.value(key);
     db.stop_counting_lookups();
     let now_ms = db.now_ms() as i64;
@@ -117,9 +117,9 @@ pub(super) fn xautoclaim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     Ok(Reply::Array(vec![next, Reply::Array(replies), Reply::Array(gone)]))
 }
 
-/// How many pending entries XAUTOCLAIM looks at for each that it may answer.
+/// How many pending entries `XAUTOCLAIM` scans per unit of `COUNT`.
 const ATTEMPTS: i64 = 10;
-/// A list of so many ids has no room in memory.
+/// The `COUNT` from which Redis cannot allocate its list of IDs.
 const TOO_MANY: i64 = 1 << 43;
 
 fn min_idle(word: &[u8], of: &str) -> Result<i64, CommandError> {
@@ -209,7 +209,7 @@ impl ClaimOptions {
                 }
             };
         }
-        // A moment that cannot be is now: a client's clock may be wrong.
+        // A negative or future delivery time is replaced by now, since the client's clock may be wrong.
         claim.delivered_ms =
             if (0..=now_ms).contains(&delivered_ms) { delivered_ms } else { now_ms };
         Ok(claim)

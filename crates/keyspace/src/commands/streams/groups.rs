@@ -1,4 +1,4 @@
-//! XGROUP: making, moving and ending consumer groups.
+//! `XGROUP`, which creates, repositions and destroys consumer groups and manages their consumers.
 //!
 //! In Redis: `xgroupCommand`.
 
@@ -23,7 +23,7 @@ pub(super) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     }
 }
 
-/// What follows the id in CREATE and SETID.
+/// The options that follow the ID in `XGROUP CREATE` and `XGROUP SETID`.
 #[derive(Default)]
 struct Options {
     make_stream: bool,

@@ -1,4 +1,4 @@
-//! XINFO: what a stream, its groups and their consumers are like.
+//! `XINFO`, which describes a stream, its consumer groups and their consumers.
 //!
 //! In Redis: `xinfoCommand`, `xinfoReplyWithStreamInfo`.
 

@@ -1,7 +1,7 @@
-//! Streams: what may be asked of one, a file for each matter.
+//! The stream commands: their command table entries, and the helpers for IDs and replies that the handlers share.
 //!
-//! In Redis: t_stream.c 7.0. Reads of a group, claims and trimming are propagated as what they
-//! amounted to (`propagated`).
+//! In Redis: t_stream.c 7.0. Group reads, claims and trimming are propagated as deterministic commands with the same
+//! effect (see `propagated`).
 
 mod adding;
 mod claiming;

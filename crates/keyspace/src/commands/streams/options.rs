@@ -1,4 +1,4 @@
-//! What XADD and XTRIM are told besides the key: how to trim, and which id.
+//! Parses the arguments that `XADD` and `XTRIM` share: the trimming options and, for `XADD`, the entry ID.
 //!
 //! In Redis: `streamParseAddOrTrimArgsOrReply` (t_stream.c 7.0).
 
@@ -11,36 +11,36 @@ use bytes::Bytes;
 /// The most nodes that approximate trimming removes when no `LIMIT` is given.
 const DEFAULT_LIMIT_NODES: u64 = 100;
 
-/// Which of two commands it is.
+/// The command being parsed: `XADD` or `XTRIM`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum StreamCommand {
     Add,
     Trim,
 }
 
-/// The id that is asked for.
+/// The ID argument of `XADD`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum NewId {
-    /// `*`: the time.
+    /// `*`: generate the ID from the current time.
     Time,
-    /// `ms-*`: the next of a millisecond.
+    /// `ms-*`: use the next sequence number within this millisecond.
     NextIn(u64),
-    /// This one.
+    /// An explicit ID.
     Exactly(StreamId),
 }
 
-/// What was read.
+/// The parsed options.
 #[derive(Debug)]
 pub(super) struct StreamOptions {
     /// How to trim.
     pub(super) trim: Option<Trim>,
-    /// The place of the number or id to trim to.
+    /// The index of the `MAXLEN` or `MINID` threshold argument.
     pub(super) trim_at: usize,
     /// NOMKSTREAM.
     pub(super) only_if_there: bool,
-    /// The id.
+    /// The ID to give the new entry.
     pub(super) id: NewId,
-    /// Its place; where the words end if there is none.
+    /// The index of the ID argument, or the number of arguments if there is none.
     pub(super) id_at: usize,
     limit: Option<u64>,
 }

@@ -1,4 +1,4 @@
-//! XACK and XPENDING: what was given and not acknowledged.
+//! `XACK` and `XPENDING`, which acknowledge and list the pending entries of a consumer group.
 //!
 //! In Redis: `xackCommand`, `xpendingCommand`.
 

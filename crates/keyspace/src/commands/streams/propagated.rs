@@ -1,15 +1,14 @@
-//! What replicas and the append-only file are told of a group: who was given what, how far it read.
+//! Builds the commands that propagate consumer group changes to replicas and the append-only file.
 //!
-//! Reading and claiming depend on the moment, so each entry is propagated as an XCLAIM that can be
-//! repeated. In Redis: `streamPropagateXCLAIM`, `streamPropagateGroupID`,
-//! `streamPropagateConsumerCreation`.
+//! The effect of reading and claiming depends on the current time, so each entry is propagated as an idempotent
+//! `XCLAIM`. In Redis: `streamPropagateXCLAIM`, `streamPropagateGroupID`, `streamPropagateConsumerCreation`.
 
 use crate::arguments::number_word;
 use crate::stream::{ConsumerGroup, PendingEntry};
 use crate::words::Argv;
 use bytes::Bytes;
 
-/// A pending entry is that consumer's.
+/// The `XCLAIM` that assigns a pending entry to its consumer.
 pub(super) fn claim(
     key: &Bytes,
     name: &Bytes,
@@ -35,7 +34,7 @@ pub(super) fn claim(
     ])
 }
 
-/// The group has read so far.
+/// The `XGROUP SETID` that sets the group's last delivered ID and read count.
 pub(super) fn set_id(key: &Bytes, name: &Bytes, group: &ConsumerGroup) -> Argv {
     const UNKNOWN: i64 = -1;
     Argv::new([
@@ -49,7 +48,7 @@ pub(super) fn set_id(key: &Bytes, name: &Bytes, group: &ConsumerGroup) -> Argv {
     ])
 }
 
-/// The group has this consumer.
+/// The `XGROUP CREATECONSUMER` that adds a consumer.
 pub(super) fn create_consumer(key: &Bytes, group: &Bytes, consumer: &Bytes) -> Argv {
     Argv::new([
         Bytes::from_static(b"XGROUP"),

@@ -1,7 +1,7 @@
-//! XREAD and XREADGROUP, at once or when something comes.
+//! `XREAD` and `XREADGROUP`, which reply at once or block until entries arrive.
 //!
-//! `$` is the last entry at the moment of asking; `>` is what no consumer of the group was given yet,
-//! and any other id asks a consumer's own history. In Redis: `xreadCommand`.
+//! `$` means the stream's last ID when the command runs. For `XREADGROUP`, `>` asks for entries never delivered to the
+//! group, and any other ID for the consumer's own pending entries. In Redis: `xreadCommand`.
 
 use super::id;
 use super::waiting::{by_stream, read};
@@ -18,11 +18,11 @@ const BLOCKED_DEFAULT_COUNT: usize = 1000;
 struct ReadArgs {
     /// The maximum number of entries per stream; 0 means no limit.
     count: usize,
-    /// How long it waits for one, in ms; 0 is for ever.
+    /// The `BLOCK` timeout in milliseconds; 0 blocks forever.
     block: Option<u64>,
     by: Option<GroupReader>,
     keys: Vec<Bytes>,
-    /// After which ids; None: what the group has not read.
+    /// The unparsed ID argument for each key.
     after: Vec<Bytes>,
 }
 

@@ -1,7 +1,7 @@
-//! XTRIM, and what of trimming is propagated.
+//! `XTRIM`, and the rewriting of approximate trims for propagation.
 //!
-//! A trim that is only near enough depends on how the stream lies in memory, so it is propagated as an
-//! exact one to what was left. In Redis: `xtrimCommand`, `streamRewriteTrimArgument`.
+//! The result of an approximate (`~`) trim depends on how the stream is split into nodes, so it is propagated as the
+//! exact trim with the same result. In Redis: `xtrimCommand`, `streamRewriteTrimArgument`.
 
 use super::options::{StreamCommand, StreamOptions};
 use crate::arguments::number_word;
@@ -29,7 +29,7 @@ pub(super) fn xtrim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     Ok(Reply::Int(gone as i64))
 }
 
-/// Makes `~` an `=`, and what was asked for what was left.
+/// Replaces `~` with `=`, and the threshold at index `at` with the stream's resulting length or first ID.
 pub(super) fn make_exact(words: &mut [Bytes], at: usize, trim: &Trim, stream: &Stream) {
     words[at - 1] = Bytes::from_static(b"=");
     words[at] = match trim.keep {

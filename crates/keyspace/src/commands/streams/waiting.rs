@@ -1,4 +1,4 @@
-//! Readers of streams: what one was told to wait for, and giving entries to the consumers of a group.
+//! Serves clients blocked on a stream, and delivers entries to the consumers of a group.
 //!
 //! In Redis: `serveClientsBlockedOnStreamKey` (blocked.c), `streamReplyWithRange` (t_stream.c).
 
@@ -13,11 +13,11 @@ const GROUP_IS_GONE: &str =
     "NOGROUP the consumer group this client was blocked on no longer exists";
 
 impl StreamReader {
-    /// The command that it asked with.
+    /// The name of the blocked command.
     pub fn command(&self) -> &'static str {
         if self.by.is_some() { "xreadgroup" } else { "xread" }
     }
-    /// What a stream has for it, if anything.
+    /// The reply for the blocked client from the stream at `key`; `None` if it has no new entries.
     pub fn serve(
         &self,
         db: &mut Db<'_>,
@@ -53,7 +53,7 @@ pub(super) fn by_stream(found: Vec<(Reply, Reply)>) -> Reply {
 
 /// The entries after an id.
 pub(super) fn read(stream: &Stream, after: StreamId, count: usize) -> Vec<Reply> {
-    // After the greatest id one begins anew.
+    // The maximum ID wraps around to the minimum.
     let from = after.next().unwrap_or(StreamId::MIN);
     stream.range(from, StreamId::MAX).take(count).map(entry_reply).collect()
 }
@@ -117,7 +117,7 @@ impl GroupReader {
         })
     }
 
-    /// What any reading does: the group sees its consumer, and the replicas hear what changed.
+    /// Runs `read` on the group after creating or touching the consumer, then propagates the changes.
     fn visit(
         &self,
         db: &mut Db<'_>,
@@ -143,7 +143,7 @@ impl GroupReader {
     }
 }
 
-/// Reading counts as a change, and so does a new consumer.
+/// Propagates `effects`. The read counts as one change, and a new consumer as another.
 fn propagate(db: &mut Db<'_>, key: &Bytes, fresh: bool, effects: Vec<Argv>) {
     if fresh {
         db.notify("xgroup-createconsumer", key);

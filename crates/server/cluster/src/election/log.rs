@@ -1,4 +1,4 @@
-//! What a replica logs about its election. Nothing here affects the outcome.
+//! Logs the progress of a replica's election, and why it is blocked. Nothing here affects the outcome.
 //!
 //! In Redis: `clusterLogCantFailover`, and the log calls of `clusterHandleSlaveFailover`.
 
@@ -11,7 +11,8 @@ use crate::shapes::{Epoch, Fact};
 use crate::stamp::Stamp;
 use crate::{BusContext, Cluster};
 
-/// A normal failover logs no obstacle: the failure must be older than the node timeout plus this.
+/// The reason why an election is blocked is logged only once the master has been failed for the node timeout plus this,
+/// so a normal failover logs none.
 const QUIET_PERIOD_MS: u64 = 5000;
 
 pub(super) fn config_epoch_set(epoch: Epoch, out: &mut Outbox) {

@@ -76,7 +76,7 @@ impl Cluster {
         }
     }
 
-    /// Forgets the last attempt.
+    /// Discards the state of the last election, in versions that do so.
     pub(crate) fn reset_election(&mut self) {
         if self.rules.elections_reset {
             self.election = Election::default();

@@ -1,7 +1,6 @@
-//! What one node remembers of another (and of itself): one row of its view.
+//! `Peer`, a read-only view of what one node knows about another node, or about itself.
 //!
-//! The row is in several tables (`bits`, `pulse`, `tie`, `record`, and some for what few have); a [`Peer`] reads them
-//! as one.
+//! The data is split across several tables of the roster for cache efficiency; a [`Peer`] reads them as one row.
 //!
 //! Invariants: exactly one of MASTER and REPLICA is set once the handshake is over; PFAIL and FAIL
 //! exclude each other; `slots` holds exactly the slots that the owner table gives to this peer.
@@ -52,7 +51,7 @@ impl<'a> Peer<'a> {
         self.roster.record(self.ix)
     }
 
-    /// Who it is and where.
+    /// The peer's ID and address.
     #[inline]
     pub(crate) fn card(self) -> &'a Arc<Card> {
         &self.record().card

@@ -1,8 +1,7 @@
-//! Replication histories: which stream an offset belongs to.
+//! A node's position in a replication stream, and how it changes on promotion.
 //!
-//! A history is an id and a count of bytes. A promoted replica begins a history of its own, but
-//! remembers the one it followed, up to the byte where the two part: whoever followed that one no
-//! further may go on with it.
+//! A history is a replication ID and a byte offset. A promoted replica starts a new ID, but keeps the previous one with
+//! the offset at which the two diverge. Replicas that did not get past that offset can resynchronize partially.
 //!
 //! Invariant: `offset` never goes back within one history.
 //! In Redis: `replid`, `replid2`, `second_replid_offset`, `master_repl_offset`. Spec: replication 1, 6.
@@ -31,27 +30,29 @@ pub struct Former {
 }
 
 impl History {
-    /// A history with nothing in it.
+    /// Creates a history with a random ID at offset 0.
     #[doc(hidden)]
     pub fn begin(rng: &mut Rng) -> History {
         History { id: ReplId::random(rng), offset: 0, former: None }
     }
 
-    /// A promotion: what was followed becomes the former history. In Redis: `shiftReplicationId`.
+    /// Switches to a new random ID on promotion, keeping the current one as the previous ID. In Redis:
+    /// `shiftReplicationId`.
     #[doc(hidden)]
     pub fn shift(&mut self, rng: &mut Rng) {
         self.former = Some(Former { id: self.id, until: self.offset + 1 });
         self.id = ReplId::random(rng);
     }
 
-    /// A history that nobody can resume. In Redis: `changeReplicationId`, `clearReplicationId2`.
+    /// Switches to a new random ID and clears the previous one, so that no replica can resynchronize partially. In
+    /// Redis: `changeReplicationId`, `clearReplicationId2`.
     #[doc(hidden)]
     pub fn renew(&mut self, rng: &mut Rng) {
         self.id = ReplId::random(rng);
         self.former = None;
     }
 
-    /// The master goes on under another id: the id followed so far becomes the former one.
+    /// Adopts the master's new ID, keeping the current one as the previous ID.
     #[doc(hidden)]
     pub fn rename(&mut self, id: ReplId) {
         if id != self.id {

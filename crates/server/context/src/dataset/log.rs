@@ -1,4 +1,4 @@
-//! What is logged of a dataset, whether it comes from a file or from a master.
+//! The log lines about saving and loading a dataset, shared by persistence and replication.
 //!
 //! In Redis: `rdbLoadRioWithLoadingCtx`, `sendChildCowInfo`, `replicationCacheMasterUsingMyself`.
 
@@ -7,14 +7,15 @@ use crate::log::{LogWriter, ServerLog};
 use crate::shapes::profile::RdbFormat;
 use crate::words::Time;
 
-/// A master's own history becomes what it asks a new master for, or a replica's after a restart.
+/// Logged when a node uses its own replication ID and offset to attempt a partial resynchronization: as a master that
+/// becomes a replica, or as a replica after a restart.
 #[doc(hidden)]
 pub const CACHED_MYSELF: &str = "Before turning into a replica, using my own master parameters to synthesize a cached master: I may be able to synchronize with the new master with just a partial transfer.";
 
-/// A child's pages that were written to while it lived: never a whole megabyte here.
+/// The copy-on-write memory of a child process, which is always below one megabyte here.
 const COW: &str = "current 0 MB, peak 0 MB, average 0 MB";
 
-/// How much of its memory a child no longer shared.
+/// Logs a child process's copy-on-write memory usage.
 #[doc(hidden)]
 pub fn log_fork_cow(log: &mut ServerLog, pid: u32, what: &str) {
     log.write_as(LogWriter::Child(pid), Notice, format!("Fork CoW for {what}: {COW}"));
@@ -70,7 +71,7 @@ pub fn log_rdb_refusal(log: &mut ServerLog, format: RdbFormat, is_aof: bool) -> 
     reason
 }
 
-/// What was in it.
+/// Logs how many keys were loaded from an RDB, and how many had expired.
 #[doc(hidden)]
 pub fn log_keys_loaded(log: &mut ServerLog, loaded: u64, expired: u64) {
     let text = format!("Done loading RDB, keys loaded: {loaded}, keys expired: {expired}.");

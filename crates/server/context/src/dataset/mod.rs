@@ -89,7 +89,7 @@ impl Saved {
     pub fn format(&self) -> RdbFormat {
         self.format
     }
-    /// What the file holds, without a copy.
+    /// A shared handle to the file's snapshot.
     pub fn shared(&self) -> Arc<Snapshot> {
         self.snapshot.clone()
     }
@@ -116,7 +116,7 @@ impl fmt::Debug for Saved {
     }
 }
 
-/// Bytes of a dataset that travel, or are loaded, in a millisecond.
+/// The simulated speed of transferring or loading a dataset.
 const BYTES_PER_MS: u64 = 100_000;
 
 /// The simulated time to transfer or to load a dataset, at 100 MB per second.

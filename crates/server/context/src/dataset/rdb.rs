@@ -1,6 +1,7 @@
-//! `dump.rdb` as bytes: what SYNC sends to a client that wants a copy.
+//! Encodes a snapshot as the bytes of a `dump.rdb`, which `SYNC` sends to a client.
 //!
-//! Replicas get the dataset itself; only `redis-cli --cluster backup` reads this. In Redis: `rdbSaveRio`, `rdbSaveInfoAuxFields`.
+//! Simulated replicas receive the snapshot itself, so only `redis-cli --cluster backup` reads these bytes. In Redis:
+//! `rdbSaveRio`, `rdbSaveInfoAuxFields`.
 
 use super::Snapshot;
 use crate::VERSION;
@@ -13,7 +14,7 @@ const RESIZE: u8 = 0xfb;
 const EXPIRES_MS: u8 = 0xfc;
 const SELECT: u8 = 0xfe;
 const END: u8 = 0xff;
-/// What an empty server of 7.0 uses, about.
+/// The approximate memory use of an empty Redis 7.0 server.
 const EMPTY_SERVER_BYTES: u64 = 1_900_000;
 
 /// An estimate of a server's memory use in bytes, with a dataset of `dataset` bytes.
@@ -60,7 +61,7 @@ impl Snapshot {
                 out.push(EXPIRES_MS);
                 out.extend(at.to_le_bytes());
             }
-            // The key stands between the type of the value and the rest of it.
+            // The key goes between the value's type byte and its contents.
             let value = dump::encode(&entry.value);
             out.push(value[0]);
             dump::put(out, key);

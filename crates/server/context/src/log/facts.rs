@@ -1,4 +1,5 @@
-//! The lines that tell of a fact. Some facts have none: what a vote adds up to, who joined.
+//! Writes the Redis log line for each `Fact`, an event that a node reports. Some facts, such as a received vote or a
+//! node joining, have no line.
 //!
 //! In Redis: the calls of `serverLog` in cluster.c and replication.c (7.0.15).
 
@@ -7,7 +8,8 @@ use super::ServerLog;
 use crate::shapes::Fact;
 use crate::shapes::fact::{CannotWhy, ClearedWhy, Denial, ManualMode, ReplicaWhy};
 
-/// Writes what Redis writes of a fact. No arm is for all others: a new fact has to say whether it is logged.
+/// Writes the log line for a fact. The match has no wildcard arm, so that every new fact must decide whether it is
+/// logged.
 #[doc(hidden)]
 #[expect(clippy::too_many_lines, reason = "a table, one row a fact")]
 pub fn log_fact(log: &mut ServerLog, fact: &Fact) {

@@ -126,7 +126,7 @@ pub struct LogFilter {
     /// The minimum level that is logged; `None` logs nothing.
     min_level: Option<Level>,
     writer: LogWriter,
-    /// Whose text is written.
+    /// The server version whose wording is used.
     profile: Profile,
     rdb_channel: bool,
 }

@@ -1,4 +1,4 @@
-//! What a server writes before it has read its data.
+//! The log lines that a server writes at startup, apart from those about loading data.
 //!
 //! In Redis: `main`, `initServer`, `redisAsciiArt`, `linuxMemoryWarnings` (server.c, syscheck.c 7.0.15).
 
@@ -7,11 +7,11 @@ use super::{LogWriter, PID, ServerLog};
 use crate::VERSION;
 use crate::shapes::Config;
 
-/// What the kernel of a machine out of the box lets Redis say, as Docker's hosts are.
+/// The warning that Redis logs with default kernel settings, as on a Docker host.
 const OVERCOMMIT: &str = "WARNING Memory overcommit must be enabled! Without it, a background save or replication may fail under low memory condition. Being disabled, it can can also cause failures without low memory condition, see https://github.com/jemalloc/jemalloc/issues/1328. To fix this issue add 'vm.overcommit_memory = 1' to /etc/sysctl.conf and then reboot or run the command 'sysctl vm.overcommit_memory=1' for this to take effect.";
 
 impl ServerLog {
-    /// The first lines, before the server knows which node it is.
+    /// Logs the first startup lines. `bare` means that no configuration file was given.
     #[doc(hidden)]
     pub fn open(&mut self, bare: bool) {
         let early = LogWriter::Early;
@@ -31,7 +31,8 @@ impl ServerLog {
         self.write(Notice, "monotonic clock: POSIX clock_gettime");
     }
 
-    /// The line that precedes all others where a cluster node has only one database.
+    /// Warns that `databases` is reduced to 1, in versions whose cluster mode has one database. This precedes all other
+    /// lines.
     #[doc(hidden)]
     pub fn warn_of_databases(&mut self, config: &Config) {
         if !(config.cluster_enabled && self.profile().rules().one_database) {
@@ -44,7 +45,7 @@ impl ServerLog {
         }
     }
 
-    /// Before it reads `nodes.conf`.
+    /// Logs the running mode, in versions that do so before reading `nodes.conf`.
     #[doc(hidden)]
     pub fn announce_early(&mut self, config: &Config) {
         if self.profile().rules().checks_system_first {
@@ -52,7 +53,7 @@ impl ServerLog {
         }
     }
 
-    /// After it knows which node it is.
+    /// Logs the startup lines that follow reading `nodes.conf`.
     #[doc(hidden)]
     pub fn announce(&mut self, config: &Config) {
         if self.profile().rules().checks_system_first {
@@ -68,7 +69,7 @@ impl ServerLog {
         self.write(Notice, format!("Running mode={mode}, port={}.", config.port));
     }
 
-    /// After it is ready, if nobody needs a password.
+    /// Warns that no password is required, in versions that do so. This follows the line that the server is ready.
     #[doc(hidden)]
     pub fn warn_of_open_access(&mut self, config: &Config) {
         if !self.profile().rules().warns_without_password {

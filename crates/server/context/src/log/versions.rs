@@ -1,4 +1,5 @@
-//! Log lines in the words and at the levels of the server's version.
+//! Translates log lines, which the code writes as Redis 7.0.15 does, to the wording and levels of the simulated server
+//! version.
 
 use super::{Level, Line, LogWriter, ServerLog};
 use crate::shapes::Profile;
@@ -12,7 +13,7 @@ impl ServerLog {
         self.filter.profile
     }
 
-    /// Writes a line that Redis 7.0.15 does not have, as it is.
+    /// Writes a line without translating it, for lines that Redis 7.0.15 does not have.
     #[doc(hidden)]
     pub fn write_verbatim(&mut self, level: Level, text: impl fmt::Display) {
         if self.is_heard(level) {
@@ -20,7 +21,7 @@ impl ServerLog {
         }
     }
 
-    /// Writes what the catalog has for a line of Redis 7.0.15.
+    /// Writes a Redis 7.0.15 line as the version's text catalog translates it, which may be as several lines.
     #[cold]
     pub(super) fn write_translated(&mut self, line: Line) {
         let profile = self.filter.profile;

@@ -4,7 +4,8 @@ use slotlab_protocol::internal::classes::{ClassPlan, PlanChapter, PlanList, Plan
 use slotlab_protocol::view::rich::{Rich, RichPiece};
 use yew::prelude::*;
 
-/// The copy for printing is a child of the body, because the dialog would clip it to one page.
+/// Renders a plan and a copy for printing. The copy is a child of the body, because the dialog would clip it to one
+/// page.
 pub(super) fn plan(plan: &ClassPlan) -> Html {
     let article = html! {
         <article class="class-plan">
@@ -52,7 +53,7 @@ fn items(list: &PlanList) -> Html {
     list.items.iter().map(|it| html! { <li>{ rich(it) }</li> }).collect()
 }
 
-/// Glossary terms are plain words here.
+/// Renders rich text with glossary terms as plain words.
 pub(super) fn rich(text: &Rich) -> Html {
     let piece = |piece: &RichPiece| match piece {
         RichPiece::Text(text) | RichPiece::Term { text, .. } => Html::from(text.clone()),

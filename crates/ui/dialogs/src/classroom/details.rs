@@ -83,7 +83,8 @@ fn row_view(
     let checks = checks.collect::<Vec<_>>().join("\n");
     let cells = row.cells();
     let cell = |(nth, text): (usize, &String)| {
-        // Where a student is a card, each line has its column's name; a refusal speaks for itself.
+        // Where a row is shown as a card, each cell is labelled with its column's name. A refused hand-in needs no
+        // labels.
         let titled = columns.get(nth).filter(|_| row.came != GradeOutcome::Refused);
         let title = titled.map(|(title, _)| title.clone());
         match nth {

@@ -3,7 +3,7 @@
 use crate::input;
 use yew::prelude::*;
 
-/// The field, and below it a remark or what is wrong with the text.
+/// The field, and below it a remark or the error in the text.
 pub(super) fn field(
     label: &str,
     text: &str,

@@ -1,4 +1,6 @@
-//! The tab Grade, in the order of the work: add files, answer what is unclear, save. The rest is folded.
+//! The Grade tab of the teacher's dialog, in workflow order: add hand-ins, resolve open questions, save the grades.
+//!
+//! Everything else is in collapsed sections.
 
 use super::prompts::Prompts;
 use super::roster::{self, RosterPanel};
@@ -63,7 +65,7 @@ pub(super) fn section(
     }
 }
 
-/// Files to drop or to choose, and a field for pasted text.
+/// The inputs for hand-ins: a drop zone, a file chooser, and a field for pasted text.
 #[component]
 fn HandInInputs(FeedbackProps { lang, on_msg }: &FeedbackProps) -> Html {
     let field = use_node_ref();

@@ -56,7 +56,7 @@ pub(super) fn section(
     }
 }
 
-/// `id` is both the button's and that of its label.
+/// A button that restores something deleted. `id` is both its element ID and the message ID of its label.
 pub(super) fn restore(
     id: &'static str,
     says: &str,

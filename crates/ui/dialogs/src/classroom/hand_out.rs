@@ -1,4 +1,5 @@
-//! What a teacher hands out: one exercise or an assignment, its link, and the editor of an own exercise.
+//! The Hand out tab of the teacher's dialog: the assignment form, its link, and the editor for the teacher's own
+//! exercises.
 
 use super::send;
 use crate::input;
@@ -51,7 +52,7 @@ pub(super) fn section(
     }
 }
 
-/// Presenting it, and its packages.
+/// The alternatives to the link: presenting the exercise, and downloading it as a SCORM package.
 fn other_ways(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let (title, present) = match &classroom.assignment {
         Some(form) => (
@@ -171,7 +172,7 @@ fn AssignmentFields(AssignmentFieldsProps { form, lang, on_msg }: &AssignmentFie
     }
 }
 
-/// A checkbox for each exercise. Those of the course's excerpts are folded into one entry.
+/// A checkbox for each exercise, folded by chapter.
 #[component]
 fn Exercises(AssignmentFieldsProps { form, lang, on_msg }: &AssignmentFieldsProps) -> Html {
     let parts = use_context_parts();

@@ -1,4 +1,4 @@
-//! What the teacher is asked about the hand-ins: whose they are, and whether they count.
+//! The list of questions for the teacher about hand-ins: which student each belongs to, and whether it counts.
 
 use crate::{browser, input};
 use slotlab_protocol::internal::Message;
@@ -7,7 +7,7 @@ use slotlab_protocol::internal::teacher::Prompt;
 use slotlab_protocol::say::{Lang, text, word};
 use yew::prelude::*;
 
-/// So many are listed at first. Each may offer the whole roster.
+/// The number of prompts listed at first. The list is limited because each prompt may offer the whole roster.
 const SHORT_LIST: usize = 4;
 
 #[derive(Properties, PartialEq)]

@@ -104,7 +104,7 @@ fn preview(view: &RosterView, lang: Lang) -> Html {
     }
 }
 
-/// What the roster leaves open, then the button with what it writes.
+/// The export section: questions that the roster leaves open, then the download button with a note on what it writes.
 pub(super) fn save(view: &RosterExportView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let send = sender(on_msg);
     html! {
@@ -125,7 +125,7 @@ pub(super) fn save(view: &RosterExportView, lang: Lang, on_msg: &Callback<Msg>) 
     }
 }
 
-/// What the roster settles, to be overridden.
+/// The collapsed section for overriding the export options that were derived from the roster.
 pub(super) fn options(view: &RosterExportView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let send = sender(on_msg);
     let fields = html! {

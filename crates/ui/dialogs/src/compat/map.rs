@@ -1,4 +1,5 @@
-//! The course and, below it, the library: all lessons, what was done, and a search for whoever comes with an error message.
+//! The released Lessons dialog: the course, and below it the library of all lessons with the learner's progress and a
+//! search that also accepts error messages.
 
 use super::course_outline::{card_view, enter, outline_view, send, show_library};
 use crate::choose::ChooseFiles;
@@ -21,11 +22,11 @@ pub struct MapViewProps {
     pub map: Map,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the learner's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// The dialog Lessons, or the challenges in its place.
+/// The dialog Lessons, or the part of the Learn page that takes its place.
 #[component]
 pub fn MapView(MapViewProps { map, lang, on_msg }: &MapViewProps) -> Html {
     let parts = use_context_parts();

@@ -1,4 +1,4 @@
-//! A drill: a question, its answers, and the next one.
+//! A practice question, its answers, and the button for the next one.
 
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
@@ -41,7 +41,7 @@ pub(crate) fn view(drill: &DrillView, lang: Lang, on_msg: &Callback<Msg>) -> Htm
     }
 }
 
-/// An answer; once one was given, what is so has a tick, and what was said wrongly a cross.
+/// An answer button. Once the question is answered, the right answer has a tick and a wrongly chosen one a cross.
 fn choice_view(choice: &DrillChoice, onclick: Callback<MouseEvent>) -> Html {
     let (class, icon) = match (choice.is_right, choice.is_chosen) {
         (Some(true), _) => ("right", Some(Icon::Check)),

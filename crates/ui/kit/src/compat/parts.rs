@@ -19,11 +19,11 @@ macro_rules! parts {
         }
 
         impl Parts {
-            /// Those of an engine's first answer; None if one is missing.
+            /// The parts of an engine's first response; `None` if one is missing.
             pub fn new(changes: &Changes) -> Option<Parts> {
                 Some(Parts { $($($name: Shared::new(changes.$name.open()?),)*)* })
             }
-            /// Takes over what is new; whether anything was.
+            /// Replaces the parts that changed, and returns whether any did.
             pub fn renew(&mut self, changes: &Changes) -> bool {
                 $($(self.$name.renew(changes.$name.open()))|*)|*
             }

@@ -37,7 +37,7 @@ impl EngineLink {
     pub fn frame(&mut self) {
         self.connection.frame();
     }
-    /// Takes an answer, and returns those to show now.
+    /// Takes a response, and returns the responses that can be shown now.
     pub fn hear(&mut self, up: Up) -> Vec<Up> {
         self.receive(up.into()).into_iter().map(|response| response.up).collect()
     }

@@ -1,4 +1,5 @@
-//! Picks an item up and drops it: by dragging, by two taps, or with Enter and the arrow keys.
+//! Drag and drop in the cluster design editor: an item is moved by dragging, by two taps, or with Enter and the arrow
+//! keys.
 
 use crate::focus::{focus_element, step_among};
 use crate::shared::Shared;
@@ -10,7 +11,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A pointer that moves less than this presses instead of dragging, in pixels.
+/// The distance in pixels that a pointer must move for a press to become a drag.
 const MIN_DRAG: f64 = 8.0;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -24,7 +25,7 @@ enum Gesture {
 enum Pointer {
     Up,
     Down(Item, Point),
-    /// The click that follows a drag is no press.
+    /// A drag has just ended, so the click event that follows it is ignored.
     Dropped,
 }
 
@@ -189,13 +190,13 @@ impl Gestures {
         focus_element(found.map(JsCast::unchecked_into));
     }
 
-    /// Relative to the editor.
+    /// The pointer's position relative to the editor.
     fn point(&self, event: &PointerEvent) -> Point {
         let width = self.root.cast::<Element>().map_or(0, |root| root.client_width());
         crate::browser::point_on(&self.root, f64::from(width), event.client_x(), event.client_y())
     }
 
-    /// A master under the pointer comes before its host.
+    /// The valid drop target under the pointer, if any. For a replica, a master takes precedence over its host.
     fn target_at(&self, item: Item, event: &PointerEvent) -> Option<Target> {
         let (board, document) = (self.board()?, self.root.get()?.owner_document()?);
         let element =

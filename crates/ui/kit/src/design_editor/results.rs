@@ -1,4 +1,4 @@
-//! "Test my design", and the list of failures with their results.
+//! The "Test my design" button of the design editor, and the list of tested failures with their results.
 
 use super::DesignProps;
 use crate::focus::step_among;
@@ -9,7 +9,7 @@ use slotlab_protocol::internal::design::{DesignMessage, ResultRow};
 use slotlab_protocol::say::word;
 use yew::prelude::*;
 
-/// The footer's main button.
+/// The button that starts the test. It is the main button of the footer.
 #[component]
 pub fn TestButton(DesignProps { lang, on_msg }: &DesignProps) -> Html {
     let design = use_context_parts().design;
@@ -22,7 +22,7 @@ pub fn TestButton(DesignProps { lang, on_msg }: &DesignProps) -> Html {
     }
 }
 
-/// A tick or a cross for each failure.
+/// Lists each tested failure as pending, passed or failed. Pressing a row plays that failure.
 #[component]
 pub fn DesignResults(DesignProps { lang, on_msg }: &DesignProps) -> Html {
     let design = use_context_parts().design;

@@ -1,4 +1,4 @@
-//! The page's address and its entries in the browser's history.
+//! Reads and updates the page's URL and its entries in the browser's history.
 
 use js_sys::Array;
 use slotlab_protocol::effect::HistoryUpdate;
@@ -12,7 +12,7 @@ fn location() -> Option<Location> {
     Some(web_sys::window()?.location())
 }
 
-/// The page's own address, without what stands behind its `?` or `#`.
+/// The page's own URL, without its query and fragment.
 pub fn address() -> String {
     let href = location().and_then(|location| location.href().ok()).unwrap_or_default();
     href.split(['?', '#']).next().unwrap_or_default().to_owned()
@@ -47,11 +47,11 @@ pub fn link() -> Option<String> {
 pub fn visit(visit: &HistoryUpdate, lab: u64) {
     let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else { return };
     let lab = JsValue::from_f64(lab as f64);
-    // In somebody else's page the steps of its history are not ours to make.
+    // In a frame, do not add entries to the embedding page's history.
     let framed =
         web_sys::window().is_some_and(|window| window.parent().ok().flatten() != Some(window));
     let address = || address() + &navigation_query();
-    // An address that stays opens the run again with the next load, no more.
+    // If this fails, the old URL only opens the run again on the next load.
     let _ = match visit {
         HistoryUpdate::Opened(text) if link().as_ref() == Some(text) => {
             history.replace_state(&lab, "")
@@ -109,7 +109,7 @@ fn navigation_query() -> String {
     if pairs.is_empty() { String::new() } else { format!("?{}", pairs.join("&")) }
 }
 
-/// The lab that this step of the browser's history has open.
+/// The ID of the lab that is open in the current history entry.
 pub fn lab() -> Option<u64> {
     let state = web_sys::window()?.history().ok()?.state().ok()?;
     state.as_f64().map(|lab| lab as u64)

@@ -1,4 +1,4 @@
-//! Files that the page gives to the user.
+//! Offers files to the user as browser downloads: text, pictures, labs and SCORM packages.
 
 use crate::connection::download_sibling;
 use crate::picture;
@@ -37,9 +37,9 @@ fn package_name(title: &str) -> String {
     format!("{}-scorm.zip", if words.is_empty() { "slotlab".into() } else { words.join("-") })
 }
 
-/// Gives the learner a file.
+/// Downloads a text file.
 pub fn save(name: &str, text: &str) {
-    // A browser that refuses says so itself.
+    // A browser that blocks the download tells the user itself.
     let _ = try_save(name, &text.into(), media_type(name));
 }
 
@@ -54,19 +54,19 @@ fn media_type(name: &str) -> &'static str {
     }
 }
 
-/// The same for a picture of this media type.
+/// Downloads a picture with the media type `is`.
 pub fn save_picture(name: &str, bytes: &[u8], is: &str) {
     let _ = try_save(name, &Uint8Array::from(bytes), is);
 }
 
-/// Gives the user the picture on the stage as SVG, if it shows one.
+/// Downloads the picture on the stage as SVG, if there is one.
 pub fn save_view(view: StageKind) {
     if let Some(svg) = picture::stage() {
         save_picture(&format!("slotlab-{}.svg", view.name()), svg.as_bytes(), "image/svg+xml");
     }
 }
 
-/// Gives the learner a lab as one file, with the stage as a picture.
+/// Downloads a lab's files as a zip, with pictures of the stage.
 pub fn save_lab(name: String, files: Vec<(String, String)>) {
     spawn_local(async move {
         let mut files: Vec<(String, Vec<u8>)> =
@@ -75,14 +75,14 @@ pub fn save_lab(name: String, files: Vec<(String, String)>) {
             files.extend(picture::png(&drawn).await.map(|png| ("stage.png".into(), png)));
             files.push(("stage.svg".into(), drawn.into_bytes()));
         }
-        // Unpacked beside a project, it lies over nobody's files.
+        // Put the files in a folder, so that unpacking beside a project overwrites nothing.
         let folder = name.trim_end_matches(".zip");
         files.iter_mut().for_each(|(path, _)| *path = format!("{folder}/{path}"));
         save_bytes(&name, &zip(&files));
     });
 }
 
-/// The same for a file that is no text.
+/// Downloads a zip file.
 pub fn save_bytes(name: &str, bytes: &[u8]) {
     let _ = try_save(name, &Uint8Array::from(bytes), "application/zip");
 }
@@ -90,7 +90,7 @@ pub fn save_bytes(name: &str, bytes: &[u8]) {
 fn try_save(name: &str, content: &JsValue, is: &str) -> Result<(), JsValue> {
     let kind = BlobPropertyBag::new();
     kind.set_type(is);
-    // Whatever the parts are: text and bytes alike.
+    // Despite its name, this constructor accepts bytes as well as text.
     let blob = Blob::new_with_str_sequence_and_options(&Array::of1(content), &kind)?;
     let url = Url::create_object_url_with_blob(&blob)?;
     let document = web_sys::window().and_then(|window| window.document());

@@ -46,7 +46,7 @@ fn path_of(file: &File) -> String {
 /// Reads dropped files and folders recursively, and sends them to `on_msg`.
 pub fn upload_dropped(held: &DataTransfer, on_msg: Callback<Msg>) {
     let items = held.items();
-    // The browser forgets them as soon as the event is over.
+    // Get the entries now, because the browser discards the items when the event handler returns.
     let entry = |nth| items.get(nth)?.webkit_get_as_entry().ok()?;
     let entries: Vec<FileSystemEntry> = (0..items.length()).filter_map(entry).collect();
     if entries.is_empty() {
@@ -55,14 +55,14 @@ pub fn upload_dropped(held: &DataTransfer, on_msg: Callback<Msg>) {
     spawn_local(async move {
         let mut batch = new_batch();
         let mut rest = VecDeque::from(entries);
-        // A folder's entries join the others, so that no folder is too deep, and what lies on top is read first.
+        // Traverse breadth first with a queue, so that depth is no problem and top-level files are read first.
         while let Some(entry) = rest.pop_front().filter(|_| !batch.is_full()) {
             let path = entry.full_path();
             let path = path.trim_start_matches('/');
             if is_noise(path) {
                 continue;
             }
-            // Chromium has no names for these classes, so that nothing is ever an instance of one.
+            // Chromium does not expose these classes by name, so `instanceof` checks fail and the casts are unchecked.
             if entry.is_directory() {
                 match children(entry.unchecked_ref()).await {
                     Ok(children) => rest.extend(children),

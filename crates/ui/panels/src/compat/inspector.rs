@@ -11,15 +11,15 @@ use yew::prelude::*;
 /// Properties of [`InspectorView`].
 #[derive(Properties, PartialEq)]
 pub struct InspectorViewProps {
-    /// Whether it is seen.
+    /// Whether the panel is open.
     pub open: bool,
-    /// What to show.
+    /// The selected node's details, if a node is selected.
     pub inspector: Shared<Option<Inspector>>,
-    /// Whom to choose from, if nobody is chosen.
+    /// The nodes to choose from while none is selected.
     pub nodes: Shared<Vec<ServerChoice>>,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 

@@ -1,4 +1,4 @@
-//! The tab of keys, with a form that says where a key goes before it is sent.
+//! The Node panel's Keys tab, with a form that shows where a key will be stored before it is sent.
 
 use crate::input::value;
 use crate::node_keys;
@@ -11,11 +11,11 @@ use yew::prelude::*;
 /// Properties of [`KeysTab`].
 #[derive(Properties, PartialEq)]
 pub struct KeysTabProps {
-    /// What to show.
+    /// The node's keys and the form's state.
     pub keys: KeysListing,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 

@@ -1,4 +1,4 @@
-//! Released components that the page does not use.
+//! Components that the page does not use, kept because they are part of the released API.
 
 pub mod inspector;
 pub mod keys;

@@ -1,4 +1,4 @@
-//! The released menu More, which converts its properties for the page's own.
+//! The released `More` component: a wrapper that converts its properties for `MoreMenu`.
 
 use crate::internal::MoreMenu;
 use crate::shared::Shared;
@@ -12,17 +12,17 @@ use yew::prelude::*;
 /// Properties of [`More`].
 #[derive(Properties, PartialEq)]
 pub struct MoreProps {
-    /// Whether the page stands in an article.
+    /// Whether the page is embedded in an article.
     #[prop_or_default]
     pub framed: bool,
-    /// The server versions, among the rest of the navigation.
+    /// The navigation state, which includes the server versions.
     #[prop_or_default]
     pub navigation: Option<Shared<NavigationView>>,
     /// The language.
     pub lang: Lang,
     /// The theme.
     pub theme: Theme,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 

@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// Properties of [`SideTabs`].
 #[derive(Properties, PartialEq)]
 pub struct SideTabsProps {
-    /// The tabs, and the one in front.
+    /// The tabs, and which of them is selected.
     pub navigation: Shared<NavigationView>,
     /// The language.
     pub lang: Lang,

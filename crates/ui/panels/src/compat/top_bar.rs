@@ -1,4 +1,4 @@
-//! The released top bar, which fills in the page's header.
+//! The released `TopBar` component: a wrapper around the page's `Header`.
 
 use crate::icon::{Icon, IconView};
 use crate::internal::Header;
@@ -19,15 +19,15 @@ use yew::prelude::*;
 /// Properties of [`TopBar`].
 #[derive(Properties, PartialEq)]
 pub struct TopBarProps {
-    /// What to show.
+    /// The header's content.
     pub top: Shared<Top>,
-    /// The open lab and the list of all.
+    /// The open lab and the list of all labs.
     pub shelf: Shared<LabMenu>,
-    /// What can be taken back.
+    /// The actions that can be undone and redone.
     pub undo: Shared<Undo>,
     /// Which panels are open.
     pub open: Panels,
-    /// Whether the page stands in an article.
+    /// Whether the page is embedded in an article.
     pub framed: bool,
     /// Whether a lesson is on the screen.
     pub learns: bool,
@@ -41,7 +41,7 @@ pub struct TopBarProps {
     pub lang: Lang,
     /// The theme.
     pub theme: Theme,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
@@ -59,7 +59,7 @@ pub fn TopBar(props: &TopBarProps) -> Html {
     html! { <Header {top} {undo} {options} {place} lang={*lang} {on_msg} /> }
 }
 
-/// The way out of a lesson: to its assignment, or to one's own lab.
+/// The button that leaves a lesson for its assignment, or for the user's own lab.
 fn back(in_assignment: bool, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let (label, msg) = if in_assignment {
         ("assignment-back", ClassMsg::Assignment(AssignmentMsg::List))

@@ -1,4 +1,4 @@
-//! A notice of what was done last, with the way back.
+//! A toast that reports the last action, with a button to undo it.
 
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
@@ -9,13 +9,13 @@ use yew::prelude::*;
 /// Properties of [`ToastView`].
 #[derive(Properties, PartialEq)]
 pub struct ToastProps {
-    /// What to say.
+    /// The undo state, which holds the toast's content.
     pub undo: Shared<Undo>,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// The toast. The region is always there, so that a screen reader hears what comes into it.
+/// The toast. Its live region is always mounted, so that a screen reader announces new content.
 #[component]
 pub fn ToastView(ToastProps { undo, on_msg }: &ToastProps) -> Html {
     html! {
@@ -36,7 +36,7 @@ pub fn ToastView(ToastProps { undo, on_msg }: &ToastProps) -> Html {
     }
 }
 
-/// The sign of what its button does.
+/// The icon for the action of the toast's button.
 fn icon(msg: &Msg) -> Icon {
     match msg {
         Msg::TogglePlay => Icon::Play,

@@ -19,7 +19,7 @@ fn length(percent: u8) -> String {
     format!("{percent}%")
 }
 
-/// The keys that move with slots, against hash mod N.
+/// Bars that compare how many keys move with hash slots and with hash mod N.
 pub fn comparison(view: &Comparison) -> Html {
     html! {
         <section class="move-comparison">

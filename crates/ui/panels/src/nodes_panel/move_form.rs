@@ -1,4 +1,4 @@
-//! The form "Move slots…".
+//! The fields of the "Move slots…" form: the slot range, the target master and the key-by-key switch.
 
 use slotlab_protocol::internal::Message;
 use slotlab_protocol::internal::nodes::{MoveFormView, NodesMessage};
@@ -42,7 +42,8 @@ pub fn fields(form: &MoveFormView, lang: Lang, dispatch: &Callback<Message>) -> 
                 <label>
                     { word(lang, "hand-to") }
                     <select class="panel-field" onchange={move |event| _ = choose.emit(event)}>
-                        // A browser ignores `selected` on an option that the user has chosen before, so the key replaces it.
+                        // A browser ignores `selected` on an option that the user has chosen before, so `key` forces a
+                        // new element.
                         { for form.targets.iter().map(|(node, name)| {
                             let selected = form.target == Some(*node);
                             html! { <option key={format!("{}-{selected}", node.0)} value={node.0.to_string()} {selected}>{ name }</option> }

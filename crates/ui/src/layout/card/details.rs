@@ -1,4 +1,4 @@
-//! The card's Details: evidence, figures, single faults and the cards that it outranks.
+//! The card's Details section: evidence, figures, the individual faults, and the lower-priority cards that it hides.
 
 use crate::term::RichText;
 use slotlab_protocol::internal::Message;

@@ -1,4 +1,5 @@
-//! What the browser does during a presentation: it takes the remote's keys, and fits the text to the screen.
+//! Browser handling for presentation mode: maps a remote control's keys to slide changes, and fits the text to the
+//! screen.
 
 use crate::browser;
 use slotlab_protocol::internal::Message;
@@ -8,7 +9,7 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-/// Text shrinks to this percentage of its size. What still does not fit scrolls.
+/// The smallest text size, in percent of normal. Text that still does not fit scrolls.
 const MIN_TEXT_PERCENT: u32 = 60;
 
 #[derive(Properties, PartialEq)]
@@ -73,7 +74,7 @@ fn on_key(event: &KeyboardEvent, dispatch: &Callback<Message>) {
     }
 }
 
-/// A number field, such as a vote count, reports no caret.
+/// Whether the arrow key would move the caret in its field. `None` if there is no caret, as in a number field.
 fn moves_caret(event: &KeyboardEvent) -> Option<bool> {
     let field = event.target_dyn_into::<HtmlInputElement>()?;
     let caret = field.selection_start().ok()?? as usize;

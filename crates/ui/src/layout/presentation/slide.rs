@@ -1,4 +1,4 @@
-//! A slide without the cluster: text, a QR code and a timer.
+//! Renders a presentation slide that does not show the cluster: text, a QR code and a timer.
 
 use crate::term::RichText;
 use gloo_timers::callback::Interval;
@@ -91,7 +91,7 @@ fn now_ms() -> u64 {
     js_sys::Date::now() as u64
 }
 
-/// Ticks only redraw it, so it stays right when a hidden tab gets few of them.
+/// A countdown. It reads the clock and uses ticks only to redraw, so it stays correct when a hidden tab throttles them.
 #[component]
 fn Timer(TimerProps { timer, slide, dispatch }: &TimerProps) -> Html {
     let (slide, redraw) = (*slide, use_force_update());

@@ -1,4 +1,4 @@
-//! A button that changes the cluster in an article or a lesson: add a node, keep writing, partition or heal.
+//! A button of the released stage: add a node, keep writing, partition or heal.
 
 use crate::icon::{Icon, IconView};
 use slotlab_protocol::msg::Msg;
@@ -9,9 +9,9 @@ use yew::prelude::*;
 /// Properties of [`StageTool`].
 #[derive(Properties, PartialEq)]
 pub struct StageToolProps {
-    /// What it says and does.
+    /// The button's label, icon and message.
     pub tool: Tool,
-    /// Where it sends what it does.
+    /// Receives the button's message.
     pub on_msg: Callback<Msg>,
 }
 
@@ -20,7 +20,7 @@ pub struct StageToolProps {
 pub fn StageTool(StageToolProps { tool, on_msg }: &StageToolProps) -> Html {
     let msg = tool.msg.clone();
     let press = on_msg.reform(move |event: MouseEvent| match &msg {
-        // Pressed by a key: the focus goes to the nodes, where the line is drawn.
+        // A keyboard press moves the focus to the nodes, where the partition line is drawn with keys.
         Msg::Partition(PartitionMsg::Draw) if event.detail() == 0 => {
             Msg::Partition(PartitionMsg::Key)
         }

@@ -1,4 +1,5 @@
-//! The keys on the ring. The stage's released properties have no field for them, so they come from a context.
+//! Draws the stored Redis keys on the ring. They come from a context, because the stage's released properties have no
+//! field for them.
 
 mod motion;
 
@@ -16,7 +17,7 @@ use slotlab_protocol::words::Slot;
 use slotlab_ui_kit::internal::{ContextParts, non_empty, use_context_parts, use_dispatch};
 use yew::prelude::*;
 
-/// The least depth of the area in which keys are pressed, in pixels.
+/// The minimum radial width of the area in which keys can be pressed, in pixels.
 const MIN_TARGET: f64 = 44.0;
 
 #[derive(Properties, PartialEq)]
@@ -26,7 +27,7 @@ pub(crate) struct KeyLayerProps {
     pub(crate) on_msg: Callback<Msg>,
 }
 
-/// What lies below the nodes: a path for each colour and state, and one button for all keys.
+/// The key layer below the nodes: one path for each colour and state, and one button for all keys.
 #[component]
 pub(crate) fn KeyLayer(KeyLayerProps { covered, on_msg }: &KeyLayerProps) -> Html {
     let ContextParts { data, screen, .. } = use_context_parts();
@@ -60,7 +61,7 @@ pub(crate) fn KeyLayer(KeyLayerProps { covered, on_msg }: &KeyLayerProps) -> Htm
     }
 }
 
-/// What lies above the nodes: totals, callouts and the legend.
+/// The key labels above the nodes: totals, callouts and the legend.
 #[component]
 pub(crate) fn KeyLabels() -> Html {
     let data = use_context_parts().data;
@@ -73,7 +74,7 @@ struct KeyAreaProps {
     send: Callback<KeysMessage>,
 }
 
-/// A pointer selects a key or a sector. The keyboard and a screen reader list all keys.
+/// The button over all keys. A pointer selects one key or a sector; the keyboard or a screen reader lists all keys.
 #[component]
 fn KeyArea(KeyAreaProps { data, send }: &KeyAreaProps) -> Html {
     let (element, is_touch) = (use_node_ref(), use_mut_ref(|| false));

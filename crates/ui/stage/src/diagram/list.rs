@@ -51,7 +51,7 @@ pub(super) fn ListPanel(ListProps { list, lang, on_msg }: &ListProps) -> Html {
                     placeholder={list.label.clone()} autocapitalize="off" spellcheck="false" {oninput} />
                 <div class="seg">{ for list.filters.iter().map(|it| segment(it, on_msg)) }</div>
             </div>
-            // Its key makes each page begin at the top.
+            // The key creates a new element for each page, which resets the scroll position.
             <><div key={list.summary.clone()} class="search-rows" tabindex={is_text.then_some("0")}>
                 { for list.rows.iter().enumerate().map(|(index, it)| row(it, index == 0, on_msg)) }
             </div></>

@@ -15,15 +15,15 @@ use slotlab_ui_kit::shared::Shared;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Within so many pixels of its end, a growing diagram keeps showing the end.
+/// Within this many pixels of its end, a growing diagram keeps scrolling to the end.
 const NEAR_END: i32 = 48;
 
 /// Properties of [`DiagramView`].
 #[derive(Properties, PartialEq)]
 pub struct DiagramProps {
-    /// What to show.
+    /// The diagram, if one is open.
     pub diagram: Shared<Option<Diagram>>,
-    /// The stage's buttons, which stand below a diagram of the running cluster.
+    /// The stage's buttons, shown below a diagram of the running cluster.
     #[prop_or_default]
     pub tools: Vec<Tool>,
     /// The language.

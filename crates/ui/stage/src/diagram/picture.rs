@@ -12,7 +12,7 @@ use slotlab_ui_kit::internal::use_dispatch;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A pointer that moves less than this presses instead of dragging, in pixels.
+/// The distance in pixels that a pointer must move for a press to become a drag.
 const MIN_DRAG: f64 = 8.0;
 
 /// A node under a pressed pointer.
@@ -120,7 +120,7 @@ fn target(target: &Target, is_tab_stop: bool, dragging: &Dragging, on_msg: &Call
             tabindex={if is_tab_stop { "0" } else { "-1" }}
             aria-pressed={target.is_pressed.to_string()} data-node={target.node.clone()} {transform}
             {onclick} {onkeydown} {onpointerdown}>
-            // Its name, and a tooltip with the whole of a shortened text.
+            // The accessible name, which is also a tooltip with the full text of a shortened label.
             <title>{ &target.label }</title>
             <g aria-hidden="true">{ for target.shapes.iter().map(shape) }</g>
         </g>

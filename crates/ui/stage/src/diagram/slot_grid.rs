@@ -36,7 +36,7 @@ pub(super) fn view(
     }
 }
 
-/// The slot that a key leads to; None for another key.
+/// The slot that `key` moves the selection to, or `None` if it is not a navigation key.
 fn after_key(slot: u16, key: &str) -> Option<u16> {
     let row = SLOTS_PER_ROW as i16;
     let step = match key {

@@ -1,14 +1,14 @@
-//! Frames in one picture that moves by itself, where no script may run: each element is there once, and a rule says when
-//! it is seen.
+//! Combines frames into one SVG that is animated by CSS alone, for places where scripts cannot run. Each element is
+//! written once, and a keyframes rule sets when it is visible.
 
 use super::markup::MarkupNode;
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
-/// What is on the screen for a while.
+/// One frame of the animation.
 #[derive(Clone, Debug)]
 pub(super) struct Frame {
-    /// From below to above.
+    /// The elements, from bottom to top.
     pub(super) items: Vec<MarkupNode>,
     /// The frame's duration in milliseconds.
     pub(super) duration_ms: u64,

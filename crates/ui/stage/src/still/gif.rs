@@ -1,7 +1,7 @@
-//! Frames of pixels as a GIF, for places that take no SVG: Medium, slides, chats.
+//! Encodes rasterised frames as a GIF, for places that do not accept SVG, such as Medium, slides and chats.
 //!
-//! A drawing has few colours, and their edges blend into the paper: that is the palette, the same for all frames, so
-//! that nothing flickers. What is as in the frame before is left clear, and costs next to nothing.
+//! The palette holds the picture's few colours and their blends with the background. All frames share it, so nothing
+//! flickers. Pixels that equal the previous frame's are transparent, which compresses to almost nothing.
 
 use super::SIZE;
 use gif::{DisposalMethod, Encoder, Frame, Repeat};
@@ -13,7 +13,7 @@ type Rgb = [u8; 3];
 const TRANSPARENT: u8 = 255;
 const IN_MEMORY: &str = "a frame has the picture's size, and memory takes any bytes";
 
-/// A GIF that is being written; it plays for ever.
+/// A GIF that is being written. It loops forever.
 pub struct Gif {
     encoder: Encoder<Vec<u8>>,
     palette: Vec<Rgb>,
@@ -22,7 +22,7 @@ pub struct Gif {
 }
 
 impl Gif {
-    /// With the colours that a style sheet names; the first is the paper.
+    /// Builds the palette from the colours in the CSS `rules`. The first colour is the background.
     pub(super) fn new(rules: &str) -> Gif {
         let palette = palette(rules);
         let mut table = palette.concat();
@@ -32,7 +32,7 @@ impl Gif {
         Gif { encoder, palette, nearest: BTreeMap::new(), before: Vec::new() }
     }
 
-    /// One more frame of [`SIZE`], four bytes a pixel, which stands for so many milliseconds.
+    /// Appends an RGBA frame of [`SIZE`] that is shown for `lasts` milliseconds.
     pub fn add(&mut self, rgba: Vec<u8>, lasts: u64) {
         let before = std::mem::take(&mut self.before);
         let mut old = before.as_chunks::<4>().0.iter();
@@ -50,7 +50,7 @@ impl Gif {
         self.before = rgba;
     }
 
-    /// The file.
+    /// Returns the bytes of the GIF file.
     pub fn finish(self) -> Vec<u8> {
         self.encoder.into_inner().expect(IN_MEMORY)
     }

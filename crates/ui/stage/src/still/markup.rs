@@ -1,11 +1,12 @@
-//! Markup as a tree: what components render to, without what only a pointer, a key or a screen reader needs.
+//! Parses the stage's rendered SVG into a tree for picture export, dropping whatever only serves pointers, keys or
+//! screen readers.
 
 use std::fmt::Write;
 
 /// An element or a text.
 #[derive(Clone, PartialEq, Debug)]
 pub(super) enum MarkupNode {
-    /// Escaped as it was.
+    /// Text, still escaped as in the source.
     Text(String),
     Element {
         name: String,
@@ -20,7 +21,7 @@ const INTERACTIVE_ATTRIBUTES: [&str; 5] = ["role", "tabindex", "aria-", "data-",
 /// The classes of invisible elements, which are dropped.
 const INVISIBLE_CLASSES: [&str; 3] = ["hit", "reach", "ground"];
 
-/// Reads markup that a program wrote: every element is closed, every value quoted.
+/// Parses generated markup, in which every element is closed and every value is quoted.
 pub(super) fn read(markup: &str) -> Vec<MarkupNode> {
     let mut rest = markup;
     items(&mut rest)
@@ -40,7 +41,7 @@ fn items(rest: &mut &str) -> Vec<MarkupNode> {
     found
 }
 
-/// None if it is not seen.
+/// Parses one element. Returns `None` if it is invisible.
 fn element(rest: &mut &str) -> Option<MarkupNode> {
     let mut quoted = false;
     let end = rest.find(|letter: char| {
@@ -92,14 +93,14 @@ impl MarkupNode {
             item => vec![item],
         }
     }
-    /// Everything with a class, here and below.
+    /// Calls `tell` with each class of this element and of its descendants.
     pub(super) fn each_class<'a>(&'a self, tell: &mut impl FnMut(&'a str)) {
         self.classes().for_each(&mut *tell);
         if let MarkupNode::Element { inside, .. } = self {
             inside.iter().for_each(|item| item.each_class(tell));
         }
     }
-    /// As text again.
+    /// Appends this node's markup to `out`.
     pub(super) fn write(&self, out: &mut String) {
         match self {
             MarkupNode::Text(text) => *out += text,

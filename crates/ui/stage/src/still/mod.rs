@@ -1,7 +1,7 @@
-//! A run as a picture that needs nothing of the page: SVG that stands or moves, and GIF.
+//! Turns captured frames of a run into a standalone picture: a static or animated SVG, or a GIF.
 //!
-//! The page's own components draw each shot of a reel, in a browser (`develop`) or without one ([`print()`]). Absent:
-//! making pixels of a drawing, which a browser does, or the command line.
+//! The page's own components render each `PictureFrame` (frame) of a `PictureFrames`, in a browser or without one ([`print()`]).
+//! Rasterising the SVG is left to the browser or the command line.
 
 mod animation;
 mod gif;
@@ -26,22 +26,22 @@ use slotlab_ui_kit::internal::ContextParts;
 use std::collections::BTreeSet;
 use yew::prelude::*;
 
-/// A picture in pixels: the stage, and the words below it.
+/// The picture's width and height in pixels: the stage plus the caption below it.
 pub const SIZE: (u16, u16) = (STAGE.0 as u16, STAGE.1 as u16 + 112);
 
-/// The kinds of file.
+/// The file format of an exported picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum PictureFormat {
-    /// A drawing; it may move.
+    /// A vector image, static or animated.
     #[default]
     Svg,
-    /// Pixels that stand, twice as many each way.
+    /// A static bitmap at twice the width and height.
     Png,
-    /// Pixels that move.
+    /// An animated bitmap.
     Gif,
 }
 
-/// Shots that are drawn.
+/// The rendered frames of a reel, from which an SVG or a GIF is written.
 #[derive(Debug)]
 pub struct RenderedFrames {
     frames: Vec<Frame>,
@@ -57,7 +57,7 @@ pub fn print(reel: &PictureFrames) -> RenderedFrames {
     internal::print(reel, &[])
 }
 
-/// No part of the API.
+/// Not part of the public API.
 #[cfg(feature = "still")]
 #[doc(hidden)]
 pub mod internal {
@@ -117,17 +117,17 @@ impl RenderedFrames {
         }
     }
 
-    /// All of it as one drawing, which moves by itself if there are several shots.
+    /// All frames as one SVG, which is animated if there are several.
     pub fn svg(&self) -> String {
         self.draw(&self.frames)
     }
 
-    /// Each shot as a drawing, and how long it stands, in milliseconds.
+    /// Each frame as its own SVG, with its duration in milliseconds.
     pub fn stills(&self) -> impl ExactSizeIterator<Item = (String, u64)> {
         self.frames.chunks(1).map(|one| (self.draw(one), one[0].duration_ms))
     }
 
-    /// An empty GIF with the colours that these need.
+    /// An empty GIF whose palette has the colours of these frames.
     pub fn gif(&self) -> Gif {
         Gif::new(&self.rules(&self.frames))
     }

@@ -1,4 +1,5 @@
-//! The rules of the page's style sheets that a drawing uses, so that it looks the same alone.
+//! Extracts the CSS rules that an exported SVG needs from the page's style sheets, so that it looks the same on its
+//! own.
 
 use slotlab_protocol::page::Theme;
 use std::collections::BTreeSet;
@@ -6,15 +7,15 @@ use std::collections::BTreeSet;
 const TOKENS: &str = include_str!(concat!("../../", env!("SLOTLAB_ASSETS"), "/www/css/tokens.css"));
 const STAGE: &str = include_str!(concat!("../../", env!("SLOTLAB_ASSETS"), "/www/css/stage.css"));
 
-/// The rules for a drawing with these classes, that of its paper first. Variables are written out, for only
-/// browsers know them.
+/// The CSS rules for a picture with these classes, starting with the background's. Variables are replaced by their
+/// values, because only browsers support them.
 pub(super) fn rules(classes: &BTreeSet<&str>, theme: Theme) -> String {
     let mut out = String::from(".paper{fill: var(--stage)}\n");
     for (selectors, body) in blocks(STAGE) {
         for selector in selectors.split(',').map(str::trim).filter(|one| applies(one, classes)) {
             let rule = format!("{selector}{{{}}}\n", body.trim());
-            // A hue is a class of the element that a selector begins with. All rules of a node get it, so that they
-            // keep their ranks.
+            // A shard colour is a class on a selector's first element. Every `.node` rule gets that class too, so that
+            // their relative specificity stays the same.
             if body.contains("var(--sh") || selector.starts_with(".node") {
                 let hues = classes.iter().filter(|class| class.starts_with("sh-"));
                 out.extend(
@@ -39,7 +40,7 @@ fn resolve_variables(rules: &str, selector: &str) -> String {
     })
 }
 
-/// Selectors and declarations. What depends on the reader's machine is left out.
+/// Splits a style sheet into selectors and declarations. At-rules such as `@media` are left out.
 fn blocks(sheet: &str) -> Vec<(String, &str)> {
     let mut found = Vec::new();
     let mut rest = sheet;

@@ -1,5 +1,7 @@
-//! Packets while time runs, on one canvas over the stage: elements that move or fade would make the browser paint
-//! the whole ring anew with every frame. When time stands still they are elements again (`packets`).
+//! Paints moving packets on one canvas over the stage. Moving or fading SVG elements would make the browser repaint the
+//! whole ring on every frame. While the simulation is paused, `packets` draws them as elements instead.
+//!
+//! A "ghost" is the fading mark of a packet that has arrived.
 
 mod pens;
 
@@ -18,7 +20,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlCanvasElement, Path2d};
 use yew::NodeRef;
 
-/// What only fades is painted so rarely, in wall microseconds: nobody sees steps of a twentieth.
+/// The repaint interval while packets only fade, in wall-clock microseconds. Opacity steps of a twentieth are
+/// invisible.
 const FADE_US: u64 = 60_000;
 /// A ghost's initial opacity, as in `@keyframes fade`.
 const INITIAL_OPACITY: f64 = 0.75;
@@ -35,7 +38,7 @@ pub struct Painter {
     trails: Vec<Trail>,
 }
 
-/// A ghost that was seen before.
+/// A ghost's cached path, and the wall-clock time at which it first appeared.
 #[derive(Clone, Debug)]
 struct Trail {
     key: (u64, u64),
@@ -48,12 +51,12 @@ struct Trail {
 struct Canvas {
     fit: CanvasSettings,
     pens: Pens,
-    /// The paths of glyphs, read once.
+    /// The glyphs' paths, each parsed once.
     shapes: Vec<(&'static str, Path2d)>,
 }
 
 impl Painter {
-    /// Brings the canvas up to date. A browser that has none shows packets when time stands still.
+    /// Brings the canvas up to date. A browser without canvas support shows packets only while paused.
     pub fn paint(&mut self, canvas: &NodeRef, parts: &Parts) -> Option<()> {
         self.paint_traffic(canvas, &parts.traffic, &parts.stage, &parts.outline)
     }
@@ -69,7 +72,7 @@ impl Painter {
         if !self.is_due(traffic, now) {
             return None;
         }
-        // On a wall the stage is drawn larger than it is.
+        // The projector layout scales the stage up.
         let zoom = if outline.on_wall { 1.5 } else { 1.0 };
         let sharp = (web_sys::window()?.device_pixel_ratio() * zoom).min(2.0);
         let fit = (stage.width, stage.height, sharp, outline.theme);

@@ -1,5 +1,5 @@
-//! How a class of `stage.css` looks on a canvas. The style sheet is asked once for each, so that a packet looks the
-//! same whether it moves or stands, in each theme and with forced colours.
+//! Draws canvas paths in the style of a `stage.css` class. Each class's computed style is read once, so a packet looks
+//! the same on the canvas as in SVG, in every theme and with forced colours.
 
 use crate::picture::SVG;
 use js_sys::Array;
@@ -19,7 +19,7 @@ struct Pen {
     opacity: f64,
 }
 
-/// A canvas, and the pens that were used on it.
+/// A canvas context, and a cache of the styles used on it.
 #[derive(Debug)]
 pub(super) struct Pens {
     pub(super) context: CanvasRenderingContext2d,
@@ -33,7 +33,7 @@ impl Pens {
         Pens { context, known: Vec::new(), current: None }
     }
 
-    /// Draws a path as an element with these classes looks, faded to `strength` of 1.
+    /// Draws a path in the style of an element with these classes, with its opacity multiplied by `strength`.
     pub(super) fn draw(&mut self, look: PenClasses, path: &Path2d, strength: f64) {
         let nth = self.known.iter().position(|(own, _)| *own == look).unwrap_or_else(|| {
             self.known.push((look, computed_pen(look)));
@@ -45,7 +45,7 @@ impl Pens {
             context.set_stroke_style_str(&pen.stroke);
             context.set_line_width(pen.width);
             context.set_line_cap(&pen.cap);
-            // They are numbers.
+            // This cannot fail: the dash lengths are finite numbers.
             let _ = context.set_line_dash(&pen.dashes);
             pen.fill.iter().for_each(|fill| context.set_fill_style_str(fill));
         }

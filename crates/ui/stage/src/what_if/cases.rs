@@ -1,4 +1,5 @@
-//! The cases of a report or a rehearsal. The arrow keys select a case, and Enter watches it.
+//! Lists the failure cases of a "What if" analysis with their results. The arrow keys select a case, and Enter plays
+//! it.
 
 use slotlab_protocol::msg::Msg;
 use slotlab_protocol::msg::what_if::WhatIfMsg;

@@ -1,10 +1,10 @@
-//! An analysis in a lesson: all its results, and only the controls that run it and show a failure.
+//! The reduced "What if" view for lessons: all results, but only the controls that run the analysis and play a failure.
 
 use slotlab_protocol::say::{Lang, word};
 use slotlab_protocol::view::what_if::WhatIfView;
 use yew::prelude::*;
 
-/// So many failing cases keep their Watch button.
+/// The number of failing cases that keep their Watch button.
 const MAX_WATCHED: usize = 2;
 
 pub(super) fn view(full: &WhatIfView, lang: Lang) -> WhatIfView {
@@ -13,7 +13,7 @@ pub(super) fn view(full: &WhatIfView, lang: Lang) -> WhatIfView {
     view.offers_hosts = false;
     view.buttons.retain(|button| button.on);
     if !view.story.is_empty() {
-        // The notes of a search are about the link, whose button is hidden.
+        // A search's notes describe its link, whose button is hidden here.
         view.notes.clear();
     }
     let mut failures = 0;

@@ -1,4 +1,5 @@
-//! The text column of the topic "What if".
+//! The text column of the "What if" topic: the options, progress and results of a failure analysis, and the proposed
+//! fix.
 
 mod cases;
 mod collapsed;
@@ -20,9 +21,9 @@ use yew::prelude::*;
 /// Properties of [`WhatIfPanel`].
 #[derive(Properties, PartialEq)]
 pub struct WhatIfProps {
-    /// What to show.
+    /// The analysis, if the topic is open.
     pub view: Shared<Option<WhatIfView>>,
-    /// What the article around the page asks of its reader.
+    /// The task that the embedding article sets for its reader.
     pub task: Option<String>,
     /// The language.
     pub lang: Lang,
@@ -85,12 +86,12 @@ fn qualifiers(view: &WhatIfView) -> Html {
     html! { <>{ for view.details.iter().map(|line| html! { <p class="qualifier">{ line }</p> }) }</> }
 }
 
-/// `details` is the element with the assumptions.
+/// The option fields and action buttons. `details` is the element with the assumptions.
 fn controls(view: &WhatIfView, details: &NodeRef, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let details = details.clone();
     let show_hosts = move |_: MouseEvent| {
         if let Some(details) = details.cast::<web_sys::Element>() {
-            // Only an invalid name is refused.
+            // This fails only for an invalid attribute name.
             _ = details.set_attribute("open", "");
         }
         browser::focus("what-if-field-host");
@@ -111,7 +112,7 @@ fn controls(view: &WhatIfView, details: &NodeRef, lang: Lang, on_msg: &Callback<
     }
 }
 
-/// The settings that the results rest on, which unfold into their fields.
+/// A summary of the settings that the results depend on, which expands into their fields.
 fn assumptions(view: &WhatIfView, details: &NodeRef, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     html! {
         <details ref={details}>
@@ -125,7 +126,7 @@ fn assumptions(view: &WhatIfView, details: &NodeRef, lang: Lang, on_msg: &Callba
     }
 }
 
-/// The numbers stand outside the live region, which would read each of them aloud.
+/// The status and the progress. The numbers are outside the live region, which would announce each change.
 fn status(view: &WhatIfView) -> Html {
     html! {
         <div class="status">

@@ -33,7 +33,7 @@ pub(super) fn AnswerForm(props: &AnswerFormProps) -> Html {
     let submitted = use_state(|| None::<String>);
     let is_unchecked =
         field.is_open && draft.is_some() && !answer.is_empty() && *draft != *submitted;
-    // On a phone the verdict and the next question may be below the edge of the text.
+    // Scroll to the verdict: on a phone, it and the next question may be out of view.
     let has_more = field.is_wrong || field.is_right && *precedes_open;
     let verdict = (submitted.is_some() && has_more).then(|| (status.clone(), field.status.clone()));
     use_effect_with(verdict, |verdict| {

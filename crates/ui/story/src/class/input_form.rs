@@ -1,4 +1,4 @@
-//! A lesson's form: its fields and buttons, and what the last press did.
+//! A lesson's input form: its fields and buttons, and the result of the last submission.
 
 use crate::browser;
 use crate::input::value;
@@ -91,7 +91,8 @@ fn field(field: &FieldView, send: &Callback<LessonInputMessage>) -> Html {
                     autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false"
                     aria-describedby={status} aria-invalid={field.error.is_some().to_string()} />
             } else {
-                // An option that was once chosen ignores its attribute, so the key replaces it.
+                // A browser ignores `selected` on an option that the user has chosen before, so `key` forces a new
+                // element.
                 <select {id} class="panel-field" {oninput} aria-describedby={status}>
                     { for field.options.iter().enumerate().map(|(index, (label, value))| {
                         let selected = *value == field.text;

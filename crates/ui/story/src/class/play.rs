@@ -1,4 +1,4 @@
-//! The parts of the column that make a task a game: score, result, mistake and real commands.
+//! The game elements of a lesson's task: the score, the result, the mistake notice and the equivalent Redis commands.
 
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
@@ -11,9 +11,9 @@ use slotlab_protocol::view::rich::Rich;
 use slotlab_ui_kit::internal::{ActionButton, ManualPage};
 use yew::prelude::*;
 
-/// A larger scale is drawn as a bar.
+/// The largest score scale that is drawn as dots. A larger one is a bar.
 const MAX_DOTS: u64 = 12;
-/// Longer commands are folded, in characters.
+/// Commands longer than this many characters are collapsed.
 const MAX_OPEN_LENGTH: usize = 110;
 
 pub(super) fn score(view: &ScoreView, lang: Lang) -> Html {
@@ -57,7 +57,8 @@ pub(super) fn result(score: Option<&ScoreView>, lang: Lang, on_msg: &Callback<Ms
     }
 }
 
-/// The region is always there, so that a screen reader hears what comes into it.
+/// The mistake notice with its Undo button. The live region is always mounted, so that a screen reader announces new
+/// content.
 pub(super) fn mistake(text: Option<&Rich>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let undo = Message::LessonControls(LessonControlsMessage::UndoMistake);
     html! {

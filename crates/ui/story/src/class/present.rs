@@ -1,4 +1,5 @@
-//! A presented question: lettered choices, the counts of both votes, and the right choice once it is shown.
+//! A question in presentation mode: lettered choices, the show-of-hands counts of both votes, and the right choice once
+//! it is revealed.
 
 use crate::icon::{Icon, IconView};
 use crate::input;
@@ -20,15 +21,15 @@ pub struct CountedProps {
     pub choices: Vec<CountedChoice>,
     /// Whether the vote counts can be edited now.
     pub counts: bool,
-    /// Whether what happened is none of the choices.
+    /// Whether the outcome matches none of the choices.
     pub other: bool,
-    /// How it came about, as far as it is shown.
+    /// Links to the moments that led to the outcome, as far as they are revealed.
     pub moments: Vec<MomentLink>,
-    /// Why nobody took over, if nobody did.
+    /// The reason why no failover happened; otherwise empty.
     pub cause: String,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what whoever leads did.
+    /// Receives the presenter's actions.
     pub on_msg: Callback<Msg>,
 }
 
@@ -116,7 +117,7 @@ fn count(view: &VoteView, index: usize, column: usize, lang: Lang, on_msg: &Call
             view.choices.iter().flat_map(|it| &it.counts).fold(1, |most: u32, it| most.max(*it));
         return html! { <td class="votes">{ hands }<meter max={most.to_string()} value={hands.to_string()} aria-hidden="true" /></td> };
     }
-    // Every digit is sent, because the next key may be the remote's.
+    // Send the count on every input event, because the next key may come from the remote control.
     let oninput = on_msg.reform(move |event: InputEvent| {
         Msg::Class(ClassMsg::Hands(index, input::value(&event).parse().unwrap_or(0)))
     });

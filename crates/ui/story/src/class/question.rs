@@ -32,7 +32,7 @@ pub(super) fn open(
                 }
             };
             if event.key() == "Enter" && submit.is_some() {
-                // The answers are about to be replaced.
+                // Move the focus away, because the answers are about to be replaced.
                 crate::browser::focus("lesson-main");
             }
             event.prevent_default();

@@ -1,4 +1,4 @@
-//! The card of a lesson's step: what is read, the task, the current event, and the buttons at its foot.
+//! The card of a lesson's step: its text, the task, the run's current event, and the footer buttons.
 
 mod footer;
 
@@ -24,7 +24,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct StepCardProps {
     pub class: ClassView,
-    /// What is happening in the run.
+    /// The run's current event.
     #[prop_or_default]
     pub event: Html,
     /// The link to Details.
@@ -40,7 +40,7 @@ pub struct StepCardProps {
     pub on_msg: Callback<Msg>,
 }
 
-/// An open question stays in view while the text above it scrolls.
+/// The card. An open question stays in view while the text above it scrolls.
 #[component]
 pub fn StepCard(props: &StepCardProps) -> Html {
     let StepCardProps { class, presented, lang, on_msg, .. } = props;
@@ -92,7 +92,7 @@ pub fn StepCard(props: &StepCardProps) -> Html {
                         { below_controls(props, screen, &play) }
                     }
                 </div>
-                // It stays in view without scrolling the goals away.
+                // Outside the scrolling text, so that the event stays visible without pushing the goals out of view.
                 if matches!(class.body, TaskView::Work { solved: false, .. }) { { props.event.clone() } }
                 { play::mistake(play.mistake.as_ref(), *lang, on_msg) }
                 if let TaskView::Ask { question, choices } = &class.body {
@@ -183,7 +183,8 @@ fn task(props: &StepCardProps, screen: &LessonScreenView, play: &LessonControlsV
     }
 }
 
-/// What an exercise shows last. The controls above keep their elements, and the focus, when it gets solved.
+/// The last section of an exercise. It is separate so that the controls above keep their elements and the focus when
+/// the exercise is solved.
 fn below_controls(
     props: &StepCardProps,
     screen: &LessonScreenView,
@@ -202,7 +203,7 @@ fn below_controls(
     }
 }
 
-/// The key resets the field when another part or student follows.
+/// The graded questions. Their keys reset the fields when the step or the student changes.
 #[inline(never)]
 fn answer_forms(props: &StepCardProps, screen: &LessonScreenView) -> Html {
     let StepCardProps { class, lang, on_msg, .. } = props;
@@ -286,19 +287,20 @@ fn piece_view(piece: &PieceView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
                 None => html! { <li class="mut">{ line }</li> },
             }) }</ul>
         },
-        // It has its own place below the text.
+        // `follow_up` renders this below the text.
         PieceView::Why { .. } => html! {},
     }
 }
 
-/// A command within a sentence goes into the prompt when it is pressed, to be finished or sent: on a phone it is long.
+/// A click on a command in the text copies it into the prompt, to be completed or sent. Typing it on a phone would be
+/// slow.
 fn to_prompt(on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
     let on_msg = on_msg.clone();
     Callback::from(move |event: MouseEvent| {
         let code =
             event.target_dyn_into::<web_sys::Element>().filter(|it| it.class_name() == "command");
         if let Some(line) = code.and_then(|code| code.text_content()) {
-            // What is typed next is a word of its own.
+            // The trailing space separates the next argument.
             on_msg.emit(Msg::Input(line + " "));
             on_msg.emit(Msg::Prompt);
         }

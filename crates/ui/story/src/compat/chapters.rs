@@ -1,4 +1,5 @@
-//! The chapters row: each box leads to its chapter; the current one fills with wall time.
+//! The row of a failure's chapters. Each box seeks to its chapter, and the current one shows its progress in wall-clock
+//! time.
 
 use crate::shared::Shared;
 use crate::symbol::Symbol;
@@ -10,17 +11,17 @@ use yew::prelude::*;
 /// Properties of [`ChapterRow`].
 #[derive(Properties, PartialEq)]
 pub struct ChapterRowProps {
-    /// The row.
+    /// The chapters.
     pub chapters: Shared<Chapters>,
-    /// How much of the current box is over, of 1.
+    /// The progress through the current chapter, from 0 to 1.
     pub bar: f64,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// The row; its place is there before the first failure.
+/// The row. Its space is reserved before the first failure.
 #[component]
 pub fn ChapterRow(ChapterRowProps { chapters, bar, lang, on_msg }: &ChapterRowProps) -> Html {
     if chapters.boxes.is_empty() {
@@ -42,14 +43,14 @@ pub fn ChapterRow(ChapterRowProps { chapters, bar, lang, on_msg }: &ChapterRowPr
 #[derive(Properties, PartialEq)]
 struct OneChapterProps {
     chapter: ChapterBox,
-    /// How much of it is over, of 200; None if it is not the current one.
+    /// The progress from 0 to 200, or `None` if this is not the current chapter.
     bar: Option<u32>,
     on_msg: Callback<Msg>,
 }
 
 #[component]
 fn OneChapter(OneChapterProps { chapter, bar, on_msg }: &OneChapterProps) -> Html {
-    // A name begins with what is to be read there: whoever speaks to the page says what they see.
+    // The accessible name begins with the visible text, so that voice control users can say what they see.
     let label = format!("{} {}. {}", chapter.name, chapter.time, chapter.spoken);
     let inside = html! {
         <>

@@ -12,13 +12,13 @@ use yew::prelude::*;
 /// Properties of [`ClassPanel`].
 #[derive(Properties, PartialEq)]
 pub struct ClassPanelProps {
-    /// The part of the lesson on the screen.
+    /// The lesson step on the screen.
     pub class: ClassView,
     /// The chapter of a failure that is being narrated.
     pub telling: Shared<Option<Narration>>,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 

@@ -1,4 +1,4 @@
-//! The released card that offers the course, and its chapter and progress for a header.
+//! Released components for the course: the card that offers it, and a header with the open chapter and the progress.
 
 use crate::icon::{Icon, IconView};
 use slotlab_protocol::msg::Msg;

@@ -1,4 +1,5 @@
-//! The text beside the stage. It says one thing at a time: what matters most now.
+//! The released text column beside the stage. It shows one subject at a time, such as a lesson, a topic, the narration
+//! or the tour, chosen by priority.
 
 use crate::actions::ActionRows;
 use crate::banners::BannerSource;
@@ -37,15 +38,15 @@ use yew::prelude::*;
 /// Properties of [`Lead`].
 #[derive(Clone, Properties, PartialEq)]
 pub struct LeadProps {
-    /// What the article around the page asks of its reader.
+    /// The task that the embedding article sets for its reader.
     pub task: Option<String>,
-    /// Whether an exercise that is being made waits for its author.
+    /// Whether the author has a draft exercise to return to.
     #[prop_or_default]
     pub drafting: bool,
     /// Whether there is an assignment to go back to.
     #[prop_or_default]
     pub has_assignment: bool,
-    /// The lesson that one goes through: it has the room of everything else.
+    /// The open lesson, which replaces the other content.
     pub class: Shared<Option<ClassView>>,
     /// The topic "Hash a key", while it is open.
     #[prop_or_default]
@@ -59,23 +60,23 @@ pub struct LeadProps {
     /// The narration's pace, where it can be chosen.
     #[prop_or_default]
     pub pace: Option<NarrationPace>,
-    /// Whose run is open, if not the learner's own.
+    /// Describes the open run, if it is not the user's own.
     pub guest: Shared<Option<GuestCard>>,
-    /// What waits for somebody: a new server, or what was wrong with a pasted cluster.
+    /// Advice that needs the user's action: about a new server, or about problems in a pasted cluster.
     pub advice: Shared<Option<Advice>>,
     /// The chapter of a failure that is being narrated.
     pub telling: Shared<Option<Narration>>,
     /// The summary of the last narrated failure.
     pub card: Shared<Option<StoryCard>>,
-    /// The first minute's steps, unless they were closed.
+    /// The steps of the introductory tour, unless it was closed.
     pub steps: Shared<Option<StepsView>>,
-    /// What a line between nodes means, if there is one.
+    /// The explanation of a partition line, if there is one.
     pub partition: Shared<Option<PartitionNote>>,
-    /// What just became true.
+    /// The caption that describes the latest event.
     pub caption: Shared<Caption>,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
@@ -192,7 +193,7 @@ fn advice_and_notes(props: &LeadProps) -> Html {
     }
 }
 
-/// The one thing that matters most now.
+/// The main content: the subject with the highest priority.
 fn story(props: &LeadProps, context: &ContextParts, dispatch: &Callback<Message>) -> Html {
     let LeadProps { advice, telling, card, steps, partition, lang, on_msg, .. } = props;
     let steps = steps.as_ref();
@@ -223,7 +224,7 @@ fn story(props: &LeadProps, context: &ContextParts, dispatch: &Callback<Message>
     }
 }
 
-/// While nothing else asks for attention.
+/// Whether to offer the course, which is only while nothing else needs attention.
 fn offers_course(props: &LeadProps, context: &ContextParts) -> bool {
     context.playground.is_some()
         && context.application.is_none()
@@ -234,12 +235,12 @@ fn offers_course(props: &LeadProps, context: &ContextParts) -> bool {
         && !has_diagnosis(context)
 }
 
-/// Whoever goes through steps goes on, whatever else is told.
+/// The tour's next step, shown below other content so that a started tour can continue.
 fn next_step(steps: Option<&StepsView>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     html! { if let Some(steps) = steps.filter(|it| it.goes_on) { <NextStep steps={steps.clone()} {lang} {on_msg} /> } }
 }
 
-/// What the text is about: another subject is read from its beginning.
+/// A key that identifies the column's subject. When it changes, the column scrolls to the top.
 fn subject(
     LeadProps { class, telling, card, steps, partition, hashing, builder, .. }: &LeadProps,
 ) -> String {
@@ -250,13 +251,13 @@ fn subject(
         return "hashing".into();
     }
     if let Some(class) = &**class {
-        // Whoever goes to a moment of what happened reads on where they were.
+        // Seeking to a moment of the outcome leaves this key unchanged, and so keeps the scroll position.
         let way = class.main.as_ref().map(|main| main.label.as_str());
         return format!("{} {}", class.title, way.unwrap_or_default());
     }
     let drawing = partition.iter().any(|note| note.drawing);
     let chapter = telling.iter().map(|telling| telling.title.clone()).filter(|_| !drawing);
-    // Its headline follows the moment to which its numbers lead; it is still the same card.
+    // A summary card is identified by its story, because its title changes when a figure seeks to its moment.
     let told = chapter.chain(card.iter().map(|card| format!("card {}", card.story)));
     let line = partition.iter().map(|_| "line".to_owned());
     let calm = line.chain(steps.iter().map(|steps| steps.nth.clone()));

@@ -1,4 +1,4 @@
-//! Released components that the card has replaced. The page does not use them.
+//! Components that the page does not use, kept because they are part of the released API.
 
 pub mod chapters;
 pub(crate) mod class_panel;

@@ -12,11 +12,11 @@ use yew::prelude::*;
 /// Properties of [`StepsList`].
 #[derive(Properties, PartialEq)]
 pub struct StepsListProps {
-    /// What to show.
+    /// The tour's steps and their progress.
     pub steps: StepsView,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
@@ -53,11 +53,11 @@ pub struct NextStepProps {
     pub lang: Lang,
     /// The steps.
     pub steps: StepsView,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 
-/// The next step alone, below something that has the room of the others; or what came of the last one.
+/// Only the next step, for use below content that replaces the list. After the last step it shows the result.
 #[component]
 pub fn NextStep(NextStepProps { steps, lang, on_msg }: &NextStepProps) -> Html {
     let next = steps.steps.iter().find(|step| step.stands == StepStatus::Current);
@@ -104,21 +104,21 @@ fn button_view(button: &StepButton, on_msg: &Callback<Msg>) -> Html {
     let (msg, on_msg) = (button.msg.clone(), on_msg.clone());
     let class = if button.danger { "btn danger" } else { "btn pri" };
     let press = move |event: MouseEvent| {
-        // Pressed by a key it would take the focus with it; on a node the next key would do something to that.
-        // From the text, Tab leads on to the next step.
+        // After a key press the button disappears with the focus. Focus the text, from where Tab reaches the next step,
+        // and not a node, on which the next key would act.
         if event.detail() == 0 {
             browser::focus_on(".lead");
         }
-        // The focus stays, so a node's card does not notice this press; and time would stand still for it.
+        // The focus does not move, so an open node menu would stay open and keep the simulation paused.
         on_msg.emit(Msg::CloseMenu);
         on_msg.emit(msg.clone());
-        // A phone's keyboard would stay open over what is to be seen now.
+        // Close a phone's keyboard, which would cover the result.
         if browser::is_touch(&event) {
             browser::leave_field();
         }
     };
     html! {
-        // It goes once it is pressed: whoever was at the prompt stays there.
+        // The button disappears once pressed, so it must not take the focus from the prompt.
         <button {class} onmousedown={|event: MouseEvent| event.prevent_default()} onclick={press}>{ button_content(button) }</button>
     }
 }

@@ -1,4 +1,4 @@
-//! The card of a failure that was told. It stays until it is closed.
+//! The summary card that follows the narration of a failure. It stays until it is closed.
 
 use crate::browser;
 use crate::figures::{figures, recovery_button};
@@ -18,7 +18,7 @@ pub struct StoryCardProps {
     pub card: Shared<Option<StoryCard>>,
     /// The language.
     pub lang: Lang,
-    /// Where it sends what the learner did.
+    /// Receives the user's actions.
     pub on_msg: Callback<Msg>,
 }
 

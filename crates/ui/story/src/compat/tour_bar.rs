@@ -62,7 +62,7 @@ fn MainButton(MainButtonProps { button, on_msg }: &MainButtonProps) -> Html {
         was_pressed.replace(true);
         on_msg.emit(Msg::CloseMenu);
         on_msg.emit(msg.clone());
-        // Whoever types stays at the prompt, unless its on-screen keyboard would cover the result.
+        // Leave the focus in the prompt while the user types, unless the on-screen keyboard would cover the result.
         if browser::is_touch(&event) || !browser::is_typing() {
             browser::focus_on(".tour-button");
         }

@@ -1,4 +1,4 @@
-//! Which column of a roster has which role: the teacher's choice, or else what the headers say.
+//! Finds the column of a roster for each role, such as name or ID, from the teacher's choice or else from the headers.
 //!
 //! Of two columns that fit equally well, neither is taken, and the teacher is asked.
 
@@ -56,7 +56,7 @@ impl RosterColumns {
         (columns, errors)
     }
 
-    /// Beside `Surname` alone, `Name` is the first name, as in a Korean Moodle; and the other way round.
+    /// Treats a `Name` column beside only `Surname` as the first name, as in a Korean Moodle, and vice versa.
     fn pair_names(&mut self, sheet: &RosterSheet, options: &RosterOptions) {
         let (name, part, missing) = match NAME_ROLES.map(|role| self.get(role)) {
             [name, None, part @ Some(_)] => (name, part, ColumnRole::FirstName),
@@ -72,7 +72,8 @@ impl RosterColumns {
 
 const NAME_ROLES: [ColumnRole; 3] = [ColumnRole::Name, ColumnRole::FirstName, ColumnRole::LastName];
 
-/// What selects a column: its header, which survives inserted columns, or its number if that is not unique.
+/// The text that selects a column: its header, which survives inserted columns, or its number if the header is not
+/// unique.
 pub(crate) fn column_choice(sheet: &RosterSheet, column: usize) -> String {
     let title = cell_at(sheet.titles(), Some(column));
     let same = sheet.titles().iter().filter(|it| **it == title).count();
@@ -108,7 +109,7 @@ fn detected(
     let values = |column| sheet.body().map(move |(_, row)| cell_at(row, Some(column)));
     let worksheet = system.worksheet();
     if role.is_written() {
-        // Elsewhere a column `Grade` holds something else, which must not be overwritten.
+        // Outside a Moodle worksheet, a column `Grade` holds something else, which must not be overwritten.
         return Ok(
             worksheet.and_then(|it| if role == ColumnRole::Score { it.grade } else { it.feedback })
         );

@@ -59,7 +59,7 @@ fn half_width(letter: char) -> char {
     }
 }
 
-/// Syllables are ordered by initial consonant, then by 21 vowels, then by 28 endings.
+/// Composes two Hangul letters. Syllables are ordered by initial consonant, then by 21 vowels, then by 28 endings.
 fn syllable(first: char, second: char) -> Option<char> {
     char::from_u32(match (u32::from(first), u32::from(second)) {
         (initial @ 0x1100..=0x1112, vowel @ 0x1161..=0x1175) => {

@@ -1,4 +1,4 @@
-//! The roster with scores in it, as a learning system imports it.
+//! Writes the roster with scores as a CSV file that a learning system can import.
 //!
 //! Moodle refuses rows of different lengths and unknown users, so every row gets the header's length and no student is
 //! added. Canvas takes each unknown column for an assignment, so it gets no feedback column.
@@ -7,7 +7,7 @@ use super::feedback_cell::{ExportedFeedback, FeedbackFormat};
 use super::sheet::cell_at;
 use super::{ClassRoster, ColumnRole, GradeScale, RosterSystem, vocabulary};
 
-/// What is written into a student's row.
+/// The score and feedback to write into a student's rows.
 #[derive(Debug)]
 pub(crate) struct ExportedScore {
     pub(crate) percent: usize,
@@ -16,7 +16,7 @@ pub(crate) struct ExportedScore {
     pub(crate) feedback: ExportedFeedback,
 }
 
-/// What a row's grade cell holds, compared with the student's score.
+/// The content of a row's grade cell, compared with the student's score.
 pub(crate) enum GradeCell<'a> {
     /// No grade, or the same one.
     Writable,
@@ -27,10 +27,10 @@ pub(crate) enum GradeCell<'a> {
 
 /// Where scores and feedback are written, and how.
 pub(crate) struct ExportLayout<'a> {
-    /// None for a new one.
+    /// The score column; `None` to add a new one.
     pub(crate) column: Option<usize>,
     pub(crate) scale: &'a GradeScale,
-    /// For a new score column and a new feedback column.
+    /// The titles for a new score column and a new feedback column.
     pub(crate) titles: [&'a str; 2],
     /// The label of a feedback link: in the teacher's language, then in all.
     pub(crate) link_labels: &'a [String],
@@ -64,7 +64,7 @@ impl ClassRoster {
             || (self.is_canvas() && cell(column) == "n/a")
     }
 
-    /// Moodle ignores a column that is added to a worksheet.
+    /// Whether a feedback column can be added. Canvas gets none, and Moodle ignores one that is added to a worksheet.
     pub(crate) fn can_add_feedback(&self) -> bool {
         !self.is_canvas() && !self.has_participants()
     }
@@ -125,8 +125,8 @@ impl ClassRoster {
     }
 }
 
-/// Whether a spreadsheet could compute, call or open something with it. `-`, negative numbers, phone numbers, `@name`
-/// and `="007"` must stay as they are.
+/// Whether a spreadsheet could run the cell as a formula. `-`, negative numbers, phone numbers, `@name` and `="007"`
+/// must stay as they are.
 fn is_formula(cell: &str) -> bool {
     let cell = cell.trim_start_matches(['\t', '\r']);
     if let Some(text) = cell.strip_prefix("=\"").and_then(|it| it.strip_suffix('"')) {

@@ -1,4 +1,4 @@
-//! A student's feedback cell: what the teacher wrote, then `Slotlab: RESULT (DETAILS) LINK`.
+//! Writes a student's feedback cell in an exported roster: the teacher's text, then `Slotlab: RESULT (DETAILS) LINK`.
 //!
 //! The cell can come back in the next download, with or without its tags. Slotlab's result and link are then replaced.
 //! Invariant: nothing that the teacher wrote is removed.
@@ -8,7 +8,7 @@ use crate::protocol::msg::feedback::FEEDBACK;
 pub(crate) const RESULT_START: &str = "Slotlab: ";
 const RESULT_END: &str = ".)";
 
-/// All texts are plain.
+/// The parts of a student's feedback, all as plain text.
 #[derive(Debug)]
 pub(crate) struct ExportedFeedback {
     pub(crate) comment: String,

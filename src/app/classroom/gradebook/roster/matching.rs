@@ -1,4 +1,4 @@
-//! Which student on the roster a typed name means.
+//! Matches the name that a student typed to a student on the roster.
 //!
 //! An ID or an email address decides first, then the name in any order of words, then any other cell. What fits two
 //! students equally well matches neither, because a score must not go to the wrong student.
@@ -21,7 +21,7 @@ type StudentsByKey = BTreeMap<String, Vec<usize>>;
 pub(crate) struct StudentIndex {
     /// IDs, email addresses and logins.
     identifiers: StudentsByKey,
-    /// For names, then for other cells; each with accents, then without.
+    /// The spellings of names, then of other cells; each with accents, then without.
     spellings: [[StudentsByKey; 2]; 2],
     /// The words of each student's name.
     words: Vec<Vec<String>>,
@@ -93,7 +93,7 @@ impl StudentIndex {
         let keys = identifiers(&composed(typed));
         let mut owners = self.identified(typed).into_iter();
         if let Some(owner) = owners.next() {
-            // One student's name with another's ID needs the teacher's decision, as a cell of the roster.
+            // One student's name with another's ID is not matched, unless it equals a cell of the roster.
             let is_another = match self.lookup(&without_identifiers(typed)) {
                 Some(Some(named)) => named != owner,
                 Some(None) => {
@@ -150,8 +150,8 @@ pub(crate) fn only(students: &[usize]) -> Option<usize> {
     students.first().copied().filter(|_| students.len() == 1)
 }
 
-/// Whether it is what Moodle writes instead of a name. In an unknown language all students are namesakes, whom their
-/// numbers tell apart as well.
+/// Whether this is the word that Moodle writes in place of a name in anonymous marking. In an unknown language all
+/// students appear to have the same name, and their numbers still tell them apart.
 pub(crate) fn is_anonymous(name: &str) -> bool {
     vocabulary::is(name, "participant")
 }
@@ -167,7 +167,8 @@ pub(crate) fn shared_words(typed: &str, name: &str) -> (usize, bool) {
     overlap(&words(typed), &words(name))
 }
 
-/// The start or the end of a word counts too, because Canvas and Korean write a name as one word.
+/// The number of typed words in a name, and whether all are. The start or the end of a word counts too, because Canvas
+/// and Korean write a name as one word.
 fn overlap(typed: &[String], name: &[String]) -> (usize, bool) {
     let found = typed.iter().filter(|word| {
         let is_part = |it: &String| it.starts_with(*word) || it.ends_with(*word);
@@ -177,7 +178,7 @@ fn overlap(typed: &[String], name: &[String]) -> (usize, bool) {
     (count, 0 < count && found.count() == typed.len())
 }
 
-/// Without case, accents, email addresses and long numbers.
+/// Splits a name into words, without case, accents, email addresses and long numbers.
 fn words(name: &str) -> Vec<String> {
     let name: String = composed(name).to_lowercase().chars().filter_map(base_letter).collect();
     let word = |mut word: String| {
@@ -193,7 +194,7 @@ fn words(name: &str) -> Vec<String> {
         .collect()
 }
 
-/// Neither an initial nor a number.
+/// Whether a word is neither an initial nor a number.
 fn is_name_word(word: &str) -> bool {
     1 < word.len() && word.contains(char::is_alphabetic)
 }
@@ -229,7 +230,7 @@ fn insert(known: &mut StudentsByKey, key: String, student: usize) {
     }
 }
 
-/// Spreadsheets drop leading zeros, and people drop hyphens.
+/// Normalizes an ID or email address for comparison, because spreadsheets drop leading zeros and people drop hyphens.
 pub(crate) fn identifier_key(text: &str) -> String {
     if text.contains('@') { text.to_lowercase() } else { fold(text).trim_start_matches('0').into() }
 }
@@ -254,8 +255,8 @@ fn without_identifiers(typed: &str) -> String {
     words.join(" ").replace(|c: char| c.is_ascii_digit(), "")
 }
 
-/// A name without case, spaces and punctuation: first with its words rotated, which moves the family name but tells
-/// Su Min from Min Su, and then with them sorted.
+/// The lookup keys of a name, without case, spaces and punctuation. The first list has its words rotated, which moves
+/// the family name but tells Su Min from Min Su. The second has them sorted.
 fn spellings(name: &str, has_accents: bool) -> [Vec<String>; 2] {
     let mut name = composed(name).to_lowercase();
     if !has_accents {

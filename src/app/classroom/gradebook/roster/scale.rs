@@ -1,4 +1,4 @@
-//! A percentage as a grade in the learning system: points, or a level of a named scale.
+//! Converts a percentage into a grade in the learning system: points, or a level of a named scale.
 //!
 //! Invariant: no grade exceeds the maximum, and a full score is exactly the maximum.
 
@@ -20,14 +20,14 @@ pub(crate) enum GradeScale {
 impl MaxPoints {
     pub(super) const PERCENT: MaxPoints = MaxPoints { value: 100.0, mark: None };
 
-    /// A positive number in a system's file, which always has decimals: its `20.000` is twenty.
+    /// Parses a positive number in a learning system's file, which always has decimals: `20.000` is twenty.
     pub(super) fn stated(text: &str) -> Option<MaxPoints> {
         let value = number(text)?;
         let mark = text.chars().rfind(|it| matches!(it, '.' | ','));
         (0.0 < value && value.is_finite()).then_some(MaxPoints { value, mark })
     }
 
-    /// The teacher's number. None for `1,000`, which can be one or a thousand.
+    /// Parses a number that the teacher typed. `None` for `1,000`, which can be one or a thousand.
     pub(super) fn typed(text: &str) -> Option<MaxPoints> {
         let is_clear = text.trim().rsplit_once(['.', ',']).is_none_or(|it| it.1.len() != 3);
         MaxPoints::stated(text).filter(|_| is_clear)
@@ -39,7 +39,7 @@ impl MaxPoints {
             .then(|| MaxPoints { mark: maximum.mark.or(self.mark), ..self })
     }
 
-    /// Rounded to two decimals.
+    /// The points for this percentage, rounded to two decimals.
     pub(crate) fn share(self, percent: usize) -> String {
         let rounded = (self.value * percent as f64).round() / 100.0;
         let points = if percent < 100 { rounded.min(self.value) } else { self.value };
@@ -48,7 +48,8 @@ impl MaxPoints {
 }
 
 impl GradeScale {
-    /// None unless each level but the first has a percentage, which is higher than the one before.
+    /// Creates a named scale. `None` unless each level but the first has a percentage, which is higher than the one
+    /// before.
     pub(super) fn named(levels: &[String], thresholds: &[Option<usize>]) -> Option<GradeScale> {
         let starts: Vec<usize> =
             [Some(0)].iter().chain(thresholds).copied().collect::<Option<_>>()?;
@@ -57,7 +58,7 @@ impl GradeScale {
             .then(|| GradeScale::Levels(starts.into_iter().zip(levels.iter().cloned()).collect()))
     }
 
-    /// Moodle writes `-` for no grade, but a named scale can have it as a level.
+    /// Whether a cell holds no grade. Moodle writes `-` for that, but a named scale can have `-` as a level.
     pub(super) fn is_ungraded(&self, cell: &str) -> bool {
         matches!(cell, "" | "-")
             && !matches!(self, GradeScale::Levels(all) if all.iter().any(|it| it.1 == cell))
@@ -87,7 +88,7 @@ pub(super) fn level_names(cell: &str) -> Vec<String> {
     names.filter(|it| !it.is_empty()).map(str::to_owned).collect()
 }
 
-/// Before the last decimal mark, the other one groups thousands: 1,000.00 and 1.000,00.
+/// Parses a number in which the last mark is the decimal mark and others group thousands: 1,000.00 or 1.000,00.
 fn number(text: &str) -> Option<f64> {
     let (whole, fraction) = text.trim().rsplit_once(['.', ',']).unwrap_or((text.trim(), "0"));
     format!("{}.{fraction}", whole.replace(['.', ','], "")).parse().ok()

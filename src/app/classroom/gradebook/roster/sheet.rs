@@ -1,4 +1,5 @@
-//! A roster's text as rows of cells: its separator and its header row. Cells are kept as they were written.
+//! Parses a roster's text into rows of cells, and detects its separator and header row. Cells are kept as they were
+//! written.
 
 use super::composition::composed;
 use super::vocabulary;
@@ -6,18 +7,18 @@ use crate::protocol::msg::feedback::FEEDBACK;
 
 /// The largest roster. It is saved with the gradebook in the browser's storage.
 pub(crate) const MAX_ROSTER_BYTES: usize = 2 << 20;
-/// With the hand-ins and feedback links in a worksheet's cells.
+/// The size limit including the hand-ins and feedback links in a worksheet's cells.
 const MAX_BYTES_WITH_LINKS: usize = 16 << 20;
-/// The header is among this many rows.
+/// The number of rows that are searched for the header.
 pub(crate) const MAX_HEADER_ROW: usize = 30;
 const MAX_COLUMNS: usize = 2_000;
-/// Further down, a single known word is more likely a value than a header.
+/// Below this row, a single known word is more likely a value than a header.
 const MAX_WEAK_HEADER_ROW: usize = 6;
 const MIN_ID_DIGITS: usize = 3;
 
 #[derive(Debug, Default)]
 pub(crate) struct RosterSheet {
-    /// Without empty rows.
+    /// The rows, without empty ones.
     pub(crate) rows: Vec<Vec<String>>,
     pub(crate) header: Option<usize>,
     /// The number of the header's cells, or else of the longest row's.
@@ -26,7 +27,8 @@ pub(crate) struct RosterSheet {
 }
 
 impl RosterSheet {
-    /// `header_row` counts from 1; 0 is no header, and None finds it. None if the table is too large.
+    /// Parses a table; `None` if it is too large. `header_row` counts from 1, with 0 for no header and `None` to detect
+    /// it.
     pub(super) fn read(text: &str, header_row: Option<usize>) -> Option<RosterSheet> {
         if is_too_large(text) {
             return None;
@@ -213,7 +215,8 @@ fn known_header(rows: &[Vec<String>]) -> Option<(usize, usize)> {
     candidates.max().map(|(known, _, index)| (known, index))
 }
 
-/// A row of words above a column of IDs, or a first line of known words with spaces between them.
+/// Finds a header that `known_header` misses: a row of words above a column of IDs, or a first line of known words
+/// separated by spaces.
 fn unknown_header(rows: &[Vec<String>]) -> Option<usize> {
     if let [line] = &rows.first()?[..]
         && line.split_whitespace().all(vocabulary::is_header)

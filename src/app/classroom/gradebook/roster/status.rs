@@ -1,4 +1,4 @@
-//! What Moodle's worksheet says about a student's submission.
+//! Reads the status of a student's submission from Moodle's grading worksheet.
 //!
 //! A status has parts, as in `No submission - Extension granted until: DATE`. Where its words are unknown, dates decide.
 
@@ -35,7 +35,7 @@ impl ClassRoster {
             || self.status(student).any(|it| vocabulary::contains(it, "extension") || has_date(it))
     }
 
-    /// Moodle's status is then `Submitted for grading - 2 hours late`.
+    /// Whether the submission is late, as in Moodle's status `Submitted for grading - 2 hours late`.
     pub(crate) fn is_late(&self, student: usize) -> bool {
         self.status(student).flat_map(str::split_whitespace).any(|it| vocabulary::is(it, "late"))
     }
@@ -52,7 +52,7 @@ impl ClassRoster {
         self.cells_of(student).get(self.system.worksheet()?.status?).map(String::as_str)
     }
 
-    /// Empty for a student who is not on the roster.
+    /// The cells of a student's row; empty for a student who is not on the roster.
     pub(super) fn cells_of(&self, student: usize) -> &[String] {
         self.students.get(student).map_or(&[], |it| &self.sheet.rows[it.rows[0]])
     }

@@ -1,4 +1,5 @@
-//! One row of a roster as a student. Without a column for them, name and ID are told apart by their digits.
+//! Reads one row of a roster as a student. If name and ID have no columns of their own, they are told apart by their
+//! digits.
 
 use super::columns::RosterColumns;
 use super::sheet::{RosterSheet, cell_at, clean_cell, filled, is_id_like};
@@ -18,7 +19,7 @@ pub(crate) struct RosterStudent {
 }
 
 impl RosterStudent {
-    /// None for a row that is no student. With `guesses_id`, the row's only number is the ID.
+    /// Reads a row; `None` if it is not a student. With `guesses_id`, the row's only number is the ID.
     pub(super) fn read(
         sheet: &RosterSheet,
         columns: &RosterColumns,
@@ -57,7 +58,7 @@ impl RosterStudent {
         (!name.is_empty()).then(|| RosterStudent { name, id, email, rows: vec![index], cells })
     }
 
-    /// The name, with what tells them from a namesake.
+    /// The name, with the ID or email address that distinguishes students with the same name.
     pub(crate) fn label(&self) -> String {
         let identifier = if self.id.is_empty() { &self.email } else { &self.id };
         format!("{} {identifier}", self.name).trim_end().to_owned()
@@ -81,7 +82,7 @@ impl ClassRoster {
     }
 }
 
-/// The words of a row that may be an ID, with their columns. The row's own number is none.
+/// The words of a row that may be an ID, with their columns. The row's own number is excluded.
 pub(super) fn id_candidates(row: &[String]) -> Vec<(usize, String)> {
     let is_phone = |it: &str| it.starts_with(['0', '+']) && 2 <= it.matches('-').count();
     let mut found = Vec::new();
@@ -96,7 +97,7 @@ pub(super) fn id_candidates(row: &[String]) -> Vec<(usize, String)> {
     found
 }
 
-/// An ID that a spreadsheet wrote as `20260001.00` or `20,260,001`.
+/// Restores an ID that a spreadsheet wrote as `20260001.00` or `20,260,001`.
 fn without_number_format(id: &str) -> String {
     let id = [".0", ".00", ",00"].iter().find_map(|end| id.strip_suffix(end)).unwrap_or(id);
     let groups: Vec<&str> = id.split([',', '.', ' ']).collect();
@@ -121,7 +122,7 @@ fn without_numbers(cells: &[String]) -> Vec<String> {
     names.filter(|name| name.contains(char::is_alphabetic)).collect()
 }
 
-/// A Korean name has the family name first, and no space.
+/// Joins a first and a last name. A Korean name has the family name first, and no space.
 fn full_name(first: &str, last: &str) -> String {
     if first.chars().chain(last.chars()).all(|c| matches!(c, '\u{ac00}'..='\u{d7a3}')) {
         format!("{last}{first}")
@@ -130,7 +131,7 @@ fn full_name(first: &str, last: &str) -> String {
     }
 }
 
-/// A repeated header, a total, a footnote, or one of Canvas's own rows.
+/// Whether a row is not a student but a repeated header, a total, a footnote, or one of Canvas's own rows.
 fn is_other_row(sheet: &RosterSheet, row: &[String], name: &str) -> bool {
     let first = filled(row).next().map_or("", |cell| cell.trim());
     let has_id = first.split(' ').any(|word| word.parse::<u64>().is_ok_and(|it| 9_999 < it));

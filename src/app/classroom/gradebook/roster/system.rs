@@ -1,4 +1,5 @@
-//! Which learning system wrote a roster: by its headers, or in an unknown language by its shape.
+//! Detects which learning system (Moodle or Canvas) wrote a roster: by its headers, or in an unknown language by its
+//! shape.
 //!
 //! In Moodle, `mod/assign/gradingtable.php` fixes the order of a worksheet's columns: identifier, name and user fields
 //! (unless marking is anonymous), status, grade, maximum or scale, an optional workflow state, whether the grade can be
@@ -55,7 +56,7 @@ impl RosterSystem {
         if let RosterSystem::Canvas { points_row, .. } = self { *points_row } else { None }
     }
 
-    /// Whether the column tells the student or the scale, and so must not be overwritten.
+    /// Whether the column identifies the student or the scale, and so must not be overwritten.
     pub(super) fn needs(&self, column: usize) -> bool {
         match self {
             RosterSystem::Worksheet(it) => {
@@ -66,7 +67,7 @@ impl RosterSystem {
         }
     }
 
-    /// Of several files, the one that says most about column and scale is used.
+    /// The priority among several roster files. The one with most information about column and scale ranks highest.
     pub(crate) fn rank(&self) -> usize {
         match self {
             RosterSystem::Plain => 0,
@@ -104,7 +105,7 @@ fn canvas(sheet: &RosterSheet) -> Option<RosterSystem> {
     (points_row.is_some() || has_headers).then_some(RosterSystem::Canvas { points_row, id_column })
 }
 
-/// Its last column has the time of the download, in seconds since 1970.
+/// Detects Moodle's grade export, whose last column has the time of the download in seconds since 1970.
 fn moodle_export(sheet: &RosterSheet) -> Option<RosterSystem> {
     let is_time = |(_, row): (usize, &[String])| {
         cell_at(row, sheet.width.checked_sub(1)).parse().is_ok_and(|it: u32| 1_000_000_000 < it)
@@ -137,7 +138,8 @@ fn worksheet(sheet: &RosterSheet) -> Option<WorksheetColumns> {
     })
 }
 
-/// None unless exactly one pair of columns can be the grade and its scale.
+/// Finds a worksheet's columns from its values alone. `None` unless exactly one pair of columns can be the grade and
+/// its scale.
 fn worksheet_shape(rows: &[&[String]], first: usize, width: usize) -> Option<WorksheetColumns> {
     let cells =
         |column: usize| rows.iter().map(move |row| row.get(column).map_or("", |it| it.trim()));
@@ -154,7 +156,7 @@ fn worksheet_shape(rows: &[&[String]], first: usize, width: usize) -> Option<Wor
         fits.then_some((column, date))
     });
     let (scale, date) = found.next().filter(|_| found.next().is_none())?;
-    // An anonymous worksheet has the status there, which most students share with another.
+    // An anonymous worksheet has the status in the name's column, and most students share their status with another.
     let is_unique = |name: &&str| cells(first + 1).filter(|it| it == name).count() == 1;
     let has_names = first + 3 < scale
         && rows.len().min(30) < 3 * cells(first + 1).take(30).filter(is_unique).count();
@@ -174,7 +176,7 @@ fn worksheet_shape(rows: &[&[String]], first: usize, width: usize) -> Option<Wor
     })
 }
 
-/// A date, or Moodle's `-` for none.
+/// Whether a cell is a date, or Moodle's `-` for none.
 fn is_date(cell: &str) -> bool {
     cell == "-" || (cell.len() < 100 && has_date(cell))
 }
@@ -184,7 +186,7 @@ pub(super) fn has_date(text: &str) -> bool {
     4 <= numbers(text).count() && has_year(text)
 }
 
-/// Whether a later part of a status has a day. Moodle's durations there have at most two numbers, and no year.
+/// Whether a later part of a status has a date. Moodle's durations there have at most two numbers, and no year.
 pub(super) fn has_deadline(status: &str) -> bool {
     status.split(" - ").skip(1).any(|part| {
         let count = numbers(part).count();

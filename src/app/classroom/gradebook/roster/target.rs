@@ -1,4 +1,5 @@
-//! Into which column scores go, and on which scale: the teacher's choice, or else what the system's file says.
+//! Chooses the roster column and the scale for exported scores, from the teacher's choice or else from the learning
+//! system's file.
 //!
 //! Invariant: an existing column is never filled on an assumed scale. Only a new one holds percentages by default.
 
@@ -9,20 +10,20 @@ use super::{ClassRoster, ColumnRole, composed, vocabulary};
 /// The header of a new column for the average.
 pub(crate) const AVERAGE_TITLE: &str = "Slotlab";
 
-/// What the teacher has to decide before scores are written.
+/// An open question that the teacher has to answer before scores are written.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) enum TargetError {
-    /// Which of several assignments the file is for.
+    /// It is unclear which of several assignments the file is for.
     Source,
-    /// Which column gets the scores; these are the candidates.
+    /// It is unclear which of these columns gets the scores.
     Column(Vec<usize>),
-    /// Canvas computes this column.
+    /// Canvas computes this column, so it cannot be written.
     ReadOnly(usize),
-    /// The maximum of this column.
+    /// The maximum of this column is unknown.
     Maximum(usize),
     /// The teacher's points exceed this maximum.
     AboveMaximum(MaxPoints),
-    /// The percentages at which these levels begin.
+    /// The percentages at which these levels begin are missing or invalid.
     Thresholds(Vec<String>),
     /// This column has a named scale whose levels cannot be told apart.
     Levels(usize),
@@ -139,7 +140,7 @@ impl ClassRoster {
         }
     }
 
-    /// By its header. A number in the header, as in `Quiz (20%)`, is a weight.
+    /// Whether the column's header marks it as holding percentages. A number there, as in `Quiz (20%)`, is a weight.
     fn holds_percentages(&self, column: usize) -> bool {
         let header = self.sheet.titles().get(column).map_or("", |it| it.trim());
         let unit = header.rsplit(['(', '[']).next().unwrap_or_default();
@@ -148,7 +149,8 @@ impl ClassRoster {
         is_marked || header == AVERAGE_TITLE
     }
 
-    /// The free columns with one of these titles. `title_in` finds the title in a system's header.
+    /// The columns without another role that have one of these titles. `title_in` extracts the title from a system's
+    /// header.
     pub(super) fn columns_titled(
         &self,
         titles: &[&str],
@@ -168,7 +170,7 @@ impl ClassRoster {
     }
 }
 
-/// Without case and punctuation, but `Week 1.2` is not `Week 12`.
+/// Splits a title into lowercase words without punctuation, so that `Week 1.2` still differs from `Week 12`.
 fn title_words(title: &str) -> Vec<String> {
     let title = composed(title).to_lowercase();
     title

@@ -1,11 +1,11 @@
-//! What the text of a header means. The words are in `headers.txt`.
+//! Classifies the text of a roster's header or cell by the known words in `headers.txt`, which are grouped by kind.
 
 use super::composition::composed;
 use crate::words::order::Gather;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-/// Each word's kind and line.
+/// The kind of each known word and its line in `headers.txt`, which serves as its rank.
 static WORDS: LazyLock<BTreeMap<String, (&str, usize)>> = LazyLock::new(|| {
     let lines = include_str!("headers.txt").lines().filter(|line| !line.starts_with('#'));
     let lists = lines.filter_map(|line| line.split_once(':')).enumerate();

@@ -1,4 +1,5 @@
-//! The account of an input: how many files and links there were, and why each one that was not graded was not.
+//! Reports on the last input to a gradebook: how many files and links it had, and the reason for each one that was not
+//! graded.
 
 use super::title;
 use crate::app::classroom::gradebook::{
@@ -12,7 +13,8 @@ use crate::teach::hand_in::HandInError;
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// `31 files: 29 graded, 1 duplicate, 1 unreadable`, then a line for each input that was not graded.
+/// The report: a headline such as `31 files: 29 graded, 1 duplicate, 1 unreadable`, then a line for each input that was
+/// not graded.
 pub fn account(lang: Lang, grader: &Grader) -> String {
     let lines = problems(lang, grader).into_iter().map(|line| format!("  {line}\n"));
     format!("{}\n{}", headline(lang, grader), lines.collect::<String>())
@@ -64,7 +66,7 @@ pub(super) fn headline(lang: Lang, grader: &Grader) -> String {
     }
 }
 
-/// Those of the last input, then earlier unreadable ones that the teacher has not dismissed and no row names.
+/// The problems of the last input, then earlier unreadable inputs that are not dismissed and that no row names.
 pub(super) fn problems(lang: Lang, grader: &Grader) -> Vec<String> {
     let items = grader.report.items.iter().zip(grader.statuses());
     let line = |((source, outcome), (status, entry)): (&(String, InputOutcome), _)| {

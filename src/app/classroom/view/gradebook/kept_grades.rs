@@ -1,4 +1,5 @@
-//! The grades that the file for upload leaves as they are: lists, notes, and the question whether to replace one.
+//! Formats the lists and notes about grades that the file for upload leaves unchanged, and the prompts that ask whether
+//! to replace one.
 
 use crate::app::classroom::gradebook::{Grader, UnknownScore, excerpt};
 use crate::app::classroom::roster_upload::UploadPlan;
@@ -10,7 +11,7 @@ use crate::protocol::internal::teacher::Prompt;
 use crate::say::{Lang, text, word};
 use std::collections::BTreeMap;
 
-/// The students without a hand-in are listed in the summary of the file for upload instead.
+/// The message id of the list for a reason. Students without a hand-in are listed in the upload file's summary instead.
 fn list_id(reason: UnknownScore) -> Option<&'static str> {
     Some(match reason {
         UnknownScore::Unread => "submitters-unread",

@@ -1,4 +1,4 @@
-//! A gradebook in words: for the page, for a terminal, and for a spreadsheet.
+//! Formats a gradebook for the page, a terminal or a spreadsheet.
 
 pub(super) mod feedback;
 mod input_report;
@@ -258,7 +258,7 @@ fn exercise_notes(
     }
     let mut groups = entries.iter().filter_map(|entry| owners.get(&(column, entry.run?)));
     if let Some(group) = groups.find(|group| 1 < group.len()) {
-        // By identity: two students on the roster may have one name.
+        // Compare by pointer, because two students on the roster may have the same name.
         let others = group.iter().copied().filter(|name| !std::ptr::eq(*name, &*student.name));
         notes.push(text(lang, "grade-same", &[("who", names(others, group.len() - 1).into())]));
     }

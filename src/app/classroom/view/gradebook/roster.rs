@@ -47,7 +47,7 @@ fn export(page: &Page, roster: &ClassRoster, plan: &UploadPlan<'_>) -> RosterExp
     let (column, titles) = (plan.column(), plan.titles());
     let is_source_open = column == Err(TargetError::Source);
     let has_score = !is_source_open && !plan.source.columns.is_empty();
-    // The teacher's own choices stay in sight.
+    // Keep a selector visible once the teacher has made a choice in it.
     let asks_column = column.is_err()
         || roster.options.column(ColumnRole::Score).is_some()
         || roster.moodle_item(&titles).is_some();
@@ -131,7 +131,7 @@ fn threshold_selects(lang: Lang, roster: &ClassRoster, levels: &[String]) -> Vec
     (0..100).zip(levels.iter().skip(1)).map(for_level).collect()
 }
 
-/// A list that preselects no answer while there is none.
+/// A selector that preselects no option while the teacher has not answered.
 fn question(
     lang: Lang,
     label: String,
@@ -174,7 +174,7 @@ fn column_selects(lang: Lang, roster: &ClassRoster, are_written: bool) -> Vec<Ro
     roles.filter(|role| role.is_written() == are_written).map(for_role).collect()
 }
 
-/// The label of a first option for a role that the headers do not settle.
+/// The label of an extra first option, for a role whose column the headers do not determine.
 fn undecided(roster: &ClassRoster, role: ColumnRole) -> Option<&'static str> {
     let is_asked = roster.errors.iter().any(|error| match error {
         RosterError::Ambiguous(which, _) | RosterError::NoSuchColumn(which, _) => *which == role,

@@ -1,4 +1,4 @@
-//! What is wrong or doubtful in a roster, in sentences that name its columns and students.
+//! Formats a roster's errors, warnings and summary as sentences that name its columns and students.
 
 use crate::app::classroom::gradebook::roster::GradeScale;
 use crate::app::classroom::gradebook::{
@@ -62,7 +62,7 @@ pub(super) fn warnings(lang: Lang, roster: &ClassRoster) -> Vec<String> {
     listing(lang, "roster-doubtful-ids", doubtful).into_iter().collect()
 }
 
-/// Which score goes where; None while that is open.
+/// Says which score is written into which column; `None` while that is undecided.
 pub(crate) fn upload_summary(
     lang: Lang,
     roster: &ClassRoster,
@@ -103,7 +103,7 @@ pub(crate) fn upload_summary(
         let found = cells.iter().filter(|it| it.outcome == outcome);
         let names: Vec<&str> = found.map(|it| &*roster.students[it.student].name).collect();
         if !names.is_empty() {
-            // The teacher has to check every one, and Canvas's names contain commas.
+            // List all names, because the teacher has to check each. Use semicolons, as Canvas's names contain commas.
             sentences.push(text(lang, id, &[("list", names.join("; ").into())]));
         }
     }

@@ -1,4 +1,5 @@
-//! Whose work the hand-ins are: the teacher's choices, and the notes in the gradebook's rows.
+//! View data for deciding which student a hand-in belongs to: the teacher's prompts, and the notes in the gradebook's
+//! rows.
 
 use super::kept_grades;
 use crate::app::classroom::gradebook::{Grader, OwnerQuestion, Owners, ScoreTable, student_key};
@@ -11,7 +12,7 @@ use crate::say::{Lang, text, word};
 use crate::words::order::Arrange;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Each lists the whole roster, and a wrong roster leaves the whole class unmatched.
+/// The most prompts for unmatched hand-ins. Each lists the whole roster, and a wrong roster leaves everyone unmatched.
 const MAX_UNMATCHED: usize = 10;
 
 pub(crate) fn prompts(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Vec<Prompt> {
@@ -70,7 +71,7 @@ fn choices(
     let (mut rows, mut nobody) = (question.submitters.clone(), "submitters-nobody");
     if rows.is_empty() {
         rows.extend((0..table.students.len()).filter(|row| table.students[*row].is_on_roster));
-        // It is most likely a student without a hand-in.
+        // List students without a hand-in first, because the sender is most likely one of them.
         rows.arrange_by(|row| !owners.receipts[*row].is_empty());
         nobody = "submitters-leave-out";
     }
@@ -80,7 +81,7 @@ fn choices(
     students.chain(each).chain([button(word(lang, nobody), Some(OwnerAnswer::Nobody))]).collect()
 }
 
-/// What a row submitted, apart from the work that counts.
+/// Notes on what a student submitted, apart from the work that counts.
 #[derive(Clone, Default)]
 pub(super) struct SubmissionNotes {
     pub(super) notes: Vec<String>,
@@ -92,7 +93,7 @@ pub(super) struct SubmissionNotes {
     pub(super) is_unknown: bool,
 }
 
-/// One for each row.
+/// The submission notes for each row of the table.
 pub(super) fn notes(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Vec<SubmissionNotes> {
     let (owners, roster) = (grader.owners(), grader.roster());
     let mut rows = vec![SubmissionNotes::default(); table.students.len()];

@@ -1,4 +1,4 @@
-//! What the card "Why is it down?" shows: causes, evidence and remedies.
+//! Builds the "Why is it down?" card: causes, evidence and remedies.
 
 mod remedies;
 
@@ -35,7 +35,7 @@ pub(crate) fn draw(session: &Session) -> Option<DiagnosisView> {
     })
 }
 
-/// The message that leaves the copy of a remedy, while one is watched.
+/// The message that returns to the original run, while a remedy is being watched on a copy.
 pub(crate) fn leave_copy(session: &Session) -> Option<Msg> {
     let watching = session.what_if.watching.as_ref().filter(|_| session.is_watching_remedy())?;
     Some(Msg::Shelf(LabStoreMsg::Run(watching.back)))
@@ -118,7 +118,7 @@ fn output(lang: Lang, run: &Run, evidence: &Evidence) -> String {
     format!("{note}{host}:{port}> {}\n{}", evidence.command(), reply.trim_end())
 }
 
-/// Asks a copy, so that looking is no action of the run and works while time is paused.
+/// Runs the evidence command on a copy of the world, so that it is not recorded in the run and works while paused.
 fn reply(run: &Run, evidence: &Evidence) -> Option<String> {
     let mut world = run.world().clone();
     let login = credentials(world.node(evidence.node)?.config());

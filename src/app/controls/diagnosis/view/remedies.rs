@@ -1,4 +1,4 @@
-//! The list of remedies, and the commands of the selected one.
+//! Builds the diagnosis card's list of remedies, and the commands of the selected one.
 
 use super::address;
 use crate::app::Session;

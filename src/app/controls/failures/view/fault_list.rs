@@ -1,4 +1,4 @@
-//! The active faults in words, each with the button that ends it.
+//! Describes the active faults, each with the button that ends it.
 
 use crate::app::controls::failures::active::{self, ActiveFault};
 use crate::app::controls::network_commands;
@@ -14,7 +14,7 @@ use crate::say::{Lang, text};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Place, Rule, Verdict};
 
-/// A row names at most so many nodes.
+/// The maximum number of nodes named in one list of names.
 const MAX_NAMES: usize = 6;
 
 pub(super) struct FaultList<'a> {
@@ -67,7 +67,7 @@ impl FaultList<'_> {
         })
     }
 
-    /// `7001, 7004 ↔ 7002, 7003`. A side without a server is the client.
+    /// Formats both sides of a rule, such as `7001, 7004 ↔ 7002, 7003`. A side without a server is the client.
     fn sides(&self, rule: &Rule) -> String {
         let [from, to] = [&rule.from, &rule.to].map(|group| {
             let mut servers = self.run.shown_servers().to_vec();
@@ -83,7 +83,7 @@ impl FaultList<'_> {
     }
 }
 
-/// The node of a rule that drops all packets of exactly one.
+/// The isolated node, if the rule drops all packets to and from exactly one node.
 fn isolated_node(rule: &Rule) -> Option<ContainerIx> {
     let drops_all = rule.verdict == Verdict::Drop && rule.both_ways && rule.port.is_none();
     let cut = Cut::of(rule)

@@ -1,4 +1,5 @@
-//! The node menu: at most six verbs, then More. A lesson or an embed leaves out what it does not allow.
+//! Builds the node menu: at most six actions, and the rest in a More submenu. A lesson or an embed omits the actions
+//! that it does not allow.
 
 use crate::app::Session;
 use crate::app::controls::nodes::cluster::Blocker;
@@ -22,7 +23,7 @@ use crate::teach::part_view::Control;
 
 const MAX_VERBS: usize = 6;
 
-/// The most common come first, because they fill a first page that has room.
+/// The less common faults, most useful first, because they fill any free places on the menu's first page.
 const OTHER_FAULTS: [FaultKind; 13] = [
     FaultKind::CutReplication,
     FaultKind::Restart,
@@ -91,7 +92,7 @@ impl Node<'_> {
         [first, footer].concat()
     }
 
-    /// The verbs of the first page, and those under More.
+    /// Splits the actions into the first page and the More submenu.
     fn pages(&self, join: &[NodeButton]) -> (Vec<MenuItem>, Vec<MenuItem>) {
         let groups = [self.layout(join), self.usual_faults(), self.others()];
         let leading = self.leading_sections();
@@ -120,7 +121,8 @@ impl Node<'_> {
         }
     }
 
-    /// Without the Nodes tab, the menu itself lists a replica's other masters and a new node's next step.
+    /// The actions that change the cluster's topology. Without the Nodes tab, these include a replica's other masters
+    /// and a new node's next step.
     fn layout(&self, join: &[NodeButton]) -> Items {
         let mut items = Items::from_iter(self.at.promote().map(|it| (Section::Promote, it)));
         if !self.session.has_tab(ControlTab::Nodes) {
@@ -142,7 +144,7 @@ impl Node<'_> {
         items
     }
 
-    /// The usual faults, or what ends those that the node has.
+    /// The common faults, or the actions that end them if the node already has them.
     fn usual_faults(&self) -> Items {
         let fault = |kind| (Section::FailNode, self.at.fault_item(kind));
         let restore = |button: NodeButton| (Section::Restore, MenuItem::from(button));

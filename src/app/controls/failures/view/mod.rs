@@ -1,4 +1,4 @@
-//! What the Failures panel shows.
+//! Builds the Failures panel: the buttons that inject faults, and the list of active faults.
 
 mod fault_list;
 pub(crate) mod menu;

@@ -8,10 +8,10 @@ use crate::protocol::internal::failures::{FaultKind, FaultTarget};
 use crate::protocol::msg::Msg;
 use crate::say::{Lang, word};
 
-/// More masters would push the note of the drawn partition out of sight.
+/// The maximum number of masters with a button. More would push the partition card out of view.
 const MAX_QUICK_CUTS: usize = 6;
 
-/// A button for each node's menu.
+/// A button for each node, which opens its menu.
 #[inline(never)]
 pub(super) fn nodes(lang: Lang, members: &Members) -> Vec<FaultTarget> {
     let target = |member: &Member| {

@@ -15,7 +15,7 @@ use crate::words::slot::hash_tag;
 /// The class of the joining master's colour.
 const NEW_HUE: &str = "sh-new";
 
-/// `is_saved`: whether this page saves anything.
+/// Builds the panel. `is_saved` is whether this page persists anything in the browser.
 pub(super) fn draw(lang: Lang, state: &Hashing, owners: &Owners, is_saved: bool) -> KeyListView {
     let list = state.list();
     let mut notes = Vec::from_iter(list.format_remark.map(|id| word(lang, id)));
@@ -79,7 +79,7 @@ fn skipped(lang: Lang, list: &KeyList) -> Vec<String> {
         .collect()
 }
 
-/// For each master, and then for unassigned slots if they have keys.
+/// Counts the keys of each master, followed by those in unassigned slots if there are any.
 fn keys_per_master(list: &KeyList, owners: &Owners) -> Vec<(Option<usize>, usize)> {
     let mut counts: Vec<_> = (0..owners.masters.len()).map(|master| (Some(master), 0)).collect();
     let mut unassigned = list.len();

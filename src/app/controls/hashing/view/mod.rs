@@ -16,7 +16,7 @@ use crate::say::{Lang, word};
 use crate::sim::service::SlotSpan;
 use crate::words::Slot;
 
-/// The steps and, if it is open, the key list; nothing in another topic.
+/// Builds the hashing steps and, if it is open, the key list. Both are `None` in any other topic.
 pub(crate) fn draw(
     session: &Session,
     members: &Members,
@@ -29,12 +29,12 @@ pub(crate) fn draw(
     }
 }
 
-/// The fields' keys with their slots, which the ring names in this topic instead of the written keys.
+/// The typed keys with their slots. In this topic the ring labels them instead of the stored keys.
 pub(crate) fn ring_keys(session: &Session) -> Option<Vec<(String, u16)>> {
     (session.navigation.topic == Topic::Hash).then(|| with_slots(&session.hashing))
 }
 
-/// Not inlined, so that it stays out of the code that the first lab needs.
+/// Builds both views. It is not inlined, so that it stays out of the code that the first lab needs.
 #[inline(never)]
 fn draw_topic(
     session: &Session,
@@ -52,10 +52,10 @@ fn with_slots(state: &Hashing) -> Vec<(String, u16)> {
     state.keys.iter().map(|key| (key.clone(), Slot::of(key.as_bytes()).number())).collect()
 }
 
-/// Who owns the slots, as clients see it.
+/// The owner of each slot, as clients see it.
 #[derive(Default)]
 pub(crate) struct Owners {
-    /// In the order of their first slots.
+    /// The masters, in the order of their first slots.
     masters: Vec<MasterTag>,
     /// Each range of slots, with its index in `masters`.
     spans: Vec<(SlotSpan, Option<usize>)>,

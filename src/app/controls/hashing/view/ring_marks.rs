@@ -1,4 +1,4 @@
-//! The hashed keys and the key list on the ring.
+//! Draws the marks on the ring for the hashed keys, and the histogram of the key list.
 
 use super::Owners;
 use crate::app::controls::hashing::Hashing;
@@ -8,7 +8,7 @@ use crate::protocol::view::stage::Stage;
 use crate::say::Lang;
 use crate::words::Slot;
 
-/// So many neighbouring slots share one mark, which is about a pixel wide.
+/// The number of neighbouring slots that share one mark, which is about a pixel wide.
 const SLOTS_PER_MARK: usize = 16;
 /// The length of a mark with few keys, in pixels.
 const SHORTEST_MARK: f64 = 5.0;

@@ -1,4 +1,5 @@
-//! The steps from one key to its master, and whether several keys may be used together.
+//! Builds the view of the steps from a key to its master (hash tag, CRC16, slot), and says whether the typed keys can
+//! be used in one command.
 
 use super::{Owners, grouped, ring_marks, with_slots};
 use crate::app::controls::hashing::{Hashing, MAX_FIELDS};
@@ -51,7 +52,7 @@ pub(super) fn draw(lang: Lang, state: &Hashing, owners: &Owners, stage: &Stage) 
     }
 }
 
-/// The key before, in and after the part that [`hash_tag`] chooses.
+/// Splits the key into the text before, within and after the part that [`hash_tag`] chooses.
 fn split(key: &str) -> [&str; 3] {
     let length = hash_tag(key.as_bytes()).len();
     let start = key.find('{').filter(|_| length < key.len()).map_or(0, |brace| brace + 1);

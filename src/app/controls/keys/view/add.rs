@@ -1,4 +1,4 @@
-//! The panel's field: the preview of its text, and the result of the last writes.
+//! Builds the view of the Keys panel's input field: the preview of the typed keys, and the result of the last writes.
 
 use super::find::route;
 use super::{button, counted};
@@ -21,9 +21,10 @@ const SAMPLES: [(&str, &str); 3] = [
     ("add-keys-carts", "cart:{1..50} order:{1..50}"),
     ("add-keys-tenant", "{shop}:1..40"),
 ];
-/// The preview names no more masters than this.
+/// The maximum number of masters that the preview names.
 const MAX_NAMED_MASTERS: usize = 5;
-/// Fewer keys are written before anyone could cancel, and a double click would.
+/// The smallest batch that gets a Cancel button. Smaller ones finish too fast to cancel, except by an accidental double
+/// click.
 const MIN_CANCELLABLE: u32 = 2_000;
 
 pub(super) fn draw(session: &Session, run: &Run, owners: &Owners) -> AddKeysView {
@@ -61,7 +62,7 @@ pub(super) fn draw(session: &Session, run: &Run, owners: &Owners) -> AddKeysView
         samples: SAMPLES.iter().filter(|it| suggests(session, run, it.1)).map(sample).collect(),
         progress: running.map(|it| (it.done(), it.total)),
         note: match (result, &panel.parsed) {
-            // The card has the result.
+            // The card already shows the result.
             (Some(_), _) => String::new(),
             (None, Ok(keys)) if !panel.preview.is_empty() => {
                 with_remark(lang, panel, preview_text(lang, keys, &panel.preview, owners))
@@ -75,7 +76,7 @@ pub(super) fn draw(session: &Session, run: &Run, owners: &Owners) -> AddKeysView
     }
 }
 
-/// Begins the message with how the text was read, if the text seems to have another format.
+/// Prefixes the message with a note on how the text was parsed, if the text seems to be in another format.
 fn with_remark(lang: Lang, panel: &KeysPanel, message: String) -> String {
     let lines = list_lines(&panel.text).count();
     let has_key_per_line = panel.parsed.as_ref().is_ok_and(|keys| {
@@ -99,7 +100,7 @@ fn pin_button(lang: Lang, panel: &KeysPanel) -> Button {
     }
 }
 
-/// A sample is suggested while the field is empty or has its beginning, and to a cluster without keys.
+/// Whether to suggest a sample: when the typed text is a prefix of it, when the cluster has no keys, or in a lesson.
 fn suggests(session: &Session, run: &Run, pattern: &str) -> bool {
     let typed = session.keys_panel.text.trim();
     // A lesson's text may name a sample.
@@ -122,7 +123,8 @@ pub(crate) fn result_text(lang: Lang, progress: &AddProgress) -> String {
     with_counts(lang, first, &[("add-keys-existing", progress.existing)])
 }
 
-/// `www/key-preview.js` says the same until the engine has loaded.
+/// Describes how the typed keys would be spread over the masters. `www/key-preview.js` produces the same text until the
+/// engine has loaded.
 pub(crate) fn preview_text(
     lang: Lang,
     keys: &KeySet,

@@ -1,4 +1,4 @@
-//! Finding keys: the way from a name to its master, and the keys in a part of the ring.
+//! Builds the views for finding keys: how a name maps to its master, and the list of keys in a range of slots.
 
 use super::button;
 use crate::app::controls::hashing::view::Owners;

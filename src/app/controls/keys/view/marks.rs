@@ -15,7 +15,7 @@ use slotlab_protocol::view::timeline::TimelineView;
 /// The least distance between two marks, and between a label and a number of the axis, in pixels.
 const MIN_DISTANCE: f64 = 24.0;
 
-/// The marks in sight. Their labels replace the texts of `timeline` that they would cover.
+/// Builds the visible marks, and removes the axis labels from `timeline` that their labels would cover.
 pub(crate) fn draw(session: &Session, timeline: &mut TimelineView) -> Vec<ActionMark> {
     let Some(run) = &session.run else { return Vec::new() };
     let lang = session.page.lang;
@@ -32,7 +32,8 @@ pub(crate) fn draw(session: &Session, timeline: &mut TimelineView) -> Vec<Action
         let args = [("name", label.as_str().into()), ("at", seconds(run.zero(), at).into())];
         let text = text(lang, "chapter-go", &args);
         let is_traffic = matches!(entry.action(), Some(SimAction::SetTraffic { .. }));
-        // Only the latest setting is labelled, since there may be no space for the one that ended an earlier one.
+        // Only the latest traffic setting is labelled, since there may be no room to label the change that ended an
+        // earlier one.
         if let Some(earlier) = traffic_mark.take_if(|_| is_traffic) {
             marks[earlier].label.clear();
         }

@@ -32,7 +32,7 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<KeysPanelView
     })
 }
 
-/// The field reports failed writes only while the card is about something else.
+/// Removes the failed writes from the panel if the card is about keys, since the card reports them then.
 pub(crate) fn omit_failures_on(card: &Card, panel: &mut KeysPanelView) {
     if card.kind == CardKind::Keys {
         panel.add.failures.clear();

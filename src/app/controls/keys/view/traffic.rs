@@ -1,4 +1,4 @@
-//! The menu "Traffic".
+//! Builds the Keys panel's Traffic menu: the traffic modes and the client options.
 
 use super::{button, counted};
 use crate::app::Session;

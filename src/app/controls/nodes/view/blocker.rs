@@ -1,4 +1,4 @@
-//! Why the layout cannot change, in words.
+//! Formats the reason why the cluster's layout cannot change now.
 
 use crate::app::Session;
 use crate::app::controls::nodes::cluster::Blocker;

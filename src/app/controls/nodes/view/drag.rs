@@ -1,4 +1,4 @@
-//! Which replicas can be dragged, and to which masters.
+//! Builds the view data for dragging a replica to another master: which replicas can be dragged, and where.
 
 use crate::app::Session;
 use crate::app::controls::nodes::cluster;

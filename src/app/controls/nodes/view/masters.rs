@@ -1,4 +1,4 @@
-//! The keys of each master: bars, or a sortable table for a large cluster.
+//! Builds the list of masters with their key counts: bars, or a sortable table for a large cluster.
 
 use super::percent;
 use crate::app::Session;
@@ -16,13 +16,14 @@ use crate::words::SlotSet;
 use crate::words::order::Arrange;
 use crate::words::slot::hash_tag;
 
-/// More masters get a table.
+/// The maximum number of masters shown as bars. A larger cluster gets a table.
 const MAX_BARS: usize = 8;
 
 struct Master {
     node: ContainerIx,
     slots: SlotSet,
-    /// None while it is down, and in a pasted cluster.
+    /// The number of keys. It is `None` while the master is down, and in a cluster that was rebuilt from pasted text,
+    /// which does not show the data.
     keys: Option<usize>,
     replicas: usize,
 }

@@ -1,4 +1,5 @@
-//! A migration's progress, and its keys against hash mod N.
+//! Builds the view of a slot migration's progress, and compares the keys that it moves with those that hash mod N would
+//! move.
 
 use super::percent;
 use super::verbs::LayoutButtons;

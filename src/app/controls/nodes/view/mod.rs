@@ -1,4 +1,4 @@
-//! The Nodes panel.
+//! Builds the Nodes panel: the buttons that change the layout, the list of masters, and the progress of a migration.
 
 mod blocker;
 mod choice;
@@ -70,7 +70,7 @@ pub(crate) fn migration(session: &Session, members: &Members) -> Option<Migratio
     )
 }
 
-/// Stop moving, while slots are moving or open.
+/// The button that stops a migration, while slots are moving or open.
 pub(crate) fn stop_button(session: &Session) -> Option<Button> {
     let (run, lang) = (session.run.as_ref()?, session.page.lang);
     matches!(session.layout_blocker(), Some(Blocker::Moving | Blocker::OpenSlots)).then(|| {
@@ -113,7 +113,7 @@ fn error(verbs: &LayoutButtons<'_>) -> String {
     }
 }
 
-/// Rounded to the nearest.
+/// `part` as a percentage of `whole`, rounded to the nearest and at most 100.
 fn percent(part: usize, whole: usize) -> u8 {
     ((part * 100 + whole / 2) / whole.max(1)).min(100) as u8
 }

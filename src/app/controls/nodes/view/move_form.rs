@@ -1,4 +1,4 @@
-//! The form "Move slots…".
+//! Builds the view of the "Move slots…" form, with its summary and the equivalent commands.
 
 use super::choice::{finish_commands, set_slots};
 use super::verbs::{LayoutButtons, button};

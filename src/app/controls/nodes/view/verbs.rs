@@ -19,7 +19,7 @@ use crate::say::word;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Place};
 
-/// What can be done to the place of a node in the layout. Only Remove works without the Nodes tab.
+/// The layout actions for one node, each with the section that allows it. Only Remove is offered without the Nodes tab.
 pub(crate) fn verbs(session: &Session, run: &Run, member: &Member) -> Vec<(Section, Button)> {
     let (verbs, node) = (LayoutButtons::new(session), member.ix);
     let mut all = match member.myself().filter(|_| session.has_tab(ControlTab::Nodes)) {

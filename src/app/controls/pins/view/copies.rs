@@ -1,4 +1,5 @@
-//! A key on each node that has it or should have it. Memory is read directly, so nothing expires or counts as used.
+//! Finds the state of a key on each node that has it or should have it. The keyspace is read directly, so looking
+//! neither expires a key nor counts as an access.
 
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::server_state::{Member, Members, ProcessState};

@@ -101,7 +101,7 @@ fn request_button(session: &Session, label: String, key: &[u8], verb: Verb) -> B
     Button { commands: Vec::from_iter(line), ..Button::new(label, Message::Pins(message)) }
 }
 
-/// `SET` would replace a value of another type.
+/// The Write button. It is disabled for a key that is not a string, whose value `SET` would replace.
 fn write_button(session: &Session, run: &Run, key: &[u8]) -> Button {
     let (lang, label) = (session.page.lang, word(session.page.lang, "pin-write"));
     match run.find_key(key).and_then(|it| it.type_name) {

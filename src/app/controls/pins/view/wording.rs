@@ -15,7 +15,7 @@ use crate::words::{Argv, Reply};
 /// A longer string is summarized by its beginning and its size.
 const MAX_CHARS: usize = 24;
 const SUMMARY_CHARS: usize = 8;
-/// A client can be sent in circles, so only its last attempts are listed.
+/// The maximum number of attempts listed. Only the last ones are shown, since redirects can loop.
 const MAX_ATTEMPTS: usize = 3;
 
 /// The id of a state's text, and its tone.

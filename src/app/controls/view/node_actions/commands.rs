@@ -1,4 +1,5 @@
-//! The real commands for a node's faults. They depend on whether it is a container, or a process in one or on the host.
+//! Builds the shell commands that would cause a node's faults on a real system. They depend on whether the server is a
+//! container, a process inside one, or a process on the host.
 
 use super::NodeActionBuilder;
 use crate::app::controls::cluster_commands::comment;
@@ -14,7 +15,8 @@ impl NodeActionBuilder<'_> {
         self.docker_container() == Some(self.ix())
     }
 
-    /// Sends its process a signal. The port in the process title finds it, unless others have the same.
+    /// The command that sends a signal to the server's process. It matches the port in the process title, unless
+    /// another server has the same port.
     pub(super) fn signal(&self, signal: &str) -> String {
         let world = self.run.world();
         let address = world.front_door(self.ix());
@@ -30,7 +32,8 @@ impl NodeActionBuilder<'_> {
         }
     }
 
-    /// A real signal to a container's main process ends the container too, which is [`At::crash`].
+    /// The command that kills only the process. Inside Docker it is a Slotlab command, because a real signal to the
+    /// main process would also end the container, as [`NodeActionBuilder::crash`] does.
     pub(super) fn kill_command(&self) -> String {
         match self.docker_container() {
             Some(_) => format!("SLOTLAB KILL {}", self.run.world().name(self.ix())),
@@ -38,7 +41,7 @@ impl NodeActionBuilder<'_> {
         }
     }
 
-    /// Starts it, or restarts it if it runs.
+    /// The command that starts the server, or restarts it if it is running.
     pub(crate) fn start_command(&self) -> String {
         match (self.is_container(), self.is_off()) {
             (true, Some(_)) => format!("docker start {}", self.container),
@@ -50,7 +53,7 @@ impl NodeActionBuilder<'_> {
         }
     }
 
-    /// Cuts it off, or reconnects it.
+    /// The commands that isolate the server, or reconnect it if it is isolated.
     pub(super) fn isolate_command(&self) -> String {
         let (from, to) = (Group::of([self.ix()]), Group::all_but([self.ix()]));
         let rule = Rule { from, to, port: None, verdict: Verdict::Drop, both_ways: true };

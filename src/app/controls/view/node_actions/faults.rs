@@ -1,4 +1,5 @@
-//! A node's faults by kind. Unlike the keys P, R and I, these buttons never end a fault.
+//! Builds the button for each `FaultKind` on a node. Unlike the shortcuts P, R and I, which toggle, these buttons never
+//! end a fault.
 
 use super::{NodeActionBuilder, NodeButton, Row, new_address};
 use crate::app::controls::network_commands;
@@ -46,7 +47,7 @@ impl NodeActionBuilder<'_> {
         self.change_clock(CLOCK_JUMP_MS, true)
     }
 
-    /// A network rule between this replica and its master.
+    /// The button that adds a network rule between this replica and its master.
     fn replication_fault(
         &self,
         kind: FaultKind,

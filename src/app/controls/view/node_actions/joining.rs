@@ -1,8 +1,8 @@
-//! A server that is not in the cluster yet, or a master with less than its part: where it stands, and the
-//! commands that bring it on.
+//! Determines how far a server has joined the cluster, and offers the commands for the next step: `add-node`,
+//! `rebalance` or `fix`.
 //!
-//! A command is offered once it will go through: `rebalance` stops halfway if a node does not know the new
-//! master, and does not begin while a slot is open. In Redis: `clusterManagerCommandRebalance`.
+//! A command is only enabled once it will succeed: `rebalance` stops halfway if a node does not know the new master,
+//! and does not start while a slot is open. In Redis: `clusterManagerCommandRebalance`.
 
 use super::{Advice, NodeButton};
 use crate::app::Session;
@@ -20,7 +20,7 @@ use crate::shapes::Fact;
 use crate::shapes::message::Flags;
 use crate::words::Slot;
 
-/// Where a server stands on its way into the cluster.
+/// How far a server has got in joining the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum JoinState {
     /// It knows no other node, although a cluster exists.
@@ -33,7 +33,7 @@ enum JoinState {
     OpenSlot,
 }
 
-/// The first server that was added and has no place yet.
+/// Returns advice for the first added server that has not finished joining.
 pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
     let panel = &session.nodes_panel;
     let has_panel =
@@ -68,14 +68,14 @@ pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
     Some(Advice { says: text(lang, says, &args), deeds: actions })
 }
 
-/// Whether it was removed on purpose.
+/// Whether the server is alone although it had joined before, which means that it was removed on purpose.
 fn was_removed(run: &Run, member: &Member) -> bool {
     let mut entries =
         until(run.index().of(member.ix), run.log().len()).iter().map(|index| &run.log()[*index]);
     member.is_alone() && entries.any(|entry| matches!(entry.fact(), Some(Fact::NodeJoined { .. })))
 }
 
-/// What brings a server further on its way into the cluster.
+/// The buttons for the server's next step in joining the cluster.
 pub(super) fn actions(
     lang: Lang,
     run: &Run,
@@ -126,13 +126,13 @@ fn stand(run: &Run, members: &Members, member: &Member) -> Option<JoinState> {
     if member.is_alone() {
         return Some(if member.is_joining() { JoinState::Meeting } else { JoinState::Alone });
     }
-    // One that failed gives nothing away until somebody has taken over its slots.
+    // A failed master counts as long as it has slots, that is, until another node has taken them over.
     let master = |line: &&PeerBelief| {
         line.flags.has(Flags::MASTER) && (!line.flags.has(Flags::FAIL) || !line.slots.is_empty())
     };
     let masters = member.lines().iter().filter(master).count();
     let (slots, due) = (me.slots.len(), Slot::COUNT / u16::try_from(masters).ok()?);
-    // `rebalance` leaves two per cent as they are.
+    // `rebalance` ignores an imbalance of up to two percent.
     if u32::from(due) * 100 <= u32::from(slots) * 102 {
         return None;
     }
@@ -151,7 +151,7 @@ fn other_member<'a>(members: &'a Members<'a>, member: &Member) -> Option<&'a Mem
     members.0.iter().filter(is_in).find(|other| other.ix != member.ix)
 }
 
-/// Whether all who answer for the cluster have met the node, and hold that every slot is served.
+/// Whether every responsive member has completed the handshake with the node and reports the cluster as ok.
 fn is_known(members: &Members, me: &PeerBelief) -> bool {
     let met =
         |line: &PeerBelief| !line.flags.has(Flags::HANDSHAKE) && !line.flags.has(Flags::NOADDR);

@@ -1,11 +1,10 @@
-//! What can be done to a node: one table, which the menu, the Failures panel and the keyboard read.
+//! Builds the list of actions for a node, which the node menu, the Failures panel and the keyboard shortcuts share.
 //!
-//! Each row has the field's word for it, a command with the same effect, and a sentence
-//! on what will come of it here, with the names of all that go down with it. One that cannot be done now
-//! says why instead.
+//! Each action has a label, an equivalent command, and a sentence about its effect that names every other server that
+//! it takes down. An unavailable action gives the reason instead.
 //!
-//! Invariant: a key does what the button with that key does. Absent: faults of the network between nodes,
-//! which are drawn on the stage.
+//! A shortcut always does the same as its button. Network faults between nodes are not listed: they are drawn on the
+//! stage.
 
 mod commands;
 pub(crate) mod faults;
@@ -68,7 +67,7 @@ pub fn for_key(session: &Session, name: &str, key: &str) -> Option<Msg> {
     by_key(&of(session.page.lang, run, &members, member), key).filter(|it| is_offered(session, it))
 }
 
-/// Whether a shortcut's action is among the controls of a part that offers only some.
+/// Whether the current lesson part, which may restrict the controls, permits a shortcut's action.
 pub(crate) fn is_offered(session: &Session, shortcut: &Msg) -> bool {
     let section = match shortcut {
         Msg::Act(Action::KillProcess(_) | Action::Pause(_) | Action::Restart(_)) => {
@@ -80,7 +79,7 @@ pub(crate) fn is_offered(session: &Session, shortcut: &Msg) -> bool {
     allows(session, section)
 }
 
-/// Whether the node menu has the verbs of a section. A lesson's part that names no section has all.
+/// Whether the node menu offers the actions of a section. A lesson part that names no sections offers all of them.
 pub(crate) fn allows(session: &Session, section: Section) -> bool {
     session.sections().has(section) || !session.screen().follows_run && is_unlimited(session)
 }
@@ -99,7 +98,8 @@ pub(crate) struct NodeActionBuilder<'a> {
     container: &'a str,
 }
 
-/// A row before it is put into words: ids of its label and of what comes of it, and the rest.
+/// An action before localisation. `label`, `says` (the effect) and `why_not` (the reason that it is unavailable) are
+/// message IDs.
 struct Row<'a> {
     key: &'static str,
     label: &'a str,
@@ -135,7 +135,7 @@ impl<'a> NodeActionBuilder<'a> {
         (self.member.state == ProcessState::Off).then_some("act-why-not-running")
     }
 
-    /// The container that Docker runs the server in; None for a process of the host.
+    /// The Docker container that the server runs in, or `None` for a process on the host.
     fn docker_container(&self) -> Option<ContainerIx> {
         let spec = self.run.world().spec();
         let outer = spec.container(self.ix())?.inside.unwrap_or(self.ix());
@@ -229,7 +229,7 @@ impl<'a> NodeActionBuilder<'a> {
         })
     }
 
-    /// What Docker does about a process that dies is what the file says.
+    /// The button that crashes the process. Its description follows the container's restart policy.
     fn crash(&self) -> NodeButton {
         let spec = self.run.world().spec();
         let policy = spec.container(self.ix()).map(|own| own.restart).unwrap_or_default();
@@ -330,7 +330,8 @@ impl<'a> NodeActionBuilder<'a> {
         self.danger(row, &[])
     }
 
-    /// A clock that is wrong already can be set right.
+    /// The button that makes the clock jump. If the clock is already wrong, the forward jump is replaced by a
+    /// correction.
     fn clock(&self, by: i64) -> NodeButton {
         self.change_clock(by, self.run.world().clock_error(self.ix()) != 0)
     }
@@ -386,7 +387,7 @@ impl<'a> NodeActionBuilder<'a> {
             key: "",
             label,
             says,
-            // It is typed: a refusal is to be read.
+            // The command is typed into the console so that the user can read an error reply.
             command: command.clone(),
             why_not: (!replica || !self.member.answers()).then_some("act-why-no-replica"),
             msg: Msg::Say(command),

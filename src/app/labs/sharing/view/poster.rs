@@ -1,16 +1,16 @@
-//! The ring of a moment in a few hundred letters. It travels in a frame's address, so that an article shows the
-//! author's cluster before any program has come; `www/poster.js` draws it.
+//! Encodes a sketch of the ring in a few hundred characters. It is passed in the frame's URL, so that an article shows
+//! the author's cluster before the program has loaded; `www/poster.js` draws it.
 //!
-//! Things stand between `_`, their fields between `,`: an arc is its classes, width and path; a node is its classes,
-//! radius, place and name.
+//! Shapes are separated by `_` and their fields by `,`. An arc has classes, width and path; a node has classes, radius,
+//! position and name.
 
 use crate::protocol::view::ring::ArcService;
 use crate::protocol::view::stage::Stage;
 
-/// More things make an address too long.
+/// The maximum number of shapes. More would make the URL too long.
 const MAX: usize = 40;
 
-/// The sketch of a stage; empty if it has too much on it.
+/// The sketch of a stage; empty if it has too many shapes.
 pub(crate) fn of(stage: &Stage) -> String {
     let arcs = stage.arcs.iter().map(|arc| {
         let class = match arc.service {

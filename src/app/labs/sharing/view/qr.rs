@@ -1,4 +1,4 @@
-//! An address as a QR code: what hangs on the wall is opened by phone.
+//! Renders a URL as a QR code, so that an audience can open a projected link on their phones.
 
 #[doc(hidden)]
 pub use slotlab_protocol::view::qr::Code;
@@ -8,7 +8,7 @@ use crate::say::{Lang, text};
 use qrcodegen::{QrCode, QrCodeEcc};
 use std::fmt::Write;
 
-/// Longer addresses make squares that no phone reads from the last row.
+/// The maximum URL length. Longer ones make modules too small to scan from the back of a room.
 const LONGEST: usize = 900;
 
 /// The code of an address; None if it is too long.

@@ -1,4 +1,4 @@
-//! Sharing a moment, opening a recording, and how far that is.
+//! Builds the view data for the share dialog, the progress of opening a recording, and the card of a shared run.
 
 pub use slotlab_protocol::view::share::{GuestCard, OpeningView, Share};
 
@@ -19,7 +19,7 @@ use crate::say::{Lang, text, word};
 use crate::script;
 use crate::timeline::link::LONGEST_LINK;
 
-/// So much of what a student did is said beside their run.
+/// The maximum number of a student's actions that are listed beside their run.
 const MAX_ACTIONS: usize = 4;
 /// Progress is shown only after opening has taken this long, in wall-clock microseconds.
 const PROGRESS_DELAY_US: u64 = 300_000;
@@ -58,7 +58,7 @@ pub(crate) fn no_such_lab(lang: Lang, name: &str) -> String {
     text(lang, "notice-no-such-lab", &[("name", name.into()), ("labs", labs.join(", ").into())])
 }
 
-/// What is being opened, if anything is.
+/// The progress or error of the recording that is being opened, if any.
 pub fn opening(session: &Session) -> Option<OpeningView> {
     let lang = session.page.lang;
     Some(match session.opening.as_ref()? {
@@ -84,7 +84,7 @@ pub fn opening(session: &Session) -> Option<OpeningView> {
     })
 }
 
-/// What the rail says of whose run this is.
+/// The side panel's card that says where a shared run came from.
 pub fn guest(session: &Session) -> Option<GuestCard> {
     let lang = session.page.lang;
     let (guest, run) = (session.guest.as_ref()?, session.run.as_ref()?);

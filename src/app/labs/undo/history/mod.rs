@@ -1,8 +1,8 @@
-//! Undo and redo of whatever a person does.
+//! The undo and redo stacks of a lab, and the toast about the last step.
 //!
-//! A step is what was done, and the way back. Who goes a way back gets the way forth again, so that undo and
-//! redo are one function. Invariant: nothing is ever removed from a run's history. What was taken back can be
-//! done again; once something else is done, it is a run beside this one.
+//! A step holds an action and the transition that reverses it. Applying a transition yields its inverse, so undo and
+//! redo are one function. Nothing is ever removed from a run's timeline: an undone action can be redone, and once the
+//! user does something else, it remains as a separate branch.
 
 pub(crate) mod saved;
 
@@ -17,17 +17,17 @@ use crate::app::simulation::run::branch_switch::RunMark;
 use crate::timeline::BranchId;
 use serde::{Deserialize, Serialize};
 
-/// From one state of things to another.
+/// A state change that undoes or redoes a step.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) enum Transition {
-    /// The run as if nothing had been done since.
+    /// Continue the run without the actions since this mark.
     Without(RunMark),
-    /// Another branch of a run.
+    /// Switch to another branch of a run.
     Lane {
-        /// The run's number.
+        /// The run's unique ID.
         life: u64,
         to: BranchId,
-        /// Whether the branch that is left is put aside.
+        /// Whether to hide the branch that is left.
         aside: bool,
     },
     /// Open another run or another lab.
@@ -54,34 +54,34 @@ impl Transition {
     }
 }
 
-/// Something that was done, or taken back.
+/// An entry of the undo or redo stack: the action (`deed`) and the transition that reverses it (`way`).
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct UndoStep {
     pub(crate) deed: UserAction,
     pub(crate) way: Transition,
 }
 
-/// What the page says of the last step.
+/// The kind of toast shown about the last step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum UndoToast {
-    /// It was done,
+    /// An action was done.
     Done,
-    /// or taken back,
+    /// An action was undone.
     Undone {
-        /// and time could not go on to the moment that was shown.
+        /// Whether the simulation could not catch up to the moment that was shown.
         stays: bool,
     },
-    /// or done again.
+    /// An action was redone.
     Redone,
-    /// Slots that were moved are with their new master.
+    /// Moved slots have reached their new master.
     Arrived(Arrival),
-    /// Somebody asked while time stands still, and nobody can answer.
+    /// A command was sent while time is paused, so no node can reply yet.
     Asked,
-    /// Somebody asked in the past: what had come after is in this branch.
+    /// A command was sent in the past. The events that had followed are kept in this branch.
     Parted(BranchId),
 }
 
-/// What was done in a lab, and what was taken back.
+/// The undo and redo history of a lab.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct UndoHistory {
     pub(crate) done: Vec<UndoStep>,
@@ -109,16 +109,16 @@ impl UndoHistory {
     pub(crate) fn of(done: Vec<UndoStep>, undone: Vec<UndoStep>) -> UndoHistory {
         UndoHistory { done, undone, ..UndoHistory::default() }
     }
-    /// What undo would take back.
+    /// The action that undo would revert.
     pub fn last(&self) -> Option<&UserAction> {
         self.done.last().map(|step| &step.deed)
     }
-    /// What redo would do again.
+    /// The action that redo would repeat.
     pub fn next(&self) -> Option<&UserAction> {
         self.undone.last().map(|step| &step.deed)
     }
-    /// The branch that the action parted from which was just done, if that was in the past. What was done again has a
-    /// branch to go back to as well, but that one was put aside.
+    /// The branch that the latest action forked from, if it was just done in the past. A redone action also has a
+    /// branch to return to, but that one is hidden.
     pub fn parted(&self) -> Option<BranchId> {
         match (self.toast()?, self.done.last()?) {
             (UndoToast::Done, UndoStep { deed: UserAction::Switched(_), .. }) => None,
@@ -126,7 +126,7 @@ impl UndoHistory {
             _ => None,
         }
     }
-    /// The branch of what had been taken back before the action that was just done.
+    /// The branch that keeps the steps that were undone before the action that was just done.
     pub fn kept(&self) -> Option<BranchId> {
         self.kept.filter(|_| self.toast() == Some(UndoToast::Done))
     }
@@ -156,7 +156,7 @@ impl UndoHistory {
     pub fn asks_back_then(&self) -> bool {
         self.sent_command_in_past()
     }
-    /// What was done has come to its end.
+    /// Shows the toast for a finished slot move.
     pub(crate) fn arrived(&mut self, arrival: Arrival, date: u64) {
         self.toast = Some((UndoToast::Arrived(arrival), date));
     }
@@ -169,7 +169,7 @@ impl UndoHistory {
     pub(crate) fn hide_toast(&mut self) {
         self.toast = None;
     }
-    /// Whether something was done or asked of which nothing comes until time goes on.
+    /// Whether the last action or command has no effect until time advances.
     pub fn needs_time(&self) -> bool {
         match self.toast() {
             Some(UndoToast::Asked) => true,
@@ -188,7 +188,7 @@ impl UndoHistory {
         let long = if tight { SHORT_TOAST_MS } else { TOAST_MS };
         self.toast = self.toast.filter(|(_, since)| date < since + long);
     }
-    /// A lab has another number now.
+    /// Updates the steps after a lab's ID has changed.
     pub(crate) fn renumber(&mut self, from: LabId, to: LabId) {
         for step in self.done.iter_mut().chain(&mut self.undone) {
             match &mut step.way {
@@ -220,7 +220,8 @@ impl UndoHistory {
         self.toast = Some((UndoToast::Done, date));
     }
 
-    /// What was taken back first had the most in it. Redo leads there no more: it is a run like others now.
+    /// Makes the undone steps a visible branch, since redo cannot reach them after a new action. The branch that was
+    /// undone first contains the most.
     fn keep_undone(&self, run: &mut Run) -> Option<BranchId> {
         self.undone.iter().find_map(|step| match step.way {
             Transition::Lane { life, to, .. } if life == run.instance_id() => {

@@ -1,7 +1,7 @@
-//! Each lab has a past of its own, and keeps it: undo and redo are there whenever one comes back to it.
+//! Saves and restores each lab's undo history, so that undo and redo are available when the user returns to a lab.
 //!
-//! What was done in a lab is taken back in that lab. Only its first step may lead out of it, to where it was
-//! opened from. Absent: what a step is, and taking it back (`history`).
+//! An action is undone in the lab in which it was done. Only a lab's first step may lead out of it, to the lab that it
+//! was opened from. The parent module, `history`, defines the steps.
 
 use super::{UndoHistory, UndoStep};
 use crate::app::labs::undo::user_action::UserAction;
@@ -9,14 +9,14 @@ use crate::app::simulation::ids::LabId;
 use crate::timeline::link::{pack_version, unpack_version};
 use std::collections::BTreeMap;
 
-/// The most bytes of steps that are kept, before they are packed; the oldest go.
+/// The size limit for saved steps, in bytes before packing. The oldest steps are dropped.
 const MAX_BYTES: usize = 400_000;
 
 impl UndoHistory {
     /// The newest version of its text that this build reads.
     pub(crate) const VERSION: u32 = 1;
 
-    /// As text that is kept; empty if there is nothing.
+    /// The history as packed text for saving; empty if there are no steps.
     pub(crate) fn to_text(&self) -> String {
         let mut room = MAX_BYTES;
         let mut told = |steps: &[UndoStep]| -> Vec<String> {

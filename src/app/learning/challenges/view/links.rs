@@ -1,4 +1,4 @@
-//! The link that shares a challenge, and what its recipient sees.
+//! View data for sharing a challenge as a link, and for the dialog that the link's recipient sees.
 
 use super::{all_challenges, button, par, with_score};
 use crate::app::Session;

@@ -1,4 +1,4 @@
-//! The dialog of the challenges, and the line beside an open one.
+//! View data for challenges: the dialogs for sharing and receiving one, and the scores and links beside an open one.
 
 mod links;
 

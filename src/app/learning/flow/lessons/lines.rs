@@ -26,7 +26,7 @@ pub(super) fn press(session: &mut Session, line: &LessonLine) {
     session.playback.play();
 }
 
-/// Returns why the line was refused, if it was.
+/// Runs a line. Returns the reason if it was refused.
 pub(super) fn perform(session: &mut Session, line: &LessonLine) -> Option<String> {
     session.notice = None;
     if let Some(data) = DataLine::of(line) {
@@ -80,7 +80,7 @@ fn directive(session: &mut Session, text: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// Its keys are those of the next `design` block, or else of the first.
+/// Builds a design into the run, with the keys of the next `design` block, or else of the first.
 fn build(session: &mut Session, design: &Design) -> Result<(), String> {
     let spec = session.class.open_lesson().and_then(|(lesson, at)| {
         lesson.parts.iter().skip(at.part).chain(&lesson.parts).find_map(|it| it.design.as_ref())

@@ -1,4 +1,5 @@
-//! Next and Back within a presented step. To take back a change of the cluster, the step is repeated up to that place.
+//! Handles Next and Back within a presented lesson step. To go back past a change of the cluster, the step is restarted
+//! and repeated up to that point.
 
 use crate::app::Session;
 use crate::app::effects::Effect;
@@ -17,7 +18,7 @@ const RESULT_TIMEOUT_US: u64 = 60_000_000;
 /// How often the goals are checked while time is skipped.
 const CHECK_INTERVAL_US: u64 = 1_000_000;
 
-/// None at the end of the step.
+/// Advances within the step. `None` at its end.
 pub(super) fn next(session: &mut Session) -> Option<()> {
     (session.menu, session.page.asked) = (None, None);
     if session.lesson_state().steps_through_events() {
@@ -73,7 +74,7 @@ pub(super) fn advance_to(session: &mut Session, target: Cursor) {
     while session.lesson_state().cursor() < Some(target) && press(session).is_some() {}
 }
 
-/// None at the beginning of the step.
+/// Goes back within the step. `None` at its beginning.
 pub(super) fn back(session: &mut Session) -> Option<()> {
     let (state, effects) = (session.lesson_state(), session.effects.0.len());
     match (state.cursor()?, state.previous_cursor()?) {
@@ -108,7 +109,7 @@ fn restart(session: &mut Session) -> Option<()> {
     Some(())
 }
 
-/// Shows the last of this many reveals.
+/// Shows reveal number `shown` (from 1) of the step's result.
 #[inline(never)]
 pub(crate) fn show_reveal(session: &mut Session, shown: usize) -> Option<()> {
     skip_to_next_line(session);
@@ -130,7 +131,7 @@ pub(crate) fn show_reveal(session: &mut Session, shown: usize) -> Option<()> {
     Some(())
 }
 
-/// Runs the solution's next line, or after those answers the next graded question.
+/// Runs the solution's next line. After the last line, it reveals the answer to the next graded question.
 #[inline(never)]
 pub(crate) fn run_solution(session: &mut Session) -> Option<()> {
     let Some(line) = session.next_solution_line().cloned() else {
@@ -189,7 +190,7 @@ fn skip_while_unsolved(session: &mut Session, end: Time) -> Option<()> {
     Some(())
 }
 
-/// Only forwards. None if the run cannot get there.
+/// Seeks forwards to `to`, never backwards. `None` if the run cannot get there.
 fn seek(session: &mut Session, to: Time) -> Option<()> {
     if now(session)? < to {
         session.run.as_mut()?.seek(to);
@@ -199,7 +200,7 @@ fn seek(session: &mut Session, to: Time) -> Option<()> {
     (to <= now(session)?).then_some(())
 }
 
-/// Ends a wait that has passed, and stops time where the solution's next command is due.
+/// Ends a wait that has elapsed, and pauses when the solution's next command is due.
 pub(super) fn follow(session: &mut Session) -> Option<()> {
     show_outcome(session);
     session.class.presented()?.next_line_at.filter(|due| Some(*due) <= now(session))?;

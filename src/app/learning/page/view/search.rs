@@ -1,4 +1,4 @@
-//! The map of all lessons: chapters, what was done, and a search by what somebody pasted.
+//! Finds the lessons and the rules that fit a question or a pasted error message.
 
 use crate::app::lessons::Lessons;
 use crate::app::lessons::view::lesson_panel::chapter;
@@ -8,14 +8,14 @@ use crate::teach::{ANSWERS, ParsedLesson, ParsedPart, Piece};
 use crate::words::order::Arrange;
 use std::collections::BTreeSet;
 
-/// So many lessons are offered to who looks for something.
+/// The most lessons, and the most rules, that a search finds.
 const MAX_FOUND: usize = 3;
 
 /// Whether the search asks for an introduction: apart from filler words, it has only the course's keywords.
 pub(crate) fn asks_for_course(lang: Lang, class: &Lessons) -> bool {
     let wanted = class.wanted.to_lowercase();
     let (keywords, fillers) = (word(lang, "course-keywords"), word(lang, "course-filler-words"));
-    // Endings and Korean particles follow a keyword.
+    // Match by prefix, since word endings and Korean particles may follow a keyword.
     let is_keyword = |it: &str| keywords.split_whitespace().any(|keyword| it.starts_with(keyword));
     let is_filler =
         |it: &str| it.is_empty() || fillers.split_whitespace().any(|filler| filler == it);
@@ -51,10 +51,11 @@ fn prose(lesson: &ParsedLesson) -> String {
     lesson.parts.iter().map(said).collect::<Vec<String>>().join(" ")
 }
 
-/// How well a lesson's keywords fit. One within a longer text counts little: every stack trace names its library.
+/// Scores a lesson's keywords against the search. A keyword inside a longer text counts little, since every stack trace
+/// names its library.
 fn keyword_score(lesson: &ParsedLesson, wanted: &str) -> usize {
     let score = |keyword: String| match wanted.strip_prefix(&keyword) {
-        // At most a version follows.
+        // The search is the keyword alone, followed at most by a version number.
         Some(rest) if !rest.contains(char::is_alphabetic) => 100,
         _ => 15 * usize::from(wanted.contains(&keyword)),
     };
@@ -100,7 +101,7 @@ pub(crate) fn lessons(lang: Lang, class: &Lessons) -> Vec<&ParsedLesson> {
         .filter(|(fits, _)| 0 < *fits)
         .collect();
     found.arrange_by(|(fits, _)| std::cmp::Reverse(*fits));
-    // Who has the message itself is not sent to lessons that share a word with it.
+    // Drop weak matches, so that an exact error message does not also find lessons that merely share a word with it.
     let best = found.first().map_or(0, |(fits, _)| *fits);
     found.retain(|(fits, _)| best <= 2 * fits);
     found.into_iter().map(|(_, lesson)| lesson).take(MAX_FOUND).collect()

@@ -58,7 +58,7 @@ pub(super) fn score(session: &Session, score: &Score, part: usize) -> ScoreView 
     }
 }
 
-/// The part's own explanation; otherwise the broken rule, or the exceeded budget.
+/// Explains the learner's mistake with the part's own text, or else by the broken rule or the exceeded budget.
 pub(super) fn mistake(session: &Session, part: &ParsedPart) -> Option<Rich> {
     let (lang, state) = (session.page.lang, session.lesson_state());
     let Task::Exercise(exercise) = &part.task else { return None };

@@ -1,4 +1,4 @@
-//! What a lesson's task shows for playing: panels, score, mistakes and the clock.
+//! Builds the controls around a lesson's task: the score, mistakes, equivalent commands, summary and clock.
 
 mod challenge;
 pub(crate) mod command;

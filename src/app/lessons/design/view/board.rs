@@ -1,4 +1,4 @@
-//! A design's hosts and nodes as the editor's board.
+//! Lays out a design's hosts, nodes and replication links on the design editor's board.
 
 use crate::app::lessons::design::view::host_layout::{HostLayout, Place, is_compact};
 use crate::app::simulation::run::view::slot_owners::hue;
@@ -11,7 +11,7 @@ use crate::say::{Lang, text, word};
 /// The space of a node without a label, in pixels.
 const CELL: usize = 46;
 
-/// A design's hosts and nodes, not yet arranged.
+/// Builds the board for a design. The nodes have no positions until `arrange` is called.
 pub(crate) fn of(lang: Lang, design: &Design) -> Board {
     let host = |host: usize| {
         let count = design.nodes.iter().filter(|it| it.host == host).count();
@@ -51,7 +51,8 @@ pub(super) fn role(lang: Lang, is_master: bool, master: Option<String>) -> Strin
     }
 }
 
-/// Places the nodes and links for a width in pixels. `keeps_notes`: masters show theirs on a narrow board too.
+/// Places the nodes and links for a width in pixels. With `keeps_notes`, masters show their notes even on a narrow
+/// board.
 pub(crate) fn arrange(board: &mut Board, width: f64, keeps_notes: bool) {
     let hosts = board.hosts.len();
     board.is_compact = is_compact(width, hosts);

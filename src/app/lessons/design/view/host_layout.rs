@@ -3,7 +3,7 @@
 use crate::protocol::internal::design::LabelSide;
 use crate::protocol::view::curve::Point;
 
-/// A narrower host has no room for a label beside a node, in pixels.
+/// The minimum host width for labels beside the nodes, in pixels.
 const LABELLED_WIDTH: f64 = 230.0;
 
 /// Whether this many hosts are too narrow for labels beside their nodes.
@@ -21,15 +21,15 @@ pub(crate) struct HostLayout {
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Place {
-    /// In units of columns and rows.
+    /// The node's centre, in units of columns and rows.
     pub(crate) at: Point,
     pub(crate) label: LabelSide,
-    /// How many nodes its row has on its host.
+    /// The number of nodes in the same row on the same host.
     pub(crate) in_row: usize,
 }
 
 impl HostLayout {
-    /// The place of each node, given its column and its shard, and the number of rows. Lower shards come first.
+    /// Takes each node's column and shard, and returns its place and the total number of rows. Lower shards come first.
     pub(crate) fn place(self, nodes: &[(usize, usize)]) -> (Vec<Place>, usize) {
         let (mut places, mut used_rows) =
             (vec![Place::default(); nodes.len()], vec![0; self.hosts]);
@@ -43,7 +43,7 @@ impl HostLayout {
         (places, used_rows.into_iter().max().unwrap_or(0))
     }
 
-    /// Puts a shard below all that is on its hosts and between them.
+    /// Places a shard below everything already placed on its hosts and on the hosts between them.
     fn place_shard(
         self,
         places: &mut [Place],

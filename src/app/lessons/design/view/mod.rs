@@ -20,7 +20,7 @@ pub(crate) fn draw(session: &Session) -> Option<DesignView> {
     of_task(session, session.design.task.as_ref()?)
 }
 
-/// The course's design, while it is in My labs.
+/// Builds the preview of the design from the course, if it is still in My labs.
 #[inline(never)]
 pub(crate) fn saved(session: &Session) -> Option<SavedDesignView> {
     let (lang, design) = (session.page.lang, &session.class.results().design()?);
@@ -123,7 +123,8 @@ fn results(session: &Session, spec: &FailureSpec, draft: Option<&Design>) -> Tes
     TestView { title, rows, is_running, note: failed.and_then(|_| score_note(session)) }
 }
 
-/// A score under par is left out, since such a design may be unable to pass.
+/// The note for a failed test, with the score that the design would get. A score under par is left out, since such a
+/// design may be unable to pass.
 fn score_note(session: &Session) -> Option<String> {
     let (lang, state) = (session.page.lang, session.lesson_state());
     let (score, value) = (state.part()?.score.as_ref()?, state.live_score()?);

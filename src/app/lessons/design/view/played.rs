@@ -1,4 +1,4 @@
-//! A played failure: its steps, their captions, and the nodes' states on the board.
+//! Builds the view of a failure's playback: its steps, their captions, and the nodes' states on the board.
 
 use super::board;
 use crate::app::lessons::design::Test;
@@ -9,7 +9,7 @@ use crate::protocol::internal::design::{Board, BoardHost, BoardNode, DesignView,
 use crate::say::{Lang, text, word};
 use crate::what_if::failure_test::{FailureCase, FailureResult};
 
-/// Nodes stay where the design has them, so that it can be edited meanwhile.
+/// Adds the current playback step to `view`. Nodes keep their positions from the design, so that it stays editable.
 pub(super) fn add(
     view: &mut DesignView,
     lang: Lang,
@@ -35,7 +35,7 @@ pub(super) fn add(
     Some(())
 }
 
-/// The board of a task that has no editor.
+/// Builds a board from the run, for a task that has no editor.
 fn of_run(run: &Run, states: &[NodeState], width: f64) -> Board {
     let hosts = run.hosts();
     let node = |(index, (ix, state)): (usize, (_, &NodeState))| BoardNode {

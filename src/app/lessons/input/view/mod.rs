@@ -26,7 +26,7 @@ pub(crate) fn draw(session: &Session) -> Option<LessonInputView> {
     form(session)
 }
 
-/// What a `submit` line of a solution does, in the form's own words.
+/// Describes a solution's `submit` line with the labels of the form's fields and button.
 pub(crate) fn submit_label(session: &Session, line: &LessonLine) -> Option<String> {
     let form = OpenForm::of(&session.class, &session.run)?.form;
     let DataLine::Submit { button, values } = DataLine::of(line)? else { return None };
@@ -56,7 +56,7 @@ fn form(session: &Session) -> Option<LessonInputView> {
     }
     let has_invalid_field = rows.iter().flat_map(|it| &it.fields).any(|it| it.error.is_some());
     let mut errors = Vec::from_iter(state.error.clone().filter(|_| !has_invalid_field));
-    // The result of the previous pattern would be taken for that of the edited one.
+    // Hide results after an edit, or they would be mistaken for those of the edited pattern.
     let is_current = state.previews.is_empty() && state.error.is_none();
     let added = added_keys(open).filter(|_| is_current);
     errors.extend(added.into_iter().flat_map(|it| actions::failure_texts(lang, it)));
@@ -108,7 +108,8 @@ fn added_keys(open: OpenForm<'_>) -> Option<&AddProgress> {
     actions::progress(open.run)
 }
 
-/// A `redis-cli` that reads its commands has no operation until it has connected.
+/// The address that a new `redis-cli` is still connecting to. One that reads commands from its input has no operation
+/// in the history until it has connected.
 fn dialed_address(open: OpenForm<'_>, after: Option<ClientId>) -> Option<(&str, i32)> {
     let world = open.run.world();
     let client = world.clients().filter(|it| it.address.is_some() && it.prompt.is_none()).last()?;
@@ -118,7 +119,7 @@ fn dialed_address(open: OpenForm<'_>, after: Option<ClientId>) -> Option<(&str, 
         .filter(|_| is_new && world.history().operations().all(|it| it.client != client.id))
 }
 
-/// The commands of the last connection that sent one of the form's.
+/// The commands and replies of the last connection that sent one of the form's commands.
 fn exchanges(lang: Lang, open: OpenForm<'_>) -> Vec<Exchange> {
     let since = open.at.begin().map(|it| it.at);
     let is_own = |it: &&Operation| {
@@ -128,7 +129,7 @@ fn exchanges(lang: Lang, open: OpenForm<'_>) -> Vec<Exchange> {
     };
     let operations = || open.run.world().history().operations().rev();
     let own = || operations().take_while(|it| since < Some(it.started_at)).filter(is_own);
-    // Of a command that went to every node, the reply is that of a node in the picture.
+    // If a command went to every node, show the reply of a node that is in the diagram.
     let keyless = own().next().filter(|it| it.slot().is_none());
     let shown = own()
         .take_while(|it| keyless.is_some_and(|last| last.command == it.command))

@@ -1,4 +1,5 @@
-//! The steps of a ready lab in words: what is on the screen and why, what to do next, and the button that does it.
+//! Builds the view of a built-in lab's tour: an explanation of the current state, the next step, and the button that
+//! performs it.
 
 use super::{Step, StepButton, StepStatus, StepsView, nth};
 use crate::app::Session;
@@ -17,10 +18,10 @@ use crate::sim::Action;
 use crate::sim::service::SlotAnswer;
 use crate::words::Slot;
 
-/// The key's slot, 5176, is the first master's in a cluster of three.
+/// The command for the step that writes a key. Its slot, 5176, belongs to the first master in a cluster of three.
 const WRITE: &str = "set score 42";
 
-/// The steps of the lab that is open, if it has some of its own.
+/// Builds the tour of the open lab, if it has its own.
 pub(super) fn draw(session: &Session) -> Option<StepsView> {
     let (run, Tour { lab, goals, done }) = (session.run.as_ref()?, session.lab_tour()?);
     let words = TourText { lang: session.page.lang, session, run };
@@ -51,7 +52,7 @@ pub(super) fn draw(session: &Session) -> Option<StepsView> {
     })
 }
 
-/// The sentence that says what is on the screen, and what is the point.
+/// The message ID of the sentence that introduces a lab.
 fn opening(lab: &str) -> &'static str {
     match lab {
         "three-hosts" => "opening-three-hosts",
@@ -61,7 +62,8 @@ fn opening(lab: &str) -> &'static str {
     }
 }
 
-/// Under which id a step's words stand: its title, `.says` while it is the current one, `.news` once it is done.
+/// The message ID of a step's title. Its attribute `.says` is shown while the step is current, and `.news` once it is
+/// done.
 const fn id(goal: Goal) -> &'static str {
     match goal {
         Goal::LoseMachine => "goal-lose-machine",
@@ -120,7 +122,7 @@ impl TourText<'_> {
         }
     }
 
-    /// Whether what came of a step is still so. The step stays done either way.
+    /// Whether the result of a completed step still holds. The step stays done either way.
     fn still_holds(&self, goal: Goal) -> bool {
         let service = self.run.world().service();
         let is_whole = service.up() == u32::from(Slot::COUNT);
@@ -148,7 +150,7 @@ impl TourText<'_> {
         self.machine().iter().filter(|ix| masters.contains(ix)).count()
     }
 
-    /// What the sentences speak of, as it is now.
+    /// The message arguments, from the current state of the run.
     fn args(&self) -> [(&'static str, Arg); 3] {
         let (key, _) = lab_tours::key(self.run).unwrap_or_default();
         let name = |ix| self.run.name_of(ix);
@@ -223,7 +225,7 @@ impl TourText<'_> {
     fn is_creating_cluster(&self) -> bool {
         self.run.world().nodes().any(|(_, node)| !node.cluster().me().slots().is_empty())
     }
-    /// Masters with slots that run, in the order of the servers.
+    /// The running masters with slots, in the order of the servers.
     fn masters(&self) -> Vec<ContainerIx> {
         let world = self.run.world();
         let owners = world.service().owners();
@@ -242,7 +244,7 @@ impl TourText<'_> {
         let masters = self.masters();
         let on = |ix: &ContainerIx| self.run.servers_beside(*ix);
         let count = |ix: &ContainerIx| on(ix).iter().filter(|ix| masters.contains(ix)).count();
-        // Of equals the last is the greatest, and the first one is meant.
+        // Reverse the order, because `max_by_key` returns the last maximum and the first is wanted.
         masters.iter().rev().max_by_key(|ix| count(ix)).map(on).unwrap_or_default()
     }
 }

@@ -1,4 +1,4 @@
-//! The first tour's text: what is true of the keys, what to do next, and the button that does it.
+//! Builds the view of the first tour: the state of the keys, the next step, and the button that performs it.
 
 mod lab_tours;
 
@@ -20,11 +20,11 @@ use std::cmp::Ordering;
 
 const TITLES: [&str; 3] = ["step-add", "step-kill", "step-see"];
 
-/// The steps of a session; None if they were closed, or would not be true.
+/// Builds the tour of the open lab. Returns `None` if it was closed or no step describes the run.
 pub fn draw(session: &Session, members: &Members) -> Option<StepsView> {
-    // Beside a hand-in they would be taken for the student's.
+    // Hide the tour beside a hand-in, where its steps would be mistaken for the student's.
     let run = session.run.as_ref().filter(|_| session.steps.shown && !session.shows_hand_in())?;
-    // The copy of a lesson's run was not made by these steps.
+    // Hide it in a copy of a lesson's run too, since the user did not get there by following the tour.
     if session.class.screen.original(&session.shelf).is_some() {
         return None;
     }
@@ -58,7 +58,7 @@ pub fn draw(session: &Session, members: &Members) -> Option<StepsView> {
     })
 }
 
-/// `Step 2 of 3`
+/// Formats the position in the tour, such as `Step 2 of 3`.
 pub(crate) fn nth(lang: Lang, steps: &[Step]) -> String {
     let done = steps.iter().filter(|step| step.stands == StepStatus::Done).count();
     let nth = (done + 1).min(steps.len());
@@ -94,7 +94,8 @@ fn status(session: &Session, run: &Run, members: &Members, step: TourStep) -> Ri
     rich::text(session.page.lang, id, &args)
 }
 
-/// Why more keys can be unavailable than the failed master had.
+/// Whether a running master rejects commands. That explains why more keys can be unavailable than the failed master
+/// had.
 fn has_rejecting_master(run: &Run) -> bool {
     let rejects = |it: SlotAnswer| matches!(it, SlotAnswer::Refused(_)) && !it.is_read_only();
     run.world().service().spans.iter().any(|span| rejects(span.answer))

@@ -1,6 +1,6 @@
-//! What makes a term happen, where this run has not shown it yet: the next thing to do, and its button.
+//! Builds the button that demonstrates a glossary term which has not occurred in the run yet.
 //!
-//! What takes several commands is offered one at a time: the state of the cluster tells which is next.
+//! A demonstration with several commands offers them one at a time, and the state of the cluster decides which is next.
 
 use crate::app::simulation::console::terminal::command;
 use crate::app::simulation::run::Run;
@@ -11,7 +11,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ContainerState, Place};
 use crate::words::Slot;
 
-/// What makes a term happen.
+/// An action that demonstrates a term.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Demonstration {
     /// Type this command.
@@ -26,7 +26,7 @@ pub(crate) enum Demonstration {
     HandOver,
     /// Move slots to another master.
     Reshard,
-    /// Ask a master for a key of another, without `-c`.
+    /// Ask a master for a key that belongs to another master, without `-c`.
     AskTheWrongOne,
     /// Ask for a key that a migrating slot does not have any more.
     AskWhileMoving,
@@ -34,7 +34,7 @@ pub(crate) enum Demonstration {
     AskForTwoWhileMoving,
 }
 
-/// The key of the first steps, and one that is not there, in the same slot.
+/// The key that the tours use. `ABSENT` is a key in the same slot that does not exist.
 const KEY: &str = "score";
 const ABSENT: &str = "{score}:old";
 
@@ -86,7 +86,7 @@ fn run_it(lang: Lang, line: String) -> (String, Msg) {
     (text(lang, "term-run", &[("line", line.as_str().into())]), Msg::Say(line))
 }
 
-/// Opens the slot of the key first, then asks the node that still owns it.
+/// Offers to mark the key's slot as migrating, or once it is, to send `query` to the node that still owns it.
 fn while_moving(lang: Lang, run: &Run, query: &str) -> Option<(String, Msg)> {
     let (ix, node) = owner(run)?;
     let slot = Slot::of(KEY.as_bytes());
@@ -98,7 +98,7 @@ fn while_moving(lang: Lang, run: &Run, query: &str) -> Option<(String, Msg)> {
     Some((text(lang, "term-open-slot", &[("slot", slot.to_string().into())]), Msg::Say(line)))
 }
 
-/// A command line for one node, from wherever its port is open.
+/// The command line that sends `query` to one node, from a place where its port is reachable.
 fn to(run: &Run, ix: ContainerIx, query: &str) -> String {
     let (place, argv) = command(run.world().spec(), ix, false);
     let line = format!("redis-cli {} {query}", argv.join(" "));
@@ -108,7 +108,7 @@ fn to(run: &Run, ix: ContainerIx, query: &str) -> String {
     }
 }
 
-/// Moves a hundred slots from the first master to the second.
+/// The command that moves a hundred slots from the first master to the second.
 fn reshard(run: &Run) -> Option<String> {
     let mut masters = masters(run);
     let (from, to) = (masters.next()?, masters.next()?);

@@ -1,7 +1,7 @@
-//! The terms that explain themselves: where each is seen, and the card of the one that was asked for.
+//! Builds the glossary card for a term, and defines how each term can be seen in a run.
 //!
-//! What shows a term is either a moment of this run or something to do (`Try`), so that a card never ends in a text.
-//! Absent: where the card lies; that is known to the page alone.
+//! A card offers a button that either seeks to a moment of this run or performs an action (`Demonstration`) that demonstrates the
+//! term. The page decides where the card is placed.
 
 mod demonstration;
 mod occurrences;
@@ -21,7 +21,7 @@ use occurrences::{fact, printed};
 /// How to find a term in the log, and how to demonstrate it otherwise.
 struct TermExample {
     id: &'static str,
-    /// Whether this entry of the log shows it.
+    /// Whether a log entry is an example of the term.
     seen: fn(&Entry) -> bool,
     /// The action that demonstrates the term.
     attempt: Demonstration,
@@ -180,12 +180,12 @@ const EXAMPLES: &[TermExample] = &[
     shown("restart-policy", occurrences::is_restart, Demonstration::Crash),
 ];
 
-/// No entry of a log is about it.
+/// The log filter for a term that no entry shows.
 const fn never(_: &Entry) -> bool {
     false
 }
 
-/// The card that is open.
+/// Builds the card of the term that the user opened, if any.
 pub fn card(session: &Session) -> Option<TermCard> {
     let of = session.page.asked?;
     let term = find(of.term)?;
@@ -195,7 +195,7 @@ pub fn card(session: &Session) -> Option<TermCard> {
     Some(TermCard { of, name: term.name(lang), says, see: see(session, term) })
 }
 
-/// What it is in this cluster, where that is a setting: what the first server that runs has.
+/// For a term that is a setting, describes its value on the first running server.
 fn here(session: &Session, term: &Term) -> Option<String> {
     let run = session.run.as_ref()?;
     let config = run.world().nodes().next()?.1.config();
@@ -209,7 +209,7 @@ fn here(session: &Session, term: &Term) -> Option<String> {
     Some(text(session.page.lang, id, &[("timeout", timeout.into())]))
 }
 
-/// The last moment of this run that shows the term; else what makes it happen.
+/// The card's button: it seeks to the last moment of this run that shows the term, or else demonstrates the term.
 fn see(session: &Session, term: &Term) -> Option<(String, Msg)> {
     let run = session.run.as_ref()?;
     let (lang, sight) = (session.page.lang, EXAMPLES.iter().find(|sight| sight.id == term.id)?);

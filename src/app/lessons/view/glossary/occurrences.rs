@@ -1,4 +1,4 @@
-//! Which entries of the log show a term.
+//! Predicates that recognise the log entries which are examples of a glossary term.
 
 use crate::shapes::Fact;
 use crate::sim::{Action, Entry, Life, Verdict, What};
@@ -8,7 +8,7 @@ pub(super) fn fact(entry: &Entry, is: fn(&Fact) -> bool) -> bool {
     entry.fact().is_some_and(is)
 }
 
-/// Whether a terminal printed this.
+/// Whether the entry is terminal output that contains `text`.
 pub(super) fn printed(entry: &Entry, text: &str) -> bool {
     match &entry.what {
         What::Output(output) => {
@@ -18,12 +18,12 @@ pub(super) fn printed(entry: &Entry, text: &str) -> bool {
     }
 }
 
-/// Whether somebody cut nodes off from others.
+/// Whether the entry adds a network rule that drops packets.
 pub(super) fn is_cut(entry: &Entry) -> bool {
     matches!(&entry.what, What::Action(Action::Rule(rule)) if rule.verdict == Verdict::Drop)
 }
 
-/// Whether Docker starts a container again by itself.
+/// Whether the entry is Docker scheduling the automatic restart of a container.
 pub(super) fn is_restart(entry: &Entry) -> bool {
     matches!(entry.what, What::Life(Life::RestartPlanned { .. }))
 }

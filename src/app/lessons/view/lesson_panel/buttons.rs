@@ -15,7 +15,7 @@ impl PanelBuilder<'_> {
     fn step_button(&self, id: &str, step: ClassMsg) -> Button {
         self.button(id, Msg::Class(step))
     }
-    /// What follows an exercise that was handed out: the next one of its assignment, or the hand-in.
+    /// The button after an assigned exercise, which opens the next exercise of the assignment or the hand-in.
     fn hand_in(&self, is_main: bool) -> Button {
         // Skipping only leads forward, or a student with two unsolved exercises would never reach the hand-in.
         let next = self.session.next_assigned().map(|(nth, _)| nth);

@@ -1,4 +1,4 @@
-//! Says in words how far a check is from holding. Each predicate has a message `progress-of-<name>`.
+//! Describes how far a lesson's check is from holding. Each predicate has a message `progress-of-<name>`.
 
 pub(crate) use crate::app::lessons::output::shown;
 

@@ -13,7 +13,7 @@ use crate::teach::{ClientLine, LessonLine};
 /// The number of seed nodes in a snippet.
 const SEEDS: usize = 3;
 
-/// The label of a line's button; `None` if the line itself says more.
+/// The label of a line's button, or `None` if the line itself is more informative.
 #[inline(never)]
 pub(super) fn label(lang: Lang, line: &ClientLine) -> Option<String> {
     match line {

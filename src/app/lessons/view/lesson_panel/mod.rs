@@ -1,7 +1,7 @@
-//! The lesson that one goes through: what is read, what is asked, what came of it.
+//! Builds the lesson panel for the open part: its text, its task and the result.
 //!
-//! Values in its sentences are looked up in the run, so that no file says a number that is not so. Absent: what
-//! counts as right (`lessons`).
+//! Values in the text are looked up in the run, so that a lesson file cannot state a wrong number. Whether a task is
+//! solved is decided in `lessons`.
 
 mod buttons;
 pub(crate) mod checks;
@@ -30,7 +30,7 @@ use crate::teach::what_if_tool;
 use crate::teach::{CHAPTERS, ClientLine, Exercise, LessonLine, ParsedLesson, ParsedPart, Task};
 use prose::Prose;
 
-/// The part of a lesson that is on the screen, if one is.
+/// Builds the panel, if a lesson is open.
 pub fn draw(session: &Session) -> Option<ClassView> {
     let draw = PanelBuilder::new(session)?;
     let mut view = for_learner(&draw)?;
@@ -129,7 +129,7 @@ impl PanelBuilder<'_> {
     fn say(&self, id: &str) -> String {
         word(self.lang, id)
     }
-    /// Sentences with the values of this moment.
+    /// A renderer for lesson text that takes its values from the moment `when`.
     fn prose(&self, when: When) -> Prose<'_> {
         Prose { session: self.session, when, is_result: false }
     }
@@ -231,7 +231,7 @@ impl PanelBuilder<'_> {
                 miss: if has_figures { self.prose(When::Now).miss(ask) } else { String::new() },
             }
         };
-        // What was reached stays reached, wherever one goes afterwards.
+        // Once the task is solved, its goals stay reached wherever the cursor moves.
         let goals = exercise.goals.iter().zip(goals.into_iter().map(|holds| holds || solved));
         let rules = exercise.rules.iter().zip(rules);
         TaskView::Work {
@@ -241,7 +241,7 @@ impl PanelBuilder<'_> {
             solved,
         }
     }
-    /// The idea, the way, the answer: one after the other.
+    /// The hints in the order in which they open: the idea, the steps, and the solution.
     fn hints(&self, exercise: &Exercise) -> Vec<Hint> {
         let names = ["lesson-idea", "lesson-way"];
         let mut hints: Vec<(&str, Vec<PieceView>)> = Vec::new();
@@ -271,7 +271,8 @@ impl PanelBuilder<'_> {
         let mut behind = (0..self.session.parts_passed()).filter(|nth| *nth != self.at.part);
         behind.find(|nth| self.session.has_skipped(*nth))
     }
-    /// Whether nothing new lies ahead: this is the last part, or an exercise that one came back to from there.
+    /// Whether no new part remains: this is the last part, or a solved exercise that the learner returned to from the
+    /// end.
     fn is_at_end(&self) -> bool {
         let all = self.lesson.parts.len();
         let is_made_up = self.at.stage == PartPhase::Solved && self.session.parts_passed() == all;
@@ -308,7 +309,7 @@ pub(crate) fn chapter(lang: Lang, place: usize) -> String {
     word(lang, chapter_id(place))
 }
 
-/// Under which id its name stands, and what it is about.
+/// The message ID of a chapter's name.
 pub(crate) fn chapter_id(place: usize) -> &'static str {
     match CHAPTERS.get(place) {
         Some(&"build") => "map-build",
@@ -319,7 +320,7 @@ pub(crate) fn chapter_id(place: usize) -> &'static str {
     }
 }
 
-/// What a line of a lesson says to whoever may press it; None if there is nothing to press.
+/// The label for a line of a lesson's script, and whether the line can be clicked.
 pub(crate) fn line(lang: Lang, line: &LessonLine) -> (String, bool) {
     if let Some(label) = ClientLine::of(line).and_then(|line| clients::label(lang, &line)) {
         return (label, true);

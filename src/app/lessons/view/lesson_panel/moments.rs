@@ -1,4 +1,4 @@
-//! How what was predicted came about: its moments, each of which one can go to.
+//! Builds the list of moments that explains the outcome of a prediction. Each moment is a link that seeks to its time.
 
 pub use slotlab_protocol::view::class::MomentLink;
 
@@ -18,7 +18,7 @@ pub(super) fn draw(session: &Session, seeing: &PredictionRun) -> (Vec<MomentLink
     last(session, seeing, seeing.end, moments::MAX)
 }
 
-/// The same, limited to the last `count` moments up to `end`.
+/// Like `draw`, but limited to the last `count` moments up to `end`.
 pub(super) fn last(
     session: &Session,
     seeing: &PredictionRun,

@@ -1,4 +1,5 @@
-//! A presented step. It shows one thing at a time, so that large text fits, and nothing before its turn.
+//! Adapts the lesson panel for presenting. It shows one item at a time, so that large text fits and nothing is revealed
+//! early.
 
 #[doc(hidden)]
 pub use slotlab_protocol::view::class::Counted;
@@ -27,7 +28,7 @@ use crate::teach::{Exercise, LessonLine, Predict, TEST_LINE, Task, design_blocks
 /// How many moments of a run are listed at once.
 const MAX_MOMENTS: usize = 3;
 
-/// What a remote's Next or Back sends during a presentation.
+/// The message for a presenter remote's Next or Back button, during a presentation.
 pub fn turn(session: &Session, forward: bool) -> Option<Msg> {
     session.class.presented()?;
     Some(if forward { LessonMsg::PresentNext } else { LessonMsg::PresentBack }.into())

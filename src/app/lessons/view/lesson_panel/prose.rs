@@ -1,4 +1,4 @@
-//! What is read in a lesson, with values of the run in it.
+//! Renders a lesson's paragraphs, buttons, output blocks and follow-up questions, filling in values from the run.
 
 pub use slotlab_protocol::view::class::PieceView;
 
@@ -15,7 +15,7 @@ use crate::sim::{Action, What};
 use crate::teach::part_view::Control;
 use crate::teach::{ClientLine, Expression, LessonLine, Piece, Why};
 
-/// Sentences about a run at one of its moments.
+/// Renders lesson text with the values at one moment of the run.
 pub(super) struct Prose<'a> {
     pub(super) session: &'a Session,
     pub(super) when: When,
@@ -52,7 +52,7 @@ impl Prose<'_> {
             .flat_map(pieces)
             .collect()
     }
-    /// The reply to the one of these lines that was run last, in a part without a prompt to show it.
+    /// The reply to whichever of these lines was run last, in a part that has no prompt to show it.
     fn reply(&self, lines: &[LessonLine]) -> Option<PieceView> {
         let class = &self.session.class;
         let run = self.session.run.as_ref().filter(|_| !class.allows(Control::Prompt))?;
@@ -90,13 +90,13 @@ impl Prose<'_> {
         }
     }
 
-    /// What programs printed so far, of these lines.
+    /// The lines printed so far that contain one of `words`.
     fn output(&self, words: &[String]) -> Vec<String> {
         let Some(run) = &self.session.run else { return Vec::new() };
         matching_lines(run, words)
     }
 
-    /// A sentence with its marks, and with values of the run where it has braces.
+    /// Parses a sentence's markup, after replacing its expressions in braces with values from the run.
     pub(super) fn rich(&self, text: &str) -> Rich {
         let fill = if self.is_result { LessonState::filled_result } else { LessonState::filled };
         Rich::marked(&fill(self.session.lesson_state(), self.session.page.lang, self.when, text))

@@ -70,7 +70,7 @@ impl PanelBuilder<'_> {
         format!("{cause} {}", self.expectation(&state.key))
     }
 
-    /// What to enter. It gives no example from the cluster, which could be the answer.
+    /// Describes the expected form of the answer. It gives no example from the cluster, which could be the answer.
     fn expectation(&self, key: &AnswerKey<'_>) -> String {
         match key.kind {
             AnswerKind::YesOrNo => self.say("typed-needs-yes-or-no"),

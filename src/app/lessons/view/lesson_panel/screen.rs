@@ -1,4 +1,4 @@
-//! The controls of a lesson's step: only those that the part declares, for the pointer and for the keyboard.
+//! Decides which controls and keyboard shortcuts a lesson step offers: only those that its part declares.
 
 use crate::app::Session;
 use crate::app::lessons::view::lesson_panel::{
@@ -42,7 +42,7 @@ pub(crate) fn omits_narration(session: &Session) -> bool {
     chapter.is_none_or(|it| it.at <= begin.at) || session.class.hides_replicas()
 }
 
-/// Whether a shortcut or a button on the stage may send this message in the open part.
+/// Whether a shortcut may send this message in the open part.
 pub(crate) fn allows(session: &Session, msg: &Msg) -> bool {
     let Some(at) = &session.class.at else { return true };
     session.class.allows(match msg {
@@ -54,7 +54,7 @@ pub(crate) fn allows(session: &Session, msg: &Msg) -> bool {
         Msg::Panel(Panel::Files) => Control::Files,
         Msg::Panel(Panel::Node) => Control::Nodes,
         Msg::Start | Msg::Now | Msg::Event(_) | Msg::Lane(_) | Msg::Faster(_) => Control::Timeline,
-        // Time would reveal the answer.
+        // Moving through time would reveal the answer to a prediction.
         Msg::TogglePlay | Msg::Next | Msg::Back => {
             return !matches!(at.stage, PartPhase::Ask { .. });
         }

@@ -1,4 +1,5 @@
-//! The view Beliefs: what each node thinks of each other node, with its failure reports against the quorum.
+//! Draws the Beliefs view: a matrix of how each node sees every other node, with failure reports counted against the
+//! quorum.
 
 use super::canvas::{MARGIN, MAX_DETAILED_NODES, at, label, line, rounded};
 use super::failure_timeline;
@@ -12,15 +13,15 @@ use crate::shapes::message::Flags;
 
 const HEADER: f64 = 28.0;
 const DISC: f64 = 26.0;
-/// A narrower cell has one letter; a lower one has one line.
+/// The minimum cell width and height for full text, in pixels. A narrower cell shows a single character.
 const MIN_WORDS: (f64, f64) = (44.0, 34.0);
 
-/// A narrower cell leaves out the role.
+/// The minimum cell width for showing the role, in pixels.
 const MIN_ROLE: f64 = 52.0;
 
 /// One node's view of another.
 struct Belief {
-    /// `ok`, `pfail`, `fail`, `own` or `none`.
+    /// The kind of cell: `ok`, `pfail`, `fail`, `own` or `none`.
     class: &'static str,
     word: String,
     detail: String,
@@ -167,7 +168,7 @@ fn cell(belief: &Belief, corner: Point, (width, height): (f64, f64)) -> Vec<Shap
         shapes.push(label(class, at(x, y + 4.0), fit(&belief.word, Typeface::Small, width + 4.0)));
     } else {
         shapes.push(label(class, at(x, y - 2.0), &belief.word));
-        // The estimate of the width is generous.
+        // The text width is overestimated, so allow slightly more than the cell's width.
         shapes.push(label(
             "mid sec",
             at(x, y + 11.0),
@@ -177,7 +178,8 @@ fn cell(belief: &Belief, corner: Point, (width, height): (f64, f64)) -> Vec<Shap
     shapes
 }
 
-/// How many running nodes see a suspected node as ok, PFAIL and FAIL, and the most reports that one has.
+/// For a suspected node, counts the running nodes that see it as ok, PFAIL and FAIL, and returns the highest number of
+/// failure reports that any of them holds.
 fn tally(cluster: &LiveCluster<'_>, subject: usize) -> Option<([usize; 3], u32)> {
     let id = cluster.members.0[subject].id.filter(|id| cluster.members.is_doubted(*id))?;
     let observers =
@@ -189,7 +191,7 @@ fn tally(cluster: &LiveCluster<'_>, subject: usize) -> Option<([usize; 3], u32)>
     Some(([observers.count() - doubts.len(), doubts.len() - fail, fail], reports))
 }
 
-/// A bar for each node that anybody suspects.
+/// Draws the summary for a large cluster: one bar for each node that is suspected by another.
 fn summary(cluster: &LiveCluster<'_>) -> Diagram {
     const ROW: f64 = 44.0;
     let frame = cluster.frame;

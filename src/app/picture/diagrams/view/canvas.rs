@@ -11,7 +11,7 @@ pub(crate) const MAX_DETAILED_NODES: usize = 30;
 /// The height of the title above a diagram and the status line below it, as in the style sheet.
 const CHROME: f64 = 32.0 + 52.0;
 pub(crate) const MARGIN: f64 = 12.0;
-/// A longer node name is cut.
+/// The maximum width of a node name. Longer names are truncated.
 const MAX_NAME: f64 = 120.0;
 
 /// The space for a diagram, and how it is to be shown.
@@ -41,7 +41,7 @@ impl Frame {
         self.width < 560.0
     }
 
-    /// A table whose headings have these ids.
+    /// Builds a table. `caption` and `columns` are message IDs.
     pub(crate) fn table(&self, caption: &str, columns: &[&str], rows: Vec<Vec<String>>) -> Table {
         let columns = columns.iter().map(|id| word(self.lang, id)).collect();
         Table { caption: word(self.lang, caption), columns, rows }
@@ -52,7 +52,7 @@ pub(crate) const fn at(x: f64, y: f64) -> Point {
     Point { x, y }
 }
 
-/// A diagram that only says why there is nothing to show.
+/// A diagram without shapes, whose status explains why there is nothing to show.
 pub(crate) fn empty(title: String, status: String) -> Diagram {
     Diagram { title, status, ..Diagram::default() }
 }
@@ -107,23 +107,23 @@ pub(crate) fn button(class: &str, label: String, shapes: Vec<Shape>, msg: Msg) -
 /// The class of a target that is described to a screen reader, but cannot be pressed.
 pub(super) const STATIC: &str = "static";
 
-/// Shapes with a text for screen readers.
+/// Groups shapes into a non-interactive target with a text for screen readers.
 pub(crate) fn described(text: String, shapes: Vec<Shape>) -> Target {
     button(STATIC, text, shapes, Msg::Unfold(None))
 }
 
-/// A node as every diagram draws it, running or planned.
+/// The marker of a running or planned node, as drawn in every diagram.
 #[derive(Clone, Debug)]
 pub(crate) struct NodeMark {
     pub(crate) name: String,
-    /// `master`, `replica` or `none`.
+    /// The role: `master`, `replica` or `none`.
     pub(crate) role: &'static str,
     pub(crate) hue: &'static str,
-    /// `fail`, `off`, `paused`, `cutoff`, `refusing`, or empty.
+    /// The state: `fail`, `off`, `paused`, `cutoff`, `refusing`, or empty.
     pub(crate) state: &'static str,
-    /// A word below it.
+    /// A short note shown below the marker.
     pub(crate) note: String,
-    /// Its name for a screen reader.
+    /// The description for screen readers.
     pub(crate) spoken: String,
     pub(crate) msg: Msg,
     pub(crate) is_selected: bool,
@@ -132,7 +132,7 @@ pub(crate) struct NodeMark {
 }
 
 impl NodeMark {
-    /// How wide it is at this height.
+    /// The marker's width at the given height.
     pub(crate) fn width(&self, height: f64) -> f64 {
         (width(&self.name, Typeface::MonoSmall).min(MAX_NAME) + 10.0).max(height)
     }
@@ -141,7 +141,7 @@ impl NodeMark {
         format!("{} {} {}", self.role, self.hue, self.state)
     }
 
-    /// Its disc and name alone.
+    /// The marker's disc and name, without the note or the hit area.
     pub(crate) fn disc(&self, center: Point, height: f64) -> Vec<Shape> {
         let name = fit(&self.name, Typeface::MonoSmall, MAX_NAME);
         let class = self.class();

@@ -1,4 +1,5 @@
-//! The rows of the view Sequence: the log's events, with like ones that follow each other joined.
+//! Selects the log entries for the Sequence view and groups them into rows, merging similar events that are close
+//! together.
 
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_importance::{Weight, weight};
@@ -12,9 +13,9 @@ use crate::words::NodeId;
 use std::mem::discriminant;
 
 pub(super) const MAX_ROWS: usize = 60;
-/// So much of the log's end is read.
+/// The maximum number of entries read from the end of the log.
 const MAX_ENTRIES: usize = 30_000;
-/// An event joins one of so many rows before it.
+/// The number of preceding rows that are searched for one to merge an event into.
 const LOOK_BACK: usize = 6;
 const MAX_CAUSES: usize = 32;
 
@@ -82,7 +83,8 @@ pub(super) fn subject(fact: &Fact) -> Option<NodeId> {
     }
 }
 
-/// In a small cluster only the copies of one sender's message are joined; in a large one all like events are.
+/// Whether two events belong in one row. A small cluster merges only copies of one sender's message. A large one merges
+/// all events of the same kind about the same node.
 fn is_alike(first: &Entry, next: &Entry, is_large: bool) -> bool {
     let Some((a, b)) = first.fact().zip(next.fact()) else { return false };
     let sender = |entry: &Entry| message(entry).map(|(_, from)| from);
@@ -99,7 +101,7 @@ fn is_alike(first: &Entry, next: &Entry, is_large: bool) -> bool {
 /// The last rows up to the cursor, and whether earlier ones were left out.
 pub(super) fn rows(run: &Run, is_large: bool) -> (Vec<Row<'_>>, bool) {
     let log = run.log();
-    // How the lab was created is shown only while the cursor is there.
+    // The events of the lab's setup are shown only while the cursor is within the setup.
     let start = if run.world().now() < run.zero() {
         0
     } else {
@@ -116,7 +118,7 @@ pub(super) fn rows(run: &Run, is_large: bool) -> (Vec<Row<'_>>, bool) {
             Some(Fact::FailureReported { peer, .. }) if failed.contains(peer) => continue,
             _ => {}
         }
-        // Nothing is moved up past a fault.
+        // An event is never merged into a row above a fault or another entry that is not a fact.
         let recent =
             rows.iter_mut().rev().take(LOOK_BACK).take_while(|row| row[0].fact().is_some());
         match recent.into_iter().find(|row| is_alike(row[0], entry, is_large)) {
@@ -128,7 +130,7 @@ pub(super) fn rows(run: &Run, is_large: bool) -> (Vec<Row<'_>>, bool) {
     (rows.split_off(skipped), start < from || 0 < skipped)
 }
 
-/// An entry and what led to it. A FAIL has several causes: its node's own suspicion and the reports that it got.
+/// Returns an entry and its chain of causes. A FAIL has several: the node's own suspicion and the reports it received.
 pub(super) fn causes(run: &Run, entry: &Entry, rows: &[Row<'_>]) -> Vec<EntryId> {
     let who = |id: NodeId| run.world().had_id(id).map(Who::Container);
     let chain = std::iter::successors(Some(entry), |entry| why(run.log(), entry, &who));

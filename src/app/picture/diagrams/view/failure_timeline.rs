@@ -1,4 +1,5 @@
-//! Below the beliefs: when each node flagged a suspected node PFAIL, and when FAIL.
+//! Draws the timeline below the Beliefs matrix, which shows when each node flagged a suspected node as PFAIL and as
+//! FAIL.
 
 use super::canvas::{MARGIN, at, label, rounded};
 use super::live::LiveCluster;
@@ -11,10 +12,11 @@ use crate::sim::What;
 use crate::words::{NodeId, Time};
 
 const ROW: f64 = 22.0;
-/// So many entries of each node are searched.
+/// The maximum number of log entries searched per node.
 const MAX_ENTRIES: usize = 400;
 
-/// The shapes between a left and a right edge from `top` on, and where they end. None if nobody is suspected.
+/// Draws the timeline between `left` and `right`, starting at `top`. Returns the shapes and their bottom edge, or
+/// `None` if no node is suspected.
 pub(super) fn draw(
     cluster: &LiveCluster<'_>,
     (left, right): (f64, f64),
@@ -32,7 +34,7 @@ pub(super) fn draw(
         (0..members.len()).filter_map(|node| Some((node, flagged(cluster, node, id)?))).collect();
     let times = || rows.iter().flat_map(|(_, times)| times.iter().flatten().copied());
     let (first, last) = (times().min()?, times().max()?);
-    // The last change stands at two thirds, so that its bar has room for its time.
+    // The last change is placed at two thirds of the width, so that its bar has room for the time label.
     let x = |time: Time| {
         left + (right - left)
             * (0.05
@@ -68,7 +70,7 @@ pub(super) fn draw(
     Some((shapes, y))
 }
 
-/// Since when an observer has a node as PFAIL and as FAIL; None if it does not suspect it.
+/// The times at which `observer` flagged the node `id` as PFAIL and as FAIL, or `None` if it does not suspect it.
 fn flagged(cluster: &LiveCluster<'_>, observer: usize, id: NodeId) -> Option<[Option<Time>; 2]> {
     let (run, member) = (cluster.run, &cluster.members.0[observer]);
     member.doubts.iter().find(|line| line.id == id)?;

@@ -1,4 +1,4 @@
-//! Nodes on their hosts, before they are drawn.
+//! The input of the host diagrams: hosts, the nodes on them and the links between nodes, before layout and drawing.
 
 use super::canvas::{MAX_DETAILED_NODES, NodeMark};
 use crate::words::order::Arrange;
@@ -7,7 +7,7 @@ use crate::words::order::Arrange;
 pub(crate) struct GridHost {
     pub(crate) name: String,
     pub(crate) address: String,
-    /// Empty if it has none.
+    /// The host's zone, or empty if it has none.
     pub(crate) zone: String,
     pub(crate) is_down: bool,
     pub(crate) is_highlighted: bool,
@@ -26,11 +26,11 @@ pub(crate) enum Link {
 pub(crate) struct GridNode {
     pub(crate) mark: NodeMark,
     pub(crate) host: usize,
-    /// Its shard, or another group whose nodes are level with each other.
+    /// The node's row: its shard, or another group whose nodes are drawn at the same height.
     pub(crate) row: usize,
-    /// Its slots or another fact, which its label has beside its role and state.
+    /// Extra text for the label besides role and state, such as the node's slots.
     pub(crate) detail: String,
-    /// The node that a line leads to.
+    /// The index of the node that this one is linked to, and the kind of link.
     pub(crate) link: Option<(usize, Link)>,
 }
 
@@ -49,7 +49,7 @@ impl Grid {
         MAX_DETAILED_NODES < self.nodes.len()
     }
 
-    /// The hosts of one zone stand side by side.
+    /// The host indices in drawing order, with the hosts of a zone next to each other.
     pub(super) fn order(&self) -> Vec<usize> {
         let mut order: Vec<usize> = (0..self.hosts.len()).collect();
         order.arrange_by(|host| &self.hosts[*host].zone);

@@ -1,4 +1,4 @@
-//! The steps from a key to its master beside a ring with named keys, as the picture of a lesson.
+//! Draws the lesson diagram that shows how a key is hashed to a slot and a master, next to a ring with labelled keys.
 
 use super::canvas::{Frame, MARGIN, arrow, at, described, label, rounded};
 use super::live::LiveCluster;
@@ -73,7 +73,7 @@ pub(super) fn draw(session: &Session, cluster: &LiveCluster) -> Diagram {
     Diagram { title, targets: [cards, diagram.targets].concat(), ..diagram }
 }
 
-/// `hashed` is the key, unless its results are hidden.
+/// Computes the steps for `key`. `hashed` is the same key, or `None` if the lesson hides the results.
 fn steps(cluster: &LiveCluster, key: Option<&[u8]>, hashed: Option<&[u8]>) -> Vec<Step> {
     let lang = cluster.frame.lang;
     let step = |name: &str, value: Option<String>, note: String| {
@@ -128,7 +128,7 @@ fn column(frame: Frame, steps: &[Step]) -> Vec<Target> {
     steps.iter().enumerate().map(card).collect()
 }
 
-/// The last four steps. A key with a hash tag is named in the title.
+/// Draws the last four steps in a row. With a hash tag that omits the key, which the title still shows.
 fn row(frame: Frame, steps: &[Step]) -> Vec<Target> {
     const GAP: f64 = 16.0;
     let (room, mut x) = (frame.width - MARGIN - 1.0 - 3.0 * GAP, MARGIN);

@@ -1,4 +1,5 @@
-//! Draws nodes on their hosts as the design editor does, or as a table. Many nodes become a tile for each host.
+//! Draws nodes on their hosts, in the style of the design editor or as a table. A large cluster gets one summary tile
+//! per host.
 
 use super::canvas::{Frame, MARGIN, NodeMark, arrow, at, button, label, line, pill, rounded};
 use super::grid::{Grid, GridHost, GridNode, Link};
@@ -52,7 +53,7 @@ struct Sizes {
 }
 
 impl Grid {
-    /// The picture or the table, without a title.
+    /// Draws the diagram, or its table in text mode, without a title.
     pub(crate) fn draw(&self, frame: Frame) -> Diagram {
         if frame.is_text {
             let row = |node: &GridNode| {
@@ -211,7 +212,8 @@ impl Grid {
         target
     }
 
-    /// The node's note and its detail, as far as they fit. Its state and a lesson's fact are shown even if they are cut.
+    /// Joins the node's note and detail, as far as they fit. A fault state or a lesson's fact is kept even if it will
+    /// be truncated.
     fn fact(&self, GridNode { mark, detail, .. }: &GridNode, room: f64) -> String {
         let is_healthy = mark.state.is_empty();
         let mut facts =

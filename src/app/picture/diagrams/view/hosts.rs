@@ -1,4 +1,4 @@
-//! The view Hosts of the open run.
+//! Draws the Hosts view of the open run, with its controls for powering hosts and moving nodes.
 
 use super::canvas::NodeMark;
 use super::grid::{Grid, GridHost, GridNode, Link};
@@ -15,7 +15,7 @@ use crate::protocol::view::partition::Choice;
 use crate::say::{Lang, text, word};
 use crate::words::order::Arrange;
 
-/// `assumed` hosts are shown in place of those of the lab, and cannot be changed here.
+/// Draws the view. If `assumed` is given, those hosts are shown instead of the lab's own and cannot be edited.
 pub(super) fn draw(
     cluster: &LiveCluster<'_>,
     is_editable: bool,
@@ -67,7 +67,7 @@ pub(super) fn draw(
     diagram
 }
 
-/// Shows the nodes of a case as stopped, paused or cut off.
+/// Marks the nodes of a previewed failure as stopped, paused or cut off.
 fn mark_failed(cluster: &LiveCluster<'_>, grid: &mut Grid, preview: &Preview) {
     let failed: Vec<usize> = preview.nodes.iter().filter_map(|ix| cluster.index(*ix)).collect();
     let (state, note) = preview.mark;
@@ -96,7 +96,7 @@ fn choice(label: String, msg: HostMsg, on: bool) -> Choice {
     Choice { label, msg: Some(Msg::Host(msg)), on }
 }
 
-/// Selects a node where it cannot be pressed.
+/// Builds a menu for selecting a node, for views in which nodes cannot be clicked.
 pub(crate) fn node_menu(lang: Lang, grid: &Grid) -> (String, Vec<Choice>) {
     let entry = |mark: &NodeMark| {
         // A list is also browsed with the arrow keys, which must not open each node's card.
@@ -106,7 +106,7 @@ pub(crate) fn node_menu(lang: Lang, grid: &Grid) -> (String, Vec<Choice>) {
     (word(lang, "column-node"), grid.nodes.iter().map(|node| entry(&node.mark)).collect())
 }
 
-/// Moves a node to another host.
+/// Builds the menu that moves a node to another host.
 pub(crate) fn host_menu(lang: Lang, grid: &Grid, node: usize) -> (String, Vec<Choice>) {
     let entry = |(index, host): (usize, &GridHost)| {
         choice(host.name.clone(), HostMsg::Move(node, index), index == grid.nodes[node].host)
@@ -184,7 +184,7 @@ fn add_key_count(cluster: &LiveCluster<'_>, node: usize, mark: &mut NodeMark) {
     }
 }
 
-/// A master's range or its number of ranges, unless some of its keys are not served.
+/// The label for a master's slots: its range or its number of ranges, or a warning if some of its keys are not served.
 fn slots_of(cluster: &LiveCluster<'_>, node: usize) -> String {
     let lang = cluster.frame.lang;
     let spans: Vec<&OwnedSlots> =

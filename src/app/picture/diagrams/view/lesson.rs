@@ -1,4 +1,4 @@
-//! A diagram as the picture of a lesson: it fills the stage, highlights what the part names, and has few controls.
+//! Adapts a diagram for a lesson: it fills the stage, highlights what the lesson part names, and has fewer controls.
 
 use super::canvas::{Frame, MARGIN, STATIC, at, described, pill, rounded};
 use super::live::LiveCluster;
@@ -17,7 +17,7 @@ use crate::say::word;
 use crate::sim::service::SlotAnswer;
 use crate::teach::part_view::{Control, Detail, LessonPicture, PartView};
 
-/// On a larger stage the picture is magnified. In pixels.
+/// The stage size, in pixels, above which the diagram is scaled up.
 const UNSCALED: (f64, f64) = (740.0, 430.0);
 
 /// The open part's view, while the stage shows the lesson's cluster.
@@ -25,7 +25,7 @@ pub(crate) fn part(session: &Session) -> Option<&PartView> {
     session.class.part_view().filter(|_| session.navigation.topic == Topic::Failover)
 }
 
-/// The heights of caption, hops and status line are those of the style sheets.
+/// The space for the lesson's diagram. The heights of the caption, the hops and the status line match the style sheets.
 fn frame(session: &Session, part: &PartView) -> Frame {
     let plain = super::frame(session);
     let (caption, row) = if plain.is_narrow() { (26.0, 48.0) } else { (56.0, 52.0) };
@@ -124,7 +124,7 @@ fn hosts_by_role(cluster: &LiveCluster) -> Diagram {
     lesson_hosts::draw(cluster.frame, grid, cluster.part, &facts(cluster))
 }
 
-/// The name and the label of each drawn node that has the part's fact.
+/// Returns the name and the label of each visible node for which the lesson part shows a fact.
 fn facts(cluster: &LiveCluster) -> Vec<[String; 2]> {
     let shown = (0..cluster.len()).filter(|node| cluster.is_shown(*node));
     shown
@@ -133,7 +133,7 @@ fn facts(cluster: &LiveCluster) -> Vec<[String; 2]> {
         .collect()
 }
 
-/// The view Slots with labels on the named slots, in place of its cursor.
+/// Draws the Slots view with labels on the named slots instead of a cursor.
 fn slot_map(cluster: &LiveCluster, named: &[NamedSlot]) -> Diagram {
     let (frame, mut map) = (cluster.frame, slots::map(cluster, None));
     map.has_no_cursor = true;

@@ -1,4 +1,5 @@
-//! The picture of hosts in a lesson, which leaves out what the step hides and labels the nodes with its fact.
+//! Draws the host diagram of a lesson, omitting what the lesson part hides and labelling the nodes with the part's
+//! fact.
 
 use super::canvas::Frame;
 use super::grid::{Grid, GridNode};
@@ -7,8 +8,8 @@ use crate::protocol::view::diagram::Diagram;
 use crate::say::word;
 use crate::teach::part_view::{Detail, PartView};
 
-/// The `row` of a node is 0 if it begins as a master, and otherwise 1. When it changes its master, only its link moves.
-/// `facts` has node names with their labels.
+/// Draws the diagram. A node's `row` is 0 if it starts as a master and 1 otherwise, so a change of master moves only
+/// its link. `facts` holds pairs of node name and label.
 pub(crate) fn draw(
     frame: Frame,
     mut grid: Grid,

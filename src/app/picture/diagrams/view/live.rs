@@ -1,4 +1,4 @@
-//! The open run as the diagrams see it: its nodes, shards and slot ranges at the cursor.
+//! Collects the data that the diagrams draw from the open run: its nodes, shards and slot ranges at the cursor.
 
 use super::canvas::{Frame, NodeMark};
 use super::shown_nodes;
@@ -23,7 +23,7 @@ use crate::teach::part_view::{Detail, PartView};
 use crate::words::Slot;
 use std::sync::Arc;
 
-/// Nodes are given by their index in `members`.
+/// The cluster at the cursor, prepared for drawing. Nodes are identified by their index in `members`.
 pub(super) struct LiveCluster<'a> {
     pub(super) frame: Frame,
     pub(super) run: &'a Run,
@@ -32,12 +32,12 @@ pub(super) struct LiveCluster<'a> {
     pub(super) shards: Vec<Option<usize>>,
     pub(super) spans: Vec<OwnedSlots>,
     pub(super) selected: Option<usize>,
-    /// What a lesson highlights and hides; nothing outside a lesson.
+    /// The lesson's settings for what to highlight and hide. Empty outside a lesson.
     pub(super) part: &'a PartView,
     /// The nodes' roles at the start of the lesson part.
     pub(super) part_start: &'a PartPicture,
     pub(super) facts: NodeFacts<'a>,
-    /// None without keys, and in a lesson, where counts could give an answer away.
+    /// The key counts. `None` if there are no keys, and in a lesson, where they could give an answer away.
     pub(super) keys: Option<Arc<KeyCensus>>,
 }
 

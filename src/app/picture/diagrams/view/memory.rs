@@ -1,4 +1,4 @@
-//! How much of each server's memory its keys take, as the picture of a lesson.
+//! Draws the lesson diagram that shows how much of each server's memory its keys use.
 
 use super::canvas::{Frame, MARGIN, NodeMark, at, described, label, rounded};
 use super::live::LiveCluster;
@@ -19,7 +19,7 @@ const FOOTER: f64 = 52.0;
 struct Gauge {
     mark: NodeMark,
     keys: String,
-    /// None if the server is down, has no slots or has no limit.
+    /// The memory used, in percent. `None` if the server is down, has no slots or has no limit.
     percent: Option<u64>,
     usage: String,
 }
@@ -50,7 +50,7 @@ pub(super) fn draw(cluster: &LiveCluster) -> Diagram {
     Diagram { title, size: (left + column * count, frame.height), targets, ..Diagram::default() }
 }
 
-/// The keys' share of what `maxmemory` leaves for them; None without a limit.
+/// The percentage used of the memory that `maxmemory` leaves for keys, or `None` without a limit.
 fn percent_used(node: &Node) -> Option<u64> {
     let limit = node.config().get("maxmemory")?.parse::<u64>().ok().filter(|it| 0 < *it)?;
     let sizes = node.keyspace().entries().map(|(key, entry)| estimate_memory(key, entry, true));

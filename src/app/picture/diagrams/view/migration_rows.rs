@@ -1,4 +1,5 @@
-//! The rows of the view Sequence for atomic slot migrations. Their messages use client connections, and are not in the log.
+//! Builds the Sequence view's rows for atomic slot migrations, whose messages use client connections and are not in the
+//! log.
 
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::view::atomic_migrations::{self, AtomicMigration};
@@ -7,7 +8,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::words::Time;
 use crate::words::order::Arrange;
 
-/// The messages that have a sentence; the others only set up connections or report progress.
+/// The messages that are shown with an explanation. The others only set up connections or report progress.
 const EXPLAINED: [&str; 11] = [
     "SYNC",
     "RDBCHANNEL",
@@ -40,7 +41,8 @@ pub(super) fn rows(lang: Lang, run: &Run, most: usize) -> Vec<MigrationRow> {
     rows.split_off(rows.len().saturating_sub(most))
 }
 
-/// A message is shown when it arrives, or when it was sent if its receiver has lost the job.
+/// Builds the rows of one migration. A message appears at its arrival time, or at its send time if the receiver has
+/// lost the job.
 fn of_migration(lang: Lang, run: &Run, migration: &AtomicMigration<'_>) -> Vec<MigrationRow> {
     let &AtomicMigration { source, target, export, import, .. } = migration;
     let args = [("source", run.name_of(source).into()), ("target", run.name_of(target).into())];

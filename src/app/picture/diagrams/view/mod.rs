@@ -46,7 +46,7 @@ pub(crate) fn frame(session: &Session) -> Frame {
     Frame::new(session.page.lang, session.page.stage, session.navigation.is_text)
 }
 
-/// None while the ring is drawn.
+/// Builds the current diagram. Returns `None` while the stage shows the ring.
 pub(crate) fn draw(session: &Session, members: &Members) -> Option<Diagram> {
     let is_text = session.navigation.is_text && session.drawing.is_none();
     let is_wanted = session.stage_kind() != StageKind::Ring || is_text || is_bar(session);
@@ -62,7 +62,8 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<Diagram> {
     }
 }
 
-/// Not inlined, so that it stays out of the code that the first lab needs.
+/// Builds the diagram for the chosen view. It is not inlined, so that it stays out of the code that the first lab
+/// needs.
 #[inline(never)]
 fn of_cluster(session: &Session, cluster: &LiveCluster<'_>) -> Diagram {
     let (frame, state, kind) = (cluster.frame, &session.navigation, session.stage_kind());

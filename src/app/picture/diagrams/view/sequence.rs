@@ -1,4 +1,5 @@
-//! The view Sequence: messages between the nodes' lanes. Routine pings are folded, and an event's causes highlighted.
+//! Draws the Sequence view: a sequence diagram with one vertical lane per node and arrows for the messages between
+//! them. Routine pings are collapsed, and the causes of the selected event are highlighted.
 
 use super::canvas::{
     MARGIN, MAX_DETAILED_NODES, NodeMark, arrow, at, button, label, line, pill, rounded,
@@ -22,14 +23,14 @@ use crate::words::order::Arrange;
 
 const HEADER: f64 = 40.0;
 const DISC: f64 = 26.0;
-/// The width of the times at the left edge.
+/// The width of the time column at the left edge.
 const TIMES: f64 = 60.0;
 const FOLD: f64 = 26.0;
-/// A longer pause between two rows is drawn as a fold, in microseconds.
+/// A pause between two rows of at least this many microseconds is drawn as a collapsed section.
 const MIN_FOLD_US: u64 = 300_000;
-/// A large cluster has a lane for so many nodes, and one for all others.
+/// In a large cluster, this many nodes get their own lane, and all others share one.
 const MAX_NAMED_LANES: usize = 5;
-/// The least width for a sentence beside the lanes; otherwise it stands below its arrow.
+/// The minimum width for an event's description beside the lanes. With less room it goes below its arrow.
 const SENTENCE: f64 = 380.0;
 
 /// A row of the picture.
@@ -46,7 +47,7 @@ impl Item<'_> {
         }
     }
 
-    /// Within one moment: a message, what it caused, and the end of a migration.
+    /// The sort order among rows with the same time: a message, the events it caused, then the end of a migration.
     fn order(&self) -> u8 {
         match self {
             Item::Events(_) => 1,
@@ -140,7 +141,7 @@ fn name(kind: MessageKind) -> &'static str {
     }
 }
 
-/// `FAIL 7002 → 7003`; empty if no message caused the row.
+/// Formats the message that caused a row, such as `FAIL 7002 → 7003`. Empty if no message did.
 fn route(cluster: &LiveCluster<'_>, row: &Row<'_>) -> String {
     let Some(((kind, from), to)) = message(row[0]).zip(node_of(row[0])) else {
         return String::new();
@@ -159,7 +160,7 @@ fn migration_route(cluster: &LiveCluster<'_>, row: &MigrationRow) -> String {
 fn sentence(cluster: &LiveCluster<'_>, row: &Row<'_>) -> String {
     let lang = cluster.frame.lang;
     let mut says = log_sentence::of(lang, cluster.run, row[0]).unwrap_or_default();
-    // The arrow is the request. The vote that the event tells of travels the other way, in a later row.
+    // The arrow shows the request. The vote that the event reports travels the other way, in a later row.
     if let Some(((MessageKind::AuthRequest, from), to)) = message(row[0]).zip(node_of(row[0])) {
         let [from, to] = [from, to].map(|ix| cluster.run.name_of(ix).into());
         let id = match row[0].fact() {
@@ -174,7 +175,7 @@ fn sentence(cluster: &LiveCluster<'_>, row: &Row<'_>) -> String {
     }
 }
 
-/// The selected node, then those that the latest events are about.
+/// Chooses the nodes that get a lane in a large cluster: the selected one, then those involved in the latest events.
 fn key_nodes(
     cluster: &LiveCluster<'_>,
     rows: &[Row<'_>],
@@ -311,7 +312,8 @@ impl<'a> Lanes<'a> {
         [frame, label("sec", at(TIMES + 8.0, top + 17.0), says)]
     }
 
-    /// `is_cause`: None while no event is selected. A packet that the row before it shows gets no second arrow.
+    /// Draws one row of events. `is_cause` is `None` while no event is selected. A packet already shown in the previous
+    /// row gets no second arrow.
     fn row(
         &self,
         (row, before): (&Row<'_>, Option<&Row<'_>>),
@@ -374,11 +376,11 @@ impl<'a> Lanes<'a> {
         } else {
             at(MARGIN, y + 20.0)
         };
-        // The estimate of the width is generous.
+        // The text width is overestimated, so allow slightly more than the available room.
         label("halo", start, fit(says, Typeface::Small, (self.width - start.x) * 1.1))
     }
 
-    /// It leads to its moment, since a migration is over in milliseconds.
+    /// Draws one row of a migration. Clicking it seeks to its time, since a migration lasts only milliseconds.
     fn migration_row(&self, row: &MigrationRow, top: f64, height: f64) -> Target {
         let (y, time) = (top + 20.0, seconds(self.cluster.run.zero(), row.at));
         let to = at(self.x(row.to), y);
@@ -397,7 +399,7 @@ impl<'a> Lanes<'a> {
         button("event-row", spoken, shapes, Msg::Seek(row.at))
     }
 
-    /// Messages other than pings that have been sent and have not arrived.
+    /// Draws the messages, other than pings and pongs, that have been sent but have not arrived.
     fn in_flight(&self, now: f64) -> Vec<Shape> {
         let mut drawn = Vec::new();
         for (note, _) in self.cluster.run.world().packets() {

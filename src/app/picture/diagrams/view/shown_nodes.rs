@@ -1,4 +1,4 @@
-//! Which nodes the picture of a lesson's part draws.
+//! Decides which nodes the diagram of a lesson part shows.
 
 use crate::app::simulation::run::view::server_state::Members;
 use crate::shapes::message::Flags;

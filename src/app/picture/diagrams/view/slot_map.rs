@@ -1,4 +1,4 @@
-//! The slots as a square of 128 × 128 cells, and as a bar for a very low stage.
+//! Draws the hash slots as a square of 128 × 128 cells, or as a bar if the stage is very low.
 
 use super::canvas::{Frame, MARGIN, NodeMark, at, label, pill, rect_path, rounded};
 use crate::app::numbers::grouped;
@@ -30,11 +30,11 @@ impl SlotRange {
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SlotMap {
-    /// All slots, in order.
+    /// The ranges, which cover all slots in order.
     pub(crate) ranges: Vec<SlotRange>,
-    /// The keys in each slot; empty if there are none.
+    /// The number of keys in each slot. Empty if there are no keys.
     pub(crate) counts: Vec<usize>,
-    /// The slots that are migrating or importing, each with a sentence.
+    /// The slots that are migrating or importing, each with a description.
     pub(crate) open: Vec<(u16, String)>,
     pub(crate) selected: u16,
     pub(crate) has_no_cursor: bool,
@@ -93,7 +93,7 @@ impl SlotMap {
 
     fn picture(&self, frame: Frame) -> Diagram {
         let side = (frame.width - LEGEND - 2.0 * MARGIN).min(frame.height - 8.0).max(128.0);
-        // Whole half pixels keep the cells equal on a sharp screen.
+        // Rounding to half pixels keeps all cells the same size on a high-density screen.
         let cell = (side / ROW as f64 * 2.0).floor() / 2.0;
         let side = cell * ROW as f64;
         let left = ((frame.width - side - LEGEND) / 2.0).max(MARGIN).floor();
@@ -144,12 +144,13 @@ impl SlotMap {
     }
 }
 
-/// The index of the shade for so many keys; None for none. The fullest slots have the darkest.
+/// The index in `SHADES` for a slot with `count` keys, or `None` if it is empty. The fullest slots are darkest.
 fn shade(count: usize, most: usize) -> Option<usize> {
     (0 < count).then(|| (count * SHADES.len()).div_ceil(most) - 1)
 }
 
-/// Up to three rectangles: the rest of a row, whole rows, and the start of a row.
+/// The path that covers a slot range, made of up to three rectangles: the end of a row, whole rows, and the start of a
+/// row.
 fn area(grid: &SlotGrid, mut slots: std::ops::Range<usize>) -> String {
     let mut path = String::new();
     while !slots.is_empty() {

@@ -1,4 +1,5 @@
-//! A ring with only masters, their ranges and named slots, for the lessons on hashing and slot allocation.
+//! Draws a simplified ring with only masters, their ranges and labelled slots, for the lessons on hashing and slot
+//! allocation.
 
 use super::canvas::{Frame, NodeMark, described, label};
 use super::slot_map::SlotRange;
@@ -19,7 +20,7 @@ const BAND: f64 = 14.0;
 
 pub(crate) struct SlotRing<'a> {
     pub(crate) ranges: Vec<SlotRange>,
-    /// Each stands on its largest range. Without ranges they are spread evenly.
+    /// The masters. Each is placed at the middle of its largest range, or they are spread evenly if they have none.
     pub(crate) masters: Vec<NodeMark>,
     pub(crate) named: &'a [NamedSlot],
     /// The named slot that is emphasized.
@@ -37,7 +38,7 @@ pub(super) fn label_shapes(placed: &Label) -> Vec<Shape> {
 }
 
 impl SlotRing<'_> {
-    /// Draws it to the right of `left` and below `top`.
+    /// Draws the ring to the right of `left` and below `top`.
     pub(crate) fn draw(&self, frame: Frame, (left, top): (f64, f64)) -> Diagram {
         let area = Area { x: left, y: top, width: frame.width - left, height: frame.height - top };
         let (disc, below) = if frame.is_narrow() { (38.0, 24.0) } else { (50.0, 66.0) };

@@ -1,4 +1,4 @@
-//! The view Slots of the open run.
+//! Builds the Slots view from the open run: slot owners, key counts and migrating slots.
 
 use super::live::LiveCluster;
 use super::slot_map::SlotMap;
@@ -9,10 +9,10 @@ use crate::protocol::view::partition::Choice;
 use crate::say::text;
 use crate::words::Slot;
 
-/// So many keys of the selected slot are named.
+/// The maximum number of keys of the selected slot that get a button.
 const MAX_NAMED_KEYS: usize = 2;
 
-/// `listed`: the counts of a key list, which are shown instead of the stored keys.
+/// Draws the view. If `listed` is given, these per-slot counts of a key list are shown instead of the stored keys.
 pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Slot, listed: Option<&[usize]>) -> Diagram {
     let map = SlotMap { selected: selected.number(), ..map(cluster, listed) };
     let mut diagram = map.draw(cluster.frame);
@@ -35,7 +35,7 @@ pub(super) fn map(cluster: &LiveCluster<'_>, listed: Option<&[usize]>) -> SlotMa
     SlotMap { ranges: cluster.ranges(), counts, open: open_slots(cluster), ..SlotMap::default() }
 }
 
-/// The keys of each slot; in a lesson, those on its running master.
+/// Counts the keys in each slot. In a lesson, only those on the slot's running master count.
 fn stored_keys(cluster: &LiveCluster<'_>) -> Vec<usize> {
     let mut counts = vec![0; Slot::COUNT.into()];
     if let Some(census) = &cluster.keys {

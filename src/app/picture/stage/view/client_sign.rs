@@ -1,4 +1,4 @@
-//! Where commands come from: a small sign at the lower edge, above the prompt.
+//! Positions the client sign: a small label at the stage's lower edge, above the prompt, where commands start.
 
 pub use slotlab_protocol::view::client::ClientSign;
 
@@ -12,10 +12,10 @@ const SIGN_HEIGHT: f64 = 24.0;
 /// A stage narrower than this many pixels has a button in its lower left corner, which is `CORNER` pixels wide.
 const SMALL: f64 = 600.0;
 const CORNER: f64 = 60.0;
-/// Beside its name, in pixels: a prompt's sign and air.
+/// The sign's width apart from its name, in pixels: the prompt symbol and padding.
 const SIDE: f64 = 34.0;
 
-/// The sign on a stage of this size: at its lower edge, as near to the ring's middle as nodes let it.
+/// Places the sign at the stage's lower edge, as close to the ring's centre line as the nodes allow.
 pub fn draw(size: (f64, f64), layout: &Layout, name: &str) -> ClientSign {
     let wide = width(name, Typeface::Mono) + SIDE;
     let y = size.1 - SIGN_HEIGHT - 4.0;
@@ -36,7 +36,7 @@ pub fn draw(size: (f64, f64), layout: &Layout, name: &str) -> ClientSign {
     let steps = (0..80).map(|n| f64::from(n) * 8.0);
     let spots = steps.flat_map(|step| [middle - step, middle + step]);
     let Some(x) = spots.into_iter().find(free) else {
-        // No room for a sign: commands come from below all the same.
+        // There is no room for the sign, but commands still start from the lower edge.
         return ClientSign {
             at: Point { x: layout.ring.center.x, y: size.1 },
             ..ClientSign::default()

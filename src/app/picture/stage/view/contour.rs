@@ -1,7 +1,7 @@
-//! The line between two sides: where a field over the stage changes its sign.
+//! Traces the zero contour of a scalar field (marching squares), to draw the boundary between two groups of nodes.
 //!
-//! The field is looked at on a grid; where two neighbours differ, the line goes through between them.
-//! Absent: who stands where.
+//! The field is sampled on a grid, and the line passes between neighbouring samples of opposite sign. The caller
+//! defines the field from the nodes' positions.
 
 use super::geometry::Point;
 use std::collections::BTreeMap;
@@ -10,14 +10,14 @@ use std::fmt::Write;
 /// An edge of the grid: from the point in this column and row to the right, or down.
 type Edge = (i32, i32, bool);
 
-/// Where lines are looked for.
+/// The sampling grid.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Grid {
-    /// Pixels from the origin, to the right and down.
+    /// The width and height, in pixels from the origin.
     pub size: (f64, f64),
-    /// So far beyond all four edges, too, in pixels.
+    /// The margin that is also sampled beyond all four edges, in pixels.
     pub beyond: f64,
-    /// A square's side, in pixels: what is finer is not seen.
+    /// The side of a grid cell, in pixels. Finer details are missed.
     pub square: f64,
 }
 
@@ -81,7 +81,7 @@ fn trace(mut next: BTreeMap<Edge, Vec<Edge>>) -> Vec<Vec<Edge>> {
     lines
 }
 
-/// A path through the points with its corners rounded; one that closes has no end.
+/// An SVG path through the points with rounded corners. It is closed if the first and last points are equal.
 pub(crate) fn smooth(points: &[Point]) -> String {
     let [first, second, .., last] = points else { return String::new() };
     let closes = first == last;
@@ -101,7 +101,7 @@ pub(crate) fn smooth(points: &[Point]) -> String {
 /// Smooths the points by moving each towards the midpoint of its neighbours, in `times` passes.
 pub(crate) fn smooth_points(points: &[Point], times: usize) -> Vec<Point> {
     let mut points = points.to_vec();
-    // What closes goes on over its end, so that no corner stays there.
+    // Wrap a closed line around, so that no corner remains where its ends meet.
     let closes = points.first() == points.last() && 2 * times + 1 < points.len();
     if closes {
         points.extend_from_within(1..=2 * times);

@@ -1,4 +1,4 @@
-//! Draws the ring of the open run.
+//! Builds the stage's view data for the open run at its cursor.
 
 use super::drawing::Stage;
 use super::label_layout::LabelLayout;
@@ -13,7 +13,7 @@ use crate::app::simulation::run::view::server_state::Members;
 use crate::app::simulation::run::view::slot_owners;
 use crate::protocol::internal::data::DataView;
 
-/// The stage, the areas of it that are taken, and the keys.
+/// Returns the stage, the areas that its labels occupy, and the key data.
 pub(crate) fn draw(session: &Session, members: &Members) -> (Stage, LabelLayout, DataView) {
     let size = session.page.stage;
     let Some(run) = &session.run else {

@@ -1,4 +1,4 @@
-//! Points, arcs and chords: the little geometry of the ring.
+//! Geometry and SVG paths for the ring: arcs, bands, curved lines between nodes, and convex hulls.
 //!
 //! Angles are in degrees, 0 at the top, clockwise, as slots run. Coordinates are pixels; the drawing
 //! is never scaled.
@@ -24,7 +24,7 @@ pub fn arc(center: Point, radius: f64, from: f64, to: f64) -> String {
     format!("M{}A{radius:.1} {radius:.1} 0 {large} 1 {}", start.svg(), end.svg())
 }
 
-/// The same arc drawn the other way round: text along it stands on its feet in the lower half.
+/// Like `arc`, but drawn counterclockwise, so that text along it is upright in the lower half of the ring.
 pub fn arc_back(center: Point, radius: f64, from: f64, to: f64) -> String {
     let large = u8::from(to - from > 180.0);
     let (start, end) = (center.polar(to, radius), center.polar(from, radius));
@@ -38,7 +38,7 @@ pub(crate) fn band(center: Point, radius: f64, half: f64, (from, to): (f64, f64)
     format!("{outer}L{}Z", &inner[1..])
 }
 
-/// A bent line between two nodes, along which packets travel.
+/// A quadratic Bézier curve between two nodes, along which packets travel.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Chord {
     from: Point,
@@ -47,36 +47,36 @@ pub struct Chord {
 }
 
 impl Chord {
-    /// Bent to its own right, so that the two directions between a pair are two lines, and a little
-    /// towards `center`, so that lines between neighbours leave the ring.
+    /// The curve bends to its right, so that the two directions between a pair do not overlap. It also bends a little
+    /// towards `center`, so that curves between neighbours stay clear of the ring.
     pub fn new(from: Point, to: Point, center: Point) -> Chord {
         let middle = from.toward(to, 0.5).toward(center, 0.18);
         let side = Point { x: from.y - to.y, y: to.x - from.x };
         let bend = Point { x: middle.x + side.x * 0.08, y: middle.y + side.y * 0.08 };
         Chord { from, bend, to }
     }
-    /// Without the part under the discs at its ends.
+    /// The curve shortened at both ends by these distances, to leave out the parts under the nodes' discs.
     #[must_use]
     pub fn trimmed(self, at_start: f64, at_end: f64) -> Chord {
         let from = self.from.step_to(self.bend, at_start);
         let to = self.to.step_to(self.bend, at_end);
         Chord { from, bend: self.bend, to }
     }
-    /// Where a packet is that has done this share of the way.
+    /// The point at the fraction `share` of the curve.
     pub fn at(&self, share: f64) -> Point {
         let (a, b) = (self.from.toward(self.bend, share), self.bend.toward(self.to, share));
         a.toward(b, share)
     }
-    /// Which way a packet goes there, in degrees clockwise from the right.
+    /// The direction at the fraction `share` of the curve, in degrees clockwise from the right.
     pub fn turn(&self, share: f64) -> f64 {
         let (a, b) = (self.from.toward(self.bend, share), self.bend.toward(self.to, share));
         (b.y - a.y).atan2(b.x - a.x).to_degrees()
     }
-    /// The whole line.
+    /// The SVG path of the whole curve.
     pub fn path(&self) -> String {
         format!("M{}Q{} {}", self.from.svg(), self.bend.svg(), self.to.svg())
     }
-    /// The part behind a packet and the part ahead of it.
+    /// The SVG paths of the parts before and after the fraction `share`.
     pub fn split(&self, share: f64) -> (String, String) {
         let bend_behind = self.from.toward(self.bend, share);
         let bend_ahead = self.bend.toward(self.to, share);
@@ -86,7 +86,7 @@ impl Chord {
     }
 }
 
-/// A soft line around discs: their convex hull, widened by `margin`, with round corners.
+/// An SVG outline around discs: their convex hull, widened by `margin`, with round corners.
 pub fn hull(discs: &[(Point, f64)], margin: f64) -> String {
     let corners = convex(discs);
     let n = corners.len();

@@ -1,29 +1,28 @@
-//! Labels that avoid things: the one place where it is decided where words stand on the stage.
+//! Places text labels on the stage so that they do not collide with nodes or with each other.
 //!
-//! Words are placed one after the other, the most important first. Each has some places where it could
-//! stand, the best first, and takes the one that covers the least. Invariants: no text covers a node or
-//! another text, and none is cut by the stage's edge; what has no such place is left out, for its words
-//! are in a tip and spoken, too.
+//! Labels are placed one at a time, the most important first. Each has a list of candidate positions in order of
+//! preference, and takes the one that covers the least. No label covers a node or another label, or crosses the stage's
+//! edge. A label without such a position is omitted; its text is also in a tooltip and in the screen reader text.
 
 pub use slotlab_protocol::view::labels::{Anchor, Area, Label, LabelLine};
 
 use super::geometry::Point;
 use crate::app::view::text_width::{Typeface, width};
 
-/// What must not be covered.
+/// A shape that labels must not cover.
 #[derive(Clone, Copy, PartialEq, Debug)]
 enum Obstacle {
     Disc(Point, f64),
     Text(Area),
 }
 
-/// The stage while words get their places.
+/// The occupied parts of the stage, updated as labels are placed.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct LabelLayout {
     size: (f64, f64),
     things: Vec<Obstacle>,
     lines: Vec<(Point, Point)>,
-    /// The ring: its middle, its inner and outer edge.
+    /// The ring's centre, inner radius and outer radius.
     ring: (Point, f64, f64),
 }
 
@@ -35,27 +34,27 @@ const LABEL_MARGIN: f64 = 3.0;
 const PILL: (f64, f64) = (10.0, 4.0);
 
 impl LabelLayout {
-    /// A stage of this size.
+    /// An empty layout for a stage of this size.
     pub fn new(width: f64, height: f64) -> LabelLayout {
         LabelLayout { size: (width, height), ..LabelLayout::default() }
     }
-    /// A disc that no words may cover.
+    /// Reserves a disc that no label may cover.
     pub fn keep_disc(&mut self, at: Point, radius: f64) {
         self.things.push(Obstacle::Disc(at, radius));
     }
-    /// An area that no words may cover.
+    /// Reserves an area that no label may cover.
     pub fn keep(&mut self, area: Area) {
         self.things.push(Obstacle::Text(area));
     }
-    /// A line that words cover only where nothing else is free.
+    /// Adds a line that labels cover only if no other position is free.
     pub fn avoid(&mut self, from: Point, to: Point) {
         self.lines.push((from, to));
     }
-    /// A ring that words cover only where nothing else is free.
+    /// Sets the ring, which labels cover only if no other position is free.
     pub fn avoid_ring(&mut self, center: Point, inner: f64, outer: f64) {
         self.ring = (center, inner, outer);
     }
-    /// Whether words there cover no node and no other words, and are not cut.
+    /// Whether the area is inside the stage and covers no node and no other label.
     pub fn is_free(&self, area: &Area) -> bool {
         let air = area.grown(LABEL_MARGIN);
         let inside = 0.0 <= air.x
@@ -68,10 +67,10 @@ impl LabelLayout {
                 Obstacle::Text(other) => air.meets(other),
             })
     }
-    /// Whether words there are nearer to the disc with this middle than to any other: their nearest point, and their
-    /// middle, too, for long ones reach from one disc to the next.
+    /// Whether the area is nearer to the disc at `own` than to any other. Both its nearest point and its centre are
+    /// tested, because a long label can reach from one disc to the next.
     fn is_beside(&self, area: &Area, own: Point) -> bool {
-        /// So much nearer another disc may be to their middle, in pixels.
+        /// How much nearer to the label's centre another disc may be, in pixels.
         const SLACK: f64 = 12.0;
         let away = |thing: &Obstacle| match thing {
             Obstacle::Disc(at, radius) => {
@@ -84,9 +83,9 @@ impl LabelLayout {
         let nearer = |other: [f64; 2]| mine[0] < other[0] && mine[1] < other[1] + SLACK;
         discs().all(|(at, other)| at.distance(own) < 1.0 || nearer(other))
     }
-    /// The way from words to the disc with this middle, if it is long enough to be seen.
+    /// The leader line from a label to the disc at `own`, if it is long enough to be visible.
     fn tail(&self, area: &Area, own: Point) -> Option<(Point, Point)> {
-        /// In pixels.
+        /// The minimum length of a leader line, in pixels.
         const SEEN: f64 = 7.0;
         let radius = self.things.iter().find_map(|thing| match thing {
             Obstacle::Disc(at, radius) if at.distance(own) < 1.0 => Some(*radius),
@@ -96,18 +95,18 @@ impl LabelLayout {
         let away = near.distance(own);
         (radius + SEEN < away).then(|| (near, own.toward(near, radius / away)))
     }
-    /// Whether nothing at all lies there.
+    /// Whether the area is free and also touches no line and not the ring.
     pub fn is_clear(&self, area: &Area) -> bool {
         self.is_free(area) && self.cost(area) == 0
     }
-    /// How much that may be covered is.
+    /// The cost of the lines and the ring that the area covers.
     fn cost(&self, area: &Area) -> u32 {
         let (center, inner, outer) = self.ring;
         let on_ring = area.distance(center) < outer && inner < area.reach(center);
         let crossed = self.lines.iter().filter(|line| area.is_crossed(**line)).count() as u32;
         crossed + if on_ring { RING_COST } else { 0 }
     }
-    /// Gives `words` the best of these places; None if none is free.
+    /// Places `words` at the best of these positions and reserves its area; `None` if none is acceptable.
     pub fn place(&mut self, words: &LabelWords, spots: &[LabelSpot]) -> Option<Label> {
         self.place_where(words, spots, &|_| true)
     }
@@ -143,18 +142,18 @@ impl LabelLayout {
     }
 }
 
-/// Where words could stand.
+/// A candidate position for a label.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct LabelSpot {
-    /// A point of their area,
+    /// The anchor point.
     pub at: Point,
-    /// and which: start, middle or end of the lines,
+    /// The horizontal position of the anchor point in the label: start, middle or end.
     pub anchor: Anchor,
-    /// 0: the upper edge, 0.5: the middle, 1: the lower edge.
+    /// The vertical position of the anchor point in the label: 0 is the top, 0.5 the middle and 1 the bottom.
     pub down: f64,
 }
 
-/// The eight places around a disc, first to the side that looks away from `center`.
+/// Eight positions around a disc, starting on the side that faces away from `center`.
 pub fn around(disc: Point, radius: f64, center: Point) -> Vec<LabelSpot> {
     let (right, below) = (center.x <= disc.x + 1.0, center.y <= disc.y);
     let side = |right: bool, rise: f64| {
@@ -184,7 +183,7 @@ pub fn around(disc: Point, radius: f64, center: Point) -> Vec<LabelSpot> {
     ]
 }
 
-/// Words that look for a place.
+/// The text of a label that has not been placed yet, with its placement constraints.
 #[derive(Clone, PartialEq, Debug)]
 pub struct LabelWords {
     lines: Vec<LabelLine>,
@@ -193,14 +192,14 @@ pub struct LabelWords {
     max_cost: u32,
     /// The centre of the disc that the label describes. The label must be nearer to it than to any other disc.
     of: Option<Point>,
-    /// What is left of a line that has no room.
+    /// A single word to show if the full text does not fit.
     brief: Option<&'static str>,
     /// The size of the stage, if the text is shifted to stay inside it.
     bounds: Option<(f64, f64)>,
 }
 
 impl LabelWords {
-    /// These lines; they may lie on rails and on the ring if there is no other room.
+    /// A label with these lines of text. It may cover lines and the ring if there is no other room.
     pub fn new(lines: Vec<LabelLine>) -> LabelWords {
         LabelWords { lines, pill: None, max_cost: u32::MAX, of: None, brief: None, bounds: None }
     }
@@ -215,7 +214,7 @@ impl LabelWords {
     pub fn is_pill(&self) -> bool {
         self.pill.is_some()
     }
-    /// Rather left out than on a rail or on the ring.
+    /// Omits the label rather than let it cover a line or the ring.
     #[must_use]
     pub fn without_overlap(self) -> LabelWords {
         LabelWords { max_cost: 0, ..self }
@@ -224,22 +223,23 @@ impl LabelWords {
     pub fn only_where_nothing_is(self) -> LabelWords {
         self.without_overlap()
     }
-    /// Not on the ring.
+    /// A copy that may not cover the ring.
     #[must_use]
     pub fn off_ring(&self) -> LabelWords {
         LabelWords { max_cost: self.max_cost.min(RING_COST - 1), ..self.clone() }
     }
-    /// They speak of the disc with this middle.
+    /// Attaches the label to the disc with this centre.
     #[must_use]
     pub fn beside(self, disc: Point) -> LabelWords {
         LabelWords { of: Some(disc), ..self }
     }
-    /// Where there is no room for them, this word.
+    /// Sets a fallback word to show if the full text does not fit.
     #[must_use]
     pub fn or_only(self, word: &'static str) -> LabelWords {
         LabelWords { brief: Some(word), ..self }
     }
-    /// Without the last line, if there are two; the one word that may stand for them.
+    /// A shorter variant: the fallback word if there is one, or else the text without its last line. `None` if neither
+    /// exists.
     pub fn shorter(&self) -> Option<LabelWords> {
         if let (Some(word), Some(line)) = (self.brief, self.lines.first()) {
             let line = LabelLine { text: word.to_owned(), ..line.clone() };
@@ -252,7 +252,7 @@ impl LabelWords {
     pub(crate) fn lines(&self) -> &[LabelLine] {
         &self.lines
     }
-    /// Shifted where the edge of a stage of this size would cut it.
+    /// Shifts the label as needed to keep it inside a stage of this size.
     pub(crate) fn inside(self, size: (f64, f64)) -> LabelWords {
         LabelWords { bounds: Some(size), ..self }
     }
@@ -282,7 +282,7 @@ impl LabelWords {
     }
     fn at(&self, area: Area, anchor: Anchor) -> Label {
         let (side, top) = self.around();
-        // What stands in a pill stands in its middle.
+        // Text in a pill is centred.
         let anchor = if self.pill.is_some() { Anchor::Middle } else { anchor };
         let x = match anchor {
             Anchor::Start => area.x + side,

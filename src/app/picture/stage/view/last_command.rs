@@ -1,4 +1,5 @@
-//! What the learner asked last, and what came of it; a refusal.
+//! Reads the user's recent commands from the run: the last command and its reply for the client's sign on the stage,
+//! and the keys that the commands used. Also formats refused actions.
 
 use crate::app::Session;
 use crate::app::picture::stage::view::client_sign;
@@ -13,7 +14,7 @@ use crate::sim::history::{Operation, Outcome};
 use crate::sim::{Action, ClientId, Entry, Refusal, What, Who};
 use crate::words::{Slot, Time};
 
-/// Where commands come from: what was asked last, and what came of it.
+/// Builds the client's sign on the stage, with the last command and its reply.
 pub fn client(session: &Session, layout: &Layout) -> ClientSign {
     let Some(run) = session.run.as_ref() else { return ClientSign::default() };
     let lang = session.page.lang;
@@ -44,7 +45,7 @@ fn node_of_client(session: &Session, run: &Run) -> Option<usize> {
     run.shown_servers().iter().position(|ix| *ix == node)
 }
 
-/// The lines that were typed, the last first, with their places in the log.
+/// The typed lines, newest first, each with its log index and its client.
 fn typed(run: &Run) -> impl Iterator<Item = (usize, ClientId, &str)> {
     let log = run.log();
     let places = until(run.index().typed(), log.len()).iter().rev();
@@ -64,7 +65,7 @@ fn printed(entry: &Entry, who: Who) -> Option<String> {
     }
 }
 
-/// So many commands are looked through for keys.
+/// The number of recent commands that are searched for keys.
 const LAST_COMMANDS: usize = 64;
 const MAX_KEYS: usize = 16;
 
@@ -77,8 +78,8 @@ fn typed_operations(run: &Run) -> impl Iterator<Item = &Operation> {
         .filter(move |it| !it.is_auxiliary && lines.iter().any(|(_, who, _)| *who == it.client))
 }
 
-/// The keys of the last commands up to a moment that a client finds, to be seen on the ring; those of a master that
-/// is gone are still its own.
+/// The keys of recent commands up to `until` that a client can still find, with their slots, for display on the ring. A
+/// key whose master is down is still included.
 pub fn pinned_keys(run: &Run, until: Time) -> Vec<(String, u16)> {
     let (world, service) = (run.world(), run.world().service());
     let is_found = |key: &str| {
@@ -89,7 +90,7 @@ pub fn pinned_keys(run: &Run, until: Time) -> Vec<(String, u16)> {
             leaves || owner.keyspace().get(key.as_bytes()).is_some()
         })
     };
-    // Where nobody runs who could have it, it is not known to be gone.
+    // If the slot's owner is not running, the key is not known to be lost.
     let is_silent = |key: &str| {
         let owner = service.of(Slot::of(key.as_bytes())).owner;
         owner.is_some_and(|owner| world.node(owner).is_none())
@@ -100,19 +101,20 @@ pub fn pinned_keys(run: &Run, until: Time) -> Vec<(String, u16)> {
     })
 }
 
-/// The keys of the last commands up to a moment that were there once: a node has them, or said that it took them.
+/// The keys of recent commands up to `until` that have existed: a node has them now, or acknowledged a write to them.
 pub fn known_keys(run: &Run, until: Time) -> Vec<(String, u16)> {
     keys(run, until, |key, operation| is_there(run, key) || was_stored(operation))
 }
 
-/// Whether the learner took keys away on purpose, so that a missing one says nothing.
+/// Whether a recent command deleted, expired or renamed keys, so that a missing key is no sign of data loss.
 pub fn deletes(run: &Run) -> bool {
     const TAKE: [&str; 8] =
         ["del", "unlink", "getdel", "expire", "pexpire", "flushall", "flushdb", "rename"];
     typed_operations(run).any(|operation| TAKE.contains(&operation.command.name().as_str()))
 }
 
-/// Whether the learner has written to one of these keys since a moment, so that it says nothing of what came before.
+/// Whether the learner has written to one of these keys since `since`, so that its presence proves nothing about
+/// earlier writes.
 pub fn writes_since(run: &Run, since: Time, keys: &[String]) -> bool {
     let is_one = |key: &[u8]| keys.iter().any(|own| own.as_bytes() == key);
     let mut later = typed_operations(run).take_while(|operation| since <= operation.started_at);
@@ -146,7 +148,7 @@ fn keys(run: &Run, until: Time, is: impl Fn(&str, &Operation) -> bool) -> Vec<(S
     keys
 }
 
-/// A refusal, with the container's name.
+/// Formats the reason why an action was refused, with the container's name.
 pub fn refusal(session: &Session, refusal: &Refusal) -> String {
     let name = |ix| session.run.as_ref().map(|run| run.name_of(ix)).unwrap_or_default();
     script::refusal(session.page.lang, refusal, &name)

@@ -1,7 +1,7 @@
-//! Where things stand on the stage.
+//! Computes the size of the ring and the position of each node on the stage.
 //!
-//! Angles follow from what the servers are to each other (`current_roles`), pixels from the stage's own size.
-//! Invariants: nobody stands on anybody, and a node without a role moves nobody.
+//! Angles come from the servers' roles (`current_roles`), and pixels from the stage's size. Discs never overlap, and
+//! adding a node without a role moves no other node.
 
 pub use slotlab_protocol::view::stage::Ring;
 
@@ -14,13 +14,13 @@ use crate::app::simulation::run::forecast::FutureRole;
 const MAX_RING_RADIUS: f64 = 420.0;
 /// A stage narrower than this many pixels is a phone or a small embed.
 const MIN_WIDE: f64 = 600.0;
-/// A lower stage has no room for replicas above the ring, in pixels.
+/// A stage lower than this many pixels has no room for replicas above the ring.
 const MIN_HIGH: f64 = 340.0;
 /// With more nodes, shards are always ticks.
 const MAX_DISCS: usize = 60;
-/// What stays free between two discs, in pixels.
+/// The minimum gap between two discs, in pixels.
 const GAP: f64 = 5.0;
-/// What stays free between a disc and the stage's edge, in pixels.
+/// The minimum gap between a disc and the stage's edge, in pixels.
 const EDGE: f64 = 6.0;
 /// The radius of a disc that has room for four digits, in pixels.
 const PORT: f64 = 17.5;
@@ -76,7 +76,7 @@ impl<'a> Placement<'a> {
             |node: usize| if density == Density::Ticks { parts[node].host(node) } else { node };
         let is_low = size.1 < MIN_HIGH && size.1 < size.0;
         let mut homes = node_angles::homes(parts, &|node| host(node) == node, is_low);
-        // A home that was left stays empty, because a node in it would be taken for the one that left.
+        // A position that a node has left stays empty, because a node there would be mistaken for the one that left.
         let mut left = Vec::new();
         for &(node, to) in moved {
             let others = [&homes[..node], &homes[node + 1..], &left].concat();
@@ -191,7 +191,7 @@ impl<'a> Placement<'a> {
     }
 }
 
-/// Where a node stands.
+/// The position and size of a node's disc.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Seat {
     /// The middle of its disc.
@@ -204,19 +204,20 @@ pub struct Seat {
     pub on_ring: bool,
 }
 
-/// Where everything stands.
+/// The ring and the positions of all nodes.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Layout {
     /// The ring.
     pub ring: Ring,
     /// A seat for each server. Where a shard is one disc, its servers share one.
     pub seats: Vec<Seat>,
-    /// For each server the one whose seat it shares: itself, unless a shard is one disc.
+    /// For each server, the index of the server whose seat it uses: its own, unless its shard is drawn as one disc.
     pub host: Vec<usize>,
 }
 
 impl Layout {
-    /// For servers with these parts on a stage of so many pixels. `moved`: who has come to whose shard.
+    /// Lays out servers with the roles `parts` on a stage of this size in pixels. `moved` pairs each server that has
+    /// changed shard with a server of its new shard.
     pub fn new(width: f64, height: f64, parts: &[FutureRole], moved: &[(usize, usize)]) -> Layout {
         let size = (width, height);
         let shards = parts.iter().filter(|it| matches!(it, FutureRole::Master { .. })).count();
@@ -242,11 +243,11 @@ impl Layout {
         }
     }
 
-    /// The same, but where shards are one disc the nodes of this server's shard stand inside the ring, beside
-    /// their master. Nobody else moves.
+    /// Expands the shard of server `of` if it is drawn as one disc: its replicas are placed inside the ring, next to
+    /// their master. No other node moves.
     #[must_use]
     pub fn unfolded(mut self, of: usize) -> Layout {
-        /// So many stand side by side.
+        /// The maximum number of replicas in a row.
         const SIDE_BY_SIDE: usize = 5;
         let Some(&master) = self.host.get(of) else { return self };
         let hidden = |place: &usize| *place != master && self.host[*place] == master;

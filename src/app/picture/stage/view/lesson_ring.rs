@@ -1,4 +1,5 @@
-//! The ring in a lesson: nodes keep their places, and the part decides what is named, highlighted and hidden.
+//! Adapts the ring to a lesson: nodes keep their positions, and the current part of the lesson decides what is
+//! labelled, highlighted and hidden.
 
 use super::drawing::Stage;
 use super::node_facts::NodeFacts;
@@ -18,7 +19,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::teach::part_view::{Detail, PartView};
 use crate::words::Slot;
 
-/// So many keys of the last commands are named in a part that names none itself.
+/// The maximum number of recently used keys that are labelled when the lesson part names none itself.
 const MAX_RECENT_KEYS: usize = 3;
 
 /// What a lesson's part or the topic "Hash a key" adds to the ring, or hides on it.
@@ -143,7 +144,7 @@ fn fixed_roles(
     let shown: Vec<usize> =
         (0..roles.len()).filter(|node| is_shown(part, members, *node)).collect();
     if !has_master(&roles) {
-        // Where create will put them, if they all become masters.
+        // Place them where `--cluster create` would, assuming that they all become masters.
         let bound = |nth: usize| (usize::from(Slot::COUNT) * nth / shown.len()) as u16;
         for (nth, node) in shown.iter().enumerate() {
             roles[*node] = FutureRole::Master { first: bound(nth), last: bound(nth + 1) - 1 };

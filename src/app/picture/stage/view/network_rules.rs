@@ -1,7 +1,7 @@
-//! Rules of the network, drawn: a wall between two sides, or a cross between two nodes.
+//! Draws the network rules: a wall between two groups of nodes, or a crossed line between two nodes.
 //!
-//! Every rule that exists is drawn, whoever made it. A wall runs as far from both sides as it can, so it
-//! crosses no node; it says which way is open.
+//! Every rule is drawn, regardless of its origin. A wall stays as far from both groups as it can, so it crosses no
+//! node, and it shows which direction is open.
 
 pub use slotlab_protocol::view::wall::{Arrow, Wall};
 
@@ -22,12 +22,12 @@ struct Partition {
     /// Whether each server is on the smaller side.
     inside: Vec<bool>,
     harm: WallKind,
-    /// Whether it harms what leaves the smaller side, and what enters it.
+    /// Whether it affects traffic that leaves the smaller side. `into` is for traffic that enters it.
     out: bool,
     into: bool,
 }
 
-/// Walls for all rules, with their words.
+/// Builds the walls and their labels for all rules.
 pub(crate) fn draw(scene: &Scene<'_>, taken: &mut LabelLayout) -> Vec<Wall> {
     let mut partings: Vec<Partition> = Vec::new();
     let mut walls = Vec::new();
@@ -55,7 +55,7 @@ fn parting(servers: &[ContainerIx], rule: &Rule, harm: WallKind) -> Option<Parti
     };
     let (mut from, mut to) = (side(&rule.from), side(&rule.to));
     let all = |side: &[bool]| side.iter().all(|is| *is);
-    // From or to everywhere: the others are the other side.
+    // If one end of the rule matches all servers, that end stands for the remaining ones.
     let others = |side: &[bool]| side.iter().map(|is| !is).collect::<Vec<bool>>();
     match (all(&from), all(&to)) {
         (true, true) => return None,
@@ -76,7 +76,8 @@ fn parting(servers: &[ContainerIx], rule: &Rule, harm: WallKind) -> Option<Parti
 /// The most pairs of nodes that one rule is drawn between.
 const MAX_PAIRS: usize = 12;
 
-/// A rule between some nodes and some others: a line between each two, with a cross halfway where it stops.
+/// Draws a rule that is not a full partition: a line for each pair of nodes, with a cross halfway if traffic is
+/// blocked.
 fn crossed(scene: &Scene<'_>, rule: &Rule, harm: WallKind, taken: &mut LabelLayout) -> Wall {
     let servers = scene.cuts.servers.iter().enumerate();
     let places = |group: &crate::sim::Group| -> Vec<usize> {
@@ -122,14 +123,14 @@ fn crossed(scene: &Scene<'_>, rule: &Rule, harm: WallKind, taken: &mut LabelLayo
     }
 }
 
-/// The names of the first of them.
+/// The names of the first four of these servers.
 fn names(scene: &Scene<'_>, side: &[usize]) -> String {
     let names: Vec<&str> =
         side.iter().take(4).map(|&place| scene.members.0[place].name.as_str()).collect();
     names.join(", ")
 }
 
-/// `way`: `out`, `in` or `both`, seen from those inside.
+/// The description of a wall. `way` is `out`, `in` or `both`, as seen from the servers inside.
 fn says(scene: &Scene<'_>, side: &[usize], harm: WallKind, way: &str) -> String {
     let id = match harm {
         WallKind::Stops => "wall-stops",
@@ -171,7 +172,7 @@ fn wall(scene: &Scene<'_>, parting: &Partition, taken: &mut LabelLayout) -> Opti
     Some(wall)
 }
 
-/// What the wall lets through and what it stops, where there is room for it.
+/// Adds arrows and labels for what the wall lets through and what it blocks, where there is room.
 fn signs(
     scene: &Scene<'_>,
     parting: &Partition,

@@ -1,4 +1,4 @@
-//! A node on the stage: its drawing follows its role and state.
+//! Builds the disc of each node on the stage, with the classes, marks and screen reader text for its role and state.
 
 pub use slotlab_protocol::view::disc::{Disc, DiscMark};
 
@@ -14,7 +14,7 @@ use crate::say::{Arg, text, word};
 use crate::shapes::message::Flags;
 use crate::words::order::Arrange;
 
-/// All nodes, in the order of their homes along the ring.
+/// The discs of all nodes, ordered by their angle on the ring.
 pub fn draw(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Disc> {
     let mut discs: Vec<(f64, Disc)> = Vec::new();
     for place in 0..scene.members.0.len() {
@@ -26,7 +26,7 @@ pub fn draw(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Disc> {
         let slots = |at: usize| -> u32 {
             runs.iter().filter(|run| run.owner == Some(at)).map(OwnedSlots::len).sum()
         };
-        // A shard that is one disc is drawn as whoever serves it.
+        // A shard that is one disc is drawn as the node that serves its slots.
         let shown = sharing.iter().copied().max_by_key(|&at| (slots(at), at == place));
         let subject = Subject::new(scene, shown.unwrap_or(place), slots(shown.unwrap_or(place)));
         let seat = scene.layout.seats[place];
@@ -53,7 +53,7 @@ struct Subject<'a> {
     place: usize,
     shard: Option<usize>,
     opinions: Opinions,
-    /// Held to have failed by any observer.
+    /// Whether any observer flags it as FAIL.
     failed: bool,
     master: bool,
     slots: u32,
@@ -116,7 +116,7 @@ impl<'a> Subject<'a> {
         format!("node {role} {}{state}", slot_owners::hue(self.shard))
     }
 
-    /// Whether it is behind the line that is drawn.
+    /// Whether the user has marked it as behind the partition line being drawn.
     fn is_behind(&self) -> bool {
         self.scene.drawing.is_some_and(|draft| draft.marked.contains(&self.member.ix))
     }
@@ -195,7 +195,7 @@ impl<'a> Subject<'a> {
             ProcessState::Up if self.copies() => parts.push(word(lang, "copying")),
             ProcessState::Up => {}
         }
-        // While a line is drawn, who is marked counts, and nothing else.
+        // While a partition line is being drawn, announce only the marking, not the selection.
         if self.scene.selected == Some(self.member.ix) && self.scene.drawing.is_none() {
             parts.push(word(lang, "spoken-selected"));
         }
@@ -206,7 +206,7 @@ impl<'a> Subject<'a> {
     }
 }
 
-/// The letters in which a name fits into a disc of this radius: they are 10 px high.
+/// The typeface in which a name fits into a disc of this radius, taking letters to be 10 px high.
 fn face(name: &str, radius: f64) -> Option<Typeface> {
     [Typeface::MonoBold, Typeface::MonoSmall].into_iter().find(|&face| {
         let half = 5.0;
@@ -215,7 +215,7 @@ fn face(name: &str, radius: f64) -> Option<Typeface> {
     })
 }
 
-/// Who suspects a node, and what is missing for more.
+/// The text of the PFAIL badge: who suspects the node, and how many masters are needed for FAIL.
 pub(crate) fn suspected(scene: &Scene<'_>, opinions: &Opinions) -> String {
     let who = opinions.only.map(|place| scene.members.0[place].name.as_str());
     let args = [

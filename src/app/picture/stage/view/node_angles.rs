@@ -1,4 +1,4 @@
-//! At which angle of the ring each server is at home.
+//! Assigns each server an angle on or outside the ring, based on its role.
 //!
 //! Angles are in degrees, 0 at the top, clockwise, as slots run.
 
@@ -8,7 +8,7 @@ use super::geometry::Point;
 use crate::app::simulation::run::forecast::FutureRole;
 use crate::words::order::Arrange;
 
-/// Where a server is at home.
+/// The position of a server, as an angle on or outside the ring.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum Home {
     /// Seated on the ring at this angle: in the middle of its largest range, if there is room.
@@ -17,12 +17,13 @@ pub enum Home {
     Outside(f64),
 }
 
-/// Masters sit at least so far from each other, if there is room.
+/// The minimum angle between two masters, if there is room.
 const APART: f64 = 34.0;
-/// A replica stands so far before or behind its master, if there is room.
+/// The angle between a replica and its master, if there is room.
 const STEP: f64 = 24.0;
 
-/// A home for each server, in the order of the list; those that are not their `own` host need no room.
+/// The position of each server, in the order of `parts`. A server for which `own` is false shares another's disc and
+/// needs no room.
 pub(crate) fn homes(parts: &[FutureRole], own: &dyn Fn(usize) -> bool, is_low: bool) -> Vec<Home> {
     let mut homes = vec![Home::Ring(0.0); parts.len()];
     let masters = masters(parts);
@@ -90,7 +91,7 @@ fn is_free(angle: f64, taken: &[Home]) -> bool {
     })
 }
 
-/// The home nearest to a master's, where replicas stand, that keeps its distance from those that are `taken`.
+/// The replica position nearest to `master` that keeps its distance from the positions in `taken`.
 pub(crate) fn beside(master: Home, taken: &[Home]) -> Option<Home> {
     let (Home::Ring(angle) | Home::Outside(angle)) = master;
     let near = offsets(3, 360.0).into_iter().map(|offset| (angle + offset).rem_euclid(360.0));
@@ -111,7 +112,7 @@ fn masters(parts: &[FutureRole]) -> Vec<(f64, usize)> {
     if count < 2 {
         return masters;
     }
-    // The widest gap stays where it is: from behind it on, whoever is too near moves on.
+    // Start after the widest gap, and push apart the masters that are too close together.
     let gap = |nth: usize| (masters[(nth + 1) % count].0 - masters[nth].0).rem_euclid(360.0);
     let widest = (0..count).max_by(|&a, &b| gap(a).total_cmp(&gap(b))).unwrap_or(0);
     masters.rotate_left((widest + 1) % count);
@@ -143,8 +144,7 @@ fn isotonic_regression(requested: &[f64]) -> Vec<f64> {
     runs.iter().flat_map(|&(mean, count)| std::iter::repeat_n(mean, count)).collect()
 }
 
-/// How much of the circle a master's replicas may take: as far to both sides as half the way to the
-/// nearer neighbour.
+/// The angle that a master's replicas may span: on both sides, half the distance to the nearer neighbouring master.
 fn sector(masters: &[(f64, usize)], nth: usize) -> f64 {
     let count = masters.len();
     let to = |other: usize| (masters[other % count].0 - masters[nth].0).rem_euclid(360.0);
@@ -165,10 +165,10 @@ fn offsets(count: usize, sector: f64) -> Vec<f64> {
     (0..count).map(|nth| (nth as f64 - (count - 1) as f64 / 2.0) * step - shift).collect()
 }
 
-/// The angle outside the ring that is farthest from everybody: beside the ring rather than above or below
-/// it, where a stage has the least room.
+/// The angle outside the ring that is farthest from all other nodes. The sides are preferred to the top and bottom,
+/// where the stage has the least room.
 fn free(others: &[Home]) -> f64 {
-    /// The ring of the design, in pixels.
+    /// Reference radii for positions on and outside the ring, in pixels.
     const RING: (f64, f64) = (228.0, 306.0);
     let point = |home: Home| match home {
         Home::Ring(angle) => Point::default().polar(angle, RING.0),

@@ -15,9 +15,9 @@ use crate::teach::Evaluated;
 use crate::teach::part_view::{NodeFact, PartView};
 use crate::words::{Millis, NodeId, Slot, Time};
 
-/// For so long a promoted replica is called the new master.
+/// How long a promoted replica is labelled as the new master.
 pub(crate) const NEW_MASTER: Millis = Millis::from_s(60);
-/// So many of a node's latest log entries are searched for its promotion.
+/// The number of a node's latest log entries that are searched for its promotion.
 const RECENT_ENTRIES: usize = 256;
 
 /// When a node was promoted, unless it has restarted or changed its role since.
@@ -102,14 +102,14 @@ impl<'a> NodeFacts<'a> {
         }
     }
 
-    /// What a node has logged in this part, the newest first.
+    /// The facts that a node has logged during this part of the lesson, newest first.
     fn events(&self, ix: ContainerIx) -> impl Iterator<Item = &Fact> {
         let (log, since) = (self.run.log(), self.begin.map_or(0, |begin| begin.log));
         let entries = until(self.run.index().of(ix), log.len()).iter().rev();
         entries.take_while(move |index| since <= **index).filter_map(move |it| log[*it].fact())
     }
 
-    /// In milliseconds.
+    /// The node's latest scheduled election delay, in milliseconds.
     fn election_delay(&self, ix: ContainerIx) -> Option<u64> {
         self.events(ix).find_map(|fact| match fact {
             Fact::ElectionScheduled { delay, .. } => Some(*delay),

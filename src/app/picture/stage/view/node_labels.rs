@@ -13,9 +13,9 @@ use super::node_text::{LabelSource, NodeText};
 use crate::app::view::text_width::Typeface;
 use crate::words::order::Arrange;
 
-/// The most labels among ticks, on a narrow and on a wide stage.
+/// The maximum number of labels when shards are drawn as ticks, on a narrow and on a wide stage.
 const MAX_TICK_LABELS: (usize, usize) = (4, 8);
-/// So many letters are left of a name that has no room.
+/// The number of trailing characters that are kept of a name that does not fit.
 const SHORT_NAME: usize = 5;
 
 pub(crate) fn draw(source: &LabelSource<'_>, stage: &mut Stage, layout: &mut LabelLayout) {
@@ -35,7 +35,7 @@ pub(crate) fn draw(source: &LabelSource<'_>, stage: &mut Stage, layout: &mut Lab
     let mut labels = Vec::new();
     for text in &texts {
         let Some(disc) = disc_of(text.node) else { continue };
-        // A shard's label may stand beyond those of its replicas that have nothing else to say.
+        // A shard's label may be placed beyond replicas that have no label text of their own.
         let is_quiet_replica = |it: &&NodeText| {
             scene.members.master_of(&scene.members.0[it.node]) == Some(text.node)
                 && (it.figure.is_none() && it.state.is_none() && it.badge.is_none())
@@ -73,7 +73,7 @@ struct NodeLabel<'a> {
 }
 
 impl NodeLabel<'_> {
-    /// Its badge and its label, as far as they have room.
+    /// Places the node's badge and label, if they fit.
     fn place(&self, shard: &[&Disc], layout: &mut LabelLayout) -> Vec<Label> {
         let (text, own) = (self.text, [self.disc]);
         if text.badge.is_none() && self.words(text.state.as_ref(), 0, false).is_none() {
@@ -124,7 +124,8 @@ impl NodeLabel<'_> {
         badge.into_iter().chain(label).collect()
     }
 
-    /// The label, shorter with each level. One that the shard shares names the node whose state it gives.
+    /// The label's text, which gets shorter with each `level`. A label shared by a shard names the node whose state it
+    /// gives.
     fn words(
         &self,
         state: Option<&LabelLine>,

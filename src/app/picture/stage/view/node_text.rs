@@ -1,4 +1,4 @@
-//! The text of a node's label: one figure, and a second line for its state, its role or its number of slots.
+//! Chooses the text of a node's label: one figure, and a second line for its state, its role or its number of slots.
 
 use super::label_layout::{LabelLine, LabelWords};
 use super::layout::{Density, is_narrow};
@@ -14,10 +14,10 @@ use crate::sim::service::{Silence, SlotAnswer};
 use crate::teach::part_view::{Detail, PartView};
 use crate::words::Slot;
 
-/// Up to so many shards, a wide stage names the roles and numbers the boundaries.
+/// Up to this many shards, a wide stage names the roles and numbers the slot boundaries.
 const MAX_EXPLAINED_SHARDS: usize = 4;
 
-/// What a label needs besides the scene.
+/// The data that a node's label needs besides the scene.
 #[derive(Default)]
 pub(crate) struct NodeDetails {
     /// Such as "95 keys". None for a replica that has as many as its master.
@@ -31,7 +31,7 @@ pub(crate) struct NodeDetails {
     pub(super) is_promoted: bool,
 }
 
-/// What the labels are made from. Nodes are given by their index in the scene's members.
+/// The inputs of the node labels. Methods identify a node by its index in the scene's members.
 pub(crate) struct LabelSource<'a> {
     pub(crate) scene: &'a Scene<'a>,
     pub(crate) runs: &'a [OwnedSlots],

@@ -1,9 +1,9 @@
-//! What packets travel along: a bent line, or a trail of many points where something is in the way.
+//! The paths along which packets are drawn: a simple curve, or a polyline that leads around a partition wall.
 
 use super::contour::smooth;
 use super::geometry::{Chord, Point};
 
-/// From one node to another.
+/// The path of a packet from one node to another.
 #[derive(Clone, PartialEq, Debug)]
 pub enum PacketPath {
     /// A simple curve, when nothing is in the way.
@@ -33,28 +33,28 @@ impl PacketPath {
             PacketPath::Led(trail) => PacketPath::Led(trail.trimmed(at_start, at_end)),
         }
     }
-    /// Where a packet is that has done this share of the way.
+    /// The point at the fraction `share` of the path.
     pub fn at(&self, share: f64) -> Point {
         match self {
             PacketPath::Bent(chord) => chord.at(share),
             PacketPath::Led(trail) => trail.place(share).0,
         }
     }
-    /// Which way a packet goes there, in degrees clockwise from the right.
+    /// The direction at the fraction `share` of the path, in degrees clockwise from the right.
     pub fn turn(&self, share: f64) -> f64 {
         match self {
             PacketPath::Bent(chord) => chord.turn(share),
             PacketPath::Led(trail) => trail.turn(share),
         }
     }
-    /// The whole line.
+    /// The SVG path data of the whole path.
     pub fn path(&self) -> String {
         match self {
             PacketPath::Bent(chord) => chord.path(),
             PacketPath::Led(trail) => line(&trail.points),
         }
     }
-    /// The part behind a packet and the part ahead of it.
+    /// The SVG path data of the parts before and after the fraction `share`.
     pub fn split(&self, share: f64) -> (String, String) {
         match self {
             PacketPath::Bent(chord) => chord.split(share),
@@ -78,7 +78,7 @@ impl Polyline {
         self.points.windows(2).map(|pair| pair[0].distance(pair[1])).sum()
     }
 
-    /// The point there, and the number of the first one after it.
+    /// The point at the fraction `share` of the length, and the index of the next vertex.
     fn place(&self, share: f64) -> (Point, usize) {
         let mut left = share.clamp(0.0, 1.0) * self.length();
         for (nth, pair) in self.points.windows(2).enumerate() {
@@ -100,7 +100,7 @@ impl Polyline {
 
     fn trimmed(self, at_start: f64, at_end: f64) -> Polyline {
         let length = self.length().max(f64::MIN_POSITIVE);
-        // Discs that touch leave the middle.
+        // If the discs touch, only the midpoint is left.
         let (start, end) = (at_start / length, 1.0 - at_end / length);
         let (start, end) = if start < end { (start, end) } else { (0.5, 0.5) };
         let ((first, next), (last, after)) = (self.place(start), self.place(end));

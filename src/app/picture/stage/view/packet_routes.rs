@@ -1,7 +1,7 @@
-//! The ground that packets cross: bent ways from node to node, led along walls that do not part them.
+//! Routes packet paths between nodes so that they cross a partition wall only when they have to.
 //!
-//! A way over a wall says that something gets through there. Invariant: who is parted from the other crosses a wall
-//! once, and whoever is on the same side never does. A way depends on its ends alone, so that a packet stays on it.
+//! A path across a wall suggests that traffic gets through. So a path between the two sides crosses the wall once, and
+//! a path within one side never does. A path depends only on its endpoints, so that a packet stays on it.
 
 use super::contour;
 use super::geometry::{Chord, Point};
@@ -10,14 +10,14 @@ use super::network_rules::Wall;
 use super::packet_path::{PacketPath, Polyline};
 use crate::words::order::Arrange;
 
-/// What lies between the nodes.
+/// The obstacles on the stage that packet paths and their captions must respect.
 #[derive(Clone, Copy)]
 pub struct PacketRouter<'a> {
     /// The centre of the ring.
     pub center: Point,
-    /// Between the sides of partitions.
+    /// The walls between the sides of partitions.
     pub walls: &'a [Wall],
-    /// What is taken: words avoid it.
+    /// The occupied areas, which captions avoid.
     pub desk: &'a LabelLayout,
 }
 
@@ -26,15 +26,15 @@ pub use self::PacketRouter as Ground;
 
 /// The number of straight segments that approximate a curve for routing.
 const PARTS: u32 = 20;
-/// Where it crosses a wall is looked for in so many.
+/// The number of segments used to locate wall crossings.
 const FINE: usize = 100;
 /// The distance at which a rerouted path runs alongside a wall, in pixels.
 const WALL_OFFSET: f64 = 7.0;
 
-/// Where a way crosses a wall's line.
+/// A point where a path crosses a wall.
 struct Crossing {
     at: Point,
-    /// After which point of the way, and of the line.
+    /// The indexes of the crossing segments in the path and in the wall.
     after: (usize, usize),
 }
 
@@ -60,7 +60,7 @@ impl PacketRouter<'_> {
         let mut led = false;
         for line in self.walls.iter().flat_map(|wall| &wall.lines) {
             let crossings = crossings(&points, line);
-            // An odd one is left: the way to the other side.
+            // With an odd number of crossings the last one stays, because it leads to the other side.
             if let [first, .., last] = &crossings[..crossings.len() / 2 * 2] {
                 let along = along(line, first, last, points[first.after.0]);
                 points.splice(first.after.0 + 1..=last.after.0, along);
@@ -92,7 +92,7 @@ impl PacketRouter<'_> {
     }
 }
 
-/// In the order of the way.
+/// The crossings of two polylines, in their order along `way`.
 fn crossings(way: &[Point], line: &[Point]) -> Vec<Crossing> {
     let mut found = Vec::new();
     for (nth, part) in way.windows(2).enumerate() {
@@ -119,12 +119,12 @@ fn segment_intersection((a, b): (Point, Point), (c, d): (Point, Point)) -> Optio
     (across != 0.0 && both).then_some(on_way)
 }
 
-/// Along a wall's line from one crossing to another, on the side of `inner`.
+/// The points of a detour along a wall from one crossing to another, on the side of `inner`.
 fn along(line: &[Point], first: &Crossing, last: &Crossing, inner: Point) -> Vec<Point> {
     let (one, other) = (first.after.1, last.after.1);
     let (low, high) = (one.min(other), one.max(other));
     let (mut middle, mut falls) = (line[low + 1..=high].to_vec(), other < one);
-    // Round a loop the other way may be shorter.
+    // If the wall is a loop, the other direction may be shorter.
     if line.first() == line.last() && line.len() < 2 * middle.len() {
         (middle, falls) = ([&line[high + 1..], &line[1..=low]].concat(), !falls);
     }

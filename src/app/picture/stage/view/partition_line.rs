@@ -1,8 +1,8 @@
-//! The fence between the two sides of a cut.
+//! Computes the shape of the boundary line (the fence) between the two sides of a network partition.
 //!
-//! It runs as far from both sides as it can. Where that would make several fences of one (others stand between
-//! those who are cut off) it goes closely around them and along ways between them, so that a group is seen as
-//! one; unless no way is free. Absent: what the fence stops, and its words.
+//! The line stays as far from both sides as it can. If other nodes stand between the isolated ones, that would give
+//! several separate lines. It then follows the isolated nodes and free corridors between them closely, so that they
+//! read as one group. The caller draws what the partition blocks, and its labels.
 
 use super::contour;
 use super::contour::Grid;
@@ -32,7 +32,7 @@ struct TightOutline {
 /// A straight line segment.
 type Segment = (Point, Point);
 
-/// So far from a group its fence runs at least and at most, in pixels.
+/// The minimum and maximum distance between a group and its boundary, in pixels.
 const OFF: (f64, f64) = (14.0, 24.0);
 /// How round the line is, in pixels.
 const ROUND: f64 = 14.0;
@@ -66,7 +66,7 @@ impl<'a> PartitionBoundary<'a> {
         self
     }
 
-    /// Whether a place is on the side of those inside.
+    /// Whether a point is on the inner side.
     pub(crate) fn holds(&self, at: Point) -> bool {
         self.value(at).is_some_and(|value| value < 0.0)
     }
@@ -75,14 +75,14 @@ impl<'a> PartitionBoundary<'a> {
         self.close.as_ref().map_or(44.0, |close| close.off * 0.9)
     }
 
-    /// The nodes around which it goes closely: their middles, and from there to beyond the fence, in pixels.
+    /// The nodes that the line follows closely: each one's centre, and a radius in pixels that reaches beyond the line.
     pub(crate) fn rounds(&self) -> Vec<(Point, f64)> {
         let Some(close) = &self.close else { return Vec::new() };
         let inside = self.layout.seats.iter().zip(self.inside).filter(|(_, inside)| **inside);
         inside.map(|(seat, _)| (seat.at, seat.radius + close.off + 6.0)).collect()
     }
 
-    /// Less than zero on the side of those inside; None where no fence is needed any more.
+    /// The field whose zero contour is the boundary. It is negative inside, and `None` where no line is needed.
     fn value(&self, at: Point) -> Option<f64> {
         let ring = &self.layout.ring;
         let rim = ring.radius + ring.out + ring.replica + 24.0;
@@ -121,7 +121,7 @@ fn ways(layout: &Layout, inside: &[bool]) -> Vec<Segment> {
         seats.filter(move |(_, inside)| **inside == which).map(|(seat, _)| seat)
     };
     let (group, others): (Vec<&Seat>, Vec<&Seat>) = (side(true).collect(), side(false).collect());
-    // All ways, the shortest first; one that joins two who have none to each other yet is taken.
+    // Kruskal's algorithm: take the corridors from the shortest on, if they join two groups that are not connected yet.
     let pairs = (0..group.len()).flat_map(|a| (0..a).map(move |b| (a, b)));
     let found = pairs.filter_map(|(a, b)| {
         let ways = way(&layout.ring, group[a].at, group[b].at, &others)?;

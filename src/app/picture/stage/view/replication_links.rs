@@ -1,4 +1,5 @@
-//! Ways between nodes that stay: replication, and from a node outside the ring to the slots it serves.
+//! Draws the permanent lines on the stage: from replicas to masters, from the client to unreachable masters, and from
+//! displaced masters to their slots.
 
 pub use slotlab_protocol::view::rails::{ReplicationRail, Stem};
 
@@ -12,7 +13,7 @@ use crate::say::{Arg, text};
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::words::order::Arrange;
 
-/// From each replica to its master.
+/// The replication line from each replica to its master.
 pub(crate) fn rails(scene: &Scene<'_>) -> Vec<ReplicationRail> {
     let members = &scene.members.0;
     let rail = |(place, member): (usize, &Member)| {
@@ -82,7 +83,7 @@ pub(crate) fn unreachable_master_links(
     masters.into_iter().map(way).collect()
 }
 
-/// The line between two points, moved aside by so many pixels.
+/// The SVG path between two points, shifted sideways by `by` pixels.
 fn beside(a: Point, b: Point, by: f64) -> String {
     let length = a.distance(b).max(1.0);
     let side = Point { x: (b.y - a.y) / length * by, y: (a.x - b.x) / length * by };
@@ -90,7 +91,7 @@ fn beside(a: Point, b: Point, by: f64) -> String {
     format!("M{}L{}", moved(a), moved(b))
 }
 
-/// From masters that do not sit on their slots to the nearest of them.
+/// A line from each master that is not drawn on its slots to its nearest slot range.
 pub(crate) fn stems(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Stem> {
     let ring = &scene.layout.ring;
     let stem = |(place, seat): (usize, &Seat)| {
@@ -102,7 +103,7 @@ pub(crate) fn stems(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Stem> {
         }
         let foot = |run: &OwnedSlots| {
             let (from, to) = (angle_of(run.first), angle_of(run.last + 1));
-            // A little inside the run, so that the whole stem stands on it.
+            // Stay a little inside the range, so that the full width of the line ends on it.
             let edge = ((to - from) / 2.0).min(2.0);
             let angle = nearest(seat.angle, from + edge, to - edge);
             let off = if seat.on_ring { 0.0 } else { ring.band / 2.0 - 1.0 };

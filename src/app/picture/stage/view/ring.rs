@@ -1,4 +1,4 @@
-//! The ring: 16,384 slots as arcs, and the numbers along them.
+//! Draws the 16,384 slots as arcs of the ring, with labels for range boundaries, migrating slots and unassigned slots.
 
 #[doc(hidden)]
 pub use slotlab_protocol::view::ring::Curved;
@@ -20,7 +20,7 @@ use crate::protocol::view::stage::Stage;
 use crate::say::{Arg, text, word};
 use crate::sim::service::{Silence, SlotAnswer};
 
-/// A hair of stage between two arcs, in degrees.
+/// Half the gap between two arcs, in degrees.
 const GAP: f64 = 0.35;
 /// With more ranges, only slot 0 is numbered.
 const MAX_NUMBERED_RANGES: usize = 12;
@@ -67,8 +67,7 @@ const MIN_ARC_DEGREES: f64 = 2.4;
 /// With more ranges than this, there is no room to widen the narrow ones.
 const MAX_WIDENED_RANGES: usize = 32;
 
-/// From which angle to which each run is drawn: as its slots lie, but that the narrowest take a little from their
-/// neighbours.
+/// The start and end angle of each range. Ranges narrower than `MIN_ARC_DEGREES` are widened at the expense of their neighbours.
 pub(super) fn spans(runs: &[OwnedSlots]) -> Vec<(f64, f64)> {
     let mut spans: Vec<(f64, f64)> =
         runs.iter().map(|run| (angle_of(run.first), angle_of(run.last + 1))).collect();
@@ -148,7 +147,7 @@ fn migration_arcs(scene: &Scene<'_>, taken: &mut LabelLayout) -> (Vec<MigrationA
     (ways, labels)
 }
 
-/// A line across the band, from so far inside its middle to so far outside.
+/// A radial line across the band, between the offsets `inner` and `outer` from the ring's radius.
 pub(super) fn across(ring: &Ring, angle: f64, inner: f64, outer: f64) -> String {
     let end = |by: f64| ring.center.polar(angle, ring.radius + by).svg();
     format!("M{}L{}", end(inner), end(outer))
@@ -213,7 +212,7 @@ fn unassigned_range(
     if to - from < wide {
         return None;
     }
-    // First where the mock has it: between a master's seat in the middle and the end of its range.
+    // Prefer a position between the middle of the range, where a master would sit, and its end.
     let spots = [0.77, 0.23, 0.7, 0.84, 0.3, 0.16, 0.5].map(|share| from + (to - from) * share);
     let middle =
         spots.into_iter().map(|at| at.clamp(from + wide / 2.0, to - wide / 2.0)).find(|&at| {
@@ -242,7 +241,7 @@ fn pieces(center: Point, radius: f64, middle: f64, wide: f64) -> Vec<Area> {
     (0..=count).map(piece).collect()
 }
 
-/// Inside the ring at this angle, a little higher or lower, then farther in, then outside.
+/// Candidate label positions at this angle: inside the ring, shifted up or down, then outside, then farther in.
 fn beside_slot(ring: &Ring, angle: f64) -> Vec<LabelSpot> {
     let half = ring.band / 2.0;
     let spot = |(off, shift): (f64, f64)| {

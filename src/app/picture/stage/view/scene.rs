@@ -1,4 +1,4 @@
-//! All that the stage and each thing on it are drawn from.
+//! `Scene`: the inputs from which the stage and everything on it are drawn.
 
 pub use slotlab_protocol::view::stage::Seated;
 
@@ -16,30 +16,30 @@ use crate::say::Lang;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::Service;
 
-/// What the stage is drawn from.
+/// The inputs for drawing the stage.
 #[derive(Clone, Copy, Debug)]
 pub struct Scene<'a> {
     /// The servers.
     pub members: &'a Members<'a>,
-    /// What each of them is, by its place.
+    /// The role of each server, by its index.
     pub parts: &'a [FutureRole],
-    /// Where they stand.
+    /// The positions of the ring and the servers.
     pub layout: &'a Layout,
-    /// Each one's shard, which is its hue.
+    /// The shard number of each server, which determines its colour.
     pub shards: &'a [Option<usize>],
-    /// What clients get.
+    /// The answers that clients get for each slot.
     pub service: &'a Service,
     /// The links that network rules block.
     pub cuts: &'a BlockedLinks,
     /// The stage's width and height, in pixels.
     pub size: (f64, f64),
-    /// What is marked.
+    /// The selected node.
     pub selected: Option<ContainerIx>,
     /// The names of keys pinned to the ring, and their slots.
     pub keys: &'a [(String, u16)],
-    /// Where commands come from.
+    /// The sign from which commands are drawn.
     pub client: &'a ClientSign,
-    /// The line between nodes that is being drawn.
+    /// The partition line that the user is drawing.
     pub drawing: Option<&'a PartitionDraft>,
     /// The slots that the user has picked up from the ring, to move them to another master.
     pub hand: Option<&'a SlotSelection>,
@@ -47,12 +47,12 @@ pub struct Scene<'a> {
     pub trips: &'a [MigratingRange],
     /// Whether an application keeps writing.
     pub writing: bool,
-    /// In which language.
+    /// The language of the labels.
     pub lang: Lang,
 }
 
 impl Scene<'_> {
-    /// Whether rules of the network part two servers, in one direction at least.
+    /// Whether network rules block traffic between two servers in at least one direction.
     pub fn is_cut(&self, one: usize, other: usize) -> bool {
         self.cuts.blocks(one, other) || self.cuts.blocks(other, one)
     }
@@ -72,8 +72,8 @@ impl Scene<'_> {
     pub(crate) fn observers(&self) -> Observers<'_> {
         Observers { members: self.members, service: self.service }
     }
-    /// Where the upper edge of a tip has its middle: below what it speaks of, or above it where there is
-    /// no room below; never over the edge.
+    /// The centre of a tooltip's top edge. The tooltip is below its subject, or above it if there is no room, and stays
+    /// inside the stage.
     pub fn tip_at(&self, at: Point, radius: f64) -> (f64, f64) {
         /// Half of the widest tip, and its height, in pixels.
         const HALF: f64 = 140.0;

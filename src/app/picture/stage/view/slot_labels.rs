@@ -22,7 +22,7 @@ use crate::words::Slot;
 use crate::words::order::Arrange;
 
 const MAX_SLOTS: usize = 8;
-/// Further keys of a slot are counted.
+/// The maximum number of keys named in one slot's label. The rest are only counted.
 const MAX_KEYS: usize = 3;
 const MAX_KEY_WIDTH: f64 = 124.0;
 

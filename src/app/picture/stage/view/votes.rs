@@ -10,7 +10,7 @@ use crate::say::{Lang, text, word};
 use crate::shapes::Fact;
 use crate::shapes::spec::ContainerIx;
 
-/// So many of a node's latest log entries are searched for votes.
+/// The number of a node's latest log entries that are searched for votes.
 const RECENT_ENTRIES: usize = 4096;
 
 pub(super) struct Election {

@@ -12,7 +12,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::story::{ChapterKind, Fault, Story, StoryOutcome};
 use crate::words::Time;
 
-/// One round of the application's keys.
+/// The number of calls that count as recent: one round over the application's keys.
 const RECENT_CALLS: usize = 12;
 
 struct Explanation<'a> {
@@ -42,7 +42,7 @@ impl Explanation<'_> {
         self.text.0.extend(rich::text(self.lang, id, args).0);
     }
 
-    /// Returns the ID of the headline.
+    /// Writes the explanation, and returns the message ID of the headline.
     fn write(&mut self, incident: Option<Incident>) -> &'static str {
         let (lang, run) = (self.lang, self.run);
         let impact = incident.and_then(|it| it.impact(run));
@@ -92,7 +92,7 @@ impl Explanation<'_> {
         title
     }
 
-    /// Whether one of the latest calls failed, of those after this time.
+    /// Whether any of the recent calls that started after `since` failed.
     fn has_errors_since(&self, state: &ClientState, since: Option<Time>) -> bool {
         let calls = self.run.application_calls().rev().take(RECENT_CALLS);
         calls.filter(|it| it.client == state.id && since < Some(it.started_at)).any(has_failed)
@@ -106,7 +106,7 @@ impl Explanation<'_> {
         "application-writing"
     }
 
-    /// Whether the cached map knows of the takeover, and if not, why.
+    /// Explains whether the client's cached slot map reflects the failover, and if not, why.
     fn slot_map(&mut self, state: &ClientState, story: &Story) {
         let StoryOutcome::TookOver { by, at } = story.outcome else { return };
         let Some(range) = story.slots.first().and_then(|it| state.range_of(it.0)) else { return };
@@ -137,7 +137,7 @@ impl Explanation<'_> {
         }
     }
 
-    /// Says what a call has long been waiting for; false if none has.
+    /// Explains what a long-pending call is waiting for. Returns false if there is no such call.
     fn pending_call(&mut self, state: &ClientState) -> bool {
         let now = self.run.world().now();
         let Some(call) = state.waiting.as_ref().filter(|it| it.since + LONG_WAIT < now) else {

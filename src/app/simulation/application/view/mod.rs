@@ -1,4 +1,4 @@
-//! What the page shows of the application.
+//! View data for the simulated client application: its panel, and its lines in summaries and the log.
 
 mod headline;
 pub(crate) mod outcomes;

@@ -1,4 +1,5 @@
-//! The application's downtime and flagged writes in a failure's summary, and in the log.
+//! Formats the application's downtime and problem writes, such as those applied twice, for a failure's summary and for
+//! the log.
 
 use super::wording;
 use crate::app::simulation::run::Run;
@@ -19,8 +20,8 @@ pub(crate) fn summary_rows(lang: Lang, run: &Run, story: &Story) -> Vec<(String,
     [downtime].into_iter().chain(flags).collect()
 }
 
-/// The same as sentences, each after a space. They have no running number, which a screen reader
-/// would announce again and again.
+/// The application's downtime and flagged writes as sentences, each preceded by a space. They contain no running
+/// counter, which a screen reader would announce again and again.
 pub(crate) fn summary_text(lang: Lang, run: &Run, story: &Story) -> String {
     let Some(impact) = Incident::of(run, story).impact(run) else { return String::new() };
     let downtime = match impact.downtime {

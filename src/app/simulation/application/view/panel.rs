@@ -28,7 +28,7 @@ use crate::words::order::Arrange;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// Rarer errors share one row.
+/// The number of distinct errors that get their own row. Rarer errors share one row.
 const MAX_ERRORS: usize = 4;
 const SNIPPET_SEEDS: usize = 3;
 

@@ -1,4 +1,4 @@
-//! The names of clients, downtimes and flagged writes, as every part of the page words them.
+//! Formats client names, downtimes and flagged writes, so that all parts of the page use the same wording.
 
 use crate::app::simulation::run::incident::Downtime;
 use crate::client::{ClientConfig, Library, OptionValue, Preset};
@@ -44,7 +44,7 @@ pub(crate) fn library(lang: Lang, preset: &Preset) -> String {
     }
 }
 
-/// `Lettuce 6.8, RedisURI.timeout 1 s`
+/// Formats a client with its changed options, such as `Lettuce 6.8, RedisURI.timeout 1 s`.
 pub(crate) fn client(lang: Lang, config: &ClientConfig) -> String {
     let mut title = library(lang, config.preset());
     if let Some(name) = requested_name(config) {
@@ -68,7 +68,7 @@ pub(crate) fn value(lang: Lang, value: OptionValue) -> String {
     }
 }
 
-/// The message `id`, which has a variant for each flag.
+/// Formats the message `id`, which has a variant for each write flag.
 pub(crate) fn flag(lang: Lang, id: &str, (flag, count): (WriteFlag, usize)) -> String {
     let variant = match flag {
         WriteFlag::AppliedTwice => "twice",

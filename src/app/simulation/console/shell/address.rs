@@ -1,6 +1,6 @@
-//! Addresses: where servers are reached, and which server is behind an address.
+//! Resolves addresses: the address of a server, and the server behind an address.
 //!
-//! Pure: they follow from the project. Whether anybody answers is another matter.
+//! The results depend only on the project's spec, not on whether a server is running.
 
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Namespace, NamespaceIx, Program};
@@ -39,7 +39,7 @@ pub fn published(spec: &Spec, ix: ContainerIx) -> Option<u16> {
     forwards.iter().find(|own| own.container_port == port).map(|own| own.host_port)
 }
 
-/// The server that a client means in `from`, by an IP address or a name, and a port.
+/// The server that a client in `from` reaches with this host (an IP address or a name) and port.
 pub fn server_at(spec: &Spec, from: Place, host: &str, port: u16) -> Option<ContainerIx> {
     let here = match from {
         Place::Host => None,
@@ -85,7 +85,7 @@ pub(crate) fn may_name(
     LOCAL_HOSTS.contains(&host) || is(own, host) || is_on_host && is_machine
 }
 
-/// Where a port of the host leads: into a container, or to the host's own network.
+/// The namespace and port that a port of the host leads to: in a container, or in the host's own network.
 fn on_host(spec: &Spec, port: u16) -> Option<(Option<NamespaceIx>, u16)> {
     forwarded(spec, port).or_else(|| {
         let host = spec.namespaces.iter().position(|own| own.owner.is_none())?;
@@ -109,8 +109,8 @@ fn namespace(spec: &Spec, ix: ContainerIx) -> Option<&Namespace> {
     spec.namespaces.get(usize::from(spec.container(ix)?.namespace.0))
 }
 
-/// Addresses at which all servers reach each other, so that a cluster can be made of them; and whether
-/// they are loopback's, which only holds where they share a network.
+/// The addresses at which all servers reach each other, as needed for `--cluster create`. They are loopback addresses
+/// only where the servers share a network namespace.
 pub fn for_a_cluster(spec: &Spec) -> Vec<String> {
     let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
     let homes = servers.iter().filter_map(|&ix| spec.container(ix)).map(|own| own.namespace);

@@ -1,7 +1,7 @@
-//! Whether the server that the learner talks to will answer; if not, why, and since when.
+//! Determines whether the server that the console talks to will answer, and if not, why and since when.
 //!
-//! It is the truth about the way there, not what `redis-cli` knows: behind a cut that one just waits.
-//! Absent: a server that answers late (CLIENT PAUSE, DEBUG SLEEP), for waiting is right there.
+//! This uses the true state of the network, not what `redis-cli` knows: behind a partition, that just waits. A server
+//! that only answers late (CLIENT PAUSE, DEBUG SLEEP) counts as available, because waiting is correct there.
 
 use super::address;
 use crate::app::simulation::console::terminal::command;
@@ -40,7 +40,7 @@ pub fn awaited(run: &Run, client: ClientId) -> Option<ContainerIx> {
     silence_reason(run, view.place, node).map(|_| node)
 }
 
-/// Since when it is so: when the server ended or froze, or when the rule was made that cuts the way.
+/// The time at which the server became unavailable: when it exited or froze, or when the blocking rule was added.
 pub fn since(run: &Run, at: Place, node: ContainerIx, why: Silence) -> Time {
     let log = run.log();
     let is = |what: &What| match (why, what) {

@@ -1,8 +1,8 @@
-//! What a single command means, for the commands that the console shows in its own way: a `redis-cli` with its prompt,
-//! Docker's progress table, logs that go on, and entering a container.
+//! Parses a shell line into one of the commands that the console displays specially: a `redis-cli` with its prompt,
+//! Docker's progress table, followed logs, and entering a container.
 //!
-//! Every other line runs in the world's shell. The answers for `cat`, `ls` and pipes serve only recordings of version 1,
-//! whose lines have no script behind them.
+//! Every other line runs in the simulated shell. The results for `cat`, `ls` and pipes are only for recordings of
+//! version 1, whose lines are not followed by a script.
 
 pub use crate::sim::terminal::docker::args::DockerTool;
 #[doc(hidden)]
@@ -20,27 +20,27 @@ use crate::sim::terminal::Failure;
 use crate::sim::terminal::docker::args::Invocation;
 use crate::sim::terminal::docker::containers;
 
-/// A command, and what its output goes through.
+/// A command and the filters that its output is piped through.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PipedCommand {
-    /// What runs.
+    /// The first command of the pipeline.
     pub command: ConsoleCommand,
-    /// `| grep master | wc -l`
+    /// The later stages, such as `| grep master | wc -l`.
     pub filters: Vec<Filter>,
 }
 
-/// What a command is.
+/// A parsed console command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ConsoleCommand {
-    /// `redis-cli` with these words after its name.
+    /// A call of `redis-cli`.
     Cli {
         /// Where it runs.
         at: Place,
         /// Its arguments.
         argv: Vec<String>,
-        /// What is piped into it.
+        /// The text that is piped into it.
         stdin: Option<String>,
-        /// Whether it has a terminal: without one it is answered in raw text and asks nothing.
+        /// Whether it has a terminal. Without one it prints raw replies and asks no questions.
         terminal: bool,
     },
     /// A Docker command that changes the state of containers, such as `stop` or `up`.
@@ -59,24 +59,24 @@ pub enum ConsoleCommand {
     Help,
     /// `cat nodes.conf`, as it is in the server's folder.
     NodesConf(ContainerIx),
-    /// The answer is known at once, and is a program's own.
+    /// A command whose output is known at once, with that output.
     Says(String),
-    /// There is no such program here, or none that does that.
+    /// The program or its subcommand is not simulated.
     Unknown(Unknown),
 }
 
 /// Why a line is not understood.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Unknown {
-    /// A program that is not there.
+    /// A program that does not exist.
     Program(String),
     /// A command for Redis, typed into a shell.
     Redis(String),
-    /// A command of Docker that does nothing here, as `docker compose build`.
+    /// A Docker command that is not simulated, such as `docker compose build`.
     Docker(String),
 }
 
-/// Words that only a shell's line begins with, besides the names of its programs.
+/// First words that mark a line as a shell command, besides the names of the simulated shell's programs.
 const SHELL_WORDS: [&str; 45] = [
     "redis-cli",
     "docker",
@@ -125,7 +125,7 @@ const SHELL_WORDS: [&str; 45] = [
     "redis-trib.rb",
 ];
 
-/// Whether a line is a shell's, whoever it is typed to. At the prompt of `redis-cli` anything else is for the node.
+/// Whether a line is a shell command, wherever it is typed. At a `redis-cli` prompt, any other line goes to the node.
 pub fn is_for_a_shell(line: &str) -> bool {
     let line = line.trim_start().trim_start_matches("$ ");
     let first = line.split_whitespace().next().unwrap_or_default();
@@ -168,7 +168,7 @@ pub(super) fn directive_of(line: &str) -> Option<String> {
     Some(format!("{} {args}", known.name))
 }
 
-/// The command line without the words that only start the program behind them.
+/// Strips a leading wrapper, such as `sudo` or `exec`, from a command line.
 pub(super) fn without_wrapper(words: &[String]) -> &[String] {
     match words {
         [first, rest @ ..] if ["sudo", "$", "#", "exec", "winpty"].contains(&first.as_str()) => {
@@ -178,7 +178,7 @@ pub(super) fn without_wrapper(words: &[String]) -> &[String] {
     }
 }
 
-/// What a line means, typed at a shell in `at`. Of several commands (`a && b`) the first.
+/// Parses a line that is typed into a shell in `at`. Of several commands (`a && b`), only the first is read.
 pub fn read(line: &str, spec: &Spec, at: Place) -> Option<PipedCommand> {
     let stages = pipelines(line).into_iter().next()?;
     let mut stdin = None;
@@ -195,7 +195,7 @@ pub fn read(line: &str, spec: &Spec, at: Place) -> Option<PipedCommand> {
     Some(PipedCommand { command: piped(command, stdin, !filters.is_empty()), filters })
 }
 
-/// What a command is when others stand before or behind it.
+/// Adjusts a command for its place in a pipeline: piped input or output leaves `redis-cli` without a terminal.
 fn piped(command: ConsoleCommand, input: Option<String>, output: bool) -> ConsoleCommand {
     match command {
         ConsoleCommand::Cli { at, argv, stdin, terminal } => {
@@ -206,7 +206,7 @@ fn piped(command: ConsoleCommand, input: Option<String>, output: bool) -> Consol
     }
 }
 
-/// What `echo yes` hands on.
+/// The output of `echo`, `printf` or `yes` at the start of a pipeline.
 fn echoed(words: &[String]) -> Option<String> {
     let (name, words) = words.split_first()?;
     let words = words.strip_prefix(&["-e".to_owned()]).unwrap_or(words);
@@ -218,7 +218,7 @@ fn echoed(words: &[String]) -> Option<String> {
     }
 }
 
-/// What a program does that is called with these words.
+/// Parses one command from its words.
 pub fn of_words(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
     let words = without_wrapper(words);
     let Some((name, rest)) = words.split_first() else {
@@ -278,7 +278,7 @@ fn docker(words: &[String], spec: &Spec) -> Result<ConsoleCommand, Failure> {
     }
 }
 
-/// What a command means that is run in a container.
+/// Parses a command that `docker exec` runs in a container.
 fn in_container(ix: ContainerIx, words: &[String], spec: &Spec, tty: bool) -> ConsoleCommand {
     match of_words(words, spec, Place::Container(ix)) {
         ConsoleCommand::Cli { at, argv, stdin, terminal } => {
@@ -297,7 +297,7 @@ fn in_container(ix: ContainerIx, words: &[String], spec: &Spec, tty: bool) -> Co
     }
 }
 
-/// Letters that make a line more than one program with its words.
+/// Characters that make a line a script rather than one program with its arguments.
 const SCRIPTED: [char; 8] = ['|', ';', '&', '$', '`', '\n', '<', '>'];
 
 /// `sh -c "redis-cli ..."`, or a shell in a container.
@@ -341,7 +341,7 @@ fn cat(words: &[String], at: Place) -> ConsoleCommand {
     }
 }
 
-/// What lies in a server's folder; on the host, the project.
+/// The output of `ls`: the files in a server's folder, or on the host those of the project.
 fn ls(at: Place, spec: &Spec) -> ConsoleCommand {
     let Place::Container(ix) = at else {
         return ConsoleCommand::Says("docker-compose.yml\n".into());
@@ -355,7 +355,7 @@ fn ls(at: Place, spec: &Spec) -> ConsoleCommand {
     ConsoleCommand::Says(files.trim_end().to_owned() + "\n")
 }
 
-/// `hostname -i`: the shortest way to an address.
+/// The output of `hostname -i`: the container's IP address.
 fn hostname(at: Place, spec: &Spec) -> ConsoleCommand {
     let address = match at {
         Place::Host => None,

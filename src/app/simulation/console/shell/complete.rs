@@ -1,6 +1,6 @@
-//! What the Tab key makes of a line: commands, their options, and the names that a command takes.
+//! Tab completion for the console: commands, their options, and names such as containers, ports and keys.
 //!
-//! Pure. Absent: files, and options of Docker.
+//! File names and Docker's options are not completed.
 
 use super::address;
 use super::usage::TABLE;
@@ -11,8 +11,7 @@ use crate::shapes::spec::Container;
 use crate::words::order::Gather;
 use std::collections::BTreeSet;
 
-/// The lines that `line` may become, in the order of the key; `redis`: whether it is for `redis-cli`'s own
-/// prompt.
+/// The completions of `line`, in the order in which Tab cycles through them. `redis` is true at a `redis-cli` prompt.
 pub fn lines(run: &Run, line: &str, redis: bool) -> Vec<String> {
     let start = line.rfind(char::is_whitespace).map_or(0, |at| at + 1);
     let (before, stem) = line.split_at(start);
@@ -32,7 +31,7 @@ pub fn lines(run: &Run, line: &str, redis: bool) -> Vec<String> {
     found.into_iter().map(whole).collect()
 }
 
-/// What Docker calls the servers whose names on the ring begin so: 7001 is `redis-master-1` there.
+/// The Docker names of the servers whose name on the ring begins with `stem`, such as `redis-master-1` for 7001.
 fn shown(run: &Run, words: &[&str], stem: &str) -> Vec<String> {
     let spec = run.world().spec();
     let name: fn(&Container) -> &String = match words {
@@ -47,7 +46,7 @@ fn shown(run: &Run, words: &[&str], stem: &str) -> Vec<String> {
     meant.map(|ix| name(&spec.containers[usize::from(ix.0)]).clone()).collect()
 }
 
-/// Commands of Redis that begin so, in the letters that were typed.
+/// The Redis commands that begin with `line`, in lowercase unless the line has capitals.
 fn commands(line: &str) -> Vec<String> {
     let small = !line.contains(char::is_uppercase);
     let names = if line.trim().is_empty() { Vec::new() } else { help::complete(line) };
@@ -55,7 +54,7 @@ fn commands(line: &str) -> Vec<String> {
     names.into_iter().map(cased).collect()
 }
 
-/// Keys that the nodes have, as far as there are few.
+/// Up to 64 keys on the nodes that begin with `stem`.
 fn keys(run: &Run, stem: &str) -> Vec<String> {
     const MAX: usize = 64;
     let nodes = run.world().nodes();
@@ -65,7 +64,7 @@ fn keys(run: &Run, stem: &str) -> Vec<String> {
     all.into_iter().collect()
 }
 
-/// The words that may stand after these.
+/// The words that may follow `words` in a shell line.
 fn next(run: &Run, words: &[&str]) -> Vec<String> {
     let spec = run.world().spec();
     let owned = |words: &[&str]| words.iter().map(|word| (*word).to_owned()).collect::<Vec<_>>();

@@ -1,4 +1,5 @@
-//! Which lines the console carries out with actions of their own. All others are scripts for the world's shell.
+//! Decides which shell lines the console carries out directly, with actions of their own. All others run as scripts in
+//! the simulated shell.
 
 use super::command::{ConsoleCommand, DockerTool, Unknown, Verb, of_words, without_wrapper};
 use crate::shell::{literal_command, program};
@@ -30,9 +31,9 @@ const BOOT_OPTIONS: [&str; 7] =
 const ALSO_IN_SHELL: [&str; 9] =
     ["time", "sort", "type", "wait", "eval", "command", "watch", "exec", "reset"];
 
-/// The Docker command that a line consists of.
+/// Parses a line that consists of one Docker command.
 pub fn docker_call(line: &str) -> Option<Invocation> {
-    // Other lines do not wait for the shell's parser, which the page loads later.
+    // Check for "docker" first, so that other lines do not wait for the shell's parser, which loads later.
     let words = line.contains("docker").then(|| literal_command(line))??;
     let words = without_wrapper(&words);
     ["docker", "docker-compose"]
@@ -47,7 +48,7 @@ pub(crate) fn is_plain_up(line: &str) -> bool {
     })
 }
 
-/// Whether a line needs nothing of a shell.
+/// Whether a line can be carried out directly, without the simulated shell.
 pub(super) fn is_direct(world: &World, line: &str, at: Place) -> bool {
     let Some(words) = literal_command(line) else { return false };
     let (call, words) = (docker_call(line), without_wrapper(&words));
@@ -59,7 +60,7 @@ pub(super) fn is_direct(world: &World, line: &str, at: Place) -> bool {
             return false;
         }
     }
-    // What `docker exec` runs.
+    // For `docker exec`, the command that it runs.
     let inner = call
         .as_ref()
         .filter(|call| call.verb == "exec")

@@ -1,4 +1,4 @@
-//! `SLOTLAB KILL 7001`: the faults of `slotlab serve`, typed into the console.
+//! Runs the fault directives of `slotlab serve` that are typed into the console, such as `SLOTLAB KILL 7001`.
 
 use super::command::directive_of;
 use super::{LineEffect, LineResult, ShellReply, says};

@@ -1,9 +1,9 @@
-//! The shell of the console: `redis-cli`, `docker` and `docker compose`, as one types them.
+//! Interprets the console's shell lines, such as `redis-cli`, `docker` and `docker compose`.
 //!
-//! A line is an action of the run that changes nothing ([`Action::Shell`]); what it does are the actions
-//! that follow: a script for the world's shell, or for a single command its own ones (`direct`). What the latter
-//! prints is no part of the recording: it is made from the line and the moment at which it was typed.
-//! Absent: words of ours; a [`ShellReply`] says which ones are needed.
+//! A line is recorded as an action that changes nothing ([`Action::Shell`]). Its effects are the actions that follow: a
+//! script for the simulated shell, or for a simple command its own actions (see `direct`). The output of the latter is
+//! not recorded, but derived from the line and the time at which it was typed. Translated messages are not produced
+//! here; a [`ShellReply`] says which ones the view needs.
 
 pub mod address;
 pub mod availability;
@@ -32,21 +32,21 @@ use crate::sim::{Action, Place, World};
 use command::{ConsoleCommand, PipedCommand};
 use pipe_filters::Filter;
 
-/// What comes of a line.
+/// The result of a shell line.
 #[derive(Clone, PartialEq, Debug)]
 pub struct LineResult {
-    /// What the shell prints.
+    /// The output that the shell prints.
     pub reply: ShellReply,
-    /// What it does.
+    /// The line's effect on the simulation or the console.
     pub then: LineEffect,
 }
 
-/// What a line does.
+/// The effect of a shell line.
 #[derive(Clone, PartialEq, Debug)]
 pub enum LineEffect {
-    /// Nothing to the cluster.
+    /// The line only prints.
     Nothing,
-    /// These, one after the other.
+    /// These actions are applied in order.
     Act(Vec<Action>),
     /// A shell in a container begins.
     Enter(ContainerIx),
@@ -57,8 +57,8 @@ pub enum LineEffect {
 /// Ctrl-C, as a terminal sends it.
 pub const INTERRUPT: &str = "\u{3}";
 
-/// Where a shell's line runs: in the shell that has the keyboard. Without one, `redis-cli` runs where the prompt's does,
-/// and everything else on the host.
+/// The place where a shell line runs: that of the foreground shell. Without one, a `redis-cli` line runs where the
+/// prompt's `redis-cli` does, and everything else on the host.
 pub fn place(run: &Run, front: Foreground, line: &str) -> Place {
     let mut words = line.split_whitespace();
     let is_cli = words.clone().any(|word| word.ends_with("-cli"))
@@ -89,7 +89,7 @@ pub fn prompt(spec: &Spec, at: Place) -> String {
     }
 }
 
-/// The same with the shell's working directory.
+/// The prompt of a shell, with its current working directory.
 pub(crate) fn current_prompt(world: &World, at: Place) -> String {
     let usual = prompt(world.spec(), at);
     world.shell_session(at).map_or_else(
@@ -98,7 +98,7 @@ pub(crate) fn current_prompt(world: &World, at: Place) -> String {
     )
 }
 
-/// What comes of `line`, typed at a shell in `at` at the run's cursor.
+/// The result of typing `line` into a shell in `at`, at the run's cursor.
 pub fn answer(run: &Run, line: &str, at: Place) -> LineResult {
     if line == INTERRUPT
         || command::directive_of(line).is_some()
@@ -112,7 +112,7 @@ pub fn answer(run: &Run, line: &str, at: Place) -> LineResult {
     }
 }
 
-/// What comes of a line that no script follows.
+/// The result of a line that the console handles directly, without a script.
 pub(crate) fn direct_answer(run: &Run, line: &str, at: Place) -> LineResult {
     if let Some(result) = directive::answer(run, line) {
         return result;
@@ -178,7 +178,7 @@ fn says(reply: ShellReply) -> LineResult {
     LineResult { reply, then: LineEffect::Nothing }
 }
 
-/// What is left of a text behind a pipe.
+/// Passes a text through the filters of a pipeline.
 pub fn filtered(text: String, filters: &[Filter]) -> String {
     if filters.is_empty() || text.is_empty() {
         return text;

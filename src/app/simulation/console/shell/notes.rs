@@ -3,7 +3,7 @@
 use crate::say::{Arg, Lang, text, word};
 use crate::shell::NOTE_PREFIX;
 
-/// What to do instead of a program that is not simulated.
+/// Programs that are not simulated, with the id of the message that suggests an alternative.
 const ALTERNATIVES: [(&[&str], &str); 6] = [
     (&["redis-benchmark", "memtier_benchmark"], "shell-instead-benchmark"),
     (&["vi", "vim", "nano", "code", "notepad", "git", "curl", "wget"], "shell-instead-editor"),
@@ -13,16 +13,17 @@ const ALTERNATIVES: [(&[&str], &str); 6] = [
     (&["make"], "shell-instead-make"),
 ];
 
-/// A line of the simulator's own. The released `Output` has only bytes, so the shell encodes it after [`NOTE_PREFIX`].
+/// A line from the simulator itself. The released `Output` has only bytes, so the shell encodes it after
+/// [`NOTE_PREFIX`].
 pub(crate) enum Note<'a> {
-    /// A command or a feature.
+    /// A command or a feature that is not simulated.
     NotSimulated(&'a str),
     /// A message's id and arguments.
     Message(&'a str, Vec<(&'a str, &'a str)>),
 }
 
 impl Note<'_> {
-    /// None if a program printed the line.
+    /// Decodes a line of terminal output; `None` if a program printed it.
     pub(crate) fn decode(line: &str) -> Option<Note<'_>> {
         let line = line.strip_prefix(NOTE_PREFIX)?.trim_end_matches('\n');
         if let Some(what) = line.strip_suffix(": not simulated").filter(|it| !it.contains('\t')) {
@@ -34,7 +35,7 @@ impl Note<'_> {
     }
 }
 
-/// The sentence that a line of a terminal stands for; None if a program printed it.
+/// Translates a line that the simulator printed into a terminal; `None` if a program printed it.
 pub fn localize(lang: Lang, line: &str) -> Option<String> {
     match Note::decode(line)? {
         Note::NotSimulated(what) => Some(not_simulated(lang, what)),

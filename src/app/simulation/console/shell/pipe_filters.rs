@@ -1,5 +1,5 @@
-//! The stages of a pipe in recordings of version 1, which hold a command's unfiltered output. The shell's own programs
-//! filter it.
+//! Pipeline filters for recordings of version 1, which hold a command's unfiltered output. The simulated shell's
+//! programs do the filtering.
 
 use crate::shapes::start::Start;
 use crate::shell::{Pause, ScriptRun, not_simulated};
@@ -9,11 +9,11 @@ use crate::shell::{Pause, ScriptRun, not_simulated};
 pub enum Filter {
     /// `grep -F [-i] [-v] -e WORD...`
     Grep {
-        /// Any of these.
+        /// The strings to search for; a line matches if it contains any.
         words: Vec<String>,
-        /// Whether capitals are as good as small letters.
+        /// Whether case is ignored (`-i`).
         any_case: bool,
-        /// Only lines without them.
+        /// Whether only lines that do not match are kept (`-v`).
         without: bool,
     },
     /// `head -n 5`
@@ -34,7 +34,7 @@ impl Filter {
         (!words.is_empty()).then(|| Filter::Program(words.to_vec()))
     }
 
-    /// What it lets through.
+    /// Runs the filter on these lines and returns its output.
     pub fn pass(&self, lines: Vec<String>) -> Vec<String> {
         let split = |line: &str| line.split(' ').map(str::to_owned).collect::<Vec<_>>();
         let argv = match self {

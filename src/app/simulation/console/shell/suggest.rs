@@ -1,6 +1,6 @@
-//! What the prompt suggests while nothing is typed: the next thing that one may want to do.
+//! Computes the suggestion that the prompt shows while its input is empty: the likely next command, or a fallback node.
 //!
-//! Pure: it follows from what was typed, and from who runs. Absent: doing it, which is the learner's business.
+//! Suggestions depend only on what was typed and on which nodes are running. They are never run automatically.
 
 use super::availability::connected_server;
 use super::{address, availability};
@@ -14,34 +14,34 @@ use crate::sim::{Action, ClientId, ContainerState, Place, What, Who};
 use crate::words::quote::for_shell;
 use crate::words::{Slot, Time};
 
-/// What is suggested while nothing is typed.
+/// A suggestion for the empty prompt.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Suggestion {
-    /// This line.
+    /// A command line to run.
     Line(String),
-    /// The node does not answer to which the prompt leads: another one can be asked.
+    /// The prompt's node does not answer, and another node can be used instead.
     GoOn {
-        /// Which it is,
+        /// The node that does not answer.
         silent: ContainerIx,
-        /// why it does not,
+        /// The reason why it does not answer.
         why: Silence,
-        /// and since when.
+        /// The time at which it stopped answering.
         since: Time,
-        /// Who can be asked instead.
+        /// The node to use instead.
         to: ContainerIx,
-        /// What nobody answered.
+        /// The line that went unanswered, if it is worth sending again.
         line: Option<String>,
     },
 }
 
-/// The key that a first visit writes.
+/// The first command that is suggested.
 const FIRST: &str = "set score 42";
 /// The number of servers from which every master can have a replica.
 const MIN_SERVERS_FOR_REPLICAS: usize = 6;
 /// The minimum number of masters in a cluster.
 const MIN_MASTERS: usize = 3;
 
-/// What is suggested to whoever has the keyboard.
+/// The suggestion for the foreground program `front`.
 pub fn offer(run: &Run, front: Foreground, follow: bool) -> Option<Suggestion> {
     if let Some(create) = create(run).filter(|_| may_type(run, front)) {
         return Some(Suggestion::Line(create));
@@ -87,7 +87,7 @@ fn may_type(run: &Run, front: Foreground) -> bool {
         .any(|view| view.id == client && view.prompt.is_some_and(|prompt| prompt.ends_with("> ")))
 }
 
-/// Whether a program waits for somebody to agree.
+/// Whether a program is waiting for the user to confirm with "yes".
 fn is_asked(run: &Run, client: ClientId) -> bool {
     let log = run.log();
     let last = until(run.index().terminals(), log.len()).last().map(|&place| &log[place]);
@@ -127,7 +127,7 @@ pub fn create(run: &Run) -> Option<String> {
     clustered.then(|| format!("redis-cli --cluster create {servers} --cluster-replicas {replicas}"))
 }
 
-/// Where a `redis-cli` runs: inside a container no rule of the network is in its way.
+/// The place where a `redis-cli` runs. Inside a server's container, no network rule blocks it.
 fn place_of(run: &Run, client: ClientId) -> Place {
     let mut clients = run.world().clients();
     clients.find(|view| view.id == client).map_or(Place::Host, |view| view.place)
@@ -224,7 +224,7 @@ fn slot_of(line: &str) -> Option<Slot> {
     line.split_whitespace().nth(1).map(|key| Slot::of(key.as_bytes()))
 }
 
-/// Whether any other node would send this line on to the one that keeps it waiting.
+/// Whether any other node would redirect this line to `silent`, where it would wait again.
 fn leads_back(run: &Run, line: &str, silent: ContainerIx) -> bool {
     let Some(slot) = slot_of(line) else { return false };
     let service = run.world().service();
@@ -233,7 +233,7 @@ fn leads_back(run: &Run, line: &str, silent: ContainerIx) -> bool {
     span.owner == Some(silent) && waits && 0 < service.served()
 }
 
-/// The last line that was typed to a node, and whether nobody could be asked.
+/// The last line that was typed to a node, and whether it got no answer from one.
 fn last_typed(run: &Run) -> Option<(&str, bool)> {
     let log = run.log();
     let &place = until(run.index().typed(), log.len()).last()?;
@@ -244,7 +244,7 @@ fn last_typed(run: &Run) -> Option<(&str, bool)> {
         What::Output(output) => output.bytes.starts_with(with),
         _ => false,
     };
-    // Where it was sent on, the answer is still to come.
+    // If the line was only redirected, its answer is still outstanding.
     let failed = said().any(|what| begins(what, b"Could not connect"))
         || said().all(|what| begins(what, b"-> Redirected"));
     Some((line, failed))
@@ -279,7 +279,7 @@ pub fn fix(run: &Run) -> Option<String> {
     let log = run.log();
     let last = until(run.index().typed(), log.len()).last().map(|&place| &log[place].what);
     let action = match last {
-        // What it refuses it says itself, and what it would cost to insist.
+        // If `fix` refuses, its own output explains why and what forcing it would cost.
         Some(What::Action(Action::Shell { line, .. })) if line.contains("--cluster fix") => {
             return None;
         }
@@ -289,7 +289,7 @@ pub fn fix(run: &Run) -> Option<String> {
     Some(format!("redis-cli --cluster {action} {address}"))
 }
 
-/// After a key was written one reads it; before that, one writes it.
+/// The next command to try: a first SET, and then a GET of the key that was written.
 fn next(run: &Run) -> Option<String> {
     let log = run.log();
     let typed = until(run.index().typed(), log.len());

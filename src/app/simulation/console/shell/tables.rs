@@ -1,4 +1,4 @@
-//! `docker ps` at a run's cursor.
+//! Formats the output of `docker ps` for the state at a run's cursor.
 
 pub use crate::sim::terminal::docker::id;
 
@@ -6,7 +6,7 @@ use super::command::ContainerTable;
 use crate::app::simulation::run::Run;
 use crate::sim::terminal::docker::tables;
 
-/// The table.
+/// The container table that `docker ps` or `docker compose ps` prints.
 pub fn list(run: &Run, list: &ContainerTable) -> String {
     tables::list(run.world(), list)
 }

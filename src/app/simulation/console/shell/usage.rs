@@ -1,16 +1,16 @@
-//! The commands of the shell: one table for the help, for the hint while one types, and for the Tab key.
+//! The table of the console's shell commands, used for `help`, for hints while typing, and for Tab completion.
 
 use crate::cli::help;
 use crate::say::{self, Lang};
 
-/// A command.
+/// The usage of one shell command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Usage {
-    /// `docker exec`
+    /// The command's name, such as `docker exec`.
     pub name: &'static str,
-    /// `[-it] CONTAINER COMMAND`
+    /// Its arguments, such as `[-it] CONTAINER COMMAND`.
     pub arguments: &'static str,
-    /// The id of a sentence that says what it does; rows without one are not in the help.
+    /// The message id of its description. Rows without one are not listed in the help.
     pub says: Option<&'static str>,
 }
 
@@ -21,7 +21,7 @@ const fn more(name: &'static str, arguments: &'static str) -> Usage {
     Usage { name, arguments, says: None }
 }
 
-/// All of them, in the order of the help.
+/// All commands, in the order of the help.
 pub const TABLE: &[Usage] = &[
     row("redis-cli", "[-h HOST] [-p PORT] [-c] [COMMAND]", "shell-does-cli"),
     row("redis-cli --cluster create", "ADDRESS... [--cluster-replicas N]", "shell-does-create"),
@@ -69,8 +69,8 @@ pub const TABLE: &[Usage] = &[
     more("help", ""),
 ];
 
-/// The arguments that are still to be typed after `line`, shown in grey behind it; `redis`: whether the
-/// line is for `redis-cli`'s own prompt.
+/// The arguments that are still to be typed after `line`, shown in grey behind it. `redis` is true at a `redis-cli`
+/// prompt.
 pub fn hint(line: &str, redis: bool) -> Option<String> {
     if line.trim().is_empty() {
         return None;

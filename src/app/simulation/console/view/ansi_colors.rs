@@ -1,8 +1,8 @@
-//! The colours of a terminal: what `\\x1b[...m` says, as parts of one colour.
+//! Parses the ANSI colour sequences (`ESC [ ... m`) in terminal output into spans of one colour.
 //!
-//! redis-cli colours the lines of `--cluster` by how loud they are, and resets the colour at the start of
-//! the next line. Whatever else a terminal is told (to move, to clear) is left out. Absent: how a
-//! colour looks (`www/css`).
+//! redis-cli colours the lines of `--cluster` by their log level, and resets the colour at the start of the next line.
+//! Other escape sequences, such as those that move the cursor or clear, are dropped. The colours themselves are in
+//! `www/css`.
 
 #[doc(hidden)]
 pub use slotlab_protocol::view::console::Ink;
@@ -19,7 +19,7 @@ pub(super) fn push(spans: &mut Vec<StyledSpan>, text: &str, ink: TextStyle) {
     }
 }
 
-/// The colour in which a terminal writes on.
+/// The parser's state: the colour that is currently set.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct AnsiParser(TextStyle);
 
@@ -52,7 +52,7 @@ impl AnsiParser {
     }
 }
 
-/// What a terminal prints, without its colours.
+/// Strips the colour sequences from terminal output.
 pub(crate) fn plain(text: &str) -> String {
     AnsiParser::default().read(text).into_iter().map(|span| span.text).collect()
 }

@@ -1,7 +1,7 @@
-//! What `docker compose up -d` and then `docker compose logs -f` print, at this moment.
+//! The console's Compose tab: the output of `docker compose up -d` and then `docker compose logs -f`, up to the cursor.
 //!
-//! A terminal in which both were typed: the second as soon as the first has ended. What was done is
-//! decided by [`ComposeUp`] and the index; the words are those of [`print`] and of the servers' own logs.
+//! It looks like a terminal in which the second command was typed as soon as the first had ended. [`ComposeUp`] and the
+//! log index determine what has happened; the text comes from [`print`] and from the servers' own logs.
 
 use super::ansi_colors::plain;
 use super::{ConsoleLine, MAX_LINES, line};
@@ -14,10 +14,10 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::docker::ComposeUp;
 use crate::words::Time;
 
-/// What a shell shows before a command.
+/// The shell's prompt.
 const SHELL: &str = "$ ";
 
-/// The last lines.
+/// The tab's last lines.
 pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
     let (spec, now) = (run.world().spec(), run.world().now());
     let log = run.log();
@@ -27,7 +27,7 @@ pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
         let width = longest_name(spec);
         return printed.map(|own| shown(run, own, width, log[own.place].at)).collect();
     }
-    // Whoever added a server later gave another command.
+    // Use the initial spec, because a server that was added later was not started by this command.
     let first = run.built();
     let mut up = ComposeUp::new(first);
     for &place in until(run.index().up_steps(), log.len()) {
@@ -52,7 +52,7 @@ pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
     lines
 }
 
-/// The containers whose lines can be shown alone; none where there is no Docker.
+/// The services by which the logs can be filtered; none without Docker.
 pub(super) fn services(session: &Session, run: &Run) -> Vec<(ContainerIx, String, bool)> {
     let spec = run.world().spec();
     if spec.is_plain() {
@@ -88,16 +88,16 @@ fn shown(run: &Run, printed: &DockerLine, width: usize, at: Time) -> ConsoleLine
     }
 }
 
-/// Names of containers are padded to the longest.
+/// The length of the longest container name, to which the others are padded.
 fn longest_name(spec: &Spec) -> usize {
     spec.containers.iter().map(|container| container.name.len()).max().unwrap_or(0)
 }
 
-/// How many columns a console of this width has, in pixels: compose asks its terminal.
+/// The number of text columns in a console that is `width` pixels wide. Compose fits its table to its terminal.
 pub(super) fn columns(width: f64) -> usize {
-    /// A letter, in px, at the size of the console.
+    /// The width of one character in the console, in pixels.
     const LETTER: f64 = 7.3;
-    /// What stands beside the text: the time, and room at the right.
+    /// The pixels beside the text: the timestamp, and the margin on the right.
     const BESIDE: f64 = 72.0 + 8.0 + 16.0 + 12.0;
     (((width - BESIDE) / LETTER) as usize).min(COLUMNS)
 }

@@ -1,4 +1,5 @@
-//! What Docker calls a server that it did not find: the stage shows ports, Docker knows names.
+//! Suggests the right container name when Docker does not find a server, because the stage labels servers by port while
+//! Docker uses names.
 
 use super::ConsoleLine;
 use crate::app::simulation::run::Run;
@@ -11,7 +12,7 @@ pub(super) fn names(lang: Lang, run: &Run, said: &[ConsoleLine]) -> Option<Strin
     (!found.is_empty()).then(|| text(lang, "shell-is-called", &args))
 }
 
-/// `7001 → redis-master-1`
+/// The hint for one error line, such as `7001 → redis-master-1`.
 fn name(run: &Run, said: &str) -> Option<String> {
     let behind = |words| said.rsplit_once(words).map(|(_, name)| name);
     let service = behind("no such service: ");
@@ -19,6 +20,6 @@ fn name(run: &Run, said: &str) -> Option<String> {
     let ix = run.shown_servers().iter().copied().find(|&ix| run.name_of(ix) == shown)?;
     let own = run.world().spec().container(ix)?;
     let known = if service.is_some() { &own.service } else { &own.name };
-    // It may be gone for good, under that very name.
+    // The name may be right and the container removed.
     (known != shown).then(|| format!("{shown} → {known}"))
 }

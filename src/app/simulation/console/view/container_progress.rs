@@ -1,6 +1,6 @@
-//! How far `docker stop`, `docker compose up` and their like are, at this moment.
+//! Formats the progress of `docker stop`, `docker compose up` and similar commands at the cursor.
 //!
-//! What was planned is known; whether it is done, the log says.
+//! The command's plan lists its steps, and the run's log says which of them are done.
 
 use super::compose_tab::columns;
 use super::{ConsoleLine, line};
@@ -40,7 +40,7 @@ pub(super) fn lines(
             let all: Option<Vec<Time>> = ends.collect();
             let mut rows: Vec<UpRow> = network(&plan.made, ["Creating", "Created"], at, now);
             rows.extend(plan.steps.iter().map(container));
-            // Only when no container is left in it a network can go.
+            // A network can only be removed once no container is left in it.
             if let Some(last) = all.and_then(|all| all.into_iter().max()) {
                 rows.extend(network(&plan.removed, ["Removing", "Removed"], last, now));
             }
@@ -50,7 +50,7 @@ pub(super) fn lines(
     }
 }
 
-/// How long a network or a volume takes, in microseconds.
+/// The time to create or remove a network or a volume, in microseconds.
 const NETWORK_US: u64 = 90_000;
 
 fn network(all: &[String], status: [&str; 2], from: Time, now: Time) -> Vec<UpRow> {

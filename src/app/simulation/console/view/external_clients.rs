@@ -1,15 +1,15 @@
-//! What programs outside of the simulation said on their connections: commands, as one would type them.
+//! Decodes the requests that clients outside the simulation sent, and formats them as typed commands.
 
 use crate::sim::ClientId;
 use crate::words::quote::quoted;
 use crate::words::request::{Limits, Requests};
 use std::collections::BTreeMap;
 
-/// What each of them has said of a command that has no end yet.
+/// The request parser of each external client, which buffers an incomplete command.
 #[derive(Default)]
 pub(super) struct OutsideRequests(BTreeMap<ClientId, Requests>);
 
-/// Longer commands are cut, in letters.
+/// The length in bytes at which a command is truncated.
 const LONGEST: usize = 240;
 
 impl OutsideRequests {

@@ -1,4 +1,4 @@
-//! The log: one plain sentence for each fact that matters.
+//! The console's Log tab: one plain sentence for each important event in the run.
 
 use super::{ConsoleLine, first_of_last, line};
 use crate::app::simulation::application::view::outcomes;
@@ -9,10 +9,10 @@ use crate::app::simulation::run::log_index::until;
 use crate::say::Lang;
 use crate::words::order::Arrange;
 
-/// Each sentence is made anew with every look: as many as one reads.
+/// The maximum number of sentences. It is small because all of them are formatted again for every view.
 const MAX_SENTENCES: usize = 500;
 
-/// The last lines.
+/// The tab's last lines.
 pub(super) fn lines(lang: Lang, run: &Run) -> Vec<ConsoleLine> {
     let log = run.log();
     let places = until(run.index().at_least(Weight::Plain), log.len());

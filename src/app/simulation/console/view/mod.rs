@@ -1,8 +1,8 @@
-//! The console: the prompt at the foot of the page with the last answer above it, and the panel that opens
-//! over it, with what was typed and printed, the log, and what `docker compose` prints.
+//! View data for the console: the prompt at the bottom of the page with the last reply above it, and the panel that
+//! opens over it with tabs for the terminal, the log and the output of `docker compose`.
 //!
-//! Each tab shows its last lines; the index of the run knows where they stand in the log. What is above
-//! stays where it is while lines are added: the oldest go many at a time.
+//! Each tab shows only its last lines, which it finds through the run's log index. Old lines are dropped in batches, so
+//! that the visible ones do not move with every new line.
 
 mod ansi_colors;
 mod compose_tab;
@@ -40,12 +40,12 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::ClientId;
 use crate::words::Time;
 
-/// The last lines only: a console is not an archive.
+/// The maximum number of lines that a tab shows.
 const MAX_LINES: usize = 2000;
-/// So many go at once, so that the others do not move with each new one.
+/// The number of old lines that are dropped at once, so that the others do not move with each new one.
 const STEP: usize = 500;
 
-/// Where the last `most` of so many things begin, in steps.
+/// The index from which at most the last `most` of `all` items are kept, rounded up to a multiple of `STEP`.
 fn first_of_last(all: usize, most: usize) -> usize {
     all.saturating_sub(most).next_multiple_of(STEP).min(all)
 }
@@ -85,18 +85,18 @@ fn ways_in(session: &Session, run: &Run) -> Vec<String> {
         .collect()
 }
 
-/// What the last typed line has printed; None until its prompt is back.
+/// The output of the last typed line; `None` until its prompt is back.
 pub fn printed(session: &Session) -> Option<Vec<String>> {
     (!prompt_row::draw(session).busy).then(|| so_far(session))
 }
 
-/// What the last typed line has printed up to now.
+/// The output of the last typed line up to now.
 pub fn so_far(session: &Session) -> Vec<String> {
     let lines = session.run.iter().flat_map(|run| output(terminal_tab::last(session, run)));
     lines.map(|line| line.text()).collect()
 }
 
-/// The same from its first line on, however long it is, and without the output of some programs.
+/// The output of the last typed line without a length limit, and without the output of `programs`.
 pub(crate) fn so_far_without(session: &Session, programs: &[ClientId]) -> Vec<ConsoleLine> {
     let Some(run) = &session.run else { return Vec::new() };
     output(terminal_tab::last_without(session, run, programs, usize::MAX))
@@ -107,14 +107,14 @@ fn output(screen: terminal_tab::Screen) -> Vec<ConsoleLine> {
     screen.lines.into_iter().skip_while(|line| line.class == "cmd").collect()
 }
 
-/// A line that nothing stands before.
+/// A console line without a prompt.
 fn line(run: &Run, at: Time, text: impl Into<String>, class: &'static str) -> ConsoleLine {
     let time = seconds(run.zero(), at);
     let spans = vec![StyledSpan { text: text.into(), ink: TextStyle::Plain }];
     ConsoleLine { time, prompt: String::new(), spans, class, at }
 }
 
-/// The last lines; a time that the line above says is not said again.
+/// Keeps the last lines, and clears each timestamp that repeats the one above.
 fn last(mut lines: Vec<ConsoleLine>) -> Vec<ConsoleLine> {
     lines.drain(..first_of_last(lines.len(), MAX_LINES));
     for n in (1..lines.len()).rev() {

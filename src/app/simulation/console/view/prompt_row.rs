@@ -1,4 +1,4 @@
-//! The prompt row: the line to type into, what is suggested there, and the last answer above it.
+//! View data for the console's prompt row: the input line, its suggestion, and the last reply above it.
 
 #[doc(hidden)]
 pub use slotlab_protocol::view::console::Entering;
@@ -36,7 +36,7 @@ pub(super) fn draw(session: &Session) -> PromptView {
         };
     };
     let mut screen = terminal_tab::last(session, run);
-    // A question stands at the prompt, not above it.
+    // A program's question is shown as the prompt, not above it.
     let question =
         screen.lines.pop_if(|_| screen.open && !has_ended(run, front)).map(|line| line.text());
     // Explain a closed connection here, unless the node is still down: that is shown beside the prompt.
@@ -79,7 +79,7 @@ pub(super) fn draw(session: &Session) -> PromptView {
     };
     let mut entry = suggested(session, run, entry);
     entry.empty = empty(session, run, front, &entry);
-    // No key is said to type what cannot be read.
+    // Do not offer a key for accepting a suggestion that is not shown.
     if entry.empty != entry.ghost {
         entry.ghost.clear();
     }
@@ -98,12 +98,12 @@ fn room(session: &Session, lines: &[ConsoleLine]) -> usize {
     }
 }
 
-/// Whether the last program is over, so that its unfinished line is output and no question.
+/// Whether the last program has ended, so that its unfinished line is output and not a question.
 fn has_ended(run: &Run, front: Foreground) -> bool {
     !matches!(front, Foreground::Cli(client) if !run.is_at_command(client))
 }
 
-/// What has become of the last pasted text, and how many commands wait.
+/// A note on the last pasted text (too long, or lines skipped) or on the number of queued commands.
 fn queue_note(session: &Session, run: &Run) -> Option<ConsoleLine> {
     let (lang, queue) = (session.page.lang, &session.queue);
     let limits = [("lines", MAX_COMMANDS.into()), ("bytes", MAX_BYTES.into())];
@@ -133,7 +133,8 @@ pub(crate) fn bytes_note(lang: Lang, line: &str) -> Option<String> {
     Some(text(lang, "shell-bytes", &[("text", unescaped(line)?.into())]))
 }
 
-/// A value that redis-cli printed as bytes, if these are letters: to whoever wrote Hangul it looks broken.
+/// Decodes a value that redis-cli printed with `\x` escapes, if it is UTF-8 text. Hangul, for example, looks broken
+/// otherwise.
 fn unescaped(line: &str) -> Option<String> {
     let quoted = Some(line).filter(|line| line.starts_with('"') && line.contains("\\x"))?;
     let letters = String::from_utf8(quote::split(quoted.as_bytes())?.pop()?).ok()?;
@@ -202,7 +203,7 @@ fn suggested(session: &Session, run: &Run, entry: PromptView) -> PromptView {
             };
             let at = seconds(run.zero(), since);
             let why = text(lang, id, &[("node", run.name_of(silent).into()), ("at", at.into())]);
-            // Who waits for an answer needs a prompt first; in a lesson time goes on by its own buttons.
+            // Offer Play only at a free prompt, and not in a lesson, which has its own buttons for time.
             let is_free = !entry.busy && session.class.open_lesson().is_none();
             // A user who rewound to ask wants other nodes' replies at that moment, not to play past it.
             let is_stuck = session.is_paused() && !session.past.sent_command_in_past();
@@ -216,7 +217,7 @@ fn suggested(session: &Session, run: &Run, entry: PromptView) -> PromptView {
     }
 }
 
-/// What stands before the cursor; None between a line and its answer.
+/// The text of the prompt; `None` between a line and its reply.
 fn shown_prompt(session: &Session, run: &Run, front: Foreground) -> Option<String> {
     match front {
         Foreground::Cli(client) => {
@@ -228,7 +229,7 @@ fn shown_prompt(session: &Session, run: &Run, front: Foreground) -> Option<Strin
     }
 }
 
-/// The node that is asked, where several have the same port: a redirection leads there, whatever is published.
+/// The name of the prompt's node if several nodes have the same port, as the address alone may not identify it.
 fn node(session: &Session, run: &Run) -> String {
     let spec = run.world().spec();
     let port = |ix| address::port(spec, ix);
@@ -237,7 +238,7 @@ fn node(session: &Session, run: &Run) -> String {
     if others.any(|&ix| port(ix) == port(asked)) { run.name_of(asked) } else { String::new() }
 }
 
-/// Where the servers are, while there is no cluster that would tell.
+/// A line that lists the servers' addresses, while there is no cluster yet.
 fn addresses(session: &Session, run: &Run) -> Option<ConsoleLine> {
     let spec = run.world().spec();
     let made = |ix: &_| run.world().node(*ix).is_some_and(|node| 0 < node.cluster().assigned());

@@ -1,4 +1,5 @@
-//! What the shell says itself: the logs of containers, the help, and what there is instead.
+//! Formats the output that the console's shell produces itself: container logs, the help, and hints for unknown
+//! commands.
 
 use super::ansi_colors::plain;
 use super::{ConsoleLine, MAX_LINES, line};
@@ -12,8 +13,8 @@ use crate::app::simulation::run::log_index::{DockerOutput, until};
 use crate::compose::print;
 use crate::say::{Lang, text, word};
 
-/// What containers had printed when the line at `place` was typed; if it follows them, also what they
-/// print until the next line is typed.
+/// The containers' log lines up to the command at log index `place`. If it follows the logs, also those until the next
+/// line is typed.
 pub(super) fn logs(run: &Run, place: usize, logs: &Logs, filters: &[Filter]) -> Vec<ConsoleLine> {
     let log = run.log();
     let typed = until(run.index().typed(), log.len());

@@ -1,4 +1,4 @@
-//! The console's own tab: what was typed, at the prompt that stood there, and what came of it.
+//! The console's terminal tab: each typed line with its prompt and its output, rebuilt from the run's log.
 
 use super::ansi_colors::{AnsiParser, TextStyle, push};
 use super::external_clients::OutsideRequests;
@@ -19,21 +19,21 @@ use crate::protocol::page::Page;
 use crate::sim::{Action, ClientId, Entry, EntryId, What, Who};
 use crate::timeline::Answered;
 
-/// Entries that are looked at: a line may be of many, as the dots of a reshard.
+/// The maximum number of log entries that are read. One line may take many, such as the dots of a reshard.
 const MAX_ENTRIES: usize = 3 * MAX_LINES;
 
-/// The last lines.
+/// The tab's last lines.
 pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
     let places = on_screen(session, run);
     read(&session.page, run, &places[first_of_last(places.len(), MAX_ENTRIES)..]).lines
 }
 
-/// The last line that was typed, and what came of it.
+/// The last typed line and its output.
 pub(super) fn last(session: &Session, run: &Run) -> Screen {
     last_without(session, run, &[], MAX_ENTRIES)
 }
 
-/// The same without the output of some programs, from at most so many entries.
+/// The last typed line and its output without that of `programs`, from at most `max_entries` log entries.
 pub(super) fn last_without(
     session: &Session,
     run: &Run,
@@ -49,7 +49,7 @@ pub(super) fn last_without(
     read(&session.page, run, &places)
 }
 
-/// Where the log has what is on the screen: nothing that was wiped off.
+/// The log indexes of the terminal's entries since the screen was last cleared.
 fn on_screen<'a>(session: &Session, run: &'a Run) -> &'a [usize] {
     let log = run.log();
     let places = until(run.index().terminals(), log.len());
@@ -74,20 +74,20 @@ fn read(page: &Page, run: &Run, places: &[usize]) -> Screen {
     screen
 }
 
-/// What a terminal shows.
+/// The content of a terminal screen, built up entry by entry.
 #[derive(Default)]
 pub(super) struct Screen {
     pub(super) lines: Vec<ConsoleLine>,
-    /// Whether its last line has not ended: a question, or something that goes on.
+    /// Whether the last line is unterminated, such as a question or continuing output.
     pub(super) open: bool,
     /// The colour that was set last. It applies until it is reset, even lines later.
     pen: AnsiParser,
     outside: OutsideRequests,
-    /// Whose line or answer stands last, of those that read commands.
+    /// The interactive client whose line or reply was shown last.
     front: Option<ClientId>,
-    /// What the lines from here on go through before they are seen.
+    /// The index of the first line that is piped, and the filters that apply from there on.
     pub(super) pipe: Option<(usize, Vec<Filter>)>,
-    /// Whether nothing is ever wiped off, as on paper.
+    /// Whether `clear` is ignored, as in a transcript.
     pub(super) keeps: bool,
 }
 
@@ -113,7 +113,7 @@ impl Screen {
             EntryKind::Output(output) => {
                 self.name_question(run, place);
                 let text = String::from_utf8_lossy(&output.bytes);
-                // What `clear` prints.
+                // The escape sequence that `clear` prints.
                 if text.contains("\u{1b}[2J") && !self.keeps {
                     self.lines.clear();
                 }
@@ -147,7 +147,7 @@ impl Screen {
         }
     }
 
-    /// An answer that comes after another terminal was typed to stands below its own question again.
+    /// Repeats a command above its reply if the reply arrives after a line was typed into another terminal.
     fn name_question(&mut self, run: &Run, place: usize) {
         let (log, Who::Client(client)) = (run.log(), run.log()[place].who) else { return };
         if self.front == Some(client) {
@@ -178,7 +178,7 @@ impl Screen {
         self.open = false;
     }
 
-    /// What a shell answers.
+    /// Shows the shell's reply to the line at log index `place`.
     fn reply(&mut self, page: &Page, run: &Run, place: usize) {
         let entry = &run.log()[place];
         let (lang, from) = (page.lang, self.lines.len());
@@ -233,7 +233,7 @@ impl Screen {
         }
     }
 
-    /// What a program printed so far goes through its pipe.
+    /// Passes the lines that a program has printed so far through its pipe's filters.
     pub(super) fn end_pipe(&mut self) {
         let Some((from, filters)) = self.pipe.take() else { return };
         let Some(first) = self.lines.get(from).cloned() else { return };
@@ -244,7 +244,7 @@ impl Screen {
     }
 }
 
-/// How a line looks that a program printed.
+/// The CSS class for a line of a program's output: `bad` for errors, otherwise `out`.
 pub(super) fn class(text: &str) -> &'static str {
     const BAD: [&str; 6] =
         ["(error)", "Error:", "Could not connect", "[ERR]", "Error response", "no such service"];

@@ -1,7 +1,8 @@
-//! A run as text, for an issue or a mail: what was typed and answered, what was done with buttons, and what came of it.
+//! Formats a run as text for a bug report or an email: the typed commands and their replies, the actions of buttons,
+//! and the resulting events.
 //!
-//! It reads like the console and the log in one, from the first moment to the cursor, and nothing is wiped off. It
-//! stands between fences, so that what shows Markdown leaves it as it is.
+//! It combines the terminal and the log from the start of the run to the cursor, and ignores `clear`. The text is in a
+//! fenced code block, so that Markdown renderers leave it unchanged.
 
 use super::terminal_tab::Screen;
 use super::{ConsoleLine, line};
@@ -20,12 +21,12 @@ use crate::words::{Reply, Time};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
-/// So many lines of what is piped into a program are told.
+/// The maximum number of piped input lines that are shown for a program.
 const MAX_PIPED: usize = 20;
-/// What stands before a sentence of ours, so that nobody takes it for an answer.
+/// The prefix of Slotlab's own sentences, which distinguishes them from replies.
 const OURS: &str = "· ";
 
-/// The run up to the cursor.
+/// The transcript of the run up to the cursor.
 pub fn transcript(lang: Lang, run: &Run) -> String {
     let mut paper = TranscriptWriter::default();
     paper.screen.keeps = true;
@@ -61,18 +62,18 @@ pub fn transcript(lang: Lang, run: &Run) -> String {
     format!("{title}\n\n{told}")
 }
 
-/// What is written from top to bottom.
+/// The state of a transcript while it is written, entry by entry.
 #[derive(Default)]
 struct TranscriptWriter {
     screen: Screen,
-    /// When a line was last typed into a shell: what is done at that moment, it did.
+    /// The time of the last typed shell line. Actions at that time result from it.
     typed: Option<Time>,
-    /// Clients that were heard of, and of those the ones that a button started.
+    /// The clients seen so far; `pressed` has those among them that a button started.
     known: BTreeSet<ClientId>,
     pressed: BTreeSet<ClientId>,
-    /// Whether the next one that is heard of is such a one.
+    /// Whether the next new client was started by a button.
     expects: bool,
-    /// What became true while a program was in the middle of a line.
+    /// Event sentences that are held back while a program is in the middle of a line.
     notes: Vec<ConsoleLine>,
 }
 
@@ -122,7 +123,7 @@ impl TranscriptWriter {
         }
     }
 
-    /// What became true, where it breaks no line.
+    /// Adds a sentence for an important event, at a point where it breaks no line.
     fn note(&mut self, lang: Lang, run: &Run, entry: &Entry) {
         let follows = match entry.kind() {
             EntryKind::Action(SimAction::Shell { .. }) => {
@@ -147,7 +148,7 @@ fn answered(reply: &Reply) -> String {
     String::from_utf8_lossy(&format(reply, ReplyFormat::Standard, false)).into_owned()
 }
 
-/// A program as one would type it, with what is piped into it.
+/// Formats a `redis-cli` call as it would be typed, with its piped input as a here-document.
 fn piped(argv: &[String], stdin: Option<&str>) -> String {
     let mut typed = format!("$ redis-cli {}", argv.join(" "));
     let Some(stdin) = stdin else { return typed };
@@ -162,7 +163,7 @@ fn piped(argv: &[String], stdin: Option<&str>) -> String {
     typed + "\nEND"
 }
 
-/// Lines with their moments, between fences that are longer than any in them.
+/// Formats lines with their timestamps in a code fence that is longer than any run of backticks in them.
 fn fenced(lines: &[ConsoleLine]) -> String {
     let width = lines.iter().map(|line| line.time.len()).max().unwrap_or_default();
     let (mut text, mut before) = (String::new(), "");

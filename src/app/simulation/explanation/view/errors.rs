@@ -1,4 +1,4 @@
-//! Why a node replied with a redirection or a cluster error.
+//! Explains why a node replied with a redirection or a cluster error.
 
 use crate::app::numbers::grouped;
 use crate::app::simulation::explanation::command_before;
@@ -23,10 +23,10 @@ use crate::sim::service::SlotAnswer;
 use crate::sim::{Place, Service, What, Who};
 use crate::words::{Argv, Slot, Time, quote};
 
-/// So many keys of a command are hashed in the explanation.
+/// The maximum number of a command's keys whose slots are explained.
 const MAX_KEYS: usize = 8;
 
-/// The id of an error's text, its lesson, and the view that shows it.
+/// Returns the message ID of an error's explanation, the related lesson, and the view that illustrates it.
 fn kind(error: Option<&str>) -> (&'static str, &'static str, Option<StageKind>) {
     match error.unwrap_or_default().trim() {
         "MOVED" | "Redirected to slot" => ("explain-moved", "moved", None),
@@ -45,7 +45,7 @@ fn kind(error: Option<&str>) -> (&'static str, &'static str, Option<StageKind>) 
     }
 }
 
-/// The explanation of a line that was printed at a moment, and the name of its lesson.
+/// Returns the explanation of a line that was printed at `at`, and the name of the related lesson.
 pub(super) fn draw(
     lang: Lang,
     run: &Run,
@@ -108,7 +108,7 @@ pub(super) fn draw(
     )
 }
 
-/// What the version of the node that replied adds to an explanation.
+/// An extra paragraph on atomic slot migration, if the version of the node that replied supports it.
 fn of_version(lang: Lang, id: &str, node: &Node, line: &str) -> Option<Rich> {
     let profile = node.config().profile();
     let slot = line.split([' ', '[', ']']).find_map(|word| Slot::new(word.parse().ok()?));
@@ -151,7 +151,7 @@ fn values(
     ]
 }
 
-/// The keys of the command that was typed last. It may stand behind `redis-cli` and its options.
+/// The keys of the last typed command, which may be preceded by `redis-cli` and its options.
 fn keys(run: &Run, at: Time) -> Vec<String> {
     let words = command_before(run, at)
         .and_then(|(_, line)| quote::split(line.as_bytes()))
@@ -173,7 +173,7 @@ fn replier(run: &Run, at: Time) -> Option<ContainerIx> {
     })
 }
 
-/// What the node noted when its cluster state last became `fail`.
+/// The reason that the node logged when its cluster state last became `fail`.
 fn down_reason(lang: Lang, run: &Run, node: ContainerIx, at: Time) -> Option<Rich> {
     let mut own =
         run.log().iter().rev().filter(|entry| entry.at <= at && entry.who == Who::Container(node));

@@ -1,4 +1,4 @@
-//! The answer to "Why?", with the values of the open cluster.
+//! Builds the explanation that the "Why?" button opens, filled in with values from the open cluster.
 
 mod errors;
 mod node_fields;
@@ -16,7 +16,7 @@ pub(crate) fn draw(session: &Session) -> Option<Explanation> {
     answer(session, session.run.as_ref()?, session.question.as_ref()?)
 }
 
-/// Not inlined, so that it stays out of the code that the first lab needs.
+/// Builds the explanation. It is not inlined, so that it stays out of the code that the first lab needs.
 #[inline(never)]
 fn answer(session: &Session, run: &Run, question: &Question) -> Option<Explanation> {
     let lang = session.page.lang;
@@ -36,7 +36,8 @@ fn answer(session: &Session, run: &Run, question: &Question) -> Option<Explanati
     Some(explanation)
 }
 
-/// A button that opens a lesson. None until the lessons are loaded, and while one is open: it would end that one.
+/// A button that opens a lesson. `None` until the lessons are loaded, and while a lesson is open, since it would end
+/// that lesson.
 pub(crate) fn lesson_link(session: &Session, id: &str) -> Option<Choice> {
     let lesson = session.class.named(id).filter(|_| session.screen().follows_run)?;
     let label =

@@ -1,4 +1,4 @@
-//! What each field of a `CLUSTER NODES` line means.
+//! Explains each field of a `CLUSTER NODES` line.
 
 use crate::app::numbers::grouped;
 use crate::app::simulation::run::Run;
@@ -24,7 +24,7 @@ const FLAGS: [(Flags, &str); 8] = [
     (Flags::NOFAILOVER, "field-nofailover"),
 ];
 
-/// The line as it was printed at a moment.
+/// Builds the explanation of a line that was printed at `at`.
 pub(super) fn draw(lang: Lang, run: &Run, node: &NodeLine, at: Time) -> Explanation {
     let age = |millis: u64| Arg::from(grouped(at.unix_ms().saturating_sub(millis) as usize));
     let args = [

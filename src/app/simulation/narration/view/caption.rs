@@ -1,8 +1,8 @@
-//! The caption: the most important thing of the last moment, in a sentence; it is what a screen reader
-//! hears.
+//! Builds the caption: one sentence about the most important recent event, which is also what a screen reader
+//! announces.
 //!
-//! While a failure is told that is its chapter, once each; afterwards the whole story, once. What must not
-//! wait (nobody is served, everybody is served again, an acknowledged write is lost) is said apart.
+//! During a failure the caption is the current chapter, and afterwards the summary of the whole story. Urgent events
+//! (the cluster is down, it is up again, an acknowledged write is lost) are announced separately.
 
 pub use slotlab_protocol::view::caption::Caption;
 
@@ -22,12 +22,12 @@ use crate::sim::{Entry, Service};
 use crate::words::order::Arrange;
 use crate::words::{Slot, Time};
 
-/// For so long, in virtual microseconds, news stand in the caption before what mattered before comes back.
+/// How long a minor event stays in the caption before the last major one returns, in virtual microseconds.
 const NEWS_US: u64 = 400_000;
 /// For how long a lost write is the urgent message, in virtual microseconds.
 const LOSS_ANNOUNCED_US: u64 = 2_000_000;
 
-/// The caption of a session.
+/// Builds the caption.
 pub fn draw(session: &Session) -> Caption {
     let Some(run) = &session.run else { return Caption::default() };
     let told = initial_caption::says(session).map(|text| (run.zero(), text));
@@ -40,7 +40,7 @@ pub fn draw(session: &Session) -> Caption {
     }
 }
 
-/// The chapter on the screen, or all of the story whose card is open.
+/// The caption for the chapter on the screen, or the summary of the story whose card is open.
 fn of_story(session: &Session, run: &Run) -> Option<(Time, String)> {
     let beside = session.side_card()?;
     let (NarrationItem::Chapter(story, _) | NarrationItem::Card(story)) = beside;
@@ -72,7 +72,8 @@ fn of_story(session: &Session, run: &Run) -> Option<(Time, String)> {
     })
 }
 
-/// The weightiest of the news, or the last thing that mattered. What was before the run's zero is none.
+/// The caption for the most important recent log entry, or else the last major one. Entries before the run's zero are
+/// ignored once the cursor has passed it.
 fn of_log(session: &Session, run: &Run) -> Option<(Time, String)> {
     let (now, log) = (run.world().now(), run.log());
     let last = |least: Weight| {
@@ -92,7 +93,7 @@ fn of_log(session: &Session, run: &Run) -> Option<(Time, String)> {
     Some((at, text(session.page.lang, "nodes-you-removed", &[("who", run.name_of(node).into())])))
 }
 
-/// Said at once when it becomes true, and not again while it stays true.
+/// The urgent message. It stays the same while its condition holds, so that it is announced only once.
 fn urgent(session: &Session, run: &Run) -> String {
     let services = run.timeline().services();
     let all = u32::from(Slot::COUNT);

@@ -1,5 +1,5 @@
-//! The chapters row: the failure that is told, part by part. What was seen can be gone to; what usually
-//! follows stands there without a time, for nothing is foretold.
+//! Builds the row of chapter boxes for the failure that is being narrated. Past chapters can be clicked to seek to
+//! them. Those that usually follow are listed without a time, since the outcome is not revealed in advance.
 
 pub use slotlab_protocol::view::chapters::{ChapterBox, Chapters};
 
@@ -13,7 +13,7 @@ use crate::say::{Arg, text, word};
 use crate::story::{ChapterKind, Story, StoryOutcome};
 use crate::words::{Slot, Time};
 
-/// The row of a session.
+/// Builds the row.
 pub fn draw(session: &Session) -> Chapters {
     let shown = shown(session);
     let Some((place, story, current)) = shown else {
@@ -40,7 +40,7 @@ pub fn draw(session: &Session) -> Chapters {
     for (one, time) in boxes.iter_mut().zip(time_format::row(session.page.lang, zero, &begins)) {
         one.time = time;
     }
-    // After a second failure one asks whose votes these are.
+    // With several failures, name the node so that it is clear which one the row is about.
     if let Some(run) = session.run.as_ref().filter(|run| 1 < run.stories().told().count())
         && let Some(first) = boxes.first_mut()
     {
@@ -64,7 +64,7 @@ fn of_operation(session: &Session) -> Option<Chapters> {
     operation::row(session.page.lang, session.run.as_ref()?, story, current)
 }
 
-/// How much of the current box is over, of 1: wall time. Votes are one box with a beat for each.
+/// The progress of the current box in wall time, from 0 to 1. An election is one box with a beat for each vote.
 pub fn bar(session: &Session) -> f64 {
     let share = session.playback.director.bar().map(|(done, all)| done as f64 / all.max(1) as f64);
     let (story, current) = match shown(session) {
@@ -88,8 +88,8 @@ fn is_vote(kind: ChapterKind) -> bool {
     matches!(kind, ChapterKind::Asks | ChapterKind::Vote | ChapterKind::Refusal(_))
 }
 
-/// The story that is on the screen, its place, and the place of the chapter at the cursor: none once the story
-/// was told and time goes on.
+/// The index of the story on the screen, the story, and the index of the chapter at the cursor. The last is `None` once
+/// the story has finished and playback continues.
 pub(crate) fn shown(session: &Session) -> Option<(usize, &Story, Option<usize>)> {
     let run = session.run.as_ref()?;
     let beat = session.playback.director.beat().filter(|beat| beat.at <= run.world().now());
@@ -122,7 +122,7 @@ fn seen(session: &Session, part: StoryPart, of: (usize, usize), story: &Story) -
     ChapterBox { part, name, time: String::new(), is_current: false, of: Some(of), spoken }
 }
 
-/// Whether slots were without service at a moment: then one failure's end is not the end of all.
+/// Whether some slots were still not served at `at`, so that the end of one failure did not restore the whole cluster.
 fn others_wait(session: &Session, at: Time) -> bool {
     let Some(run) = &session.run else { return false };
     let services = run.timeline().services_of(run.timeline().current_branch());
@@ -130,7 +130,7 @@ fn others_wait(session: &Session, at: Time) -> bool {
     then.is_some_and(|(_, service)| service.up() < u32::from(Slot::COUNT))
 }
 
-/// What usually follows, as long as nobody knows better.
+/// The boxes for the phases that usually follow, unless the story has taken another course.
 fn to_come(session: &Session, story: &Story) -> Vec<ChapterBox> {
     let lang = session.page.lang;
     let happened = |part: StoryPart| {
@@ -145,7 +145,7 @@ fn to_come(session: &Session, story: &Story) -> Vec<ChapterBox> {
     };
     let usual = usual(story);
     let next = usual.iter().rposition(|&part| happened(part)).map_or(1, |last| last + 1);
-    // Who is back before anybody took over keeps its place: only service is still to come.
+    // A master that returns before a failover keeps its role, so only the return of service remains.
     let back =
         happened(StoryPart::Returned) && !matches!(story.outcome, StoryOutcome::TookOver { .. });
     let coming =

@@ -1,4 +1,5 @@
-//! The parts of a failure as one sees them at a glance: a symbol and a word each. Votes are one.
+//! Maps the chapters of a failure to the phases shown in the chapter row, each with a symbol and a word. All chapters
+//! of an election form one phase.
 
 pub use slotlab_protocol::view::part::StoryPart;
 
@@ -44,7 +45,7 @@ pub(crate) fn usual(story: &Story) -> &'static [StoryPart] {
             &[StoryPart::Handover, StoryPart::Votes, StoryPart::Promoted, StoryPart::Served]
         }
         Fault::Unreached => &[],
-        // Nobody has to take a replica's place.
+        // A failed replica causes no election.
         Fault::CutOff if story.slots.is_empty() => &CUT_OFF[..3],
         Fault::CutOff => &CUT_OFF,
         _ if story.slots.is_empty() => &MASTER[..3],

@@ -1,4 +1,5 @@
-//! What the director says beside the stage: the chapter on the screen, what it means, and who has voted.
+//! Builds the narration beside the stage for the current chapter: its title, its explanation, and the votes of an
+//! election.
 
 #[doc(hidden)]
 pub use slotlab_protocol::view::narration::Help;
@@ -35,7 +36,7 @@ pub(crate) fn help(session: &Session, run: &Run, story: &Story) -> Option<Recove
     let (id, action) = match run.world().state(story.of) {
         ContainerState::Exited(_) => ("card-start", Action::Start(story.of)),
         ContainerState::Paused => ("card-resume", Action::Resume(story.of)),
-        // What is cut off is healed on the stage.
+        // A node that is cut off is reconnected on the stage instead.
         _ => return None,
     };
     let who = [("who", run.name_of(story.of).into())];
@@ -46,7 +47,7 @@ pub(crate) fn help(session: &Session, run: &Run, story: &Story) -> Option<Recove
 pub(crate) enum StoryProgress {
     /// The story as far as it is known, and its latest chapter.
     Chapter(Story, Chapter),
-    /// To its end.
+    /// The story has ended.
     Whole(Story),
 }
 
@@ -89,7 +90,7 @@ pub fn draw(session: &Session) -> Option<Narration> {
     })
 }
 
-/// Empty while a repeated chapter passes, which is too short to read. Pausing shows it.
+/// Formats a chapter's text. It is empty while a repeated chapter plays too quickly to read; pausing shows it.
 fn paragraph(session: &Session, text: &str) -> Rich {
     let is_brisk = session.playback.playing && session.playback.director.is_brisk();
     Rich::of_narration(session.page.lang, if is_brisk { "" } else { text })

@@ -1,10 +1,10 @@
-//! What is there when nothing has been done yet, in one sentence.
+//! Builds the caption that describes the cluster before the user has done anything.
 
 use crate::app::Session;
 use crate::app::simulation::run::Run;
 use crate::say::{Arg, Lang, text};
 
-/// The sentence at the run's zero, where time waits for the learner: what runs, and whether it is a cluster.
+/// Describes the running servers and whether they form a cluster, while time waits for the learner at the run's zero.
 pub fn says(session: &Session) -> Option<String> {
     let run = session.run.as_ref().filter(|_| session.waits)?;
     (run.world().now() == run.zero()).then(|| describe_cluster(session.page.lang, run))

@@ -1,4 +1,4 @@
-//! An entry of the log in one plain sentence: the log line, the caption, the timeline's mark.
+//! Formats a log entry as one plain sentence, for the log panel, the caption and the timeline's marks.
 
 use crate::app::simulation::application::view::wording;
 use crate::app::simulation::partition::Cut;
@@ -17,7 +17,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::{ClockChange, Entry, Life, Place, Rule, Who};
 use crate::words::Slot;
 
-/// The sentence of an entry; None for what a terminal or a server prints, which is not ours to say.
+/// The sentence for an entry. `None` for raw output of a terminal or a server, which is not reworded.
 pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
     let who = match entry.who {
         Who::Container(ix) => run.name_of(ix),
@@ -240,7 +240,7 @@ fn of_rule(lang: Lang, run: &Run, rule: &Rule) -> String {
     }
 }
 
-/// Who is behind the line that a rule is.
+/// The names of the nodes that a partition rule cuts off.
 fn behind(run: &Run, rule: &Rule) -> String {
     let cut = Cut::latest(std::iter::once(rule));
     let behind = cut.map(|cut| cut.behind).unwrap_or_default();

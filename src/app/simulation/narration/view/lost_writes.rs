@@ -1,4 +1,4 @@
-//! The note that names lost writes.
+//! Builds the note that lists recently lost writes.
 
 use crate::app::simulation::narration::lost_writes::LostWrites;
 use crate::app::simulation::run::Run;
@@ -8,7 +8,7 @@ use crate::sim::history::Operation;
 
 /// The number of writes that are named.
 const MAX_NAMED: usize = 6;
-/// A longer command is cut, in characters.
+/// The maximum length of a listed command, in characters.
 const MAX_CHARS: usize = 40;
 
 /// Builds the note. In a copy of the run (`is_copy`) no write is the user's, so only one example is listed.

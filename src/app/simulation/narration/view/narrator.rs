@@ -1,11 +1,11 @@
-//! Who puts a session's stories into words.
+//! Creates the `Teller`, which formats a session's failure stories as text.
 
 use crate::app::Session;
 use crate::app::simulation::run::Run;
 use crate::shapes::spec::ContainerIx;
 use crate::story::tell::Teller;
 
-/// Calls `tell` with whoever tells a session's stories, from the moment of its cursor.
+/// Calls `tell` with a `Teller` for the session's language and the time at the cursor.
 pub(crate) fn with_teller<T>(
     session: &Session,
     run: &Run,

@@ -1,4 +1,4 @@
-//! The chapters and the summary of a node that joins and of slots that move.
+//! Builds the chapter row and the summary card for a node join or a slot migration.
 
 use crate::app::numbers::grouped;
 use crate::app::simulation::narration::operation_text::chapter;
@@ -125,7 +125,7 @@ fn figures(lang: Lang, run: &Run, migration: &Migration) -> Vec<(String, String)
     rows.into_iter().map(|(label, count)| (label, grouped(count))).collect()
 }
 
-/// What an operation that has ended leaves to do at the cursor, and the button for it.
+/// A warning about what a finished operation has left to do: an open slot, or a master without slots or replicas.
 pub(crate) fn warning(lang: Lang, run: &Run, operation: &Operation) -> Option<String> {
     let world = run.world();
     let mut masters = match &operation.kind {

@@ -1,4 +1,4 @@
-//! The diagnosis and its tried remedies in short, for chapters, summaries, lessons and What if.
+//! Short forms of the diagnosis and its tested remedies, for chapters, summaries, lessons and What if.
 
 use crate::app::Session;
 use crate::app::simulation::run::Run;
@@ -28,7 +28,7 @@ fn lasts(run: &Run, diagnosis: &Diagnosis) -> bool {
 pub(crate) fn sentences(lang: Lang, run: &Run, diagnosis: &Diagnosis) -> String {
     let wording = Wording { lang, name: &|ix| run.name_of(ix) };
     let causes = diagnosis.causes().take(MAX_CAUSES).map(|it| wording.cause(it));
-    // A start takes a moment, after which the diagnosis can tell.
+    // Do not predict recovery while nodes are starting. The diagnosis can only tell once they are up.
     let is_starting = diagnosis.causes().all(|it| matches!(it, Cause::Restarting { .. }));
     causes
         .chain((!is_starting).then(|| wording.waiting(diagnosis.waiting)))
@@ -64,7 +64,7 @@ pub(crate) fn remedy(session: &Session, run: &Run) -> Option<RecoveryButton> {
     })
 }
 
-/// What the released view, which has no diagnosis card, shows in its place.
+/// The advice that replaces the diagnosis card in the released view, which has no such card.
 pub(crate) fn advice(session: &Session) -> Option<Advice> {
     let run = session.run.as_ref().filter(|_| session.screen().follows_run)?;
     let diagnosis = Some(run.diagnosis()).filter(|it| lasts(run, it))?;

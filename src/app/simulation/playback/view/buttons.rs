@@ -1,4 +1,4 @@
-//! The buttons of time, the clock, and what stands below it: how time passes.
+//! Builds the playback buttons, the clock, and the line below the clock that describes the speed.
 
 pub use slotlab_protocol::view::transport::{Transport, speed};
 
@@ -10,12 +10,12 @@ use crate::say::{text, word};
 use crate::teach::part_view::Control;
 use crate::words::{Millis, Time};
 
-/// What a session has of them.
+/// The state of the playback buttons.
 pub fn draw(session: &Session) -> Transport {
     Transport { playing: session.playback.playing, tempo: session.playback.tempo }
 }
 
-/// The clock, and how time passes: `40,000× slower`.
+/// The clock's text, and the line below it, such as `40,000× slower`.
 pub fn clock(session: &Session) -> (String, String) {
     let Some(run) = &session.run else { return (String::new(), String::new()) };
     let (lang, now) = (session.page.lang, run.world().now());
@@ -38,7 +38,7 @@ pub fn clock(session: &Session) -> (String, String) {
     (time_format::moment(lang, run.zero(), now), below)
 }
 
-/// Without a timeline, the clock counts from the part's latest failure, or else from its beginning.
+/// The clock of a lesson without a timeline. It counts from the part's latest failure, or else from its beginning.
 #[inline(never)]
 fn lesson_clock(session: &Session, run: &Run, begin: Time) -> (String, String) {
     let (lang, now) = (session.page.lang, run.world().now());
@@ -57,9 +57,9 @@ fn lesson_clock(session: &Session, run: &Run, begin: Time) -> (String, String) {
     (text(lang, "story-seconds", &[("n", seconds.into())]), word(lang, below))
 }
 
-/// Whether more was seen after this moment.
+/// Whether the cursor is behind the end of the simulated time.
 pub fn is_past(session: &Session) -> bool {
-    /// Who steps back a little looks at the same moment.
+    /// The distance from the end within which the cursor still counts as being at the present.
     const NEAR: Millis = Millis(100);
     let is_behind = |run: &Run| run.world().now() + NEAR < run.timeline().horizon();
     session.run.as_ref().is_some_and(is_behind)

@@ -1,4 +1,4 @@
-//! The loupe: a fifth of a millisecond beside the track, while packets decide.
+//! Builds the magnifier beside the timeline, which shows a fifth of a millisecond while individual packets matter.
 
 pub use slotlab_protocol::view::loupe::Loupe;
 
@@ -7,10 +7,10 @@ use crate::app::Session;
 use crate::app::simulation::run::story_steps::Pace;
 use crate::words::Time;
 
-/// How long it is, in virtual microseconds.
+/// The time span that the magnifier shows, in virtual microseconds.
 const SPAN_US: u64 = 200;
 
-/// The loupe, while the cursor is where packets decide.
+/// Builds the magnifier, if the cursor is within a beat that shows packets in slow motion.
 pub fn draw(session: &Session) -> Option<Loupe> {
     let run = session.run.as_ref().filter(|_| !session.is_in_first_tour())?;
     let now = run.world().now();
@@ -19,7 +19,8 @@ pub fn draw(session: &Session) -> Option<Loupe> {
     if !near {
         return None;
     }
-    // It turns over like a page; a chapter at its edge does not make it turn back.
+    // Align the window to whole spans, so that it advances page by page and a chapter at its edge does not move it
+    // back.
     let since = now.micros_since(run.zero());
     let from = run.zero().plus_micros(since / SPAN_US * SPAN_US);
     let share = |at: Time| at.micros_since(from) as f64 / SPAN_US as f64;

@@ -1,7 +1,6 @@
-//! Times as the page writes them: fixed decimals, so that nothing jumps.
+//! Formats virtual times for display, with a fixed number of decimals so that the text does not jump.
 //!
-//! They count from the run's zero ([`Run::zero`](crate::app::run::Run::zero)); what was before it has a
-//! minus.
+//! Times count from the run's zero ([`Run::zero`](crate::app::simulation::run::Run::zero)), and earlier ones are negative.
 
 use crate::say::{Lang, since, text};
 use crate::words::Time;
@@ -14,7 +13,7 @@ pub fn fine(zero: Time, at: Time) -> String {
     format!("{sign}{}.{:04}", micros / 1_000_000, micros / 100 % 10_000)
 }
 
-/// The moments of a row, in order, each with its unit. Of those within one millisecond a further digit tells which came
+/// Formats a row of times, each with its unit. Times within the same millisecond get one more digit, to show which came
 /// first.
 pub fn row(lang: Lang, zero: Time, all: &[Time]) -> Vec<String> {
     let told = |&at: &Time| {

@@ -1,4 +1,4 @@
-//! The original and the replay on one time axis, which starts at the fault.
+//! Builds the comparison of the original and the replay on one time axis, which starts at the fault.
 
 pub(crate) mod choices;
 
@@ -88,7 +88,7 @@ fn ticks(lang: Lang, span: u64) -> Vec<(f64, String)> {
     (0..=span / step).map(|nth| tick(nth * step)).collect()
 }
 
-/// Keeps the layout while the results are computed.
+/// Placeholder rows that keep the layout stable while the results are computed.
 fn pending_rows(lang: Lang, has_application: bool) -> Vec<DowntimeRow> {
     let labels = ["replay-cluster"].into_iter().chain(has_application.then_some("application"));
     labels.map(|id| build!(DowntimeRow { label: word(lang, id), downtime: "…".into() })).collect()

@@ -1,4 +1,6 @@
-//! The slots and keys at the start of a migration. The keys are read once, so no frame depends on their number.
+//! Records the distribution of slots and keys at the start of a migration.
+//!
+//! The keys are read once, so the cost of a frame does not depend on how many there are.
 
 use super::sample::{Sample, Transfer, is_replaced};
 use crate::shapes::spec::ContainerIx;
@@ -8,7 +10,7 @@ use crate::words::{Slot, SlotSet};
 
 #[derive(Debug)]
 pub(crate) struct Baseline {
-    /// What its program is going to move, if that is known.
+    /// The transfers that the migrating program will make, if they are known.
     pub(super) plan: Option<Vec<Transfer>>,
     /// The masters with slots.
     pub(crate) owners: Vec<(ContainerIx, SlotSet)>,
@@ -47,7 +49,7 @@ impl Baseline {
         ranges.map(|(first, last)| below(last.index() + 1) - below(first.index())).sum()
     }
 
-    /// With the same checksum and hash tags, but the number of masters as the modulus.
+    /// How many keys hash mod N would move for this new number of masters, with the same checksum and hash tags.
     pub(crate) fn moved_by_modulo(&self, masters: usize) -> Option<usize> {
         self.modulo_moves.iter().find(|(count, _)| *count == masters).map(|(_, keys)| *keys)
     }
@@ -75,7 +77,7 @@ impl Baseline {
     }
 }
 
-/// Of the keys on the running masters. During MIGRATE a key is on two of them, and counts once.
+/// The checksums of the keys on the running masters. During MIGRATE a key is on two of them, but counts once.
 fn checksums(world: &World) -> Vec<u16> {
     let mut all = Vec::new();
     for (_, node) in world.nodes() {

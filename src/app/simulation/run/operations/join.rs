@@ -1,4 +1,4 @@
-//! The chapters of a node that joins a cluster.
+//! Tracks a node that joins a cluster through its phases, from the handshake to its role as master or replica.
 
 use super::Phase;
 use super::sample::Program;

@@ -1,4 +1,4 @@
-//! The chapters of a slot migration, and its counts.
+//! Tracks a slot migration through its phases, and counts the slots and keys that it moves.
 
 use super::Phase;
 use super::sample::{Exit, Program, Sample, Transfer, moved_key_count};
@@ -66,7 +66,7 @@ impl Migration {
         (self.unfinished, self.last_active) = (SlotSet::EMPTY, self.last_active.min(to));
     }
 
-    /// What has moved until a moment at which it is under way.
+    /// The slots that have moved so far, for a `world` in which the migration is still under way.
     pub(crate) fn transfers_until(&self, world: &World) -> Vec<Transfer> {
         Sample::of(world, Some(&self.before)).transfers(&self.before)
     }
@@ -113,7 +113,7 @@ impl Migration {
         })
     }
 
-    /// Returns whether an atomic migration is under way.
+    /// Updates the open and moved slots from a sample. Returns whether an atomic migration is under way.
     fn update(&mut self, world: &World, sample: &Sample) -> bool {
         let transfers = sample.transfers(&self.before);
         self.open = newly_open(&self.before, sample);

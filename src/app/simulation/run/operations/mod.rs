@@ -1,7 +1,7 @@
-//! Operations on a running cluster, in chapters: a node joins, or slots move.
+//! Detects node joins and slot migrations in a running cluster, and splits each into chapters for the narration.
 //!
-//! The log has no facts for open slots or migration jobs, so the nodes' state is sampled whenever a branch has
-//! grown. After a jump in time, a chapter is dated to the next sample. The counts do not depend on the sampling.
+//! The log has no facts for open slots or migration jobs, so the nodes' state is sampled whenever a branch has grown.
+//! After a jump in time, a chapter is dated to the next sample. The counts do not depend on the sampling.
 
 pub(crate) mod baseline;
 mod join;
@@ -63,7 +63,7 @@ pub(crate) struct Operation {
     /// Never empty.
     pub(crate) chapters: Vec<(Time, Phase)>,
     program: Program,
-    /// Of a migration.
+    /// The slots and keys at the start, if this is a migration.
     baseline: Option<Arc<Baseline>>,
 }
 
@@ -101,12 +101,12 @@ pub(crate) struct Operations {
     formed: Option<Time>,
     /// How many log entries were read.
     entries: usize,
-    /// Whether it still holds what came after the start of its branch in the parent branch.
+    /// Whether this is a copy from the parent branch that has not yet been rewound to the fork point.
     is_inherited: bool,
 }
 
 impl Operations {
-    /// Each with its story index.
+    /// All operations, each with its story index.
     pub(crate) fn all(&self) -> impl Iterator<Item = (usize, &Operation)> {
         (FIRST_STORY..).zip(&self.all)
     }
@@ -203,7 +203,7 @@ impl Run {
         &self.branch_data().operations
     }
 
-    /// Whether a failure has begun between a moment and the cursor. An operation that ended then is no longer shown.
+    /// Whether a failure began after `at`, up to the cursor. If so, an operation that ended at `at` is not shown.
     pub(crate) fn has_failure_since(&self, at: Time) -> bool {
         self.stories().all().any(|story| at < story.began && story.began <= self.world().now())
     }

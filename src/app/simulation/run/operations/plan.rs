@@ -1,4 +1,4 @@
-//! The slots that `redis-cli --cluster rebalance` or `reshard` is going to move.
+//! Predicts which slots `redis-cli --cluster rebalance` or `reshard` will move, so that progress can be shown.
 
 use super::sample::Transfer;
 use crate::cli::args::{self, ClusterOptions, atof};
@@ -69,7 +69,7 @@ fn rebalance(masters: &[Master], options: &ClusterOptions) -> Option<Vec<(usize,
     })
 }
 
-/// Only with a single source.
+/// The source, target and slot count of a `reshard`. Only a single source is supported.
 fn reshard(masters: &[Master], options: &ClusterOptions) -> Option<(usize, usize, i32)> {
     let (from, to) = (find(masters, options.from.as_ref()?)?, find(masters, options.to.as_ref()?)?);
     (0 < options.slots && from != to).then_some((from, to, options.slots))

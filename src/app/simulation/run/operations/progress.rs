@@ -1,4 +1,4 @@
-//! How far the latest migration is at the cursor.
+//! Computes the progress of the latest slot migration at the cursor.
 
 use super::baseline::Baseline;
 use super::sample::{Transfer, moved_key_count, open_transfers};
@@ -13,7 +13,7 @@ pub(crate) struct MoveProgress<'a> {
     pub(crate) moved: Vec<Transfer>,
     /// The keys that were migrated with those slots.
     pub(crate) moved_keys: usize,
-    /// All that has moved when it ends; None while that is unknown.
+    /// All transfers that the migration will have made when it ends; `None` while they are unknown.
     pub(crate) planned: Option<Vec<Transfer>>,
     pub(crate) baseline: &'a Baseline,
 }

@@ -1,4 +1,5 @@
-//! What each node says about itself at one moment, and which programs are at work.
+//! Snapshots of each node's slots and role, and of the running admin programs. Comparing two snapshots reveals joins
+//! and slot migrations.
 
 use crate::internal::key_census::migrated_keys;
 use crate::node::Node;
@@ -37,7 +38,7 @@ pub(crate) struct Transfer {
 }
 
 impl Sample {
-    /// A node that is down keeps the slots of its `nodes.conf`.
+    /// Samples the world. A node that is down keeps the slots of its `nodes.conf`.
     pub(super) fn of(world: &World, before: Option<&Sample>) -> Sample {
         let tools = running_tools(world);
         let mut sample = Sample { nodes: Vec::new(), jobs: Vec::new(), has_cluster: false, tools };
@@ -87,7 +88,7 @@ impl Sample {
         empty.map(|node| node.ix).filter(|ix| self.node(*ix).is_some_and(|node| !node.is_alone))
     }
 
-    /// What masters have gained from each other since `before`. A promoted replica is no such master.
+    /// The slots that masters have gained from each other since `before`. The promotion of a replica is not a transfer.
     pub(super) fn transfers(&self, before: &Sample) -> Vec<Transfer> {
         let mut transfers = Vec::new();
         for old in before.nodes.iter().filter(|node| node.is_master) {
@@ -113,7 +114,7 @@ impl Sample {
     }
 }
 
-/// Whether a master has not yet heard that its replica was promoted.
+/// Whether a master has not yet learned that its replica was promoted.
 pub(super) fn is_replaced(world: &World, node: &Node) -> bool {
     let (cluster, me) = (node.cluster(), node.cluster().me());
     let ids = me.replicas().map(|it| cluster.peer(it).id());
@@ -139,12 +140,12 @@ fn running_tools(world: &World) -> Vec<Tool> {
     tools.collect()
 }
 
-/// The newest `redis-cli --cluster` that is at work.
+/// The newest running `redis-cli --cluster`.
 pub(crate) fn running_manager(world: &World) -> Option<ClientId> {
     running_tools(world).iter().rfind(|tool| !tool.may_be_script).map(|tool| tool.client)
 }
 
-/// What the log says about the end of `redis-cli --cluster`.
+/// The outcome of `redis-cli --cluster`, according to the log.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) enum Exit {
     Success,
@@ -161,7 +162,7 @@ pub(super) struct Program {
 }
 
 impl Program {
-    /// The newest that has run between two samples. `entries` are those between them.
+    /// The newest program that ran between two samples. `entries` are the log entries between them.
     pub(super) fn of(
         world: &World,
         before: &Sample,
@@ -217,7 +218,7 @@ pub(crate) fn slot_count(transfers: &[Transfer]) -> usize {
     transfers.iter().map(|transfer| usize::from(transfer.slots.len())).sum()
 }
 
-/// The keys that went along. A slot can also change its owner without them.
+/// The number of keys that were migrated with these slots. A slot can also change its owner without its keys.
 pub(super) fn moved_key_count(world: &World, transfers: &[Transfer]) -> usize {
     transfers.iter().map(|it| migrated_keys(world, &it.slots, it.to)).sum()
 }

@@ -1,4 +1,4 @@
-//! The atomic slot migrations that the running nodes know of, each once.
+//! Collects the atomic slot migrations that the running nodes know of, pairing each export job with its import job.
 
 use crate::app::simulation::run::Run;
 use crate::node::slot_migration::MigrationJob;
@@ -6,17 +6,17 @@ use crate::say::{Arg, Lang, text};
 use crate::shapes::spec::ContainerIx;
 use crate::words::Time;
 
-/// A migration with the jobs of those of its two nodes that still know it.
+/// An atomic migration, with its jobs on the source and the target, as far as these nodes still have them.
 pub(crate) struct AtomicMigration<'a> {
     pub(crate) source: ContainerIx,
     pub(crate) target: ContainerIx,
     pub(crate) export: Option<&'a MigrationJob>,
     pub(crate) import: Option<&'a MigrationJob>,
-    /// One of the two; an active one if there is one.
+    /// Either `export` or `import`, preferring an active job.
     pub(crate) job: &'a MigrationJob,
 }
 
-/// In no particular order. A replica's copy of its master's job names no nodes, and is left out.
+/// All migrations, in no particular order. A replica's copy of its master's job names no nodes, and is left out.
 pub(crate) fn all(run: &Run) -> Vec<AtomicMigration<'_>> {
     let world = run.world();
     let mut all: Vec<AtomicMigration<'_>> = Vec::new();
@@ -43,7 +43,7 @@ impl AtomicMigration<'_> {
         self.job.ended
     }
 
-    /// What it is doing or how it ended, with the state words of the servers.
+    /// A sentence on the migration's progress or outcome, using the state names that the servers report.
     pub(crate) fn summary(&self, lang: Lang, run: &Run) -> String {
         let jobs = || self.export.into_iter().chain(self.import);
         let state = |job: Option<&MigrationJob>| Arg::from(job.map_or("-", |job| job.state.word()));

@@ -1,4 +1,4 @@
-//! Who cannot reach whom, by the rules of the network. Absent: the drawing (`stage::view::network_rules`).
+//! Determines which servers cannot reach each other under the network rules. `stage::view::network_rules` draws them.
 
 use super::server_state::{Members, ProcessState};
 use crate::app::simulation::partition::Cut;
@@ -6,7 +6,7 @@ use crate::app::simulation::run::Run;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Place, Rule, Verdict};
 
-/// Who cannot reach whom.
+/// The network rules and the servers that they apply to, for reachability queries.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct BlockedLinks {
     /// The rules in order of evaluation: the first match wins.
@@ -26,7 +26,7 @@ impl BlockedLinks {
     pub fn new(rules: Vec<Rule>, servers: Vec<ContainerIx>) -> BlockedLinks {
         BlockedLinks { rules, servers }
     }
-    /// The line that can be healed, if one is there.
+    /// The latest partition line, which the user can heal, if there is one.
     pub fn line(&self) -> Option<Cut> {
         Cut::latest(self.rules.iter())
     }
@@ -44,7 +44,7 @@ impl BlockedLinks {
             || self.blocks(replica, master)
             || self.blocks(master, replica)
     }
-    /// Whether nothing gets from one server to another.
+    /// Whether all traffic from the server at index `from` to the one at index `to` is blocked.
     pub fn blocks(&self, from: usize, to: usize) -> bool {
         if self.rules.is_empty() {
             return false;
@@ -61,14 +61,14 @@ impl BlockedLinks {
     }
 }
 
-/// What a rule does to what it matches.
+/// The effect of a network rule on the packets that it matches.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum WallKind {
     /// Nothing gets through.
     Stops,
-    /// It takes so many more milliseconds.
+    /// Packets are delayed by this many milliseconds.
     Slows(u64),
-    /// So many in a thousand are lost.
+    /// Packets are lost at this rate, per mille.
     Loses(u16),
 }
 

@@ -1,7 +1,7 @@
-//! The state of the cluster in a few words: what clients get, and nothing else.
+//! Builds the short cluster status shown in the status pill, based only on the answers that clients get.
 //!
-//! `Cluster ok, all slots served`; `5461 slots silent, 7001 does not answer`; `Cluster down, no slot served`.
-//! What a node believes of its cluster does not matter here: an isolated replica may say that all is lost.
+//! Examples: `Cluster ok, all slots served`; `5461 slots silent, 7001 does not answer`; `Cluster down, no slot served`.
+//! A node's own view is ignored, because an isolated replica may consider the whole cluster down.
 
 use crate::app::simulation::run::Run;
 use crate::say::{Arg, Lang, text, word};
@@ -11,15 +11,15 @@ use crate::sim::{ContainerState, World};
 use crate::words::Slot;
 use crate::words::order::Arrange;
 
-/// What the pill shows.
+/// The content of the status pill.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PillState {
-    /// `pill`, `pill weak` (all is served, but not all run), `pill held` (writes wait), `pill idle`, `pill down`,
-    /// `pill warn`.
+    /// The CSS classes: `pill`, `pill weak` (all slots are served, but not all nodes run), `pill held` (writes wait),
+    /// `pill idle`, `pill down` or `pill warn`.
     pub tone: &'static str,
-    /// `Cluster ok`
+    /// The headline, such as `Cluster ok`.
     pub title: String,
-    /// `all slots served`
+    /// The detail, such as `all slots served`.
     pub detail: String,
 }
 
@@ -102,13 +102,13 @@ fn describe(
         (0, 0, _) => count("state-unowned", unowned),
         (0, _, 0) => count("state-refused", refused),
         (_, 0, 0) => count("state-silent", silent),
-        // Not one kind of trouble: the number of all says more than that of one.
+        // With several kinds of problem, the total is more useful than the count of one kind.
         _ => count("state-not-served", all - served),
     };
     state("pill warn", title, describe_owners(lang, service, lacks, name))
 }
 
-/// A container whose `redis-cli` or script is not through yet: it may be what makes the cluster.
+/// A container whose `redis-cli` or script has not finished, and may still create the cluster.
 fn pending_job(world: &World) -> Option<ContainerIx> {
     let is_job = |own: &Container| matches!(own.program, Program::Cli { .. } | Program::Shell(_));
     world.container_ixs().find(|&ix| {
@@ -117,12 +117,12 @@ fn pending_job(world: &World) -> Option<ContainerIx> {
     })
 }
 
-/// Whether it ran, and does not any more.
+/// Whether a server was running earlier and is down.
 fn is_down(world: &World, ix: ContainerIx) -> bool {
     match world.state(ix) {
         ContainerState::Exited(_) => true,
         ContainerState::Starting => world.node_id(ix).is_some(),
-        // It had failed before it was pasted.
+        // It was already down in the pasted listing.
         ContainerState::Created => world.spec().container(ix).is_some_and(|own| own.down),
         _ => false,
     }

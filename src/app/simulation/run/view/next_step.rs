@@ -1,4 +1,4 @@
-//! What to do next in a lab of the user's own that has no cluster yet, and why it has none.
+//! Suggests the next step in a user's own lab that has no cluster yet, and explains why it has none.
 
 use crate::app::Session;
 use crate::app::simulation::console::shell::address;
@@ -31,7 +31,7 @@ pub(crate) fn advice(session: &Session) -> Option<Advice> {
     (is_own && is_shown && !session.run.iter().any(had_cluster)).then(|| next(session))?
 }
 
-/// The button below the editor, which may cover the advice.
+/// The advice's buttons, repeated below the editor because the editor may cover the advice.
 pub(crate) fn in_files(session: &Session) -> Vec<Choice> {
     if !session.page.open.has(Panel::Files) {
         return Vec::new();
@@ -193,7 +193,7 @@ fn command(lang: Lang, id: &str, line: String) -> NodeButton {
     NodeButton { command: line.clone(), ..button(word(lang, id), Msg::Say(line)) }
 }
 
-/// Opens a file in the editor, and creates it if need be.
+/// A button that opens a file in the editor, creating it if necessary.
 fn file_button(lang: Lang, id: &str, path: &str) -> NodeButton {
     button(text(lang, id, &[("name", path.into())]), Msg::Files(FileChange::New(path.into())))
 }

@@ -1,4 +1,4 @@
-//! Whose PFAIL and FAIL flags the badges show: those of the running nodes on the majority's side.
+//! Counts the PFAIL and FAIL flags for a node's badge. Only the running nodes on the majority side are counted.
 
 use super::server_state::{Member, Members, Opinions, PeerBelief};
 use crate::say::{Lang, text, word};
@@ -6,7 +6,7 @@ use crate::shapes::message::Flags;
 use crate::sim::Service;
 use crate::words::NodeId;
 
-/// Nodes are given by their index in `members`.
+/// The nodes whose flags count. Methods identify a node by its index in `members`.
 #[derive(Clone, Copy)]
 pub(crate) struct Observers<'a> {
     pub(crate) members: &'a Members<'a>,
@@ -16,7 +16,7 @@ pub(crate) struct Observers<'a> {
 impl Observers<'_> {
     pub(crate) fn opinions(&self, about: usize) -> Opinions {
         let (mut found, member) = (Opinions::default(), &self.members.0[about]);
-        // Nearly always there is nobody who has to be asked, one by one.
+        // Fast path: usually no node is suspected, so the observers need not be checked one by one.
         let Some(id) = member.id.filter(|id| self.members.is_doubted(*id)) else { return found };
         let masters = self.service.owners();
         found.needed = masters.len() as u32 / 2 + 1;
@@ -37,14 +37,15 @@ impl Observers<'_> {
             ([only], 1) => Some(*only),
             _ => None,
         };
-        // One replica's suspicion of somebody who answers is no news.
+        // Ignore suspicions that only replicas hold of a node that still responds.
         if found.masters == 0 && member.answers() {
             found.pfail = 0;
         }
         found
     }
 
-    /// `FAIL` if any observer has that flag, with whose view it is unless all share it.
+    /// The `FAIL` badge, if any observer has that flag. Unless all have it, the text gives the observer or their
+    /// number.
     pub(crate) fn fail_badge(
         &self,
         lang: Lang,
@@ -63,7 +64,7 @@ impl Observers<'_> {
         })
     }
 
-    /// What each observer believes of another node.
+    /// Each observer's node table entry for another node.
     fn beliefs(&self, id: NodeId) -> impl Iterator<Item = (usize, PeerBelief)> {
         let others = self.members.0.iter().enumerate().filter(move |(_, it)| it.id != Some(id));
         others

@@ -1,4 +1,4 @@
-//! Why `redis-cli --cluster fix` would not close an open slot.
+//! Explains why `redis-cli --cluster fix` would refuse to close an open slot.
 //!
 //! In Redis: `unreachable_masters` in `clusterManagerFixOpenSlot`. A master counts even after a failover has
 //! taken its slots.
@@ -10,7 +10,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::Place;
 use crate::sim::service::{Silence, SlotAnswer};
 
-/// What has to be done before `--cluster fix` can run on the host with the address of `entry`.
+/// A message that names the unreachable masters, if any would stop `--cluster fix` run from the host against `entry`.
 #[inline(never)]
 pub(crate) fn why_not_fixable(lang: Lang, run: &Run, entry: ContainerIx) -> Option<String> {
     let world = run.world();

@@ -1,6 +1,6 @@
-//! What the stage needs to know of one server: the truth about its process, and what it believes.
+//! Collects the per-server data that the stage draws: the real state of each process, and its view of the cluster.
 //!
-//! The two never mix: `state` is truth, `belief` is belief.
+//! The two are kept apart: `state` is what is true, and `belief` is what the node's own table says.
 
 use crate::app::simulation::run::Run;
 use crate::app::simulation::run::log_index::until;
@@ -33,29 +33,29 @@ pub struct Member<'a> {
     pub id: Option<NodeId>,
     /// Its process.
     pub state: ProcessState,
-    /// Whether rules of the network cut it off from everybody.
+    /// Whether network rules cut it off from all other nodes.
     pub isolated: bool,
-    /// What it believes of itself, while it runs.
+    /// Its node table entry for itself, while it runs.
     pub me: Option<PeerBelief>,
-    /// Whom it suspects or holds to have failed.
+    /// Its entries for the nodes that it flags as PFAIL or FAIL.
     pub doubts: Vec<PeerBelief>,
-    /// What it believes of everybody.
+    /// Its whole node table.
     pub belief: Belief<'a>,
-    /// What the others believe of it, while it does not answer: the newest of it ([`Members::new`]).
+    /// While it does not respond: the newest entry that the other nodes have for it. Set by [`Members::new`].
     pub theirs: Option<PeerBelief>,
-    /// Whether it is a replica that follows its master's stream: it has a copy.
+    /// Whether it is a replica whose link to its master is up.
     pub linked: bool,
-    /// What it believed of itself last, while it does not run: its files say that.
+    /// While it is down: its last entry for itself, as saved in its files.
     pub last: Option<PeerBelief>,
     /// Its attempt to become master, if there is one.
     pub candidate: Option<Candidate>,
 }
 
-/// What a server believes of every node it knows. With a thousand nodes there are a million lines, of which a page
-/// shows a few: they are read where they are.
+/// A server's node table. A thousand nodes have a million entries, of which the page shows a few, so they are read in
+/// place instead of being copied.
 #[derive(Clone, Debug, Default)]
 pub enum Belief<'a> {
-    /// Nothing: it does not run.
+    /// No table, because the server is not running.
     #[default]
     None,
     /// The live table of a running node.
@@ -77,14 +77,14 @@ pub enum ProcessState {
     Paused,
 }
 
-/// What a node believes of one node.
+/// One entry of a node table: how one node sees another, or itself.
 #[derive(Clone, PartialEq, Debug)]
 pub struct PeerBelief {
-    /// Of whom.
+    /// The ID of the node that the entry describes.
     pub id: NodeId,
     /// Its flags.
     pub flags: Flags,
-    /// How many masters it knows to miss this one, itself included if it is one.
+    /// The number of masters known to report this node as failing, including the observer if it is a master.
     pub reports: u32,
     /// Its master.
     pub master: Option<NodeId>,
@@ -110,7 +110,7 @@ impl Member<'_> {
     pub fn answers(&self) -> bool {
         self.state == ProcessState::Up
     }
-    /// Its line about a node.
+    /// Its node table entry for a node.
     pub fn line(&self, id: NodeId) -> Option<PeerBelief> {
         match &self.belief {
             Belief::None => None,
@@ -118,11 +118,11 @@ impl Member<'_> {
             Belief::Told(lines) => lines.iter().find(|line| line.id == id).cloned(),
         }
     }
-    /// Its line about itself.
+    /// Its node table entry for itself.
     pub fn myself(&self) -> Option<&PeerBelief> {
         self.me.as_ref()
     }
-    /// All its lines; none while it does not run.
+    /// All its node table entries; empty while it is not running.
     pub fn lines(&self) -> Vec<PeerBelief> {
         match &self.belief {
             Belief::None => Vec::new(),
@@ -132,7 +132,7 @@ impl Member<'_> {
             Belief::Told(lines) => lines.clone(),
         }
     }
-    /// Whether it knows anybody but itself.
+    /// Whether it knows any other node.
     pub fn has_met(&self) -> bool {
         match &self.belief {
             Belief::None => false,
@@ -142,7 +142,7 @@ impl Member<'_> {
             Belief::Told(lines) => 1 < lines.len(),
         }
     }
-    /// Whether it was told to meet another node, and its first handshake is under way.
+    /// Whether it has received CLUSTER MEET and its first handshake is under way.
     pub(crate) fn is_joining(&self) -> bool {
         self.is_alone() && matches!(self.belief, Belief::Of(node, _) if 1 < node.cluster().known())
     }
@@ -152,7 +152,7 @@ impl Member<'_> {
     }
 }
 
-/// What a node believes of one that it knows; nothing of a handshake.
+/// A node's table entry for a peer; `None` during the handshake.
 fn line(node: &Node, now: Time, ix: PeerIx) -> Option<PeerBelief> {
     let cluster = node.cluster();
     let peer = cluster.peer(ix);
@@ -175,24 +175,24 @@ fn is_flagged_failing(flags: Flags) -> bool {
     flags.has(Flags::PFAIL) || flags.has(Flags::FAIL)
 }
 
-/// All servers of the lab; whom anybody suspects or holds to have failed; and the first place of each id.
+/// The servers of the lab, the IDs that any of them flags as PFAIL or FAIL, and the first index of each ID.
 #[derive(Clone, Debug, Default)]
 pub struct Members<'a>(pub Vec<Member<'a>>, BTreeSet<NodeId>, BTreeMap<NodeId, usize>);
 
-/// What the others think of a member.
+/// The failure flags that the other nodes hold for a member.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Opinions {
-    /// How many suspect it.
+    /// The number of nodes that flag it as PFAIL.
     pub pfail: u32,
-    /// The only master that does, by its place.
+    /// The index of the master that flags it as PFAIL, if exactly one does.
     pub only: Option<usize>,
-    /// How many hold that it failed.
+    /// The number of nodes that flag it as FAIL.
     pub fail: u32,
-    /// How many have an opinion at all.
+    /// The number of observers that have an entry for it.
     pub of: u32,
-    /// How many masters with slots miss it, as far as one node has heard: only they count towards FAIL,
+    /// The most failure reports from masters with slots that any one node has collected. Only these count towards FAIL.
     pub masters: u32,
-    /// and so many of them must agree.
+    /// The number of such masters that must agree for FAIL.
     pub needed: u32,
 }
 
@@ -202,12 +202,12 @@ impl<'a> Members<'a> {
         let servers = run.shown_servers().iter().enumerate();
         Members::new(servers.map(|(place, &ix)| member(run, run.shown_name(place), ix)).collect())
     }
-    /// The same with the removed servers.
+    /// All servers, including the removed ones.
     pub(crate) fn all(run: &'a Run) -> Members<'a> {
         let servers = run.servers().iter().enumerate();
         Members::new(servers.map(|(place, &ix)| member(run, run.name(place), ix)).collect())
     }
-    /// These servers, with what they know of those among them that do not answer.
+    /// Indexes these servers, and fills in `theirs` for each one that does not respond.
     pub fn new(members: Vec<Member<'a>>) -> Members<'a> {
         let doubted = members.iter().flat_map(|member| member.doubts.iter().map(|line| line.id));
         let doubted = doubted.gather();
@@ -221,7 +221,7 @@ impl<'a> Members<'a> {
         }
         members
     }
-    /// Whether anybody suspects this node, or holds that it failed.
+    /// Whether any server flags this node as PFAIL or FAIL.
     pub fn is_doubted(&self, id: NodeId) -> bool {
         self.1.contains(&id)
     }
@@ -235,19 +235,19 @@ impl<'a> Members<'a> {
     pub fn get(&self, ix: ContainerIx) -> Option<&Member<'a>> {
         self.0.iter().find(|member| member.ix == ix)
     }
-    /// The place in the list of the member with this id.
+    /// The index of the member with this ID.
     pub fn place(&self, id: NodeId) -> Option<usize> {
         self.2.get(&id).copied()
     }
-    /// A node's name; the first digits of its id if it is nobody's here.
+    /// A node's name, or the first digits of its ID if it is not a member.
     pub fn name(&self, id: NodeId) -> String {
         match self.place(id) {
             Some(place) => self.0[place].name.clone(),
             None => id.to_string()[..8].to_owned(),
         }
     }
-    /// The freshest line about a member: its own while it answers, for who is frozen knows nothing new; else the one of a running other with
-    /// the highest config epoch, or what its own files say.
+    /// The most current entry for a member. That is its own while it is up or loading; a frozen node's own is stale.
+    /// Otherwise it is the running nodes' entry with the highest config epoch, or else the one in its own files.
     pub fn line<'m>(&self, about: &'m Member<'a>) -> Option<&'m PeerBelief> {
         if matches!(about.state, ProcessState::Up | ProcessState::Loading)
             && let Some(own) = about.myself()
@@ -255,7 +255,7 @@ impl<'a> Members<'a> {
             return Some(own);
         }
         let theirs = about.theirs.as_ref();
-        // A replica that died before its first packet told of it is a master without slots to the others.
+        // If a replica died before announcing its role, the others see it as a master without slots.
         let unheard = |line: &&PeerBelief| line.slots.is_empty() && !line.flags.has(Flags::REPLICA);
         let last = about.last.as_ref();
         match (theirs, last) {
@@ -265,7 +265,7 @@ impl<'a> Members<'a> {
             (theirs, last) => theirs.or(last),
         }
     }
-    /// The place of a member's master, as itself or the others hold it.
+    /// The index of a member's master, according to the member's most current entry.
     pub fn master_of(&self, about: &Member) -> Option<usize> {
         self.place(self.line(about)?.master?)
     }
@@ -305,7 +305,7 @@ fn member<'a>(run: &'a Run, name: &str, ix: ContainerIx) -> Member<'a> {
 
 fn state(world: &World, ix: ContainerIx) -> ProcessState {
     match world.state(ix) {
-        // It works through what has piled up, or waits for its disk.
+        // The server is working through a backlog or waiting for its disk.
         ContainerState::Asleep(_)
             if world.answer_beside(ix) != SlotAnswer::Silent(Silence::Busy) =>
         {
@@ -321,7 +321,7 @@ fn state(world: &World, ix: ContainerIx) -> ProcessState {
     }
 }
 
-/// Whether a rule drops what goes between it and everybody else.
+/// Whether a rule drops all traffic between this container and the rest.
 fn is_isolated(world: &World, ix: ContainerIx) -> bool {
     let here = Place::Container(ix);
     let alone = |group: &Group| matches!(group, Group::These(places) if *places == [here]);
@@ -330,7 +330,7 @@ fn is_isolated(world: &World, ix: ContainerIx) -> bool {
     })
 }
 
-/// Its running election, as its own facts tell.
+/// The election that this server has under way, reconstructed from its log entries.
 fn candidate(run: &Run, ix: ContainerIx) -> Option<Candidate> {
     let log = run.log();
     let mine = until(run.index().of(ix), log.len());
@@ -339,7 +339,7 @@ fn candidate(run: &Run, ix: ContainerIx) -> Option<Candidate> {
     for &place in mine.iter().rev().take(64) {
         match &log[place].what {
             What::Fact(Fact::VoteReceived { votes, .. }) => heard = heard.or(Some(*votes)),
-            // Whoever has too few votes by then gives up. In Redis: `auth_timeout`.
+            // A candidate gives up if it has too few votes by then. In Redis: `auth_timeout`.
             What::Fact(Fact::ElectionStarted { .. })
                 if timeout < run.world().now().micros_since(log[place].at) =>
             {

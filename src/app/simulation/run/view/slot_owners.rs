@@ -1,4 +1,4 @@
-//! What clients get for each slot, as runs of the ring, and of which shard each server is.
+//! Computes the slot ranges of the ring with their owners, the slots being migrated, and the shard of each server.
 
 use super::server_state::Members;
 use crate::app;
@@ -6,16 +6,16 @@ use crate::node::Node;
 use crate::sim::service::{Service, SlotAnswer};
 use crate::words::order::Arrange;
 
-/// A run of slots with one owner.
+/// A range of consecutive slots with the same owner and the same answer to clients.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct OwnedSlots {
     /// First slot.
     pub first: u16,
     /// Last slot.
     pub last: u16,
-    /// The owner's place among the members; None if nobody owns them.
+    /// The owner's index among the members; `None` if the slots are unassigned.
     pub owner: Option<usize>,
-    /// What a client is answered.
+    /// The answer that a client gets for these slots.
     pub answer: SlotAnswer,
 }
 
@@ -24,13 +24,13 @@ impl OwnedSlots {
     pub fn len(&self) -> u32 {
         u32::from(self.last - self.first) + 1
     }
-    /// Never: a run has a slot.
+    /// Always false: a range has at least one slot.
     pub fn is_empty(&self) -> bool {
         false
     }
 }
 
-/// The ring, run by run, from slot 0 on.
+/// All slot ranges in order, from slot 0.
 pub fn runs(members: &Members, service: &Service) -> Vec<OwnedSlots> {
     let place = |ix| members.0.iter().position(|member| member.ix == ix);
     let run = |span: &crate::sim::service::SlotSpan| OwnedSlots {
@@ -42,16 +42,16 @@ pub fn runs(members: &Members, service: &Service) -> Vec<OwnedSlots> {
     service.spans.iter().map(run).collect()
 }
 
-/// Slots that their owner lets go of, and another master takes.
+/// A range of slots that is being migrated from one master to another.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct MigratingRange {
     /// First slot.
     pub first: u16,
     /// Last slot.
     pub last: u16,
-    /// The place of the one among the members,
+    /// The source's index among the members.
     pub from: usize,
-    /// and of the other.
+    /// The target's index among the members.
     pub to: usize,
 }
 
@@ -138,7 +138,7 @@ fn shards(members: &Members, runs: &[OwnedSlots]) -> Vec<Option<usize>> {
     shard
 }
 
-/// The class of a shard's hue; from the ninth on hues come again.
+/// The CSS class for a shard's colour. Colours repeat from the ninth shard on.
 pub fn hue(shard: Option<usize>) -> &'static str {
     const HUES: [&str; 8] = ["sh-a", "sh-b", "sh-c", "sh-d", "sh-e", "sh-f", "sh-g", "sh-h"];
     shard.map_or("sh-none", |shard| HUES[shard % HUES.len()])

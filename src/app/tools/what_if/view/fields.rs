@@ -1,4 +1,4 @@
-//! The options of the open tool, and those of the assumptions.
+//! Builds the form fields of "What if": the options of the open tool, and the assumptions that all tools share.
 
 use crate::app::tools::what_if::options::{
     ASSUMPTIONS, DEFAULT_CHECK, DEFAULT_DIRECTIVE, DEFAULT_SEARCH_RUNS, NO_FAULTS, OTHER, Options,
@@ -33,7 +33,7 @@ const TEXT_AREAS: [(&str, &str); 3] = [
 struct Form<'a> {
     lang: Lang,
     options: &'a Options,
-    /// With the assumptions. None while there is no cluster that is up.
+    /// The cluster with the assumptions applied. `None` while no cluster is up.
     cluster: Option<&'a Cluster>,
 }
 

@@ -37,7 +37,7 @@ pub(crate) struct Preview {
     pub(crate) marks_hosts: bool,
 }
 
-/// None in another topic.
+/// The topic's view data; `None` while another topic is open.
 pub(crate) fn draw(session: &Session) -> Option<WhatIfView> {
     (session.navigation.topic == Topic::WhatIf).then(|| column(session))
 }
@@ -73,7 +73,7 @@ pub(crate) fn declared_hosts(session: &Session) -> Option<Vec<Host>> {
     session.what_if.options.hosts(run).ok().filter(|hosts| *hosts != run.hosts())
 }
 
-/// While a run of the topic is watched: which, and the way back.
+/// While a run from an analysis is being watched: its title, and the link back to the topic.
 pub(crate) fn watching(session: &Session) -> Option<(String, Choice)> {
     let (lang, watching) = (session.page.lang, session.what_if.watching.as_ref()?);
     let title = text(lang, "what-if-watching", &[("title", watching.title.as_str().into())]);
@@ -97,7 +97,7 @@ const fn label(tool: Tool) -> &'static str {
     }
 }
 
-/// Not inlined, so that it stays out of the code that the first lab needs.
+/// Builds the topic's text column. Not inlined, so that it stays out of the code that the first lab needs.
 #[inline(never)]
 fn column(session: &Session) -> WhatIfView {
     let (state, lang) = (&session.what_if, session.page.lang);
@@ -168,7 +168,7 @@ fn add_assumptions(view: &mut WhatIfView, session: &Session, cluster: &Cluster) 
     }
 }
 
-/// What this page's links leave out, and what the link that opened it did.
+/// Adds notes on the options that this page's links omit, and those that the link that opened it omitted.
 fn add_link_notes(view: &mut WhatIfView, session: &Session) {
     let (state, lang) = (&session.what_if, session.page.lang);
     let note = |id, names: Vec<&str>| {

@@ -1,4 +1,4 @@
-//! The choice of a script, and the results of its rehearsal.
+//! Builds the view data of the Rehearse tool: the form for choosing a script, and the results.
 
 use super::fields::{choice, text_area};
 use super::{button, link, rows};

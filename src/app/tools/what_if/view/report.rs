@@ -1,4 +1,4 @@
-//! The report's tables and its fix.
+//! Builds the view data of the "What if" report: its tables, the proposed fix, and the export buttons.
 
 use super::{button, link, rows};
 use crate::app::Session;

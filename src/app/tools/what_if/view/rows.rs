@@ -1,4 +1,4 @@
-//! The tables of a report or a rehearsal, as the page shows them.
+//! Converts the result tables of a report or a rehearsal into the rows that the page shows.
 
 use crate::app::Session;
 use crate::protocol::msg::Msg;
@@ -8,13 +8,13 @@ use crate::say::{Lang, text};
 use crate::what_if::output::table::{Row, Table};
 use crate::what_if::{Verdict, output};
 
-/// A table shows no more rows.
+/// The maximum number of rows shown in a table.
 const MAX_ROWS: usize = 40;
-/// A row names so many targets, and more when it is selected.
+/// The number of targets named in a row. A selected row names more.
 const MAX_TARGETS: usize = 3;
 const MAX_SELECTED_TARGETS: usize = 100;
 
-/// `run_title` names the run with an index.
+/// Converts the tables. `run_title` gives the title of the run with a given index.
 pub(super) fn groups(
     session: &Session,
     tables: Vec<Table>,

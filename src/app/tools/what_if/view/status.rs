@@ -1,4 +1,4 @@
-//! The state of the open tool: its progress or its error, and the buttons that go with that.
+//! Builds the status of the open "What if" tool: its progress or error, and the matching buttons.
 
 use super::{button, link};
 use crate::app::Session;
@@ -16,7 +16,7 @@ use crate::say::{text, word};
 use crate::what_if::{Analysis, Error, output};
 use std::time::Duration;
 
-/// While an analysis runs, a longer estimate is shown.
+/// A running analysis shows its time estimate only if that is longer than this.
 const MAX_SILENT: Duration = Duration::from_secs(10);
 
 /// `unusable` is why the open cluster cannot be analysed now.

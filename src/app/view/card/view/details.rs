@@ -1,4 +1,5 @@
-//! What the card's Details holds about the run. The page adds the open tab's lists.
+//! Builds the card's Details page: further text, outranked cards and the incident's figures. The page adds the open
+//! tab's lists.
 
 use super::source::{Draft, Source};
 use crate::app::view::summary_card;

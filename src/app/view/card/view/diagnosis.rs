@@ -47,7 +47,7 @@ fn open(source: &Source<'_>) -> Option<Draft> {
     Some(draft)
 }
 
-/// The selected remedy, or else the best. None is named before all have been tried.
+/// Adds the selected remedy, or else the best one. The best is only named once all have been tried.
 fn add_remedy(source: &Source<'_>, remedies: &RemediesView, draft: &mut Draft) {
     let lang = source.lang;
     let is_ranked = source.session.remedies().is_some();

@@ -63,7 +63,7 @@ fn move_form(source: &Source<'_>, form: &MoveFormView) -> Draft {
     draft
 }
 
-/// A master for a replica, or the next step of slots that move key by key.
+/// The card that asks for a replica's master, or offers the next step of a key-by-key slot migration.
 #[inline(never)]
 fn choice(source: &Source<'_>, choice: &Choice) -> Draft {
     let Choice { title, text, buttons } = choice.clone();

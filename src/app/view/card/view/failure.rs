@@ -56,7 +56,7 @@ pub(super) fn chapter(
     Some(draft)
 }
 
-/// A node that is silent already can still be frozen or killed, which begins no new story.
+/// The node's current fault. An unreachable node can also be frozen or killed later, which starts no new story.
 fn present_fault(source: &Source<'_>, story: &Story) -> Fault {
     match (story.fault, source.run.world().state(story.of)) {
         (Fault::Died | Fault::Stopped | Fault::Handover, _) => story.fault,
@@ -67,7 +67,8 @@ fn present_fault(source: &Source<'_>, story: &Story) -> Fault {
     }
 }
 
-/// A process may run again before it serves. Without its files it is a new node, and the old one stays missing.
+/// Describes a node whose process has restarted but does not serve yet. Without its files it is a new node, and the old
+/// one stays missing.
 fn describe_restart(source: &Source<'_>, story: &Story, kind: ChapterKind, draft: &mut Draft) {
     let (world, is_first) = (source.run.world(), kind == ChapterKind::Silence);
     let is_awaited = is_first || matches!(kind, ChapterKind::Suspected | ChapterKind::Agreed);
@@ -85,7 +86,8 @@ fn describe_restart(source: &Source<'_>, story: &Story, kind: ChapterKind, draft
     draft.card.text = rich::text(source.lang, &format!("{id}.says"), &args);
 }
 
-/// A master that is cut off from its replicas with the client accepts writes until its node timeout ends.
+/// Describes a master that is cut off from its replicas together with the client. It accepts writes until its node
+/// timeout ends.
 fn describe_unaware_master(source: &Source<'_>, story: &Story, draft: &mut Draft) -> Option<()> {
     let (run, lang) = (source.run, source.lang);
     let cut = client_side::partition(run).filter(|it| it.behind == [story.of])?;
@@ -234,7 +236,8 @@ fn add_replay(source: &Source<'_>, draft: &mut Draft) {
     }
 }
 
-/// While the network is split, the client's side matters more than votes and timings.
+/// Adds the partition's controls. While the network is split, the choice of the client's side replaces votes and
+/// timings.
 fn add_partition_controls(source: &Source<'_>, draft: &mut Draft) {
     let hints = &source.view.hints;
     if !hints.sides.is_empty() {

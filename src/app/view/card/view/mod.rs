@@ -1,4 +1,5 @@
-//! Chooses the card, and adds what every card has: notes, Details and the announcement.
+//! Chooses the card that the side column shows, and adds the common parts: notes, Details and the screen reader
+//! announcement.
 
 mod details;
 mod diagnosis;
@@ -31,7 +32,7 @@ use source::{Draft, Source};
 
 const MAX_ACTIONS: usize = 3;
 
-/// None while a topic or the client settings have the column.
+/// The card to show. `None` while a topic or the client settings occupy the column.
 pub(crate) fn draw(session: &Session, members: &Members, view: &View) -> Option<Card> {
     if !session.shows_cluster() {
         return None;
@@ -65,7 +66,7 @@ pub(crate) fn draw(session: &Session, members: &Members, view: &View) -> Option<
     Some(finish(session, view, draft))
 }
 
-/// The card, and those that it outranks. `latest` is the best of the moment's own subjects.
+/// Returns the card to show and those that it outranks. `latest` is the card of the top-ranked subject.
 fn choose(source: &Source<'_>, latest: Draft) -> (Draft, Vec<Draft>) {
     let (latest, advice) = results::or_advice(source, latest);
     let diagnosis = diagnosis::draw(source);
@@ -139,7 +140,7 @@ fn finish(session: &Session, view: &View, draft: Draft) -> Card {
     if card.placement == CardPlacement::BehindStep {
         return card;
     }
-    // A repeated chapter passes before its text could be read out.
+    // A repeated chapter is shown too briefly for a screen reader to read its text.
     let is_brisk = card.kind == CardKind::Chapter
         && session.playback.playing
         && session.playback.director.is_brisk();

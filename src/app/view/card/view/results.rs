@@ -111,7 +111,8 @@ pub(super) fn add_course_offer(source: &Source<'_>, draft: &mut Draft) {
     }
 }
 
-/// Why the last press had no effect. Where the card is covered, the notice says it.
+/// The card that says why the last press had no effect. `None` if the card is covered; the notice shows the reason
+/// then.
 pub(super) fn refusal(source: &Source<'_>) -> Option<Draft> {
     let session = source.session;
     let is_refusal = session.notice.iter().any(Notice::is_refusal);
@@ -137,7 +138,8 @@ pub(super) fn without_run(session: &Session, view: &View) -> Draft {
     }
 }
 
-/// Advice on an unfinished setup replaces a card that says less. Returns the card, and what it outranks.
+/// Shows advice on an unfinished setup in place of a less informative card. Returns the chosen card and the outranked
+/// one.
 pub(super) fn or_advice(source: &Source<'_>, mut latest: Draft) -> (Draft, Option<Draft>) {
     let Some(advice) = &source.view.advice else { return (latest, None) };
     let has_cluster = 0 < source.run.world().service().served();

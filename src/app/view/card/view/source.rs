@@ -1,4 +1,4 @@
-//! What the cards are made from, and a card before it is finished.
+//! The inputs from which cards are built (`Source`), and a card under construction (`Draft`).
 
 use super::sentences;
 use crate::app::Session;

@@ -1,4 +1,4 @@
-//! The run's card beside a lesson's step: its current event, or what its Details opens.
+//! Builds the card about the run that accompanies a lesson's step: the current event, or the Details page.
 
 use super::source::{Draft, Source};
 use super::{describe, details, diagnosis};
@@ -13,7 +13,7 @@ use crate::protocol::msg::Msg;
 use crate::protocol::view::rich::Rich;
 use crate::teach::part_view::{Control, Pace};
 
-/// None where any word about the run would give away an answer.
+/// The card for the open step. `None` if any information about the run would give away an answer.
 #[inline(never)]
 pub(super) fn draw(source: &Source<'_>, candidates: &[Candidate]) -> Option<Draft> {
     let (session, class) = (source.session, &source.session.class);
@@ -46,7 +46,8 @@ pub(super) fn draw(source: &Source<'_>, candidates: &[Candidate]) -> Option<Draf
     Some(draft)
 }
 
-/// Whether the step may report this subject. Its own setup is no news, except for a partition that still exists.
+/// Whether the step may report this subject. The step's own setup is not reported, except for a partition that still
+/// exists.
 fn is_event(source: &Source<'_>, candidate: &Candidate) -> bool {
     let class = &source.session.class;
     let Some(at) = &class.at else { return false };
@@ -72,7 +73,8 @@ fn is_event(source: &Source<'_>, candidate: &Candidate) -> bool {
     is_acting && is_new && is_reported && !class.is_asking() && !shows_board(source.session)
 }
 
-/// The step's own text comes first, so the event keeps only what its pace narrates and what the task needs.
+/// Shortens an event's card to what the step's pace narrates and the task needs, because the step's own text comes
+/// first.
 fn shortened(source: &Source<'_>, mut draft: Draft) -> Draft {
     let (session, pace) = (source.session, source.session.class.pace());
     draft.shorten();

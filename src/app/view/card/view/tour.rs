@@ -1,4 +1,5 @@
-//! The card of a tour. It gives way when the user does something that the tour did not ask for.
+//! Builds the card of a guided tour. Another card replaces it when the user does something that the tour did not ask
+//! for.
 
 use super::results::{add_course_offer, add_keys_button};
 use super::source::{Draft, Source, action};
@@ -13,7 +14,7 @@ use crate::protocol::page::Dialog;
 use crate::protocol::view::steps::{Step, StepButton, StepStatus, StepsView};
 use crate::say::word;
 
-/// `latest` is the card without the tour.
+/// The tour's card, if it applies. `latest` is the card that would be shown without the tour.
 pub(super) fn draw(source: &Source<'_>, latest: &Draft) -> Option<Draft> {
     let session = source.session;
     let tour = source.view.steps.as_ref()?;
@@ -50,7 +51,7 @@ pub(super) fn draw(source: &Source<'_>, latest: &Draft) -> Option<Draft> {
     Some(draft)
 }
 
-/// Add keys, kill a master, and watch. Nobody has started it in a run that another person shared.
+/// The card of the introductory tour: add keys, kill a master, and watch. It is not shown in a shared run.
 fn first_tour(
     source: &Source<'_>,
     tour: &StepsView,
@@ -65,7 +66,7 @@ fn first_tour(
         | (TourStep::Done { .. }, CardKind::Chapter | CardKind::Summary) => {
             Some(latest.clone()).filter(|_| is_failure)
         }
-        // The new master serves, but some of the others have yet to hear of it.
+        // The new master is serving, but some other nodes have not learned of it yet.
         (TourStep::Watch(_), CardKind::Summary) if is_failure => {
             let next = source.button("pace-next", next_message(source.session));
             let mut draft = latest.clone();
@@ -84,7 +85,7 @@ fn first_tour(
     }
 }
 
-/// The steps of a built-in lab, which go on through failures and outages.
+/// The card of a built-in lab's tour, whose steps continue through failures and outages.
 #[inline(never)]
 fn of_lab(
     source: &Source<'_>,

@@ -1,6 +1,7 @@
-//! Who is who, as an operator says it: MEET, FORGET, REPLICATE, FAILOVER, RESET, and epochs.
+//! `CLUSTER` subcommands that change membership, roles and epochs, such as `MEET`, `FORGET`, `REPLICATE`, `FAILOVER`
+//! and `RESET`.
 //!
-//! The checks and the words of their refusals; the effects are the cluster's. In Redis:
+//! This file validates the arguments and produces the error replies; the cluster subsystem makes the changes. In Redis:
 //! `clusterCommand`. Spec: commands 3, failover 6.
 
 use super::known;

@@ -1,4 +1,4 @@
-//! What a node reports of its cluster: CLUSTER INFO, NODES, SLOTS, SHARDS, LINKS ...
+//! Read-only `CLUSTER` subcommands, such as `INFO`, `NODES`, `SLOTS`, `SHARDS` and `LINKS`.
 //!
 //! All of it is this node's view. In Redis: cluster.c `clusterCommand`, `clusterReplyMultiBulkSlots`,
 //! `addShardReplyForClusterShards`. Spec: commands 2.
@@ -113,7 +113,7 @@ pub(super) fn info(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     ))))
 }
 
-/// Whether CLUSTER SLOTS lists a replica: not a failed one, nor one that never got any stream.
+/// Whether `CLUSTER SLOTS` lists a replica. It omits failed replicas and those with a replication offset of 0.
 fn is_listed(node: &Node, ix: PeerIx, peer: Peer<'_>) -> bool {
     offset_of(node, ix, peer) != 0 && !peer.has_failed()
 }
@@ -143,7 +143,7 @@ fn number(number: u16) -> Reply {
     Reply::Int(i64::from(number))
 }
 
-/// A node in CLUSTER SLOTS: endpoint, port, id, and what else is known of where it is.
+/// A node's entry in `CLUSTER SLOTS`: endpoint, port, ID, and a map of its other addresses.
 fn place(node: &Node, ix: PeerIx) -> Reply {
     let peer = node.cluster.peer(ix);
     let kind = node.config.preferred_endpoint_type;

@@ -82,7 +82,7 @@ fn execute(node: &mut Node, slot: Slot, change: Change, now: Time, out: &mut Out
     }
 }
 
-/// Valkey's: `CLUSTER SETSLOT … [TIMEOUT ms]` waits until all replicas have executed it.
+/// Valkey's `CLUSTER SETSLOT … [TIMEOUT ms]`, which waits until all replicas have executed it.
 pub(super) fn replicated(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     start(node, call).unwrap_or_else(Outcome::from)
 }
@@ -118,7 +118,7 @@ fn start(node: &mut Node, call: &mut Call<'_>) -> Result<Outcome, CommandError> 
 }
 
 impl Node {
-    /// The replicas have acknowledged a SETSLOT.
+    /// Executes a `SETSLOT` on the master after its replicas have acknowledged it.
     pub(in crate::node::commands) fn finish_setslot(
         &mut self,
         now: Time,
@@ -128,7 +128,7 @@ impl Node {
         apply(self, argv, now, out).unwrap_or_else(|refused| Reply::error(refused.to_string()))
     }
 
-    /// A replica gets a SETSLOT, which its master has checked.
+    /// Executes, on a replica, a `SETSLOT` that its master has already validated.
     pub(in crate::node) fn follow_setslot(&mut self, now: Time, argv: &Argv, out: &mut Outbox) {
         let other = argv.get(4).and_then(|id| find(self, id));
         let change = match (lower(&argv[3]).as_str(), other) {

@@ -1,6 +1,6 @@
-//! Who owns which slot, as an operator says it: ADDSLOTS, DELSLOTS, FLUSHSLOTS.
+//! `CLUSTER` subcommands that assign and unassign slots: `ADDSLOTS`, `DELSLOTS`, their range forms, and `FLUSHSLOTS`.
 //!
-//! Everything is checked before anything is done. In Redis: `clusterCommand`. Spec: commands 3.
+//! All arguments are validated before any slot changes. In Redis: `clusterCommand`. Spec: commands 3.
 
 use super::slot;
 
@@ -11,7 +11,7 @@ use crate::node::commands::Call;
 use crate::words::{Reply, Slot, SlotSet};
 use bytes::Bytes;
 
-/// Whether slots are given or taken.
+/// Whether slots are being assigned or unassigned.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum SlotAction {
     Add,

@@ -1,4 +1,5 @@
-//! Runs a parsed script. Every command in it passes its own checks: ACL, writes, memory and routing.
+//! Executes a parsed Lua script. Each command that it calls is checked separately for ACL, write permission, memory and
+//! routing.
 //!
 //! In Redis: `scriptCall` (script.c), `luaRedisGenericCommand`, `luaReplyToRedisReply` (script_lua.c).
 //! Spec: redirections 6.
@@ -31,7 +32,7 @@ impl Value {
         !matches!(self, Value::Nil | Value::Bool(false))
     }
 
-    /// Tables are equal only to themselves.
+    /// Lua's `==`. Tables never compare equal here, since Lua compares them by identity.
     fn equals(&self, other: &Value) -> bool {
         let is_table =
             matches!(self, Value::Reply(it) if !matches!(it, Reply::Int(_) | Reply::Bulk(_)));
@@ -155,7 +156,7 @@ impl Run<'_, '_> {
         expressions.iter().map(|expression| self.value(expression)).collect()
     }
 
-    /// The reply to one `redis.call`, or why it does not run.
+    /// Executes one `redis.call`. Returns its reply, or the error text if a check rejects it.
     fn command(&mut self, words: Vec<Value>) -> Result<Reply, String> {
         if words.is_empty() {
             return Err("ERR Please specify at least one argument for this redis lib call".into());
@@ -244,7 +245,7 @@ impl Run<'_, '_> {
     }
 }
 
-/// Lua has no maps, no sets and only one kind of null.
+/// Converts a reply to the types that Lua has: no maps, no sets and only one kind of null.
 fn as_seen_by_lua(reply: Reply) -> Reply {
     let all = |parts: Vec<Reply>| Reply::Array(parts.into_iter().map(as_seen_by_lua).collect());
     match reply {

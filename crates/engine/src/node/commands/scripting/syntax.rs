@@ -1,9 +1,9 @@
-//! The forms of Lua that are simulated, and their parser.
+//! Parser for the subset of Lua that is simulated.
 //!
-//! Statements: `local name = value`, a call, `if` with `elseif` and `else`, and `return`. Values: integers,
-//! strings, `nil`, `true`, `false`, `KEYS[i]`, `ARGV[i]`, locals, returned lists, `redis.call` and
-//! `redis.pcall`, combined by `==`, `~=`, `not`, `and` and `or`. Absent: all other Lua. Since a script that is
-//! not understood may well be valid, there is no syntax error.
+//! Statements: `local name = value`, a call, `if` with `elseif` and `else`, and `return`. Values: integers, strings,
+//! `nil`, `true`, `false`, `KEYS[i]`, `ARGV[i]`, locals, returned lists, `redis.call` and `redis.pcall`, combined by
+//! `==`, `~=`, `not`, `and` and `or`. A script outside this subset may still be valid Lua, so the parser never reports
+//! a syntax error.
 
 use bytes::Bytes;
 
@@ -14,7 +14,7 @@ const MAX_LOCALS: usize = 200;
 const KEYWORDS: &str = "and break do else elseif end false for function if in local nil not or repeat \
     return then true until while";
 
-/// One step of a script.
+/// A Lua statement.
 #[derive(Debug)]
 pub(super) enum Statement {
     Local(Expression),
@@ -23,7 +23,7 @@ pub(super) enum Statement {
     Return(Expression),
 }
 
-/// Something that has a value.
+/// A Lua expression.
 #[derive(Debug)]
 pub(super) enum Expression {
     Nil,
@@ -34,7 +34,7 @@ pub(super) enum Expression {
     Key(usize),
     /// `ARGV[i]`, counted from 1.
     Argument(usize),
-    /// By its position among the locals in scope.
+    /// A local variable, identified by its position among the locals in scope.
     Local(usize),
     List(Vec<Expression>),
     Call {
@@ -46,7 +46,7 @@ pub(super) enum Expression {
     Binary(Operator, Box<[Expression; 2]>),
 }
 
-/// What combines two values.
+/// A binary operator.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Operator {
     Or,
@@ -55,7 +55,7 @@ pub(super) enum Operator {
     NotEqual,
 }
 
-/// The statements of a script; None if it uses anything else.
+/// Parses a script. `None` if it uses anything outside the supported subset.
 pub(super) fn parse(source: &[u8]) -> Option<Vec<Statement>> {
     let mut parser = Parser { rest: source, line: 1, locals: Vec::new(), depth: 0, returns: false };
     let block = parser.block()?;
@@ -68,7 +68,8 @@ struct Parser<'a> {
     line: usize,
     locals: Vec<&'a [u8]>,
     depth: usize,
-    /// Lists are allowed only in `return`. In locals, a list of lists could double with every line.
+    /// Whether a `return` statement is being parsed. Lists are allowed only there, because nested lists in locals could
+    /// double in size with every line.
     returns: bool,
 }
 
@@ -111,7 +112,7 @@ impl<'a> Parser<'a> {
         Some(Statement::Local(value))
     }
 
-    /// What follows `if` or `elseif`, up to and including `end`.
+    /// Parses the rest of an `if` or `elseif`, up to and including `end`.
     fn conditional(&mut self) -> Option<Statement> {
         let condition = self.value()?;
         self.expect("then")?;
@@ -189,7 +190,7 @@ impl<'a> Parser<'a> {
         Some(Expression::Call { words: self.values(")")?, protected, line })
     }
 
-    /// Values with commas between them, up to and including `close`.
+    /// Parses comma-separated values, up to and including `close`.
     fn values(&mut self, close: &str) -> Option<Vec<Expression>> {
         let mut values = Vec::new();
         while !self.eat(close) {
@@ -243,7 +244,7 @@ impl<'a> Parser<'a> {
         self.eat(token).then_some(())
     }
 
-    /// Takes a word or a sign if it comes next.
+    /// Consumes `token` if it comes next, and returns whether it did.
     fn eat(&mut self, token: &str) -> bool {
         let (name, token) = (self.peek_name(), token.as_bytes());
         let is_next = name == token || name.is_empty() && self.rest.starts_with(token);
@@ -260,7 +261,7 @@ impl<'a> Parser<'a> {
         &self.rest[..letters.count()]
     }
 
-    /// Also skips comments to the end of a line. A long comment stays, and so ends the parse.
+    /// Skips whitespace and line comments. A block comment is not skipped, so it makes the parse fail.
     fn skip_space(&mut self) {
         loop {
             let length = match self.rest {

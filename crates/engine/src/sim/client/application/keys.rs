@@ -1,4 +1,4 @@
-//! Adding key sets in the world, and the ends of pipelined calls.
+//! Runs the clients that add key sets to a cluster, tracks their progress, and records their pipelined calls.
 
 use super::process::Process;
 use crate::client::machine::CallId;
@@ -19,7 +19,7 @@ use crate::words::{Argv, Slot};
 /// The clients that add keys.
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct KeyWriters {
-    /// Oldest first.
+    /// The clients that are still adding keys, oldest first.
     running: Vec<ClientId>,
     /// The size of the data once the running sets are complete, without their values.
     planned_bytes: u64,

@@ -1,4 +1,4 @@
-//! The two kinds of application, which share their connections and timers.
+//! Dispatches to the two kinds of application process, which use the same connection and timer handling.
 
 use crate::client::machine::{CallId, ClientInput};
 use crate::internal::key_workload::KeyProcess;
@@ -11,7 +11,7 @@ use std::net::SocketAddrV4;
 pub(super) enum Process {
     /// Writes its own keys, one call at a time.
     Writing(Box<ApplicationProcess>),
-    /// Works on the user's keys.
+    /// Adds the user's key sets, or generates traffic on the user's keys.
     Keys(Box<KeyProcess>),
 }
 

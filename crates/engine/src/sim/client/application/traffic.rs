@@ -1,6 +1,6 @@
-//! Traffic in the world: which keys it asks for, and which nodes serve it.
+//! Runs the traffic generator: samples the keys that it requests, and counts which nodes serve the requests.
 //!
-//! A real application knows its keys. This one is told which exist, so that it needs no `SCAN`.
+//! A real application knows its keys. The generator is given the existing keys directly, so that it needs no `SCAN`.
 
 use super::process::Process;
 use crate::data::{Keyspace, Value};
@@ -14,29 +14,29 @@ use crate::sim::entry::Trace;
 use crate::sim::ids::ClientId;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// The number of requests that are counted.
+/// The number of recent requests that are counted.
 pub const REQUEST_WINDOW: usize = 3000;
 
-/// Who served the last [`REQUEST_WINDOW`] requests of the traffic.
+/// Counts, by serving node, of the last [`REQUEST_WINDOW`] traffic requests.
 #[derive(Clone, Debug, Default)]
 pub struct RequestCounts {
-    /// Oldest first; `None` for a request that failed.
+    /// The node that served each request, oldest first. `None` for a request that failed.
     window: VecDeque<Option<ContainerIx>>,
     counts: BTreeMap<Option<ContainerIx>, u32>,
 }
 
 impl RequestCounts {
-    /// All of them, including those that failed.
+    /// The number of requests in the window, including failed ones.
     pub fn total(&self) -> u32 {
         self.window.len() as u32
     }
 
-    /// Those that a node served. A redirection does not count.
+    /// The number of requests that `node` served. A redirection does not count.
     pub fn of(&self, node: ContainerIx) -> u32 {
         self.counts.get(&Some(node)).copied().unwrap_or(0)
     }
 
-    /// Those that got an error or no reply.
+    /// The number of requests that got an error or no reply.
     pub fn failed(&self) -> u32 {
         self.counts.get(&None).copied().unwrap_or(0)
     }
@@ -58,7 +58,7 @@ pub(in crate::sim) struct RunningTraffic {
     settings: Traffic,
     access: Access,
     counts: RequestCounts,
-    /// The keys on all running nodes when the last sample was taken.
+    /// The total number of keys on all running nodes when the last sample was taken.
     key_count: Option<usize>,
     samples: usize,
 }
@@ -118,7 +118,7 @@ impl World {
         Some(())
     }
 
-    /// The hot key, and every nth of the others.
+    /// Returns the hot key, and an evenly spaced sample of the other keys.
     fn sample_keys(&self, traffic: &RunningTraffic) -> (Option<SampledKey>, Vec<SampledKey>) {
         let datasets = self.master_datasets(&traffic.access);
         let is_string = |value: &Value| matches!(value, Value::Text(_));

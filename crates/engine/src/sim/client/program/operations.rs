@@ -1,7 +1,7 @@
-//! Recording a program's requests as operations.
+//! Records a client program's requests as operations in the history.
 //!
-//! The program says which command it is carrying out. Sending that command is an attempt of one operation, and so is a
-//! failure to connect meanwhile. Any other request is an auxiliary operation of its own.
+//! The program reports which command it is executing. Each send of that command is an attempt of one operation, and so
+//! is each failure to connect meanwhile. Any other request is a separate auxiliary operation.
 
 use super::{ClientProgram, ProgramKind};
 use crate::cli::io::{CliAnswer, Request, StepOutcome};
@@ -17,7 +17,7 @@ use std::net::SocketAddrV4;
 /// The operations of a program that have not ended.
 #[derive(Clone, Debug, Default)]
 pub(super) struct OpenOperations {
-    /// That of its current command.
+    /// The operation of the program's current command, with that command.
     current: Option<(OperationId, Argv)>,
     /// Whether the current command was sent at least once.
     was_sent: bool,
@@ -41,7 +41,8 @@ impl ProgramKind {
         if let Process::Manager(manager) = self.cli()? { manager.called() } else { None }
     }
 
-    /// Whether an answer is to the user's own command. `--cluster call` also sends it to nodes that it is not for.
+    /// Whether an answer belongs to the user's own command. `--cluster call` sends it to every node, so `MOVED` and
+    /// `READONLY` errors do not count.
     fn is_own_answer(&self, answer: &CliAnswer) -> bool {
         let is_failure = |it: &str| !it.starts_with("MOVED") && !it.starts_with("READONLY");
         matches!(self.cli(), Some(Process::Session(_)))
@@ -103,7 +104,7 @@ impl World {
         let is_called = self.program_mut(client)?.run.called().is_some_and(|words| {
             words.iter().map(String::as_bytes).eq(argv.iter().map(|it| &it[..]))
         });
-        // One reshard would push everything else out of the history.
+        // Most `--cluster` commands are skipped, because one reshard would push everything else out of the history.
         let is_recorded =
             sender.1 != ClientKind::ClusterManager || is_called || is_data_command(argv);
         let is_auxiliary = !is_called || self.procedure().is_none();
@@ -120,7 +121,7 @@ impl World {
         Some(())
     }
 
-    /// A program's request is answered.
+    /// Records the answer to a program's request.
     pub(super) fn record_answer(&mut self, client: ClientId, answer: &CliAnswer) -> Option<()> {
         if !matches!(answer, CliAnswer::Reply(_) | CliAnswer::Closed | CliAnswer::NotConnected(_)) {
             return None;
@@ -150,14 +151,14 @@ impl World {
         Some(())
     }
 
-    /// A program is killed or interrupted, perhaps in the middle of an operation.
+    /// Records the end of a program that is killed or interrupted, possibly in the middle of an operation.
     pub(in crate::sim) fn record_program_end(&mut self, client: ClientId) -> Option<()> {
         self.record_answer(client, &CliAnswer::Closed);
         let (id, _) = self.program_mut(client)?.operations.current.take()?;
         self.end_interrupted(id)
     }
 
-    /// The server that a client at `place` means by an address, whether or not it runs.
+    /// The server that an address refers to for a client at `place`, even if it is not running.
     pub(in crate::sim) fn server_at(
         &self,
         place: Place,

@@ -1,7 +1,8 @@
-//! A shell script in a container: `redis-cli` and time are real in it, the rest is [`crate::shell`]'s.
+//! Runs a container's shell script. [`crate::shell`] interprets it, and this file performs its `redis-cli` calls,
+//! sleeps and network probes.
 //!
-//! Servers that it starts are containers of their own beside it (`Container::inside`), which run already; so a
-//! script that starts one goes on, or stays for ever if it would wait for it.
+//! Servers that the script starts are modelled as separate containers (`Container::inside`) that are already running. A
+//! script that starts one therefore continues at once, or blocks forever if it would wait for the server.
 
 use crate::cli::io::{
     CliAnswer, CliEnv, CliStep, LinkId, Output, OutputStream, Request, StepOutcome,
@@ -24,18 +25,18 @@ use bytes::Bytes;
 const PROBE_LINK: LinkId = LinkId(u32::MAX);
 /// The port that simulates `ping`. Nothing listens on it, so a reachable host refuses the connection.
 const ECHO: i32 = 7;
-/// What a machine says whose port is closed.
+/// The error for a connection to a closed port.
 const REFUSED: &str = "Connection refused";
-/// What stays for ever looks up so seldom.
+/// The sleep interval of a script that blocks forever.
 const FOR_EVER: Millis = Millis(7 * 24 * 3_600_000);
 
 /// A running script.
 #[derive(Clone, Debug)]
 pub(super) struct ContainerScript {
     run: ScriptRun,
-    /// The `redis-cli` that it runs now.
+    /// The `redis-cli` that the script is running, if any.
     cli: Option<Cli>,
-    /// What it waits for, if that is not `redis-cli`.
+    /// The system call that the script is blocked on, unless it is running `redis-cli`.
     asked: Option<Syscall>,
     /// The version of its `redis-cli`.
     profile: Profile,
@@ -47,7 +48,7 @@ pub(super) struct ContainerScript {
 struct Cli {
     process: Process,
     input: Bytes,
-    /// Whether its output is shown, and its errors; else they are kept.
+    /// Whether its standard output and its standard error are shown. Otherwise they are captured in `kept`.
     shown: [bool; 2],
     kept: [String; 2],
 }
@@ -58,7 +59,7 @@ impl ContainerScript {
         let pins = pins::for_cli(&world.spec, world.pins.as_ref(), &[]);
         ContainerScript { run: ScriptRun::new(start), cli: None, asked: None, profile, pins }
     }
-    /// The `redis-cli` that it runs now.
+    /// The `redis-cli` that the script is running, if any.
     pub(super) fn cli(&self) -> Option<&Process> {
         self.cli.as_ref().map(|cli| &cli.process)
     }
@@ -77,7 +78,7 @@ impl ContainerScript {
         }
         let said = match answer {
             CliAnswer::Resolved(address) => Said::Found(address),
-            // Who says no is there.
+            // A host that refuses the connection is reachable.
             CliAnswer::NotConnected(why) if matches!(self.asked, Some(Syscall::Reach(_))) => {
                 Said::Done(why == REFUSED)
             }
@@ -95,7 +96,7 @@ impl ContainerScript {
         self.go_on(now, Vec::new())
     }
 
-    /// The script runs until the world has to do something.
+    /// Runs the script until it exits or needs the world to perform a request.
     fn go_on(&mut self, now: Time, mut printed: Vec<Output>) -> CliStep {
         loop {
             let pause = self.run.resume();
@@ -250,7 +251,7 @@ impl World {
     }
 }
 
-/// REDISCLI_AUTH is a password without the warning that one on the command line brings.
+/// Adds the `REDISCLI_AUTH` password to the arguments, without the warning that a password on the command line causes.
 pub(super) fn with_password(argv: &[String], password: Option<&str>) -> Vec<String> {
     let own = argv.iter().any(|word| word == "-a" || word == "--pass");
     let given = password.filter(|_| !own).map(|text| ["--no-auth-warning", "-a", text]);

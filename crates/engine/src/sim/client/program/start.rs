@@ -1,4 +1,5 @@
-//! The kinds of programs that can be started.
+//! Starts each kind of client program: interactive terminals, jobs, workloads, and the `redis-cli` calls and probes of
+//! scripts.
 
 use super::shell_script::{ContainerScript, with_password};
 use super::{Command, ProgramKind};
@@ -22,8 +23,7 @@ impl World {
         ))
     }
 
-    /// Opens a terminal, whose TERM is `xterm` or begins with it: a desktop's is, and so is that of
-    /// `docker exec -t`.
+    /// Starts an interactive `redis-cli`. Its `TERM` begins with `xterm`, as on a desktop or under `docker exec -t`.
     pub(in crate::sim) fn open_terminal(
         &mut self,
         at: Place,
@@ -50,7 +50,7 @@ impl World {
     ) -> ClientId {
         let stdin = Some(stdin.unwrap_or(""));
         let run = match (argv, at) {
-            // Redis has no command of this name.
+            // Redis has no `sh` command, so this must be a shell script.
             ([shell, flag, _, ..], Place::Container(ix)) if shell == "sh" && flag == "-c" => {
                 ProgramKind::Shell(Box::new(ContainerScript::new(
                     self.shell_start_in(ix, argv, stdin),
@@ -103,7 +103,7 @@ impl World {
         );
     }
 
-    /// Starts `nc -z` or `ping` for a script that asks whether somebody answers.
+    /// Starts `nc -z` or `ping` for a script that probes a host or port.
     pub(in crate::sim) fn start_probe(&mut self, at: Place, argv: Vec<String>, log: &mut dyn Log) {
         let run = ProgramKind::Shell(Box::new(ContainerScript::new(
             Start { argv, ..Start::default() },

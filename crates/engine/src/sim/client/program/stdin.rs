@@ -1,4 +1,4 @@
-//! What a program reads: lines as a terminal hands them over, or bytes as they are piped into it.
+//! A client program's standard input, read line by line from a terminal or as bytes from a pipe.
 
 use super::{ClientProgram, ProgramKind};
 use crate::cli::io::{CliAnswer, Request};
@@ -11,7 +11,7 @@ impl ClientProgram {
             ProgramKind::Shell(_) | ProgramKind::Workload(_) => None,
         }
     }
-    /// Whether its server closed the connection, and it has not noticed.
+    /// Whether the server has closed the connection while the program waits for input, so that it has not noticed yet.
     pub(in crate::sim) fn is_cut(&self) -> bool {
         let waits = matches!(self.waiting, Some(Request::ReadLine { .. }));
         waits && self.links.values().any(|link| !link.open)

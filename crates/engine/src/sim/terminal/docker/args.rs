@@ -3,7 +3,7 @@
 use crate::sim::terminal::Failure;
 use std::collections::BTreeMap;
 
-/// Whose words are used.
+/// Which command-line tool is invoked. It determines the syntax and the output.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum DockerTool {
     /// `docker`
@@ -75,20 +75,20 @@ const COMPOSE: [(&str, &str); 20] = [
     ("help", ""),
 ];
 
-/// Options that stand before a command of Compose.
+/// The global options of Compose, which precede its command.
 const COMPOSE_GLOBAL: &str =
     "f,file= p,project-name= profile= env-file= ansi= progress= compatibility";
 
-/// A command line.
+/// A parsed `docker` or `docker compose` command line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Invocation {
     /// The program.
     pub tool: DockerTool,
     /// The command: `ps`, `network create`.
     pub verb: &'static str,
-    /// The arguments that are no options.
+    /// The positional arguments.
     pub names: Vec<String>,
-    /// By their long names.
+    /// The options and their values, by long name.
     options: Vec<(&'static str, String)>,
 }
 
@@ -130,7 +130,7 @@ impl Invocation {
         call.verb = verb;
         loop {
             rest = call.take_options(options, rest)?;
-            // What follows a container or an image is the command for it.
+            // The arguments after a container or an image are the command to run in it.
             let count = if matches!(call.verb, "exec" | "run" | "create") {
                 rest.len()
             } else {
@@ -189,7 +189,7 @@ impl Invocation {
         Ok(words)
     }
 
-    /// `docker compose up`
+    /// The tool and command, such as `docker compose up`.
     pub fn title(&self) -> String {
         format!(
             "docker {}{}",
@@ -259,7 +259,7 @@ impl Invocation {
         }
     }
 
-    /// That this use of it is not simulated.
+    /// The error that says this command is not simulated with `detail`.
     pub(super) fn unsupported(&self, detail: &str) -> Failure {
         Failure::NotSimulated(format!("{} {detail}", self.title()).trim_end().to_owned())
     }

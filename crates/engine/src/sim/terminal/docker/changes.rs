@@ -1,4 +1,5 @@
-//! What a procedure has changed in its project: which containers Compose recreates, and which changes are not simulated.
+//! Detects what a procedure (a whole script run on the host) has changed in its project: which containers Compose
+//! recreates, and which changes are not simulated.
 
 use super::args::Invocation;
 use crate::compose::{Caller, Code, Files};
@@ -20,7 +21,7 @@ const LIMITS: [Code; 7] = [
     Code::Sentinel,
 ];
 
-/// Whether a diagnostic reports a limit of the simulation, and no mistake in the project.
+/// Whether a diagnostic reports a limit of the simulation rather than a mistake in the project.
 pub(super) fn is_limit(code: DiagnosticCode) -> bool {
     code == DiagnosticCode::LimitExceeded || code.is_any(&LIMITS)
 }
@@ -36,7 +37,7 @@ impl World {
         Some(())
     }
 
-    /// What a procedure has added to its project that is not simulated.
+    /// Describes the first unsimulated feature that a procedure has added to its project, if any.
     pub(in crate::sim::terminal) fn new_limit(
         &self,
         client: ClientId,

@@ -1,6 +1,7 @@
-//! What a command line asks for: the containers that it names, and what is done with them.
+//! Interprets a parsed Docker command line: resolves the containers that it names, and what to do with them.
 //!
-//! `docker` knows containers, `docker compose` the services of its project (`scope`).
+//! `docker` takes container names. `docker compose` takes the service names of its project, whose containers are passed
+//! as `scope`.
 
 use super::args::{DockerTool, Invocation};
 use super::template::Template;
@@ -9,7 +10,7 @@ use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::terminal::Failure;
 
-/// What is done to containers.
+/// A lifecycle operation on containers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[expect(missing_docs, reason = "named as Docker names them")]
 pub enum Verb {
@@ -20,22 +21,22 @@ pub enum Verb {
     Kill,
     Pause,
     Unpause,
-    /// With its volumes, if that is true.
+    /// `down`. If the value is true, volumes are removed too.
     Down(bool),
 }
 
-/// Something that is done to containers, one after the other.
+/// A lifecycle command to apply to several containers in turn.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LifecycleCommand {
     /// The operation.
     pub verb: Verb,
-    /// Whose words are used.
+    /// The tool that was invoked, which determines the output.
     pub by: DockerTool,
-    /// To whom.
+    /// The target containers.
     pub to: Vec<ContainerIx>,
-    /// Whether that is the whole project: its network comes and goes with it.
+    /// Whether the targets are the whole project, whose network is then created or removed too.
     pub whole: bool,
-    /// Names that nobody has: Docker says so, and does the rest.
+    /// Names that match no container. Docker reports them and continues with the rest.
     pub unknown: Vec<String>,
 }
 
@@ -45,28 +46,28 @@ pub use self::LifecycleCommand as Errand;
 /// A request for the container table of `ps`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ContainerTable {
-    /// Whose words are used.
+    /// The tool that was invoked, which determines the columns.
     pub by: DockerTool,
-    /// Those that do not run as well.
+    /// Whether to include stopped containers (`-a`).
     pub all: bool,
-    /// Only their ids (`-q`).
+    /// Whether to print only the IDs (`-q`).
     pub quiet: bool,
-    /// Only these.
+    /// The containers to list.
     pub of: Vec<ContainerIx>,
-    /// What is printed of each, if it is not the usual table.
+    /// The `--format` template for each container. `None` for the default table.
     pub format: Option<Template>,
 }
 
-/// What containers have printed.
+/// A request for the output of `logs`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Logs {
-    /// Whose words are used.
+    /// The tool that was invoked, which determines the format.
     pub by: DockerTool,
-    /// Whose lines.
+    /// The containers whose logs are printed.
     pub of: Vec<ContainerIx>,
-    /// Whether what comes is shown as well.
+    /// Whether to keep printing new lines (`-f`).
     pub follow: bool,
-    /// Only so many lines of each.
+    /// The maximum number of lines per container (`--tail`).
     pub tail: Option<usize>,
 }
 
@@ -136,7 +137,7 @@ impl Invocation {
         self.lifecycle_command(spec, scope)
     }
 
-    /// The table of `ps`, before its filters.
+    /// Interprets the line as `ps`, without applying its filters.
     pub fn table(&self, spec: &Spec, scope: &[ContainerIx]) -> Result<ContainerTable, Failure> {
         let mut fields: Vec<&str> = columns(self.tool).iter().map(|(field, _)| *field).collect();
         fields.extend(["ID", "State", "Networks"]);
@@ -156,7 +157,7 @@ impl Invocation {
         })
     }
 
-    /// Whose lines `logs` prints.
+    /// Interprets the line as `logs`.
     pub fn logs(&self, spec: &Spec, scope: &[ContainerIx]) -> Result<Logs, Failure> {
         let of = match (self.tool, self.names.as_slice()) {
             (DockerTool::Compose, _) => self.services(spec, scope)?,
@@ -229,7 +230,7 @@ fn of_services(
     }
 }
 
-/// The columns of a table: how a template calls them, and what stands above them.
+/// The default columns of `ps`: each one's template field name and heading.
 pub(super) fn columns(by: DockerTool) -> [(&'static str, &'static str); 7] {
     let [image, command] = [("Image", "IMAGE"), ("Command", "COMMAND")];
     let [created, status] = [("RunningFor", "CREATED"), ("Status", "STATUS")];

@@ -1,4 +1,5 @@
-//! `docker inspect`, `docker network inspect` and `docker port`: the fields about names, state and addresses.
+//! Simulates `docker inspect`, `docker network inspect` and `docker port`. Only fields about names, state and addresses
+//! are included.
 
 use super::args::{DockerTool, Invocation};
 use super::json::{Json, object};
@@ -46,7 +47,7 @@ impl World {
         Ok(Outcome::with_errors(out, err))
     }
 
-    /// The networks of a container that has its own, with its addresses.
+    /// The networks and IP addresses of a container. Empty unless it owns its network namespace.
     pub(super) fn attachments(&self, ix: ContainerIx) -> Vec<(&Network, Ipv4Addr)> {
         let own = self.spec.namespaces.iter().filter(|own| own.owner == Some(ix));
         let addresses = own.flat_map(|own| &own.addresses).filter(|_| !self.is_disconnected(ix));

@@ -52,7 +52,7 @@ impl Json {
         .contains(self)
     }
 
-    /// As a template prints it; None for a value with parts.
+    /// The value as a template prints it. `None` for null, lists and objects.
     pub(super) fn plain(&self) -> Option<String> {
         match self {
             Json::Text(text) => Some(text.clone()),

@@ -1,7 +1,7 @@
-//! What `docker` and `docker compose` do to containers: which actions that are, and how it is told.
+//! Plans a Docker lifecycle command such as `stop` or `down`: the actions to apply, and the status text to show.
 //!
-//! An [`ErrandPlan`] is made from the world as it is when the line is typed; how far it is follows later.
-//! Absent: the order of `depends_on`, which the task that carries it out keeps.
+//! An [`LifecyclePlan`] is computed from the world at the time of the command; progress is tracked separately. The task
+//! that executes the plan handles the order of `depends_on`.
 
 use super::args::DockerTool;
 use super::command::{LifecycleCommand, Verb};
@@ -11,20 +11,20 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ContainerState, World};
 use std::collections::BTreeSet;
 
-/// What is told of an errand.
+/// The steps and output of a lifecycle command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LifecyclePlan {
     /// The tool that was invoked, which determines the output.
     pub by: DockerTool,
-    /// `Stopping`, above the table.
+    /// The heading of the progress table, such as `Stopping`.
     pub title: &'static str,
     /// One step per container, in order.
     pub steps: Vec<LifecycleStep>,
     /// The project's networks that are created before the steps.
     pub made: Vec<String>,
-    /// Volumes and networks that are removed when all is done: `Network config_default`.
+    /// The volumes and networks that are removed after the steps, such as `Network config_default`.
     pub removed: Vec<String>,
-    /// What Docker refuses, line by line.
+    /// Docker's error messages, one per line.
     pub refused: String,
 }
 
@@ -36,9 +36,9 @@ pub use self::LifecyclePlan as ErrandPlan;
 pub struct LifecycleStep {
     /// The container.
     pub ix: ContainerIx,
-    /// While it is being done.
+    /// The status while the step is in progress, such as `Stopping`.
     pub doing: &'static str,
-    /// When it is done.
+    /// The status once the step is complete, such as `Stopped`.
     pub done: &'static str,
     /// When the step counts as complete.
     pub when: StepCompletion,
@@ -54,9 +54,9 @@ pub enum StepCompletion {
     Now,
     /// When the container has ended.
     Ended,
-    /// When it has started.
+    /// When the container has started.
     Started,
-    /// When it is gone.
+    /// When the container has been removed.
     Removed,
 }
 
@@ -127,7 +127,8 @@ fn project_resources(world: &World, errand: &LifecycleCommand) -> (Vec<String>, 
     }
 }
 
-/// What is done to a container, if anything has to be; or why it cannot be done.
+/// The step for one container, with its action if one is needed. The error is Docker's message, or `None` to skip
+/// silently.
 fn decide(
     world: &World,
     ix: ContainerIx,
@@ -154,7 +155,7 @@ fn decide(
         (Verb::Up, false) => {
             Ok((step("Starting", "Started", StepCompletion::Started), Some(Action::Start(ix))))
         }
-        // What is gone can only be made anew.
+        // A removed container can only be created again with `up`.
         _ if !there => match errand.by {
             DockerTool::Docker => Err(Some(no_such_container(world, ix))),
             DockerTool::Compose => Err(None),

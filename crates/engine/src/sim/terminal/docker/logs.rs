@@ -1,4 +1,4 @@
-//! `docker logs` and `docker compose logs` in a script: the lines up to now.
+//! Simulates `docker logs` and `docker compose logs` in a script, printing the lines so far.
 
 use super::args::{DockerTool, Invocation};
 use crate::compose::print;
@@ -10,7 +10,7 @@ use crate::words::Time;
 use crate::words::order::Arrange;
 
 impl World {
-    /// The logs of containers in the order of time, with the lines that `select` leaves of each.
+    /// Merges the containers' logs in time order. `select` filters each container's lines first.
     pub(super) fn merged_logs(
         &self,
         of: &[ContainerIx],

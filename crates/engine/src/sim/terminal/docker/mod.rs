@@ -1,6 +1,6 @@
-//! `docker` and `docker compose`, in their own words (Docker 27, Compose 2.29).
+//! Simulates the `docker` and `docker compose` commands, with the output of Docker 27 and Compose 2.29.
 //!
-//! Absent: registries, volumes as objects, swarm, and options that are not in the table of [`args`].
+//! Not simulated: registries, volumes as objects, swarm, and options that are not in the table of [`args`].
 
 pub mod args;
 mod changes;
@@ -32,7 +32,7 @@ use crate::sim::{ClientId, ContainerState, World};
 use crate::words::order::Gather;
 use args::{DockerTool, Invocation};
 
-/// The script that calls Docker.
+/// The state of the script that calls Docker.
 pub(super) struct Context {
     pub(super) client: ClientId,
     pub(super) call: ProgramCall,
@@ -42,7 +42,7 @@ pub(super) struct Context {
     pub(super) tty: bool,
 }
 
-/// The container with this name, or with an id that begins so.
+/// Finds a container by its name, or by a prefix of its ID.
 pub fn container(spec: &Spec, name: &str) -> Option<ContainerIx> {
     let all = || (0..).map(ContainerIx).zip(&spec.containers);
     let by_id =
@@ -50,7 +50,7 @@ pub fn container(spec: &Spec, name: &str) -> Option<ContainerIx> {
     all().find(|(_, own)| own.name == name).or_else(by_id).map(|(ix, _)| ix)
 }
 
-/// What the daemon says of a name that no container has.
+/// The daemon's error message for an unknown container name.
 pub fn no_such(name: &str) -> String {
     daemon_error(&format!("No such container: {name}")) + "\n"
 }
@@ -64,7 +64,7 @@ pub fn containers(spec: &Spec) -> Vec<ContainerIx> {
 }
 
 impl World {
-    /// Whether there is Docker: not beside servers that are processes of one machine.
+    /// Whether Docker is available. It is not if the servers are plain processes on one machine.
     #[doc(hidden)]
     pub fn has_docker(&self) -> bool {
         !self.spec.is_plain() || self.spec.containers.is_empty()
@@ -129,7 +129,7 @@ impl World {
         }
     }
 
-    /// The container that exists under a name.
+    /// Finds an existing container by name or ID, or returns Docker's error.
     fn existing(&self, name: &str) -> Result<ContainerIx, Failure> {
         let found =
             container(&self.spec, name).filter(|ix| self.state(*ix) != ContainerState::Absent);
@@ -227,7 +227,7 @@ impl World {
     }
 }
 
-/// The program that `exec` or `run` starts in a container.
+/// Describes the program that `exec` or `run` starts in a container.
 fn spawn(call: &Invocation, cx: &Context, ix: ContainerIx, argv: Vec<String>) -> Spawn {
     let (reads, tty) = match call.tool {
         DockerTool::Docker => (call.has("interactive"), call.has("tty")),

@@ -1,4 +1,4 @@
-//! `docker network`: bridge networks, and disconnecting a container as a partition.
+//! Simulates `docker network` for bridge networks. Disconnecting a container is modelled as a network partition.
 
 use super::args::Invocation;
 use super::tables::table;
@@ -16,7 +16,7 @@ use crate::words::order::Arrange;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
-/// Removed networks count too, since they stay in the spec.
+/// The maximum number of networks. Removed ones count too, since they stay in the spec.
 const MAX_NETWORKS: usize = 30;
 const POOL_OVERLAPS: &str =
     "invalid pool request: Pool overlaps with other one on this address space";
@@ -60,7 +60,7 @@ impl World {
             .filter(|own| !self.is_project_network(own) || !self.members(own).is_empty())
     }
 
-    /// What Compose says if it has to create a network whose addresses another one has.
+    /// Returns Compose's error if it must create a network whose subnet overlaps an existing one.
     pub(super) fn check_subnets(&self, new: &Spec) -> Result<(), Failure> {
         let is_taken = |new: &&Network| {
             let (first, last) = range(new.subnet, new.prefix);
@@ -85,7 +85,8 @@ impl World {
         })
     }
 
-    /// The partition that stands for a container without its networks; those that share them are on its side.
+    /// The partition rule that represents a disconnected container. Containers that share its namespace are on its
+    /// side.
     fn disconnection(&self, ix: ContainerIx) -> Rule {
         let side: Vec<ContainerIx> = self
             .container_ixs()
@@ -140,7 +141,7 @@ impl World {
                         )));
                     }
                 };
-                // Both are possible, as was just checked.
+                // Neither action can be refused, as was just checked.
                 _ = self.apply_for_script(&action, log);
                 Ok(Outcome::prints(""))
             }

@@ -1,4 +1,4 @@
-//! A server that is started again reads its mounted configuration file as it is now.
+//! Makes a restarting server pick up the current contents of its mounted configuration file.
 
 use super::Context;
 use crate::compose::Reading;
@@ -12,14 +12,15 @@ use crate::sim::{ClientId, Place, World};
 use std::sync::Arc;
 
 impl World {
-    /// What would become of the server in container `ix` if it read its file anew; None if that changes nothing.
+    /// The server in container `ix` with its configuration file reread. `None` if that changes nothing.
     #[doc(hidden)]
     pub fn reloaded_server(&self, ix: ContainerIx, reading: &Reading) -> Option<Server> {
         let (found, new) = self.server_in(ix, reading)?;
         (reading.configs.contains_key(&found) && Some(&new) != self.server(ix)).then_some(new)
     }
 
-    /// A server's index in a reading, and the server with the configuration that it has there.
+    /// Finds a server in a newly read project. Returns its index there, and the existing server with the new
+    /// configuration.
     pub(in crate::sim::terminal) fn server_in(
         &self,
         ix: ContainerIx,
@@ -36,7 +37,7 @@ impl World {
         Some((found, Server { config, fatal, aborts, ..old.clone() }))
     }
 
-    /// `docker start` and `docker restart`.
+    /// Rereads the configuration of the containers that `docker start` or `docker restart` targets.
     pub(super) fn reload_configs(&mut self, targets: &[ContainerIx], cx: &Context) {
         let mut spec = Spec::clone(&self.spec);
         for (ix, reading) in
@@ -55,7 +56,7 @@ impl World {
         }
     }
 
-    /// Any later start of a server, such as by its restart policy.
+    /// Rereads a server's configuration on any other restart, such as one by its restart policy.
     pub(in crate::sim) fn reload_at_start(&mut self, ix: ContainerIx) {
         if self.terminal.is_mounted && self.runtime(ix).has_run() {
             self.reload_if_edited(ix);
@@ -89,7 +90,7 @@ impl World {
         Some(())
     }
 
-    /// The host's files with what a running procedure has written, and which of them are servers' data.
+    /// The host's shell session, including a running procedure's writes, and which of its files are servers' data.
     pub(in crate::sim::terminal) fn host_files(&self) -> Option<(&ShellSession, &[DataFile])> {
         match self.terminal.latest_procedure.and_then(|client| self.job(client)) {
             Some(job) => Some((job.run.session(), &job.data_files[..])),
@@ -97,7 +98,7 @@ impl World {
         }
     }
 
-    /// The project as each of these containers finds it when `client` starts it again.
+    /// Reads the project as each of these containers would see it when `client` restarts it.
     pub(in crate::sim::terminal) fn readings(
         &self,
         targets: &[ContainerIx],
@@ -110,7 +111,7 @@ impl World {
             let origin = self.origin(outer, session);
             let source = client
                 .and_then(|it| self.procedure_of(it)?.source(&self.spec.container(outer)?.name));
-            // Most containers share one reading.
+            // Most containers can reuse the previous container's result.
             let key =
                 (origin.caller.files.clone(), origin.options.clone(), source.map(Arc::as_ptr));
             let (_, reading) = match last.take().filter(|(before, _)| *before == key) {

@@ -1,5 +1,5 @@
-//! `docker run`, `create`, `build` and the host's `redis-server`. Each line becomes a compose file of one service, so
-//! that images, mounts and configuration files are read in one way.
+//! Simulates `docker run`, `create` and `build`, and `redis-server` on the host. Each command is converted to a Compose
+//! file with one service, so that the Compose loader handles its images, mounts and configuration files.
 
 use super::args::{DockerTool, Invocation};
 use super::changes::is_limit;
@@ -49,7 +49,7 @@ impl SingleService {
 }
 
 impl World {
-    /// Services that are never started and build the images of `docker build`.
+    /// The YAML for services that are never started, and only define the images that `docker build` made.
     pub(super) fn image_services(&self) -> String {
         let service = |(nth, (name, build)): (usize, (&String, &String))| {
             format!(
@@ -246,7 +246,7 @@ impl World {
         let options =
             format!("services:\n{service}{images}networks: {}\n", yaml(&object(networks)));
         let mut files = self.project_files(&cx.session, &cx.data_files, &options);
-        // It speaks of the project's services, unless it says otherwise.
+        // The lab file's settings apply only to the project's services, unless it sets `all-servers`.
         let lab = files.get(LAB_FILE).and_then(|it| from_json::<serde_json::Value>(it).ok());
         let is_for_all = lab.is_some_and(|it| it["all-servers"].as_bool() == Some(true));
         let choice =
@@ -265,7 +265,7 @@ impl World {
         if loaded.diagnostics.iter().any(|it| is_limit(it.code)) {
             self.note_unsupported(cx.client, &cx.call.argv.join(" "));
         }
-        // The other servers are not in this file.
+        // Omit warnings that involve other servers, since they are not in this file.
         let notes = notes(&loaded, |diagnostic| {
             !diagnostic.code.name().starts_with("create-") && diagnostic.code != Code::BusPortClosed
         });

@@ -1,7 +1,7 @@
-//! `docker ps` and `docker compose ps`: containers as a table, in Docker's own words.
+//! Formats the container tables of `docker ps` and `docker compose ps` as Docker does.
 //!
-//! Columns are as wide as their longest cell and three spaces, and never less than ten. Texts are
-//! interface, and not translated.
+//! A column is as wide as its longest cell plus three spaces, and at least ten characters. The text imitates Docker's
+//! output and is not translated.
 
 use super::args::{DockerTool, Invocation};
 use super::command::{ContainerTable, columns};
@@ -71,7 +71,7 @@ fn passes(world: &World, ix: ContainerIx, key: &str, value: &str) -> Option<bool
     })
 }
 
-/// The table; of all containers if it names none.
+/// Formats the table. If it names no containers, lists all of them.
 pub fn list(world: &World, list: &ContainerTable) -> String {
     rows(world, list, if list.of.is_empty() { containers(world.spec()) } else { list.of.clone() })
 }
@@ -108,7 +108,7 @@ fn rows(world: &World, list: &ContainerTable, mut all: Vec<ContainerIx>) -> Stri
     table(&std::iter::once(line(&head)).chain(lines).collect::<Vec<_>>())
 }
 
-/// What a template's field says of a container.
+/// The value of a template field, such as `Image` or `Status`, for a container.
 pub(super) fn cell(world: &World, ix: ContainerIx, field: &str) -> String {
     let spec = world.spec();
     let Some(own) = spec.container(ix) else { return String::new() };
@@ -159,7 +159,7 @@ fn status(world: &World, ix: ContainerIx) -> String {
     }
 }
 
-/// `0.0.0.0:7001-7006->7001-7006/tcp`; whoever shares another's network has none of its own.
+/// The `PORTS` cell, such as `0.0.0.0:7001-7006->7001-7006/tcp`. Empty for a container that shares another's network.
 fn ports(world: &World, ix: ContainerIx) -> String {
     let spec = world.spec();
     let home = spec.container(ix).and_then(|own| spec.namespaces.get(usize::from(own.namespace.0)));
@@ -169,7 +169,7 @@ fn ports(world: &World, ix: ContainerIx) -> String {
     };
     let mut published = home.published.clone();
     published.arrange_by(|own| (own.container_port, own.host_port));
-    // The image says that it listens there.
+    // The image exposes port 6379, so it is listed even if it is not published.
     let open = !published.iter().any(|own| own.container_port == 6379);
     let mut cells: Vec<String> = open.then(|| "6379/tcp".to_owned()).into_iter().collect();
     let mut at = 0;

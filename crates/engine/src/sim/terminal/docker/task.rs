@@ -1,4 +1,5 @@
-//! A Docker command that takes time: it acts on containers in the order of their dependencies, and waits for them.
+//! Executes Docker commands that take time: applies actions to containers in dependency order, and polls until they are
+//! complete.
 
 use super::args::DockerTool;
 use super::command::{LifecycleCommand, Verb};
@@ -19,7 +20,7 @@ use std::sync::Arc;
 
 /// How long a command waits for a container's dependencies.
 const TIMEOUT: Millis = Millis(300_000);
-/// How long an attached `compose up` collects logs at most.
+/// The maximum time for which an attached `compose up` collects logs.
 const ATTACH_TIME: Millis = Millis(30_000);
 /// The width of Compose's table.
 const COLUMNS: usize = 60;
@@ -30,7 +31,7 @@ pub(in crate::sim::terminal) struct DockerTask {
     plan: LifecyclePlan,
     steps: Vec<Step>,
     began: Time,
-    /// What is printed first.
+    /// Notes that are printed before the command's own output.
     notes: String,
     then: Then,
 }
@@ -40,12 +41,12 @@ struct Step {
     step: LifecycleStep,
     /// The action to apply. `None` once it has been applied.
     action: Option<Action>,
-    /// The container's incarnation when it was done.
+    /// The container's start count when the action was applied.
     incarnation: u32,
     done_at: Option<Time>,
 }
 
-/// What follows when all steps are done.
+/// What the command does once all its steps are complete.
 #[derive(Clone, Debug)]
 pub(super) enum Then {
     /// Prints what was done.
@@ -70,10 +71,10 @@ pub(super) struct Deployment {
     pub(super) spec: Arc<Spec>,
     /// Indices in `spec`.
     pub(super) chosen: Vec<ContainerIx>,
-    /// Those of them that exist and are made anew.
+    /// The chosen containers that already exist and are recreated.
     pub(super) replaced: Vec<ContainerIx>,
     pub(super) origin: Arc<Origin>,
-    /// `--network container:NAME`
+    /// The container whose network is shared, from `--network container:NAME`.
     pub(super) joins: Option<ContainerIx>,
     pub(super) notes: String,
     pub(super) then: Then,
@@ -104,7 +105,7 @@ impl World {
         }
     }
 
-    /// Stops the containers that are replaced, and then starts all.
+    /// Stops the containers that are to be replaced, then starts all chosen ones.
     pub(super) fn deploy(&mut self, deployment: Deployment, log: &mut dyn Log) -> Outcome {
         let new =
             deployment.chosen.iter().filter(|ix| self.deployed(&deployment.spec, **ix).is_none());
@@ -181,7 +182,7 @@ impl World {
         self.poll_task(task, log)
     }
 
-    /// Does what can be done now.
+    /// Applies the steps that are ready. Returns the result if the task is finished, otherwise the task.
     pub(in crate::sim::terminal) fn poll_task(
         &mut self,
         mut task: DockerTask,
@@ -201,7 +202,7 @@ impl World {
                     .take()
                     .is_some_and(|action| self.apply_for_script(&action, log).is_err())
                 {
-                    // Somebody else has done it meanwhile.
+                    // The action was refused because the container is already in that state.
                     step.done_at = Some(self.now);
                 }
             }
@@ -301,7 +302,7 @@ impl World {
         }
     }
 
-    /// Why a step will never be done.
+    /// The error, if a step can never complete.
     fn step_error(&self, step: &Step, began: Time) -> Option<String> {
         let (ix, runtime) = (step.step.ix, self.runtime(step.step.ix));
         if step.done_at.is_some() {
@@ -366,7 +367,7 @@ impl World {
         }
     }
 
-    /// The program of `run` has ended, and so has its container.
+    /// Ends the container of `run` after its program has exited, and removes it if `removes` is set.
     pub(in crate::sim::terminal) fn end_one_off(
         &mut self,
         node: ContainerIx,
@@ -376,7 +377,7 @@ impl World {
     ) {
         self.process_ended(self.pid(node), code, None, log);
         if removes {
-            // Somebody may have removed it meanwhile.
+            // It may have been removed already.
             _ = self.apply_for_script(&Action::Remove { node, volumes: false }, log);
         }
     }

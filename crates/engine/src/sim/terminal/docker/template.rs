@@ -1,18 +1,19 @@
-//! The Go templates of `--format`: fields, `range`, `if`, `with`, variables, `index`, `json`, `println` and the like.
+//! Parses and renders the Go templates of Docker's `--format`, including fields, `range`, `if`, `with`, variables,
+//! `index`, `json` and `println`.
 //!
-//! What is not known, a missing field too, gives no result at all, so that the caller can say "not simulated".
+//! An unsupported construct or a missing field gives `None`, so that the caller can report "not simulated".
 
 use super::json::Json;
 
-/// The most actions of a template; it also bounds their nesting.
+/// The maximum number of actions in a template. It also bounds their nesting.
 const MAX_ACTIONS: usize = 64;
-/// The most actions that one rendering runs.
+/// The maximum number of actions that one rendering executes.
 const MAX_STEPS: usize = 100_000;
 
-/// What is printed of each container.
+/// A parsed `--format` template.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Template {
-    /// Whether it begins with `table`: columns stand below each other, with their names above them.
+    /// Whether it begins with `table`, so that the output is aligned in columns with headings.
     pub table: bool,
     nodes: Vec<Node>,
     fields: Vec<String>,
@@ -27,7 +28,7 @@ enum Node {
 }
 
 impl Template {
-    /// Reads one that uses these fields only.
+    /// Parses a template. `None` if it is unsupported, or uses a field that is not in `fields`.
     pub fn read(text: &str, fields: &[&str]) -> Option<Template> {
         let (table, text) = text.strip_prefix("table ").map_or((false, text), |rest| (true, rest));
         // A word alone is the name of a format, not a template.
@@ -42,7 +43,7 @@ impl Template {
         template.try_fill(|_| String::new()).map(|_| template)
     }
 
-    /// With what the fields say.
+    /// Renders the template. `says` returns the value of each field.
     pub fn fill(&self, says: impl Fn(&str) -> String) -> String {
         self.try_fill(says).unwrap_or_default()
     }
@@ -72,7 +73,8 @@ fn unescape(text: &str) -> String {
     text.replace("\\t", "\t").replace("\\n", "\n")
 }
 
-/// The nodes up to `else`, `end` or the end of the text, and which of these it was.
+/// Parses nodes up to `else`, `end` or the end of the text. Also returns the terminator, which is empty at the end of
+/// the text.
 fn nodes(text: &mut &str) -> Option<(Vec<Node>, String)> {
     let mut all = Vec::new();
     while let Some((before, after)) = text.split_once("{{") {
@@ -96,7 +98,7 @@ fn nodes(text: &mut &str) -> Option<(Vec<Node>, String)> {
     Some((all, String::new()))
 }
 
-/// The words of an action. A text keeps its first quote, and a field behind `)` stays with it.
+/// Splits an action into tokens. A string keeps its opening quote, and a field after `)` stays attached to it.
 fn words(action: &str) -> Option<Vec<String>> {
     let (mut words, mut rest) = (Vec::new(), action.trim_start());
     while let Some(first) = rest.chars().next() {
@@ -174,7 +176,7 @@ impl Renderer {
         Some(())
     }
 
-    /// The value of the words up to `)` or their end.
+    /// Evaluates the tokens up to `)` or their end.
     fn pipeline(&self, words: &mut &[String], dot: &Json) -> Option<Json> {
         let mut piped = None;
         loop {

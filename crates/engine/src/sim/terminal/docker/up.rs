@@ -1,4 +1,4 @@
-//! `docker compose up`, `run`, `scale` and `config`: they read the host's files as they are now.
+//! Simulates `docker compose up`, `run`, `scale` and `config`, which read the project from the host's current files.
 
 use super::args::{DockerTool, Invocation};
 use super::changes::is_limit;
@@ -17,12 +17,12 @@ use crate::sim::terminal::files::{OPTIONS_FILE, absolute};
 use crate::sim::terminal::{Failure, Origin, Outcome, Spawn};
 use std::sync::Arc;
 
-/// A value for a generated compose file: JSON is YAML, and a dollar sign is doubled.
+/// Formats a value for a generated Compose file. JSON is valid YAML, and dollar signs are doubled to escape them.
 pub(super) fn yaml(value: &Json) -> String {
     value.to_json(None).replace('$', "$$")
 }
 
-/// The lines that stand for the errors of a reading, and for what it does not simulate.
+/// Formats a project's errors and unsimulated features as notes for the terminal.
 pub(super) fn notes(reading: &LoadedProject, shows: impl Fn(&Diagnostic) -> bool) -> String {
     let line = |diagnostic: &Diagnostic| {
         let file = diagnostic.at.file.trim_start_matches(compose::HOST_FOLDER);
@@ -40,7 +40,7 @@ pub(super) fn notes(reading: &LoadedProject, shows: impl Fn(&Diagnostic) -> bool
     let matters = |diagnostic: &&Diagnostic| {
         is_limit(diagnostic.code) || diagnostic.severity() == Severity::Error && shows(diagnostic)
     };
-    // One cause in several services is told once.
+    // Report a problem only once, even if several services have it.
     let mut told = std::collections::BTreeSet::new();
     let is_new =
         |diagnostic: &&Diagnostic| told.insert((diagnostic.code.name(), diagnostic.args.clone()));
@@ -56,7 +56,7 @@ impl World {
             .map_or(Some(&self.spec.project), |origin| origin.project.as_deref())
     }
 
-    /// The containers of the project that a command means.
+    /// The containers of the project that a Compose command refers to.
     pub(super) fn project_containers(&self, call: &Invocation, cx: &Context) -> Vec<ContainerIx> {
         let of_project = |name: &str| {
             containers(&self.spec)
@@ -86,7 +86,8 @@ impl World {
         own
     }
 
-    /// Reads the project in the working directory, with `services` laid over it; None if there is none.
+    /// Reads the project in the working directory, with the YAML in `services` as an override. `None` if there is no
+    /// Compose file.
     fn read_project(
         &self,
         call: &Invocation,
@@ -149,7 +150,7 @@ impl World {
         Some((Origin { caller, options, project, images }, files, reading))
     }
 
-    /// In an article's empty lab, a subfolder names its project although the lab has a `lab.json`.
+    /// In an article's empty lab, names the project after its subfolder, even though the lab has a `lab.json`.
     fn name_after_folder(&self, caller: &mut Caller, files: &Files) {
         let project = Some(self.spec.project.as_str());
         let has_containers = self.container_ixs().any(|ix| self.project_of(ix) == project);
@@ -205,7 +206,7 @@ impl World {
         let Some((origin, files, reading)) =
             self.read_project(call, cx, options, !named.is_empty())
         else {
-            // A run that came without its files still has its containers.
+            // A simulation that was loaded without its files can still start its existing containers.
             let errand = call
                 .lifecycle_command(&self.spec, scope)
                 .filter(|_| !scope.is_empty() && self.terminal.copied.is_empty());
@@ -224,7 +225,7 @@ impl World {
             let argv = compose::service_start(&origin.caller, &files, named[0])
                 .map(|start| start.argv)
                 .unwrap_or_default();
-            // Its own name keeps it apart from the service's containers.
+            // Clear its DNS names, so that the service name does not resolve to the one-off container.
             spec.namespaces
                 .iter_mut()
                 .filter(|own| own.owner == Some(ix))
@@ -242,7 +243,7 @@ impl World {
             .deploy(Deployment { spec, chosen, replaced, origin, joins: None, notes, then }, log))
     }
 
-    /// Removes orphans if that is asked for, and the containers that a smaller scale leaves over.
+    /// Removes the containers left over by scaling down, and orphans if `--remove-orphans` is given.
     fn remove_surplus(
         &mut self,
         call: &Invocation,
@@ -302,7 +303,7 @@ impl World {
         chosen.iter().copied().filter(|_| !call.has("no-recreate")).filter(is_replaced).collect()
     }
 
-    /// What `compose run` changes in its service.
+    /// The YAML override that `compose run` applies to its service.
     fn one_off_service(&self, call: &Invocation, cx: &Context) -> String {
         let service = &call.names[0];
         let names = (0..).map(|nth| {
@@ -373,7 +374,7 @@ fn no_file() -> Failure {
     Failure::Error("no configuration file provided: not found".into())
 }
 
-/// The containers of the named services, or all, behind those that they depend on.
+/// The containers of the named services, or all if none is named, preceded by their dependencies.
 fn choose(spec: &Spec, services: &[&str], with_dependencies: bool) -> Vec<ContainerIx> {
     let mut chosen = containers(spec);
     if services.is_empty() {
@@ -392,7 +393,8 @@ fn choose(spec: &Spec, services: &[&str], with_dependencies: bool) -> Vec<Contai
     chosen
 }
 
-/// What `run` does once its container `ix` runs. A server stays in the background; any other program gets the terminal.
+/// Decides what `run` does once its container `ix` is running. A server stays in the background; any other program gets
+/// the terminal.
 pub(super) fn one_off(
     call: &Invocation,
     cx: &Context,

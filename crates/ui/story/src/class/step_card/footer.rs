@@ -24,7 +24,7 @@ pub(super) fn view(props: &StepCardProps, parts: &ContextParts) -> Html {
                 onclick={press(Some(button), on_msg)}><span>{ short.as_ref().unwrap_or(&button.label) }</span></button>
         }
     };
-    // In one row there is no room for a restart, which is also under More.
+    // The single-row footer has no room for the restart button, which is also in the More menu.
     let is_working = matches!(class.body, TaskView::Work { solved: false, .. });
     let fits = |it: &&Button| {
         !(is_one_row && is_working && matches!(it.msg, Msg::Class(ClassMsg::Part(_))))

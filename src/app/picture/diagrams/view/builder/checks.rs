@@ -1,4 +1,4 @@
-//! What a layout survives, judged from where its nodes stand.
+//! Checks whether a layout survives the loss of a host or a zone, based on where its nodes run.
 
 use crate::app::tools::builder::layout::ClusterLayout;
 use crate::app::tools::builder::plan::Plan;
@@ -6,7 +6,7 @@ use crate::design::Design;
 use crate::design::project::host_name;
 use crate::say::{Lang, text, word};
 
-/// Whether it passes, its heading and its reason.
+/// Whether the check passes, its heading and its explanation.
 type Check = (bool, String, String);
 
 pub(super) fn draw(lang: Lang, layout: &ClusterLayout, design: &Design, plan: &Plan) -> Vec<Check> {

@@ -1,4 +1,8 @@
-//! The layout in the design editor.
+//! Shows the builder's layout in the drag-and-drop design editor.
+//!
+//! The builder is the "Build a cluster" tool, and its layout holds the user's choices of hosts and nodes. The design is
+//! the cluster that results from applying the layout's edits to the plan of `--cluster create`. The board draws that
+//! design with nodes that can be dragged. The preview is the plain diagram of the layout, which the board replaces.
 
 use super::form::error_text;
 use crate::app::Session;

@@ -1,4 +1,4 @@
-//! The builder's fields.
+//! View data for the builder's form: its number fields, errors, checks and create command.
 
 use super::checks;
 use crate::app::simulation::server_version;
@@ -14,7 +14,7 @@ pub(super) fn draw(lang: Lang, builder: &Builder) -> LayoutForm {
         let (value, id) = (layout.get(field), label(field));
         let step = if field == LayoutField::Timeout { 1000 } else { 1 };
         let typed = builder.typed.as_ref().filter(|(typed, _)| *typed == field);
-        // The buttons go on from a number that was refused, too.
+        // The stepper buttons continue from the typed number, even if it was rejected.
         let shown = typed.and_then(|(_, text)| text.trim().parse().ok()).unwrap_or(value);
         NumberField {
             field,

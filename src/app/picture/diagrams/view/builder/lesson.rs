@@ -1,4 +1,4 @@
-//! A step of `--cluster create` for a lesson's own cluster, with the names and hosts of its nodes.
+//! Draws a step of `--cluster create` for a lesson's own cluster, with the names and hosts of its nodes.
 
 use super::planned::Planned;
 use super::step_picture;
@@ -71,7 +71,7 @@ fn server(run: &Run, node: &PlannedNode) -> Option<ContainerIx> {
 
 fn ring(planned: &Planned<'_>, part: &PartView, named: &[NamedSlot], is_filling: bool) -> Diagram {
     let (frame, pairs) = (planned.frame, planned.plan.result());
-    // Before a typed create, only the lesson knows which nodes it will get.
+    // Until the learner types the create command, only the lesson knows which nodes it will include.
     let nodes: Vec<usize> = if is_filling || part.only.is_empty() {
         planned.masters.clone()
     } else {

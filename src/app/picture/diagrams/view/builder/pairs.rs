@@ -1,4 +1,4 @@
-//! Two sets of replica pairs side by side: the draft and the result, or before and after one swap.
+//! Draws two sets of master-replica pairs side by side: create's draft and result, or before and after one swap.
 
 use super::planned::Planned;
 use crate::app::numbers::grouped;
@@ -14,7 +14,7 @@ use crate::say::{text, word};
 /// The space between the two panels.
 const BETWEEN: f64 = 24.0;
 const HEADER: f64 = 28.0;
-/// Of a large cluster only so many replicas are drawn, the changed ones first.
+/// The most replicas that are drawn for a large cluster. Those that changed masters come first.
 const MAX_REPLICAS: usize = 12;
 
 /// The id of a panel's title, and its pairs.

@@ -1,4 +1,7 @@
-//! A plan as the diagrams see it.
+//! Converts a `--cluster create` plan into the node marks, slot ranges and host grids that diagrams draw.
+//!
+//! A node is an index into the plan's nodes. `Pairs` holds the index of each node's master, or `None` if it has no
+//! master. The plan has a draft pairing and a final one, which `Plan::result` returns.
 
 use crate::app::picture::diagrams::view::canvas::{Frame, NodeMark};
 use crate::app::picture::diagrams::view::grid::{Grid, GridHost, GridNode, Link};
@@ -15,7 +18,7 @@ pub(super) struct Planned<'a> {
     pub(super) frame: Frame,
     pub(super) plan: &'a Plan,
     pub(super) names: Vec<String>,
-    /// In the order of their slots.
+    /// The masters, in the order of their slots.
     pub(super) masters: Vec<usize>,
     pub(super) selected: Option<usize>,
 }
@@ -79,7 +82,7 @@ impl<'a> Planned<'a> {
         self.masters.iter().enumerate().filter_map(range).collect()
     }
 
-    /// A host for each address. Nodes without a shard come last.
+    /// A grid with a host for each address and a row for each shard. Nodes without a shard come last.
     pub(super) fn grid(&self, pairs: &Pairs, link: Link) -> Grid {
         // Each group holds the nodes of one host.
         let groups = self.plan.groups();

@@ -130,7 +130,7 @@ pub(super) fn ring(planned: &Planned<'_>) -> Diagram {
         diagram
             .shapes
             .extend(pairs[node].map(|master| line("wire", seat.at, layout.seats[master].at)));
-        // Names would cover each other.
+        // Omit the node if its name would overlap its neighbours'.
         if mark.width(0.0) <= 2.0 * seat.radius + 16.0 {
             diagram.targets.push(mark.target(seat.at, 2.0 * seat.radius));
         }

@@ -60,7 +60,7 @@ fn rounds(planned: &Planned<'_>) -> Grid {
     grid
 }
 
-/// The masters alone, each with its range and the size of that.
+/// A grid of only the masters, each with its slot range and number of slots.
 fn slots(planned: &Planned<'_>) -> Grid {
     let mut grid = planned.grid(&vec![None; planned.plan.nodes.len()], Link::Planned);
     for (node, own) in grid.nodes.iter_mut().zip(&planned.plan.nodes) {

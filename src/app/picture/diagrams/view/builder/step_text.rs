@@ -15,7 +15,7 @@ use crate::protocol::view::rich;
 use crate::say::{Arg, Lang, text, word};
 use crate::words::Slot;
 
-/// A sentence names at most so many nodes.
+/// The maximum number of nodes that a sentence names.
 const MAX_NAMED: usize = 8;
 
 /// The ids of a step's title and paragraphs, and the values that all of them may use.
@@ -117,7 +117,7 @@ fn failure_cause(lines: &[Line]) -> &'static str {
         .map_or("create-failed.other", |(_, id)| id)
 }
 
-/// Who gets the slots that are left over.
+/// Chooses the message about which masters get the leftover slots, and adds its arguments.
 fn remainder(plan: &Plan, names: &[String], args: &mut Vec<(&'static str, Arg)>) -> &'static str {
     let (masters, all) = (plan.masters(), usize::from(Slot::COUNT));
     let each = all / masters.len();

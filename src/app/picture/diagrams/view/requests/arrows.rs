@@ -1,4 +1,5 @@
-//! The numbered arrows, the links between nodes, and a migration.
+//! Draws the lines of the Requests view: the numbered arrows of a request's hops, replication links, slot migrations
+//! and partitions.
 
 use super::captions;
 use super::drawing::{Drawing, Rect, STRONG_CODE, Style};
@@ -25,7 +26,7 @@ fn is_bad(hop: &Hop) -> bool {
     !hop.kind.is_request() && !matches!(hop.kind, Moved | Ask | Reply | Replicate)
 }
 
-/// What an arrow carries, and a note on it.
+/// Returns the style and text of an arrow's label, and a secondary note.
 pub(super) fn labels(scene: &Scene, hop: &Hop) -> (Style, String, String) {
     let command = scene.operation.map(|it| text::command(&it.command)).unwrap_or_default();
     let main = match hop.kind {
@@ -60,7 +61,7 @@ fn badge(out: &mut Drawing, center: Point, text: String, is_bad: bool) {
     out.shapes.push(label("hop-number b mid", at(center.x, center.y + 4.0), text));
 }
 
-/// A hop's arrow with its number. What never arrives has no head.
+/// Draws a hop's arrow with its number. A reply that never arrives has no arrowhead.
 pub(super) fn arrow(out: &mut Drawing, (index, hop): (usize, &Hop), from: Point, to: Point) {
     let (from, to) = if hop.kind.is_response() { (to, from) } else { (from, to) };
     let pattern = match hop.kind {
@@ -111,7 +112,7 @@ pub(super) fn link(
     }
 }
 
-/// The hops that do not run between the client and a node, and the migration of the followed slot.
+/// Draws the hops that are not between the client and a node, and the migration of the followed slot.
 pub(super) fn others(scene: &Scene, out: &mut Drawing, client: Rect) {
     let migration = scene
         .migration()
@@ -143,7 +144,7 @@ pub(super) fn others(scene: &Scene, out: &mut Drawing, client: Rect) {
     }
 }
 
-/// Which slot is migrating, and how far that has come.
+/// The labels that name the migrating slot and give its progress.
 pub(super) fn migration_labels(scene: &Scene) -> Option<(String, String)> {
     let ((source, target), slot) = scene.migration().zip(scene.slot)?;
     let count = |node| scene.keyspace(node).map(|it| it.count_in_slot(slot));
@@ -159,7 +160,7 @@ pub(super) fn migration_labels(scene: &Scene) -> Option<(String, String)> {
     ))
 }
 
-/// Which nodes the network keeps the client from, if any.
+/// The label that lists the nodes which the client can or cannot reach, or `None` if it reaches all.
 pub(super) fn partition_label(scene: &Scene) -> Option<String> {
     let (far, mut near): (Vec<_>, Vec<_>) = scene.nodes().partition(|it| scene.is_unreachable(*it));
     near.retain(|it| scene.keyspace(*it).is_some() && !scene.is_frozen(*it));

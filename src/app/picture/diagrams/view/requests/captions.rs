@@ -1,4 +1,4 @@
-//! The words for a hop and for a request's outcome.
+//! Builds the texts of the Requests view that describe each hop and a request's outcome.
 
 use super::scene::Scene;
 use super::slot_map;
@@ -14,12 +14,12 @@ fn attempt<'a>(scene: &Scene<'a>, index: usize) -> Option<&'a Attempt> {
     scene.operation?.attempts.get(index)
 }
 
-/// The error code that the attempt before this hop's got.
+/// The error code that the attempt before this hop's attempt received.
 pub(super) fn previous_error<'a>(scene: &Scene<'a>, hop: &Hop) -> Option<&'a str> {
     attempt(scene, hop.attempt.checked_sub(1)?)?.error_code()
 }
 
-/// The message of a hop. It has the attributes `name`, `note` and `says`.
+/// The ID of the localised message for a hop. The message has the attributes `name`, `note` and `says`.
 fn message(scene: &Scene, hop: &Hop) -> &'static str {
     let was_applied = attempt(scene, hop.attempt).is_some_and(|it| it.applied.is_some());
     let is_mapped =
@@ -54,10 +54,10 @@ fn message(scene: &Scene, hop: &Hop) -> &'static str {
     }
 }
 
-/// A hop's heading, or with a `part` such as `.says` one of its attributes.
+/// Formats a hop's heading if `part` is empty, and otherwise that attribute of its message, such as `.says`.
 pub(super) fn phrase(scene: &Scene, hop: &Hop, part: &str) -> String {
     let Some(operation) = scene.operation else { return String::new() };
-    // The explanations speak of slots and replicas, and of what will happen.
+    // The explanations mention slots, replicas and later events, which a lesson may not want to reveal yet.
     let has_replicas = || scene.nodes().any(|node| scene.role(node).0.is_some());
     let is_early = scene.cluster.frame.is_lesson
         && (hop.kind == HopKind::NotReplicated
@@ -88,7 +88,7 @@ pub(super) fn phrase(scene: &Scene, hop: &Hop, part: &str) -> String {
     scene.text(&format!("{}{part}", message(scene, hop)), &args)
 }
 
-/// What came back, in the words of the node, the system or the library.
+/// The exact text of the reply or error, from the node, the operating system or the client library.
 pub(super) fn response(scene: &Scene, hop: &Hop) -> String {
     let exact = match hop.kind {
         HopKind::GiveUp => scene.operation.and_then(Operation::caller_error).map(str::to_owned),
@@ -143,7 +143,7 @@ pub(super) fn caption(scene: &Scene) -> (String, String) {
     (title, sentences.join(" "))
 }
 
-/// An outcome that the last hop does not tell.
+/// The heading and explanation for an outcome that the last hop does not show, such as a duplicate write or a wait.
 fn summary(scene: &Scene, operation: &Operation) -> Option<(String, String)> {
     let id = match wait_reason(scene.world, operation) {
         _ if operation.is_duplicated() => "requests-duplicate-caption",
@@ -195,7 +195,7 @@ pub(super) fn outcome(scene: &Scene, world: &World, operation: &Operation) -> (S
     (scene.counted(id, operation.times_applied()), is_bad)
 }
 
-/// What the caller got: the library's error or the reply. Empty while it waits.
+/// The client library's error or the reply, as the caller received it. Empty while the call is pending.
 pub(super) fn result(scene: &Scene, operation: &Operation) -> String {
     let exact = operation
         .caller_error()

@@ -1,4 +1,4 @@
-//! The client: the key's slot, the slot map, and what the caller got.
+//! Draws the client's card in the Requests view: the key's slot, the cached slot map, and the result of the call.
 
 use super::captions;
 use super::drawing::{
@@ -77,7 +77,7 @@ impl Call {
     }
 }
 
-/// The application's last call that went wrong, if that was recent, and the followed call.
+/// The calls to list: the application's last failed call, if it was recent, and the followed call.
 fn calls(scene: &Scene) -> Vec<Call> {
     let Some((then, now)) = scene.operation_then().zip(scene.operation) else { return Vec::new() };
     let earlier = scene.state.index.calls(scene.world.history()).find(|it| {
@@ -87,7 +87,8 @@ fn calls(scene: &Scene) -> Vec<Call> {
         it.client == then.client && it.id < then.id && went_wrong
     });
     let mut call = Call::new(scene, then);
-    // The hop of a reply shows the cluster as the reply leaves it.
+    // At a reply's hop the world is shown as the reply is sent, so the call is still pending there. Show its final
+    // result instead.
     let is_answered = scene.shown_hops().iter().any(|hop| hop.kind == HopKind::Reply);
     if is_answered && then.outcome == Outcome::Waiting && now.outcome == Outcome::Acknowledged {
         let id = if then.is_duplicated() { "requests-duplicated" } else { "requests-succeeded" };
@@ -102,11 +103,11 @@ fn calls(scene: &Scene) -> Vec<Call> {
         .collect()
 }
 
-/// What kind of client it is, and its name.
+/// The kind of client and its name.
 pub(super) fn title(scene: &Scene) -> (String, String) {
     let is_application = scene.client.is_some() || scene.operation.is_some_and(|it| !is_typed(it));
     let name = match (&scene.client, scene.operation.map(|it| it.kind)) {
-        // A lesson uses it for any client that stays with one node.
+        // Lessons use this library for any client that stays with one node, so its name is omitted.
         (Some(client), _)
             if scene.cluster.frame.is_lesson
                 && client.spec.config.preset().library == Library::Standalone =>
@@ -138,7 +139,7 @@ fn rule(out: &mut Drawing, card: Rect, y: f64) {
     out.shapes.push(line("rule", at(card.x, y), at(card.right(), y)));
 }
 
-/// The card beside the shards.
+/// Draws the tall card, which goes beside the shards.
 pub(super) fn tall(scene: &Scene, out: &mut Drawing, area: Rect) {
     out.rect("client-card", area, 12.0);
     let (mut body, is_roomy) = (area.inset(14.0, 2.0), 300.0 <= area.h);
@@ -204,7 +205,7 @@ fn highlight(out: &mut Drawing, row: &MapRow, area: Rect) {
     }
 }
 
-/// The places of the cached entry, the sign and the true entry.
+/// The areas of a slot map row: the cached owner, the comparison sign and the actual owner.
 fn columns(area: Rect) -> [Rect; 3] {
     let w = (area.w - 16.0) / 2.0;
     [Rect { w, ..area }, area.inset(w, 0.0), area.starting_at(area.right() - w)]
@@ -230,7 +231,7 @@ fn entries(scene: &Scene, out: &mut Drawing, row: &MapRow, area: Rect) {
     out.centered(style, sign, text);
 }
 
-/// The card above the shards. Returns its area.
+/// Draws the flat card, which goes above the shards, and returns its area.
 pub(super) fn flat(scene: &Scene, out: &mut Drawing, area: Rect) -> Rect {
     let (layer, mut body) = (out.shapes.len(), area.inset(10.0, 2.0));
     let ((kind, name), (key, slot)) = (title(scene), hash(scene).unwrap_or_default());

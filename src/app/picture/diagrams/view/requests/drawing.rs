@@ -1,4 +1,5 @@
-//! Collects the shapes of the picture. Every text is cut to the width that it is given.
+//! Rectangle and text layout helpers for the Requests view, and the `Drawing` that collects its shapes. Every text is
+//! truncated to the width that it is given.
 
 use crate::app::picture::diagrams::view::canvas::{at, button, label, rounded};
 use crate::app::view::text_width::{Typeface, fit, width};
@@ -28,13 +29,13 @@ impl Rect {
     pub(super) fn inset(self, x: f64, y: f64) -> Rect {
         Rect { x: self.x + x, y: self.y + y, w: self.w - 2.0 * x, h: self.h - 2.0 * y }
     }
-    /// Removes a row from its top, and returns it.
+    /// Splits a row of height `h` off the top, and returns it.
     pub(super) fn take(&mut self, h: f64) -> Rect {
         let row = Rect { h, ..*self };
         (self.y, self.h) = (self.y + h, self.h - h);
         row
     }
-    /// What is left of it from `x` on.
+    /// The part of the rectangle to the right of `x`.
     pub(super) fn starting_at(self, x: f64) -> Rect {
         Rect { x, w: self.right() - x, ..self }
     }
@@ -43,7 +44,7 @@ impl Rect {
     }
 }
 
-/// A typeface, and further classes.
+/// A typeface and additional CSS classes.
 pub(super) type Style = (Typeface, &'static str);
 
 pub(super) const NOTE: Style = (Typeface::Small, "sec");
@@ -55,11 +56,11 @@ pub(super) const STRONG_CODE: Style = (Typeface::MonoSmall, "");
 
 #[derive(Default)]
 pub(super) struct Drawing {
-    /// What lies below all other shapes.
+    /// The shapes drawn behind all others.
     pub(super) background: Vec<Shape>,
     pub(super) shapes: Vec<Shape>,
     pub(super) targets: Vec<Target>,
-    /// Where the nodes' cards are.
+    /// The area of each node's card.
     pub(super) cards: Vec<(ContainerIx, Rect)>,
 }
 
@@ -97,7 +98,7 @@ impl Drawing {
         self.text(style, "end", row.right(), row, text);
     }
 
-    /// A text at each end of a row. The first is shortened first, down to two fifths of the row.
+    /// Draws a text at each end of a row. The left one is shortened first, down to two fifths of the row.
     pub(super) fn pair(&mut self, row: Rect, left: (Style, &str), right: (Style, &str)) {
         let free = row.w - 4.0 - width(right.1, right.0.0);
         let w = width(left.1, left.0.0).min(free.max(0.4 * row.w));
@@ -111,12 +112,12 @@ impl Drawing {
     }
 }
 
-/// A text on one line, or broken between words into two.
+/// Wraps a text into at most two lines.
 pub(super) fn wrapped(text: &str, face: Typeface, max: f64) -> Vec<&str> {
     lines(text, face, max, 2)
 }
 
-/// A text on at most `count` lines. It is broken between words, or else before the port of an address.
+/// Wraps a text into at most `count` lines, breaking between words or else before the port of an address.
 pub(super) fn lines(mut text: &str, face: Typeface, max: f64, count: usize) -> Vec<&str> {
     let mut lines = Vec::new();
     while lines.len() + 1 < count && max < width(text, face) {

@@ -1,4 +1,5 @@
-//! The layout for lessons. It does not depend on the request, so nodes stay in place and reveal nothing. In pixels.
+//! The Requests view's layout for lessons. It does not depend on the request, so the nodes stay in place and their
+//! positions reveal no answer. All lengths are in pixels.
 
 use super::drawing::{Drawing, HEADING, NOTE, Rect, WARNING};
 use super::horizontal::{GAP, LINK, PADDING, TITLE};
@@ -13,7 +14,7 @@ use crate::teach::part_view::Detail;
 use crate::words::Slot;
 use crate::words::order::Arrange;
 
-/// A card with one key, and a shard with such a card.
+/// The height of a card with one key. `SMALL_SHARD` is that of a shard with such a card.
 const SMALL_CARD: f64 = HEADER + 4.0 + KEY_ROW;
 const SMALL_SHARD: f64 = TITLE + SMALL_CARD + PADDING;
 const MAX_SHARD: f64 = 330.0;
@@ -21,7 +22,8 @@ const LINE: f64 = 20.0;
 /// The height of a flat client card with a slot map.
 const APPLICATION_CARD: f64 = 96.0;
 
-/// Returns the picture's height; None, with nothing drawn, if the cluster or the request needs another layout.
+/// Draws the view and returns its height. Returns `None` without drawing if the cluster or the request needs another
+/// layout.
 pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> Option<f64> {
     let (frame, shards) = (scene.cluster.frame, shards(scene));
     if !(1..=MAX_OPEN).contains(&shards.len()) || !arrows::between(scene, None).is_empty() {
@@ -69,7 +71,7 @@ fn holds_request(scene: &Scene, nodes: &[ContainerIx]) -> bool {
     shards::addressed(scene).iter().all(|node| nodes.contains(node))
 }
 
-/// The client on the left, and the shards below each other. Returns the bottom.
+/// Draws the client on the left and the shards stacked on the right. Returns the bottom edge.
 fn wide(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) -> Option<f64> {
     holds_request(scene, &shards.iter().flat_map(cards).collect::<Vec<_>>()).then_some(())?;
     let (count, has_pair) = (shards.len() as f64, shards.iter().any(is_paired));
@@ -112,7 +114,7 @@ fn wide(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) -> O
         scene.migration().zip(arrows::migration_labels(scene))
         && let Some((_, band)) = bands.iter().rfind(|it| [source, target].contains(&it.0.master))
     {
-        // Beside the arrow, which is at the right end of the cards.
+        // The label goes beside the arrow, which is at the right end of the cards.
         let (row, x) = (Rect { h: TITLE, ..*band }, band.x + w - 18.0);
         if w < 0.7 * band.w {
             out.left((HEADING.0, ""), row.starting_at(x + 12.0), &title)
@@ -167,8 +169,8 @@ fn wide_shard(
     horizontal::draw_arrows(scene, out, Some(*node), client, card);
 }
 
-/// The cards of a narrow stage: both ends of a migration, the followed key's shard, or all masters.
-/// A highlighted master has its card before a request reaches it.
+/// Chooses the nodes that get a card on a narrow stage: both ends of a migration, the followed key's shard, or all
+/// masters. A highlighted master gets one even before a request reaches it.
 fn narrow_cards(scene: &Scene, shards: &[Shard]) -> Vec<ContainerIx> {
     let masters = shards.iter().map(|shard| shard.groups[0].node);
     let mut preferred: Vec<ContainerIx> = match scene.migration() {
@@ -189,7 +191,8 @@ fn narrow_cards(scene: &Scene, shards: &[Shard]) -> Vec<ContainerIx> {
     preferred
 }
 
-/// Whether these are two masters with several keys of one slot between them, as before, during and after its migration.
+/// Whether `nodes` are two masters that together hold several keys of one slot, as they do before, during and after its
+/// migration.
 fn has_keys_in_one_slot(scene: &Scene, nodes: &[ContainerIx]) -> bool {
     let keyspaces = || nodes.iter().filter_map(|node| scene.keyspace(*node));
     let any_slot = || keyspaces().find_map(|it| it.entries().next().map(|(key, _)| Slot::of(key)));
@@ -198,7 +201,7 @@ fn has_keys_in_one_slot(scene: &Scene, nodes: &[ContainerIx]) -> bool {
         && scene.slot.or_else(any_slot).is_some_and(has_several)
 }
 
-/// The client on top, and the cards side by side below it. Returns the bottom.
+/// Draws the client on top and the cards side by side below it. Returns the bottom edge.
 fn narrow(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) -> Option<f64> {
     let nodes = narrow_cards(scene, shards);
     holds_request(scene, &nodes).then_some(())?;

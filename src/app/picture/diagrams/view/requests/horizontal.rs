@@ -1,4 +1,5 @@
-//! The layout of a wide stage: the client on the left, and the shards below each other on the right. In pixels.
+//! The Requests view's layout for a wide stage: the client on the left, and the shards stacked on the right. All
+//! lengths are in pixels.
 
 use super::drawing::{Drawing, HEADING, NOTE, Rect, WARNING, wrapped};
 use super::node_card::{self, HEADER, KEY_ROW};
@@ -14,17 +15,17 @@ const MAX_WIDTH: f64 = 1120.0;
 const MIN_HEIGHT: f64 = 210.0;
 pub(super) const TITLE: f64 = 22.0;
 pub(super) const PADDING: f64 = 7.0;
-/// Between two shards.
+/// The vertical gap between two shards.
 pub(super) const GAP: f64 = 6.0;
-/// Between two cards that are side by side, and below each other.
+/// The gap between two cards that are side by side. `STACK` is the gap between stacked cards.
 pub(super) const LINK: f64 = 32.0;
 const STACK: f64 = 22.0;
 const LINE: f64 = 24.0;
-/// The height of an arrow with its label, and with a note too.
+/// The height of an arrow with its label. `NOTED_ARROW` includes a note as well.
 const ARROW: f64 = 26.0;
 const NOTED_ARROW: f64 = 38.0;
 
-/// How the shards are drawn that the request does not involve.
+/// How to draw the shards that the request does not involve.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Folding {
     Cards,
@@ -113,7 +114,7 @@ impl<'a> Layout<'a> {
         shards + count + migration + self.unknown_height() - GAP
     }
 
-    /// Draws the shards, and returns where each is.
+    /// Draws the shards, and returns the area of each.
     fn draw(&self, out: &mut Drawing, mut column: Rect) -> Vec<(&Shard, Rect)> {
         let (scene, mut bands) = (self.scene, Vec::new());
         let mut migration = scene.migration().zip(arrows::migration_labels(scene));
@@ -188,7 +189,7 @@ impl<'a> Layout<'a> {
     }
 }
 
-/// Returns the picture's height.
+/// Draws the view and returns its height.
 pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> f64 {
     let frame = scene.cluster.frame;
     let w = (frame.width - MARGIN - 4.0).min(MAX_WIDTH);
@@ -250,7 +251,8 @@ pub(super) fn draw_arrows(
     }
 }
 
-/// One line with the client's side on its left; None if the sides are mixed.
+/// Draws the partition as one line with the client's side on its left. Returns `None` if no single line separates the
+/// sides.
 pub(super) fn partition_line(
     scene: &Scene,
     bands: &[(&Shard, Rect)],

@@ -1,4 +1,4 @@
-//! The few keys that a node's card shows, and how they compare with those of the other nodes.
+//! Chooses the few keys that a node's card shows in the Requests view, and compares their values with the master's.
 
 use super::scene::Scene;
 use crate::app::simulation::requests::text;
@@ -10,19 +10,19 @@ use crate::teach::part_view::Detail;
 use bytes::Bytes;
 
 pub(super) const MAX_KEYS: usize = 3;
-/// So many of a node's latest writes are looked at.
+/// The number of a node's latest writes that are searched.
 const RECENT_WRITES: usize = 12;
 
 pub(super) struct KeyRow {
     pub(super) key: Bytes,
-    /// The shortened value, or why there is none.
+    /// The shortened value, or the reason why the key is absent.
     pub(super) value: String,
     pub(super) exists: bool,
-    /// Whether the shard's master has something else under this key.
+    /// Whether the shard's master has a different value for this key.
     pub(super) differs: bool,
 }
 
-/// A string in quotes, or a collection's type and size.
+/// Formats a key's value: a string in quotes, or a collection's type and size.
 pub(super) fn summary(
     scene: &Scene,
     world: &World,
@@ -42,7 +42,8 @@ pub(super) fn summary(
     })
 }
 
-/// The followed key, the other keys of its slot, the newest writes, and then any.
+/// Chooses up to `max` keys for a node, in this order: the followed key, other keys of its slot, recently written keys,
+/// any others.
 pub(super) fn rows(scene: &Scene, node: ContainerIx, max: usize) -> Vec<KeyRow> {
     let Some(own) = scene.keyspace(node) else { return Vec::new() };
     let master = scene.shard_of(node);
@@ -88,7 +89,8 @@ fn row(scene: &Scene, node: ContainerIx, master: ContainerIx, key: Bytes) -> Key
     }
 }
 
-/// The followed write, or else the followed key's last one, if it is lost and gone from this node too.
+/// Formats the followed write, or else the followed key's last write, if it was lost and this node does not have it
+/// either.
 pub(super) fn lost_value(scene: &Scene, node: ContainerIx) -> Option<String> {
     let key = scene.key.as_ref().filter(|_| !scene.state.is_question_open)?;
     let last_write = || {

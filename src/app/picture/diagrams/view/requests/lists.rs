@@ -1,4 +1,5 @@
-//! One page of the open list.
+//! Builds one page of the Requests view's searchable list: the request history, a node's keys, or the elements of a
+//! value.
 
 use super::scene::Scene;
 use super::{captions, keys};

@@ -1,6 +1,8 @@
-//! The view Requests: a client with its slot map, the nodes with their keys, and one request between them.
+//! Draws the Requests view: a client with its slot map, the nodes with their keys, and the hops of one request between
+//! them.
 //!
-//! `scene` and `shards` say what there is, `horizontal`, `vertical` and `fixed` where it goes, and the other files draw it.
+//! `scene` and `shards` collect the data. `horizontal`, `vertical` and `fixed` are the layouts, and the other modules
+//! draw the parts.
 
 mod arrows;
 mod captions;

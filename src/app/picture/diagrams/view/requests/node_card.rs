@@ -1,4 +1,4 @@
-//! A node as a card with its keys or as a disc, and a folded shard as one line.
+//! Draws the nodes of the Requests view: as a card with keys, as a disc, or as one line for a collapsed shard.
 
 use super::drawing::{CODE, Drawing, HEADING, NOTE, Rect, STRONG, STRONG_CODE, WARNING, wrapped};
 use super::keys::{self, KeyRow, MAX_KEYS};
@@ -18,7 +18,7 @@ use crate::words::Time;
 /// The heights of a card's header and of a key, in pixels.
 pub(super) const HEADER: f64 = 48.0;
 pub(super) const KEY_ROW: f64 = 26.0;
-/// More replicas than this are counted.
+/// The maximum number of nodes drawn as discs. Further ones only appear as a count.
 const MAX_DISCS: usize = 2;
 /// When a node was promoted, unless that is long ago or it has restarted or changed its role since.
 fn promoted_at(scene: &Scene, node: ContainerIx) -> Option<Time> {
@@ -27,7 +27,7 @@ fn promoted_at(scene: &Scene, node: ContainerIx) -> Option<Time> {
     })
 }
 
-/// The id of what keeps a node from working, and its disc's class.
+/// The message ID of the condition that keeps a node from working, and the CSS class for its disc.
 fn trouble(scene: &Scene, node: ContainerIx) -> Option<(&'static str, &'static str)> {
     match scene.world.answer_beside(node) {
         SlotAnswer::Silent(Silence::Gone) => Some(("tag-off", "off")),
@@ -38,7 +38,7 @@ fn trouble(scene: &Scene, node: ContainerIx) -> Option<(&'static str, &'static s
     }
 }
 
-/// A node's role, a note on it, and whether that is bad news.
+/// Returns a node's role, a status note, and whether the note is a warning.
 pub(super) fn describe(scene: &Scene, node: ContainerIx) -> (String, String, bool) {
     let (master, claim) = scene.role(node);
     let promoted = promoted_at(scene, node);
@@ -67,7 +67,7 @@ pub(super) fn describe(scene: &Scene, node: ContainerIx) -> (String, String, boo
         let id = id.or(cluster.importing(slot).map(|_| "requests-importing"))?;
         Some(scene.text(id, &[("slot", slot.to_string().into())]))
     });
-    // A lesson has no clock.
+    // A lesson shows no clock, so omit the time of the promotion.
     let promoted = promoted.filter(|_| !scene.cluster.frame.is_lesson);
     let note = open_slot.or_else(|| promoted.map(|at| scene.timed("requests-since", at)));
     (role, note.unwrap_or_else(|| key_count(scene, node)), false)
@@ -77,7 +77,7 @@ fn key_count(scene: &Scene, node: ContainerIx) -> String {
     scene.keyspace(node).map(|it| scene.counted("requests-key-count", it.len())).unwrap_or_default()
 }
 
-/// A name that fits. Its end is kept, where the names of containers differ.
+/// Shortens a name to fit. It keeps the end, because that is where container names differ.
 pub(super) fn short_name(name: &str, max: f64) -> String {
     let reversed = |text: &str| text.chars().rev().collect::<String>();
     reversed(&fit(&reversed(name), Typeface::MonoSmall, max))
@@ -105,9 +105,9 @@ fn disc(scene: &Scene, out: &mut Drawing, node: ContainerIx, row: Rect, size: f6
     row.starting_at(row.x + w + 7.0)
 }
 
-/// The height at which a card shows all that it can.
+/// The card's height when it shows the maximum number of rows.
 pub(super) fn full_height(scene: &Scene, node: ContainerIx) -> f64 {
-    // The playhead's count, so that the card keeps its size from hop to hop.
+    // Count the keys at the playhead, so that the card keeps its size from hop to hop.
     let count = scene.cluster.run.world().node(node).map_or(0, |it| it.keyspace().len());
     HEADER + 4.0 + KEY_ROW * (count + 1).clamp(2, MAX_KEYS + 1) as f64
 }
@@ -140,7 +140,8 @@ pub(super) fn card(scene: &Scene, out: &mut Drawing, node: ContainerIx, area: Re
     out.left(if is_bad { WARNING } else { NOTE }, header, &note);
 }
 
-/// The write that was lost with a node, or else what its absence means for the client.
+/// Draws the body of a stopped node's card: the write that was lost with it, or else what its absence means for the
+/// client.
 fn down_rows(scene: &Scene, out: &mut Drawing, node: ContainerIx, mut body: Rect) {
     if let Some(value) = keys::lost_value(scene, node) {
         return lost_row(scene, out, node, &value, body.take(KEY_ROW));
@@ -166,12 +167,12 @@ fn lost_row(scene: &Scene, out: &mut Drawing, node: ContainerIx, value: &str, ar
     ));
 }
 
-/// Returns the number of hidden keys if no row is left to say so.
+/// Draws a card's keys. Returns the number of hidden keys if no row is left to show that number.
 fn key_rows(scene: &Scene, out: &mut Drawing, node: ContainerIx, mut body: Rect) -> Option<usize> {
     let total = scene.keyspace(node)?.len();
     let lost = keys::lost_value(scene, node);
     let room = ((body.h / KEY_ROW) as usize).saturating_sub(usize::from(lost.is_some())).max(1);
-    // A lesson has no key list, so it fills the card.
+    // A lesson has no key list to open, so it fills the card with keys.
     let is_lesson = scene.cluster.frame.is_lesson;
     let columns = if is_lesson && room < total && 280.0 <= body.w { 2 } else { 1 };
     let room = room * columns;
@@ -235,7 +236,7 @@ fn key_row(scene: &Scene, out: &mut Drawing, node: ContainerIx, row: &KeyRow, ar
         (true, false) => "",
     };
     let (sign, class) = if row.differs { ("≠ ", "differs") } else { ("", "") };
-    // A lesson draws both values side by side.
+    // A lesson draws both values side by side, so it needs no sign.
     let sign = if scene.cluster.frame.is_lesson { "" } else { sign };
     let frame = Rect { h: area.h - 4.0, ..area };
     out.rect(&format!("key-row {kind} {class}"), frame, 5.0);
@@ -264,7 +265,7 @@ fn key_row(scene: &Scene, out: &mut Drawing, node: ContainerIx, row: &KeyRow, ar
     }
 }
 
-/// A master that the request does not involve, with its newest key.
+/// Draws a small card for a master that the request does not involve, with its newest key.
 pub(super) fn small_card(scene: &Scene, out: &mut Drawing, node: ContainerIx, area: Rect) {
     out.rect("node-card idle", area, 12.0);
     let mut rest = disc(scene, out, node, area.inset(8.0, 1.0), 39.0);
@@ -282,7 +283,7 @@ pub(super) fn small_card(scene: &Scene, out: &mut Drawing, node: ContainerIx, ar
     }
 }
 
-/// Nodes without a card, with their key counts: one below the other, or side by side in a low area.
+/// Draws nodes as discs with their key counts: stacked, or side by side in a low area.
 pub(super) fn discs(scene: &Scene, out: &mut Drawing, nodes: &[ContainerIx], mut area: Rect) {
     let is_low = area.h < HEADER;
     let shown = nodes.len().min(if is_low && area.w < 240.0 { 1 } else { MAX_DISCS });
@@ -309,7 +310,7 @@ pub(super) fn discs(scene: &Scene, out: &mut Drawing, nodes: &[ContainerIx], mut
     }
 }
 
-/// A folded shard on one line.
+/// Draws a collapsed shard on one line.
 pub(super) fn shard_line(scene: &Scene, out: &mut Drawing, shard: &Shard, row: Rect) {
     let rest = disc(scene, out, shard.master, row.inset(10.0, 0.0), 18.0);
     let troubled = shard.nodes().find_map(|it| Some((it, trouble(scene, it)?.0)));
@@ -336,7 +337,7 @@ pub(super) fn shard_line(scene: &Scene, out: &mut Drawing, shard: &Shard, row: R
     }
 }
 
-/// All folded shards as one count.
+/// Draws one row with the number of collapsed shards.
 pub(super) fn shard_count(scene: &Scene, out: &mut Drawing, folded: &[&Shard], row: Rect) {
     let troubled =
         folded.iter().flat_map(|it| it.nodes()).filter(|it| trouble(scene, *it).is_some()).count();

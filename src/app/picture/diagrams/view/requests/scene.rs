@@ -1,4 +1,5 @@
-//! The moment that is drawn: the selected hop's or the playhead's.
+//! The data for one frame of the Requests view: the cluster and the followed request, at the time of the selected hop
+//! or else at the playhead.
 
 use crate::app::picture::diagrams::view::live::LiveCluster;
 use crate::app::simulation::requests::Requests;
@@ -67,7 +68,7 @@ impl<'a> Scene<'a> {
         self.state.position().and_then(|(hop, _)| self.hops.get(..=hop)).unwrap_or(&self.hops)
     }
 
-    /// The followed request as it is at this moment.
+    /// The followed request as it was at the drawn moment.
     pub(super) fn operation_then(&self) -> Option<&'a Operation> {
         self.world.history().get(self.operation?.id)
     }
@@ -143,7 +144,7 @@ impl<'a> Scene<'a> {
             && places().is_some_and(|(a, b)| self.cuts.blocks(a, b) || self.cuts.blocks(b, a))
     }
 
-    /// Whether writes get from one of two nodes to the other.
+    /// Whether one of the two nodes is replicating from the other over a working link.
     pub(super) fn is_linked(&self, a: ContainerIx, b: ContainerIx) -> bool {
         let follows = |replica, master| {
             let node = self.world.node(replica).filter(|it| it.replication().link_is_up());
@@ -162,7 +163,7 @@ impl<'a> Scene<'a> {
         self.cluster.run.name_of(node)
     }
 
-    /// Up to three names, and the number of the others.
+    /// Joins up to three node names, followed by the number of remaining nodes.
     pub(super) fn names(&self, nodes: &[ContainerIx]) -> String {
         let mut names: Vec<String> = nodes.iter().take(3).map(|it| self.name(*it)).collect();
         names.extend((3 < nodes.len()).then(|| format!("+{}", nodes.len() - 3)));
@@ -181,12 +182,12 @@ impl<'a> Scene<'a> {
         say::text(self.cluster.frame.lang, id, args)
     }
 
-    /// A message whose argument is `count`.
+    /// Formats the message `id` with the argument `count`.
     pub(super) fn counted(&self, id: &str, count: usize) -> String {
         self.text(id, &[("count", count.into())])
     }
 
-    /// A message whose argument is `time`.
+    /// Formats the message `id` with the argument `time`.
     pub(super) fn timed(&self, id: &str, at: Time) -> String {
         self.text(id, &[("time", self.time(at).into())])
     }

@@ -1,4 +1,4 @@
-//! The nodes by shard, and which of them are drawn as cards.
+//! Groups the nodes of the Requests view by shard, and decides which of them are drawn as cards.
 
 use super::keys::lost_value;
 use super::scene::Scene;
@@ -9,12 +9,12 @@ use crate::teach::part_view::Detail;
 use crate::words::Slot;
 use crate::words::order::Arrange;
 
-/// So many shards are drawn in full, whether or not the request involves them.
+/// The maximum number of shards drawn in full whether or not the request involves them.
 pub(super) const MAX_OPEN: usize = 3;
-/// More shards than this are counted, not listed.
+/// With more shards than this, the collapsed ones are shown as a count instead of a list.
 pub(super) const MAX_LISTED: usize = 8;
 
-/// A card that the client's arrows can reach, and the nodes beside it.
+/// A node whose card the client's arrows can point to, and the nodes drawn beside it.
 pub(super) struct NodeGroup {
     pub(super) node: ContainerIx,
     /// A second card: a replica that gets the write or has diverged, or the shard's master.
@@ -25,9 +25,9 @@ pub(super) struct NodeGroup {
 
 pub(super) struct Shard {
     pub(super) master: ContainerIx,
-    /// Its other nodes, including a replaced master.
+    /// The shard's other nodes, including a replaced master.
     pub(super) replicas: Vec<ContainerIx>,
-    /// Empty while the shard is folded.
+    /// The shard's cards. Empty while the shard is collapsed.
     pub(super) groups: Vec<NodeGroup>,
 }
 
@@ -53,7 +53,7 @@ impl Shard {
         scene.text(id, &[("ranges", ranges.join(", ").into())])
     }
 
-    /// The start of its largest range when the lesson's part began.
+    /// The first slot of the shard's largest range at the start of the lesson part.
     fn initial_slot(&self, scene: &Scene) -> Option<u16> {
         self.nodes().find_map(|node| {
             match scene.cluster.part_start.roles.get(scene.cluster.index(node)?)? {
@@ -63,7 +63,7 @@ impl Shard {
         })
     }
 
-    /// A node that differs from the master and is not catching up.
+    /// Finds a node whose data differs from the master's and that is not catching up.
     fn diverged(&self, scene: &Scene) -> Option<ContainerIx> {
         let mut replicas = self.replicas.iter().copied();
         replicas
@@ -119,7 +119,8 @@ pub(super) fn addressed(scene: &Scene) -> Vec<ContainerIx> {
     nodes
 }
 
-/// All shards in the order of their slots. Those of the request are open; without one, the first `idle` are.
+/// Returns all shards in slot order. Those involved in the request are expanded, or the first `idle` if none is
+/// involved.
 pub(super) fn of(scene: &Scene, idle: usize) -> Vec<Shard> {
     let empty = |master| Shard { master, replicas: Vec::new(), groups: Vec::new() };
     let mut shards: Vec<Shard> = scene.service.owners().into_iter().map(empty).collect();

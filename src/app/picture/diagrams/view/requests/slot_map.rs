@@ -1,4 +1,4 @@
-//! The client's cached slot map beside the true one.
+//! Compares the client's cached slot map with the actual slot owners, for the Requests view.
 
 use super::scene::Scene;
 use super::shards::range;
@@ -9,7 +9,7 @@ use crate::teach::part_view::Detail;
 use crate::words::Slot;
 use crate::words::order::Arrange;
 
-/// Slots that have one entry in both maps.
+/// A slot range that has a single cached owner and a single actual owner.
 pub(super) struct MapRow {
     first: Slot,
     pub(super) slots: String,
@@ -20,7 +20,7 @@ pub(super) struct MapRow {
     pub(super) is_followed: bool,
 }
 
-/// Empty if the client has no map.
+/// Returns the comparison as rows. Empty if the client has no slot map.
 pub(super) fn rows(scene: &Scene) -> Vec<MapRow> {
     let map = scene.client.as_ref().map_or(&[][..], |client| &client.map);
     let mut rows = Vec::new();
@@ -46,7 +46,7 @@ pub(super) fn rows(scene: &Scene) -> Vec<MapRow> {
     rows
 }
 
-/// Keeps `max` rows, the followed and the stale ones before the others. Returns a text that counts the rest.
+/// Truncates to `max` rows, preferring the followed and the stale ones. Returns a text that counts the removed rows.
 pub(super) fn fold(scene: &Scene, rows: &mut Vec<MapRow>, max: usize) -> Option<String> {
     if rows.len() <= max {
         return None;
@@ -60,7 +60,7 @@ pub(super) fn fold(scene: &Scene, rows: &mut Vec<MapRow>, max: usize) -> Option<
     )
 }
 
-/// When the map was loaded and will be reloaded, or why none is shown and what that means.
+/// Two notes: when the map was loaded and when it will be reloaded, or why no map is shown and what that means.
 pub(super) fn notes(scene: &Scene) -> [String; 2] {
     let id = match (&scene.client, scene.operation) {
         _ if scene.hides(Detail::Slots) => return Default::default(),

@@ -1,4 +1,5 @@
-//! The view as tables. They have all shards, ranges and attempts, also those that the picture folds.
+//! Builds the Requests view as tables for text mode. They list all shards, ranges and attempts, including those that
+//! the diagram collapses.
 
 use super::keys::{self, KeyRow, MAX_KEYS};
 use super::scene::Scene;

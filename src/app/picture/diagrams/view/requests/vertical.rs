@@ -1,4 +1,5 @@
-//! The layout of a narrow stage: the client on top, and the nodes of the request side by side below it. In pixels.
+//! The Requests view's layout for a narrow stage: the client on top, and the request's nodes side by side below it. All
+//! lengths are in pixels.
 
 use super::drawing::{Drawing, HEADING, NOTE, Rect, Style, WARNING, lines};
 use super::node_card::{self, HEADER, KEY_ROW};
@@ -10,14 +11,14 @@ use crate::app::view::text_width::width;
 use crate::shapes::spec::ContainerIx;
 use crate::words::order::Arrange;
 
-/// Between two cards.
+/// The gap between two cards.
 const GAP: f64 = 22.0;
 const LINE: f64 = 24.0;
-/// A line of text beside an arrow, and how many a message can have.
+/// The height of a line of text beside an arrow. A message takes at most `MAX_LINES` of them.
 const TEXT_LINE: f64 = 14.0;
 const MAX_LINES: usize = 4;
 
-/// Returns the picture's height.
+/// Draws the view and returns its height.
 pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> f64 {
     let frame = scene.cluster.frame;
     let mut area =
@@ -70,7 +71,8 @@ pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> f64 {
     area.y + 2.0
 }
 
-/// Groups side by side. A group's second card is below its first, unless it has the row to itself. Returns the bottom.
+/// Draws groups side by side and returns the bottom edge. A group's second card goes below its first, unless the group
+/// is alone in the row.
 fn draw_row(
     scene: &Scene,
     out: &mut Drawing,
@@ -145,7 +147,8 @@ pub(super) fn draw_arrows(
     }
 }
 
-/// The lines beside each arrow to a node, `room` in all. Messages are wrapped, and notes appear only in full.
+/// Lays out the labels of the arrows to a node in `room` lines in total. Messages are wrapped, and a note appears only
+/// if it fits in full.
 fn arrow_texts(
     scene: &Scene,
     node: Option<ContainerIx>,

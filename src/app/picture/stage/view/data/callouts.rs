@@ -77,7 +77,7 @@ pub(super) fn draw(
     layout: &mut LabelLayout,
 ) -> Vec<Label> {
     if ring.scale == KeyScale::Named {
-        // Names may stand between so few dots.
+        // With this few dots, names may be placed between them.
         let geometry = source.scene.layout.ring;
         layout.avoid_ring(ring.center, ring.radii.1, geometry.radius + geometry.band / 2.0);
         ring.dots.iter().for_each(|dot| layout.keep(square(dot.at, 5.0)));
@@ -160,7 +160,7 @@ impl Callouts<'_> {
             let size = 2.0 * SELECTION;
             self.ring.foreground.push(pill(&format!("key-selection {tone}"), target, size, size));
         }
-        // A single key gets all requests.
+        // If there is only one key, it gets all requests and is not labelled as hot.
         let gets_half =
             self.source.hot_key == Some(key) && 1 < self.source.census.total().existing();
         let id = if gets_half { "data-hot-key" } else { "hash-slot-number" };

@@ -29,7 +29,7 @@ pub(super) fn draw(
     ring: &mut DataRing,
     layout: &mut LabelLayout,
 ) {
-    // Pinned names take its place.
+    // The names of pinned keys use the centre instead.
     if !source.pins.is_empty() {
         return;
     }
@@ -38,7 +38,7 @@ pub(super) fn draw(
         ring.add_button = add_button(source.lang, center, layout);
     }
     let [(title, title_tone), detail] = lines(source, keys);
-    // The progress is here while a script waits for it, or the panel Keys cannot show it.
+    // Show the progress of adding keys here while a script waits for it, or when the Keys panel is hidden.
     let adding = actions::progress(source.run).filter(|it| {
         it.is_running() && (session.awaits_keys() || !session.shows_tab(ControlTab::Keys))
     });
@@ -107,7 +107,7 @@ fn offers_keys(session: &Session, source: &Source<'_>) -> bool {
         && first_steps::draw(session, source.scene.members).is_none()
 }
 
-/// Each line with its tone.
+/// The two lines of text, each with its CSS tone class.
 fn lines(source: &Source<'_>, keys: KeyCounts) -> [(String, &'static str); 2] {
     let lang = source.lang;
     let lost =

@@ -54,7 +54,8 @@ impl Bin {
     }
 }
 
-/// Both lists are sorted by slot, and have no empty entry.
+/// The key counts to plot: bins of slot ranges, and spikes for crowded slots. Both are sorted by slot and have no empty
+/// entry.
 pub(super) struct Columns {
     /// Without the keys of the spikes.
     pub(super) bins: Vec<Bin>,

@@ -1,4 +1,4 @@
-//! The ring with its keys.
+//! Draws the ring together with the keys inside it, their labels, the legend and the headline.
 //!
 //! Its cost does not depend on the number of keys: it lists at most 600, and reads counts for the rest.
 

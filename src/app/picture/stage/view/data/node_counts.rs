@@ -1,4 +1,4 @@
-//! What the labels of the nodes take from the run: keys, shares of the requests, promotions and a lesson's facts.
+//! Collects the data for the node labels from the run: key counts, shares of the requests, promotions and lesson facts.
 
 use super::source::Source;
 use super::wording::{counted, node_keys};

@@ -56,7 +56,8 @@ pub(super) fn boundaries(source: &Source<'_>) -> Vec<Boundary> {
     pairs.filter(|_| runs.len() <= MAX_BOUNDARIES).filter_map(boundary).collect()
 }
 
-/// From each master to its replicas, and between the masters of the latest migration.
+/// The paths along which keys are animated: from each master to its replicas, and between the masters of the latest
+/// migration.
 pub(super) fn transfers(source: &Source<'_>) -> Vec<Transfer> {
     let (members, layout) = (source.scene.members, source.scene.layout);
     let transfer = |from: usize, to: usize, count: u64, is_migration: bool| {

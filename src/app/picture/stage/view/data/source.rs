@@ -1,4 +1,4 @@
-//! What the keys on the ring are drawn from.
+//! Gathers the data for drawing keys on the ring: key counts, slot owners, moved keys, pins and the selection.
 
 use crate::app::Session;
 use crate::app::controls::pins::view::{RingLabel, ring_labels};

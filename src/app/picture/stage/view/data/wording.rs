@@ -21,7 +21,7 @@ pub(crate) fn problems(lang: Lang, keys: KeyCounts) -> Vec<String> {
     all.filter(|(_, count)| 0 < *count).map(|(id, count)| counted(lang, id, count)).collect()
 }
 
-/// Empty without keys.
+/// The status text for the keys; empty if there are none.
 pub(crate) fn status(lang: Lang, keys: KeyCounts) -> String {
     match keys.served {
         0 if keys.total() == 0 => String::new(),
@@ -35,7 +35,7 @@ pub(crate) fn all_states(lang: Lang, keys: KeyCounts) -> String {
     [vec![counted(lang, "data-served", keys.served)], problems(lang, keys)].concat().join(", ")
 }
 
-/// An embed has no panel that could list the keys.
+/// The screen reader text for the keys. `can_list` is false in an embed, which has no panel to list them.
 pub(super) fn spoken(lang: Lang, keys: KeyCounts, can_list: bool) -> String {
     let states = all_states(lang, keys);
     if can_list { text(lang, "data-spoken", &[("states", states.into())]) } else { states }

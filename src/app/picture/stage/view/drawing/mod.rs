@@ -1,7 +1,7 @@
-//! The stage: everything on it that does not move with every frame.
+//! Builds the parts of the stage that do not change with every frame: arcs, nodes, links and network rules.
 //!
-//! Things get their places first, then words, the most important first (`label_layout`). The drawing is made
-//! for the stage's own box and never scaled.
+//! Shapes are positioned first, then labels in order of importance (`label_layout`). The drawing is computed for the
+//! stage's actual size and never scaled.
 
 pub mod slot_selection;
 
@@ -77,7 +77,7 @@ fn add_ticks(scene: &Scene<'_>, stage: &mut Stage) {
     }
 }
 
-/// The stage before the first word: nodes with all that is drawn around them, and the client.
+/// The initial label layout, with the nodes, their marks and the client sign reserved.
 fn occupied(scene: &Scene<'_>, discs: &[Disc]) -> LabelLayout {
     let ring = &scene.layout.ring;
     let mut taken = LabelLayout::new(scene.size.0, scene.size.1);

@@ -1,4 +1,5 @@
-//! Slots in hand: where they lie on the ring, what a pointer carries, and the card that asks where they go.
+//! Draws the slots that the user has picked up from the ring: their outline, the drag text, and the card that asks for
+//! the target master.
 
 #[doc(hidden)]
 pub use slotlab_protocol::view::slot_selection::Hand;

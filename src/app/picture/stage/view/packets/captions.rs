@@ -1,7 +1,7 @@
-//! What packets say, written beside whoever says it.
+//! Places the captions of packets next to their senders.
 //!
-//! A message has its words once, however many get it, and they stand still while it flies. Invariant: they
-//! cover nothing at all; where there is no such place they are left out, for a packet's tip has them, too.
+//! A message gets one caption however many nodes receive it, and the caption does not move with the packet. A caption
+//! never covers anything. If there is no free position it is omitted, since the packet's tooltip has the same text.
 
 pub use slotlab_protocol::view::packets::PacketCaption;
 #[doc(hidden)]
@@ -12,7 +12,7 @@ use crate::app::picture::stage::view::label_layout::{LabelLine, LabelWords, arou
 use crate::app::picture::stage::view::packet_routes::PacketRouter;
 use crate::app::view::text_width::Typeface;
 
-/// What a packet is called and what it says.
+/// Provides the texts for a packet.
 pub trait Speech {
     /// The packet's kind, sender and receiver.
     fn title(&self, sight: &VisiblePacket) -> String;

@@ -1,4 +1,5 @@
-//! Which packets the ring shows. Except in a narrated lesson, it leaves routine messages to the view Sequence.
+//! Decides which packets the ring shows. Except in a narrated lesson, routine messages appear only in the Sequence
+//! view.
 
 use crate::app::Session;
 use crate::app::simulation::run::story_steps::Pace;
@@ -16,7 +17,7 @@ pub(crate) struct PacketFilter<'a> {
     shows_all: bool,
     /// Whether the narration is following single packets, such as the PONG that announces a new master.
     is_narrated: bool,
-    /// Traffic, bulk writes and a rebalance are shown by the keys, which their packets would cover.
+    /// Whether there is heavy traffic, a bulk write or a rebalance. The keys show these, and packets would cover them.
     is_busy: bool,
 }
 

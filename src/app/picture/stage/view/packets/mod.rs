@@ -1,7 +1,7 @@
-//! Packets on the stage: in flight between two nodes, or a ghost where they arrived.
+//! Draws packets on the stage: in flight between two nodes, or as a fading ghost where they arrived.
 //!
-//! Invariant: a packet is in flight or a ghost, never both: one moment decides. Places are a function
-//! of virtual time alone, never eased.
+//! At any moment a packet is either in flight or a ghost, never both. Positions depend only on virtual time, with no
+//! easing.
 
 pub mod captions;
 pub(crate) mod filter;
@@ -16,28 +16,28 @@ use crate::sim::Place;
 use crate::words::order::Arrange;
 use captions::Speech;
 
-/// What is known of a packet that is to be drawn.
+/// The data needed to draw one packet.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct VisiblePacket {
     /// Its number.
     pub id: u64,
     /// Its shape.
     pub glyph: Glyph,
-    /// Who sent it, and who gets it.
+    /// The sender and the receiver.
     pub ends: (Place, Place),
-    /// Whom it is about, if it is about somebody.
+    /// The node that the message is about, if any.
     pub about: Option<ContainerIx>,
-    /// Where it was sent, and the radius of the disc there.
+    /// The sender's position, and the radius of its disc.
     pub from: (Point, f64),
-    /// Where it goes.
+    /// The receiver's position, and the radius of its disc.
     pub to: (Point, f64),
-    /// How much of its way is done, 0 to 1.
+    /// The fraction of its path that it has travelled, from 0 to 1.
     pub done: f64,
     /// It carries an error.
     pub bad: bool,
-    /// The network lost it: so far it came.
+    /// Whether the network dropped it before it arrived.
     pub held: bool,
-    /// When its way ended, or will, in microseconds.
+    /// The time at which it arrives or is dropped, in microseconds.
     pub ended: u64,
 }
 
@@ -49,8 +49,8 @@ const MAX_IN_FLIGHT: usize = 64;
 /// The maximum number of ghosts. At high speeds gossip would otherwise cover the ring.
 const MAX_GHOSTS: usize = 28;
 
-/// Draws what is in flight and what arrived. `still`: nothing may move, so that what flies is an arrow
-/// from the one to the other, with its shape halfway. Words avoid what the ground has already.
+/// Draws the packets in flight and those that have arrived. If `still` is set, nothing may move, so a packet in flight
+/// is an arrow with its symbol halfway. Captions avoid the areas that `ground` marks as occupied.
 pub fn draw(
     mut flying: Vec<VisiblePacket>,
     mut arrived: Vec<VisiblePacket>,
@@ -128,7 +128,7 @@ fn arrow(sight: &VisiblePacket, ground: PacketRouter<'_>) -> Flight {
 
 fn ghost(sight: &VisiblePacket, ground: PacketRouter<'_>) -> Ghost {
     let way = way(sight, ground);
-    // What a wall stopped died there.
+    // A packet that a partition dropped ends at the wall.
     let share = if sight.held { ground.stop(&way).unwrap_or(sight.done) } else { 1.0 };
     let at = way.at(share);
     Ghost {
@@ -154,7 +154,7 @@ mod tests {
 
     const HERE: (Place, Place) = (Place::Host, Place::Host);
 
-    /// Packets that say what they are.
+    /// Simple captions for the tests.
     struct Plain;
 
     impl Speech for Plain {

@@ -1,8 +1,8 @@
-//! Other branches of history: what would have been, or was, beside this run.
+//! Draws the run's other branches of history below the timeline.
 //!
-//! Each is a thin line that grows out of this run where the two part, with marks of its own. The last
-//! ones made are drawn; the others can be gone to one after the other, or chosen from a list. A run keeps
-//! its number, whichever the cursor is on.
+//! Each is a thin line that starts where it diverges from the current branch, with its own marks. Only the most recent
+//! ones are drawn. The others can be reached by cycling through them or from a list. A branch keeps its number,
+//! whichever one is current.
 
 pub use slotlab_protocol::view::branches::{BranchChoice, BranchesLabel, OtherBranch};
 
@@ -35,7 +35,7 @@ pub fn drawn(run: &Run) -> Vec<BranchView> {
     others
 }
 
-/// What stands beside the track.
+/// Builds the label beside the track, with the list of all branches. It is empty if there is only one.
 pub fn label(session: &Session, run: &Run) -> BranchesLabel {
     let branches: Vec<BranchView> = run.branch_views().collect();
     let current = run.timeline().current_branch();
@@ -60,7 +60,7 @@ pub fn label(session: &Session, run: &Run) -> BranchesLabel {
     }
 }
 
-/// The other branches on a track.
+/// Lays out the other branches on the track.
 pub fn draw(view: &TimelineView, session: &Session, run: &Run) -> Vec<OtherBranch> {
     let names = LazyCell::new(|| Names::new(session.page.lang, run));
     let branches = drawn(run).into_iter().enumerate();
@@ -117,7 +117,7 @@ struct NameLabel {
     reach: (f64, f64),
 }
 
-/// What stays free around a name and around a mark, in pixels.
+/// The margin around a name and around a mark, in pixels.
 const GAP: f64 = 12.0;
 
 /// Places a branch's name after its end, before its start, or between two of its marks: in the first of these places

@@ -1,8 +1,8 @@
-//! What lies on a line of the timeline: the chapters of failures as marks, and the times in which clients
-//! did not get what they asked for.
+//! Builds the content of one line of the timeline: marks for the chapters of failures, and the periods in which clients
+//! were not served.
 //!
-//! Invariant: no mark lies on another. Where there is no room the one that tells most stays, and names the
-//! others; they come out as one zooms in.
+//! Invariant: marks never overlap. Where there is no room, the most important one stays and names the others, which
+//! reappear when the user zooms in.
 
 #[doc(hidden)]
 pub use slotlab_protocol::view::marks::Lack;
@@ -23,7 +23,7 @@ use crate::words::{Slot, Time};
 /// The minimum distance between two marks, in pixels.
 const MIN_MARK_DISTANCE: f64 = 20.0;
 
-/// The marks of a branch's stories from `since` on, as far as they are in sight.
+/// The marks of a branch's stories from `since` on that are within the visible window.
 pub(super) fn marks(
     view: &TimelineView,
     lang: Lang,
@@ -61,12 +61,13 @@ pub(super) fn marks(
             None => kept.push(mark),
         }
     }
-    // In order of time, for whoever goes from one to the next by keyboard.
+    // Sort by time, which is the order for keyboard navigation.
     kept.arrange_by(|mark| mark.at);
     kept
 }
 
-/// When clients lacked something, after they had it all once; `until` is how far the branch was seen.
+/// The periods of reduced service after the cluster first served all slots. `until` is the end of the branch's
+/// simulated time.
 pub(super) fn windows(
     view: &TimelineView,
     services: &[(Time, Service)],

@@ -1,7 +1,7 @@
-//! The timeline: the run from left to right, or a stretch of it, with its chapters, and when clients did
-//! not get what they asked for.
+//! Builds the timeline: the whole run or a zoomed part of it, with its chapters and the periods in which clients were
+//! not served.
 //!
-//! Invariant: everything on it lies within its width, however wide that was measured.
+//! Invariant: everything on the timeline lies within its measured width, whatever that is.
 
 pub mod branches;
 pub mod marks;
@@ -16,7 +16,7 @@ use crate::app::view::text_width::{Typeface, width};
 use crate::say::word;
 use crate::words::Time;
 
-/// The timeline of a session.
+/// Builds the timeline.
 pub fn draw(session: &Session) -> TimelineView {
     let Some(run) = &session.run else { return TimelineView::default() };
     let lang = session.page.lang;
@@ -56,7 +56,7 @@ pub fn draw(session: &Session) -> TimelineView {
     view
 }
 
-/// Whether a text in the middle of the track has not met the playhead yet.
+/// Whether the playhead is still left of a text centred on the track.
 fn is_clear(view: &TimelineView, run: &Run, text: &str) -> bool {
     /// The margin beside the text, in pixels.
     const TEXT_MARGIN: f64 = 16.0;
@@ -104,12 +104,12 @@ fn ticks(view: &TimelineView, run: &Run) -> Vec<(f64, String)> {
         .collect()
 }
 
-/// How many decimals tell steps of so many microseconds apart.
+/// The number of decimals needed for ticks that are `step` microseconds apart.
 fn decimals(step: u64) -> usize {
     (0..6).find(|&n| step.is_multiple_of(10u64.pow(6 - n))).unwrap_or(6) as usize
 }
 
-/// `16`, `16.78`, and `0 s` for the first of all.
+/// Formats an axis label, such as `16` or `16.78`. Only zero has a unit: `0 s`.
 fn axis(since: i64, step: u64) -> String {
     match since {
         0 => "0 s".into(),

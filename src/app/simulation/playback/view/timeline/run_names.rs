@@ -1,4 +1,5 @@
-//! What the runs of a lab are called: `Run 2: You killed 7001`. It is the same name from wherever one looks.
+//! Names the branches of a lab's run, such as `Run 2: You killed 7001`. A name does not depend on which branch is
+//! current.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +17,7 @@ use crate::words::order::Gather;
 pub(super) struct Names<'a> {
     lang: Lang,
     run: &'a Run,
-    /// What each is named after, and when that was done.
+    /// The description and time of the action that each branch is named after.
     actions: BTreeMap<BranchId, (String, Time)>,
 }
 
@@ -27,7 +28,7 @@ impl<'a> Names<'a> {
         Names { lang, run, actions: actions.gather() }
     }
 
-    /// Where the same was done in two runs, the moment tells them apart.
+    /// The name of a branch. It includes the time if another branch had the same action at a different time.
     pub(super) fn of_branch(&self, branch: BranchId) -> String {
         let number = ("number", Arg::from(self.run.number_of(branch)));
         let Some((action, at)) = self.actions.get(&branch) else {
@@ -40,7 +41,8 @@ impl<'a> Names<'a> {
     }
 }
 
-/// The first action that changed much, or else the first one: of a branch's own, if it has any.
+/// The action that names a branch: the user's first major action, or else their first. The branch's own actions come
+/// before those that it shares.
 fn action(lang: Lang, run: &Run, branch: &BranchView) -> Option<(String, Time)> {
     let log = run.timeline().log_of(branch.id);
     let is_user_action =
@@ -52,7 +54,8 @@ fn action(lang: Lang, run: &Run, branch: &BranchView) -> Option<(String, Time)> 
     actions.find_map(|entry| Some((log_sentence::of(lang, run, entry)?, entry.at)))
 }
 
-/// How many entries of its log are not a branch's own. The first run's own begin where another one left it first.
+/// The number of log entries that a branch shares with its parent. For the root branch, the number before its first
+/// child diverges.
 fn shared(run: &Run, branch: &BranchView) -> usize {
     let log = run.timeline().log_of(branch.id);
     let until = |at| log.partition_point(|entry| entry.at < at);

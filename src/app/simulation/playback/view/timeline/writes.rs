@@ -1,6 +1,7 @@
-//! The lane below the track: each write of any client at the moment it was sent, and what came of it.
+//! Builds the row below the timeline that shows each client write at the time it was sent, with its outcome.
 //!
-//! Invariant: where writes lie close the worst is seen. The lane appears once an application writes.
+//! Invariant: where writes are too close to tell apart, the worst outcome is shown. The row appears once an application
+//! writes.
 
 #[doc(hidden)]
 pub use slotlab_protocol::view::writes::Fate;
