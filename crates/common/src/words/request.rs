@@ -13,7 +13,7 @@ use std::fmt;
 
 /// The maximum length of an inline request or a length line whose line ending has not arrived.
 const MAX_LINE_BYTES: usize = 64 * 1024;
-/// The most words of a request.
+/// The maximum number of arguments in a request.
 const MAX_WORDS: i64 = i32::MAX as i64;
 /// The limits on a request from a client that has not authenticated.
 const MAX_WORDS_BEFORE_LOGIN: i64 = 10;

@@ -130,7 +130,7 @@ pub struct Node {
     /// Memory tracking state. Present only if `maxmemory` or an eviction policy is set.
     memory: Option<Box<Memory>>,
     shutdown: Option<Shutdown>,
-    /// The log filter for the master role. `speak` adjusts it for a replica.
+    /// The log filter for the master role. `apply_log_filter` adjusts it for a replica.
     log_filter: LogFilter,
     /// Inputs queued while `MIGRATE` waits for its target or the node loads its files at startup.
     queued_inputs: VecDeque<Input>,

@@ -73,8 +73,7 @@ pub fn rewritten(text: &str, mut say: impl FnMut(&str) -> String) -> String {
         if !block.input.is_empty() {
             let said = say(&block.input);
             let said = said.trim_end_matches('\n');
-            // A line of `INFO` that consists of only `\r
-            // ` also reads back as blank.
+            // A line of `INFO` that consists of only `\r\n` also reads back as blank.
             let doubled = said.lines().any(str::is_empty) || said.is_empty();
             let (open, close) =
                 if doubled { ("----\n----\n", "\n----\n----\n") } else { ("----\n", "\n") };

@@ -14,7 +14,7 @@ use std::net::Ipv4Addr;
 const IDS_STREAM: u64 = 3;
 /// Up to this many servers each get their own `nodes.conf` and connect to each other normally. For more, connecting
 /// would take a minute and the files 130 MB of a recording, so they share one file and start with their links
-/// established (see `reunion`).
+/// established (see `link_restore`).
 const MAX_SEPARATE_CONFS: u16 = 400;
 
 impl World {

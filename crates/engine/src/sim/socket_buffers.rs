@@ -3,7 +3,7 @@
 //! Written data stays in the sender's kernel until it is acknowledged, and in the receiver's kernel until the process
 //! reads it. If the receiver does not read, or the network drops everything, both buffers fill. `write` then accepts
 //! only part of the data, and the rest stays in the sender's memory until a third of the send buffer is free. Simulated
-//! clients read everything at once; for external clients, see `outside`.
+//! clients read everything at once; for external clients, see `client::external`.
 //!
 //! Invariants: data that the kernel accepted arrives unless the connection ends; connections without a backlog are not
 //! checked, so a cluster without frozen processes or partitions has no overhead.
@@ -39,7 +39,7 @@ struct BufferSizes {
     full: u64,
 }
 
-/// Within one network namespace. Loopback packets are up to 64 kB, and the send buffer is sized for twice ten of them.
+/// Within one network namespace. The send buffer is sized for ten loopback packets of up to 64 kB, doubled.
 const LOOPBACK: BufferSizes = BufferSizes { window: 93_568, writable: 1_721_000, full: 2_526_336 };
 /// Between two containers. The send buffer sizes apply after the receiver's window has filled.
 const BRIDGE: BufferSizes = BufferSizes { window: 123_664, writable: 265_000, full: 388_064 };
@@ -123,7 +123,7 @@ impl World {
         self.has_no_backlog() && !is_large(payload) || self.fills(to, payload)
     }
 
-    /// Like `takes`, for a cluster bus message.
+    /// Like `accepts_write`, for a cluster bus message.
     #[inline]
     pub(in crate::sim) fn accepts_bus_write(&mut self, to: ConnId, message: &Arc<Message>) -> bool {
         self.has_no_backlog() && !matches!(message.body, Body::Publish { .. })

@@ -3,7 +3,7 @@
 //!
 //! Invariants: sent data arrives, in order, unless the sender's kernel is gone; a packet in flight when its sender dies
 //! still arrives, followed by the close. One packet is the data of one `write`. There are no segments or windows;
-//! `kernel` counts backlogged bytes.
+//! `socket_buffers` counts backlogged bytes.
 
 use super::World;
 use super::connection::{Connection, End, Phase, side};

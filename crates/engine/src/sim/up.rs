@@ -24,8 +24,8 @@ impl World {
             |ix: &ContainerIx| spec.container(*ix).is_some_and(|own| own.inside.is_none());
         for ix in self.container_ixs().filter(is_made) {
             created = created.plus_micros(if plain && spec.known.is_some() {
-                // Servers that were already running start at the same instant (see `reunion`). With Compose they start
-                // together anyway.
+                // Servers that were already running start at the same instant (see `link_restore`). With Compose they
+                // start together anyway.
                 0
             } else if plain {
                 1000 + rng.below(9000)

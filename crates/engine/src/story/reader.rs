@@ -223,8 +223,8 @@ impl Stories {
         }
     }
 
-    /// Clears a `FAIL` flag and rechecks the outages. Without full coverage this does not change availability, so no
-    /// new sample follows.
+    /// Clears a `FAIL` flag and rechecks the outages. Without `cluster-require-full-coverage` this does not change
+    /// availability, so no new sample follows.
     fn clear_fail(&mut self, world: &World, peer: ContainerIx, by: ContainerIx, sign: EntryRef) {
         if self.servers.get_mut(peer).failed_by.take_if(|own| *own == by).is_some()
             && let Some(seen) = self.last_sample.clone()

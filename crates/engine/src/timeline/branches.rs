@@ -1,4 +1,4 @@
-//! Saves and restores the branches of a timeline other than the current one, which a recording stores.
+//! Saves and restores a timeline's other branches. A recording stores only the current one.
 //!
 //! Branches share most of their past, so each is stored as its difference from a branch stored before it, starting from
 //! the recorded one. After loading, each branch's fork point and horizon are known at once. Its log is known only after

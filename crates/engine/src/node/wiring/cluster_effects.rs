@@ -20,7 +20,7 @@ pub(super) struct OtherSubsystems<'a> {
     pub replication: &'a mut Replication,
     pub clients: &'a mut Clients,
     pub keyspace: &'a mut Keyspace,
-    /// The node's `at_rest` flag, which is cleared whenever a cluster decision affects these subsystems.
+    /// The node's `is_idle` flag, which is cleared whenever a cluster decision affects these subsystems.
     pub at_rest: &'a mut bool,
 }
 

@@ -1,6 +1,6 @@
 //! Plans a Docker lifecycle command such as `stop` or `down`: the actions to apply, and the status text to show.
 //!
-//! An [`LifecyclePlan`] is computed from the world at the time of the command; progress is tracked separately. The task
+//! A [`LifecyclePlan`] is computed from the world at the time of the command; progress is tracked separately. The task
 //! that executes the plan handles the order of `depends_on`.
 
 use super::args::DockerTool;

@@ -202,7 +202,7 @@ impl World {
                     .take()
                     .is_some_and(|action| self.apply_for_script(&action, log).is_err())
                 {
-                    // The action was refused because the container is already in that state.
+                    // The action was refused, because something else has changed the container meanwhile.
                     step.done_at = Some(self.now);
                 }
             }
