@@ -2,7 +2,7 @@
 //!
 //! Like the web page, it is a front end to the library. It adds sockets, threads and the wall clock, which the library
 //! does not have. `slotlab serve` uses two threads: [`world`] owns the simulation and handles one message at a time,
-//! and the sockets ([`door`]) run on tokio and only carry bytes.
+//! and the sockets ([`sockets`]) run on tokio and only carry bytes.
 //!
 //! All input reaches the simulation as an `Action` at a simulated time, and is recorded.
 

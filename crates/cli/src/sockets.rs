@@ -27,8 +27,8 @@ const MAX_SOCKETS: usize = 10_240;
 const READ_BUFFER_BYTES: usize = 16 * 1024;
 /// The maximum number of reads from one connection that may wait for the simulation.
 const MAX_PENDING_READS: usize = 64;
-/// The number of written bytes after which the simulation is notified, once nothing is left to write. `REPORT_BYTES_BUSY`
-/// applies while more is queued. Together they are less than the simulation allows to be in flight.
+/// The number of written bytes after which the simulation is notified, once nothing is left to write.
+/// `REPORT_BYTES_BUSY` applies while more is queued. Together they are less than the simulation allows to be in flight.
 const REPORT_BYTES_IDLE: usize = 16 * 1024;
 const REPORT_BYTES_BUSY: usize = 32 * 1024;
 /// The delay before binding again to a port that is in use, or accepting again after an error.

@@ -100,7 +100,7 @@ fn copy_files(at: Place, files: Vec<(String, Option<String>)>, is_mounted: bool)
     job(at, argv)
 }
 
-/// The actions that remove the files without a text and write the others, where every start of a server reads them.
+/// The actions that update mounted files, which a server reads at every start. A file without a text is removed.
 pub fn mount_files(files: Vec<(String, Option<String>)>) -> Vec<Action> {
     let (removed, written): (Vec<_>, Vec<_>) = files.into_iter().partition(|it| it.1.is_none());
     let copy = |files| SimAction::CopyFiles { at: Place::Host, files, is_mounted: true }.encode();

@@ -55,7 +55,8 @@ pub(super) struct LoadedConfig {
     depth: usize,
 }
 
-/// The limit on the bytes of directives, excluding comments. The stock `redis.conf` has 2 KiB of them.
+/// The limit on the bytes of directives, excluding comments. The stock `redis.conf` has 2 KiB of them. It also limits
+/// the number of lines of a generated file.
 const MAX_DIRECTIVE_BYTES: usize = 32 << 10;
 /// The maximum number of files that a server includes.
 const MAX_INCLUDED: usize = 100;

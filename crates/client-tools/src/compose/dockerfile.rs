@@ -2,7 +2,7 @@
 //!
 //! It supports FROM, ARG, ENV, COPY, ADD, WORKDIR, ENTRYPOINT and CMD in all stages. RUN is executed by
 //! [`crate::shell`] on in-memory files. Package installations are assumed to succeed, and downloads are not simulated.
-//! Running an unknown program marks the image as `unclear`, which is reported once.
+//! Running an unknown program sets the image's `has_unknown_changes`, and is reported once.
 
 use super::diagnostics::{Code, Diagnostics, FilePlace};
 use super::env::{Env, shorten};

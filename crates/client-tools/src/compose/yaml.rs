@@ -1,8 +1,8 @@
 //! Parses YAML into a tree that keeps the source position of every value.
 //!
-//! Invariants: a tree is no deeper than [`MAX_DEPTH`]. Aliases share their anchor's value, so memory use follows the size
-//! of the file. With all aliases expanded, a tree has at most [`MAX_VALUES`] values. The keys of a mapping are unique, and
-//! merge keys (`<<`) are already resolved.
+//! Invariants: a tree is no deeper than [`MAX_DEPTH`]. Aliases share their anchor's value, so memory use follows the
+//! size of the file. With all aliases expanded, a tree has at most [`MAX_VALUES`] values. The keys of a mapping are
+//! unique, and merge keys (`<<`) are already resolved.
 //!
 //! Scalars are untyped: a number is kept as the text in the file.
 

@@ -72,6 +72,7 @@ pub const MAX_TEXT_BYTES: usize = 5 << 20;
 
 #[doc(hidden)]
 pub use self::MAX_TEXT_BYTES as LARGEST;
+
 /// The maximum number of node entries that are kept, over all views.
 const MAX_NODES: usize = 100_000;
 /// The size limit for trying to join wrapped lines, which parses the text several times.

@@ -28,7 +28,7 @@ pub struct Summary {
     pub lost: u16,
     /// The number of unassigned slots.
     pub free: u16,
-    /// The names of the masters without a healthy replica, if other masters have one.
+    /// The names of the serving masters without a healthy replica, if other masters have one.
     pub alone: Vec<String>,
 }
 

@@ -22,6 +22,7 @@ pub const MAX_DAYS: u64 = 7;
 
 #[doc(hidden)]
 pub use self::MAX_DAYS as LONGEST_DAYS;
+
 const MAX_DURATION_US: u64 = MAX_DAYS * 24 * 60 * 60 * 1_000_000;
 /// The limit on any duration in an action.
 const MAX_DURATION_MS: u64 = MAX_DURATION_US / 1000;

@@ -20,7 +20,7 @@ pub(super) const MAX_TEXT_BYTES: usize = 3_200_000;
 const MAX_WORDS: usize = 100_000;
 /// The limit on nested commands, programs and tests together. The page's stack is one megabyte.
 pub(super) const MAX_NESTING: u32 = 150;
-/// The maximum padding width in a text program. Wider padding is not simulated.
+/// The maximum padding width in a text program, and the maximum size of a set of `tr`. More is not simulated.
 pub(super) const MAX_PADDING: usize = 1000;
 /// The most that `format!` accepts as a width or precision.
 const MAX_COLUMNS: usize = 65_535;

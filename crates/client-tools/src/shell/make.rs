@@ -1,6 +1,6 @@
 //! `make` as a list of named commands: variables, prerequisites and recipes. Every target is always out of date.
 //!
-//! Absent, and refused as "not simulated": conditionals, pattern rules, and functions other than `shell`.
+//! Conditionals, pattern rules, and functions other than `shell` are refused as "not simulated".
 
 use super::run::Shell;
 use super::tape::{ShellFlow, ShellStop};

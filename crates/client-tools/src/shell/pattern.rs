@@ -8,8 +8,8 @@ use std::cell::Cell;
 const COMPARISONS_PER_STEP: usize = 512;
 
 /// A glob pattern that counts its character comparisons. Matching costs up to the product of both lengths, and
-/// replacing tries every substring. Once the work limit is exceeded nothing matches, and `bill` returns an error that
-/// ends the script.
+/// replacing tries every substring. Once the work limit is exceeded nothing matches, and `steps_used` returns an error
+/// that ends the script.
 pub(super) struct Glob {
     signs: Vec<char>,
     comparisons: Cell<usize>,

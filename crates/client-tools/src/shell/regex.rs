@@ -2,7 +2,7 @@
 //!
 //! A pattern is compiled to instructions. The search backtracks, but visits each branch at most once per position, so
 //! its work is at most the product of both lengths.
-//! Absent: back-references and collating elements. Such a pattern does not compile.
+//! Back-references and collating elements are not supported. Such a pattern does not compile.
 
 mod compile;
 

@@ -1,6 +1,6 @@
 //! `sed`: its command line, and running a script on lines.
 //!
-//! Absent: the commands `r`, `w`, `e` and `l`, and case conversion in replacements.
+//! The commands `r`, `w`, `e` and `l`, and case conversion in replacements, are not supported.
 
 mod script;
 

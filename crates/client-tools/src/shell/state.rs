@@ -78,7 +78,7 @@ pub(super) struct ShellState {
     pub(super) loop_values: Vec<Arc<[String]>>,
     /// The outer variables that `local` shadows in the active functions.
     pub(super) shadowed: Vec<(String, Option<Variable>)>,
-    /// The index in `hidden` at which the innermost function's entries begin; `None` outside of functions.
+    /// The index in `shadowed` at which the innermost function's entries begin; `None` outside of functions.
     pub(super) first_local: Option<usize>,
     /// `set -o pipefail`
     pub(super) pipefail: bool,

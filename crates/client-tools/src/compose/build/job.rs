@@ -197,7 +197,7 @@ impl<'a> CreateJob<'a> {
         }
     }
 
-    /// `depends_on` waits until a container runs, not until its server answers.
+    /// Reports a job that may start too early: `depends_on` waits until a container runs, not until its server answers.
     fn timing(&self, planned: &[PlannedContainer], diagnostics: &mut Diagnostics) {
         let healthy = |name: &str| {
             let target = planned.iter().find(|other| other.belongs_to_service(name));

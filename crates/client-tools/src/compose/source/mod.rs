@@ -4,8 +4,8 @@
 //! resolved first and then `extends:`. Later files override earlier ones. A missing file is reported and skipped,
 //! whereas Compose would reject the whole project.
 //!
-//! Invariants: every path in the tree is relative to the project directory. At most [`MAX_COPIED_VALUES`] values are copied and at
-//! most [`MAX_FILES`] files are read, however the files refer to each other.
+//! Invariants: every path in the tree is relative to the project directory. At most [`MAX_COPIED_VALUES`] values
+//! are copied and at most [`MAX_FILES`] files are read, however the files refer to each other.
 //!
 //! In Compose: compose-go's loader. Remote includes (`include: oci://...`) are not supported.
 
