@@ -1,12 +1,13 @@
 //! The application: the state of the page ([`Session`]), grouped into subjects and, within them, into features.
 //!
 //! Read the subjects in this order, since each imports only earlier ones: `simulation`, `controls`, `tools`, `labs`,
-//! `lessons`, `picture`, `classroom`, `learning`, and last `session` and `view`.
+//! `lessons`, `picture`, `classroom`, `learning`, and last `session` and `view`. `tests/tidy/app.rs` checks this and
+//! lists the few exceptions.
 //!
 //! Each feature's folder holds its state and logic, and in `view/` the data that the page shows of it. A feature's
-//! logic receives its own state and a [`Context`](context::Context). `session/` routes messages to the features and
-//! holds the operations that involve several. There is no clock and no browser here: a frame message brings the
-//! elapsed time, and whatever the browser has to do is returned as an effect.
+//! logic receives its own state and a [`Context`](context::Context). `session/` routes messages to the features. It and
+//! `learning/flow/` hold the operations that involve several. There is no clock and no browser here: a frame message
+//! brings the elapsed time, and whatever the browser has to do is returned as an effect.
 
 pub(crate) mod address;
 pub(crate) mod classroom;

@@ -82,7 +82,7 @@ pub struct SlotMigration {
     branch: Option<BranchId>,
     /// A migrated key, used for the reads that show `ASK` and `MOVED`.
     migrated_key: Option<String>,
-    /// True until `begun` has reported the migration.
+    /// True until `take_start` has reported the migration.
     is_new: bool,
     /// The `redis-cli` of the last piped step. The next step waits for it.
     pub(crate) job: Option<ClientId>,

@@ -16,6 +16,7 @@ pub const DEFAULT_SELECTION_SIZE: u16 = 500;
 
 #[doc(hidden)]
 pub use self::DEFAULT_SELECTION_SIZE as PIECE;
+
 /// A partial selection starts at a multiple of this, which is easier to read.
 const SELECTION_ALIGNMENT: u16 = 100;
 

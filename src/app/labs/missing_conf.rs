@@ -105,8 +105,8 @@ impl Workbench {
         paths(self.reading())
     }
 
-    /// Generates the missing files, each with its own port. Returns `None` unless a server in cluster mode has a file to
-    /// copy and each missing file belongs to one server.
+    /// Generates the missing files, each with its own port. Returns `None` unless a server in cluster mode has a file
+    /// to copy and each missing file belongs to one server.
     #[inline(never)]
     pub(crate) fn missing_conf_copies(&self) -> Option<Copies> {
         let (reading, paths) = (self.reading(), paths(self.reading()));

@@ -137,8 +137,8 @@ impl LabStore {
         let known = kept.chain(away.map(|spot| spot.run)).chain([self.spot.run]);
         RunRef { lab, run: known.max().unwrap_or(0) + 1 }
     }
-    /// Schedules a save for the next frame, or `MIN_SAVE_INTERVAL_MS` after the previous save if that is later. Saving cannot wait
-    /// until the page closes, since a browser that crashes gives no warning.
+    /// Schedules a save for the next frame, or `MIN_SAVE_INTERVAL_MS` after the previous save if that is later.
+    /// Saving cannot wait until the page closes, since a browser that crashes gives no warning.
     pub(crate) fn schedule_save(&mut self) {
         self.due.get_or_insert(self.date.0.max(self.saved_at + MIN_SAVE_INTERVAL_MS));
     }

@@ -1,7 +1,7 @@
 //! The learner's position in a lesson, saved with the lesson's run so that a reload loses nothing of a part.
 //!
 //! Invariant: like an undo step, a bookmark is only valid for the run and the checks that it was made with. Otherwise
-//! the part starts again (`session::lessons`). A presentation saves its own position.
+//! the part starts again (`learning::flow::lessons`). A presentation saves its own position.
 
 use super::{ActiveLesson, LessonVisit, PartPhase};
 use crate::app::simulation::ids::RunRef;

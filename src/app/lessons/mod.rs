@@ -105,8 +105,8 @@ pub struct Lessons {
     pub(crate) is_headless: bool,
     /// An exercise that was handed out to the student and has not been started yet.
     pub offered: Option<Handout>,
-    /// The parsed file of `offered`, if it has one. It is separate from `own`, which may be an exercise that is still
-    /// open.
+    /// The parsed file of `offered`, if it has one. It is separate from `custom_exercise`, which may be an exercise
+    /// that is still open.
     pub(crate) offered_file: Option<ParsedLesson>,
     /// The assignment that was opened last.
     pub(crate) assignment: Option<assignment::OpenAssignment>,

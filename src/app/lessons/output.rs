@@ -51,7 +51,7 @@ fn plain(line: &str) -> String {
     said
 }
 
-/// The values in a part's explanation, by the text in their braces. An unknown one is None.
+/// The values in a part's explanation, by the text in their braces. An unknown value is `None`.
 pub(crate) type ResultValues = BTreeMap<String, Option<Evaluated>>;
 
 impl LessonState<'_> {

@@ -1,7 +1,7 @@
 //! State of presentation mode: the deck of slides, the position in it, and the class's votes.
 //!
 //! Nothing that is presented counts as the teacher's progress. Only the position is saved, not the run: a reload
-//! repeats the presses of Next that lead there (`session::presentation`).
+//! repeats the presses of Next that lead there (`learning::flow::presentation`).
 
 pub(crate) mod deck;
 pub(crate) mod press;

@@ -34,7 +34,7 @@ impl Session {
 
     pub(crate) fn pin_request(&self, key: &[u8], verb: Verb) -> Option<Request> {
         let run = self.run.as_ref()?;
-        // If only the cut-off master may be written to, it does not matter which side of the partition the console is on.
+        // If only the cut-off master may be written to, the console's side of the partition does not matter.
         let beside = if self.can_send_to_pin() {
             client_side::node_beside(run, self.foreground())
         } else {

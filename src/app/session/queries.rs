@@ -91,7 +91,7 @@ impl Session {
         let ready = &self.shelf.get(self.shelf.open().lab)?.ready;
         lab_tours::of(self.run.as_ref()?, ready, &self.bench)
     }
-    /// Whether a new visitor's tour is open. It leaves out figures that only an expert reads.
+    /// Whether the first tour is open. The page then leaves out figures that only an expert reads.
     pub(crate) fn is_in_first_tour(&self) -> bool {
         self.steps.shown && self.lab_tour().is_none() && self.article.is_none()
     }
@@ -342,7 +342,8 @@ impl Session {
         self.notice.is_some() || self.warnings.skipped.is_some() || self.warns_unsaved()
     }
 
-    /// Whether to hide remedies: they would solve an exercise, even in its copy, and a watched copy gets no copies.
+    /// Whether to hide remedies. They would solve an exercise, even in its copy in the playground, and a copy that is
+    /// being watched is not copied again.
     pub(crate) fn hides_remedies(&self) -> bool {
         let part = self.class.open_lesson().and_then(|(lesson, at)| lesson.parts.get(at.part));
         let spot = self.class.screen.original(&self.shelf).unwrap_or(self.shelf.open());

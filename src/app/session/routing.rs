@@ -208,7 +208,7 @@ impl Session {
             Msg::CloseOpening => self.close_opening(),
             Msg::Dialog(dialog) => self.show_dialog(dialog),
             Msg::Embed(pick) => self.embedding.iter_mut().for_each(|own| own.pick(pick.clone())),
-            // Nothing to do here: a separate session renders the animation (`sharing::view::animation`).
+            // Nothing to do here: a separate session renders the animation (`app::view::animation`).
             Msg::Shoot { .. } => {}
             Msg::Save => self.save(),
             Msg::Export => self.export(),

@@ -45,7 +45,7 @@ pub(crate) struct Request {
     place: Place,
     /// Whether playback resumes after the reply, as it does for a write to a master that is cut off.
     resumes_time: bool,
-    /// How long its reply is awaited before time runs.
+    /// How long to wait for the reply before playback starts.
     timeout: Millis,
 }
 
@@ -132,7 +132,7 @@ pub(crate) fn mapped_master(
     is_down.then(|| world.service().of(slot).owner).flatten().or(known)
 }
 
-/// The master that answered last. `ASK` does not change a map, and neither does a read from a replica.
+/// The master that last answered a command for `slot`. Neither `ASK` nor a read from a replica changes a slot map.
 fn last_master(run: &Run, slot: Slot) -> Option<ContainerIx> {
     let all =
         || run.world().history().operations().rev().filter(|it| it.kind == ClientKind::RedisCli);

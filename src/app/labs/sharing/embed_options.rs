@@ -1,6 +1,6 @@
 //! The options that an author picks for embedding a lab in an article.
 //!
-//! `sharing::view::embed_snippets` turns them into code to paste.
+//! `app::view::embed_snippets` turns them into code to paste.
 
 #[doc(hidden)]
 pub use slotlab_protocol::msg::embedding::Pick;

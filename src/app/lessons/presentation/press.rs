@@ -1,4 +1,4 @@
-//! Decides what Next and Back do within a presented step. `session::presentation` carries it out.
+//! Decides what Next and Back do within a presented step. `learning::flow::presentation` carries it out.
 
 use super::saved::{Cursor, Round};
 use crate::app::lessons::query::LessonState;

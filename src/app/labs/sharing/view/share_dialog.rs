@@ -2,13 +2,14 @@
 
 pub use slotlab_protocol::view::share::{GuestCard, OpeningView, Share};
 
+pub use crate::app::links::length_warning;
+
 use crate::app::Session;
 use crate::app::address::Audience;
 use crate::app::labs::opening::Opening;
 use crate::app::labs::sharing::guest::Guest;
 use crate::app::labs::store::LabStoreMsg;
 use crate::app::links;
-pub use crate::app::links::length_warning;
 use crate::app::simulation::playback::view::time_format::seconds;
 use crate::app::simulation::run::Run;
 use crate::compose::labs::LABS;

@@ -1,7 +1,6 @@
 //! Runs the lines of a lesson, through the console and the controls.
 
-use crate::app::learning::flow::node_line;
-use crate::app::learning::flow::{course_steps, design, input, stage};
+use crate::app::learning::flow::{course_steps, design, input, node_line, stage};
 use crate::app::lessons::handler::PART_START_GAP;
 use crate::app::{Notice, Session};
 use crate::design::Design;

@@ -1,7 +1,7 @@
 //! Builds the glossary card for a term, and defines how each term can be seen in a run.
 //!
-//! A card offers a button that either seeks to a moment of this run or performs an action (`Demonstration`) that demonstrates the
-//! term. The page decides where the card is placed.
+//! A card offers a button that either seeks to a moment of this run or runs a `Demonstration` of the term.
+//! The page decides where the card is placed.
 
 mod demonstration;
 mod occurrences;

@@ -1,9 +1,7 @@
 //! Decides which controls and keyboard shortcuts a lesson step offers: only those that its part declares.
 
+use super::{Button, ClassView, MomentLink, PanelBuilder, TaskView};
 use crate::app::Session;
-use crate::app::lessons::view::lesson_panel::{
-    Button, ClassView, MomentLink, PanelBuilder, TaskView,
-};
 use crate::app::lessons::view::steps;
 use crate::app::lessons::{ClassMsg, PartPhase};
 use crate::app::simulation::narration::current_story::NarrationItem;

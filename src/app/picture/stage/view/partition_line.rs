@@ -1,4 +1,4 @@
-//! Computes the shape of the boundary line (the fence) between the two sides of a network partition.
+//! Computes the shape of the boundary line between the two sides of a network partition.
 //!
 //! The line stays as far from both sides as it can. If other nodes stand between the isolated ones, that would give
 //! several separate lines. It then follows the isolated nodes and free corridors between them closely, so that they

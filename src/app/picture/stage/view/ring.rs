@@ -67,7 +67,8 @@ const MIN_ARC_DEGREES: f64 = 2.4;
 /// With more ranges than this, there is no room to widen the narrow ones.
 const MAX_WIDENED_RANGES: usize = 32;
 
-/// The start and end angle of each range. Ranges narrower than `MIN_ARC_DEGREES` are widened at the expense of their neighbours.
+/// The start and end angle of each range. Ranges narrower than `MIN_ARC_DEGREES` are widened at the expense of
+/// their neighbours.
 pub(super) fn spans(runs: &[OwnedSlots]) -> Vec<(f64, f64)> {
     let mut spans: Vec<(f64, f64)> =
         runs.iter().map(|run| (angle_of(run.first), angle_of(run.last + 1))).collect();
