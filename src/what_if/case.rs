@@ -124,7 +124,7 @@ impl Case {
         format!("{}:{}:{}{disk}", self.fault.name(), self.scope.name(), self.target)
     }
 
-    /// An id as [`Case::id`] gives it, from one that may begin with another word for its fault.
+    /// Converts an id that may begin with an alias of its fault, such as `cut-off`, to the form of [`Case::id`].
     pub(super) fn own_id(id: &str) -> String {
         let own = |(word, rest)| Some(format!("{}:{rest}", Fault::named(word)?.name()));
         id.trim().split_once(':').and_then(own).unwrap_or_else(|| id.to_owned())

@@ -169,8 +169,8 @@ impl Report {
     }
 
     /// Adds the cases of these faults, separated by commas: `pause`, `new-address`, and `crash` for
-    /// the nodes without a restart policy. The page's words, such as `freeze`, work too. Call it before the
-    /// first job.
+    /// the nodes without a restart policy. The page's words, such as `freeze`, work too. Call it
+    /// before the first job.
     ///
     /// # Errors
     /// If a name is unknown, or a node cannot get a new address.

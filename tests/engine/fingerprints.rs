@@ -17,7 +17,7 @@ fn with_a_packet(world: &mut World) -> String {
     format!("{:016x}", fingerprint(world, &[]))
 }
 
-/// The expected fingerprints come from the first release.
+/// The expected fingerprints come from the first release, commit 1f724b2.
 #[test]
 fn moments_with_gossip_in_the_air_are_those_of_the_first_release() {
     let timeout = Millis(2000);
@@ -61,7 +61,7 @@ const STEPS: &[(&str, &[&str])] = &[
     ("7003", &["lossy"]),
 ];
 
-/// The expected fingerprint comes from the released engine that hashed `Debug` output.
+/// The expected fingerprint comes from the engine of commit 741d0831, which hashed `Debug` output.
 #[test]
 fn every_kind_of_packet_and_file_keeps_its_fingerprint() {
     let config = Config {

@@ -1,6 +1,6 @@
 //! `cargo xtask`, the project's task runner: builds, serves and tests the page.
 //!
-//! Each command is one module, which installs what it needs (`setup`) and prints its progress (`say`). Nothing is
+//! Each command is one module, which installs what it needs (`setup`) and prints its steps (`progress`). Nothing is
 //! installed system-wide and no browser is downloaded: packages come from rustup, crates.io, npm, PyPI and conda-forge.
 //! wasm-bindgen is used as a library, so its version is always that of Cargo.lock.
 

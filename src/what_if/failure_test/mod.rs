@@ -17,7 +17,7 @@ use crate::internal::diagnosis::Diagnosis;
 use crate::sim::World;
 use run::{Run, Setup};
 
-/// A failure counts as survived only if the cluster survives it with this many seeds.
+/// A failure counts as survived only if the cluster survives it with each of this many seeds.
 const SEEDS: u64 = 5;
 
 /// A test in progress, or its results.

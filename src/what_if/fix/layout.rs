@@ -289,8 +289,8 @@ impl Layout {
         let fatal = Some(layout.fatal_domains()).filter(|fatal| *fatal < self.fatal_domains())?;
         for index in (0..moves.len()).rev() {
             let shorter = [&moves[..index], &moves[index + 1..]].concat();
-            // The move is dropped if that leaves no more fatal domains (`it.0`) and no more moves that weaken a shard
-            // (`it.1`).
+            // The move is dropped unless that increases the number of fatal domains (`it.0`) or of moves that weaken a
+            // shard (`it.1`).
             if self.after(&shorter).is_some_and(|it| it.0.fatal_domains() <= fatal && it.1 <= risks)
             {
                 moves = shorter;

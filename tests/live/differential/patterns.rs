@@ -1,7 +1,7 @@
-//! The command patterns of the differential test, in the pattern syntax of `talk`.
+//! The command patterns of the differential test, in the pattern syntax of `random_commands`.
 
 /// Commands on keys and on a single node. Times to live are far from powers of ten, so that the remaining time has the
-/// same number of digits on both sides. `K` and `{t}...` are keys; the other tokens are those of `talk`.
+/// same number of digits on both sides. `K` and `{t}...` are keys; the other tokens are those of `random_commands`.
 pub(crate) const DATA: &[&str] = &[
     // Create keys of every type, so that commands also meet the wrong types.
     "SET {t}str V",

@@ -42,7 +42,7 @@ impl Tab {
         self.dispatch(Message::Pins(message));
         page::view(&self.session).pins.expect("keys are pinned").reply
     }
-    /// The phase, the result and the rule.
+    /// Whether the step is solved, with its result and its rule.
     fn result(&self) -> String {
         let after = view::of(&self.session).class.expect("a step is open").after;
         format!("{:?} {after:?} {:?}", self.phase().eq(&PartPhase::Solved), self.controls().summary)

@@ -134,7 +134,7 @@ pub(crate) fn dist(home: Option<&str>) -> Result<()> {
     progress::note(format_args!("{}: {} bytes, works from a disk", single::NAME, single.len()));
     size_budget::check(single.len())?;
     progress::step("Packing the site as a zip", || site_zip::write(&project::dist()))?;
-    // After the zip, which is for other hosts.
+    // After the zip, which is for other hosts and so must not contain this site's URL.
     if let Some(home) = home {
         link_preview::write(&project::dist(), home)?;
     }
