@@ -79,14 +79,14 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
     };
     // Real clients compare the servers' time with their own, as for EXPIREAT.
     pins::move_start(&mut spec, wall_time());
-    let doorways: Vec<PortMap> = ports(&spec)
+    let port_maps: Vec<PortMap> = ports(&spec)
         .into_iter()
         .map(|(port, there)| PortMap {
             listen_address: SocketAddr::new(options.bind, port),
             simulated_address: there,
         })
         .collect();
-    if doorways.is_empty() {
+    if port_maps.is_empty() {
         return Err(
             "no client port of a server is published, so nothing could connect; --publish \
                     opens one for each"
@@ -95,7 +95,7 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
     }
     let publishes = matches!(&options.source, ClusterSource::Lab(lab) if lab.publish);
     let kept_ports = if publishes { server_ports(&spec) } else { BTreeMap::new() };
-    Ok(ServePlan { spec, port_maps: doorways, kept_ports, create, setup, hosts })
+    Ok(ServePlan { spec, port_maps, kept_ports, create, setup, hosts })
 }
 
 /// Builds the servers of `--nodes`. A directive on the command line applies even if it would be ignored in a

@@ -53,11 +53,11 @@ fn fonts() -> Result<Options<'static>, String> {
     Ok(options)
 }
 
-/// Rasterizes an SVG at `sharp` times its size.
-fn rasterize(svg: &str, sharp: u16, fonts: &Options<'_>) -> Result<Pixmap, String> {
+/// Rasterizes an SVG at `scale` times its size.
+fn rasterize(svg: &str, scale: u16, fonts: &Options<'_>) -> Result<Pixmap, String> {
     let tree = Tree::from_str(svg, fonts).map_err(|why| why.to_string())?;
-    let pixels = Pixmap::new((SIZE.0 * sharp).into(), (SIZE.1 * sharp).into());
+    let pixels = Pixmap::new((SIZE.0 * scale).into(), (SIZE.1 * scale).into());
     let mut pixels = pixels.expect("a picture has a size");
-    resvg::render(&tree, Transform::from_scale(sharp.into(), sharp.into()), &mut pixels.as_mut());
+    resvg::render(&tree, Transform::from_scale(scale.into(), scale.into()), &mut pixels.as_mut());
     Ok(pixels)
 }

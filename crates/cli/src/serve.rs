@@ -18,7 +18,7 @@ use tokio::sync::mpsc::unbounded_channel;
 pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
     let mut plan = boot::plan(options)?;
     let (control_address, control) = open_control_port(&plan.port_maps, options)?;
-    let (port_changes, knocked) = unbounded_channel();
+    let (port_changes, port_receiver) = unbounded_channel();
     let mut simulation =
         Simulation::boot(&plan, options.seed, options.speed, options.prints, port_changes)?;
     if let ClusterSource::Lab(lab) = &options.source {
@@ -45,7 +45,7 @@ pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
     let on_open = || print_startup_banner(&plan, control_address, options);
     runtime.block_on(async {
         tokio::select! {
-            () = sockets::manage_listeners((control_address, control), knocked, to_world.clone(), on_open) => {}
+            () = sockets::manage_listeners((control_address, control), port_receiver, to_world.clone(), on_open) => {}
             _ = tokio::signal::ctrl_c() => {}
         }
     });
@@ -107,7 +107,7 @@ fn print_startup_banner(plan: &ServePlan, control: SocketAddr, options: &ServeOp
              simulation, and may write to a real server at that address"
         );
     }
-    let doors: Vec<String> = plan
+    let listen_addresses: Vec<String> = plan
         .port_maps
         .iter()
         .map(|PortMap { listen_address: here, .. }| here.to_string())
@@ -117,9 +117,11 @@ fn print_startup_banner(plan: &ServePlan, control: SocketAddr, options: &ServeOp
     let is_in_line =
         matches!(options.source, ClusterSource::Lab(_)) || options.control_port.is_some();
     let separator = if is_in_line { ", " } else { "\nslotlab: " };
-    let (doors, seed) = (doors.join(" "), options.seed.0);
+    let (listen_addresses, seed) = (listen_addresses.join(" "), options.seed.0);
     // One write, so that no reader sees half of the line.
-    let line = format!("slotlab: serving {doors} (seed {seed}){separator}control port {control}\n");
+    let line = format!(
+        "slotlab: serving {listen_addresses} (seed {seed}){separator}control port {control}\n"
+    );
     eprint!("{line}");
     if let Some(first) = plan.port_maps.first() {
         let (ip, port) = (first.listen_address.ip(), first.listen_address.port());

@@ -43,7 +43,7 @@ pub(crate) async fn manage_listeners(
     on_open: impl FnOnce(),
 ) {
     let sockets = Arc::new(AtomicU64::new(0));
-    let seats = Arc::new(Semaphore::new(MAX_SOCKETS));
+    let socket_permits = Arc::new(Semaphore::new(MAX_SOCKETS));
     let mut open: BTreeMap<SocketAddr, JoinHandle<()>> = BTreeMap::new();
     let control = control.set_nonblocking(true).and_then(|()| TcpListener::from_std(control));
     tokio::spawn(accept_connections(
@@ -52,30 +52,30 @@ pub(crate) async fn manage_listeners(
         control,
         world.clone(),
         sockets.clone(),
-        seats.clone(),
+        socket_permits.clone(),
     ));
     let mut on_open = Some(on_open);
     loop {
         if let Some(on_open) = on_open.take_if(|_| port_changes.is_empty()) {
             on_open();
         }
-        let Some((doorway, wanted, _pending)) = port_changes.recv().await else { return };
-        if let Some(before) = open.remove(&doorway.listen_address) {
+        let Some((port_map, wanted, _pending)) = port_changes.recv().await else { return };
+        if let Some(before) = open.remove(&port_map.listen_address) {
             before.abort();
             // The port is free once the task has ended. Its cancellation error is expected.
             _ = before.await;
         }
         if wanted {
-            let bound = TcpListener::bind(doorway.listen_address).await;
+            let bound = TcpListener::bind(port_map.listen_address).await;
             let task = accept_connections(
-                doorway.listen_address,
-                Some(doorway.simulated_address),
+                port_map.listen_address,
+                Some(port_map.simulated_address),
                 bound,
                 world.clone(),
                 sockets.clone(),
-                seats.clone(),
+                socket_permits.clone(),
             );
-            open.insert(doorway.listen_address, tokio::spawn(task));
+            open.insert(port_map.listen_address, tokio::spawn(task));
         }
     }
 }
@@ -88,7 +88,7 @@ async fn accept_connections(
     mut bound: std::io::Result<TcpListener>,
     world: Sender<SocketEvent>,
     sockets: Arc<AtomicU64>,
-    seats: Arc<Semaphore>,
+    socket_permits: Arc<Semaphore>,
 ) {
     if let Err(error) = &bound {
         eprintln!("slotlab: {here}: {error}; trying again");
@@ -103,9 +103,17 @@ async fn accept_connections(
     loop {
         match listener.accept().await {
             Ok((stream, _)) => {
-                let Ok(seat) = seats.clone().acquire_owned().await else { return };
+                let Ok(socket_permit) = socket_permits.clone().acquire_owned().await else {
+                    return;
+                };
                 let socket = SocketId(sockets.fetch_add(1, Ordering::Relaxed));
-                tokio::spawn(handle_connection(stream, to, socket, seat.into(), world.clone()));
+                tokio::spawn(handle_connection(
+                    stream,
+                    to,
+                    socket,
+                    socket_permit.into(),
+                    world.clone(),
+                ));
             }
             // Most likely out of file descriptors. Open connections may close, so try again.
             Err(_) => tokio::time::sleep(RETRY_DELAY).await,
@@ -118,23 +126,23 @@ async fn handle_connection(
     stream: TcpStream,
     to: Option<SocketAddrV4>,
     socket: SocketId,
-    seat: Arc<OwnedSemaphorePermit>,
+    socket_permit: Arc<OwnedSemaphorePermit>,
     world: Sender<SocketEvent>,
 ) {
     // A failure only costs speed.
     _ = stream.set_nodelay(true);
     let Ok(local) = stream.local_addr() else { return };
     let (read, mut write) = stream.into_split();
-    let (say, mut to_say) = unbounded_channel::<Bytes>();
+    let (reply_sender, mut reply_receiver) = unbounded_channel::<Bytes>();
     let unsent = Arc::new(AtomicUsize::new(0));
     let cut = Arc::new(Notify::new());
     let reset = Arc::new(AtomicBool::new(false));
     let line = ReplyChannel {
-        sender: say,
+        sender: reply_sender,
         reset: reset.clone(),
         unsent: unsent.clone(),
         cut: cut.clone(),
-        _permit: seat.clone(),
+        _permit: socket_permit.clone(),
     };
     // The send fails only if the simulation thread has ended.
     if world.send(SocketEvent::Opened { socket, to, local, line }).is_err() {
@@ -142,7 +150,7 @@ async fn handle_connection(
     }
     let reader = tokio::spawn(forward_requests(read, socket, world.clone()));
     let mut taken = 0;
-    'replies: while let Some(bytes) = to_say.recv().await {
+    'replies: while let Some(bytes) = reply_receiver.recv().await {
         let mut rest = &bytes[..];
         while !rest.is_empty() {
             let written = tokio::select! {

@@ -54,25 +54,25 @@ impl Default for Splitter {
 
 impl Splitter {
     /// Consumes the bytes, and returns the pieces whose destination is known.
-    pub(crate) fn split(&mut self, said: Bytes) -> Vec<RequestPiece> {
+    pub(crate) fn split(&mut self, input: Bytes) -> Vec<RequestPiece> {
         let mut pieces = Vec::new();
-        let mut rest = said;
+        let mut rest = input;
         while !rest.is_empty() {
             rest = self.step(rest, &mut pieces);
         }
         joined(pieces)
     }
 
-    /// Consumes a prefix of `said`, and returns the rest.
-    fn step(&mut self, said: Bytes, pieces: &mut Vec<RequestPiece>) -> Bytes {
+    /// Consumes a prefix of `input`, and returns the rest.
+    fn step(&mut self, input: Bytes, pieces: &mut Vec<RequestPiece>) -> Bytes {
         match &mut self.0 {
             ParserState::Start(held) => {
                 let mut all = std::mem::take(held);
-                all.extend_from_slice(&said);
+                all.extend_from_slice(&input);
                 self.begin(all)
             }
             ParserState::SlotlabRequest(requests) => {
-                requests.feed(&said);
+                requests.feed(&input);
                 match requests.next(Limits { largest_bulk: MAX_WORD_BYTES, ..Limits::default() }) {
                     Ok(None) => return Bytes::new(),
                     Ok(Some(argv)) => pieces.push(RequestPiece::Command(argv)),
@@ -88,9 +88,9 @@ impl Splitter {
             | ParserState::Header { .. }
             | ParserState::Word { .. }
             | ParserState::Malformed => {
-                let end = self.skip(&said);
-                pieces.push(RequestPiece::Through(said.slice(..end)));
-                said.slice(end..)
+                let end = self.skip(&input);
+                pieces.push(RequestPiece::Through(input.slice(..end)));
+                input.slice(end..)
             }
         }
     }
@@ -114,16 +114,16 @@ impl Splitter {
         Bytes::new()
     }
 
-    /// Advances through a request for the node, and returns how many bytes of `said` belong to it.
-    fn skip(&mut self, said: &[u8]) -> usize {
+    /// Advances through a request for the node, and returns how many bytes of `input` belong to it.
+    fn skip(&mut self, input: &[u8]) -> usize {
         let mut read = 0;
-        while read < said.len() {
-            let left = &said[read..];
+        while read < input.len() {
+            let left = &input[read..];
             match &mut self.0 {
                 ParserState::Start(_) | ParserState::SlotlabRequest(_) => return read,
-                ParserState::Malformed => return said.len(),
+                ParserState::Malformed => return input.len(),
                 ParserState::Line => match left.iter().position(|&byte| byte == b'\n') {
-                    None => return said.len(),
+                    None => return input.len(),
                     Some(end) => {
                         read += end + 1;
                         *self = Splitter::default();
@@ -133,7 +133,7 @@ impl Splitter {
                     let Some(end) = left.iter().position(|&byte| byte == b'\n') else {
                         line.extend_from_slice(left);
                         self.check_header_length();
-                        return said.len();
+                        return input.len();
                     };
                     line.extend_from_slice(&left[..end]);
                     read += end + 1;
@@ -171,9 +171,9 @@ fn joined(pieces: Vec<RequestPiece>) -> Vec<RequestPiece> {
         match piece {
             RequestPiece::Through(bytes) if only => return vec![RequestPiece::Through(bytes)],
             RequestPiece::Through(bytes) => through.extend_from_slice(&bytes),
-            order @ RequestPiece::Command(_) => {
+            command @ RequestPiece::Command(_) => {
                 out.extend(passed(&mut through));
-                out.push(order);
+                out.push(command);
             }
         }
     }
@@ -256,11 +256,11 @@ mod tests {
 
     /// Checks the split at several chunk sizes. `expected` has the bytes that are passed on, with `<words>` in place of
     /// each `SLOTLAB` command.
-    fn check(said: &str, expected: &str) {
-        for size in [1, 3, 7, said.len()] {
+    fn check(input: &str, expected: &str) {
+        for size in [1, 3, 7, input.len()] {
             let mut splitter = Splitter::default();
             let mut seen = String::new();
-            for chunk in said.as_bytes().chunks(size) {
+            for chunk in input.as_bytes().chunks(size) {
                 for piece in splitter.split(Bytes::copy_from_slice(chunk)) {
                     match piece {
                         RequestPiece::Through(bytes) => seen += &String::from_utf8_lossy(&bytes),
@@ -286,17 +286,17 @@ mod tests {
 
     #[test]
     fn a_value_that_looks_like_an_order_is_none() {
-        let said =
+        let input =
             "*2\r\n$4\r\nECHO\r\n$26\r\n*1\r\n$7\r\nslotlab\r\nslotlab x\n\r\nslotlabs\r\nPING\r\n";
-        check(said, said);
+        check(input, input);
     }
 
     #[test]
     fn garbage_goes_through_with_all_that_follows() {
-        for said in
+        for input in
             ["*x\r\nslotlab heal\r\n", "*65\r\n", "*1\r\nx", "*1\r\n$8", "*1\r\n$7\r\nslotx"]
         {
-            check(said, said);
+            check(input, input);
         }
     }
 }

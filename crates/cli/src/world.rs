@@ -143,7 +143,7 @@ impl Log for Collector {
         if is_news || matches!(entry.kind(), EntryKind::Write(_)) {
             self.story_entries.push(entry.clone());
         }
-        let told = match (self.prints, entry.kind()) {
+        let is_printed = match (self.prints, entry.kind()) {
             (PrintMode::Nothing, _) | (PrintMode::Facts, EntryKind::Logged(_)) => false,
             (PrintMode::Logs, kind) => matches!(kind, EntryKind::Logged(_)),
             // Printing every command of every client would be too much.
@@ -152,7 +152,7 @@ impl Log for Collector {
             }
             (PrintMode::Facts, _) => true,
         };
-        if told {
+        if is_printed {
             self.entries.push(entry);
         }
     }
@@ -229,7 +229,7 @@ impl Simulation {
             stories: Stories::default(),
             connections: BTreeMap::new(),
             sockets: BTreeMap::new(),
-            ports: plan.port_maps.iter().map(|&doorway| (doorway, false)).collect(),
+            ports: plan.port_maps.iter().map(|&port_map| (port_map, false)).collect(),
             kept_ports: plan.kept_ports.clone(),
             translates_new_addresses: false,
             port_changes,
@@ -316,15 +316,15 @@ impl Simulation {
                     }
                     Some(_) => return,
                 };
-                let talk =
+                let connection =
                     RealConnection { client, replies: line, reader, local, removed_bytes: 0 };
-                self.connections.insert(socket, talk);
+                self.connections.insert(socket, connection);
                 self.sockets.insert(client, socket);
             }
             SocketEvent::Received { socket, bytes, permit } => {
-                let Some(talk) = self.connections.get_mut(&socket) else { return };
-                let client = talk.client;
-                let Reader::Server(splitter) = &mut talk.reader else {
+                let Some(connection) = self.connections.get_mut(&socket) else { return };
+                let client = connection.client;
+                let Reader::Server(splitter) = &mut connection.reader else {
                     return self.read_control(socket, &bytes);
                 };
                 for piece in splitter.split(bytes) {
@@ -357,11 +357,11 @@ impl Simulation {
 
     /// Removes a connection that the real client has closed.
     fn close_connection(&mut self, socket: SocketId) {
-        if let Some(talk) = self.connections.remove(&socket) {
-            self.sockets.remove(&talk.client);
-            if let Reader::Server(_) = talk.reader {
+        if let Some(connection) = self.connections.remove(&socket) {
+            self.sockets.remove(&connection.client);
+            if let Reader::Server(_) = connection.reader {
                 // The world may have closed it at the same time.
-                _ = self.act(&Action::CloseClient(talk.client));
+                _ = self.act(&Action::CloseClient(connection.client));
             }
         }
     }
@@ -441,10 +441,10 @@ impl Simulation {
         }
         for (client, said) in std::mem::take(&mut self.collector.answers) {
             let Some(&socket) = self.sockets.get(&client) else { continue };
-            let Some(talk) = self.connections.get(&socket) else { continue };
-            talk.replies.unsent.fetch_add(said.len(), Ordering::Relaxed);
+            let Some(connection) = self.connections.get(&socket) else { continue };
+            connection.replies.unsent.fetch_add(said.len(), Ordering::Relaxed);
             // The connection may already be closed.
-            _ = talk.replies.sender.send(said.into());
+            _ = connection.replies.sender.send(said.into());
         }
         for (client, cut) in std::mem::take(&mut self.collector.disconnected) {
             let is_reset = self.collector.reset.remove(&client);
@@ -454,10 +454,10 @@ impl Simulation {
                 continue;
             }
             let Some(socket) = self.sockets.remove(&client) else { continue };
-            let Some(talk) = self.connections.remove(&socket) else { continue };
-            talk.replies.reset.store(is_reset, Ordering::Release);
+            let Some(connection) = self.connections.remove(&socket) else { continue };
+            connection.replies.reset.store(is_reset, Ordering::Release);
             if cut {
-                talk.replies.cut.notify_one();
+                connection.replies.cut.notify_one();
             }
         }
         for entry in std::mem::take(&mut self.collector.entries) {

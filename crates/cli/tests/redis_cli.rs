@@ -55,10 +55,10 @@ struct TestCluster {
 }
 
 impl TestCluster {
-    fn new(port: u16, nobody: u16) -> TestCluster {
+    fn new(port: u16, unused_port: u16) -> TestCluster {
         let id = |port: u16| text(&redis_cli(&["-p", &port.to_string(), "CLUSTER", "MYID"]).stdout);
         let ids = (port..port + NODES).map(|port| id(port).trim().to_owned()).collect();
-        TestCluster { port, unused_port: nobody, ids }
+        TestCluster { port, unused_port, ids }
     }
     /// Runs a step, and returns its standard output, standard error and exit code.
     fn run(&self, step: &str) -> String {
@@ -171,9 +171,9 @@ fn cluster_commands_say_what_they_say_against_real_servers() {
     }
     let real = Real::start(NODES, true);
     let served = Served::start(NODES, &["--empty"]);
-    let nobody = ports::free("127.0.0.1", 1);
+    let unused_port = ports::free("127.0.0.1", 1);
     let (theirs, ours) =
-        (TestCluster::new(real.port, nobody), TestCluster::new(served.port, nobody));
+        (TestCluster::new(real.port, unused_port), TestCluster::new(served.port, unused_port));
     let mut different = Vec::new();
     for step in STEPS {
         let (theirs, ours) = std::thread::scope(|scope| {

@@ -25,7 +25,7 @@ const PIN_KEY: &str = "x-slotlab-create-output";
 
 pub(super) struct Cluster {
     session: Session,
-    door: ArticleConnection,
+    connection: ArticleConnection,
     /// The last `error` event.
     error: Option<String>,
     /// Why readers may not get the file in `src`.
@@ -55,7 +55,7 @@ impl Cluster {
         session.update(Msg::from(Navigation::Start(pairs, NarrationPace::stored(None))));
         let error = error.or_else(|| slotlab::view::notice(&session));
         let mut cluster =
-            Cluster { session, door: ArticleConnection::default(), error, warning: None };
+            Cluster { session, connection: ArticleConnection::default(), error, warning: None };
         if let Some(source) = source {
             cluster.load(&source, options, site)?;
         }
@@ -119,10 +119,10 @@ impl Cluster {
 
     fn request(&mut self, mut request: Value) -> Result<Value, String> {
         request["id"] = 1.into();
-        self.door.receive(&request.to_string(), &mut self.session);
+        self.connection.receive(&request.to_string(), &mut self.session);
         loop {
             let mut reply = None;
-            for message in self.door.take_outgoing(&mut self.session) {
+            for message in self.connection.take_outgoing(&mut self.session) {
                 let message: Value = serde_json::from_str(&message).expect("the page sends JSON");
                 match message["event"].as_str() {
                     Some("error") => self.error = message["message"].as_str().map(str::to_owned),

@@ -38,8 +38,10 @@ pub(super) fn client_id(socket: SocketId) -> ClientId {
 
 impl Simulation {
     pub(super) fn read_control(&mut self, socket: SocketId, bytes: &[u8]) {
-        let Some(talk) = self.connections.get_mut(&socket) else { return };
-        let (client, Reader::Control(reader)) = (talk.client, &mut talk.reader) else { return };
+        let Some(connection) = self.connections.get_mut(&socket) else { return };
+        let (client, Reader::Control(reader)) = (connection.client, &mut connection.reader) else {
+            return;
+        };
         let Some(requests) = reader.read(bytes) else {
             self.collector.queue_reply(client, &commands::error("Protocol error"));
             return self.collector.disconnected.push((client, false));

@@ -35,10 +35,10 @@ impl Simulation {
     /// Translates one client's pending replies. Returns the number of removed bytes to report as written, since a
     /// server waits for all that it wrote and the socket never sees those bytes.
     fn translate_for(&mut self, client: ClientId, pending: Vec<PendingReply>) -> Option<u64> {
-        let talk = self.connections.get_mut(self.sockets.get(&client)?)?;
+        let connection = self.connections.get_mut(self.sockets.get(&client)?)?;
         let map = AddressMap::new(
             &self.world,
-            talk.local,
+            connection.local,
             self.collector.fallback_port?,
             &self.kept_ports,
         );
@@ -51,10 +51,11 @@ impl Simulation {
             reply.encode_into(protocol, &mut original);
             map.translate(&mut reply);
             reply.encode_into(protocol, &mut output);
-            talk.removed_bytes += original.len().saturating_sub(output.len() - start);
+            connection.removed_bytes += original.len().saturating_sub(output.len() - start);
         }
         output.extend_from_slice(&others[copied..]);
         self.collector.answers.insert(client, output);
-        (REPORT_BYTES <= talk.removed_bytes).then(|| std::mem::take(&mut talk.removed_bytes) as u64)
+        (REPORT_BYTES <= connection.removed_bytes)
+            .then(|| std::mem::take(&mut connection.removed_bytes) as u64)
     }
 }

@@ -144,13 +144,14 @@ fn a_shared_run_keeps_its_pins() {
     let article = Article::read(&[("embed".into(), String::new())]);
     let mut session =
         Session::start(&BrowserState { article, ..BrowserState::default() }, Page::default());
-    let mut door = ArticleConnection::default();
+    let mut connection = ArticleConnection::default();
     let blocks = [with_ids("7001> cluster myid\n\"ID1\"")];
-    door.receive(&json!({ "id": 1, "do": "article", "blocks": blocks }).to_string(), &mut session);
-    door.receive(r#"{"id":2,"do":"share"}"#, &mut session);
+    connection
+        .receive(&json!({ "id": 1, "do": "article", "blocks": blocks }).to_string(), &mut session);
+    connection.receive(r#"{"id":2,"do":"share"}"#, &mut session);
     let link = (0..100).find_map(|_| {
         session.update(Msg::Frame { elapsed: 0 });
-        door.take_outgoing(&mut session).iter().find_map(|message| {
+        connection.take_outgoing(&mut session).iter().find_map(|message| {
             Some(
                 serde_json::from_str::<serde_json::Value>(message).ok()?["link"]
                     .as_str()?

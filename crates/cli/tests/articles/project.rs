@@ -106,15 +106,15 @@ fn src_is_found_where_the_site_publishes_it_and_names_the_project() {
 pub(super) fn page(address: &[(&str, &str)]) -> impl FnMut(Value) -> Value + use<> {
     let pairs: Vec<_> = address.iter().map(|it| (it.0.to_owned(), it.1.to_owned())).collect();
     let kept = BrowserState { article: Article::read(&pairs), ..BrowserState::default() };
-    let (mut session, mut door) =
+    let (mut session, mut connection) =
         (Session::start(&kept, Page::default()), ArticleConnection::default());
     session.update(Msg::from(Navigation::Start(pairs, NarrationPace::stored(None))));
     move |mut request: Value| {
         request["id"] = 1.into();
-        door.receive(&request.to_string(), &mut session);
+        connection.receive(&request.to_string(), &mut session);
         loop {
             if let Some(reply) =
-                door.take_outgoing(&mut session).iter().find(|it| it.starts_with("{\"id\""))
+                connection.take_outgoing(&mut session).iter().find(|it| it.starts_with("{\"id\""))
             {
                 return serde_json::from_str(reply).expect("JSON");
             }

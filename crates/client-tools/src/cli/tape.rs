@@ -57,7 +57,7 @@ enum TapeEntry {
     /// The answer to a request, and the time at which it arrived.
     Answer(Time, CliAnswer),
     /// A finished part of the procedure: its nesting depth, end time, number of print calls and result.
-    Part { depth: usize, at: Time, said: usize, result: Arc<dyn Any + Send + Sync> },
+    Part { depth: usize, at: Time, print_count: usize, result: Arc<dyn Any + Send + Sync> },
 }
 
 /// The position in the tape at which a part of a procedure began.
@@ -153,7 +153,8 @@ impl Tape {
     }
     /// Returns the stored result of the part that begins here, if it has finished, so that it need not run again.
     pub fn skip<T: Clone + 'static>(&mut self) -> Option<T> {
-        let Some(TapeEntry::Part { depth, at, said, result }) = self.entries.get(self.played)
+        let Some(TapeEntry::Part { depth, at, print_count, result }) =
+            self.entries.get(self.played)
         else {
             return None;
         };
@@ -162,7 +163,7 @@ impl Tape {
             return None;
         }
         self.played += 1;
-        self.print_count += said;
+        self.print_count += print_count;
         self.now = *at;
         Some(result.downcast_ref::<T>().expect("a part has one type of result").clone())
     }
@@ -174,9 +175,9 @@ impl Tape {
     /// Ends a part, replacing its recorded answers with its result.
     pub fn finish<T: Clone + Send + Sync + 'static>(&mut self, began: TapeMark, result: T) {
         self.depth -= 1;
-        let said = self.print_count - began.print_count;
+        let print_count = self.print_count - began.print_count;
         let result = Arc::new(result);
-        let part = TapeEntry::Part { depth: self.depth, at: self.now, said, result };
+        let part = TapeEntry::Part { depth: self.depth, at: self.now, print_count, result };
         self.entries.splice(began.played..self.played, [part]);
         self.played = began.played + 1;
     }

@@ -44,7 +44,7 @@ pub(super) fn build(
     };
     // Discard diagnostics for an application's image: it does not affect the cluster, and its sources are often
     // missing.
-    let mut unsaid = Diagnostics::default();
+    let mut discarded = Diagnostics::default();
     let matters =
         ["redis", "valkey", "keydb"].iter().any(|name| text.to_lowercase().contains(name));
     let value = |(name, value): &(String, Option<String>)| {
@@ -55,7 +55,7 @@ pub(super) fn build(
         context: format!("./{}", clean(&build.context.value).unwrap_or_default()),
         files,
         images,
-        diagnostics: if matters { diagnostics } else { &mut unsaid },
+        diagnostics: if matters { diagnostics } else { &mut discarded },
         stages: Vec::new(),
         globals: Env::default(),
         env: Env::default(),

@@ -81,17 +81,17 @@ pub(super) struct YamlEntry {
     pub(super) value: YamlValue,
 }
 
-/// Parses the documents of `text`. Returns none if any is invalid. `say` maps every scalar that is not a key to its
-/// final text, which is where variables are interpolated.
+/// Parses the documents of `text`. Returns none if any is invalid. `interpolate` maps every scalar that is not a key
+/// to its final text, which is where variables are interpolated.
 pub(super) fn read(
     file: &Arc<str>,
     text: &str,
     diagnostics: &mut Diagnostics,
-    say: &mut dyn FnMut(&str, &FilePlace, &mut Diagnostics) -> String,
+    interpolate: &mut dyn FnMut(&str, &FilePlace, &mut Diagnostics) -> String,
 ) -> Vec<YamlValue> {
     let moved = reindent::reindent(text);
     let (open, anchors) = (Vec::new(), BTreeMap::new());
-    let mut builder = Builder { file, diagnostics, interpolate: say, open, anchors, moved: &moved };
+    let mut builder = Builder { file, diagnostics, interpolate, open, anchors, moved: &moved };
     let mut parser = Parser::new_from_str(&moved.text);
     builder.documents(&mut parser).unwrap_or_else(|stop| {
         if let Stop::Broken(error) = stop {

@@ -24,10 +24,10 @@ pub(super) fn node_conf(
     line: &NodeLine,
     unreachable: &[NodeId],
     without_address: &[NodeId],
-    homes: &AddressMap,
+    address_map: &AddressMap,
 ) -> String {
     let me = line.id;
-    let mut nodes = others(view, homes, keeps_suspicions);
+    let mut nodes = others(view, address_map, keeps_suspicions);
     for node in nodes.iter_mut().filter(|it| it.address.port != 0 && unreachable.contains(&it.id)) {
         node.address.bus_port = CLOSED_PORT;
     }
@@ -61,8 +61,8 @@ pub(super) fn node_conf(
 /// A `nodes.conf` that all nodes with this view share. No node is `myself` in it ([`as_own`]).
 ///
 /// [`as_own`]: crate::shapes::topology::as_own
-pub(super) fn shared_conf(view: &PastedView, homes: &AddressMap) -> String {
-    format_conf(view, others(view, homes, false), Epoch(0))
+pub(super) fn shared_conf(view: &PastedView, address_map: &AddressMap) -> String {
+    format_conf(view, others(view, address_map, false), Epoch(0))
 }
 
 /// Whether a node can use the shared file of [`shared_conf`]: the view lists it, and it is at neither end of an open
@@ -73,7 +73,7 @@ pub(super) fn can_use_shared_conf(view: &PastedView, me: NodeId) -> bool {
 }
 
 /// The view's nodes as peers would list them: without `myself` and open slots, and with their simulated addresses.
-fn others(view: &PastedView, homes: &AddressMap, keeps_suspicions: bool) -> Vec<NodeLine> {
+fn others(view: &PastedView, address_map: &AddressMap, keeps_suspicions: bool) -> Vec<NodeLine> {
     let mut nodes: Vec<NodeLine> =
         view.known.nodes.iter().filter(|node| !node.flags.has(Flags::HANDSHAKE)).cloned().collect();
     if view.source != PasteSource::Nodes {
@@ -85,7 +85,7 @@ fn others(view: &PastedView, homes: &AddressMap, keeps_suspicions: bool) -> Vec<
             node.flags.remove(Flags::PFAIL);
         }
         node.open.clear();
-        homes.relocate(node);
+        address_map.relocate(node);
     }
     nodes
 }

@@ -61,9 +61,9 @@ impl Listing {
             let id = if nodes.is_empty() { "paste-no-address" } else { "paste-too-large" };
             return PastedProject { files: None, notes: vec![PasteNote::new(0, id, args)] };
         }
-        let homes =
+        let address_map =
             AddressMap::new(&nodes.iter().map(|(node, _)| *node).collect::<Vec<_>>(), &mut notes);
-        let mut members = members(pasted, &nodes, &homes);
+        let mut members = members(pasted, &nodes, &address_map);
         note_missing_details(pasted, best, &members, &mut notes);
         let declared = placement::hosts(self, best, &members, &mut notes);
         let mut gaps = Gaps::find(self, &members, &declared);
@@ -79,11 +79,11 @@ impl Listing {
         let common_settings = settings::take_common(&mut members);
         notes.extend(gaps.notes().into_iter().chain(self.version_note()));
         let common = common_view(best, &members);
-        write_confs(pasted, &common, &homes, &mut members, &mut notes);
+        write_confs(pasted, &common, &address_map, &mut members, &mut notes);
         let shared = MAX_FILES < members.len();
         let compose = header(&self.pasted, shared, &notes, lang)
             + &services(&members, self.profile(), gaps.stored(), self.supervisor().is_some())
-            + &networks(&members, &homes.subnets);
+            + &networks(&members, &address_map.subnets);
         let mut files = Files::new()
             .with("docker-compose.yml", compose)
             .with("redis.conf", redis_conf(&members, &common_settings, lang))
@@ -95,7 +95,7 @@ impl Listing {
             files = server_choice::write(&files, ServerChoice::Image);
         }
         if shared {
-            files.insert(SHARED_NODES_CONF, conf::shared_conf(&common, &homes));
+            files.insert(SHARED_NODES_CONF, conf::shared_conf(&common, &address_map));
         }
         for member in &mut members {
             if !member.settings.is_empty() {
@@ -140,7 +140,7 @@ fn common_view(best: &PastedView, members: &[Member<'_>]) -> PastedView {
 fn write_confs(
     pasted: &Pasted,
     common: &PastedView,
-    homes: &AddressMap,
+    address_map: &AddressMap,
     members: &mut [Member<'_>],
     notes: &mut Vec<PasteNote>,
 ) {
@@ -180,7 +180,7 @@ fn write_confs(
             member.line,
             unreachable,
             &without_address,
-            homes,
+            address_map,
         ));
     }
     notes.extend(is_partitioned.then(|| PasteNote::new(0, "paste-closed-port", [])));
@@ -197,10 +197,10 @@ fn note_missing_details(
     if best.source != PasteSource::Nodes {
         add("paste-no-epochs");
     }
-    let tellers: BTreeSet<NodeId> = pasted.views.iter().filter_map(reporting_node_id).gather();
+    let reporters: BTreeSet<NodeId> = pasted.views.iter().filter_map(reporting_node_id).gather();
     let open = pasted.views.iter().flat_map(|view| &view.known.nodes).flat_map(|node| &node.open);
     if best.source == PasteSource::Nodes
-        && open.into_iter().any(|open| !tellers.contains(&open.peer))
+        && open.into_iter().any(|open| !reporters.contains(&open.peer))
     {
         add("paste-open-inferred");
     }

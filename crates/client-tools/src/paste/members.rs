@@ -63,7 +63,7 @@ pub(super) fn simulated_nodes<'a>(
     best: &'a PastedView,
     notes: &mut Vec<PasteNote>,
 ) -> Vec<(&'a NodeLine, bool)> {
-    let tellers: BTreeSet<NodeId> = pasted.views.iter().filter_map(reporting_node_id).gather();
+    let reporters: BTreeSet<NodeId> = pasted.views.iter().filter_map(reporting_node_id).gather();
     let mut known: BTreeMap<NodeId, &NodeLine> = BTreeMap::new();
     for view in std::iter::once(best).chain(&pasted.views) {
         for node in view.known.nodes.iter().filter(|node| !node.flags.has(Flags::HANDSHAKE)) {
@@ -90,7 +90,7 @@ pub(super) fn simulated_nodes<'a>(
     let is_down = |node: &NodeLine| {
         (node.flags.has(Flags::FAIL.with(Flags::PFAIL).with(Flags::NOADDR))
             || !connected.contains(&node.id))
-            && !tellers.contains(&node.id)
+            && !reporters.contains(&node.id)
     };
     let mut places: BTreeMap<(Option<std::net::Ipv4Addr>, &str, u16), &NodeLine> = BTreeMap::new();
     let mut ghosts = Vec::new();
@@ -121,7 +121,7 @@ pub(super) fn simulated_nodes<'a>(
 pub(super) fn members<'a>(
     pasted: &Pasted,
     nodes: &[(&'a NodeLine, bool)],
-    homes: &AddressMap,
+    address_map: &AddressMap,
 ) -> Vec<Member<'a>> {
     let ports: BTreeSet<u16> = nodes.iter().map(|(node, _)| node.address.port).gather();
     let by_port = ports.len() == nodes.len();
@@ -134,7 +134,7 @@ pub(super) fn members<'a>(
         .gather();
     let mut used = BTreeSet::new();
     let member = |&(line, is_down): &(&'a NodeLine, bool)| {
-        let home = homes.of[&line.address.ip].clone();
+        let home = address_map.of[&line.address.ip].clone();
         let port = line.address.port;
         let host = hostname(line);
         let short = |name: &str| name.split('.').next().unwrap_or(name).to_lowercase();
@@ -154,7 +154,7 @@ pub(super) fn members<'a>(
             }
         }
         let no_failover = flagged.contains(&line.id);
-        let bus_port = homes.bus_port(line);
+        let bus_port = address_map.bus_port(line);
         Member {
             line,
             service,

@@ -180,9 +180,9 @@ impl<'a> Reader<'a> {
         if MAX_NODES < self.count {
             return;
         }
-        let has_teller = |view: &PastedView| view.reporting_node().is_some();
+        let has_reporter = |view: &PastedView| view.reporting_node().is_some();
         let is_start = self.starts.remove(&line) || node.flags.has(Flags::MYSELF);
-        let second = is_start && self.views.last().is_some_and(has_teller);
+        let second = is_start && self.views.last().is_some_and(has_reporter);
         if self.views.is_empty() || second || self.in_view.contains(&node.id) {
             self.views.push(PastedView::new(PasteSource::Nodes, line));
             self.in_view.clear();

@@ -30,10 +30,10 @@ pub fn disagreements(pasted: &Pasted) -> Vec<PasteNote> {
             .cloned()
             .unwrap_or_else(|| id.to_string()[..8].into())
     };
-    let tellers: Vec<String> = views
+    let reporters: Vec<String> = views
         .iter()
         .map(|view| match view.reporting_node() {
-            Some(teller) => name(&teller.id),
+            Some(reporter) => name(&reporter.id),
             None => format!("#{}", view.line),
         })
         .collect();
@@ -46,7 +46,7 @@ pub fn disagreements(pasted: &Pasted) -> Vec<PasteNote> {
     for id in all {
         let mut compare = |sentence: &'static str, says: &dyn Fn(&NodeLine) -> Option<String>| {
             let said = known.iter().map(|view| view.get(&id).and_then(|node| says(node)));
-            if let Some(sides) = sides(&tellers, said) {
+            if let Some(sides) = sides(&reporters, said) {
                 notes.push(PasteNote::new(0, sentence, [("node", name(&id)), ("sides", sides)]));
             }
         };
@@ -64,8 +64,8 @@ pub fn disagreements(pasted: &Pasted) -> Vec<PasteNote> {
         compare("quarrel-epoch", &|node| {
             node.master.is_none().then(|| node.config_epoch.to_string())
         });
-        let strangers = known.iter().zip(&tellers).filter(|(view, _)| !view.contains_key(&id));
-        let strangers: Vec<String> = strangers.map(|(_, teller)| teller.clone()).collect();
+        let strangers = known.iter().zip(&reporters).filter(|(view, _)| !view.contains_key(&id));
+        let strangers: Vec<String> = strangers.map(|(_, reporter)| reporter.clone()).collect();
         if !strangers.is_empty() {
             let args = [("node", name(&id)), ("sides", list(strangers))];
             notes.push(PasteNote::new(0, "quarrel-unknown", args));
@@ -74,7 +74,7 @@ pub fn disagreements(pasted: &Pasted) -> Vec<PasteNote> {
             break;
         }
     }
-    notes.extend(slots(views, &tellers, &name));
+    notes.extend(slots(views, &reporters, &name));
     notes.truncate(MAX_NOTES);
     notes
 }
@@ -83,13 +83,13 @@ pub fn disagreements(pasted: &Pasted) -> Vec<PasteNote> {
 pub use self::disagreements as quarrels;
 
 /// Groups the reporting nodes by the value that they report, skipping those without one. `None` if all agree.
-fn sides(tellers: &[String], said: impl Iterator<Item = Option<String>>) -> Option<String> {
+fn sides(reporters: &[String], said: impl Iterator<Item = Option<String>>) -> Option<String> {
     let mut by: Vec<(String, Vec<String>)> = Vec::new();
-    for (teller, said) in tellers.iter().zip(said) {
+    for (reporter, said) in reporters.iter().zip(said) {
         let Some(said) = said else { continue };
         match by.iter_mut().find(|(known, _)| *known == said) {
-            Some((_, who)) => who.push(teller.clone()),
-            None => by.push((said, vec![teller.clone()])),
+            Some((_, who)) => who.push(reporter.clone()),
+            None => by.push((said, vec![reporter.clone()])),
         }
     }
     let side = |(said, who): &(String, Vec<String>)| format!("{} → {said}", list(who.clone()));
@@ -99,7 +99,7 @@ fn sides(tellers: &[String], said: impl Iterator<Item = Option<String>>) -> Opti
 /// Runs of slots whose owner is disputed.
 fn slots(
     views: &[PastedView],
-    tellers: &[String],
+    reporters: &[String],
     name: &dyn Fn(&NodeId) -> String,
 ) -> Vec<PasteNote> {
     let owners: Vec<Vec<Option<NodeId>>> = views.iter().map(owners).collect();
@@ -120,7 +120,7 @@ fn slots(
         let said = seen.iter().map(|id| Some(id.as_ref().map_or("-".into(), name)));
         let slots = if first == last { first.to_string() } else { format!("{first}-{last}") };
         let count = (last - first + 1).to_string();
-        let args = [("count", count), ("slots", slots), ("sides", sides(tellers, said)?)];
+        let args = [("count", count), ("slots", slots), ("sides", sides(reporters, said)?)];
         Some(PasteNote::new(0, "quarrel-slots", args))
     };
     runs.into_iter().filter_map(note).collect()

@@ -28,8 +28,8 @@ impl Glob {
         }
     }
     /// Adds to the comparison count, and returns whether it is still within the limit.
-    fn charge(&self, looks: usize) -> bool {
-        self.comparisons.set(self.comparisons.get().saturating_add(looks));
+    fn charge(&self, count: usize) -> bool {
+        self.comparisons.set(self.comparisons.get().saturating_add(count));
         self.comparisons.get() / COMPARISONS_PER_STEP < MAX_WORK as usize
     }
 

@@ -38,11 +38,11 @@ pub(super) struct PinnedNode {
 pub(super) fn read(
     project: &Project,
     files: &Files,
-    ways: &Routes,
+    routes: &Routes,
     diagnostics: &mut Diagnostics,
 ) -> Vec<PinnedNode> {
     let path = project.create_output.as_ref();
-    path.map_or_else(Vec::new, |path| read_file(path, files, ways, diagnostics))
+    path.map_or_else(Vec::new, |path| read_file(path, files, routes, diagnostics))
 }
 
 pub(super) fn apply(mut spec: Spec, nodes: &[PinnedNode]) -> Spec {
@@ -62,7 +62,7 @@ pub(super) fn apply(mut spec: Spec, nodes: &[PinnedNode]) -> Spec {
 fn read_file(
     path: &PlacedText,
     files: &Files,
-    ways: &Routes,
+    routes: &Routes,
     diagnostics: &mut Diagnostics,
 ) -> Vec<PinnedNode> {
     let key = ("key", CREATE_OUTPUT.to_owned());
@@ -70,7 +70,7 @@ fn read_file(
     let found = match files.get(&file) {
         Some(text) => entries(text)
             .ok_or(DiagnosticCode::CreateOutputIncomplete)
-            .and_then(|it| locate(&it, ways)),
+            .and_then(|it| locate(&it, routes)),
         // The output itself was pasted in place of its path.
         None if path.value.contains('\n') => Err(DiagnosticCode::CreateOutputIncomplete),
         None => {
@@ -117,19 +117,19 @@ fn entries(text: &str) -> Option<Vec<Entry<'_>>> {
 }
 
 /// Finds each entry's server: among the arguments of the project's own create, or else by its address.
-fn locate(entries: &[Entry], ways: &Routes) -> Result<Vec<PinnedNode>, DiagnosticCode> {
-    let planned = ways.planned.iter().enumerate();
+fn locate(entries: &[Entry], routes: &Routes) -> Result<Vec<PinnedNode>, DiagnosticCode> {
+    let planned = routes.planned.iter().enumerate();
     let Some(job) = planned.flat_map(|(ix, it)| CreateJob::all(ix, it)).next() else {
         let all = || entries.iter().map(|entry| (entry, entry.address));
-        let from_one = (0..ways.planned.len()).find_map(|from| resolve(all(), ways, from));
+        let from_one = (0..routes.planned.len()).find_map(|from| resolve(all(), routes, from));
         return from_one
-            .or_else(|| by_port(entries, ways))
+            .or_else(|| by_port(entries, routes))
             .ok_or(DiagnosticCode::CreateOutputNodes);
     };
     let ordered =
         in_argument_order(entries, &job.nodes).ok_or(DiagnosticCode::CreateOutputNodes)?;
     let named = ordered.into_iter().zip(job.nodes.iter().copied());
-    let nodes = resolve(named, ways, job.ix).ok_or(DiagnosticCode::CreateOutputNodes)?;
+    let nodes = resolve(named, routes, job.ix).ok_or(DiagnosticCode::CreateOutputNodes)?;
     if can_produce(&job, &nodes) { Ok(nodes) } else { Err(DiagnosticCode::CreateOutputPairs) }
 }
 
@@ -153,19 +153,19 @@ fn client_port(planned: &PlannedContainer) -> Option<u16> {
 /// The servers at these addresses, as the container `from` reaches them.
 fn resolve<'a>(
     named: impl Iterator<Item = (&'a Entry<'a>, (&'a str, u16))>,
-    ways: &Routes,
+    routes: &Routes,
     from: usize,
 ) -> Option<Vec<PinnedNode>> {
     distinct(named.map(|(entry, (host, port))| {
-        Some((entry, *ways.servers(ways.destination(from, host, port)?, client_port).first()?))
+        Some((entry, *routes.servers(routes.destination(from, host, port)?, client_port).first()?))
     }))
 }
 
 /// Matches entries by port alone, for a create that ran on the host with addresses that containers cannot reach.
-fn by_port(entries: &[Entry], ways: &Routes) -> Option<Vec<PinnedNode>> {
+fn by_port(entries: &[Entry], routes: &Routes) -> Option<Vec<PinnedNode>> {
     distinct(entries.iter().map(|entry| {
         let listens = |it: &PlannedContainer| client_port(it) == Some(entry.address.1);
-        Some((entry, ways.planned.iter().position(listens)?))
+        Some((entry, routes.planned.iter().position(listens)?))
     }))
 }
 

@@ -38,8 +38,8 @@ pub(super) struct CreateJob<'a> {
 }
 
 /// Checks every job that creates a cluster.
-pub(super) fn check(project: &Project, ways: &Routes, diagnostics: &mut Diagnostics) {
-    let planned = ways.planned;
+pub(super) fn check(project: &Project, routes: &Routes, diagnostics: &mut Diagnostics) {
+    let planned = routes.planned;
     let jobs: Vec<CreateJob> =
         planned.iter().enumerate().flat_map(|(ix, it)| CreateJob::all(ix, it)).collect();
     let clustered = planned
@@ -56,7 +56,7 @@ pub(super) fn check(project: &Project, ways: &Routes, diagnostics: &mut Diagnost
     }
     // If a script is broken, the arguments that it passes to redis-cli are not reported as well.
     let is_broken = diagnostics.has(Code::ScriptLineEnds);
-    let joined = joined_later(ways);
+    let joined = joined_later(routes);
     for job in jobs.iter().filter(|_| !is_broken) {
         if let Some(word) = job.invalid_address() {
             let (at, args) =
@@ -66,24 +66,24 @@ pub(super) fn check(project: &Project, ways: &Routes, diagnostics: &mut Diagnost
         }
         job.arguments(planned, diagnostics);
         job.timing(planned, diagnostics);
-        job.nodes(ways, &joined, diagnostics);
+        job.nodes(routes, &joined, diagnostics);
     }
 }
 
 /// For each container, whether a job joins it with `--cluster add-node` or `CLUSTER MEET`.
-fn joined_later(ways: &Routes) -> Vec<bool> {
-    let mut joined = vec![false; ways.planned.len()];
+fn joined_later(routes: &Routes) -> Vec<bool> {
+    let mut joined = vec![false; routes.planned.len()];
     let client = |it: &PlannedContainer| it.server().map(|server| server.config.port);
-    for (from, it) in ways.planned.iter().enumerate() {
+    for (from, it) in routes.planned.iter().enumerate() {
         let calls = match &it.launch {
             Launch::Cli { argv, .. } => vec![argv],
             Launch::Shell { calls, .. } => calls.iter().map(|call| &call.argv).collect(),
             Launch::Server { .. } | Launch::Other => Vec::new(),
         };
         for word in calls.into_iter().flat_map(|argv| joined_addresses(argv)) {
-            let end = address(&word).and_then(|(host, port)| ways.destination(from, host, port));
+            let end = address(&word).and_then(|(host, port)| routes.destination(from, host, port));
             end.into_iter()
-                .flat_map(|end| ways.servers(end, client))
+                .flat_map(|end| routes.servers(end, client))
                 .for_each(|ix| joined[ix] = true);
         }
     }
@@ -221,18 +221,18 @@ impl<'a> CreateJob<'a> {
     }
 
     /// Reports listed nodes that do not exist and, if there are none, cluster nodes that are not listed.
-    fn nodes(&self, ways: &Routes, joined: &[bool], diagnostics: &mut Diagnostics) {
+    fn nodes(&self, routes: &Routes, joined: &[bool], diagnostics: &mut Diagnostics) {
         let at = command_place(self.container.service);
         let client = |it: &PlannedContainer| it.server().map(|server| server.config.port);
         let mut named = joined.to_vec();
         let mut unknown: Vec<String> = Vec::new();
         for &(host, port) in &self.nodes {
-            let end = ways.destination(self.ix, host, port);
-            let found = end.map(|end| ways.servers(end, client)).unwrap_or_default();
+            let end = routes.destination(self.ix, host, port);
+            let found = end.map(|end| routes.servers(end, client)).unwrap_or_default();
             match found.first() {
-                None if end.is_some_and(|end| ways.is_unclear(end)) => {}
+                None if end.is_some_and(|end| routes.is_unclear(end)) => {}
                 None => unknown.push(format!("{host}:{port}")),
-                Some(&first) => self.bus(host, port, first, ways, diagnostics),
+                Some(&first) => self.bus(host, port, first, routes, diagnostics),
             }
             for ix in found {
                 named[ix] = true;
@@ -242,7 +242,7 @@ impl<'a> CreateJob<'a> {
             let args = [("address", shorten(&unknown.join(", "))), ("first", first)];
             return diagnostics.add(at, Code::CreateUnknownNode, args);
         }
-        for (it, _) in ways.planned.iter().zip(named).filter(|(_, named)| !named) {
+        for (it, _) in routes.planned.iter().zip(named).filter(|(_, named)| !named) {
             if it.server().is_some_and(|server| server.config.cluster_enabled) {
                 let container = [("container", it.name.clone())];
                 diagnostics.add(at, Code::CreateLeavesOut, container);
@@ -256,14 +256,14 @@ impl<'a> CreateJob<'a> {
         host: &str,
         port: u16,
         node: usize,
-        ways: &Routes,
+        routes: &Routes,
         diagnostics: &mut Diagnostics,
     ) {
-        let it = &ways.planned[node];
+        let it = &routes.planned[node];
         let Some(bus) = port.checked_add(BUS_OFFSET) else { return };
         let nodes = |it: &PlannedContainer| it.server().map(|server| server.config.bus_port());
-        let end = ways.destination(self.ix, host, bus);
-        let open = end.is_some_and(|end| ways.servers(end, nodes).contains(&node));
+        let end = routes.destination(self.ix, host, bus);
+        let open = end.is_some_and(|end| routes.servers(end, nodes).contains(&node));
         let clustered = it.server().is_some_and(|server| server.config.cluster_enabled);
         if clustered && !open && !it.unclear {
             let inner = nodes(it).unwrap_or_default();

@@ -212,19 +212,19 @@ impl StartTemplate {
     pub(super) fn launch(
         &self,
         service: &ComposeService,
-        home: ContainerContext<'_>,
+        context: ContainerContext<'_>,
         diagnostics: &mut Diagnostics,
     ) -> Launched {
         let mut start = Start {
-            hostname: home.hostname,
-            addresses: home.addresses,
-            ..self.start(home.mounted)
+            hostname: context.hostname,
+            addresses: context.addresses,
+            ..self.start(context.mounted)
         };
         Variables::update(&mut start.variables, |it| {
             it.keeps_cr = true;
             it.is_stdin_open |= service.has_stdin;
         });
-        let found = dry_run(start.clone(), home.resolve);
+        let found = dry_run(start.clone(), context.resolve);
         let has_daemon = start
             .argv
             .iter()
@@ -235,7 +235,7 @@ impl StartTemplate {
             it.awaits_daemon |= has_daemon;
         });
         for path in &found.crlf_scripts {
-            let file = start.files.get(path).and_then(|text| (home.origin)(text));
+            let file = start.files.get(path).and_then(|text| (context.origin)(text));
             let at = file.map_or_else(
                 || command_place(service).clone(),
                 |file| FilePlace::file(&file).line(1),
@@ -243,8 +243,8 @@ impl StartTemplate {
             diagnostics.add(&at, Code::ScriptLineEnds, []);
         }
         let is_broken = !found.crlf_scripts.is_empty();
-        let mut unsaid = Diagnostics::default();
-        let diagnostics = if is_broken { &mut unsaid } else { diagnostics };
+        let mut discarded = Diagnostics::default();
+        let diagnostics = if is_broken { &mut discarded } else { diagnostics };
         let mut launched = self.classify_programs(start, found, service, diagnostics);
         launched.unclear |= self.image.has_unknown_changes || is_broken;
         launched
@@ -291,7 +291,7 @@ impl StartTemplate {
         if found.ends && found.last.is_none() {
             diagnostics.add(at, Code::ShellEnds, [("service", service.name.clone())]);
         }
-        let mut beside: Vec<Launch> = found.servers.iter().filter(real).map(server).collect();
+        let mut additional: Vec<Launch> = found.servers.iter().filter(real).map(server).collect();
         let ends = found.ends;
         let shell =
             || Launch::Shell { start: Arc::new(start.clone()), calls: found.calls.clone(), ends };
@@ -300,13 +300,13 @@ impl StartTemplate {
             Some(last) => {
                 let first = server(last);
                 if matter {
-                    beside.push(shell());
+                    additional.push(shell());
                 }
                 first
             }
             None => shell(),
         };
-        Launched { first, additional: beside, unclear, sentinel }
+        Launched { first, additional, unclear, sentinel }
     }
 
     /// Reports the problems found in the dry run of a script.

@@ -94,13 +94,13 @@ pub(super) fn build(
     let mut networks = Networks::new(project, &prefix, &services, running, diagnostics);
     let mut spaces = Namespaces::new(&services, &order, &planned, &mut networks, diagnostics);
     launch_all(&mut planned, &mut spaces, &networks, (files, project), diagnostics);
-    let mut sheets = server::ConfigCache::new();
+    let mut config_cache = server::ConfigCache::new();
     for planned in &mut planned {
         planned.build_server(
             files,
             &project.configs,
             (lab, around.server),
-            &mut sheets,
+            &mut config_cache,
             diagnostics,
         );
     }
@@ -114,9 +114,10 @@ pub(super) fn build(
             .filter(|ip| !host.contains(ip))
             .collect::<Vec<_>>(),
     );
-    let ways = Routes { planned: &planned, spaces: &spaces, networks: &networks.list, host: &host };
-    job::check(project, &ways, diagnostics);
-    let pinned = create_output::read(project, files, &ways, diagnostics);
+    let routes =
+        Routes { planned: &planned, spaces: &spaces, networks: &networks.list, host: &host };
+    job::check(project, &routes, diagnostics);
+    let pinned = create_output::read(project, files, &routes, diagnostics);
     checks::check(&planned, &spaces, diagnostics);
     check_health_dependencies(&services, diagnostics);
     if running.is_none() && planned.iter().all(|it| it.server().is_none_or(limits::is_tls_only)) {

@@ -57,25 +57,25 @@ impl PlannedContainer<'_> {
         files: &Files,
         configs: &[ConfigDef],
         (lab, choice): (&LabFile, Option<ServerChoice>),
-        sheets: &mut ConfigCache,
+        cache: &mut ConfigCache,
         diagnostics: &mut Diagnostics,
     ) {
         let Launch::Server { args, folder, files: written } = &self.launch else { return };
         let folder = folder.as_deref();
         let command = command_place(self.service);
-        let mut unsaid = Diagnostics::default();
+        let mut discarded = Diagnostics::default();
         // Problems that may be caused by an unknown program are not reported.
-        let diagnostics = if self.unclear { &mut unsaid } else { diagnostics };
+        let diagnostics = if self.unclear { &mut discarded } else { diagnostics };
         let (service, unclear) = (self.service, self.unclear);
-        let sight = ServerFiles { files, configs, service, folder, written, unclear };
-        let find: &IncludeResolver = &|name| sight.find(name);
+        let server_files = ServerFiles { files, configs, service, folder, written, unclear };
+        let find: &IncludeResolver = &|name| server_files.find(name);
         let image = self.recipe.image.name.as_str();
         let profile = ServerChoice::profile(choice, image);
         let is_fixed = matches!(choice, Some(ServerChoice::Fixed(_)));
         let version = (ServerVersion::of(if is_fixed { profile.image() } else { image }), profile);
         let mut loaded = LoadedConfig::new(version);
         let mut at = command.clone();
-        let (mut fatal, mut read, mut is_bare) = (None, None, false);
+        let (mut fatal, mut read, mut lacks_config_file) = (None, None, false);
         let mut flags = args.as_slice();
         if let Some((path, rest)) = args.split_first().filter(|(first, _)| !first.starts_with('-'))
         {
@@ -85,7 +85,7 @@ impl PlannedContainer<'_> {
                 Some(text) => match origin(files, text) {
                     Some((name, text)) => {
                         at = FilePlace::file(name);
-                        loaded = load_config(text, &at, version, find, sheets, diagnostics);
+                        loaded = load_config(text, &at, version, find, cache, diagnostics);
                         read = Some(at.file.clone());
                     }
                     None => {
@@ -95,7 +95,7 @@ impl PlannedContainer<'_> {
                 },
                 None => match paths::look_up(files, configs, self.service, &path) {
                     PathContents::File { text, at: file } => {
-                        loaded = load_config(text, &file, version, find, sheets, diagnostics);
+                        loaded = load_config(text, &file, version, find, cache, diagnostics);
                         // One that is written into the compose file has no file of its own.
                         read = Some(file.file.clone()).filter(|_| file.line == 0);
                         at = file;
@@ -104,7 +104,7 @@ impl PlannedContainer<'_> {
                     PathContents::EmptyFolder { source, at } => {
                         let args = [("path", path.clone()), ("file", source.into())];
                         diagnostics.add(at, Code::ConfigMissing, args);
-                        is_bare = true;
+                        lacks_config_file = true;
                     }
                     // An unknown program may have written the file.
                     PathContents::Nothing if self.unclear => return,
@@ -118,7 +118,7 @@ impl PlannedContainer<'_> {
         loaded.read_flags(flags, command, find, diagnostics);
         loaded.finish(&at, diagnostics);
         loaded.read_acl_file(find, &at, diagnostics);
-        loaded.report_ignored(&mut sheets.reported, diagnostics);
+        loaded.report_ignored(&mut cache.reported, diagnostics);
         let config = loaded.config.clone();
         // Without `dir` a server stays in its working directory.
         let dir = loaded.place("dir").and_then(|_| config.get("dir")).unwrap_or_default();
@@ -139,15 +139,8 @@ impl PlannedContainer<'_> {
         };
         let paths = [folder.clone(), file];
         let folder = paths::disk(self.service, &self.name, &folder).to_string();
-        self.server = Some(BuiltServer {
-            server,
-            loaded,
-            at,
-            file: read,
-            folder,
-            paths,
-            lacks_config_file: is_bare,
-        });
+        self.server =
+            Some(BuiltServer { server, loaded, at, file: read, folder, paths, lacks_config_file });
     }
 }
 
@@ -157,20 +150,20 @@ fn load_config(
     file: &FilePlace,
     version: (ServerVersion, Profile),
     find: &IncludeResolver,
-    sheets: &mut ConfigCache,
+    cache: &mut ConfigCache,
     diagnostics: &mut Diagnostics,
 ) -> LoadedConfig {
     let mut read = || {
-        let mut sheet = LoadedConfig::new(version);
-        sheet.read_file(text, file, find, diagnostics);
-        sheet
+        let mut parsed = LoadedConfig::new(version);
+        parsed.read_file(text, file, find, diagnostics);
+        parsed
     };
     // Includes depend on the container's mounts, so such a file is not cached.
     let includes = text.to_ascii_lowercase().contains("include");
     let mut loaded = if includes {
         read()
     } else {
-        sheets.files.entry((file.clone(), version)).or_insert_with(read).clone()
+        cache.files.entry((file.clone(), version)).or_insert_with(read).clone()
     };
     loaded.config.file = ConfigFile::NotOurs;
     loaded

@@ -116,11 +116,11 @@ fn host_ip(text: &str) -> Option<Ipv4Addr> {
 
 /// A key that is equal for two entries that publish the same ports, in either syntax.
 pub(in crate::compose) fn identity(item: &YamlValue) -> Option<String> {
-    let unsaid = &mut Diagnostics::default();
+    let discarded = &mut Diagnostics::default();
     let range = if item.map().is_some() {
-        long(item, unsaid)?
+        long(item, discarded)?
     } else {
-        short(&text(item, "ports", unsaid)?)
+        short(&text(item, "ports", discarded)?)
     }?;
     Some(format!("{} {:?} {:?} {}", range.host_ip, range.host, range.container, range.udp))
 }

@@ -114,12 +114,12 @@ fn project_name(files: &Files, paths: &[String], env: &mut Env) -> bool {
         return false;
     }
     for (path, text) in texts() {
-        let mut unsaid = Diagnostics::default();
-        let mut say = |text: &str, _: &FilePlace, _: &mut Diagnostics| text.to_owned();
-        let text = compose_text(path, text, &mut unsaid);
-        for root in yaml::read(&path.into(), text, &mut unsaid, &mut say) {
+        let mut discarded = Diagnostics::default();
+        let mut interpolate = |text: &str, _: &FilePlace, _: &mut Diagnostics| text.to_owned();
+        let text = compose_text(path, text, &mut discarded);
+        for root in yaml::read(&path.into(), text, &mut discarded, &mut interpolate) {
             if let Some(name) = root.get("name").and_then(YamlValue::text) {
-                let name = env.interpolate(name, &FilePlace::file(path), &mut unsaid);
+                let name = env.interpolate(name, &FilePlace::file(path), &mut discarded);
                 env.set(PROJECT_NAME, name);
             }
         }
@@ -181,13 +181,13 @@ impl Loader<'_> {
         let Some((path, text)) = self.files.get_key_value(path) else { return Vec::new() };
         let file: Arc<str> = path.into();
         let text = compose_text(path, text, self.diagnostics);
-        let mut say = |text: &str, at: &FilePlace, diagnostics: &mut Diagnostics| {
+        let mut interpolate = |text: &str, at: &FilePlace, diagnostics: &mut Diagnostics| {
             scope.env.interpolate(text, at, diagnostics)
         };
         let roots = if self.reads == 0 {
             Vec::new()
         } else {
-            yaml::read(&file, text, self.diagnostics, &mut say)
+            yaml::read(&file, text, self.diagnostics, &mut interpolate)
         };
         let Some(reads) = self.reads.checked_sub(roots.len().max(1)) else {
             let limit = [("limit", MAX_FILES.to_string())];
