@@ -104,7 +104,7 @@ impl ControlsHandler<'_> {
     pub(crate) fn advance_migration(&mut self) -> Option<ControlsRequest> {
         let run = self.cx.run.as_ref()?;
         // A finished migration is only dropped on the next call, so that a one-step migration can still be recorded.
-        *self.migration = self.migration.take().filter(|moving| !moving.is_over());
+        *self.migration = self.migration.take().filter(|it| !it.is_over());
         match self.migration.as_mut()?.next(run)? {
             MoveStep::Type(line) if self.migration.as_ref()?.is_piped => {
                 self.migration.as_mut()?.job = cluster_commands::start(&mut self.cx, line);

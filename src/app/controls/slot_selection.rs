@@ -134,11 +134,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_piece_is_round_and_stays_within_its_run() {
+    fn the_default_selection_is_aligned_and_stays_within_its_range() {
         assert_eq!(default_selection((0, 5460), 2730), (2400, 2899));
         assert_eq!(default_selection((0, 5460), 10), (0, 499));
         assert_eq!(default_selection((5461, 10922), 5470), (5461, 5960));
         assert_eq!(default_selection((5461, 10922), 10922), (10423, 10922));
-        assert_eq!(default_selection((100, 700), 300), (100, 700), "no splinter is left");
+        assert_eq!(default_selection((100, 700), 300), (100, 700), "a short range is taken whole");
     }
 }

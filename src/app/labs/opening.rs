@@ -50,9 +50,9 @@ impl Playing {
 }
 
 impl Opening {
-    pub(crate) fn playing(recording: Recording, whose: RecordingOrigin) -> Opening {
+    pub(crate) fn playing(recording: Recording, origin: RecordingOrigin) -> Opening {
         let replay = Replay::new(recording);
-        Opening::Playing(Box::new(Playing { replay, waited: 0, origin: whose }))
+        Opening::Playing(Box::new(Playing { replay, waited: 0, origin }))
     }
 }
 

@@ -133,8 +133,9 @@ impl LabStore {
     pub(crate) fn next_run(&self) -> RunRef {
         let lab = self.spot.lab;
         let kept = self.get(lab).into_iter().flat_map(|lab| lab.runs.iter().map(|run| run.nth));
-        let away = self.parked_runs.iter().map(|away| away.spot).filter(|spot| spot.lab == lab);
-        let known = kept.chain(away.map(|spot| spot.run)).chain([self.spot.run]);
+        let parked =
+            self.parked_runs.iter().map(|parked| parked.spot).filter(|spot| spot.lab == lab);
+        let known = kept.chain(parked.map(|spot| spot.run)).chain([self.spot.run]);
         RunRef { lab, run: known.max().unwrap_or(0) + 1 }
     }
     /// Schedules a save for the next frame, or `MIN_SAVE_INTERVAL_MS` after the previous save if that is later.
@@ -153,8 +154,8 @@ impl LabStore {
     }
     /// Updates this window's references to a lab whose ID has changed.
     pub(crate) fn renumber(&mut self, from: LabId, to: LabId) {
-        let away = self.parked_runs.iter_mut().map(|away| &mut away.spot);
-        for spot in away.chain([&mut self.spot]).filter(|spot| spot.lab == from) {
+        let parked = self.parked_runs.iter_mut().map(|parked| &mut parked.spot);
+        for spot in parked.chain([&mut self.spot]).filter(|spot| spot.lab == from) {
             spot.lab = to;
         }
     }
@@ -204,21 +205,22 @@ impl LabStore {
     /// again.
     pub(crate) fn drop_duplicate(&mut self) -> Option<LabId> {
         let open = self.get(self.spot.lab)?;
-        let told =
+        let saved_runs =
             |lab: &Lab| -> Vec<String> { lab.runs.iter().map(|run| run.link.clone()).collect() };
         let same = |lab: &Lab| {
             (&lab.name, &lab.files) == (&open.name, &open.files)
-                && told(lab) == told(open)
+                && saved_runs(lab) == saved_runs(open)
                 && !UndoHistory::read(&lab.past).has_work()
         };
-        let twin = |(id, lab): (&LabId, &Lab)| (*id != self.spot.lab && same(lab)).then_some(*id);
-        let twin = self.labs.iter().find_map(twin)?;
-        self.labs.remove(&twin);
-        Some(twin)
+        let duplicate =
+            |(id, lab): (&LabId, &Lab)| (*id != self.spot.lab && same(lab)).then_some(*id);
+        let duplicate = self.labs.iter().find_map(duplicate)?;
+        self.labs.remove(&duplicate);
+        Some(duplicate)
     }
     /// Keeps a run that the user leaves in memory, evicting an older one if there are too many.
-    pub(crate) fn park_run(&mut self, away: ParkedRun) {
-        self.parked_runs.push(away);
+    pub(crate) fn park_run(&mut self, parked: ParkedRun) {
+        self.parked_runs.push(parked);
         if MAX_PARKED_RUNS < self.parked_runs.len() {
             // A lesson's run is short, while the user's own may be too long to be saved.
             let is_lesson =
@@ -230,7 +232,7 @@ impl LabStore {
     }
     /// Removes and returns a run that was kept in memory.
     pub(crate) fn take_parked_run(&mut self, spot: RunRef) -> Option<ParkedRun> {
-        let at = self.parked_runs.iter().position(|away| away.spot == spot)?;
+        let at = self.parked_runs.iter().position(|parked| parked.spot == spot)?;
         Some(self.parked_runs.remove(at))
     }
     /// The last run of a lab, unless the page stopped unexpectedly in it.

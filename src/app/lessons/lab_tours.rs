@@ -65,8 +65,8 @@ pub struct Tour {
 /// Returns the tour of the built-in lab named `ready`, if it has one.
 pub(crate) fn of(run: &Run, ready: &str, bench: &Workbench) -> Option<Tour> {
     let &(lab, goals) = TOURS.iter().find(|(lab, _)| *lab == ready)?;
-    let known = RunFailures::of(run);
-    let done = goals.iter().rposition(|goal| goal.is_reached(&known, bench));
+    let failures = RunFailures::of(run);
+    let done = goals.iter().rposition(|goal| goal.is_reached(&failures, bench));
     Some(Tour { lab, goals, done: done.map_or(0, |last| last + 1) })
 }
 
@@ -77,17 +77,17 @@ struct RunFailures<'a> {
 }
 
 impl Goal {
-    fn is_reached(self, known: &RunFailures<'_>, bench: &Workbench) -> bool {
-        let run = known.run;
+    fn is_reached(self, failures: &RunFailures<'_>, bench: &Workbench) -> bool {
+        let run = failures.run;
         match self {
             Goal::LoseMachine => {
-                known.stories.iter().any(|own| known.was_machine_down(own, own.began))
+                failures.stories.iter().any(|own| failures.was_machine_down(own, own.began))
             }
-            Goal::TakeOver => known.stories.iter().any(|own| match own.outcome {
-                StoryOutcome::TookOver { at, .. } => known.was_machine_down(own, at),
+            Goal::TakeOver => failures.stories.iter().any(|own| match own.outcome {
+                StoryOutcome::TookOver { at, .. } => failures.was_machine_down(own, at),
                 _ => false,
             }),
-            Goal::LoseMajority => known.stories.iter().any(|own| own.was(is_without_majority)),
+            Goal::LoseMajority => failures.stories.iter().any(|own| own.was(is_without_majority)),
             Goal::AskNode => typed(run).any(is_topology_query),
             Goal::OpenBus => {
                 let reading = bench.reading();
@@ -102,9 +102,9 @@ impl Goal {
                 .any(|(_, service)| service.served() == u32::from(Slot::COUNT)),
             Goal::Plan => was_asked(run),
             Goal::Write => written(run).is_some(),
-            Goal::LoseMaster => known.masters().next().is_some(),
-            Goal::AllRefuse => known.masters().any(|own| own.down.is_some()),
-            Goal::ServeRest => known.masters().any(|own| served_rest(run, own)),
+            Goal::LoseMaster => failures.masters().next().is_some(),
+            Goal::AllRefuse => failures.masters().any(|own| own.down.is_some()),
+            Goal::ServeRest => failures.masters().any(|own| served_rest(run, own)),
         }
     }
 }

@@ -78,8 +78,8 @@ pub(super) fn follow_address(session: &mut Session) {
     };
     let is_empty = run.key_census().total().existing() == 0;
     // An embed's script must not run before its keys are written.
-    let cue = session.pending_article.take();
-    let is_awaited = cue.as_ref().is_some_and(needs_keys);
+    let article = session.pending_article.take();
+    let is_awaited = article.as_ref().is_some_and(needs_keys);
     if let Some(keys) = keys.or_else(|| is_empty.then(|| DEFAULT_PATTERN.into())) {
         session.dispatch(Message::Keys(KeysMessage::AddPattern(keys)));
         // Traffic only needs the first key, which it uses as its hot key.
@@ -89,7 +89,7 @@ pub(super) fn follow_address(session: &mut Session) {
         session.dispatch(Message::Keys(KeysMessage::Traffic(traffic)));
     }
     session.past.hide_toast();
-    session.pending_article = cue;
+    session.pending_article = article;
 }
 
 pub(super) fn needs_keys(article: &Article) -> bool {

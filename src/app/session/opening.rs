@@ -264,8 +264,8 @@ impl Session {
             return;
         }
         self.switch_undo_history(spot.lab);
-        if let Some(away) = self.shelf.take_parked_run(spot) {
-            let ParkedRun { spot, bench, run, guest, asked } = away;
+        if let Some(parked) = self.shelf.take_parked_run(spot) {
+            let ParkedRun { spot, bench, run, guest, asked } = parked;
             self.leave_run();
             self.bench = self.bench.replaced_by(bench);
             self.enter_run(spot, run);
@@ -399,8 +399,8 @@ impl Session {
         let typed = run.index().typed().is_empty();
         self.page.console = if typed { ConsoleTab::Log } else { ConsoleTab::Cli };
         self.update_lab_store();
-        if let Some(twin) = self.shelf.drop_duplicate() {
-            self.persist_lab(twin);
+        if let Some(duplicate) = self.shelf.drop_duplicate() {
+            self.persist_lab(duplicate);
             let open = self.shelf.open().lab;
             let name = self.shelf.get(open).map(|lab| lab.name.clone()).unwrap_or_default();
             self.shelf.rename(open, name);

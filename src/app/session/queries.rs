@@ -483,7 +483,7 @@ impl Session {
         else {
             return None;
         };
-        Incident::latest(&self.shelf.parked_runs.iter().find(|away| away.spot == *spot)?.run)?;
+        Incident::latest(&self.shelf.parked_runs.iter().find(|parked| parked.spot == *spot)?.run)?;
         self.run.as_ref()?.built().profiles().first().copied()
     }
 

@@ -149,8 +149,8 @@ fn existing_partition_card(
     let lang = session.page.lang;
     let act = |id, done| Choice { label: word(lang, id), msg: step(done), on: false };
     let pair = pair(run, &cut.behind);
-    let speaker = PartitionExplainer { lang, run, members, cut, cuts: BlockedLinks::of(run) };
-    let (title, text) = speaker.explain();
+    let explainer = PartitionExplainer { lang, run, members, cut, cuts: BlockedLinks::of(run) };
+    let (title, text) = explainer.explain();
     let mut acts = vec![act("line-move", PartitionMsg::Move)];
     // The Failures tab has Restore all and Cut network… for these.
     if !session.has_tab(ControlTab::Failures) {
@@ -169,7 +169,7 @@ fn existing_partition_card(
         choices: choices(lang, (cut.harm, cut.way, cut.scope), pair, false),
         way_says: direction_description(lang, cut.way, cut.harm),
         acts,
-        clients: speaker.clients(),
+        clients: explainer.clients(),
     }
 }
 

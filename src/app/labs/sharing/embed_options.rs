@@ -35,12 +35,12 @@ impl Embedding {
         Embedding { article, launch: None, height: AUTO_HEIGHT, first_sketch: OnceCell::new() }
     }
 
-    pub(crate) fn pick(&mut self, pick: EmbedMsg) {
-        if matches!(pick, EmbedMsg::Beginning | EmbedMsg::Lesson(_)) {
+    pub(crate) fn pick(&mut self, msg: EmbedMsg) {
+        if matches!(msg, EmbedMsg::Beginning | EmbedMsg::Lesson(_)) {
             self.first_sketch.take();
         }
         let article = &mut self.article;
-        match pick {
+        match msg {
             EmbedMsg::Moment => (article.at, article.lesson) = (String::new(), String::new()),
             EmbedMsg::Beginning => (article.at, article.lesson) = (REPLAY.into(), String::new()),
             EmbedMsg::Lesson(name) => {

@@ -46,13 +46,13 @@ pub(crate) fn to_saved_run(run: &Run, nth: u32, date: u64) -> Option<SavedRun> {
 
 impl Run {
     /// Restores the saved run's other branches, their numbers and its ID, after the current branch has been replayed.
-    pub(crate) fn restore_branches(&mut self, told: &SavedRun) {
-        if told.lanes.is_empty() {
-            self.instance_id = told.life;
-        } else if let Some(branches) = Branches::read(&told.lanes) {
+    pub(crate) fn restore_branches(&mut self, saved: &SavedRun) {
+        if saved.lanes.is_empty() {
+            self.instance_id = saved.life;
+        } else if let Some(branches) = Branches::read(&saved.lanes) {
             self.set_pending_branches(&branches);
-            (self.undone_branches, self.instance_id) = (told.aside.clone(), told.life);
-            self.numbers = self.recall_numbers(&told.numbers);
+            (self.undone_branches, self.instance_id) = (saved.aside.clone(), saved.life);
+            self.numbers = self.recall_numbers(&saved.numbers);
         }
     }
 }

@@ -86,17 +86,17 @@ fn empty(lang: Lang) -> BuiltInLabRow {
 
 fn mine(session: &Session, id: LabId, lab: &Lab) -> OwnLabRow {
     let lang = session.page.lang;
-    let told = |run: &SavedRun| describe_run(lang, run, session.shelf.date());
+    let describe = |run: &SavedRun| describe_run(lang, run, session.shelf.date());
     let mut runs = lab.runs.iter().rev();
     let last = runs.next();
-    let says = last.map_or_else(|| ago(lang, lab.date, session.shelf.date()), told);
+    let says = last.map_or_else(|| ago(lang, lab.date, session.shelf.date()), describe);
     let spot = |run: &SavedRun| RunRef { lab: id, run: run.nth };
     OwnLabRow {
         id,
         title: lab.title(lang),
         says,
         open: session.shelf.open().lab == id,
-        earlier: runs.map(|run| (spot(run), told(run))).collect(),
+        earlier: runs.map(|run| (spot(run), describe(run))).collect(),
     }
 }
 

@@ -11,7 +11,7 @@ use crate::say::word;
 pub fn draw(session: &Session) -> Option<Paste> {
     let lang = session.page.lang;
     let draft = session.pasted.as_ref()?;
-    let told = |notes: &[PasteNote]| notes.iter().map(|note| note.message(lang)).collect();
+    let messages = |notes: &[PasteNote]| notes.iter().map(|note| note.message(lang)).collect();
     // List the differences, which matter: repairing slots loses no keys here, but would in the real cluster.
     let opens = draft.project.files.is_some();
     let mut differs: Vec<String> = opens.then(|| word(lang, "paste-compose")).into_iter().collect();
@@ -20,8 +20,8 @@ pub fn draw(session: &Session) -> Option<Paste> {
     Some(Paste {
         given: draft.given.clone(),
         says: says.unwrap_or_else(|| Summary::nothing(lang)),
-        flaws: told(&draft.notes),
-        quarrels: told(&draft.quarrels),
+        flaws: messages(&draft.notes),
+        quarrels: messages(&draft.quarrels),
         differs,
         opens,
     })

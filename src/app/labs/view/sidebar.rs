@@ -148,12 +148,12 @@ fn pieces(line: &str, yaml: bool) -> Vec<(&'static str, String)> {
 }
 
 fn diagnostic_view(lang: Lang, diagnostic: &Diagnostic) -> DiagnosticView {
-    let told = diagnostic.localize(lang);
+    let localized = diagnostic.localize(lang);
     let file = diagnostic.at.file.to_string();
     DiagnosticView {
         severity: class(diagnostic.severity()),
-        says: told.says,
-        more: told.more.join(" "),
+        says: localized.says,
+        more: localized.more.join(" "),
         make: missing_path(diagnostic).map(|file| {
             let make = text(lang, "file-make", &[("name", file.as_str().into())]);
             (file, make)

@@ -401,27 +401,26 @@ impl Session {
     }
 
     /// Applies an edit to the teacher's exercise draft and saves the draft.
-    pub(crate) fn update_exercise_draft(&mut self, draw: AuthorMsg) {
-        self.change_draft(draw);
+    pub(crate) fn update_exercise_draft(&mut self, msg: AuthorMsg) {
+        self.change_draft(msg);
         if let Some(note) = self.draft.as_ref().map(ExerciseDraft::note) {
             self.effects.push(note);
         }
     }
 
-    fn change_draft(&mut self, draw: AuthorMsg) {
+    fn change_draft(&mut self, msg: AuthorMsg) {
         let life = self.run.as_ref().map_or(0, |run| run.instance_id());
         let Some(draft) =
-            self.draft.as_mut().filter(|own| own.life == life && draw != AuthorMsg::Anew)
+            self.draft.as_mut().filter(|own| own.life == life && msg != AuthorMsg::Anew)
         else {
-            let before =
-                self.draft.take().filter(|it| draw == AuthorMsg::Anew && !it.is_handed_out);
+            let before = self.draft.take().filter(|it| msg == AuthorMsg::Anew && !it.is_handed_out);
             let moment = self.run.as_ref().zip(self.recording());
             self.draft =
                 moment.map(|(run, it)| ExerciseDraft::new(run, it.to_short_link(), before));
             return self.show_dialog(Some(Dialog::Author));
         };
-        let (opens, hands_out) = (draw == AuthorMsg::Open, draw == AuthorMsg::HandOut);
-        draft.edit(draw, &mut self.effects);
+        let (opens, hands_out) = (msg == AuthorMsg::Open, msg == AuthorMsg::HandOut);
+        draft.edit(msg, &mut self.effects);
         if hands_out {
             let text = draft.text();
             self.classroom().hand_out_draft(&text);

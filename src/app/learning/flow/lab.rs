@@ -174,7 +174,7 @@ pub(crate) fn discard_unfinished(session: &mut Session, id: &str) {
 }
 
 fn remove(session: &mut Session, lab: LabId) {
-    session.shelf.parked_runs.retain(|away| away.spot.lab != lab);
+    session.shelf.parked_runs.retain(|parked| parked.spot.lab != lab);
     session.shelf.put(lab, None);
     session.persist_lab(lab);
 }

@@ -96,13 +96,13 @@ impl Session {
             self.page.dialog,
             Some(Dialog::Lessons | Dialog::Drill | Dialog::Exercise | Dialog::Desk | Dialog::Embed)
         );
-        let cued = self.pending_article.as_ref().is_some_and(|cue| !cue.lesson.is_empty());
+        let is_embedded = self.pending_article.as_ref().is_some_and(|it| !it.lesson.is_empty());
         let explains = self.question.is_some() || self.builder.steps().is_some();
         let is_pending = self.class.course_state.pending.is_some();
         let wanted = looks
             || self.desk.feedback.is_active()
             || is_pending
-            || cued
+            || is_embedded
             || explains
             || self.lesson_visit().is_some();
         let known = self.class.loaded_library.as_ref().map(|(lang, _)| *lang);

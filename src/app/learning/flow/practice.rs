@@ -66,10 +66,9 @@ impl Session {
     /// Handles a message of the practice dialog.
     pub(crate) fn practise(&mut self, step: DrillMsg) {
         let begins = matches!(step, DrillMsg::Begin(_));
-        let (practice, drilled) = (&mut self.practice, &mut self.practice_count);
+        let (practice, question_count) = (&mut self.practice, &mut self.practice_count);
         let question = &|topic, seed| question(topic, seed, self.page.lang);
-        DrillHandler { practice, question_count: drilled, date: self.shelf.date(), question }
-            .practise(step);
+        DrillHandler { practice, question_count, date: self.shelf.date(), question }.practise(step);
         if begins {
             self.show_dialog(Some(Dialog::Drill));
         }

@@ -13,12 +13,13 @@ use crate::protocol::internal::nodes::{MoveFormView, NodesMessage};
 use crate::say::{Lang, text};
 use crate::sim::World;
 
-pub(super) fn draw(verbs: &LayoutButtons<'_>, run: &Run, form: &MoveForm) -> MoveFormView {
-    let (lang, is_key_by_key) = (verbs.session.page.lang, verbs.session.nodes_panel.is_key_by_key);
+pub(super) fn draw(buttons: &LayoutButtons<'_>, run: &Run, form: &MoveForm) -> MoveFormView {
+    let (lang, is_key_by_key) =
+        (buttons.session.page.lang, buttons.session.nodes_panel.is_key_by_key);
     let transfer = form.transfer(run);
     let error = transfer.as_ref().err().copied();
-    let transfer = match verbs.blocker {
-        Some(blocker) => Err(blocker.text(verbs.session)),
+    let transfer = match buttons.blocker {
+        Some(blocker) => Err(blocker.text(buttons.session)),
         None => transfer.map_err(|error| error_text(lang, run, error)),
     };
     let commands =
@@ -36,7 +37,7 @@ pub(super) fn draw(verbs: &LayoutButtons<'_>, run: &Run, form: &MoveForm) -> Mov
         target: form.target,
         is_key_by_key,
         summary: transfer.map(|it| summary(lang, run, &it)),
-        submit: button(verbs.word("nodes-move"), message, commands.unwrap_or_default()),
+        submit: button(buttons.word("nodes-move"), message, commands.unwrap_or_default()),
     }
 }
 

@@ -21,26 +21,29 @@ use crate::sim::{Action, Place};
 
 /// The layout actions for one node, each with the section that allows it. Only Remove is offered without the Nodes tab.
 pub(crate) fn verbs(session: &Session, run: &Run, member: &Member) -> Vec<(Section, Button)> {
-    let (verbs, node) = (LayoutButtons::new(session), member.ix);
+    let (buttons, node) = (LayoutButtons::new(session), member.ix);
     let mut all = match member.myself().filter(|_| session.has_tab(ControlTab::Nodes)) {
         None => Vec::new(),
         Some(me) if member.is_alone() && me.slots.is_empty() => vec![
-            (Section::AddMaster, verbs.join(run, "nodes-join-master", node, Role::Master)),
-            (Section::AddReplica, verbs.join(run, "nodes-join-replica", node, Role::Replica(None))),
+            (Section::AddMaster, buttons.join(run, "nodes-join-master", node, Role::Master)),
+            (
+                Section::AddReplica,
+                buttons.join(run, "nodes-join-replica", node, Role::Replica(None)),
+            ),
         ],
         Some(me) if me.master.is_some() => {
             let hold =
                 Message::Nodes(NodesMessage::HoldReplica { replica: node, is_dragged: false });
             let hold = drag::targets(session, run, node).map(|_| hold);
-            vec![(Section::MoveReplica, button(verbs.word("nodes-move-replica"), hold, None))]
+            vec![(Section::MoveReplica, button(buttons.word("nodes-move-replica"), hold, None))]
         }
         Some(_) => vec![
-            (Section::AddReplica, verbs.add("nodes-add-replica", Role::Replica(Some(node)))),
-            (Section::MoveSlots, verbs.move_slots(Some(node))),
+            (Section::AddReplica, buttons.add("nodes-add-replica", Role::Replica(Some(node)))),
+            (Section::MoveSlots, buttons.move_slots(Some(node))),
         ],
     };
     if run.hides_removed() || member.answers() && member.has_met() {
-        all.push((Section::RemoveNode, verbs.remove(run, node)));
+        all.push((Section::RemoveNode, buttons.remove(run, node)));
     }
     all
 }

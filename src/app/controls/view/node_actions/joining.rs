@@ -40,18 +40,18 @@ pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
         panel.is_changing() || panel.change.is_some() && session.has_tab(ControlTab::Nodes);
     let (run, lang) = (session.run.as_ref().filter(|_| !has_panel)?, session.page.lang);
     // The Nodes panel has its own button to rebalance, and the diagnosis covers open slots.
-    let is_needed = |stand: JoinState| match stand {
+    let is_needed = |state: JoinState| match state {
         JoinState::Alone | JoinState::Meeting => true,
         JoinState::TooFewSlots { .. } => !session.has_tab(ControlTab::Nodes),
         JoinState::OpenSlot => false,
     };
     let added =
         members.0.iter().filter(|member| run.is_added(member.ix) && !was_removed(run, member));
-    let (member, stand) = added
-        .filter_map(|member| Some((member, stand(run, members, member)?)))
-        .filter(|(_, stand)| is_needed(*stand))
-        .min_by_key(|(_, stand)| *stand != JoinState::Alone)?;
-    let (says, slots, due) = match stand {
+    let (member, state) = added
+        .filter_map(|member| Some((member, join_state(run, members, member)?)))
+        .filter(|(_, state)| is_needed(*state))
+        .min_by_key(|(_, state)| *state != JoinState::Alone)?;
+    let (says, slots, due) = match state {
         JoinState::Alone => ("new-alone", 0, 0),
         JoinState::Meeting => ("new-met", 0, 0),
         JoinState::TooFewSlots { slots: 0, due } => ("new-empty", 0, due),
@@ -64,7 +64,7 @@ pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
         ("due", usize::from(due).into()),
     ];
     let mut actions = actions(lang, run, members, member);
-    actions.retain(|_| stand != JoinState::Meeting || !session.has_tab(ControlTab::Nodes));
+    actions.retain(|_| state != JoinState::Meeting || !session.has_tab(ControlTab::Nodes));
     Some(Advice { says: text(lang, says, &args), deeds: actions })
 }
 
@@ -82,11 +82,11 @@ pub(super) fn actions(
     members: &Members,
     member: &Member,
 ) -> Vec<NodeButton> {
-    let Some(stand) = stand(run, members, member) else { return Vec::new() };
-    let Some(door) = other_member(members, member) else { return Vec::new() };
+    let Some(state) = join_state(run, members, member) else { return Vec::new() };
+    let Some(contact) = other_member(members, member) else { return Vec::new() };
     let address = |member: &Member| address(run.world(), member.ix);
-    let (mine, theirs) = (address(member), address(door));
-    let why_not = match stand {
+    let (mine, theirs) = (address(member), address(contact));
+    let why_not = match state {
         JoinState::Meeting => Some("deed-why-not-met"),
         _ => run.busy().map(|_| "deed-why-busy"),
     };
@@ -98,10 +98,10 @@ pub(super) fn actions(
         command,
         danger: false,
     };
-    let manager = manager(run.world(), door.ix);
+    let manager = manager(run.world(), contact.ix);
     let add = format!("{manager} add-node {mine} {theirs}");
     let give = format!("{manager} rebalance {theirs} --cluster-use-empty-masters");
-    match stand {
+    match state {
         JoinState::Alone => vec![
             typed("deed-add-master", "deed-add-master-says", add.clone()),
             typed("deed-add-replica", "deed-add-replica-says", add + " --cluster-slave"),
@@ -112,7 +112,7 @@ pub(super) fn actions(
         JoinState::OpenSlot => {
             let fix = format!("{manager} fix {theirs}");
             let button = typed("deed-fix", "deed-fix-says", fix);
-            vec![match why_not_fixable(lang, run, door.ix) {
+            vec![match why_not_fixable(lang, run, contact.ix) {
                 Some(says) => NodeButton { says, msg: None, ..button },
                 None => button,
             }]
@@ -120,7 +120,7 @@ pub(super) fn actions(
     }
 }
 
-fn stand(run: &Run, members: &Members, member: &Member) -> Option<JoinState> {
+fn join_state(run: &Run, members: &Members, member: &Member) -> Option<JoinState> {
     other_member(members, member)?;
     let me = member.myself().filter(|me| member.answers() && me.flags.has(Flags::MASTER))?;
     if member.is_alone() {

@@ -142,7 +142,7 @@ impl UndoHistory {
     }
     /// The current toast. It lasts until it expires or the user does something else.
     pub fn toast(&self) -> Option<UndoToast> {
-        self.toast.map(|(said, _)| said)
+        self.toast.map(|(toast, _)| toast)
     }
     #[doc(hidden)]
     pub fn said(&self) -> Option<UndoToast> {
@@ -163,7 +163,7 @@ impl UndoHistory {
     /// Called when the cursor moves. Hides the toast about an unanswered command, which does not apply to another
     /// moment.
     pub(crate) fn on_cursor_moved(&mut self) {
-        self.toast = self.toast.filter(|(said, _)| *said != UndoToast::Asked);
+        self.toast = self.toast.filter(|(toast, _)| *toast != UndoToast::Asked);
     }
     /// Hides the toast.
     pub(crate) fn hide_toast(&mut self) {
@@ -183,7 +183,7 @@ impl UndoHistory {
     /// one that leads back from a command sent in the past. `tight` means that the window has little room.
     pub(crate) fn expire_toast(&mut self, date: u64, still: bool, tight: bool) {
         if still && (self.needs_time() || self.sent_command_in_past()) {
-            self.toast = self.toast.map(|(said, _)| (said, date));
+            self.toast = self.toast.map(|(toast, _)| (toast, date));
         }
         let long = if tight { SHORT_TOAST_MS } else { TOAST_MS };
         self.toast = self.toast.filter(|(_, since)| date < since + long);

@@ -24,26 +24,26 @@ const WRITE: &str = "set score 42";
 /// Builds the tour of the open lab, if it has its own.
 pub(super) fn draw(session: &Session) -> Option<StepsView> {
     let (run, Tour { lab, goals, done }) = (session.run.as_ref()?, session.lab_tour()?);
-    let words = TourText { lang: session.page.lang, session, run };
+    let texts = TourText { lang: session.page.lang, session, run };
     let steps: Vec<Step> =
-        goals.iter().enumerate().map(|(place, goal)| words.step(*goal, place.cmp(&done))).collect();
+        goals.iter().enumerate().map(|(place, goal)| texts.step(*goal, place.cmp(&done))).collect();
     let says = match done.checked_sub(1) {
-        None if words.is_as_described(goals[0]) => opening(lab).to_owned(),
+        None if texts.is_as_described(goals[0]) => opening(lab).to_owned(),
         None => "goal-changed".to_owned(),
-        Some(last) if goals[last] == Goal::TakeOver && words.is_recovering() => {
+        Some(last) if goals[last] == Goal::TakeOver && texts.is_recovering() => {
             "goal-take-over-waits".to_owned()
         }
-        Some(last) if !words.still_holds(goals[last]) => "goal-changed".to_owned(),
+        Some(last) if !texts.still_holds(goals[last]) => "goal-changed".to_owned(),
         Some(last) if goals[last] == Goal::OpenBus && !session.is_changed() => {
             "goal-join-waits".to_owned()
         }
-        Some(last) if goals[last] == Goal::Plan && words.is_creating_cluster() => {
+        Some(last) if goals[last] == Goal::Plan && texts.is_creating_cluster() => {
             "goal-agree-waits".to_owned()
         }
         Some(last) => format!("{}.news", id(goals[last])),
     };
     Some(StepsView {
-        says: rich::text(session.page.lang, &says, &words.args()),
+        says: rich::text(session.page.lang, &says, &texts.args()),
         news: 0 < done,
         nth: nth(session.page.lang, &steps),
         done: done == goals.len(),

@@ -212,8 +212,9 @@ fn here(session: &Session, term: &Term) -> Option<String> {
 /// The card's button: it seeks to the last moment of this run that shows the term, or else demonstrates the term.
 fn see(session: &Session, term: &Term) -> Option<(String, Msg)> {
     let run = session.run.as_ref()?;
-    let (lang, sight) = (session.page.lang, EXAMPLES.iter().find(|sight| sight.id == term.id)?);
-    match run.log().iter().rfind(|entry| (sight.seen)(entry)) {
+    let (lang, example) =
+        (session.page.lang, EXAMPLES.iter().find(|example| example.id == term.id)?);
+    match run.log().iter().rfind(|entry| (example.seen)(entry)) {
         Some(entry) if entry.at < run.zero() => {
             Some((word(lang, "term-go-boot"), Msg::Seek(entry.at)))
         }
@@ -221,7 +222,7 @@ fn see(session: &Session, term: &Term) -> Option<(String, Msg)> {
             let at = seconds(run.zero(), entry.at);
             Some((text(lang, "term-go", &[("at", at.into())]), Msg::Seek(entry.at)))
         }
-        None => sight.attempt.offer(lang, run),
+        None => example.attempt.offer(lang, run),
     }
 }
 
@@ -231,6 +232,6 @@ mod tests {
 
     #[test]
     fn every_term_can_be_seen() {
-        assert!(EXAMPLES.iter().map(|sight| sight.id).eq(TERMS.iter().map(|term| term.id)));
+        assert!(EXAMPLES.iter().map(|example| example.id).eq(TERMS.iter().map(|term| term.id)));
     }
 }

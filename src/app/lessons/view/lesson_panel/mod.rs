@@ -32,10 +32,10 @@ use prose::Prose;
 
 /// Builds the panel, if a lesson is open.
 pub fn draw(session: &Session) -> Option<ClassView> {
-    let draw = PanelBuilder::new(session)?;
-    let mut view = for_learner(&draw)?;
+    let builder = PanelBuilder::new(session)?;
+    let mut view = for_learner(&builder)?;
     if let Some(presentation) = &session.class.presentation {
-        draw.present(presentation, &mut view);
+        builder.present(presentation, &mut view);
     }
     Some(view)
 }

@@ -135,10 +135,10 @@ fn matrix(cluster: &LiveCluster<'_>) -> Diagram {
         diagram.targets.push(mark.target(at(MARGIN + name_width / 2.0, y + height / 2.0), DISC));
     }
     let bottom = HEADER + height * count as f64;
-    let (spread, end) = failure_timeline::draw(cluster, (left, right), bottom + 12.0)
+    let (timeline, end) = failure_timeline::draw(cluster, (left, right), bottom + 12.0)
         .filter(|(_, end)| !frame.is_lesson || *end < frame.height)
         .unwrap_or((Vec::new(), bottom));
-    diagram.shapes.extend(spread);
+    diagram.shapes.extend(timeline);
     Diagram { size: (right + 1.0, end + 2.0), ..diagram }
 }
 

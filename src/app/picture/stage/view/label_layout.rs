@@ -20,7 +20,7 @@ enum Obstacle {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct LabelLayout {
     size: (f64, f64),
-    things: Vec<Obstacle>,
+    obstacles: Vec<Obstacle>,
     lines: Vec<(Point, Point)>,
     /// The ring's centre, inner radius and outer radius.
     ring: (Point, f64, f64),
@@ -40,11 +40,11 @@ impl LabelLayout {
     }
     /// Reserves a disc that no label may cover.
     pub fn keep_disc(&mut self, at: Point, radius: f64) {
-        self.things.push(Obstacle::Disc(at, radius));
+        self.obstacles.push(Obstacle::Disc(at, radius));
     }
     /// Reserves an area that no label may cover.
     pub fn keep(&mut self, area: Area) {
-        self.things.push(Obstacle::Text(area));
+        self.obstacles.push(Obstacle::Text(area));
     }
     /// Adds a line that labels cover only if no other position is free.
     pub fn avoid(&mut self, from: Point, to: Point) {
@@ -56,15 +56,15 @@ impl LabelLayout {
     }
     /// Whether the area is inside the stage and covers no node and no other label.
     pub fn is_free(&self, area: &Area) -> bool {
-        let air = area.grown(LABEL_MARGIN);
-        let inside = 0.0 <= air.x
-            && 0.0 <= air.y
-            && air.x + air.width <= self.size.0
-            && air.y + air.height <= self.size.1;
+        let padded = area.grown(LABEL_MARGIN);
+        let inside = 0.0 <= padded.x
+            && 0.0 <= padded.y
+            && padded.x + padded.width <= self.size.0
+            && padded.y + padded.height <= self.size.1;
         inside
-            && !self.things.iter().any(|thing| match thing {
+            && !self.obstacles.iter().any(|obstacle| match obstacle {
                 Obstacle::Disc(at, radius) => area.is_nearer(*at, radius + LABEL_MARGIN),
-                Obstacle::Text(other) => air.meets(other),
+                Obstacle::Text(other) => padded.meets(other),
             })
     }
     /// Whether the area is nearer to the disc at `own` than to any other. Both its nearest point and its centre are
@@ -72,13 +72,13 @@ impl LabelLayout {
     fn is_beside(&self, area: &Area, own: Point) -> bool {
         /// How much nearer to the label's centre another disc may be, in pixels.
         const SLACK: f64 = 12.0;
-        let away = |thing: &Obstacle| match thing {
+        let away = |obstacle: &Obstacle| match obstacle {
             Obstacle::Disc(at, radius) => {
                 Some((*at, [area.distance(*at) - radius, area.middle().distance(*at) - radius]))
             }
             Obstacle::Text(_) => None,
         };
-        let discs = || self.things.iter().filter_map(away);
+        let discs = || self.obstacles.iter().filter_map(away);
         let Some((_, mine)) = discs().find(|(at, _)| at.distance(own) < 1.0) else { return true };
         let nearer = |other: [f64; 2]| mine[0] < other[0] && mine[1] < other[1] + SLACK;
         discs().all(|(at, other)| at.distance(own) < 1.0 || nearer(other))
@@ -87,7 +87,7 @@ impl LabelLayout {
     fn tail(&self, area: &Area, own: Point) -> Option<(Point, Point)> {
         /// The minimum length of a leader line, in pixels.
         const SEEN: f64 = 7.0;
-        let radius = self.things.iter().find_map(|thing| match thing {
+        let radius = self.obstacles.iter().find_map(|obstacle| match obstacle {
             Obstacle::Disc(at, radius) if at.distance(own) < 1.0 => Some(*radius),
             _ => None,
         })?;

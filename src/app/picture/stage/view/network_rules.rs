@@ -29,27 +29,27 @@ struct Partition {
 
 /// Builds the walls and their labels for all rules.
 pub(crate) fn draw(scene: &Scene<'_>, taken: &mut LabelLayout) -> Vec<Wall> {
-    let mut partings: Vec<Partition> = Vec::new();
+    let mut partitions: Vec<Partition> = Vec::new();
     let mut walls = Vec::new();
     for rule in &scene.cuts.rules {
         let Some(harm) = rule_effect(rule) else { continue };
-        match parting(&scene.cuts.servers, rule, harm) {
+        match partition(&scene.cuts.servers, rule, harm) {
             Some(new) => {
                 let same = |old: &&mut Partition| old.inside == new.inside && old.harm == new.harm;
-                match partings.iter_mut().find(same) {
+                match partitions.iter_mut().find(same) {
                     Some(old) => (old.out, old.into) = (old.out | new.out, old.into | new.into),
-                    None => partings.push(new),
+                    None => partitions.push(new),
                 }
             }
             None => walls.push(crossed(scene, rule, harm, taken)),
         }
     }
-    walls.extend(partings.iter().filter_map(|parting| wall(scene, parting, taken)));
+    walls.extend(partitions.iter().filter_map(|partition| wall(scene, partition, taken)));
     walls
 }
 
 /// The partition that a rule makes, if it separates some servers from all the others.
-fn parting(servers: &[ContainerIx], rule: &Rule, harm: WallKind) -> Option<Partition> {
+fn partition(servers: &[ContainerIx], rule: &Rule, harm: WallKind) -> Option<Partition> {
     let side = |group: &crate::sim::Group| -> Vec<bool> {
         servers.iter().map(|&ix| group.has(Place::Container(ix))).collect()
     };
@@ -142,57 +142,57 @@ fn says(scene: &Scene<'_>, side: &[usize], harm: WallKind, way: &str) -> String 
     text(scene.lang, id, &args)
 }
 
-fn wall(scene: &Scene<'_>, parting: &Partition, taken: &mut LabelLayout) -> Option<Wall> {
-    let fence = PartitionBoundary::new(scene.layout, &parting.inside, scene.size);
-    let longest = fence.lines.first()?;
-    for pair in fence.lines.iter().flat_map(|line| line.windows(2)) {
+fn wall(scene: &Scene<'_>, partition: &Partition, taken: &mut LabelLayout) -> Option<Wall> {
+    let boundary = PartitionBoundary::new(scene.layout, &partition.inside, scene.size);
+    let longest = boundary.lines.first()?;
+    for pair in boundary.lines.iter().flat_map(|line| line.windows(2)) {
         taken.avoid(pair[0], pair[1]);
     }
     let mut wall = Wall {
-        path: fence.lines.iter().map(|line| contour::smooth(line)).collect(),
-        lines: fence.lines.clone(),
-        rounds: fence.rounds(),
-        class: if parting.harm == WallKind::Stops { "wall stops" } else { "wall harms" },
+        path: boundary.lines.iter().map(|line| contour::smooth(line)).collect(),
+        lines: boundary.lines.clone(),
+        rounds: boundary.rounds(),
+        class: if partition.harm == WallKind::Stops { "wall stops" } else { "wall harms" },
         crosses: Vec::new(),
         arrows: Vec::new(),
         labels: Vec::new(),
         says: {
-            let inside = |place: &usize| parting.inside[*place];
-            let side: Vec<usize> = (0..parting.inside.len()).filter(inside).collect();
-            let way = match (parting.out, parting.into) {
+            let inside = |place: &usize| partition.inside[*place];
+            let side: Vec<usize> = (0..partition.inside.len()).filter(inside).collect();
+            let way = match (partition.out, partition.into) {
                 (true, false) => "out",
                 (false, true) => "in",
                 _ => "both",
             };
-            says(scene, &side, parting.harm, way)
+            says(scene, &side, partition.harm, way)
         },
         tip_at: scene.tip_at(longest[longest.len() / 2], 8.0),
     };
-    signs(scene, parting, &fence, taken, &mut wall);
+    signs(scene, partition, &boundary, taken, &mut wall);
     Some(wall)
 }
 
 /// Adds arrows and labels for what the wall lets through and what it blocks, where there is room.
 fn signs(
     scene: &Scene<'_>,
-    parting: &Partition,
-    fence: &PartitionBoundary<'_>,
+    partition: &Partition,
+    boundary: &PartitionBoundary<'_>,
     taken: &mut LabelLayout,
     wall: &mut Wall,
 ) {
     let lang = scene.lang;
-    if parting.harm == WallKind::Stops && parting.out && parting.into {
+    if partition.harm == WallKind::Stops && partition.out && partition.into {
         return;
     }
-    let mut spots = places(scene, fence);
-    if let Some(words) = effect_label(scene, parting.harm) {
+    let mut spots = places(scene, boundary);
+    if let Some(words) = effect_label(scene, partition.harm) {
         let label = LabelWords::new(vec![LabelLine::new(words, Typeface::SmallBold, "")]);
         wall.labels.extend(spots.find_map(|(at, _)| taken.place(&label, &beside(at, 10.0))));
         return;
     }
     for (stopped, outward, ids) in [
-        (parting.out, true, ["wall-out-open", "wall-out-closed"]),
-        (parting.into, false, ["wall-into-open", "wall-into-closed"]),
+        (partition.out, true, ["wall-out-open", "wall-out-closed"]),
+        (partition.into, false, ["wall-into-open", "wall-into-closed"]),
     ] {
         let Some((at, inner)) = spots.next() else { return };
         let (start, end) = (at.toward(inner, 1.0), at.toward(inner, -1.0));
@@ -218,9 +218,9 @@ fn signs(
 /// They are at least 40 pixels apart, starting from the middle of the wall.
 fn places(
     scene: &Scene<'_>,
-    fence: &PartitionBoundary<'_>,
+    boundary: &PartitionBoundary<'_>,
 ) -> impl Iterator<Item = (Point, Point)> {
-    let (half, line) = (fence.room(), fence.lines.first().map_or(&[][..], Vec::as_slice));
+    let (half, line) = (boundary.room(), boundary.lines.first().map_or(&[][..], Vec::as_slice));
     let ring = scene.layout.ring;
     let clear = |at: &Point| {
         let far = |seat: &Seat| seat.radius + half * 0.8 < seat.at.distance(*at);
@@ -240,7 +240,7 @@ fn places(
         let length = side.x.hypot(side.y).max(0.1);
         let aside =
             |by: f64| Point { x: at.x + side.x / length * by, y: at.y + side.y / length * by };
-        found.push((at, aside(if fence.holds(aside(half / 2.0)) { half } else { -half })));
+        found.push((at, aside(if boundary.holds(aside(half / 2.0)) { half } else { -half })));
     }
     found.into_iter()
 }

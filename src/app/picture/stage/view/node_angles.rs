@@ -132,8 +132,8 @@ fn masters(parts: &[FutureRole]) -> Vec<(f64, usize)> {
 /// The closest non-decreasing sequence (isotonic regression): values that would decrease are replaced by their mean.
 fn isotonic_regression(requested: &[f64]) -> Vec<f64> {
     let mut runs: Vec<(f64, usize)> = Vec::new();
-    for &effect in requested {
-        runs.push((effect, 1));
+    for &value in requested {
+        runs.push((value, 1));
         while let [.., (a, n), (b, m)] = runs[..]
             && b < a
         {

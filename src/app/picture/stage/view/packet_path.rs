@@ -30,37 +30,37 @@ impl PacketPath {
     pub fn trimmed(self, at_start: f64, at_end: f64) -> PacketPath {
         match self {
             PacketPath::Bent(chord) => PacketPath::Bent(chord.trimmed(at_start, at_end)),
-            PacketPath::Led(trail) => PacketPath::Led(trail.trimmed(at_start, at_end)),
+            PacketPath::Led(polyline) => PacketPath::Led(polyline.trimmed(at_start, at_end)),
         }
     }
     /// The point at the fraction `share` of the path.
     pub fn at(&self, share: f64) -> Point {
         match self {
             PacketPath::Bent(chord) => chord.at(share),
-            PacketPath::Led(trail) => trail.place(share).0,
+            PacketPath::Led(polyline) => polyline.place(share).0,
         }
     }
     /// The direction at the fraction `share` of the path, in degrees clockwise from the right.
     pub fn turn(&self, share: f64) -> f64 {
         match self {
             PacketPath::Bent(chord) => chord.turn(share),
-            PacketPath::Led(trail) => trail.turn(share),
+            PacketPath::Led(polyline) => polyline.turn(share),
         }
     }
     /// The SVG path data of the whole path.
     pub fn path(&self) -> String {
         match self {
             PacketPath::Bent(chord) => chord.path(),
-            PacketPath::Led(trail) => line(&trail.points),
+            PacketPath::Led(polyline) => line(&polyline.points),
         }
     }
     /// The SVG path data of the parts before and after the fraction `share`.
     pub fn split(&self, share: f64) -> (String, String) {
         match self {
             PacketPath::Bent(chord) => chord.split(share),
-            PacketPath::Led(trail) => {
-                let (here, next) = trail.place(share);
-                let (behind, ahead) = trail.points.split_at(next);
+            PacketPath::Led(polyline) => {
+                let (here, next) = polyline.place(share);
+                let (behind, ahead) = polyline.points.split_at(next);
                 (line(&[behind, &[here]].concat()), line(&[&[here], ahead].concat()))
             }
         }
@@ -70,7 +70,7 @@ impl PacketPath {
 impl Polyline {
     /// A polyline through these points, of which there must be at least two.
     pub fn new(points: Vec<Point>) -> Polyline {
-        debug_assert!(2 <= points.len(), "a way has two ends");
+        debug_assert!(2 <= points.len(), "a polyline has two ends");
         Polyline { points }
     }
 
@@ -121,7 +121,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_trail_is_walked_evenly_and_parted_where_one_stands() {
+    fn a_polyline_is_measured_by_length_and_split_at_the_packet() {
         let at = |x, y| Point { x, y };
         let way =
             PacketPath::Led(Polyline::new(vec![at(0.0, 0.0), at(100.0, 0.0), at(100.0, 100.0)]));

@@ -121,16 +121,16 @@ fn says(scene: &Scene<'_>, run: &OwnedSlots, service: ArcService) -> String {
 fn migration_arcs(scene: &Scene<'_>, taken: &mut LabelLayout) -> (Vec<MigrationArc>, Vec<Label>) {
     let ring = &scene.layout.ring;
     let mut labels = Vec::new();
-    let mut way = |trip: &MigratingRange| {
-        let (from, to) = (angle_of(trip.first), angle_of(trip.last + 1));
+    let mut way = |range: &MigratingRange| {
+        let (from, to) = (angle_of(range.first), angle_of(range.last + 1));
         let middle = (from + to) / 2.0;
         let name = |place: usize| Arg::from(scene.members.0[place].name.as_str());
         let args = [
-            ("first", Arg::from(u64::from(trip.first))),
-            ("last", u64::from(trip.last).into()),
-            ("count", u64::from(trip.last - trip.first + 1).into()),
-            ("from", name(trip.from)),
-            ("to", name(trip.to)),
+            ("first", Arg::from(u64::from(range.first))),
+            ("last", u64::from(range.last).into()),
+            ("count", u64::from(range.last - range.first + 1).into()),
+            ("from", name(range.from)),
+            ("to", name(range.to)),
         ];
         let line = LabelLine::new(text(scene.lang, "way-to", &args), Typeface::SmallBold, "");
         labels.extend(
@@ -138,7 +138,7 @@ fn migration_arcs(scene: &Scene<'_>, taken: &mut LabelLayout) -> (Vec<MigrationA
         );
         let (from, to) = (from.min(middle - 0.5), to.max(middle + 0.5));
         MigrationArc {
-            hue: slot_owners::hue(scene.shards[trip.to]),
+            hue: slot_owners::hue(scene.shards[range.to]),
             path: geometry::arc(ring.center, ring.radius + ring.band / 2.0 + 3.0, from, to),
             says: text(scene.lang, "way-to-says", &args),
             tip_at: scene.tip_at(ring.center.polar(middle, ring.radius), ring.band / 2.0),

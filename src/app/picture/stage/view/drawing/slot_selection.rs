@@ -20,9 +20,9 @@ use crate::shapes::spec::ContainerIx;
 const HEIGHT: f64 = 300.0;
 
 pub(super) fn draw(scene: &Scene<'_>) -> Option<SlotSelectionView> {
-    let hand = scene.hand?;
+    let selection = scene.hand?;
     let ring = &scene.layout.ring;
-    let (first, last) = hand.slots;
+    let (first, last) = selection.slots;
     let (from, to) = (angle_of(first), angle_of(last + 1));
     // One slot is thinner than a line.
     let middle = (from + to) / 2.0;
@@ -32,70 +32,74 @@ pub(super) fn draw(scene: &Scene<'_>) -> Option<SlotSelectionView> {
     let at = ring.center.polar(middle, ring.radius);
     Some(SlotSelectionView {
         path: geometry::band(ring.center, ring.radius, half, (from, to)),
-        says: says(scene, hand),
-        card: (!hand.carried).then(|| card(scene, hand, at)),
+        says: says(scene, selection),
+        card: (!selection.carried).then(|| card(scene, selection, at)),
     })
 }
 
 /// The title of the selection: a range such as `Slots 2400–2899`, or the key's name.
-fn title(scene: &Scene<'_>, hand: &SlotSelection) -> String {
-    let (first, last) = hand.slots;
+fn title(scene: &Scene<'_>, selection: &SlotSelection) -> String {
+    let (first, last) = selection.slots;
     let args = [
         ("first", Arg::from(u64::from(first))),
         ("last", u64::from(last).into()),
         ("count", u64::from(last - first + 1).into()),
     ];
-    hand.key.clone().unwrap_or_else(|| text(scene.lang, "hand-slots", &args))
+    selection.key.clone().unwrap_or_else(|| text(scene.lang, "hand-slots", &args))
 }
 
 fn name(scene: &Scene<'_>, ix: ContainerIx) -> String {
     scene.members.get(ix).map(|member| member.name.clone()).unwrap_or_default()
 }
 
-fn says(scene: &Scene<'_>, hand: &SlotSelection) -> String {
-    let what = title(scene, hand);
-    match hand.over {
+fn says(scene: &Scene<'_>, selection: &SlotSelection) -> String {
+    let what = title(scene, selection);
+    match selection.over {
         Some(to) => format!("{what} → {}", name(scene, to)),
-        None if hand.takers.is_empty() => why_not(scene, hand),
+        None if selection.takers.is_empty() => why_not(scene, selection),
         None => text(scene.lang, "hand-drop", &[("what", what.into())]),
     }
 }
 
-fn why_not(scene: &Scene<'_>, hand: &SlotSelection) -> String {
-    match hand.owner {
+fn why_not(scene: &Scene<'_>, selection: &SlotSelection) -> String {
+    match selection.owner {
         Some(_) => word(scene.lang, "hand-no-taker"),
         None => word(scene.lang, "hand-no-owner"),
     }
 }
 
-fn card(scene: &Scene<'_>, hand: &SlotSelection, at: Point) -> MoveCard {
+fn card(scene: &Scene<'_>, selection: &SlotSelection, at: Point) -> MoveCard {
     let lang = scene.lang;
-    let (first, last) = hand.slots;
-    let owner = hand.owner.map(|ix| name(scene, ix)).unwrap_or_default();
+    let (first, last) = selection.slots;
+    let owner = selection.owner.map(|ix| name(scene, ix)).unwrap_or_default();
     let args = [
         ("owner", Arg::from(owner)),
         ("slot", u64::from(first).into()),
-        ("first", u64::from(hand.run.0).into()),
-        ("last", u64::from(hand.run.1).into()),
+        ("first", u64::from(selection.run.0).into()),
+        ("last", u64::from(selection.run.1).into()),
     ];
-    let sub = if hand.key.is_some() { "hand-key-of" } else { "hand-part-of" };
-    let all = hand.slots == hand.run;
+    let sub = if selection.key.is_some() { "hand-key-of" } else { "hand-part-of" };
+    let all = selection.slots == selection.run;
     let much = |chosen: bool, count: u16| {
         let label = text(lang, "hand-count", &[("count", u64::from(count).into())]);
         (label, chosen == all, Msg::Slots(SlotsMsg::All(chosen)))
     };
-    let whole = hand.run.1 - hand.run.0 + 1;
+    let whole = selection.run.1 - selection.run.0 + 1;
     MoveCard {
-        title: title(scene, hand),
-        key: hand.key.clone(),
-        sub: if hand.owner.is_some() { text(lang, sub, &args) } else { String::new() },
-        says: if hand.takers.is_empty() { why_not(scene, hand) } else { word(lang, "hand-says") },
-        takers: hand
+        title: title(scene, selection),
+        key: selection.key.clone(),
+        sub: if selection.owner.is_some() { text(lang, sub, &args) } else { String::new() },
+        says: if selection.takers.is_empty() {
+            why_not(scene, selection)
+        } else {
+            word(lang, "hand-says")
+        },
+        takers: selection
             .takers
             .iter()
             .map(|&to| (name(scene, to), Msg::MoveSlots { first, last, to }))
             .collect(),
-        much: if hand.is_part() && !hand.takers.is_empty() {
+        much: if selection.is_part() && !selection.takers.is_empty() {
             vec![much(false, DEFAULT_SELECTION_SIZE), much(true, whole)]
         } else {
             Vec::new()

@@ -15,11 +15,11 @@ use crate::app::view::text_width::Typeface;
 /// Provides the texts for a packet.
 pub trait Speech {
     /// The packet's kind, sender and receiver.
-    fn title(&self, sight: &VisiblePacket) -> String;
+    fn title(&self, packet: &VisiblePacket) -> String;
     /// An explanation of the packet's kind.
-    fn means(&self, sight: &VisiblePacket) -> String;
+    fn means(&self, packet: &VisiblePacket) -> String;
     /// The caption's two lines: the message and its effect. `None` for routine packets.
-    fn words(&self, sight: &VisiblePacket, arrived: bool) -> Option<[String; 2]>;
+    fn words(&self, packet: &VisiblePacket, arrived: bool) -> Option<[String; 2]>;
 }
 
 /// The maximum number of captions at a time.
@@ -28,38 +28,39 @@ const MAX_CAPTIONS: usize = 6;
 /// The captions of the packets in flight and of those that have arrived, the most important first.
 pub(super) fn place_captions(
     (flying, arrived): (&[VisiblePacket], &[VisiblePacket]),
-    ground: PacketRouter<'_>,
+    router: PacketRouter<'_>,
     speech: &dyn Speech,
 ) -> Vec<PacketCaption> {
-    let flying = flying.iter().map(|sight| (sight, false));
-    let sights = flying.chain(arrived.iter().map(|sight| (sight, true)));
-    let loud: Vec<(&VisiblePacket, bool)> =
-        sights.filter(|(sight, _)| sight.glyph.is_important()).collect();
-    if loud.is_empty() {
+    let flying = flying.iter().map(|packet| (packet, false));
+    let packets = flying.chain(arrived.iter().map(|packet| (packet, true)));
+    let important: Vec<(&VisiblePacket, bool)> =
+        packets.filter(|(packet, _)| packet.glyph.is_important()).collect();
+    if important.is_empty() {
         return Vec::new();
     }
-    let (center, mut desk) = (ground.center, ground.desk.clone());
-    for (sight, _) in &loud {
-        let way = way(sight, ground);
+    let (center, mut layout) = (router.center, router.desk.clone());
+    for (packet, _) in &important {
+        let way = way(packet, router);
         let at = |nth: u32| way.at(f64::from(nth) / 6.0);
-        (0..6).for_each(|nth| desk.avoid(at(nth), at(nth + 1)));
+        (0..6).for_each(|nth| layout.avoid(at(nth), at(nth + 1)));
     }
     let mut all: Vec<PacketCaption> = Vec::new();
-    for (sight, past) in loud {
-        let key = (sight.ends.0, sight.glyph);
+    for (packet, past) in important {
+        let key = (packet.ends.0, packet.glyph);
         if all.len() == MAX_CAPTIONS || all.iter().any(|said| said.key == key) {
             continue;
         }
-        let Some([says, more]) = speech.words(sight, past) else { continue };
+        let Some([says, more]) = speech.words(packet, past) else { continue };
         let lines = vec![
             LabelLine::new(says, Typeface::Bold, ""),
             LabelLine::new(more, Typeface::Small, "sec"),
         ];
-        let words = LabelWords::new(lines).beside(sight.from.0).without_overlap();
+        let words = LabelWords::new(lines).beside(packet.from.0).without_overlap();
         // Close to the disc, or beyond what is drawn around it.
-        let (at, radius) = sight.from;
+        let (at, radius) = packet.from;
         let spots = [around(at, radius, center), around(at, radius + 14.0, center)].concat();
-        let label = desk.place(&words, &spots).or_else(|| desk.place(&words.shorter()?, &spots));
+        let label =
+            layout.place(&words, &spots).or_else(|| layout.place(&words.shorter()?, &spots));
         all.extend(label.map(|label| PacketCaption { key, label, past }));
     }
     all

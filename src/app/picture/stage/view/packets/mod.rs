@@ -50,53 +50,53 @@ const MAX_IN_FLIGHT: usize = 64;
 const MAX_GHOSTS: usize = 28;
 
 /// Draws the packets in flight and those that have arrived. If `still` is set, nothing may move, so a packet in flight
-/// is an arrow with its symbol halfway. Captions avoid the areas that `ground` marks as occupied.
+/// is an arrow with its symbol halfway. Captions avoid the areas that `router` marks as occupied.
 pub fn draw(
     mut flying: Vec<VisiblePacket>,
     mut arrived: Vec<VisiblePacket>,
-    ground: PacketRouter<'_>,
+    router: PacketRouter<'_>,
     still: bool,
     speech: &dyn Speech,
 ) -> Packets {
-    for (sights, most) in [(&mut flying, MAX_IN_FLIGHT), (&mut arrived, MAX_GHOSTS)] {
-        sights.arrange_by(|sight| (sight.glyph.rank(), std::cmp::Reverse(sight.id)));
-        sights.truncate(most);
+    for (packets, most) in [(&mut flying, MAX_IN_FLIGHT), (&mut arrived, MAX_GHOSTS)] {
+        packets.arrange_by(|packet| (packet.glyph.rank(), std::cmp::Reverse(packet.id)));
+        packets.truncate(most);
     }
     let mut flights: Vec<Flight> = flying
         .iter()
-        .map(|sight| if still { arrow(sight, ground) } else { flight(sight, ground) })
+        .map(|packet| if still { arrow(packet, router) } else { flight(packet, router) })
         .collect();
-    let mut ghosts: Vec<Ghost> = arrived.iter().map(|sight| ghost(sight, ground)).collect();
-    for (flight, sight) in flights.iter_mut().zip(&flying) {
-        flight.title = speech.title(sight);
-        flight.means = speech.means(sight);
+    let mut ghosts: Vec<Ghost> = arrived.iter().map(|packet| ghost(packet, router)).collect();
+    for (flight, packet) in flights.iter_mut().zip(&flying) {
+        flight.title = speech.title(packet);
+        flight.means = speech.means(packet);
     }
-    for (ghost, sight) in ghosts.iter_mut().zip(&arrived) {
-        ghost.title = speech.title(sight);
+    for (ghost, packet) in ghosts.iter_mut().zip(&arrived) {
+        ghost.title = speech.title(packet);
     }
-    let said = captions::place_captions((&flying, &arrived), ground, speech);
+    let said = captions::place_captions((&flying, &arrived), router, speech);
     Packets { flights, ghosts, said, resting: false }
 }
 
 /// The path of a packet, from the edge of one disc to the other.
-pub(crate) fn way(sight: &VisiblePacket, ground: PacketRouter<'_>) -> PacketPath {
-    let clear = if sight.glyph.is_routine() { 5.0 } else { 12.0 };
-    ground.way(sight.from.0, sight.to.0).trimmed(sight.from.1 + clear, sight.to.1 + clear)
+pub(crate) fn way(packet: &VisiblePacket, router: PacketRouter<'_>) -> PacketPath {
+    let clear = if packet.glyph.is_routine() { 5.0 } else { 12.0 };
+    router.way(packet.from.0, packet.to.0).trimmed(packet.from.1 + clear, packet.to.1 + clear)
 }
 
 fn turn(glyph: Glyph, way: &PacketPath, share: f64) -> f64 {
     if glyph.points() { way.turn(share) } else { 0.0 }
 }
 
-fn flight(sight: &VisiblePacket, ground: PacketRouter<'_>) -> Flight {
-    let way = way(sight, ground);
-    let at = way.at(sight.done);
-    let (behind, ahead) = way.split(sight.done);
+fn flight(packet: &VisiblePacket, router: PacketRouter<'_>) -> Flight {
+    let way = way(packet, router);
+    let at = way.at(packet.done);
+    let (behind, ahead) = way.split(packet.done);
     Flight {
-        id: sight.id,
-        glyph: sight.glyph,
+        id: packet.id,
+        glyph: packet.glyph,
         at,
-        turn: turn(sight.glyph, &way, sight.done),
+        turn: turn(packet.glyph, &way, packet.done),
         behind,
         ahead,
         tip: None,
@@ -107,15 +107,15 @@ fn flight(sight: &VisiblePacket, ground: PacketRouter<'_>) -> Flight {
     }
 }
 
-fn arrow(sight: &VisiblePacket, ground: PacketRouter<'_>) -> Flight {
-    let way = way(sight, ground);
+fn arrow(packet: &VisiblePacket, router: PacketRouter<'_>) -> Flight {
+    let way = way(packet, router);
     let tip = format!("{} rotate({:.0})", way.at(1.0).translate(), way.turn(1.0));
     let at = way.at(0.5);
     Flight {
-        id: sight.id,
-        glyph: sight.glyph,
+        id: packet.id,
+        glyph: packet.glyph,
         at,
-        turn: turn(sight.glyph, &way, 0.5),
+        turn: turn(packet.glyph, &way, 0.5),
         behind: way.path(),
         ahead: String::new(),
         tip: Some(tip),
@@ -126,19 +126,19 @@ fn arrow(sight: &VisiblePacket, ground: PacketRouter<'_>) -> Flight {
     }
 }
 
-fn ghost(sight: &VisiblePacket, ground: PacketRouter<'_>) -> Ghost {
-    let way = way(sight, ground);
+fn ghost(packet: &VisiblePacket, router: PacketRouter<'_>) -> Ghost {
+    let way = way(packet, router);
     // A packet that a partition dropped ends at the wall.
-    let share = if sight.held { ground.stop(&way).unwrap_or(sight.done) } else { 1.0 };
+    let share = if packet.held { router.stop(&way).unwrap_or(packet.done) } else { 1.0 };
     let at = way.at(share);
     Ghost {
-        key: (sight.id, sight.ended),
-        glyph: sight.glyph,
+        key: (packet.id, packet.ended),
+        glyph: packet.glyph,
         at,
-        turn: turn(sight.glyph, &way, share),
-        trail: if sight.held { way.split(share).0 } else { way.path() },
-        held: sight.held,
-        trail_class: match (sight.glyph.is_important(), sight.bad) {
+        turn: turn(packet.glyph, &way, share),
+        trail: if packet.held { way.split(share).0 } else { way.path() },
+        held: packet.held,
+        trail_class: match (packet.glyph.is_important(), packet.bad) {
             (true, _) => "trail loud",
             (false, true) => "trail error",
             (false, false) => "trail",
@@ -164,19 +164,19 @@ mod tests {
         fn means(&self, _: &VisiblePacket) -> String {
             String::new()
         }
-        fn words(&self, sight: &VisiblePacket, _: bool) -> Option<[String; 2]> {
-            sight.glyph.words().map(|[says, more, _]| [says.to_owned(), more.to_owned()])
+        fn words(&self, packet: &VisiblePacket, _: bool) -> Option<[String; 2]> {
+            packet.glyph.words().map(|[says, more, _]| [says.to_owned(), more.to_owned()])
         }
     }
 
-    fn desk() -> LabelLayout {
+    fn layout() -> LabelLayout {
         LabelLayout::new(600.0, 600.0)
     }
 
     #[test]
     fn votes_outrank_gossip_when_there_is_no_room() {
         let at = |x| (Point { x, y: 0.0 }, 10.0);
-        let sight = |id, glyph| VisiblePacket {
+        let packet = |id, glyph| VisiblePacket {
             id,
             glyph,
             ends: HERE,
@@ -188,13 +188,13 @@ mod tests {
             held: false,
             ended: 0,
         };
-        let mut flying: Vec<VisiblePacket> = (0..100).map(|id| sight(id, Glyph::Ping)).collect();
-        flying.push(sight(100, Glyph::AuthAck));
+        let mut flying: Vec<VisiblePacket> = (0..100).map(|id| packet(id, Glyph::Ping)).collect();
+        flying.push(packet(100, Glyph::AuthAck));
         let center = Point { x: 50.0, y: 50.0 };
         let drawn = draw(
             flying,
             Vec::new(),
-            PacketRouter { center, walls: &[], desk: &desk() },
+            PacketRouter { center, walls: &[], desk: &layout() },
             false,
             &Plain,
         );
@@ -203,9 +203,9 @@ mod tests {
     }
 
     #[test]
-    fn where_nothing_may_move_a_packet_is_an_arrow_that_stands() {
+    fn with_reduced_motion_a_packet_is_a_static_arrow() {
         let at = |x| (Point { x, y: 0.0 }, 10.0);
-        let sight = |done| VisiblePacket {
+        let packet = |done| VisiblePacket {
             id: 1,
             glyph: Glyph::AuthAck,
             ends: HERE,
@@ -220,9 +220,9 @@ mod tests {
         let center = Point { x: 50.0, y: 50.0 };
         let stand = |done| {
             draw(
-                vec![sight(done)],
+                vec![packet(done)],
                 Vec::new(),
-                PacketRouter { center, walls: &[], desk: &desk() },
+                PacketRouter { center, walls: &[], desk: &layout() },
                 true,
                 &Plain,
             )
@@ -233,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn a_message_to_many_has_its_words_once_beside_its_sender() {
+    fn a_broadcast_has_one_caption_beside_its_sender() {
         let sender = (Point { x: 300.0, y: 200.0 }, 24.0);
         let request = |id: u64| VisiblePacket {
             id,
@@ -252,7 +252,7 @@ mod tests {
         let drawn = draw(
             flying,
             arrived,
-            PacketRouter { center, walls: &[], desk: &desk() },
+            PacketRouter { center, walls: &[], desk: &layout() },
             false,
             &Plain,
         );
