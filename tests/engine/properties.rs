@@ -53,8 +53,9 @@ fn no_acknowledged_write_is_lost_by_kills_that_replicas_were_ready_for() {
 fn the_later_versions_keep_the_rules_and_converge() {
     for &profile in &Profile::ALL[1..] {
         let chaos = (0..seeds::count(100)).filter_map(|n| chaos::run_on(profile, n));
-        let load =
-            |blows| (0..seeds::count(10)).filter_map(move |n| workload::run(profile, n, blows));
+        let load = |disruption| {
+            (0..seeds::count(10)).filter_map(move |n| workload::run(profile, n, disruption))
+        };
         let broken: Vec<String> = chaos
             .chain(load(Disruption::FailoversOrReshards))
             .chain(load(Disruption::Kills))

@@ -6,11 +6,11 @@ use std::thread::sleep;
 use std::time::Duration;
 
 /// How many times to try to connect, 100 ms apart.
-const WAIT_TIMEOUT: usize = 200;
+const MAX_TRIES: usize = 200;
 
 /// Connects to a loopback port, retrying until the server listens.
 pub(crate) fn connect(port: u16, read_timeout: Duration) -> TcpStream {
-    for _ in 0..WAIT_TIMEOUT {
+    for _ in 0..MAX_TRIES {
         if let Ok(stream) = TcpStream::connect(("127.0.0.1", port)) {
             stream.set_nodelay(true).expect("a TCP option");
             stream.set_read_timeout(Some(read_timeout)).expect("a TCP option");

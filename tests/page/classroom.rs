@@ -300,9 +300,9 @@ fn marks_are_the_same_whoever_helps_and_whatever_is_lost_on_the_way() {
         session.desk.marks.clone()
     };
     let elsewhere = |session: &mut Session| {
-        let lent: GradingJob =
+        let job: GradingJob =
             protocol::unpack(&protocol::pack(&session.desk.take_grading_job().expect("many wait")));
-        protocol::pack(&lent.grade())
+        protocol::pack(&job.grade())
     };
     let mut session = Browser::new().load();
     fill(&mut session, 0);

@@ -51,7 +51,7 @@ fn writes(target: Target) -> FailureSpec {
     }
 }
 
-fn first_cross(world: &World, spec: &FailureSpec, slice: u32) -> Option<FailureResult> {
+fn first_failure(world: &World, spec: &FailureSpec, slice: u32) -> Option<FailureResult> {
     let mut test = FailureTest::new(world, &hosts(world), spec);
     while !test.is_done() && test.first_failure().is_none() {
         test.advance(slice);
@@ -60,7 +60,7 @@ fn first_cross(world: &World, spec: &FailureSpec, slice: u32) -> Option<FailureR
 }
 
 fn reason(line: &str, spec: &FailureSpec) -> Option<Reason> {
-    Some(first_cross(&built(line, 1), spec, u32::MAX)?.reason)
+    Some(first_failure(&built(line, 1), spec, u32::MAX)?.reason)
 }
 
 #[test]
@@ -147,8 +147,8 @@ fn each_failure_has_a_verdict_and_a_cross_has_its_cause() {
 fn a_result_does_not_depend_on_slices_and_its_actions_replay_it() {
     for spec in [bad_day(), writes(Target::Master)] {
         let mut world = built(SIX, 1);
-        let result = first_cross(&world, &spec, u32::MAX).expect("a cross");
-        assert_eq!(first_cross(&world, &spec, 7).as_ref(), Some(&result));
+        let result = first_failure(&world, &spec, u32::MAX).expect("a failure");
+        assert_eq!(first_failure(&world, &spec, 7).as_ref(), Some(&result));
         for (at, action) in &result.actions {
             world.run_until(*at, &mut ());
             world.apply(action, &mut ()).expect("it was possible");
@@ -237,8 +237,9 @@ fn a_failover_to_a_replica_that_lacks_a_key_is_a_cross() {
         world.apply(&action, &mut ()).expect("it runs");
     }
     world.run_until(world.now() + Millis(100), &mut ());
-    let cross = first_cross(&world, &failures(&[(Target::Master, FailureKind::Loss)]), u32::MAX);
-    assert_eq!(cross.map(|it| it.reason), Some(Reason::LostKeys(1)));
+    let failure =
+        first_failure(&world, &failures(&[(Target::Master, FailureKind::Loss)]), u32::MAX);
+    assert_eq!(failure.map(|it| it.reason), Some(Reason::LostKeys(1)));
 }
 
 /// `SLOTLAB_SEEDS=200` tries more.

@@ -238,13 +238,13 @@ fn packets_cross_the_wall_once_or_not_at_all() {
             }
             session.update(Msg::Partition(PartitionMsg::Cut));
             let view::View { stage, taken, .. } = view::of(&session);
-            let (center, walls, classroom) = (stage.ring.center, &stage.walls, &taken);
-            let ground = PacketRouter { center, walls, desk: classroom };
+            let (center, walls) = (stage.ring.center, &stage.walls);
+            let router = PacketRouter { center, walls, desk: &taken };
             let pairs = (0..6).flat_map(|one| (0..6).map(move |other| (one, other)));
             for (one, other) in pairs.filter(|(one, other)| one != other) {
-                let way = ground.way(stage.seats[one].1, stage.seats[other].1);
+                let way = router.way(stage.seats[one].1, stage.seats[other].1);
                 let parted = is_behind(one) != is_behind(other);
-                let crossed = ground.crossings(&way);
+                let crossed = router.crossings(&way);
                 assert_eq!(crossed, usize::from(parted), "{size:?} {behind:06b} {one} to {other}");
             }
             session.update(Msg::Partition(PartitionMsg::Heal));

@@ -41,8 +41,8 @@ const AVOIDED_WORDS: &[(&str, &str)] = &[
 #[test]
 fn words_over_which_people_stumbled_do_not_come_back() {
     let locales = texts(Path::new("www/locales"), ".ftl");
-    for (stumbled, better) in AVOIDED_WORDS {
-        assert!(!locales.contains(stumbled), "{stumbled:?} is said again; better: {better:?}");
+    for (avoided, better) in AVOIDED_WORDS {
+        assert!(!locales.contains(avoided), "{avoided:?} is said again; better: {better:?}");
     }
 }
 

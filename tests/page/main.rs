@@ -4,7 +4,6 @@
 
 #[path = "../support/browser.rs"]
 mod browser;
-mod console_after_failure;
 #[path = "../support/layout.rs"]
 #[allow(dead_code, reason = "other tests use the rest")]
 mod layout;
@@ -26,6 +25,7 @@ mod challenge_list;
 mod challenges;
 mod classes;
 mod classroom;
+mod console_after_failure;
 mod controls;
 mod course;
 mod data;

@@ -76,13 +76,13 @@ fn its_lines_have_the_colours_of_a_terminal() {
     type_line(&mut session, "redis-cli --cluster check 127.0.0.1:7001");
     session.update(Msg::Nudge(1_000_000));
     let lines = view::of(&session).console.lines;
-    let ink_of = |start: &str| -> Vec<TextStyle> {
+    let styles_of = |start: &str| -> Vec<TextStyle> {
         let line = lines.iter().find(|line| line.text().starts_with(start)).expect(start);
         line.spans.iter().map(|span| span.ink).collect()
     };
-    assert_eq!(ink_of(">>> Performing Cluster Check"), [TextStyle::Bold]);
-    assert_eq!(ink_of("M: "), [TextStyle::Plain]);
-    assert_eq!(ink_of("[OK] All nodes agree"), [TextStyle::Green]);
+    assert_eq!(styles_of(">>> Performing Cluster Check"), [TextStyle::Bold]);
+    assert_eq!(styles_of("M: "), [TextStyle::Plain]);
+    assert_eq!(styles_of("[OK] All nodes agree"), [TextStyle::Green]);
 }
 
 #[test]
@@ -90,6 +90,6 @@ fn what_a_container_prints_has_none() {
     let mut session = session();
     session.update(Msg::Console(ConsoleTab::Compose));
     let lines = view::of(&session).console.lines;
-    let inks = lines.iter().flat_map(|line| &line.spans).map(|span| span.ink);
-    assert!(inks.into_iter().all(|ink| ink == TextStyle::Plain));
+    let styles = lines.iter().flat_map(|line| &line.spans).map(|span| span.ink);
+    assert!(styles.into_iter().all(|style| style == TextStyle::Plain));
 }

@@ -29,7 +29,7 @@ fn kill(node: &str) -> Down {
 
 fn whole(up: Up) -> Option<UnloadEffects> {
     match up.parting? {
-        UnloadUpdate::Whole(farewell) => Some(farewell),
+        UnloadUpdate::Whole(on_unload) => Some(on_unload),
         UnloadUpdate::Postscript(_) => None,
     }
 }
@@ -102,16 +102,16 @@ fn idle_gossip_wants_few_frames_and_an_election_all() {
 #[test]
 fn a_page_that_is_left_without_a_word_has_kept_the_last_act() {
     let (mut engine, _) = start(BrowserState::default());
-    let mut farewell = whole(tell(&mut engine, &kill("7002"))).expect("each act has one");
+    let mut on_unload = whole(tell(&mut engine, &kill("7002"))).expect("each act has one");
     let mut kept = BrowserState::default();
-    farewell.clone().take().iter().for_each(|effect| kept.apply_effect(effect));
+    on_unload.clone().take().iter().for_each(|effect| kept.apply_effect(effect));
     let stage = start(kept.clone()).1.changes.stage.open().expect("the first answer has all");
     assert!(stage.discs.iter().any(|disc| disc.name == "7002" && disc.class.contains("off")));
 
     let lab = kept.always.keys().next().expect("a lab is kept");
-    farewell.remove_key(lab);
+    on_unload.remove_key(lab);
     assert!(
-        farewell.take().iter().all(|effect| effect.key() != Some(lab)),
+        on_unload.take().iter().all(|effect| effect.key() != Some(lab)),
         "another window wrote it"
     );
 }
@@ -120,7 +120,7 @@ fn a_page_that_is_left_without_a_word_has_kept_the_last_act() {
 #[test]
 fn whenever_the_page_is_left_a_reload_shows_the_same_clock() {
     let (mut engine, _) = start(BrowserState::default());
-    let (mut kept, mut farewell, mut clock) =
+    let (mut kept, mut on_unload, mut clock) =
         (BrowserState::default(), UnloadEffects::default(), String::new());
     let frames = || std::iter::repeat_n(Down::Msg(FRAME), 12);
     let acts = [Msg::TogglePlay, Msg::Back, Msg::TogglePlay].map(Down::Msg);
@@ -129,13 +129,13 @@ fn whenever_the_page_is_left_a_reload_shows_the_same_clock() {
         let up = tell(&mut engine, &down);
         for effect in &up.wishes {
             kept.apply_effect(effect);
-            effect.key().into_iter().for_each(|key| farewell.remove_key(key));
+            effect.key().into_iter().for_each(|key| on_unload.remove_key(key));
         }
-        up.parting.into_iter().for_each(|parting| farewell.apply_update(parting));
+        up.parting.into_iter().for_each(|update| on_unload.apply_update(update));
         clock = up.changes.moment.open().map_or(clock, |moment| moment.clock);
 
         let mut left = kept.clone();
-        farewell.0.iter().for_each(|effect| left.apply_effect(effect));
+        on_unload.0.iter().for_each(|effect| left.apply_effect(effect));
         let found = start(left).1.changes.moment.open().expect("the first answer has all");
         assert_eq!(found.clock, clock, "after {down:?}");
     }

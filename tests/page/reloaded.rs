@@ -83,8 +83,8 @@ fn a_teacher_has_their_exercise_in_every_window_and_replays_only_where_the_class
 fn the_words_of_a_draft_outlast_another_beginning_and_a_reload() {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    for draw in [AuthorMsg::Open, AuthorMsg::Title("Mine".into()), AuthorMsg::Anew] {
-        browser.send(&mut session, Msg::Author(draw));
+    for msg in [AuthorMsg::Open, AuthorMsg::Title("Mine".into()), AuthorMsg::Anew] {
+        browser.send(&mut session, Msg::Author(msg));
     }
     let mut session = reload(&mut browser, session);
     browser.send(&mut session, Msg::Author(AuthorMsg::Open));
@@ -104,8 +104,8 @@ fn what_an_author_tries_after_a_reload_is_no_part_of_the_exercise() {
         }
         browser.send(&mut session, Msg::Nudge(1_000_000));
         let check = DraftCheck { says: "Served".into(), ask: "state == ok".into(), stays: false };
-        for draw in [AuthorMsg::Open, AuthorMsg::Add(check)] {
-            browser.send(&mut session, Msg::Author(draw));
+        for msg in [AuthorMsg::Open, AuthorMsg::Add(check)] {
+            browser.send(&mut session, Msg::Author(msg));
         }
         let text = session.draft.as_ref().map(|draft| draft.text());
         let mut session = reload(&mut browser, session);
@@ -175,8 +175,8 @@ fn an_author_is_offered_the_dead_server_first_and_told_what_can_be_asked() {
     let second = session.run.as_ref().expect("it runs").servers()[1];
     browser.send(&mut session, Msg::Act(slotlab::sim::Action::KillProcess(second)));
     let check = DraftCheck { ask: "alive(\"7002\")".into(), ..DraftCheck::default() };
-    for draw in [AuthorMsg::Open, AuthorMsg::Add(check)] {
-        browser.send(&mut session, Msg::Author(draw));
+    for msg in [AuthorMsg::Open, AuthorMsg::Add(check)] {
+        browser.send(&mut session, Msg::Author(msg));
     }
     let author = view::of(&session).author.expect("it is open");
     assert_eq!(author.offers[0].says, "7002 is running again");

@@ -157,8 +157,8 @@ fn slots_without_service_are_hatched_from_the_first_moment_and_densely_while_all
     play_to(&mut session, ChapterKind::ServedAgain);
     pass(&mut session, 2);
     let track = view::of(&session).timeline;
-    let lacks: Vec<DisruptionKind> = track.windows.iter().map(|window| window.lack).collect();
-    assert!(lacks.starts_with(&[DisruptionKind::Some, DisruptionKind::All]), "{lacks:?}");
+    let kinds: Vec<DisruptionKind> = track.windows.iter().map(|window| window.lack).collect();
+    assert!(kinds.starts_with(&[DisruptionKind::Some, DisruptionKind::All]), "{kinds:?}");
     assert!((track.windows[0].from - track.x(killed)).abs() < 0.5);
     assert!(track.windows.iter().all(|window| window.to < track.x(now(&session))), "it is over");
 }

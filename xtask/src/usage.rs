@@ -72,9 +72,9 @@ const COMMANDS: [Usage; 7] = [
 /// The help text that lists all commands.
 pub(crate) fn all() -> String {
     let mut text = String::from("Usage: cargo xtask <command>\n");
-    for Usage { name, arguments, summary: says, .. } in &COMMANDS {
+    for Usage { name, arguments, summary, .. } in &COMMANDS {
         let call = format!("{name} {arguments}");
-        text += &format!("\n  {call:24}{says}");
+        text += &format!("\n  {call:24}{summary}");
     }
     text + "\n\ncargo xtask <command> --help shows details."
 }
@@ -83,9 +83,9 @@ pub(crate) fn all() -> String {
 pub(crate) fn command_help(command: &str, arguments: &[OsString]) -> Option<String> {
     let asks = |word: &OsString| word == "--help" || word == "-h";
     let usage = COMMANDS.iter().find(|usage| usage.name == command)?;
-    let Usage { name, arguments: words, summary: says, details } = usage;
+    let Usage { name, arguments: words, summary, details } = usage;
     let call = format!("cargo xtask {name} {words}");
-    let text = || format!("Usage: {}\n\n{says}\n\n{details}", call.trim_end());
+    let text = || format!("Usage: {}\n\n{summary}\n\n{details}", call.trim_end());
     arguments.iter().any(asks).then(text)
 }
 

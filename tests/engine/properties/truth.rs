@@ -54,18 +54,18 @@ fn ask(
     key: &str,
     before: &Service,
 ) -> Option<Option<Reply>> {
-    let mut ears = ReplyCollector::default();
+    let mut replies = ReplyCollector::default();
     let dial = Action::Dial { to: world.front_door(owner) };
-    let client = world.apply(&dial, &mut ears).expect("anybody may try").client?;
+    let client = world.apply(&dial, &mut replies).expect("anybody may try").client?;
     let bytes = format!("SET {key} 1\r\n").into();
     // Sending fails if the connection was already refused.
-    _ = world.apply(&Action::Bytes { client, bytes }, &mut ears);
+    _ = world.apply(&Action::Bytes { client, bytes }, &mut replies);
     let until = world.now() + WAIT_TIMEOUT;
     let stirs = world.stirs();
-    while ears.0.is_empty() && world.step_event(until, &mut ears) {
+    while replies.0.is_empty() && world.step_event(until, &mut replies) {
         if world.stirs() != stirs && world.service() != *before {
             return None;
         }
     }
-    Some(ears.0.pop().map(|(_, reply)| reply))
+    Some(replies.0.pop().map(|(_, reply)| reply))
 }

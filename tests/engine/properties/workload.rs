@@ -31,7 +31,7 @@ pub(crate) enum Disruption {
 }
 
 /// Runs one seed. Returns the lost writes and the steps that led to them, if there are any.
-pub(crate) fn run(profile: Profile, seed: u64, blows: Disruption) -> Option<String> {
+pub(crate) fn run(profile: Profile, seed: u64, disruption: Disruption) -> Option<String> {
     let mut rng = Rng::new(Seed(seed), 777);
     let mut config = Config { cluster_enabled: true, ..Config::default() }.with_profile(profile);
     config.cluster_node_timeout = Millis([500, 1000, 2000][rng.below(3) as usize]);
@@ -47,8 +47,8 @@ pub(crate) fn run(profile: Profile, seed: u64, blows: Disruption) -> Option<Stri
     let world = World::ready(START, MASTERS as u16, MASTERS as u16, &config, Seed(seed));
     let mut run =
         Run { world, rules: Rules::default(), script, log: Vec::new(), asked: BTreeSet::new() };
-    let played = match blows {
-        Disruption::FailoversOrReshards => run.play_orders(&mut rng),
+    let played = match disruption {
+        Disruption::FailoversOrReshards => run.play_failovers_or_reshards(&mut rng),
         Disruption::Kills => run.play_kills(&mut rng),
         Disruption::Migrations => run.play_migrations(&mut rng, profile),
     };
@@ -117,7 +117,7 @@ impl Run {
         self.check(load)
     }
 
-    fn play_orders(&mut self, rng: &mut Rng) -> Result<(), String> {
+    fn play_failovers_or_reshards(&mut self, rng: &mut Rng) -> Result<(), String> {
         self.settle()?;
         let (writes, every) = (400 + rng.below(800) as u32, 1 + rng.below(4));
         let load = self.begin_load(rng, writes, every)?;

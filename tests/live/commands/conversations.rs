@@ -57,9 +57,9 @@ fn users_scripts_and_a_full_memory_are_answered_as_by_a_real_server() {
         let words = quote::split(words.as_bytes()).expect("the quotes are balanced");
         let argv = Argv::new(words.into_iter().map(Bytes::from));
         let open = || (theirs.another(), ours.world.open(ContainerIx(0)));
-        let (wire, client) = connections.entry(name).or_insert_with(open);
+        let (connection, client) = connections.entry(name).or_insert_with(open);
         ours.client = *client;
-        different.extend(difference(&argv, &wire.ask(&argv), &ours.ask(&argv)));
+        different.extend(difference(&argv, &connection.ask(&argv), &ours.ask(&argv)));
     }
     report(&different);
 }

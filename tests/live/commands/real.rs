@@ -13,7 +13,7 @@ pub(crate) struct Real {
     server: Child,
     folder: PathBuf,
     port: u16,
-    wire: Connection,
+    connection: Connection,
 }
 
 impl Real {
@@ -30,7 +30,7 @@ impl Real {
             .stdout(Stdio::null())
             .spawn()
             .expect("redis-server starts");
-        let mut real = Real { server, folder, port, wire: Connection::open(port) };
+        let mut real = Real { server, folder, port, connection: Connection::open(port) };
         real.ask(&Argv::from("CLUSTER ADDSLOTSRANGE 0 16383"));
         while real.ask(&Argv::from("GET x")) != b"$-1\r\n" {
             sleep(Duration::from_millis(100));
@@ -39,7 +39,7 @@ impl Real {
     }
     /// Sends a command and reads the answer.
     pub(crate) fn ask(&mut self, argv: &Argv) -> Vec<u8> {
-        self.wire.ask(argv)
+        self.connection.ask(argv)
     }
     /// Another connection.
     pub(crate) fn another(&self) -> Connection {

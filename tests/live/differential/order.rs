@@ -66,9 +66,11 @@ pub(crate) fn name_of(argv: &Argv) -> String {
 /// Sorts the unordered parts of a reply. `is_table` is whether the command's key holds a hash table.
 pub(crate) fn sort(argv: &Argv, answer: &mut Value, is_table: bool) {
     let name = name_of(argv);
-    let loose =
-        UNORDERED_REPLIES.iter().find(|(command, ..)| *command == name).map(|(_, loose, _)| *loose);
-    let loose = match loose {
+    let unordered = UNORDERED_REPLIES
+        .iter()
+        .find(|(command, ..)| *command == name)
+        .map(|(_, unordered, _)| *unordered);
+    let unordered = match unordered {
         Some(Unordered::OfTable) => is_table.then_some(Unordered::Elements),
         Some(Unordered::PairsOfTable) => is_table.then_some(Unordered::Pairs),
         None if name == "sort" || name == "sort_ro" => {
@@ -78,7 +80,7 @@ pub(crate) fn sort(argv: &Argv, answer: &mut Value, is_table: bool) {
         }
         other => other,
     };
-    match (loose, answer) {
+    match (unordered, answer) {
         (Some(Unordered::Elements), Value::Many(_, parts)) => parts.sort(),
         (Some(Unordered::Pairs), answer) => sort_pairs(answer, argv),
         (Some(Unordered::Scanned), answer) => {
@@ -115,8 +117,10 @@ fn sort_pairs(answer: &mut Value, argv: &Argv) {
 pub(crate) fn depends_on_encoding(argv: &Argv) -> bool {
     let name = argv.name();
     let by_encoding =
-        |loose: &Unordered| matches!(loose, Unordered::OfTable | Unordered::PairsOfTable);
-    UNORDERED_REPLIES.iter().any(|(command, loose, _)| *command == name && by_encoding(loose))
+        |unordered: &Unordered| matches!(unordered, Unordered::OfTable | Unordered::PairsOfTable);
+    UNORDERED_REPLIES
+        .iter()
+        .any(|(command, unordered, _)| *command == name && by_encoding(unordered))
 }
 
 /// Sorts consecutive values that come in hash table order: the confirmations of unsubscribing from everything, and

@@ -88,7 +88,8 @@ impl Pair {
         let (fresh, known) =
             (ours.clone(), Known::read(crate::support::programs::profile().name()));
         let (behind, migrated, pauses) = (false, Vec::new(), None);
-        let (moments, beyond) = (GeneratedIds::default(), UntrackedTraffic::default());
+        let (generated_ids, untracked_traffic) =
+            (GeneratedIds::default(), UntrackedTraffic::default());
         Pair {
             real,
             ours,
@@ -98,9 +99,9 @@ impl Pair {
             pauses,
             migrated,
             behind,
-            untracked_traffic: beyond,
+            untracked_traffic,
             imbalance: [0, 0],
-            generated_ids: moments,
+            generated_ids,
             known,
             ids,
             first_port,
@@ -275,7 +276,7 @@ impl Pair {
         let heard = [self.real.traffic(node).received, self.ours.traffic(node).received];
         let (mut real, mut ours) = self.control(node, COUNTERS);
         let sent = [self.real.traffic(node).sent, self.ours.traffic(node).sent];
-        let beyond = [(&real, 0), (&ours, 1)].map(|(said, side)| {
+        let untracked = [(&real, 0), (&ours, 1)].map(|(said, side)| {
             let input = traffic::counted(said, "total_net_input_bytes") - sent[side] as i64;
             [input, traffic::counted(said, "total_net_output_bytes") - heard[side] as i64]
         });
@@ -283,7 +284,7 @@ impl Pair {
         // An incomplete reply may contain masked data that has not been received yet.
         let mut owed = self.clients[node * CONNECTIONS..(node + 1) * CONNECTIONS].iter();
         if !owed.any(Client::is_owed)
-            && let Some((real, ours)) = self.untracked_traffic.compare(node, beyond)
+            && let Some((real, ours)) = self.untracked_traffic.compare(node, untracked)
         {
             return Some((line, real, ours));
         }

@@ -12,9 +12,9 @@ use std::thread::sleep;
 use std::time::Duration;
 
 /// How many times a condition is polled, 100 ms apart.
-const WAIT_TIMEOUT: usize = 200;
+const MAX_POLLS: usize = 200;
 /// How long to wait for a real reply that the simulated server has already sent.
-const ANSWERED: Duration = Duration::from_secs(3);
+const REPLY_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// The servers, which are killed when this is dropped.
 pub(crate) struct Real {
@@ -56,7 +56,7 @@ impl Real {
     }
     /// The next value on a connection of the test.
     pub(crate) fn next(&mut self, line: usize) -> Option<Value> {
-        self.lines[line].next(ANSWERED)
+        self.lines[line].next(REPLY_TIMEOUT)
     }
     /// A value that has already arrived, without waiting.
     pub(crate) fn early(&mut self, line: usize) -> Option<Value> {
@@ -65,7 +65,7 @@ impl Real {
     /// Sends a command on a control connection, separate from the test connections, and returns the reply.
     pub(crate) fn control(&mut self, node: usize, argv: &Argv) -> Value {
         self.control[node].send(argv);
-        self.control[node].next(ANSWERED).unwrap_or(Value::Closed)
+        self.control[node].next(REPLY_TIMEOUT).unwrap_or(Value::Closed)
     }
     /// Replaces all connections with new ones, and closes those that `MIGRATE` left open.
     pub(crate) fn reconnect(&mut self) {
@@ -104,7 +104,7 @@ impl Real {
             let (info, shards) = (said("CLUSTER INFO"), said("CLUSTER SHARDS"));
             info.contains("cluster_state:ok") && !shards.contains("loading")
         };
-        for _ in 0..WAIT_TIMEOUT {
+        for _ in 0..MAX_POLLS {
             if (0..NODES).all(|node| agreed(self, node)) {
                 return;
             }

@@ -148,7 +148,7 @@ fn outage(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings) {
         _ => Some(DisruptionKind::Some),
     };
     let window = timeline.windows.iter().rfind(|it| (it.from..=it.to).contains(&timeline.x(now)));
-    let shown = window.map(|window| window.lack).filter(|lack| *lack != DisruptionKind::Wall);
+    let shown = window.map(|window| window.lack).filter(|kind| *kind != DisruptionKind::Wall);
     findings.require(shown == found, "timeline: outage", shown, &cluster.answers);
 }
 

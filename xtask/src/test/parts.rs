@@ -44,11 +44,11 @@ impl Part {
 
 const fn part(
     name: &'static str,
-    says: &'static str,
+    description: &'static str,
     after: &'static [&'static str],
     run: fn(Tier) -> Result<Tally>,
 ) -> Part {
-    Part { name, description: says, tier: Tier::All, after, adds: None, uses_node: false, run }
+    Part { name, description, tier: Tier::All, after, adds: None, uses_node: false, run }
 }
 
 /// All parts. The page and the native code build side by side, in different folders. Tests with real servers mostly
