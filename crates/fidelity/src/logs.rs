@@ -116,9 +116,9 @@ impl Differences {
     /// Formats each difference as a line of text.
     pub(crate) fn descriptions(self) -> Vec<String> {
         let missing = self.missing.into_iter().map(|line| format!("never said: {line}"));
-        let strange = self.unexpected.into_iter().map(|line| format!("only here: {line}"));
+        let unexpected = self.unexpected.into_iter().map(|line| format!("only here: {line}"));
         let order = self.out_of_order.into_iter().map(|(a, b)| format!("order: {a} / {b}"));
-        missing.chain(strange).chain(order).collect()
+        missing.chain(unexpected).chain(order).collect()
     }
 }
 

@@ -16,14 +16,14 @@ impl Spec {
     /// These are the servers in its network namespace. If the servers' addresses span several /24
     /// subnets, those in its subnet count too.
     pub fn machine_of(&self, ix: ContainerIx) -> Vec<ContainerIx> {
-        let rows: BTreeSet<[u8; 3]> =
+        let subnets: BTreeSet<[u8; 3]> =
             self.servers().filter_map(|(ix, _)| Some(subnet_24(self.address_of(ix)?))).gather();
-        let by_row = 1 < rows.len();
+        let by_subnet = 1 < subnets.len();
         let home = |ix: ContainerIx| self.container(ix).map(|own| own.namespace);
         let mine = self.address_of(ix).map(subnet_24);
         let there = |other: &ContainerIx| {
             home(*other) == home(ix)
-                || by_row && mine.is_some() && self.address_of(*other).map(subnet_24) == mine
+                || by_subnet && mine.is_some() && self.address_of(*other).map(subnet_24) == mine
         };
         self.servers().map(|(ix, _)| ix).filter(there).collect()
     }

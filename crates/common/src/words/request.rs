@@ -194,19 +194,19 @@ impl Requests {
                 },
             };
             let Some(word) = self.rest().get(..len + 2) else {
-                if let Some(begun) = &mut self.partial {
-                    begun.bulk = Some(len);
+                if let Some(partial) = &mut self.partial {
+                    partial.bulk = Some(len);
                 }
                 return Ok(None);
             };
             let word = Bytes::copy_from_slice(&word[..len]);
             self.read += len + 2;
-            if let Some(begun) = &mut self.partial {
-                begun.words.push(word);
-                begun.bulk = None;
+            if let Some(partial) = &mut self.partial {
+                partial.words.push(word);
+                partial.bulk = None;
             }
         }
-        Ok(self.partial.take().map(|begun| begun.words))
+        Ok(self.partial.take().map(|partial| partial.words))
     }
 
     /// Parses a bulk string's length line, such as `$5`.

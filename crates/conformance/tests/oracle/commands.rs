@@ -24,45 +24,45 @@ pub(crate) fn replay(folder: &Folder, profile: Profile) -> Vec<Case> {
 }
 
 fn play(name: &str, scene: &Value, profile: Profile) -> Vec<Case> {
-    let mut stage = SceneCluster::build(scene, profile);
+    let mut cluster = SceneCluster::build(scene, profile);
     let mut cases = Vec::new();
     for row in scene["rows"].as_array().into_iter().flatten() {
         if let Some(seconds) = row["sleep_s"].as_f64() {
-            stage.sleep(Millis((seconds * 1000.0) as u64));
+            cluster.sleep(Millis((seconds * 1000.0) as u64));
         } else if let Some(event) = row["event"].as_str() {
-            act(&mut stage, event);
+            act(&mut cluster, event);
         } else {
             let number = row["n"].as_u64().unwrap_or(0);
             let id = format!("commands/{name}/{number:03}");
-            cases.push(Case::new(id, ask(&mut stage, row)));
+            cases.push(Case::new(id, ask(&mut cluster, row)));
         }
     }
     cases
 }
 
-fn act(stage: &mut SceneCluster, event: &str) {
+fn act(cluster: &mut SceneCluster, event: &str) {
     let victims = event.strip_prefix("SIGKILL of ").expect("the only event there is");
     for name in victims.split([' ', '(']).filter(|word| word.len() == 2 && *word != "of") {
-        stage.kill(name);
+        cluster.kill(name);
     }
 }
 
-fn ask(stage: &mut SceneCluster, row: &Value) -> Result<(), String> {
+fn ask(cluster: &mut SceneCluster, row: &Value) -> Result<(), String> {
     let text = |field: &str| row[field].as_str().unwrap_or_default().to_owned();
     let (node, conn) = (text("node"), text("conn"));
     let heard = match row["cmd"].as_array() {
-        None => stage.receive(&node, &conn),
+        None => cluster.receive(&node, &conn),
         Some(words) => {
             let words: Vec<Bytes> = words
                 .iter()
-                .map(|word| stage.localise(word.as_str().unwrap_or_default()))
+                .map(|word| cluster.localise(word.as_str().unwrap_or_default()))
                 .map(|word| Bytes::from(unescape(&word)))
                 .collect();
-            stage.call(&node, &conn, Argv::new(words))
+            cluster.call(&node, &conn, Argv::new(words))
         }
     };
     let ours = match heard {
-        Some((reply, protocol)) => stage.normalise(&reply.encode(protocol)),
+        Some((reply, protocol)) => cluster.normalise(&reply.encode(protocol)),
         None => Vec::new(),
     };
     let theirs = unescape(&help::reworded(&text("reply")));

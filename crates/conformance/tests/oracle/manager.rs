@@ -38,20 +38,20 @@ fn case(recording: &Value) -> Case {
 
 fn play(recording: &Value) -> Result<(), String> {
     let at = Time::from_unix_s(last_seen(recording));
-    let mut house = RecordedCluster::of(recording, at);
+    let mut cluster = RecordedCluster::of(recording, at);
     if let Some(second) = second_with_recorded_choice(recording, at.unix_s() + 1) {
-        house.wait_until(Time::from_unix_s(second) + INTO_THE_SECOND);
+        cluster.wait_until(Time::from_unix_s(second) + INTO_THE_SECOND);
     }
     let most = recording["cut_at_cap"].as_bool().unwrap_or(false);
     let most = most.then(|| text(recording, "stdout").len());
     let (argv, env) = (arguments(recording), environment_of(recording));
     let ours =
-        drive_until(Profile::Redis70, &argv, env, &mut house.ordered(), &typed(recording), most);
+        drive_until(Profile::Redis70, &argv, env, &mut cluster.ordered(), &typed(recording), most);
     same_transcript(recording, &ours)?;
-    house.settle();
-    same_slots(recording, &mut house)?;
-    same_sizes(recording, &mut house)?;
-    same_settings(recording, &mut house)
+    cluster.settle();
+    same_slots(recording, &mut cluster)?;
+    same_sizes(recording, &mut cluster)?;
+    same_settings(recording, &mut cluster)
 }
 
 /// The environment for redis-cli, with an xterm if the recorded output has colours.
@@ -156,15 +156,15 @@ fn without_sizes(said: &str) -> String {
 }
 
 /// Compares the slot owners in the entry node's view, once the cluster has settled.
-fn same_slots(recording: &Value, house: &mut RecordedCluster) -> Result<(), String> {
+fn same_slots(recording: &Value, cluster: &mut RecordedCluster) -> Result<(), String> {
     let theirs = recording["slots_after"].as_object().into_iter().flatten();
     if takes_seconds(recording) || recording["cut_at_cap"].as_bool().unwrap_or(false) {
         return Ok(());
     }
     let entry = strings(&recording["masters"]).swap_remove(0);
-    let view = house.view(&entry);
+    let view = cluster.view(&entry);
     for (address, slots) in theirs {
-        let line = view.nodes.iter().find(|line| house.address(line.id) == Some(address));
+        let line = view.nodes.iter().find(|line| cluster.address(line.id) == Some(address));
         let ours = line.map_or(SlotSet::EMPTY, |line| line.slots.clone());
         if slots_in(slots) != ours {
             return Err(format!("{address} has {slots}, ours {:?}", ours.ranges()));
@@ -178,24 +178,24 @@ fn same_slots(recording: &Value, house: &mut RecordedCluster) -> Result<(), Stri
     Ok(())
 }
 
-fn same_sizes(recording: &Value, house: &mut RecordedCluster) -> Result<(), String> {
+fn same_sizes(recording: &Value, cluster: &mut RecordedCluster) -> Result<(), String> {
     for (address, keys) in recording["dbsize_after"].as_object().into_iter().flatten() {
         let Some(keys) = keys.as_u64() else { continue };
-        let ours = house.ask(address, "DBSIZE");
+        let ours = cluster.ask(address, "DBSIZE");
         compare(&format!("DBSIZE of {address}"), &keys.to_string(), &ours)?;
     }
     Ok(())
 }
 
 /// Compares the node timeouts, and the keys left at the source of an import.
-fn same_settings(recording: &Value, house: &mut RecordedCluster) -> Result<(), String> {
+fn same_settings(recording: &Value, cluster: &mut RecordedCluster) -> Result<(), String> {
     for (name, value) in recording["post"].as_object().into_iter().flatten() {
         if let (Some(timeout), true) = (value.as_str(), name.contains(':')) {
-            let ours = house.ask(name, "CONFIG GET cluster-node-timeout");
+            let ours = cluster.ask(name, "CONFIG GET cluster-node-timeout");
             compare(&format!("the timeout of {name}"), timeout, &ours)?;
         } else if name == "source_dbsize" {
             let source = outside(recording).ok_or("the recording names no source")?;
-            let ours = house.ask(&source, "DBSIZE");
+            let ours = cluster.ask(&source, "DBSIZE");
             compare("DBSIZE of the source", &value.to_string(), &ours)?;
         }
     }

@@ -50,15 +50,15 @@ impl RecordedCluster {
         let mut orders = Orders::of_keys(scanned(recording));
         views.values().for_each(|view| orders.add(view));
         let engine = Engine::boot(&servers, at - WAIT_TIMEOUT - WAIT_TIMEOUT);
-        let mut house = RecordedCluster { engine, ids, orders };
-        house.join(recording);
-        house.load(recording);
+        let mut cluster = RecordedCluster { engine, ids, orders };
+        cluster.join(recording);
+        cluster.load(recording);
         for step in recording["prep_steps"].as_array().into_iter().flatten() {
-            house.prepare(step);
+            cluster.prepare(step);
         }
         let masters = strings(&recording["masters"]);
-        house.wait_for(|house| house.looks_like(&views, &masters));
-        house
+        cluster.wait_for(|cluster| cluster.looks_like(&views, &masters));
+        cluster
     }
 
     /// Forms the cluster as the recorder did: assigns slots and epochs, sends MEET and attaches replicas.
@@ -79,7 +79,7 @@ impl RecordedCluster {
             self.order(node, &format!("CLUSTER MEET {}", masters[0].replace(':', " ")));
         }
         let count = all().count();
-        self.wait_for(|house| all().all(|node| house.view(node).nodes.len() == count));
+        self.wait_for(|cluster| all().all(|node| cluster.view(node).nodes.len() == count));
         for pair in &replicas {
             let master = self.ids[&pair[1]];
             self.order(&pair[0], &format!("CLUSTER REPLICATE {master}"));
@@ -126,8 +126,8 @@ impl RecordedCluster {
             self.engine.kill(&node);
         } else if let Some(victim) = line.strip_prefix("<wait until it flags ") {
             let victim = self.ids[victim.split(' ').next().expect("an address")];
-            self.wait_for(|house| {
-                let view = house.view(&node);
+            self.wait_for(|cluster| {
+                let view = cluster.view(&node);
                 view.node(victim).is_some_and(|line| line.flags.to_string().ends_with("fail"))
             });
         } else if let Some(range) = line.strip_prefix("<SET imp:0..") {

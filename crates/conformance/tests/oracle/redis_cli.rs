@@ -30,10 +30,10 @@ pub(crate) fn replay(recording: &Value) -> Vec<Case> {
     let ids = ids(&recording["ids"]);
     let rows: Vec<&Value> = recording["rows"].as_array().into_iter().flatten().collect();
     let mut engine = cluster(recording, &ids);
-    let mut stage = ClusterChanges { migrating: None, killed: None };
+    let mut changes = ClusterChanges { migrating: None, killed: None };
     let mut cases = Vec::new();
     for row in &rows {
-        stage.prepare(&mut engine, row, &rows, &ids);
+        changes.prepare(&mut engine, row, &rows, &ids);
         engine.wait(BETWEEN_ROWS);
         let outcome = same_output(row, &ids, &mut engine);
         cases.push(Case::new(format!("commands/redis_cli/{}", text(row, "case")), outcome));

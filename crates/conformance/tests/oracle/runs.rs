@@ -35,9 +35,9 @@ pub(crate) fn special(recording: &Value) -> Case {
 
 fn play(recording: &Value, before: &InitialServers, seconds: &[u64]) -> Result<(), String> {
     let (argv, env, stdin) = (arguments(recording), environment(recording), input(recording));
-    let paper = before.scripted();
+    let scripted = before.scripted();
     let fits = |second: &&u64| {
-        let mut cluster = paper.at(Time::from_unix_s(**second));
+        let mut cluster = scripted.at(Time::from_unix_s(**second));
         same_transcript(recording, &drive(&argv, env, &mut cluster, stdin.as_bytes())).is_ok()
     };
     let second = seconds.iter().find(fits).or(seconds.first()).ok_or("no second is recorded")?;

@@ -40,14 +40,14 @@ impl SceneCluster {
         for name in ["ALONE", "DBG"] {
             names.push((name.to_owned(), layout[name].as_str().expect("an address").to_owned()));
         }
-        let mut stage = SceneCluster::start(scene, &names, profile);
+        let mut cluster = SceneCluster::start(scene, &names, profile);
         if profile != Profile::default() {
             // As the recorder of the later versions does.
-            stage.sleep(Millis(11_000));
+            cluster.sleep(Millis(11_000));
         }
-        stage.join(layout);
-        stage.age(scene["scene"].as_str().unwrap_or_default(), &keys(&layout["masters"]));
-        stage
+        cluster.join(layout);
+        cluster.age(scene["scene"].as_str().unwrap_or_default(), &keys(&layout["masters"]));
+        cluster
     }
 
     /// Reproduces the effect of earlier scenes, which were all recorded on the same processes. After scene 05 the
@@ -116,8 +116,8 @@ impl SceneCluster {
             self.order(name, &format!("CLUSTER MEET {ip} {port}"));
         }
         let (all, copies) = (masters.len() + replicas.len(), replicas.len());
-        self.wait_for("everybody knows everybody", |stage, name| {
-            let view = stage.ask(name, "CLUSTER NODES");
+        self.wait_for("everybody knows everybody", |cluster, name| {
+            let view = cluster.ask(name, "CLUSTER NODES");
             view.lines().count() == all && !view.contains("handshake")
         });
         for name in &replicas {
@@ -125,10 +125,10 @@ impl SceneCluster {
             let id = self.world.node_id(self.nodes[master]).expect("it runs");
             self.order(name, &format!("CLUSTER REPLICATE {id}"));
         }
-        self.wait_for("all agree and replicas are in sync", |stage, name| {
-            let view = stage.ask(name, "CLUSTER NODES");
-            let state = stage.ask(name, "CLUSTER INFO");
-            let link = stage.ask(name, "INFO replication");
+        self.wait_for("all agree and replicas are in sync", |cluster, name| {
+            let view = cluster.ask(name, "CLUSTER NODES");
+            let state = cluster.ask(name, "CLUSTER INFO");
+            let link = cluster.ask(name, "INFO replication");
             view.matches("slave").count() == copies
                 && state.contains("cluster_state:ok")
                 && !link.contains("master_link_status:down")

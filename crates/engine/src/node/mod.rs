@@ -199,7 +199,7 @@ impl Node {
     pub fn before_sleep(&mut self, now: Time, out: &mut Outbox) -> bool {
         debug_assert!(
             !(self.is_idle && self.has_pending_work()),
-            "who is at rest has nothing to do"
+            "an idle node has no pending work"
         );
         let goes_on =
             !(self.is_idle && self.cluster.sleeps_at_once()) && self.run_before_sleep(now, out);

@@ -4,7 +4,7 @@ use crate::cli::io::Output;
 use crate::internal::action::SimAction;
 use crate::internal::sim::{EntryExt, EntryKind};
 use crate::say::{self, Arg, Lang};
-use crate::sim::{Entry, Life, Place, Report, What, Who, World, Write as Told, WriteOutcome};
+use crate::sim::{Entry, Life, Place, Report, What, Who, World, Write, WriteOutcome};
 
 /// Formats a log entry in English, prefixed with the seconds since the start of the simulation.
 ///
@@ -137,7 +137,7 @@ fn describe_life(life: Life) -> String {
 }
 
 /// Formats an application's write and its outcome as a sentence in `lang`.
-pub fn write_told(lang: Lang, write: &Told) -> String {
+pub fn write_told(lang: Lang, write: &Write) -> String {
     let (id, why) = match &write.came {
         WriteOutcome::Fine => ("write-fine", ""),
         WriteOutcome::Redirected { .. } => ("write-redirected", ""),

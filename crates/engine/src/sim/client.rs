@@ -331,10 +331,10 @@ impl World {
         &mut self,
         client: ClientId,
         conn: ConnId,
-        heard: ClientEvent<'_>,
+        event: ClientEvent<'_>,
         trace: &mut Trace<'_>,
     ) {
-        match &heard {
+        match &event {
             ClientEvent::Reply(reply, _) => _ = self.record_reply(conn, reply),
             ClientEvent::Failed(error) => {
                 self.record_disconnect(conn, &Response::ConnectionFailed((*error).to_owned()));
@@ -343,12 +343,12 @@ impl World {
             ClientEvent::Connected | ClientEvent::Stream => {}
         }
         match self.clients.all.get(&client).map(|client| &client.kind) {
-            Some(ClientKind::Program(_)) => self.handle_program_event(client, conn, heard, trace),
+            Some(ClientKind::Program(_)) => self.handle_program_event(client, conn, event, trace),
             Some(ClientKind::Application(_)) => {
-                _ = self.handle_application_event(client, conn, heard, trace)
+                _ = self.handle_application_event(client, conn, event, trace)
             }
-            Some(ClientKind::Plain(_)) => self.handle_direct_event(client, heard, trace),
-            Some(ClientKind::Outside(_)) => self.handle_external_event(client, heard, trace),
+            Some(ClientKind::Plain(_)) => self.handle_direct_event(client, event, trace),
+            Some(ClientKind::Outside(_)) => self.handle_external_event(client, event, trace),
             Some(ClientKind::Script(_)) | None => self.close(conn, None, trace.log),
         }
     }
@@ -356,11 +356,11 @@ impl World {
     fn handle_direct_event(
         &mut self,
         client: ClientId,
-        heard: ClientEvent<'_>,
+        event: ClientEvent<'_>,
         trace: &mut Trace<'_>,
     ) {
         let Some(plain) = self.plain_mut(client) else { return };
-        match heard {
+        match event {
             ClientEvent::Connected => {
                 plain.line = DialState::Open;
                 let (conn, because) = (plain.conn, trace.because());

@@ -168,39 +168,39 @@ fn locate(conn: ConnId) -> (usize, usize, usize) {
 impl Connections {
     #[inline]
     pub(in crate::sim) fn get(&self, conn: ConnId) -> Option<&Connection> {
-        let (chapter, page, slot) = locate(conn);
-        self.blocks.get(chapter)?.as_ref()?.pages[page].get(slot)
+        let (block, page, slot) = locate(conn);
+        self.blocks.get(block)?.as_ref()?.pages[page].get(slot)
     }
     #[inline]
     pub(in crate::sim) fn get_mut(&mut self, conn: ConnId) -> Option<&mut Connection> {
-        let (chapter, page, slot) = locate(conn);
-        let chapter = self.blocks.get_mut(chapter)?.as_mut()?;
-        Arc::make_mut(&mut chapter.pages)[page].get_mut(slot)
+        let (block, page, slot) = locate(conn);
+        let block = self.blocks.get_mut(block)?.as_mut()?;
+        Arc::make_mut(&mut block.pages)[page].get_mut(slot)
     }
     /// The capped number of packets that the opener of a connection has received.
     #[inline]
     pub(in crate::sim) fn answers(&self, conn: ConnId) -> u8 {
-        let (chapter, page, slot) = locate(conn);
-        let answers = self.blocks.get(chapter).and_then(|own| own.as_ref()?.answers.as_ref());
+        let (block, page, slot) = locate(conn);
+        let answers = self.blocks.get(block).and_then(|own| own.as_ref()?.answers.as_ref());
         answers.map_or(0, |answers| answers[page * PAGE + slot])
     }
     pub(in crate::sim) fn count_answer(&mut self, conn: ConnId) {
-        let (chapter, page, slot) = locate(conn);
-        if let Some(Some(chapter)) = self.blocks.get_mut(chapter) {
-            let answers = chapter.answers.get_or_insert_with(|| Arc::new([0; PAGE * PAGES]));
+        let (block, page, slot) = locate(conn);
+        if let Some(Some(block)) = self.blocks.get_mut(block) {
+            let answers = block.answers.get_or_insert_with(|| Arc::new([0; PAGE * PAGES]));
             Arc::make_mut(answers)[page * PAGE + slot] += 1;
         }
     }
     pub(in crate::sim) fn insert(&mut self, conn: ConnId, connection: Connection) {
-        let (chapter, page, slot) = locate(conn);
-        self.page_mut(chapter, page).insert(slot, connection);
+        let (block, page, slot) = locate(conn);
+        self.page_mut(block, page).insert(slot, connection);
     }
     /// Inserts connections given in ascending order, like [`Connections::insert`] but allocating each page only once.
     pub(in crate::sim) fn insert_all(&mut self, all: &[(ConnId, Connection)]) {
         let page_of = |conn: ConnId| conn.connection() as usize / PAGE;
         for run in all.chunk_by(|a, b| page_of(a.0) == page_of(b.0)) {
-            let (chapter, page, _) = locate(run[0].0);
-            let page = self.page_mut(chapter, page);
+            let (block, page, _) = locate(run[0].0);
+            let page = self.page_mut(block, page);
             if page.occupied == 0 {
                 page.set_occupied(run.iter().fold(0, |all, (conn, _)| all | 1 << locate(*conn).2));
                 page.held = Some(run.iter().map(|(_, connection)| connection.clone()).collect());
@@ -209,16 +209,16 @@ impl Connections {
             }
         }
     }
-    fn page_mut(&mut self, chapter: usize, page: usize) -> &mut Page {
-        if self.blocks.len() <= chapter {
-            self.blocks.resize(chapter + 1, None);
+    fn page_mut(&mut self, block: usize, page: usize) -> &mut Page {
+        if self.blocks.len() <= block {
+            self.blocks.resize(block + 1, None);
         }
-        &mut Arc::make_mut(&mut self.blocks[chapter].get_or_insert_default().pages)[page]
+        &mut Arc::make_mut(&mut self.blocks[block].get_or_insert_default().pages)[page]
     }
     pub(in crate::sim) fn remove(&mut self, conn: ConnId) {
         let (at, page, slot) = locate(conn);
-        let Some(Some(chapter)) = self.blocks.get_mut(at) else { return };
-        let left = Arc::make_mut(&mut chapter.pages);
+        let Some(Some(block)) = self.blocks.get_mut(at) else { return };
+        let left = Arc::make_mut(&mut block.pages);
         left[page].remove(slot);
         if left.iter().all(|page| page.occupied == 0) {
             self.blocks[at] = None;
@@ -243,10 +243,10 @@ impl Connections {
     }
     /// All connections with the ID of their opening endpoint, ordered by number.
     pub(in crate::sim) fn iter(&self) -> impl Iterator<Item = (ConnId, &Connection)> {
-        let chapters = self.blocks.iter().enumerate();
-        let chapters = chapters.filter_map(|(n, chapter)| Some((n, chapter.as_ref()?)));
-        let pages = chapters.flat_map(|(n, chapter)| {
-            chapter.pages.iter().enumerate().map(move |(at, page)| (n * PAGES + at, page))
+        let blocks = self.blocks.iter().enumerate();
+        let blocks = blocks.filter_map(|(n, block)| Some((n, block.as_ref()?)));
+        let pages = blocks.flat_map(|(n, block)| {
+            block.pages.iter().enumerate().map(move |(at, page)| (n * PAGES + at, page))
         });
         pages.flat_map(|(n, page)| {
             page.iter().map(move |(slot, connection)| {

@@ -170,7 +170,7 @@ impl World {
                 if matches!(payload, Payload::Reset) {
                     self.end_with_reset(to);
                 }
-                let heard = match payload {
+                let event = match payload {
                     Payload::SynAck => ClientEvent::Connected,
                     Payload::Client(data) => match *data {
                         ClientData::Reply { reply, protocol } => {
@@ -185,7 +185,7 @@ impl World {
                     }
                     Payload::Bus(_) | Payload::Syn | Payload::Ack => return,
                 };
-                self.handle_client_event(client, to, heard, trace);
+                self.handle_client_event(client, to, event, trace);
             }
             End::Process(pid) => self.receive(pid, to, payload, trace),
         }

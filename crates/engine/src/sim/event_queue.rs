@@ -162,7 +162,7 @@ mod tests {
     use crate::words::{Rng, Seed};
 
     #[test]
-    fn all_comes_by_time_and_then_by_turn_however_much_is_in_the_air() {
+    fn items_come_in_order_of_time_then_insertion_at_any_queue_length() {
         let (mut rng, mut agenda, mut now) = (Rng::new(Seed(3), 0), EventQueue::default(), Time(0));
         let mut expected = std::collections::BTreeSet::new();
         for turn in 1..20_000_u32 {
@@ -179,7 +179,7 @@ mod tests {
                 let which = match next {
                     QueueItem::Arrival(slot) => slot,
                     QueueItem::Event(Event::SendBufferSpace { to }) => to.0,
-                    QueueItem::Event(other) => panic!("nobody planned {other:?}"),
+                    QueueItem::Event(other) => panic!("{other:?} was not scheduled"),
                 };
                 assert_eq!(Some((at, which)), expected.pop_first());
                 now = at;

@@ -40,17 +40,17 @@ impl World {
     #[inline(always)]
     pub(in crate::sim) fn transmit_packet(
         &mut self,
-        passage: SendPath,
+        path: SendPath,
         message: Arc<Message>,
         because: Option<EntryId>,
         log: &mut dyn Log,
     ) {
-        match if passage.is_clear { self.arrival(passage, 0, true) } else { None } {
+        match if path.is_clear { self.arrival(path, 0, true) } else { None } {
             Some(at) => {
                 let id = self.network.packets.next_id();
-                self.schedule_packet(passage.to, (id, Payload::Bus(message), because), at, log);
+                self.schedule_packet(path.to, (id, Payload::Bus(message), because), at, log);
             }
-            None => self.transmit(passage.to, Payload::Bus(message), because, log),
+            None => self.transmit(path.to, Payload::Bus(message), because, log),
         }
     }
 
@@ -64,8 +64,8 @@ impl World {
         after_us: u64,
         log: &mut dyn Log,
     ) {
-        let passage = self.connections.get(to).map(|connection| self.send_path(connection, to));
-        if let Some(at) = passage.and_then(|passage| self.arrival(passage, after_us, false)) {
+        let path = self.connections.get(to).map(|connection| self.send_path(connection, to));
+        if let Some(at) = path.and_then(|path| self.arrival(path, after_us, false)) {
             self.schedule_packet(to, (id, payload, because), at, log);
         }
     }
@@ -73,16 +73,16 @@ impl World {
     /// The arrival time of a packet sent now. `None` if `may_wait` is set and Nagle's algorithm may hold the packet
     /// back.
     #[inline(always)]
-    fn arrival(&mut self, passage: SendPath, after_us: u64, may_wait: bool) -> Option<Time> {
+    fn arrival(&mut self, path: SendPath, after_us: u64, may_wait: bool) -> Option<Time> {
         let NetworkState { recent, latency, rng, .. } = &mut self.network;
-        let lately = recent.of(passage.to, self.now);
-        if may_wait && passage.is_nagled && lately.may_cork() {
+        let timing = recent.of(path.to, self.now);
+        if may_wait && path.is_nagled && timing.may_cork() {
             return None;
         }
-        let travels = if passage.takes_time { draw_latency(*latency, rng) } else { 0 };
-        let arrives_at = lately.in_order(passage.to, self.now.plus_micros(travels + after_us));
-        if passage.is_nagled {
-            (lately.written, lately.is_unanswered, lately.round) = (arrives_at, true, self.rounds);
+        let travels = if path.takes_time { draw_latency(*latency, rng) } else { 0 };
+        let arrives_at = timing.in_order(path.to, self.now.plus_micros(travels + after_us));
+        if path.is_nagled {
+            (timing.written, timing.is_unanswered, timing.round) = (arrives_at, true, self.rounds);
         }
         Some(arrives_at)
     }

@@ -76,10 +76,10 @@ impl World {
             return;
         }
         let up: Vec<ContainerIx> = self.container_ixs().filter(is_up).collect();
-        let mut reunion = self.link_restore.take().unwrap_or_else(|| self.connect_all(&up));
+        let mut restore = self.link_restore.take().unwrap_or_else(|| self.connect_all(&up));
         let mut pairs = Vec::with_capacity(up.len());
         for other in up.into_iter().filter(|other| *other != ix) {
-            let (out, back) = (reunion.number(ix, other), reunion.number(other, ix));
+            let (out, back) = (restore.number(ix, other), restore.number(other, ix));
             let known = self.connections.get(out).is_some() || self.connections.get(back).is_some();
             if !known {
                 for (from, to, conn) in [(ix, other, out), (other, ix, back)] {
@@ -89,14 +89,14 @@ impl World {
                 }
             }
             pairs.extend(self.pair(other, out, back));
-            if !known && reunion.done.contains(&other) {
+            if !known && restore.done.contains(&other) {
                 let theirs = self.pair(ix, back, out);
                 self.take_links(other, theirs);
             }
         }
         self.take_links(ix, pairs);
-        reunion.done.insert(ix);
-        self.link_restore = Some(reunion);
+        restore.done.insert(ix);
+        self.link_restore = Some(restore);
     }
 
     /// Creates the connections between all servers in `up`. It goes opener by opener, so that each server's tables are
@@ -104,16 +104,16 @@ impl World {
     fn connect_all(&mut self, up: &[ContainerIx]) -> LinkRestore {
         let (first, count) = (self.connections.next, self.containers.len() as u32);
         self.connections.next += count * count;
-        let reunion = LinkRestore { first, count, done: BTreeSet::new() };
+        let restore = LinkRestore { first, count, done: BTreeSet::new() };
         for &from in up {
             let opened = |&to: &ContainerIx| {
-                let conn = reunion.number(from, to);
+                let conn = restore.number(from, to);
                 Some((conn, self.restored(from, to, conn)?))
             };
             let row: Vec<_> = up.iter().filter(|to| **to != from).filter_map(opened).collect();
             self.connections.insert_all(&row);
         }
-        reunion
+        restore
     }
 
     /// Builds the established bus connection from one server to another, if the network allows it.

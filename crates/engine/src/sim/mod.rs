@@ -323,7 +323,7 @@ impl World {
         let Some((QueuePosition { at, turn }, next)) = self.agenda.take(until) else {
             return false;
         };
-        assert!(self.now <= at, "the agenda never runs backwards");
+        assert!(self.now <= at, "simulated time never runs backwards");
         self.now = at;
         self.handled += 1;
         match next {

@@ -41,9 +41,9 @@ impl World {
         if !self.connections.get(to).is_some_and(|connection| connection.is_nagled(to)) {
             return false;
         }
-        let lately = *self.network.recent.of(to, now);
-        let Some(arrives_at) = lately.unanswered() else { return false };
-        let ConnectionTiming { round, corked, .. } = lately;
+        let timing = *self.network.recent.of(to, now);
+        let Some(arrives_at) = timing.unanswered() else { return false };
+        let ConnectionTiming { round, corked, .. } = timing;
         let is_same_write = || round == self.rounds && !self.writes_singly(to);
         if !corked && (arrives_at + DELAYED_ACK <= now || is_same_write()) {
             return false;
@@ -80,10 +80,10 @@ impl World {
             self.connections.count_answer(at);
         }
         let mut uncorks = false;
-        self.network.recent.change(at, self.now, |lately| {
-            let is_acknowledged = lately.unanswered().is_some_and(|last| last <= sent_at);
-            lately.is_unanswered &= !is_acknowledged;
-            uncorks = is_acknowledged && lately.corked;
+        self.network.recent.change(at, self.now, |timing| {
+            let is_acknowledged = timing.unanswered().is_some_and(|last| last <= sent_at);
+            timing.is_unanswered &= !is_acknowledged;
+            uncorks = is_acknowledged && timing.corked;
         });
         if uncorks {
             self.uncork(at.other(), log);
@@ -93,8 +93,8 @@ impl World {
     /// Sends the packets that Nagle's algorithm held back, as one segment.
     pub(in crate::sim) fn uncork(&mut self, to: ConnId, log: &mut dyn Log) {
         let Some(waiting) = self.network.corked.remove(&to) else { return };
-        let lately = self.network.recent.of(to, self.now);
-        (lately.corked, lately.is_unanswered) = (false, false);
+        let timing = self.network.recent.of(to, self.now);
+        (timing.corked, timing.is_unanswered) = (false, false);
         for (id, payload, because) in waiting {
             self.route_packet(to, id, payload, because, log);
         }

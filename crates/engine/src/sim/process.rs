@@ -140,9 +140,9 @@ impl World {
         log: &mut dyn Log,
     ) {
         let Some(connection) = self.connection_of(pid, conn) else { return };
-        let passage = self.send_path(connection, conn.other());
-        if self.accepts_bus_write(passage.to, &message) {
-            self.transmit_packet(passage, message, because, log);
+        let path = self.send_path(connection, conn.other());
+        if self.accepts_bus_write(path.to, &message) {
+            self.transmit_packet(path, message, because, log);
         }
     }
 

@@ -244,7 +244,7 @@ impl World {
         let now = self.now;
         let Some(process) = self.process_mut(pid) else { return };
         let me = process.node.cluster().me();
-        let face = if me.is_master() && me.owns_slots() {
+        let state = if me.is_master() && me.owns_slots() {
             ServingState {
                 epoch: me.config_epoch(),
                 slots: me.slots().clone(),
@@ -254,8 +254,8 @@ impl World {
             ServingState::default()
         };
         let id = process.node.cluster().myself();
-        if face != process.serving_state {
-            process.serving_state = face;
+        if state != process.serving_state {
+            process.serving_state = state;
             self.note_claim_change();
         }
         // First compare with the ID that it started with, which is cheaper than a lookup.
@@ -296,8 +296,8 @@ impl World {
     /// The servers that have lost a node ID which still owns slots, with that ID.
     pub(crate) fn former_owners(&self, service: &Service) -> Vec<(ContainerIx, NodeId)> {
         let unserved = || service.spans.iter().filter(|span| span.owner.is_none());
-        let former = self.stopped_claims.iter().filter(|(id, (ix, face))| {
-            self.node_id(*ix) != Some(**id) && unserved().any(|it| face.slots.contains(it.first))
+        let former = self.stopped_claims.iter().filter(|(id, (ix, state))| {
+            self.node_id(*ix) != Some(**id) && unserved().any(|it| state.slots.contains(it.first))
         });
         former.map(|(id, (ix, _))| (*ix, *id)).collect()
     }
@@ -312,10 +312,10 @@ impl World {
                 claims.push(Claim { epoch, by: Some(ix), slots });
             }
         }
-        for (id, (ix, face)) in &*self.stopped_claims {
+        for (id, (ix, state)) in &*self.stopped_claims {
             // A server that lost its files has a new node ID, so no container serves the old claim.
             let by = Some(*ix).filter(|ix| self.node_id(*ix) == Some(*id));
-            claims.push(Claim { epoch: face.epoch, by, slots: face.slots.clone() });
+            claims.push(Claim { epoch: state.epoch, by, slots: state.slots.clone() });
         }
         claims
     }

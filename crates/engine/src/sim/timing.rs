@@ -78,9 +78,9 @@ impl ConnectionTimings {
         now: Time,
         change: impl FnOnce(&mut ConnectionTiming),
     ) {
-        self.by_opener.keep_if(opener(end), |lately| {
-            change(lately);
-            lately.matters(now)
+        self.by_opener.keep_if(opener(end), |timing| {
+            change(timing);
+            timing.matters(now)
         });
     }
     /// Removes the entry of a closed connection.
@@ -91,13 +91,13 @@ impl ConnectionTimings {
     #[cold]
     fn sweep(&mut self, now: Time) {
         let kept: Vec<_> =
-            self.by_opener.iter().filter(|(_, lately)| lately.matters(now)).collect();
+            self.by_opener.iter().filter(|(_, timing)| timing.matters(now)).collect();
         self.sweep_size = (kept.len() * 2).max(MIN_SWEEP_SIZE);
         self.until =
             if self.sweep_size == MIN_SWEEP_SIZE { Time(u64::MAX) } else { now + SHRINKS_AFTER };
         self.by_opener = ConnTable::with_places(self.sweep_size * 4);
-        for (conn, lately) in kept {
-            self.by_opener.insert(conn, lately);
+        for (conn, timing) in kept {
+            self.by_opener.insert(conn, timing);
         }
     }
 }
@@ -112,7 +112,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_on_its_way_or_not_acknowledged_outlasts_any_number_of_other_connections() {
+    fn entries_with_in_flight_or_unacknowledged_data_survive_sweeps() {
         let (mut recent, now) = (ConnectionTimings::default(), Time::from_unix_s(1000));
         let (slow, unanswered, far) = (ConnId(1), ConnId(3), now + Millis(500));
         recent.of(slow, now).in_order(slow, far);
@@ -122,7 +122,7 @@ mod tests {
         for other in (2..1000).map(|number| ConnId(number << 1)) {
             recent.of(other, later).in_order(other, later);
         }
-        assert!(recent.by_opener.len() <= MIN_SWEEP_SIZE, "what has arrived is forgotten");
+        assert!(recent.by_opener.len() <= MIN_SWEEP_SIZE, "stale entries are swept");
         assert_eq!(recent.of(slow, later).in_order(slow, later), far);
         assert_eq!(recent.of(slow, later).in_order(slow.other(), later), later);
         assert_eq!(recent.of(unanswered, later).unanswered(), Some(now));

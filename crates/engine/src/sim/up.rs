@@ -7,8 +7,7 @@ use super::World;
 use super::entry::{Life, Log, Trace};
 use super::event_queue::Event;
 use super::ids::Pid;
-use super::runtime::RuntimeState;
-use super::runtime::ServingState;
+use super::runtime::{RuntimeState, ServingState};
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Dependency, Until};
 use crate::words::{Millis, Rng};
@@ -84,12 +83,12 @@ impl World {
                 self.runtime_mut(ix).node_id = Some(line.id);
                 Arc::make_mut(&mut self.ids).insert(line.id, ix);
                 if !line.slots.is_empty() {
-                    let face = ServingState {
+                    let state = ServingState {
                         epoch: line.config_epoch,
                         slots: line.slots.into(),
                         ..ServingState::default()
                     };
-                    Arc::make_mut(&mut self.stopped_claims).insert(line.id, (ix, face));
+                    Arc::make_mut(&mut self.stopped_claims).insert(line.id, (ix, state));
                 }
             }
         }

@@ -8,7 +8,7 @@ use crate::words::Time;
 impl Story {
     /// Updates the story's outages from a new sample of slot availability. `is_temporary` means that service now would
     /// not last.
-    pub(super) fn serve(&mut self, service: &Service, is_temporary: bool, sign: EntryRef) {
+    pub(super) fn serve(&mut self, service: &Service, is_temporary: bool, cause: EntryRef) {
         if self.first(|kind| kind == ChapterKind::ServedAgain).is_some() {
             return;
         }
@@ -28,10 +28,10 @@ impl Story {
             || !served && nobody && !others.is_empty();
         let owner = mine.first().and_then(|span| span.owner);
         let before = [self.outage, self.down];
-        follow(&mut self.outage, !served, sign.at);
-        follow(&mut self.down, refused, sign.at);
+        follow(&mut self.outage, !served, cause.at);
+        follow(&mut self.down, refused, cause.at);
         if before != [self.outage, self.down] {
-            self.outage_history.push((sign.at, [self.outage, self.down]));
+            self.outage_history.push((cause.at, [self.outage, self.down]));
         }
         // A master that returns just after being marked `FAIL` is still replaced, or must wait until the flag is
         // cleared.
@@ -40,7 +40,7 @@ impl Story {
             && self.outcome == StoryOutcome::Open
             && others.iter().any(refuses);
         if self.outage.is_some() && served && !refused && !is_flagged && !is_temporary {
-            self.add(ChapterKind::ServedAgain, owner.unwrap_or(self.of), sign);
+            self.add(ChapterKind::ServedAgain, owner.unwrap_or(self.of), cause);
             // The story is complete if the replaced master has already rejoined as a replica.
             self.over = match self.outcome {
                 StoryOutcome::TookOver { at, .. } => self
@@ -48,7 +48,7 @@ impl Story {
                     .iter()
                     .any(|chapter| chapter.kind == ChapterKind::Returned && at <= chapter.at),
                 _ => {
-                    self.set_outcome(StoryOutcome::CameBack { at: sign.at }, sign.at);
+                    self.set_outcome(StoryOutcome::CameBack { at: cause.at }, cause.at);
                     true
                 }
             };

@@ -16,7 +16,7 @@ impl Story {
     pub(super) fn reassess(
         &self,
         at: Time,
-        house: &ServerStates,
+        servers: &ServerStates,
         service: &Service,
         world: &World,
     ) -> Option<StoryOutcome> {
@@ -25,16 +25,16 @@ impl Story {
         }
         let why = match self.fault {
             Fault::Handover => return None,
-            Fault::Unreached if house.is_active(self.of) => Some(Hindrance::NotMissed),
-            _ if house.is_active(self.of) && house.get(self.of).has_stale_addresses => {
+            Fault::Unreached if servers.is_active(self.of) => Some(Hindrance::NotMissed),
+            _ if servers.is_active(self.of) && servers.get(self.of).has_stale_addresses => {
                 Some(Hindrance::FewMasters {
                     needed: self.masters / 2 + 1,
                     of: self.masters,
                     left: 1,
                 })
             }
-            _ if house.is_active(self.of) || house.get(self.of).restarts => None,
-            _ => hindrance(at, self.of, house, service, world),
+            _ if servers.is_active(self.of) || servers.get(self.of).restarts => None,
+            _ => hindrance(at, self.of, servers, service, world),
         };
         match (why, &self.outcome) {
             (None, StoryOutcome::Open) => None,
@@ -48,45 +48,46 @@ impl Story {
     pub(super) fn is_election_due(
         &self,
         at: Time,
-        house: &ServerStates,
+        servers: &ServerStates,
         service: &Service,
         world: &World,
     ) -> bool {
         self.outcome == StoryOutcome::Open
-            && house.get(self.of).failed_by.is_some()
-            && hindrance(at, self.of, house, service, world).is_none()
+            && servers.get(self.of).failed_by.is_some()
+            && hindrance(at, self.of, servers, service, world).is_none()
     }
 }
 
 fn hindrance(
     at: Time,
     of: ContainerIx,
-    house: &ServerStates,
+    servers: &ServerStates,
     service: &Service,
     world: &World,
 ) -> Option<Hindrance> {
-    let replicas = house.replicas(of);
+    let replicas = servers.replicas(of);
     if replicas.is_empty() {
         return Some(Hindrance::NoReplica);
     }
     let masters = service.owners();
     let needed = masters.len() as u32 / 2 + 1;
-    let left = masters.iter().filter(|&&master| house.is_active(master)).count() as u32;
+    let left = masters.iter().filter(|&&master| servers.is_active(master)).count() as u32;
     if left < needed {
         return Some(Hindrance::FewMasters { needed, of: masters.len() as u32, left });
     }
-    let (able, gone): (Vec<_>, Vec<_>) = replicas.into_iter().partition(|&ix| house.is_active(ix));
+    let (able, gone): (Vec<_>, Vec<_>) =
+        replicas.into_iter().partition(|&ix| servers.is_active(ix));
     if able.is_empty() {
         return Some(Hindrance::ReplicasGone(gone));
     }
-    let mut reasons = able.into_iter().map(|ix| unfit(at, ix, house, world));
+    let mut reasons = able.into_iter().map(|ix| unfit(at, ix, servers, world));
     // One eligible replica is enough.
     reasons.clone().all(|why| why.is_some()).then(|| reasons.next().flatten())?
 }
 
 /// Why a running replica is not eligible for promotion. `None` if it is.
-fn unfit(at: Time, ix: ContainerIx, house: &ServerStates, world: &World) -> Option<Hindrance> {
-    let server = house.get(ix);
+fn unfit(at: Time, ix: ContainerIx, servers: &ServerStates, world: &World) -> Option<Hindrance> {
+    let server = servers.get(ix);
     let config = config(world, ix)?;
     let (timeout, factor) =
         (config.cluster_node_timeout.0, u64::from(config.replica_validity_factor));

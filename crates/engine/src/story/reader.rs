@@ -121,14 +121,14 @@ impl Stories {
     fn read_entry(&mut self, world: &World, history: &History, entry: &Entry) {
         self.count_writes(history, entry.at);
         self.last_entry = Some(entry.id);
-        let sign = EntryRef { at: entry.at, entry: entry.id };
+        let cause = EntryRef { at: entry.at, entry: entry.id };
         match (entry.kind(), entry.who) {
-            (EntryKind::Action(action), _) => return self.read_action(world, action, sign),
+            (EntryKind::Action(action), _) => return self.read_action(world, action, cause),
             (EntryKind::Event(event), Who::Container(ix)) => {
-                self.read_event(world, ix, event, sign)
+                self.read_event(world, ix, event, cause)
             }
-            (EntryKind::Life(life), Who::Container(ix)) => self.read_life_event(ix, *life, sign),
-            (EntryKind::Fact(fact), Who::Container(ix)) => self.read_fact(world, ix, fact, sign),
+            (EntryKind::Life(life), Who::Container(ix)) => self.read_life_event(ix, *life, cause),
+            (EntryKind::Fact(fact), Who::Container(ix)) => self.read_fact(world, ix, fact, cause),
             (EntryKind::Write(write), _) if write.came != WriteOutcome::Lost => {
                 self.last_write = Some(entry.at);
                 return;
@@ -141,24 +141,24 @@ impl Stories {
         self.reassess_outcomes(world, entry.at);
     }
 
-    fn read_event(&mut self, world: &World, ix: ContainerIx, event: &LogEvent, sign: EntryRef) {
+    fn read_event(&mut self, world: &World, ix: ContainerIx, event: &LogEvent, cause: EntryRef) {
         match *event {
             LogEvent::KeysAdded { .. } => {}
             LogEvent::PowerLost => {
-                self.read_life_event(ix, Life::Exited(POWER_LOSS_EXIT_CODE), sign)
+                self.read_life_event(ix, Life::Exited(POWER_LOSS_EXIT_CODE), cause)
             }
             LogEvent::NewAddressAssigned { in_ms, .. } => {
-                self.read_life_event(ix, Life::RestartPlanned { in_ms }, sign);
+                self.read_life_event(ix, Life::RestartPlanned { in_ms }, cause);
             }
             LogEvent::DataFileUnreadable { ref text } => {
-                self.read_fact(world, ix, &Fact::Refused { text: text.clone() }, sign);
+                self.read_fact(world, ix, &Fact::Refused { text: text.clone() }, cause);
             }
         }
     }
 
-    fn read_action(&mut self, world: &World, action: &SimAction, sign: EntryRef) {
+    fn read_action(&mut self, world: &World, action: &SimAction, cause: EntryRef) {
         match action.category() {
-            ActionCategory::NetworkRule => self.last_rule_change = Some((sign.at, sign.entry)),
+            ActionCategory::NetworkRule => self.last_rule_change = Some((cause.at, cause.entry)),
             ActionCategory::Container => {
                 if let SimAction::NewAddress(fault) = action
                     && fault.keeps_disk
@@ -179,23 +179,23 @@ impl Stories {
     pub fn see(&mut self, world: &World, sample: &(Time, Service)) {
         let (at, service) = sample;
         let before = self.last_sample.replace(Arc::new(sample.clone()));
-        let sign = EntryRef { at: *at, entry: self.last_entry.unwrap_or(EntryId(0)) };
+        let cause = EntryRef { at: *at, entry: self.last_entry.unwrap_or(EntryId(0)) };
         self.outage_edges.pop_if(|last| last == at);
         if (service.up() < u32::from(Slot::COUNT)) != (self.outage_edges.len() % 2 == 1) {
             self.outage_edges.push(*at);
         }
-        self.note_cut_off(service, before.as_deref(), sign);
-        self.note_silence(service, before.as_deref(), sign);
-        self.update_outages(world, service, sign);
+        self.note_cut_off(service, before.as_deref(), cause);
+        self.note_silence(service, before.as_deref(), cause);
+        self.update_outages(world, service, cause);
         self.reassess_outcomes(world, *at);
     }
 
-    fn update_outages(&mut self, world: &World, service: &Service, sign: EntryRef) {
+    fn update_outages(&mut self, world: &World, service: &Service, cause: EntryRef) {
         for story in self.list.iter_mut().filter(|story| !story.over && !story.slots.is_empty()) {
             // A master that finds no peer serves only until the node timeout.
             let is_temporary = self.servers.get(story.of).has_stale_addresses
-                || story.is_election_due(sign.at, &self.servers, service, world);
-            Arc::make_mut(story).serve(service, is_temporary, sign);
+                || story.is_election_due(cause.at, &self.servers, service, world);
+            Arc::make_mut(story).serve(service, is_temporary, cause);
         }
     }
 
@@ -215,21 +215,21 @@ impl Stories {
         }
     }
 
-    fn note_peer_found(&mut self, world: &World, ix: ContainerIx, sign: EntryRef) {
+    fn note_peer_found(&mut self, world: &World, ix: ContainerIx, cause: EntryRef) {
         if std::mem::take(&mut self.servers.get_mut(ix).has_stale_addresses)
             && let Some(seen) = self.last_sample.clone()
         {
-            self.update_outages(world, &seen.1, sign);
+            self.update_outages(world, &seen.1, cause);
         }
     }
 
     /// Clears a `FAIL` flag and rechecks the outages. Without `cluster-require-full-coverage` this does not change
     /// availability, so no new sample follows.
-    fn clear_fail(&mut self, world: &World, peer: ContainerIx, by: ContainerIx, sign: EntryRef) {
+    fn clear_fail(&mut self, world: &World, peer: ContainerIx, by: ContainerIx, cause: EntryRef) {
         if self.servers.get_mut(peer).failed_by.take_if(|own| *own == by).is_some()
             && let Some(seen) = self.last_sample.clone()
         {
-            self.update_outages(world, &seen.1, sign);
+            self.update_outages(world, &seen.1, cause);
         }
     }
 
@@ -243,28 +243,28 @@ impl Stories {
         }
     }
 
-    fn read_life_event(&mut self, ix: ContainerIx, life: Life, sign: EntryRef) {
+    fn read_life_event(&mut self, ix: ContainerIx, life: Life, cause: EntryRef) {
         let server = self.servers.get_mut(ix);
         match life {
             Life::Ready => {
                 (server.up, server.paused, server.restarts) = (true, false, false);
                 (server.is_synced, server.too_old, server.link_down_since) = (false, false, None);
-                self.comes_back(ix, sign);
+                self.comes_back(ix, cause);
             }
             Life::Exited(code) => {
                 (server.up, server.paused, server.restarts) = (false, false, false);
                 self.servers.note_exit(ix);
                 let fault = if [0, 143].contains(&code) { Fault::Stopped } else { Fault::Died };
-                self.begin(ix, fault, sign);
+                self.begin(ix, fault, cause);
             }
             Life::RestartPlanned { .. } | Life::Starting | Life::Started => server.restarts = true,
             Life::Paused => {
                 server.paused = true;
-                self.begin(ix, Fault::Paused, sign);
+                self.begin(ix, Fault::Paused, cause);
             }
             Life::Resumed => {
                 server.paused = false;
-                self.comes_back(ix, sign);
+                self.comes_back(ix, cause);
             }
             // Without its files a replica starts as another node, so it will not be back.
             Life::DiskLost => {
@@ -281,7 +281,7 @@ impl Stories {
         }
     }
 
-    fn read_fact(&mut self, world: &World, ix: ContainerIx, fact: &Fact, sign: EntryRef) {
+    fn read_fact(&mut self, world: &World, ix: ContainerIx, fact: &Fact, cause: EntryRef) {
         let who = |id: &NodeId| world.had_id(*id);
         self.servers.find_master(world, ix);
         match fact {
@@ -292,29 +292,29 @@ impl Stories {
                 (server.is_synced, server.too_old, server.link_down_since) = (true, false, None);
             }
             Fact::MasterLinkDown { .. } => {
-                self.servers.get_mut(ix).link_down_since.get_or_insert(sign.at);
+                self.servers.get_mut(ix).link_down_since.get_or_insert(cause.at);
             }
             Fact::BecameReplica { master, why } => {
                 let server = self.servers.get_mut(ix);
                 (server.is_synced, server.too_old) = (false, false);
                 self.servers.follow(world, ix, Some(*master));
-                self.note_demotion(ix, sign);
+                self.note_demotion(ix, cause);
                 if let (ReplicaWhy::Migrated, Some(master)) = (why, who(master)) {
-                    self.migrated(ix, master, sign);
+                    self.migrated(ix, master, cause);
                 }
             }
             Fact::Pfail { peer } => {
                 if let Some(peer) = who(peer).filter(|_| self.servers.is_active(ix)) {
                     let timeout =
                         config(world, ix).map_or(Millis(0), |own| own.cluster_node_timeout);
-                    let EntryRef { at, entry } = sign;
+                    let EntryRef { at, entry } = cause;
                     self.suspected(peer, Suspicion { by: ix, at, entry, timeout });
                 }
             }
             Fact::PfailCleared { peer } | Fact::FailCleared { peer, .. } => {
                 if let Some(peer) = who(peer) {
                     self.servers.clear_suspicion(peer, ix);
-                    self.clear_fail(world, peer, ix, sign);
+                    self.clear_fail(world, peer, ix, cause);
                 }
             }
             Fact::FailureReported { peer, by } => {
@@ -324,26 +324,26 @@ impl Stories {
             }
             Fact::Fail { peer, reports, .. } => {
                 if let Some(peer) = who(peer) {
-                    self.agreed(peer, ix, *reports, config(world, ix), sign);
+                    self.agreed(peer, ix, *reports, config(world, ix), cause);
                 }
             }
             Fact::CannotFailOver { why: CannotWhy::DataTooOld } => {
                 self.servers.get_mut(ix).too_old = true;
             }
-            Fact::ManualRequested { mode } => self.asked_to_take_over(ix, *mode, sign),
+            Fact::ManualRequested { mode } => self.asked_to_take_over(ix, *mode, cause),
             Fact::AddressChanged { .. } | Fact::NodeJoined { .. } => {
-                self.note_peer_found(world, ix, sign)
+                self.note_peer_found(world, ix, cause)
             }
-            Fact::ManualTimedOut => self.note_manual_timeout(ix, sign),
-            Fact::Promoted { .. } => self.note_promotion(world, ix, sign),
-            _ => self.vote(world, ix, fact, sign),
+            Fact::ManualTimedOut => self.note_manual_timeout(ix, cause),
+            Fact::Promoted { .. } => self.note_promotion(world, ix, cause),
+            _ => self.vote(world, ix, fact, cause),
         }
     }
 
-    fn note_promotion(&mut self, world: &World, ix: ContainerIx, sign: EntryRef) {
+    fn note_promotion(&mut self, world: &World, ix: ContainerIx, cause: EntryRef) {
         if let Some(story) = self.open_story_of_master(ix) {
-            story.set_outcome(StoryOutcome::TookOver { by: ix, at: sign.at }, sign.at);
-            story.add(ChapterKind::Promoted, ix, sign);
+            story.set_outcome(StoryOutcome::TookOver { by: ix, at: cause.at }, cause.at);
+            story.add(ChapterKind::Promoted, ix, cause);
         }
         self.servers.follow(world, ix, None);
     }

@@ -30,7 +30,7 @@ impl Stories {
 
     /// Starts a story for a server's fault, if it is a master with slots or a replica, and no story of it is in
     /// progress.
-    pub(super) fn begin(&mut self, of: ContainerIx, fault: Fault, sign: EntryRef) {
+    pub(super) fn begin(&mut self, of: ContainerIx, fault: Fault, cause: EntryRef) {
         let seen = self.last_sample.as_ref().map(|seen| &seen.1).or(self.first.as_deref());
         let slots = seen.map(|seen| slots_of(seen, of)).unwrap_or_default();
         let masters = seen.map_or(0, |seen| seen.owners().len() as u32);
@@ -41,29 +41,29 @@ impl Stories {
             return;
         }
         if let Some(story) = self.open_story(of) {
-            story.ends_unserved(sign.at);
+            story.ends_unserved(cause.at);
             story.over = true;
         }
-        let (with, beside) = self.link_simultaneous(of, &slots, fault, sign.at);
+        let (with, beside) = self.link_simultaneous(of, &slots, fault, cause.at);
         let kind =
             if fault == Fault::Handover { ChapterKind::Handover } else { ChapterKind::Silence };
-        let writes = self.last_write.is_some_and(|at| sign.at.micros_since(at) < RECENT_WRITE_US);
+        let writes = self.last_write.is_some_and(|at| cause.at.micros_since(at) < RECENT_WRITE_US);
         self.list.push(Arc::new(Story {
             of,
             with,
             beside,
             fault,
-            began: sign.at,
-            known_since: sign.at,
+            began: cause.at,
+            known_since: cause.at,
             outcome: if slots.is_empty() { StoryOutcome::Spare } else { StoryOutcome::Open },
             outcome_history: slots
                 .is_empty()
-                .then_some((sign.at, StoryOutcome::Spare))
+                .then_some((cause.at, StoryOutcome::Spare))
                 .into_iter()
                 .collect(),
             slots,
             masters,
-            chapters: vec![Chapter { kind, at: sign.at, entry: sign.entry, who: of }],
+            chapters: vec![Chapter { kind, at: cause.at, entry: cause.entry, who: of }],
             agreed: Vec::new(),
             elections: Vec::new(),
             outage: None,
@@ -71,7 +71,7 @@ impl Stories {
             strict: false,
             forced: false,
             timeout: Millis(0),
-            writes: Writes { watched: writes.then_some(sign.at), ..Writes::default() },
+            writes: Writes { watched: writes.then_some(cause.at), ..Writes::default() },
             over: false,
             outage_history: Vec::new(),
             recovered: Vec::new(),
@@ -109,34 +109,34 @@ impl Stories {
     }
 
     /// Records that a failed server is responsive again.
-    pub(super) fn comes_back(&mut self, ix: ContainerIx, sign: EntryRef) {
+    pub(super) fn comes_back(&mut self, ix: ContainerIx, cause: EntryRef) {
         let Some(story) = self.open_story(ix) else { return };
         // A replaced master counts as back only once it has become a replica.
         if !matches!(story.outcome, StoryOutcome::TookOver { .. }) && !story.is_back() {
-            story.add(ChapterKind::Returned, ix, sign);
+            story.add(ChapterKind::Returned, ix, cause);
             story.over = story.slots.is_empty();
         }
     }
 
     /// Records that a replaced master has become a replica.
-    pub(super) fn note_demotion(&mut self, ix: ContainerIx, sign: EntryRef) {
+    pub(super) fn note_demotion(&mut self, ix: ContainerIx, cause: EntryRef) {
         let Some(story) = self.open_story(ix) else { return };
         if let StoryOutcome::TookOver { .. } = story.outcome {
-            story.add(ChapterKind::Returned, ix, sign);
+            story.add(ChapterKind::Returned, ix, cause);
             story.over = story.is_served() && !story.is_down();
         }
     }
 
     /// Records a replica's migration to a master that has no replica, because its replica failed or it was just
     /// promoted itself.
-    pub(super) fn migrated(&mut self, ix: ContainerIx, to: ContainerIx, sign: EntryRef) {
+    pub(super) fn migrated(&mut self, ix: ContainerIx, to: ContainerIx, cause: EntryRef) {
         let orphaned = |story: &&mut Arc<Story>| match story.outcome {
             StoryOutcome::Spare => self.servers.get(story.of).master == Some(to),
             StoryOutcome::TookOver { by, .. } => by == to,
             _ => false,
         };
         if let Some(story) = self.list.iter_mut().filter(|story| !story.over).rfind(orphaned) {
-            Arc::make_mut(story).add(ChapterKind::Migrated(to), ix, sign);
+            Arc::make_mut(story).add(ChapterKind::Migrated(to), ix, cause);
         }
     }
 
@@ -159,17 +159,17 @@ impl Stories {
         by: ContainerIx,
         reports: u32,
         config: Option<&Config>,
-        sign: EntryRef,
+        cause: EntryRef,
     ) {
         if self.open_story(whom).is_none() {
             // The log shows no fault for it, so it was slow or packets were lost.
             let first = self.servers.first_suspicion(whom);
-            let since = first.map_or(sign, |first| EntryRef { at: first.at, entry: first.entry });
+            let since = first.map_or(cause, |first| EntryRef { at: first.at, entry: first.entry });
             self.begin(whom, Fault::Unheard, since);
             if let (Some(first), Some(story)) = (first, self.open_story(whom)) {
                 story.timeout = first.timeout;
                 story.add(ChapterKind::Suspected, first.by, since);
-                story.known_since = sign.at;
+                story.known_since = cause.at;
             }
         }
         self.servers.get_mut(whom).failed_by.get_or_insert(by);
@@ -185,38 +185,43 @@ impl Stories {
             && story.first(|kind| kind == ChapterKind::Agreed).is_none()
         {
             (story.agreed, story.strict, story.has_empty_reporter) = (agreed, strict, has_empty);
-            story.add(ChapterKind::Agreed, by, sign);
+            story.add(ChapterKind::Agreed, by, cause);
         }
     }
 
-    pub(super) fn asked_to_take_over(&mut self, ix: ContainerIx, mode: ManualMode, sign: EntryRef) {
+    pub(super) fn asked_to_take_over(
+        &mut self,
+        ix: ContainerIx,
+        mode: ManualMode,
+        cause: EntryRef,
+    ) {
         let forced = mode != ManualMode::Default;
         let Some(master) = self.servers.get(ix).master else { return };
         if let Some(story) = self.open_story(master).filter(|story| story.goes_on()) {
             (story.forced, story.request_timed_out) = (forced, None);
-            return story.add(ChapterKind::Handover, ix, sign);
+            return story.add(ChapterKind::Handover, ix, cause);
         }
         // The master was already down before this run, so this is not an orderly handover.
         if !self.servers.get(master).up {
             return;
         }
-        self.begin(master, Fault::Handover, sign);
+        self.begin(master, Fault::Handover, cause);
         if let Some(story) = self.open_story(master) {
             (story.chapters[0].who, story.forced) = (ix, forced);
         }
     }
 
-    pub(super) fn note_manual_timeout(&mut self, ix: ContainerIx, sign: EntryRef) {
+    pub(super) fn note_manual_timeout(&mut self, ix: ContainerIx, cause: EntryRef) {
         let of = self.servers.get(ix).master.unwrap_or(ix);
         let Some(story) = self.open_story(of) else { return };
         if story.fault == Fault::Handover {
             story.set_outcome(
-                StoryOutcome::Stuck { why: Hindrance::TimedOut, since: sign.at },
-                sign.at,
+                StoryOutcome::Stuck { why: Hindrance::TimedOut, since: cause.at },
+                cause.at,
             );
             story.over = true;
-        } else if ix != of && story.is_requested_at(sign.at) && story.settled().is_none() {
-            story.request_timed_out = Some(sign.at);
+        } else if ix != of && story.is_requested_at(cause.at) && story.settled().is_none() {
+            story.request_timed_out = Some(cause.at);
         }
     }
 
@@ -225,18 +230,18 @@ impl Stories {
         &mut self,
         service: &Service,
         before: Option<&(Time, Service)>,
-        sign: EntryRef,
+        cause: EntryRef,
     ) {
-        let ruled = self.last_rule_change.filter(|(at, _)| *at == sign.at);
-        let sign = EntryRef { entry: ruled.map_or(sign.entry, |(_, entry)| entry), ..sign };
+        let ruled = self.last_rule_change.filter(|(at, _)| *at == cause.at);
+        let cause = EntryRef { entry: ruled.map_or(cause.entry, |(_, entry)| entry), ..cause };
         self.servers.cut_off = service.cut_off.clone();
         let was = before.map_or(&[][..], |(_, service)| &service.cut_off);
         for &ix in service.cut_off.iter().filter(|ix| !was.contains(ix)) {
-            self.begin(ix, Fault::CutOff, sign);
+            self.begin(ix, Fault::CutOff, cause);
         }
         for &ix in was.iter().filter(|ix| !service.cut_off.contains(ix)) {
             if self.servers.is_active(ix) {
-                self.comes_back(ix, sign);
+                self.comes_back(ix, cause);
             }
         }
     }
@@ -269,9 +274,9 @@ impl Stories {
         &mut self,
         service: &Service,
         before: Option<&(Time, Service)>,
-        sign: EntryRef,
+        cause: EntryRef,
     ) {
-        self.note_lost_identity(service, sign.at);
+        self.note_lost_identity(service, cause.at);
         let Some((_, before)) = before else { return };
         let [before, answers] = [before, service].map(Service::answers);
         for of in service.owners() {
@@ -286,13 +291,13 @@ impl Stories {
                 Some(SlotAnswer::Silent(Silence::Cut | Silence::NoPort))
                     if !self.has_taken_over(of) && before.is_some() =>
                 {
-                    self.begin(of, Fault::Unreached, sign);
+                    self.begin(of, Fault::Unreached, cause);
                 }
-                Some(SlotAnswer::Silent(Silence::Busy)) => self.begin(of, Fault::Unheard, sign),
+                Some(SlotAnswer::Silent(Silence::Busy)) => self.begin(of, Fault::Unheard, cause),
                 Some(SlotAnswer::Served | SlotAnswer::Refused(_)) => {
                     let quiet = [Fault::Unreached, Fault::Unheard];
                     if self.open_story(of).is_some_and(|story| quiet.contains(&story.fault)) {
-                        self.comes_back(of, sign);
+                        self.comes_back(of, cause);
                     }
                 }
                 Some(SlotAnswer::Silent(_) | SlotAnswer::Unowned) | None => {}
@@ -307,8 +312,8 @@ fn slots_of(service: &Service, of: ContainerIx) -> Vec<(Slot, Slot)> {
 }
 
 impl Story {
-    pub(super) fn add(&mut self, kind: ChapterKind, who: ContainerIx, sign: EntryRef) {
-        self.chapters.push(Chapter { kind, at: sign.at, entry: sign.entry, who });
+    pub(super) fn add(&mut self, kind: ChapterKind, who: ContainerIx, cause: EntryRef) {
+        self.chapters.push(Chapter { kind, at: cause.at, entry: cause.entry, who });
     }
     /// Whether a new fault of the same server still belongs to this story.
     fn goes_on(&self) -> bool {

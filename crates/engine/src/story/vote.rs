@@ -11,7 +11,7 @@ use crate::sim::World;
 use crate::words::NodeId;
 
 impl Stories {
-    pub(super) fn vote(&mut self, world: &World, ix: ContainerIx, fact: &Fact, sign: EntryRef) {
+    pub(super) fn vote(&mut self, world: &World, ix: ContainerIx, fact: &Fact, cause: EntryRef) {
         let who = |id: &NodeId| world.had_id(*id);
         match fact {
             Fact::ElectionScheduled { delay, rank, offset } => {
@@ -20,7 +20,7 @@ impl Stories {
                     .node(ix)
                     .is_some_and(|node| node.config().profile().rules().ranked_elections);
                 self.servers.get_mut(ix).election_delay =
-                    Some(ElectionDelay { since: sign.at, is_ranked, rank, delay, offset });
+                    Some(ElectionDelay { since: cause.at, is_ranked, rank, delay, offset });
             }
             Fact::RankUpdated { rank, added } => {
                 if let Some(turn) = &mut self.servers.get_mut(ix).election_delay {
@@ -28,30 +28,30 @@ impl Stories {
                 }
             }
             Fact::ElectionStarted { epoch, needed } => {
-                self.start_election(ix, epoch.0, *needed, sign)
+                self.start_election(ix, epoch.0, *needed, cause)
             }
             Fact::Voted { candidate, epoch } => {
                 let Some(of) = who(candidate) else { return };
                 self.servers.get_mut(ix).voted = Some((epoch.0, of));
-                self.ballot(of, ix, None, sign);
+                self.ballot(of, ix, None, cause);
             }
             Fact::VoteDenied { candidate, why } if *why != Denial::IAmReplica => {
                 if let Some(of) = who(candidate) {
-                    self.ballot(of, ix, Some(*why), sign);
+                    self.ballot(of, ix, Some(*why), cause);
                 }
             }
             Fact::VoteReceived { from, .. } => {
                 let from = who(from);
                 let Some(election) = self.election_of(ix) else { return };
                 for ballot in election.ballots.iter_mut().filter(|b| Some(b.by) == from) {
-                    ballot.counted.get_or_insert(sign.at);
+                    ballot.counted.get_or_insert(cause.at);
                 }
             }
             _ => {}
         }
     }
 
-    fn start_election(&mut self, candidate: ContainerIx, epoch: u64, needed: u32, sign: EntryRef) {
+    fn start_election(&mut self, candidate: ContainerIx, epoch: u64, needed: u32, cause: EntryRef) {
         let masters = self.last_sample.as_ref().map(|seen| seen.1.owners()).unwrap_or_default();
         let away = masters.iter().copied().filter(|ix| !self.servers.is_active(*ix)).collect();
         let turn = self.servers.get(candidate).election_delay;
@@ -60,7 +60,7 @@ impl Stories {
         };
         let rivals = self.servers.rivals(candidate, began);
         let Some(story) = self.open_story_of_master(candidate) else { return };
-        let at = sign.at;
+        let at = cause.at;
         story.elections.push(ToldElection {
             candidate,
             epoch,
@@ -72,7 +72,7 @@ impl Stories {
             turn,
             rivals,
         });
-        story.add(ChapterKind::Asks, candidate, sign);
+        story.add(ChapterKind::Asks, candidate, cause);
     }
 
     fn ballot(
@@ -80,7 +80,7 @@ impl Stories {
         candidate: ContainerIx,
         by: ContainerIx,
         denial: Option<Denial>,
-        sign: EntryRef,
+        cause: EntryRef,
     ) {
         let voted = self.servers.get(by).voted;
         let instead = match denial {
@@ -89,9 +89,9 @@ impl Stories {
         };
         let instead = instead.map(|(_, other)| other);
         let Some(election) = self.election_of(candidate) else { return };
-        election.ballots.push(Ballot { by, at: sign.at, denial, instead, counted: None });
+        election.ballots.push(Ballot { by, at: cause.at, denial, instead, counted: None });
         if let Some(story) = self.open_story_of_master(candidate) {
-            story.add(denial.map_or(ChapterKind::Vote, ChapterKind::Refusal), by, sign);
+            story.add(denial.map_or(ChapterKind::Vote, ChapterKind::Refusal), by, cause);
         }
     }
 

@@ -204,14 +204,14 @@ impl Timeline {
         (BranchReplay { id, lane: state, cursor: (id, moment) }, EntryId(first))
     }
     /// Swaps the cursor onto the branch being replayed. A second call swaps it back.
-    pub fn exchange(&mut self, apart: &mut BranchReplay) {
+    pub fn exchange(&mut self, replay: &mut BranchReplay) {
         self.save_history();
-        std::mem::swap(&mut self.branches[apart.id.0], &mut apart.lane);
-        std::mem::swap(&mut self.current, &mut apart.cursor.0);
-        std::mem::swap(&mut self.present, &mut apart.cursor.1);
+        std::mem::swap(&mut self.branches[replay.id.0], &mut replay.lane);
+        std::mem::swap(&mut self.current, &mut replay.cursor.0);
+        std::mem::swap(&mut self.present, &mut replay.cursor.1);
     }
     /// Stores a fully replayed branch in the timeline.
-    pub fn take_in(&mut self, apart: BranchReplay) {
-        self.branches[apart.id.0] = apart.lane;
+    pub fn take_in(&mut self, replay: BranchReplay) {
+        self.branches[replay.id.0] = replay.lane;
     }
 }

@@ -110,9 +110,9 @@ fn note(
         Context::Client | Context::Exec => "multi",
         Context::Script => "lua",
     };
-    let occasion =
+    let line_cx =
         ClientLineContext { now, request: Some((conn, argv)), replicas: &node.replication };
-    let client = node.clients.describe(occasion, conn, client);
+    let client = node.clients.describe(line_cx, conn, client);
     let max_len = node.config.get("acllog-max-len").and_then(|len| len.parse().ok());
     let entry = Entry { count: 1, reason, context, object, user, at: now, client };
     node.acl_log.add(entry, max_len.unwrap_or(usize::MAX));

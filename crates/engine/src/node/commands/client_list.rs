@@ -79,13 +79,9 @@ fn with_id(node: &Node, call: &Call<'_>, id: i64) -> Option<String> {
 /// A client's `CLIENT LIST` line during `call`, without the trailing newline.
 pub(super) fn describe(node: &Node, call: &Call<'_>, conn: ConnId, client: &Client) -> String {
     let request = Some((call.conn, &call.argv));
-    let occasion = ClientLineContext { now: call.now, request, replicas: &node.replication };
+    let line_cx = ClientLineContext { now: call.now, request, replicas: &node.replication };
     let watched = if client.watch_broken { 0 } else { client.watched.len() };
-    node.with_client_details(
-        node.clients.describe(occasion, conn, client),
-        watched,
-        &client.details,
-    )
+    node.with_client_details(node.clients.describe(line_cx, conn, client), watched, &client.details)
 }
 
 const MEMORY: &str = "qbuf=0 qbuf-free=20474 argv-mem=0 multi-mem=0 rbs=1024 rbp=0 obl=0 oll=0 omem=0 \

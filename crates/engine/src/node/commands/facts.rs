@@ -173,6 +173,6 @@ mod tests {
         let known = facts.0.keys().copied().filter(|name| !added.contains(name));
         assert_eq!(known.collect::<Vec<_>>(), rows);
         let silent = rows.into_iter().filter(|name| summary::of(name).is_empty());
-        assert_eq!(silent.collect::<Vec<_>>(), Vec::<&str>::new(), "nobody says what they do");
+        assert_eq!(silent.collect::<Vec<_>>(), Vec::<&str>::new(), "commands lack a summary");
     }
 }

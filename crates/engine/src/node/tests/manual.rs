@@ -17,7 +17,7 @@ fn a_manual_failover_swaps_master_and_replica_at_once() {
     let took = ring.run_until(|ring| ring.view(0).is_replica() && ring.view(3).me().is_master());
     assert!(took < 10, "it takes some round trips, not {took} ms");
     assert_eq!(ring.reporters(|fact| matches!(fact, Fact::ManualPaused { .. })), [0]);
-    assert!(!ring.node(0).cluster().writes_paused(ring.now), "nobody waits any more");
+    assert!(!ring.node(0).cluster().writes_paused(ring.now), "the write pause ended");
     assert!(ring.reporters(|fact| matches!(fact, Fact::StateFail { .. })).is_empty());
 }
 

@@ -21,7 +21,7 @@ pub(super) struct OtherSubsystems<'a> {
     pub clients: &'a mut Clients,
     pub keyspace: &'a mut Keyspace,
     /// The node's `is_idle` flag, which is cleared whenever a cluster decision affects these subsystems.
-    pub at_rest: &'a mut bool,
+    pub is_idle: &'a mut bool,
 }
 
 impl DataSide for OtherSubsystems<'_> {
@@ -46,7 +46,7 @@ impl DataSide for OtherSubsystems<'_> {
     }
 
     fn draw(&mut self, consequence: Consequence<'_>, cx: &mut StepContext<'_>) {
-        *self.at_rest = false;
+        *self.is_idle = false;
         match consequence {
             Consequence::Follow { master, at } => self.follow(master, at, cx),
             Consequence::Lead => {

@@ -100,11 +100,10 @@ impl Node {
         now: Time,
         out: &'a mut Outbox,
     ) -> (&'a mut Cluster, OtherSubsystems<'a>, StepContext<'a>) {
-        let Node { cluster, replication, clients, keyspace, config, rng, is_idle: at_rest, .. } =
-            self;
+        let Node { cluster, replication, clients, keyspace, config, rng, is_idle, .. } = self;
         (
             cluster,
-            OtherSubsystems { replication, clients, keyspace, at_rest },
+            OtherSubsystems { replication, clients, keyspace, is_idle },
             StepContext { now, config, rng, out, beside: () },
         )
     }

@@ -181,10 +181,10 @@ impl World {
     pub(in crate::sim) fn handle_external_event(
         &mut self,
         client: ClientId,
-        heard: ClientEvent<'_>,
+        event: ClientEvent<'_>,
         trace: &mut Trace<'_>,
     ) {
-        match heard {
+        match event {
             ClientEvent::Connected => {
                 let Some(outside) = self.outside_mut(client) else { return };
                 outside.open = true;

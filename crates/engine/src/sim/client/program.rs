@@ -335,21 +335,21 @@ impl World {
         &mut self,
         client: ClientId,
         conn: ConnId,
-        heard: ClientEvent<'_>,
+        event: ClientEvent<'_>,
         trace: &mut Trace<'_>,
     ) {
-        let node = matches!(heard, ClientEvent::Connected).then(|| self.accepting_node(conn));
+        let node = matches!(event, ClientEvent::Connected).then(|| self.accepting_node(conn));
         let Some(program) = self.program_mut(client) else { return };
         let Some((&id, link)) = program.links.iter_mut().find(|(_, link)| link.conn == conn) else {
             return;
         };
-        match heard {
+        match event {
             ClientEvent::Connected => (link.open, link.node) = (true, node.flatten()),
             ClientEvent::Failed(_) | ClientEvent::Closed => link.open = false,
             ClientEvent::Reply(ref reply, _) => link.replies.push_back(reply.clone()),
             ClientEvent::Stream => return,
         }
-        let answer = match (&program.waiting, heard) {
+        let answer = match (&program.waiting, event) {
             (Some(Request::Connect { link, .. }), ClientEvent::Connected) if *link == id => {
                 CliAnswer::Connected
             }

@@ -3,10 +3,8 @@
 //! All arguments are validated before any slot changes. In Redis: `clusterCommand`. Spec: commands 3.
 
 use super::slot;
-
 use crate::data::{CommandError, CommandResult};
 use crate::node::Node;
-
 use crate::node::commands::Call;
 use crate::words::{Reply, Slot, SlotSet};
 use bytes::Bytes;

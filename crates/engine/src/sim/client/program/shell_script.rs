@@ -12,9 +12,9 @@ use crate::internal::pins;
 use crate::manager::Process;
 use crate::shapes::Profile;
 use crate::shapes::action::Place;
-use crate::shapes::spec::{ContainerIx, Program as Runs};
+use crate::shapes::spec::{ContainerIx, Program};
 use crate::shapes::start::Start;
-use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult as Said};
+use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::ids::ClientId;
@@ -77,13 +77,13 @@ impl ContainerScript {
             };
         }
         let said = match answer {
-            CliAnswer::Resolved(address) => Said::Found(address),
+            CliAnswer::Resolved(address) => SyscallResult::Found(address),
             // A host that refuses the connection is reachable.
             CliAnswer::NotConnected(why) if matches!(self.asked, Some(Syscall::Reach(_))) => {
-                Said::Done(why == REFUSED)
+                SyscallResult::Done(why == REFUSED)
             }
-            CliAnswer::NotConnected(_) => Said::Done(false),
-            _ => Said::Done(true),
+            CliAnswer::NotConnected(_) => SyscallResult::Done(false),
+            _ => SyscallResult::Done(true),
         };
         if let Some(Syscall::Forever | Syscall::Serve { .. }) = self.asked {
             return CliStep {
@@ -126,18 +126,18 @@ impl ContainerScript {
                     }
                 }
                 Syscall::Unknown(_) => {
-                    self.run.answer(Said::success(""));
+                    self.run.answer(SyscallResult::success(""));
                     continue;
                 }
                 Syscall::Serve { background: true, .. } => {
-                    self.run.answer(Said::Done(true));
+                    self.run.answer(SyscallResult::Done(true));
                     continue;
                 }
                 Syscall::Serve { .. } | Syscall::Forever => Request::Sleep(FOR_EVER),
                 Syscall::Sleep(span) => Request::Sleep(*span),
                 Syscall::Resolve(host) => Request::Resolve { host: host.clone() },
                 Syscall::Now => {
-                    self.run.answer(Said::At(now));
+                    self.run.answer(SyscallResult::At(now));
                     continue;
                 }
                 Syscall::Reach(host) => {
@@ -176,7 +176,7 @@ impl ContainerScript {
                 StepOutcome::Exit(code) => {
                     let [out, err] = std::mem::take(&mut cli.kept);
                     self.cli = None;
-                    self.run.answer(Said::Ended { code, out, err });
+                    self.run.answer(SyscallResult::Ended { code, out, err });
                     return None;
                 }
                 StepOutcome::Ask(Request::ReadLine { .. }) if !cli.input.is_empty() => {
@@ -230,7 +230,7 @@ impl World {
         let beside = self.spec.containers.iter().filter(|own| own.inside == Some(ix));
         let own = self.spec.containers[usize::from(ix.0)].clone();
         let start = std::iter::once(&own).chain(beside).find_map(|own| match &own.program {
-            Runs::Shell(start) => Some((**start).clone()),
+            Program::Shell(start) => Some((**start).clone()),
             _ => None,
         });
         let mut start = start.unwrap_or_else(|| Start {

@@ -101,7 +101,7 @@ impl Invocation {
             ("down", _) => Verb::Down(self.has("volumes")),
             _ => return None,
         };
-        let errand = LifecycleCommand {
+        let command = LifecycleCommand {
             verb,
             by: self.tool,
             to: Vec::new(),
@@ -110,9 +110,9 @@ impl Invocation {
         };
         Some(match self.tool {
             DockerTool::Compose => {
-                self.services(spec, scope).map(|to| LifecycleCommand { to, ..errand })
+                self.services(spec, scope).map(|to| LifecycleCommand { to, ..command })
             }
-            DockerTool::Docker if errand.whole => Err(Failure::Error(format!(
+            DockerTool::Docker if command.whole => Err(Failure::Error(format!(
                 "\"docker {}\" requires at least 1 argument.\n",
                 self.verb
             ))),
@@ -124,7 +124,7 @@ impl Invocation {
                     .filter(|name| container(spec, name).is_none())
                     .cloned()
                     .collect(),
-                ..errand
+                ..command
             }),
         })
     }

@@ -64,27 +64,27 @@ pub enum StepCompletion {
 pub use self::StepCompletion as ErrandTime;
 
 /// Plans a lifecycle command for the current state, and returns the plan with the actions to apply.
-pub fn plan(world: &World, errand: &LifecycleCommand) -> (LifecyclePlan, Vec<Action>) {
-    let title = match errand.verb {
+pub fn plan(world: &World, command: &LifecycleCommand) -> (LifecyclePlan, Vec<Action>) {
+    let title = match command.verb {
         Verb::Stop => "Stopping",
         Verb::Kill => "Killing",
         Verb::Restart => "Restarting",
         Verb::Up | Verb::Start | Verb::Pause | Verb::Unpause | Verb::Down(_) => "Running",
     };
-    let refused = errand.unknown.iter().map(|name| match errand.verb {
+    let refused = command.unknown.iter().map(|name| match command.verb {
         Verb::Kill => {
             daemon_error(&format!("Cannot kill container: {name}: No such container: {name}"))
                 + "\n"
         }
         _ => no_such(name),
     });
-    let (made, removed) = project_resources(world, errand);
+    let (made, removed) = project_resources(world, command);
     let refused = refused.collect::<String>();
     let mut plan =
-        LifecyclePlan { by: errand.by, title, steps: Vec::new(), made, removed, refused };
+        LifecyclePlan { by: command.by, title, steps: Vec::new(), made, removed, refused };
     let mut actions = Vec::new();
-    for &ix in &errand.to {
-        match decide(world, ix, errand) {
+    for &ix in &command.to {
+        match decide(world, ix, command) {
             Ok((step, action)) => {
                 plan.steps.push(step);
                 actions.extend(action);
@@ -94,7 +94,7 @@ pub fn plan(world: &World, errand: &LifecycleCommand) -> (LifecyclePlan, Vec<Act
             Err(None) => {}
         }
     }
-    if matches!(errand.verb, Verb::Down(_)) && plan.steps.is_empty() {
+    if matches!(command.verb, Verb::Down(_)) && plan.steps.is_empty() {
         let project = &world.spec().project;
         plan.refused = format!("Warning: No resource found to remove for project \"{project}\".\n");
         plan.removed.clear();
@@ -103,7 +103,7 @@ pub fn plan(world: &World, errand: &LifecycleCommand) -> (LifecyclePlan, Vec<Act
 }
 
 /// The resources that are created before the containers, and those that are removed after them.
-fn project_resources(world: &World, errand: &LifecycleCommand) -> (Vec<String>, Vec<String>) {
+fn project_resources(world: &World, command: &LifecycleCommand) -> (Vec<String>, Vec<String>) {
     let spec = world.spec();
     let networks = || {
         spec.networks
@@ -114,9 +114,9 @@ fn project_resources(world: &World, errand: &LifecycleCommand) -> (Vec<String>, 
     };
     let none_is_there =
         || world.container_ixs().all(|ix| world.state(ix) == ContainerState::Absent);
-    match errand.verb {
+    match command.verb {
         Verb::Up if none_is_there() => (networks(), Vec::new()),
-        Verb::Down(volumes) if errand.whole => {
+        Verb::Down(volumes) if command.whole => {
             let named = spec.containers.iter().filter_map(|own| own.volume());
             let named: BTreeSet<&str> = named.filter(|_| volumes).collect();
             let project = &spec.project;
@@ -132,7 +132,7 @@ fn project_resources(world: &World, errand: &LifecycleCommand) -> (Vec<String>, 
 fn decide(
     world: &World,
     ix: ContainerIx,
-    errand: &LifecycleCommand,
+    command: &LifecycleCommand,
 ) -> Result<(LifecycleStep, Option<Action>), Option<String>> {
     use ContainerState as S;
     let state = world.state(ix);
@@ -140,12 +140,12 @@ fn decide(
     let step = |doing, done, when| LifecycleStep { ix, doing, done, when };
     let already = |done| Ok((step("", done, StepCompletion::Now), None));
     let id = id(world.spec(), ix);
-    let refuse = |why: String| match errand.by {
+    let refuse = |why: String| match command.by {
         DockerTool::Docker => Err(Some(why)),
         DockerTool::Compose => Err(None),
     };
     let there = state != S::Absent;
-    match (errand.verb, up) {
+    match (command.verb, up) {
         (Verb::Down(volumes), _) if there => {
             let action = Action::Remove { node: ix, volumes };
             let doing = if up { "Stopping" } else { "Removing" };
@@ -156,12 +156,12 @@ fn decide(
             Ok((step("Starting", "Started", StepCompletion::Started), Some(Action::Start(ix))))
         }
         // A removed container can only be created again with `up`.
-        _ if !there => match errand.by {
+        _ if !there => match command.by {
             DockerTool::Docker => Err(Some(no_such_container(world, ix))),
             DockerTool::Compose => Err(None),
         },
         (Verb::Up, true) => already("Running"),
-        (Verb::Start, true) => match errand.by {
+        (Verb::Start, true) => match command.by {
             DockerTool::Docker => already("Started"),
             DockerTool::Compose => Err(None),
         },

@@ -97,14 +97,14 @@ impl World {
             DockerTool::Docker => containers(&self.spec),
             DockerTool::Compose => self.project_containers(&call, cx),
         };
-        if let Some(errand) =
+        if let Some(command) =
             call.lifecycle_command(&self.spec, &scope).filter(|_| call.verb != "up")
         {
-            let errand = errand?;
+            let command = command?;
             if ["start", "restart"].contains(&call.verb) {
-                self.reload_configs(&errand.to, cx);
+                self.reload_configs(&command.to, cx);
             }
-            return Ok(self.start_lifecycle_command(&errand, log));
+            return Ok(self.start_lifecycle_command(&command, log));
         }
         match (call.tool, call.verb) {
             (_, "version") => Ok(Outcome::prints(call.version())),

@@ -83,15 +83,15 @@ pub(super) struct Deployment {
 impl World {
     pub(super) fn start_lifecycle_command(
         &mut self,
-        errand: &LifecycleCommand,
+        command: &LifecycleCommand,
         log: &mut dyn Log,
     ) -> Outcome {
-        let task = self.task(errand, String::new(), Then::Report);
+        let task = self.task(command, String::new(), Then::Report);
         self.poll_task(task, log)
     }
 
-    fn task(&self, errand: &LifecycleCommand, notes: String, then: Then) -> DockerTask {
-        let (plan, actions) = plan(self, errand);
+    fn task(&self, command: &LifecycleCommand, notes: String, then: Then) -> DockerTask {
+        let (plan, actions) = plan(self, command);
         let step = |step: &LifecycleStep| {
             let action = actions.iter().find(|action| action.container() == Some(step.ix)).cloned();
             Step { step: *step, action, incarnation: 0, done_at: None }
@@ -124,14 +124,14 @@ impl World {
             .iter()
             .filter_map(|ix| self.deployed(&deployment.spec, *ix))
             .collect();
-        let errand = LifecycleCommand {
+        let command = LifecycleCommand {
             verb: Verb::Stop,
             by: DockerTool::Compose,
             to,
             whole: false,
             unknown: Vec::new(),
         };
-        let task = self.task(&errand, String::new(), Then::Deploy(Box::new(deployment)));
+        let task = self.task(&command, String::new(), Then::Deploy(Box::new(deployment)));
         self.poll_task(task, log)
     }
 
@@ -170,14 +170,14 @@ impl World {
             let out = container_id(&self.spec, ix) + "\n";
             return Outcome::Ended(SyscallResult::Ended { code: 0, out, err: notes });
         }
-        let errand = LifecycleCommand {
+        let command = LifecycleCommand {
             verb: Verb::Up,
             by: DockerTool::Compose,
             to,
             whole: false,
             unknown: Vec::new(),
         };
-        let mut task = self.task(&errand, notes, then);
+        let mut task = self.task(&command, notes, then);
         task.plan.made = made;
         self.poll_task(task, log)
     }

@@ -207,10 +207,10 @@ impl World {
             self.read_project(call, cx, options, !named.is_empty())
         else {
             // A simulation that was loaded without its files can still start its existing containers.
-            let errand = call
+            let command = call
                 .lifecycle_command(&self.spec, scope)
                 .filter(|_| !scope.is_empty() && self.terminal.copied.is_empty());
-            return Ok(self.start_lifecycle_command(&errand.ok_or_else(no_file)??, log));
+            return Ok(self.start_lifecycle_command(&command.ok_or_else(no_file)??, log));
         };
         let mut notes = notes(&reading, |diagnostic| {
             call.verb != "run" || !diagnostic.code.name().starts_with("create-")
