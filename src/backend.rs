@@ -109,7 +109,7 @@ const ANIMATION_LINGER_US: u64 = 500_000;
 const FEW_EVENTS: u64 = 120;
 /// With more servers than this, some gossip is always in flight.
 const FEW_SERVERS: usize = 40;
-/// Optional work, such as refreshing the view or the unload snapshot, gets at most `1 / SPARE` of the time.
+/// Optional work, such as refreshing the view or the unload snapshot, gets at most the time divided by this.
 const OPTIONAL_WORK_DIVISOR: u64 = 25;
 /// The engine's memory limit in bytes, above which a replay fails.
 const MAX_MEMORY: u64 = 1 << 30;
@@ -188,7 +188,7 @@ impl Backend {
                 let (reel, data) = animation::session_with_data(&self.session, moves).unzip();
                 update.changes.reel = Packed::of(&reel);
                 update.changes.reel_data = Packed::of(&data.unwrap_or_default());
-                // Forget that the reel was sent, so that the next view clears it.
+                // Forget that the frames were sent, so that the next view clears them.
                 (self.sent.reel, self.sent.reel_data) = Default::default();
                 return update;
             }

@@ -1,7 +1,7 @@
-//! Parses an article's live code blocks and compares their output with the simulation's, for the page and for `slotlab
-//! test`.
+//! Parses an article's live code blocks and compares their output with the simulation's, for the page and for
+//! `slotlab test`.
 //!
-//! The article's script and the command line find the blocks, and `api::door` runs them.
+//! The article's script and the command line find the blocks, and `api::connection` runs them.
 
 pub(crate) mod block;
 pub(crate) mod commands;

@@ -15,7 +15,8 @@ pub fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<Menu
     Some(menu)
 }
 
-/// With the control `roles`, the first page has the role changes. With `replicate`, it has only a replica's other masters.
+/// With the control `roles`, the first page has the role changes. With `replicate`, it has only a replica's other
+/// masters.
 pub(super) fn arrange(session: &Session, menu: &mut Menu) -> Option<()> {
     let (run, part) = (session.run.as_ref()?, session.class.part_view()?);
     if !part.offers(Control::Roles) && !part.offers(Control::Replicate) {

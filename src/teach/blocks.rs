@@ -26,8 +26,8 @@ pub(super) enum BlockKind<'a> {
     Fence(&'a str, Vec<(usize, &'a str)>),
 }
 
-/// The name and text of each lesson in a bundle, the file that the page fetches. Each lesson begins with `===
-/// its-name`.
+/// The name and text of each lesson in a bundle, the file that the page fetches. Each lesson begins with
+/// `=== its-name`.
 pub fn bundle(text: &str) -> impl Iterator<Item = (&str, &str)> {
     bundled_files(text).filter(|(name, text)| !is_course(name, text))
 }

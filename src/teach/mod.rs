@@ -5,8 +5,8 @@
 //! reason and the likely intent ([`LessonError`]).
 //!
 //! Invariants: a check tests the cluster's state and history, never what was typed ([`ask`]); and the answer to a
-//! prediction is not in the file, but is read from the run. `app::lessons` runs lessons, and `app::lessons::view`
-//! displays them.
+//! prediction is not in the file, but is read from the run. `app::learning::flow` runs lessons, and
+//! `app::lessons::view` displays them.
 
 pub(crate) mod answer_log;
 mod application;

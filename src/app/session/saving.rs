@@ -187,7 +187,7 @@ impl Session {
         let (Effect::Store(StorageWrite { key, .. }) | Effect::Keep { key, .. }) = effect else {
             return;
         };
-        // Only records are marked as unsaved or free space. Preferences do neither.
+        // Only a record is marked as unsaved, and is worth freeing space for. A preference is not.
         if self.storage.text(key).is_some() {
             self.storage.set_saved(key, false);
             self.storage.is_forbidden = !full;

@@ -1,7 +1,7 @@
 //! Produces the frames of an exported picture: the last moment of a recording, or an animation of its last failure.
 //!
 //! The recording is played in an off-screen session, whose playback director sets the length of each chapter.
-//! `ui::still` draws the frames.
+//! The module `still` in `crates/ui/stage` draws the frames.
 
 pub(crate) use slotlab_protocol::view::reel::{PictureFrame, PictureFrames, PictureOptions, STAGE};
 

@@ -204,8 +204,8 @@ fn read_word(before: &str, rest: &str, words: &mut Vec<Word>) -> usize {
     len
 }
 
-/// Whether the sign at the start of `rest` is a comparison or negation, unlike those in `-> 7004`, `<7004>` and `7004
-/// !`.
+/// Whether the sign at the start of `rest` is a comparison or negation, unlike those in `-> 7004`, `<7004>` and
+/// `7004 !`.
 fn is_comparison(before: &str, rest: &str) -> bool {
     !before.ends_with(['-', '='])
         && !rest[1..].contains('>')

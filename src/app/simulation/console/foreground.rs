@@ -17,7 +17,7 @@ pub(crate) enum ForegroundChange {
     None,
     Typed(ClientId, String),
     Shell(String, Box<shell::LineResult>),
-    /// A `redis-cli` starts: its node and whether it follows redirections, and whether it is interactive.
+    /// A `redis-cli` starts: its node and whether it has `-c`, if the node is known, and whether it is interactive.
     Opened(Option<(ContainerIx, bool)>, bool),
     /// A script starts for the preceding shell line. The flag is true if the line ends with `&`.
     Script(bool),

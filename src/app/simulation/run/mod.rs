@@ -353,8 +353,7 @@ impl Run {
         self.arrived.clear();
         self.refresh_derived_state();
     }
-    /// Applies an action and records its effect on the terminals. If that starts a new branch, creates the `BranchData` for
-    /// it.
+    /// Applies an action and records its effect on the terminals. If it starts a branch, creates its `BranchData`.
     fn apply_and_record(&mut self, action: Action) -> Result<Done, Refusal> {
         let (from, keys) =
             (self.timeline.current_branch(), self.foreground_change(&SimAction::decode(&action)));

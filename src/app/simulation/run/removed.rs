@@ -23,7 +23,7 @@ pub(super) struct Removed {
     found_at: Option<(BranchId, usize)>,
     /// The removed servers, each with the time at which it was forgotten.
     servers: BTreeMap<ContainerIx, Time>,
-    /// The other servers and their seats; None while none is removed.
+    /// The other servers and their placement; None while none is removed.
     remaining: Option<(Vec<ContainerIx>, ServerPlacement)>,
 }
 

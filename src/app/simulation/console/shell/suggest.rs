@@ -263,7 +263,7 @@ pub fn was_connection_closed(run: &Run) -> bool {
 #[doc(hidden)]
 pub use self::was_connection_closed as found_it_closed;
 
-/// Suggests `--cluster check` and then `--cluster fix` if some slots have no owner, or one that failed before the run.
+/// Suggests `--cluster check` and then `--cluster fix` if slots have no owner, or their owner failed before the run.
 pub fn fix(run: &Run) -> Option<String> {
     let world = run.world();
     let entry = default_server(run)?;

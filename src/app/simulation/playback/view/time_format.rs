@@ -1,6 +1,7 @@
 //! Formats virtual times for display, with a fixed number of decimals so that the text does not jump.
 //!
-//! Times count from the run's zero ([`Run::zero`](crate::app::simulation::run::Run::zero)), and earlier ones are negative.
+//! Times count from the run's zero ([`Run::zero`](crate::app::simulation::run::Run::zero)), and earlier ones are
+//! negative.
 
 use crate::say::{Lang, since, text};
 use crate::words::Time;
