@@ -4,7 +4,9 @@ use crate::app::Session;
 use crate::app::controls::nodes;
 use crate::app::session::diagnosis;
 use crate::app::simulation::run::view::server_state::Members;
+use crate::app::view::animation::{self, PictureFrames, PictureOptions};
 use crate::protocol::internal::Message;
+use crate::protocol::internal::data::DataView;
 use crate::protocol::internal::nodes::MigrationView;
 
 /// Handles any message, as `Session::update` does a released one.
@@ -29,9 +31,6 @@ pub fn try_remedies(session: &mut Session) {
 pub fn migration(session: &Session) -> Option<MigrationView> {
     nodes::view::migration(session, &Members::of(session.run.as_ref()?))
 }
-
-use crate::app::view::animation::{self, PictureFrames, PictureOptions};
-use crate::protocol::internal::data::DataView;
 
 /// The captured frames of a recording, and the keys in each. The error is a sentence for the user.
 pub fn reel(

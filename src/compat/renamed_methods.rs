@@ -1,8 +1,7 @@
 //! The released names of renamed methods of `Session` and `Run`.
 
 use crate::app::Session;
-use crate::app::classroom::draft::CheckStatus;
-use crate::app::classroom::draft::ExerciseDraft;
+use crate::app::classroom::draft::{CheckStatus, ExerciseDraft};
 use crate::app::effects::Effect;
 use crate::app::labs::config_sync::ConfigSync;
 use crate::app::lessons::attempt::StudentAttempt;

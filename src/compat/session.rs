@@ -70,13 +70,10 @@ pub mod run {
 #[doc(hidden)]
 pub mod shell {
     pub use crate::app::simulation::console::shell::{
-        direct::docker_call,
-        notes::localize,
-        {
-            INTERRUPT, LineEffect, LineResult, ShellReply, address, answer,
-            availability as silence, command, complete, container_commands as errand, filtered,
-            is_following, pipe_filters as filter, place, prompt, suggest, tables, template, usage,
-        },
+        INTERRUPT, LineEffect, LineResult, ShellReply, address, answer, availability as silence,
+        command, complete, container_commands as errand, direct::docker_call, filtered,
+        is_following, notes::localize, pipe_filters as filter, place, prompt, suggest, tables,
+        template, usage,
     };
 }
 

@@ -7,5 +7,4 @@ pub use crate::teach::course::parser::is_class_file;
 pub use crate::teach::handout::parse_exercise;
 pub use crate::teach::lesson::ParsedLesson;
 pub use crate::teach::library::LessonLibrary;
-
 pub use crate::verify::students::verify;

@@ -95,9 +95,7 @@ impl Session {
     pub(crate) fn shows_cluster(&self) -> bool {
         self.navigation.topic == Topic::Failover && !self.shows_application()
     }
-}
 
-impl Session {
     /// Whether this tab's panel is in the column.
     pub(crate) fn shows_tab(&self, tab: ControlTab) -> bool {
         self.screen().tabs.has(tab) && self.navigation.tab == tab && self.shows_cluster()

@@ -34,6 +34,7 @@ pub const LINES_ABOVE_PROMPT: usize = 3;
 
 #[doc(hidden)]
 pub use self::LINES_ABOVE_PROMPT as ROOM;
+
 /// The smallest window width and height, in pixels, at which the panel opens automatically.
 const MIN_WINDOW_FOR_PANEL: (f64, f64) = (900.0, 700.0);
 
