@@ -1,8 +1,8 @@
 //! Measures how closely the simulator matches real servers, and writes the reports in `docs/fidelity/`.
 //!
 //! `cargo xtask fidelity` runs it. The real figures come from recordings of Redis 7.0.15 (summarized in
-//! `tests/oracle/{bus,failover}`), and the simulated ones from the same scenarios with many seeds. `cargo xtask
-//! fidelity 50` uses fewer seeds.
+//! `tests/oracle/{bus,failover}`), and the simulated ones from the same scenarios with many seeds.
+//! `cargo xtask fidelity 50` uses fewer seeds.
 
 #[cfg(test)]
 mod bounds;

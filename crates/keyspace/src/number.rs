@@ -45,8 +45,8 @@ const ONE: u128 = 10u128.pow(PLACES);
 /// Bits of a mantissa.
 const BITS: u32 = 64;
 
-/// Emulates C's x86 `long double`, in which `INCRBYFLOAT` computes: a 64-bit mantissa times a power of two. So `1.5 +
-/// 0.1` is `1.6`, and `3000 + 0.1` is `3000.10000000000000009`.
+/// Emulates C's x86 `long double`, in which `INCRBYFLOAT` computes: a 64-bit mantissa times a power of two.
+/// So `1.5 + 0.1` is `1.6`, and `3000 + 0.1` is `3000.10000000000000009`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LongDouble {
     /// The magnitude is below 2^64.

@@ -173,11 +173,9 @@ fn srandmember(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 /// How sets are combined.
 #[derive(Clone, Copy)]
 enum SetOperation {
-    /// Intersection.
     Intersection,
-    /// Union.
     Union,
-    /// Difference: the members of the first set that are in no other.
+    /// The members of the first set that are in no other.
     Difference,
 }
 

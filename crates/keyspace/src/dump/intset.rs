@@ -1,6 +1,6 @@
-//! Encodes and decodes intsets: sorted integers that all have the width of the largest.
+//! Encodes and decodes intsets: sorted integers that all have the width of the widest.
 //!
-//! In Redis: intset.c. A real intset keeps its width after its largest member is removed; this one does not.
+//! In Redis: intset.c. A real intset keeps its width after its widest member is removed; this one does not.
 
 use super::rdb::Reader;
 use bytes::Bytes;

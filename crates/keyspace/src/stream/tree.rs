@@ -1,5 +1,5 @@
-//! Counts the nodes of the radix tree in which Redis would store a set of stream IDs, for `XINFO STREAM` and `MEMORY
-//! USAGE`.
+//! Counts the nodes of the radix tree in which Redis would store a set of stream IDs, for `XINFO STREAM` and
+//! `MEMORY USAGE`.
 //!
 //! All keys are 16 bytes long, so the tree's shape does not depend on the order of insertion. A shared prefix is one
 //! node, a byte at which keys diverge is one, and every key ends in one. In Redis: rax.c.

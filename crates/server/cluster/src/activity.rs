@@ -1,7 +1,7 @@
 //! The per-peer fields that any packet from the peer may update.
 //!
-//! They are separate from the rarely changing fields in `tie`, which a stable cluster therefore only reads. Snapshots
-//! keep sharing those, and copy this table in one piece.
+//! They are separate from the rarely changing fields in `relations`, which a stable cluster therefore only reads.
+//! Snapshots keep sharing those, and copy this table in one piece.
 
 use super::stamp::Stamp;
 use crate::shapes::Epoch;

@@ -1,10 +1,10 @@
 //! Packs all the state of a peer that gossip reads and writes into four bytes.
 //!
 //! A packet gossips about a tenth of the cluster, and a thousand nodes have a million such entries. They are stored
-//! contiguously, sixteen per cache line (`bits_table`). The rest of a peer's state is in `pulse` (ping times), `tie`
-//! (links and slots) and `record`.
+//! contiguously, sixteen per cache line (`bits_table`). The rest of a peer's state is in `activity` (ping times),
+//! `relations` (links and slots) and `record`.
 //!
-//! Invariant: the bits for a pending ping, a link and slot ownership mirror the state in `pulse` and `tie`.
+//! Invariant: the bits for a pending ping, a link and slot ownership mirror the state in `activity` and `relations`.
 
 use crate::shapes::message::Flags;
 

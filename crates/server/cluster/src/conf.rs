@@ -7,7 +7,7 @@
 //!
 //! Invariant: a vote, an epoch and a slot claim are saved before the packet that announces them is sent.
 //!
-//! In Redis: `clusterSaveConfig`. Spec: bus 9. The file is parsed in `recall`.
+//! In Redis: `clusterSaveConfig`. Spec: bus 9. The file is parsed in `parse_conf`.
 
 use super::Cluster;
 use super::bits_table::BitsTable;

@@ -181,8 +181,7 @@ impl Cluster {
     fn connect(&mut self, now: Stamp, ix: PeerIx, out: &mut Outbox) {
         match self.peer(ix).ip() {
             Some(ip) => self.open_link(ix, ip, now, out),
-            // Without an address no link can be opened, but `ping_sent` must still be set so that the node can time
-            // out.
+            // Without an address no link can be opened, but `ping_sent` must still be set so that the peer times out.
             None if self.peer(ix).is_awaited() => {}
             None => self.roster.set_ping_sent(ix, now),
         }

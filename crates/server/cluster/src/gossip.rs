@@ -1,7 +1,7 @@
 //! Processes the gossip section of a received packet: failure reports, pong times, changed addresses and unknown nodes.
 //!
-//! A packet describes a few random nodes and all that its sender flags `PFAIL` (see `section`). Information thus
-//! reaches every node without a broadcast.
+//! A packet describes a few random nodes and all that its sender flags `PFAIL` (see `gossip_section`). Information
+//! thus reaches every node without a broadcast.
 //!
 //! Invariant: gossip carries times in whole seconds. In Redis: `clusterProcessGossipSection`. Spec: bus 7.
 

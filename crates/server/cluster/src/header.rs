@@ -14,7 +14,7 @@ use std::sync::Arc;
 pub(super) struct SharedHeader {
     header: Arc<Header>,
     cards: HeaderCards,
-    /// The roster's `edition` when the header was built. A configuration change also increments it.
+    /// The roster's `revision` when the header was built. A configuration change also increments it.
     edition: u64,
     knows_own_ip: bool,
 }

@@ -1,9 +1,9 @@
 //! The roster: the table of all nodes that one node knows, itself included.
 //!
 //! A thousand nodes have a million rows in total, so each row is split by access pattern. Gossip touches `bits` (four
-//! bytes per peer) and `directory`. Every packet updates its sender's entry in `pulses` and checks the one in `ties`
-//! (links, master and slots). The rest is in `records`, and data that few peers have is in separate maps. Snapshots
-//! share the rarely changing tables whole, and `ties` and `records` page by page.
+//! bytes per peer) and `directory`. Every packet updates its sender's entry in `activities` and checks the one in
+//! `ties` (links, master and slots). The rest is in `records`, and data that few peers have is in separate maps.
+//! Snapshots share the rarely changing tables whole, and `ties` and `records` page by page.
 //!
 //! Invariants: index 0 is the node itself; the marks in a peer's `bits` agree with its entry in `ties`; a master's list
 //! of replicas holds exactly the nodes that have it as their master.

@@ -21,7 +21,7 @@ pub struct Scratch {
     packet: u32,
     /// For each peer index, the sequence number of the last packet whose gossip included that peer.
     included_in: Vec<u32>,
-    /// A buffer for randomly drawn peers, as long as `named`.
+    /// A buffer for randomly drawn peers, as long as `included_in`.
     drawn: Vec<u16>,
     /// The address of the peer table from which the last packet was built. It only decides whether to prefetch.
     last_table_addr: usize,

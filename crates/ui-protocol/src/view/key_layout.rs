@@ -7,7 +7,7 @@ use crate::view::curve::angle_of;
 use crate::words::Slot;
 use crate::words::order::Arrange;
 
-/// More keys than this, without those of crowded slots, are bars.
+/// With more keys than this, not counting those of crowded slots, the keys are drawn as bars.
 pub const MAX_DOTS: u32 = 600;
 /// Up to this many keys are drawn with their names.
 const MAX_NAMED: u32 = 10;
@@ -15,9 +15,9 @@ const MAX_NAMED: u32 = 10;
 const MAX_RANGES: usize = 256;
 /// The share of the radius that the longest column may take.
 const DEPTH: f64 = 0.4;
-/// Dots that would be closer become bars.
+/// The minimum distance between stacked dots. Below it, the keys are drawn as bars.
 const MIN_PITCH: f64 = 2.0;
-/// One lost key among thousands must still be seen.
+/// The minimum length of a bar's segment, so that one lost key among thousands is still visible.
 pub const MIN_SEGMENT: f64 = 2.0;
 const MIN_LARGE_RADIUS: f64 = 150.0;
 
@@ -54,7 +54,7 @@ pub struct Stacks {
 /// The size of the bars.
 #[derive(Clone, Copy, Debug)]
 pub struct Bars {
-    /// The keys of a bar that reaches `inner`.
+    /// The number of keys in a bar that reaches `inner`.
     pub full: u32,
     /// The radius of the scale's circle.
     pub inner: f64,
@@ -85,7 +85,7 @@ impl KeyArea {
 
     /// The first slot of each column, and then the number of slots. `ranges` has the first slot and the length of each
     /// master's ranges. Stacks keep their angle when slots change owner. Bars divide each range evenly, because a narrow
-    /// rest would look like a lack of keys.
+    /// last column would look like a lack of keys.
     pub fn edges(&self, ranges: &[(u16, u32)], are_stacks: bool) -> Vec<u16> {
         let (columns, all) = (if self.is_small { 60 } else { 96 }, u32::from(Slot::COUNT));
         let divide = |first: u16, len: u32| {
