@@ -77,7 +77,7 @@ pub struct Backend {
     unsaved: UnsavedChange,
     /// The earliest wall-clock times, in microseconds, for the next unload snapshot: after an action, and when only
     /// time has passed.
-    farewell: (u64, u64),
+    next_snapshot_at: (u64, u64),
     /// See [`Update::embed_link`]. It is refreshed together with the unload snapshot.
     embed_link: Option<String>,
 }
@@ -129,7 +129,7 @@ impl Backend {
             sent: ViewChanges::default(),
             animate_until: 0,
             unsaved: UnsavedChange::Act,
-            farewell: (0, 0),
+            next_snapshot_at: (0, 0),
             embed_link: None,
         };
         let update = backend.build_update(true);
@@ -200,8 +200,8 @@ impl Backend {
             }
             Request::ConnectArticle => self.article = Some(ArticleConnection::default()),
             Request::Article(text) => {
-                if let Some(door) = &mut self.article {
-                    door.receive(&text, &mut self.session);
+                if let Some(article) = &mut self.article {
+                    article.receive(&text, &mut self.session);
                 }
             }
         }
@@ -234,9 +234,9 @@ impl Backend {
         let grades = self.session.desk.is_busy();
         let least = if page.still || grades { STEP_US } else { REFRESH_US };
         let every = (OPTIONAL_WORK_DIVISOR * self.drawing_took).clamp(least, STEP_US);
-        let stale = |(_, heard, at): &(View, ViewInputs, u64)| {
+        let stale = |(_, inputs, at): &(View, ViewInputs, u64)| {
             let goes_on = self.cadence() != FrameCadence::Rests;
-            *heard != self.view_inputs() || (goes_on && at + every <= playback.wall)
+            *inputs != self.view_inputs() || (goes_on && at + every <= playback.wall)
         };
         (worked && !grades)
             || before != (playback.playing, past.toast())
@@ -315,7 +315,7 @@ impl Backend {
 
     fn view_inputs(&self) -> ViewInputs {
         let run = self.session.run.as_ref();
-        let (entries, owed) =
+        let (entries, pending_branches) =
             run.map_or((0, 0), |run| (run.log().len(), run.pending_branch_count()));
         let Session { playback, desk: classroom, .. } = &self.session;
         let graded =
@@ -324,7 +324,7 @@ impl Backend {
         ViewInputs {
             entries,
             chapters: playback.director.told(),
-            pending_branches: owed,
+            pending_branches,
             graded,
             hop: self.session.navigation.requests.position(),
             create_step,
@@ -336,8 +336,9 @@ impl Backend {
 
     /// Builds the update for the page. With `anew` it rebuilds the whole view, and otherwise only the moment.
     fn build_update(&mut self, anew: bool) -> Update {
-        let door = self.article.as_mut().filter(|_| anew);
-        let replies = door.map(|door| door.take_outgoing(&mut self.session)).unwrap_or_default();
+        let article = self.article.as_mut().filter(|_| anew);
+        let replies =
+            article.map(|article| article.take_outgoing(&mut self.session)).unwrap_or_default();
         let effects = self
             .session
             .take_effects()
@@ -349,7 +350,7 @@ impl Backend {
             self.draw_moment(&mut changes);
         }
         changes.omit_sent(&mut self.sent);
-        let parting = self.parting(changes.moment.is_new());
+        let parting = self.unload_update(changes.moment.is_new());
         let embed_link = self.embed_link.take();
         let needs_update = newer_link::take_request(&mut self.session);
         let (cadence, needs_persistence) = (self.cadence(), self.session.storage.needs_persistence);
@@ -414,9 +415,9 @@ impl Backend {
 
     /// The data that lets a reload restore the shown moment: a full snapshot, or only the position. The position is not
     /// sent while an action is missing from the snapshot.
-    fn parting(&mut self, moved: bool) -> Option<UnloadUpdate> {
-        if let Some(farewell) = self.farewell() {
-            return Some(UnloadUpdate::Whole(farewell));
+    fn unload_update(&mut self, moved: bool) -> Option<UnloadUpdate> {
+        if let Some(snapshot) = self.unload_snapshot() {
+            return Some(UnloadUpdate::Whole(snapshot));
         }
         let wanted = moved && self.unsaved < UnsavedChange::Act;
         wanted.then(|| self.session.save_cursor_effect()).flatten().map(UnloadUpdate::Postscript)
@@ -424,13 +425,13 @@ impl Backend {
 
     /// A new unload snapshot, if one is due. One follows each action, but slow ones get at most a tenth of the time. If
     /// only the clock advanced, it also waits one microsecond per byte: a lab of 100 nodes has a million bytes.
-    fn farewell(&mut self) -> Option<UnloadEffects> {
+    fn unload_snapshot(&mut self) -> Option<UnloadEffects> {
         let from = match self.unsaved {
             UnsavedChange::Nothing => return None,
             // Do not save a branch that is only partly computed.
             _ if self.session.replays.branch.is_some() => return None,
-            UnsavedChange::Act => self.farewell.0,
-            UnsavedChange::Time => self.farewell.1,
+            UnsavedChange::Act => self.next_snapshot_at.0,
+            UnsavedChange::Time => self.next_snapshot_at.1,
         };
         let began = (self.gauges.wall)();
         if began < from {
@@ -441,7 +442,7 @@ impl Backend {
         let took = (self.gauges.wall)().saturating_sub(began);
         let soonest = began + if took < QUICK_SNAPSHOT_US { 0 } else { 10 * took };
         self.unsaved = UnsavedChange::Nothing;
-        self.farewell =
+        self.next_snapshot_at =
             (soonest, soonest + (OPTIONAL_WORK_DIVISOR * took).max(pack(&effects).len() as u64));
         Some(UnloadEffects(effects))
     }

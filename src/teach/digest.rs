@@ -15,10 +15,10 @@ const HEAD: [&str; 6] = ["id:", "server:", "lab:", "start:", "seed:", "run:"];
 
 /// The digest of an exercise, as eight hex digits, from its front matter and its body.
 pub(super) fn digest(head: &str, body: &str) -> String {
-    let mut bones = String::new();
+    let mut content = String::new();
     let mut add = |line: &str| {
-        bones += line.trim();
-        bones.push('\n');
+        content += line.trim();
+        content.push('\n');
     };
     head.lines().filter(|line| HEAD.iter().any(|own| line.starts_with(own))).for_each(&mut add);
     for block in blocks(body, 1).unwrap_or_default() {
@@ -54,7 +54,7 @@ pub(super) fn digest(head: &str, body: &str) -> String {
             BlockKind::Fence(..) | BlockKind::Paragraph(_) => {}
         }
     }
-    short_hash(&bones)
+    short_hash(&content)
 }
 
 /// The first eight hex digits of a text's SHA-1.

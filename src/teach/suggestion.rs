@@ -5,8 +5,11 @@ pub(super) fn nearest<'a>(
     found: &str,
     known: impl IntoIterator<Item = &'a str>,
 ) -> Option<&'a str> {
-    let far = |word: &str| edit_distance(&found.to_lowercase(), &word.to_lowercase());
-    let best = known.into_iter().map(|word| (far(word), word)).min_by_key(|(far, _)| *far)?;
+    let distance = |word: &str| edit_distance(&found.to_lowercase(), &word.to_lowercase());
+    let best = known
+        .into_iter()
+        .map(|word| (distance(word), word))
+        .min_by_key(|(distance, _)| *distance)?;
     (best.0 <= found.chars().count().div_ceil(3).max(1)).then_some(best.1)
 }
 
@@ -30,7 +33,7 @@ mod tests {
     use super::nearest;
 
     #[test]
-    fn a_slip_finds_its_word_and_another_word_finds_none() {
+    fn a_typo_gets_a_suggestion_and_an_unrelated_word_gets_none() {
         let known = ["serves", "slots_served", "master_of"];
         assert_eq!(nearest("serve", known), Some("serves"));
         assert_eq!(nearest("masterof", known), Some("master_of"));

@@ -28,17 +28,17 @@ impl Session {
         self.set_bookmark();
         let (spot, date) = (self.shelf.open(), self.shelf.date());
         let run = self.replays.hidden_original().or(self.run.as_ref());
-        let told = run.and_then(|run| to_saved_run(run, spot.run, date));
+        let saved = run.and_then(|run| to_saved_run(run, spot.run, date));
         if let Some(run) = run {
-            let lost_branches = |told: &SavedRun| {
-                told.lanes.is_empty() && 1 < run.timeline().branch_views().count()
+            let lost_branches = |saved: &SavedRun| {
+                saved.lanes.is_empty() && 1 < run.timeline().branch_views().count()
             };
             self.storage.long_runs.retain(|other| *other != spot);
-            self.storage.long_runs.extend(told.as_ref().is_none_or(lost_branches).then_some(spot));
+            self.storage.long_runs.extend(saved.as_ref().is_none_or(lost_branches).then_some(spot));
         }
         let past =
             self.histories.get(&self.past, spot.lab).map(UndoHistory::to_text).unwrap_or_default();
-        self.shelf.write(spot.lab, self.bench.files(), past, told);
+        self.shelf.write(spot.lab, self.bench.files(), past, saved);
     }
 
     fn set_bookmark(&mut self) {
@@ -224,8 +224,8 @@ impl Session {
     }
 
     /// Handles a message from the list of labs.
-    pub(crate) fn on_lab_store_message(&mut self, ask: LabStoreMsg) {
-        match ask {
+    pub(crate) fn on_lab_store_message(&mut self, msg: LabStoreMsg) {
+        match msg {
             LabStoreMsg::List(listed) => {
                 (self.shelf.listed, self.storage.imported) = (listed, None)
             }

@@ -413,13 +413,15 @@ impl Session {
     fn prepare_article(&mut self) {
         let has_book = !self.class.library().is_empty() || self.class.failed;
         let is_ready = self.opening.is_none() && !self.awaits_keys();
-        let can = |cue: &mut Article| is_ready && (cue.lesson.is_empty() || has_book);
-        let Some(cue) = self.pending_article.take_if(can) else { return };
-        let done = match cue.lesson.as_str() {
-            "" => self.play_script(&cue.script).and_then(|()| self.seek_to_article_start(&cue.at)),
+        let can = |article: &mut Article| is_ready && (article.lesson.is_empty() || has_book);
+        let Some(article) = self.pending_article.take_if(can) else { return };
+        let done = match article.lesson.as_str() {
+            "" => self
+                .play_script(&article.script)
+                .and_then(|()| self.seek_to_article_start(&article.at)),
             lesson => self.open_lesson(lesson),
         };
-        self.page.show_panels(&cue.panels);
+        self.page.show_panels(&article.panels);
         if let Err(why) = done {
             self.notice = Some(Notice::Miscued(why));
         }

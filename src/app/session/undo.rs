@@ -49,8 +49,8 @@ impl Session {
                 // After another read in the past, keep the toast that leads out of the past.
                 let stays = self.past.toast().filter(|_| self.past.sent_command_in_past());
                 let waits = self.is_busy().then_some(UndoToast::Asked);
-                let said = parted.map(UndoToast::Parted).or(stays).or(waits);
-                self.past.toast = said.map(|said| (said, self.shelf.date()));
+                let toast = parted.map(UndoToast::Parted).or(stays).or(waits);
+                self.past.toast = toast.map(|toast| (toast, self.shelf.date()));
                 self.shelf.schedule_save();
             }
         }

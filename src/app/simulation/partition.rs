@@ -77,7 +77,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_line_is_read_back_from_its_rule() {
+    fn every_partition_is_read_back_from_its_rule() {
         let servers = [ContainerIx(3), ContainerIx(5)];
         for way in [CutDirection::Both, CutDirection::Out, CutDirection::In] {
             for harm in PartitionEffect::ALL.map(Some) {

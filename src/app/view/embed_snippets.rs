@@ -263,8 +263,8 @@ pub(crate) fn platform_snippets(
             "<iframe width=\"100%\" height=\"{height}\" style=\"height: {height}{unit}\" loading=\"lazy\" title=\"Redis Cluster\" src=\"{address}\"></iframe>"
         )
     };
-    let way = |(place, how, takes): (&'static str, &str, EmbedMethod)| {
-        let (code, first) = match takes {
+    let snippet = |(place, how, method): (&'static str, &str, EmbedMethod)| {
+        let (code, first) = match method {
             EmbedMethod::Element => (embedded.element(), SnippetPreparation::Nothing),
             EmbedMethod::Frame => {
                 (frame(&embedded.height.to_string(), "px"), SnippetPreparation::Nothing)
@@ -280,7 +280,7 @@ pub(crate) fn platform_snippets(
         };
         Snippet { place, how: word(session.page.lang, how), code, first }
     };
-    PLATFORMS.map(way).into()
+    PLATFORMS.map(snippet).into()
 }
 
 /// The JSON that prefills a CodePen with only the frame, at the full size of the pen.

@@ -93,19 +93,19 @@ fn packets(session: &Session, run: &Run, stage: &Stage, taken: &LabelLayout) -> 
     let flying = run.world().packets();
     let filter = PacketFilter::new(session, run);
     let flying = flying.iter().filter(|(note, _)| !session.playback.playing || filter.shows(note));
-    let flying = flying.filter_map(|(note, _)| sight(&map, note, now)).collect();
+    let flying = flying.filter_map(|(note, _)| visible_packet(&map, note, now)).collect();
     let ghosts =
         run.arrived().rev().filter(|(_, note)| filter.shows(note)).filter_map(|(arrived, note)| {
-            let sight = sight(&map, note, now)?;
-            let shown = if sight.glyph.is_important() { IMPORTANT_GHOST_US } else { GHOST_US };
+            let packet = visible_packet(&map, note, now)?;
+            let shown = if packet.glyph.is_important() { IMPORTANT_GHOST_US } else { GHOST_US };
             // Connection attempts to a dead node come ten a second. They are drawn in flight, but leave no trail unless
             // they were lost on the way.
-            let stays = (sight.held || sight.glyph != Glyph::Handshake) && wall < arrived + shown;
-            (note.ended_at() <= now && stays).then_some(sight)
+            let stays = (packet.held || packet.glyph != Glyph::Handshake) && wall < arrived + shown;
+            (note.ended_at() <= now && stays).then_some(packet)
         });
-    let voice = PacketLabels { lang: session.page.lang, run };
-    let ground = PacketRouter { center: stage.ring.center, walls: &stage.walls, desk: taken };
-    let drawn = packets::draw(flying, ghosts.collect(), ground, session.page.still, &voice);
+    let labels = PacketLabels { lang: session.page.lang, run };
+    let router = PacketRouter { center: stage.ring.center, walls: &stage.walls, desk: taken };
+    let drawn = packets::draw(flying, ghosts.collect(), router, session.page.still, &labels);
     // Packets cannot be manipulated while a partition is being drawn across them.
     let resting = !session.playback.playing && session.drawing.is_none();
     let mut packets = Packets { resting, ..drawn };
@@ -137,7 +137,7 @@ fn add_packet_menu(lang: Lang, flight: &mut Flight, (width, height): (f64, f64))
     flight.menu_at = (beside(flight.at.x, MENU.0, width), beside(flight.at.y, MENU.1, height));
 }
 
-fn sight(map: &StagePositions<'_>, note: &PacketNote, now: Time) -> Option<VisiblePacket> {
+fn visible_packet(map: &StagePositions<'_>, note: &PacketNote, now: Time) -> Option<VisiblePacket> {
     let (from, to) = (map.at(note.from), map.at(note.to));
     // Nothing is drawn for a packet from a node to itself, between clients, or with a hidden end.
     if from.0 == to.0 || map.is_hidden(note.from) || map.is_hidden(note.to) {
@@ -177,11 +177,11 @@ impl PacketLabels<'_> {
         let node = self.run.world().node(ix);
         node.is_some_and(|node| !node.cluster().me().slots().is_empty())
     }
-    fn args(&self, sight: &VisiblePacket) -> [(&'static str, Arg); 3] {
-        let about = sight.about.map(|ix| self.run.name_of(ix)).unwrap_or_default();
+    fn args(&self, packet: &VisiblePacket) -> [(&'static str, Arg); 3] {
+        let about = packet.about.map(|ix| self.run.name_of(ix)).unwrap_or_default();
         [
-            ("from", self.name(sight.ends.0).into()),
-            ("to", self.name(sight.ends.1).into()),
+            ("from", self.name(packet.ends.0).into()),
+            ("to", self.name(packet.ends.1).into()),
             ("about", about.into()),
         ]
     }
@@ -195,27 +195,31 @@ impl PacketLabels<'_> {
 
 impl Speech for PacketLabels<'_> {
     /// Formats a packet's title, such as `PING 7001 → 7003`.
-    fn title(&self, sight: &VisiblePacket) -> String {
-        let what = sight.glyph.name().map_or_else(|id| word(self.lang, id), str::to_owned);
-        let title = format!("{what} {} → {}", self.name(sight.ends.0), self.name(sight.ends.1));
-        if sight.held { text(self.lang, "packet-lost", &[("packet", title.into())]) } else { title }
+    fn title(&self, packet: &VisiblePacket) -> String {
+        let what = packet.glyph.name().map_or_else(|id| word(self.lang, id), str::to_owned);
+        let title = format!("{what} {} → {}", self.name(packet.ends.0), self.name(packet.ends.1));
+        if packet.held {
+            text(self.lang, "packet-lost", &[("packet", title.into())])
+        } else {
+            title
+        }
     }
-    fn means(&self, sight: &VisiblePacket) -> String {
-        text(self.lang, sight.glyph.means(), &self.args(sight))
+    fn means(&self, packet: &VisiblePacket) -> String {
+        text(self.lang, packet.glyph.means(), &self.args(packet))
     }
-    fn words(&self, sight: &VisiblePacket, arrived: bool) -> Option<[String; 2]> {
-        let [says, flies, there] = sight.glyph.words()?;
+    fn words(&self, packet: &VisiblePacket, arrived: bool) -> Option<[String; 2]> {
+        let [says, flies, there] = packet.glyph.words()?;
         // Only masters vote, so a vote request to a replica gets no label.
-        if sight.glyph == Glyph::AuthRequest && !self.votes(sight.ends.1) {
+        if packet.glyph == Glyph::AuthRequest && !self.votes(packet.ends.1) {
             return None;
         }
-        let more = match (arrived, sight.held) {
+        let more = match (arrived, packet.held) {
             // A broadcast also goes to unreachable nodes, so do not label a lost copy as if it had arrived.
             (_, true) if there != flies => "was-lost",
             (true, _) => there,
             (false, _) => flies,
         };
-        let args = self.args(sight);
+        let args = self.args(packet);
         Some([text(self.lang, says, &args), text(self.lang, more, &args)])
     }
 }

@@ -101,7 +101,7 @@ pub(in crate::teach) const fn word(
     args: &'static [ExpressionType],
     gives: ExpressionType,
     says: &'static str,
-    look: fn(&CheckContext<'_>, &[Evaluated]) -> Evaluated,
+    evaluate: fn(&CheckContext<'_>, &[Evaluated]) -> Evaluated,
 ) -> Predicate {
     Predicate {
         name,
@@ -116,7 +116,7 @@ pub(in crate::teach) const fn word(
         result_name: None,
         gives_data: false,
         operands: &[],
-        evaluate: look,
+        evaluate,
     }
 }
 

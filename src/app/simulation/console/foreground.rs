@@ -136,33 +136,33 @@ impl Run {
         let last = self.log().last().map(|entry| &entry.what);
         matches!(last, Some(What::Action(Action::Shell { .. })))
     }
-    pub(crate) fn record_foreground_change(&mut self, keys: ForegroundChange, done: Done) {
-        let book = self.branch_data_mut();
-        match keys {
+    pub(crate) fn record_foreground_change(&mut self, change: ForegroundChange, done: Done) {
+        let data = self.branch_data_mut();
+        match change {
             ForegroundChange::Script(is_background) => {
-                book.replied(EntryId(done.entry.0 - 1), ShellReply::Program(Vec::new()));
+                data.replied(EntryId(done.entry.0 - 1), ShellReply::Program(Vec::new()));
                 if let Some(client) = done.client {
-                    book.terminals.open_script(done.entry, client, is_background);
+                    data.terminals.open_script(done.entry, client, is_background);
                 }
             }
             ForegroundChange::None | ForegroundChange::Opened(None, _) => {}
             ForegroundChange::Typed(client, prompt) => {
-                book.terminals.typed(done.entry, client);
-                book.typed_at(done.entry, Some(client), prompt);
+                data.terminals.typed(done.entry, client);
+                data.typed_at(done.entry, Some(client), prompt);
             }
             ForegroundChange::Shell(prompt, answer) => {
                 match answer.then {
-                    LineEffect::Enter(ix) => book.terminals.enter(done.entry, ix),
-                    LineEffect::Leave => book.terminals.leave(done.entry),
+                    LineEffect::Enter(ix) => data.terminals.enter(done.entry, ix),
+                    LineEffect::Leave => data.terminals.leave(done.entry),
                     LineEffect::Nothing | LineEffect::Act(_) => {}
                 }
-                book.typed_at(done.entry, None, prompt);
-                book.replied(done.entry, answer.reply);
+                data.typed_at(done.entry, None, prompt);
+                data.replied(done.entry, answer.reply);
             }
             ForegroundChange::Opened(Some((node, follow)), reads) => {
                 let open = |client| Terminal { client, node, follow, reads };
                 if let Some(terminal) = done.client.map(open) {
-                    book.terminals.open(done.entry, terminal);
+                    data.terminals.open(done.entry, terminal);
                 }
             }
         }

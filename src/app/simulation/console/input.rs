@@ -140,8 +140,8 @@ impl ConsoleHandler<'_> {
         } else if self.prompt().is_busy() {
             // Leave the busy program running, and use another redis-cli.
             *self.asked = self.cx.run.as_ref().and_then(suggest::default_server);
-        } else if let Some(sound) = self.prompt().healthy_alternative() {
-            *self.asked = Some(sound);
+        } else if let Some(healthy) = self.prompt().healthy_alternative() {
+            *self.asked = Some(healthy);
         }
         self.typing.set(String::new());
         self.typing.remember(line);
@@ -229,8 +229,8 @@ impl ConsoleHandler<'_> {
     /// Opens the panel if the last reply does not fit above the prompt.
     pub(crate) fn open_panel_for_long_reply(&mut self) {
         let window = self.cx.page.window;
-        let roomy = MIN_WINDOW_FOR_PANEL.0 <= window.0 && MIN_WINDOW_FOR_PANEL.1 <= window.1;
-        let Some(run) = self.cx.run.as_ref().filter(|_| roomy && !self.cx.page.open.console) else {
+        let fits = MIN_WINDOW_FOR_PANEL.0 <= window.0 && MIN_WINDOW_FOR_PANEL.1 <= window.1;
+        let Some(run) = self.cx.run.as_ref().filter(|_| fits && !self.cx.page.open.console) else {
             return;
         };
         // In a lesson the panel would cover the text and the questions.
@@ -243,9 +243,9 @@ impl ConsoleHandler<'_> {
         }
     }
 
-    pub(super) fn await_answer(&mut self, unfold: PanelAutoOpen) {
+    pub(super) fn await_answer(&mut self, auto_open: PanelAutoOpen) {
         if *self.open_panel_for_long_reply != PanelAutoOpen::Never {
-            *self.open_panel_for_long_reply = unfold;
+            *self.open_panel_for_long_reply = auto_open;
         }
     }
 
@@ -385,8 +385,8 @@ impl ConsoleHandler<'_> {
     /// Updates the remembered fallback node. Frames without a new log entry are skipped, because no node can have
     /// stopped answering.
     pub(crate) fn update_fallback_node(&mut self, is_frame: bool) {
-        let heard = self.cx.run.as_ref().map_or(0, |run| run.log().len());
-        if is_frame && heard == self.detour.log_len {
+        let log_len = self.cx.run.as_ref().map_or(0, |run| run.log().len());
+        if is_frame && log_len == self.detour.log_len {
             return;
         }
         // Forget the fallback after a rewind, because other nodes may have owned the slots then.
@@ -394,11 +394,11 @@ impl ConsoleHandler<'_> {
         if at < self.detour.at {
             *self.detour = FallbackNode::default();
         }
-        let way = match self.prompt().offer() {
+        let nodes = match self.prompt().offer() {
             Some(Suggestion::GoOn { silent, to, .. }) => Some((silent, to)),
             Some(Suggestion::Line(_)) | None => None,
         };
-        *self.detour = FallbackNode { nodes: way, log_len: heard, at };
+        *self.detour = FallbackNode { nodes, log_len, at };
     }
 
     /// Switches the prompt to the fallback node `to`, with the unanswered line filled in.

@@ -80,8 +80,8 @@ impl Terminals {
     ) -> Option<Foreground> {
         let mut stack: Vec<Foreground> = Vec::new();
         let mut reader = None;
-        for turn in self.0.range(..=last).map(|(_, turn)| turn) {
-            match *turn {
+        for event in self.0.range(..=last).map(|(_, event)| event) {
+            match *event {
                 TerminalEvent::Opened(terminal) => {
                     reader = Some(terminal).filter(|own| own.reads).or(reader);
                     stack.push(Foreground::Cli(terminal.client));
@@ -120,7 +120,7 @@ impl Terminals {
 
     /// The first client that one of these entries opened or typed to.
     pub(crate) fn client_in(&self, entries: std::ops::RangeInclusive<EntryId>) -> Option<ClientId> {
-        self.0.range(entries).find_map(|(_, turn)| match *turn {
+        self.0.range(entries).find_map(|(_, event)| match *event {
             TerminalEvent::Opened(terminal) | TerminalEvent::Background(terminal) => {
                 Some(terminal.client)
             }
@@ -130,7 +130,7 @@ impl Terminals {
     }
 
     fn opened(&self) -> impl DoubleEndedIterator<Item = &Terminal> {
-        self.0.values().filter_map(|turn| match turn {
+        self.0.values().filter_map(|event| match event {
             TerminalEvent::Opened(terminal) | TerminalEvent::Background(terminal) => Some(terminal),
             TerminalEvent::Typed(_) | TerminalEvent::Entered(_) | TerminalEvent::Left => None,
         })

@@ -35,7 +35,7 @@ const MAX_IDLE_WALL_US: u64 = 3_000_000;
 /// The maximum wall time of a segment once the user has asked for the next beat, in microseconds.
 const HURRIED_US: u64 = 200_000;
 /// The maximum wall time of a segment during a brisk beat, in microseconds, unless the beat itself stays longer.
-const BRISK_WAY_US: u64 = 400_000;
+const BRISK_SEGMENT_US: u64 = 400_000;
 /// The wall time for accelerating or decelerating, in microseconds.
 const RAMP_US: u64 = 240_000;
 /// The multiple of real time used between two beats when the time of the next one is unknown.
@@ -62,41 +62,41 @@ impl Segment {
     /// The virtual time at the wall time `clock`. With reduced motion (`still`) it jumps to a point partway, then to
     /// the end.
     fn at(&self, clock: u64, still: bool) -> Time {
-        let way = self.to.micros_since(self.from);
+        let distance = self.to.micros_since(self.from);
         let done = clock.saturating_sub(self.began);
         let gone = match (self.lasts <= done, still, self.is_eased) {
-            (true, ..) => way,
-            (false, true, true) => way / 2,
-            (false, true, false) => (way / 2).min(IN_FLIGHT_AFTER_US),
-            (false, false, true) => eased(way, self.lasts, done),
-            (false, false, false) => share(way, done, self.lasts),
+            (true, ..) => distance,
+            (false, true, true) => distance / 2,
+            (false, true, false) => (distance / 2).min(IN_FLIGHT_AFTER_US),
+            (false, false, true) => eased(distance, self.lasts, done),
+            (false, false, false) => share(distance, done, self.lasts),
         };
         self.from.plus_micros(gone)
     }
 }
 
-/// `way * part / whole`, without overflow.
-fn share(way: u64, part: u64, whole: u64) -> u64 {
-    (u128::from(way) * u128::from(part) / u128::from(whole.max(1))) as u64
+/// `distance * part / whole`, without overflow.
+fn share(distance: u64, part: u64, whole: u64) -> u64 {
+    (u128::from(distance) * u128::from(part) / u128::from(whole.max(1))) as u64
 }
 
 /// The distance covered after `done` of `lasts`, accelerating at the start, decelerating at the end, and at a constant
 /// speed between.
-fn eased(way: u64, lasts: u64, done: u64) -> u64 {
-    let turn = RAMP_US.min(lasts / 2).max(1);
-    let even = lasts - turn;
+fn eased(distance: u64, lasts: u64, done: u64) -> u64 {
+    let ramp_time = RAMP_US.min(lasts / 2).max(1);
+    let even = lasts - ramp_time;
     // At full speed the distance would take `even`. A ramp covers half of what it would at full speed.
-    let ramp = |time: u64| share(share(way, time, even), time, 2 * turn);
+    let ramp = |time: u64| share(share(distance, time, even), time, 2 * ramp_time);
     match done {
-        _ if done < turn => ramp(done),
-        _ if lasts - turn < done => way - ramp(lasts - done),
-        _ => share(way, 2 * done - turn, 2 * even),
+        _ if done < ramp_time => ramp(done),
+        _ if lasts - ramp_time < done => distance - ramp(lasts - done),
+        _ => share(distance, 2 * done - ramp_time, 2 * even),
     }
 }
 
-/// The wall time for passing `way` microseconds of idle time. 5 s take 1.5 s, and 20 s twice as long.
-fn idle_wall_time(way: u64) -> u64 {
-    (way.isqrt() * 670).min(MAX_IDLE_WALL_US)
+/// The wall time for passing `distance` microseconds of idle time. 5 s take 1.5 s, and 20 s twice as long.
+fn idle_wall_time(distance: u64) -> u64 {
+    (distance.isqrt() * 670).min(MAX_IDLE_WALL_US)
 }
 
 /// Controls the progress of virtual time at the Auto speed, and tracks which beat is on the screen.
@@ -110,7 +110,7 @@ pub struct Director {
     beat: Option<Beat>,
     /// The value of `clock` when that beat appeared.
     since: u64,
-    leg: Option<Segment>,
+    segment: Option<Segment>,
     /// The value of `clock` until which the reply to a command has priority.
     answer: u64,
     /// Whether the user has just acted, so that the beat which the action starts need not wait for earlier ones.
@@ -138,28 +138,32 @@ impl Director {
     }
     /// Whether the beat on the screen has had its minimum time, and no other is known to follow.
     pub fn is_done(&self) -> bool {
-        self.leg.is_none() && self.has_stood()
+        self.segment.is_none() && self.has_stood()
     }
     /// Whether the minimum time of the beat on the screen ended at least `long` wall microseconds ago, and no other is
     /// known to follow.
     pub fn rests_since(&self, long: u64) -> bool {
-        self.leg.is_none() && self.since + self.min_duration() + long <= self.clock
+        self.segment.is_none() && self.since + self.min_duration() + long <= self.clock
     }
     /// The elapsed and the total time of the beat on the screen, in wall microseconds. `None` if it stays until
     /// something happens.
     pub fn bar(&self) -> Option<(u64, u64)> {
         self.beat?;
-        let leg = self.leg?;
-        let Next::At(next) = leg.next else { return None };
-        let rest = if leg.to < next { idle_wall_time(next.micros_since(leg.to)) } else { 0 };
-        let whole =
-            (leg.began + leg.lasts + rest).saturating_sub(self.since).max(self.min_duration());
+        let segment = self.segment?;
+        let Next::At(next) = segment.next else { return None };
+        let rest =
+            if segment.to < next { idle_wall_time(next.micros_since(segment.to)) } else { 0 };
+        let whole = (segment.began + segment.lasts + rest)
+            .saturating_sub(self.since)
+            .max(self.min_duration());
         Some(((self.clock - self.since).min(whole), whole))
     }
     /// The wall microseconds per virtual microsecond, while packets are shown in slow motion.
     pub fn magnified(&self) -> Option<u64> {
-        let leg = self.leg.filter(|leg| !leg.is_eased && self.clock < leg.began + leg.lasts)?;
-        Some(leg.lasts / leg.to.micros_since(leg.from).max(1))
+        let segment = self
+            .segment
+            .filter(|segment| !segment.is_eased && self.clock < segment.began + segment.lasts)?;
+        Some(segment.lasts / segment.to.micros_since(segment.from).max(1))
     }
 
     /// Marks the first `told` of `beats` as shown and puts the last of them on the screen, after the cursor has jumped.
@@ -170,7 +174,8 @@ impl Director {
     }
     /// Resets the timing for a new beat on the screen.
     fn restart(&mut self) {
-        (self.since, self.leg, self.duration, self.is_hurried) = (self.clock, None, None, false);
+        (self.since, self.segment, self.duration, self.is_hurried) =
+            (self.clock, None, None, false);
         self.is_brisk = false;
     }
     /// The minimum time of the beat on the screen, in wall microseconds.
@@ -179,18 +184,18 @@ impl Director {
     }
     /// Keeps the beat on the screen for at least `duration` wall microseconds.
     pub(crate) fn hold_for(&mut self, duration: u64) {
-        (self.duration, self.leg) = (Some(duration.max(self.min_duration())), None);
+        (self.duration, self.segment) = (Some(duration.max(self.min_duration())), None);
     }
     /// Shortens the beat on the screen to `duration` wall microseconds.
     pub(crate) fn play_briskly(&mut self, duration: u64) {
-        (self.duration, self.leg, self.is_brisk) = (Some(duration), None, true);
+        (self.duration, self.segment, self.is_brisk) = (Some(duration), None, true);
     }
     pub(crate) fn is_brisk(&self) -> bool {
         self.is_brisk
     }
     /// Ends the minimum time of the beat on the screen. With `is_hurried`, the time to the next one is shortened too.
     pub(crate) fn release(&mut self, is_hurried: bool) {
-        (self.duration, self.leg, self.is_hurried) = (Some(0), None, is_hurried);
+        (self.duration, self.segment, self.is_hurried) = (Some(0), None, is_hurried);
     }
     /// Resynchronises with `beats` after an undo or a change of run, when the beat on the screen may not exist in them.
     pub(crate) fn check(&mut self, beats: &[Beat]) {
@@ -241,7 +246,7 @@ impl Director {
         let there = self.target_time(elapsed, now, beats, next, still);
         let answered = now.plus_micros(elapsed / ANSWER_LASTS_US);
         if self.is_answering() && there < answered {
-            self.leg = None;
+            self.segment = None;
             return answered;
         }
         there
@@ -258,11 +263,11 @@ impl Director {
         if self.told < beats.len() {
             return now;
         }
-        if self.leg.is_none_or(|leg| leg.next != next || leg.to <= now) {
-            self.leg = self.plan(now, next);
+        if self.segment.is_none_or(|segment| segment.next != next || segment.to <= now) {
+            self.segment = self.plan(now, next);
         }
-        match (self.leg, next) {
-            (Some(leg), _) => leg.at(self.clock, still).max(now),
+        match (self.segment, next) {
+            (Some(segment), _) => segment.at(self.clock, still).max(now),
             (None, Next::Hidden) => now.plus_micros(elapsed * SPEED_WITHOUT_LOOKAHEAD),
             (None, _) => now.plus_micros(elapsed),
         }
@@ -300,25 +305,27 @@ impl Director {
         let landed = self.beat.map_or(now, |beat| beat.at.plus_micros(SLOW_MOTION_SPAN_US));
         let longest = match (self.is_hurried, self.is_brisk) {
             (true, _) => HURRIED_US,
-            (false, true) => BRISK_WAY_US.max(self.min_duration()),
+            (false, true) => BRISK_SEGMENT_US.max(self.min_duration()),
             (false, false) => u64::MAX,
         };
-        let leg = |to, lasts: u64, soft| Segment {
+        let segment = |to, lasts: u64, is_eased| Segment {
             from: now,
             to,
             began: self.clock,
             lasts: lasts.min(longest),
-            is_eased: soft,
+            is_eased,
             next,
         };
         let left = self.min_duration().saturating_sub(self.clock - self.since);
         let flies = self.beat.is_some_and(|beat| beat.pace == Pace::Packets) && now < landed;
         match next {
             Next::At(at) if flies && at <= landed => {
-                Some(leg(at, left.max(at.micros_since(now) * SLOW_MOTION_FACTOR), false))
+                Some(segment(at, left.max(at.micros_since(now) * SLOW_MOTION_FACTOR), false))
             }
-            _ if flies => Some(leg(landed, landed.micros_since(now) * SLOW_MOTION_FACTOR, false)),
-            Next::At(at) => Some(leg(at, left.max(idle_wall_time(at.micros_since(now))), true)),
+            _ if flies => {
+                Some(segment(landed, landed.micros_since(now) * SLOW_MOTION_FACTOR, false))
+            }
+            Next::At(at) => Some(segment(at, left.max(idle_wall_time(at.micros_since(now))), true)),
             Next::Far | Next::Hidden => None,
         }
     }
@@ -329,10 +336,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_soft_way_starts_and_ends_where_it_should_and_never_turns_back() {
-        for (way, lasts) in [(5_000_000, 1_500_000), (700_000, 560_000), (3, 1_200_000), (9, 100)] {
-            let steps: Vec<u64> = (0..=100).map(|n| eased(way, lasts, lasts * n / 100)).collect();
-            assert_eq!((steps[0], steps[100]), (0, way));
+    fn an_eased_segment_starts_and_ends_exactly_and_never_runs_backwards() {
+        for (distance, lasts) in
+            [(5_000_000, 1_500_000), (700_000, 560_000), (3, 1_200_000), (9, 100)]
+        {
+            let steps: Vec<u64> =
+                (0..=100).map(|n| eased(distance, lasts, lasts * n / 100)).collect();
+            assert_eq!((steps[0], steps[100]), (0, distance));
             assert!(steps.is_sorted(), "{steps:?}");
         }
     }

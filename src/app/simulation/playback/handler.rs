@@ -63,8 +63,8 @@ impl PlaybackHandler<'_> {
                     playback.pace_beat(run, self.cx.page.lang, before, can_wait);
                 }
             }
-            PlaybackSpeed::Fixed(rung) => {
-                let (step, carry) = FIXED_SPEEDS[rung].advance(elapsed, playback.carry);
+            PlaybackSpeed::Fixed(index) => {
+                let (step, carry) = FIXED_SPEEDS[index].advance(elapsed, playback.carry);
                 playback.carry = carry;
                 let from = run.world().now();
                 // Catch up at no more than twice the normal speed.

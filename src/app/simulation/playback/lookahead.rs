@@ -43,8 +43,8 @@ pub(crate) struct Lookahead {
 }
 
 impl Lookahead {
-    /// Returns what is known of the run's next beat. `scout` holds the lookahead from the previous frame.
-    pub(crate) fn ask(scout: &mut Option<Lookahead>, run: &Run) -> Next {
+    /// Returns what is known of the run's next beat. `lookahead` holds the lookahead from the previous frame.
+    pub(crate) fn ask(lookahead: &mut Option<Lookahead>, run: &Run) -> Next {
         let now = run.world().now();
         if let Some(at) = after(run.all_beats(), now) {
             return Next::At(at);
@@ -61,10 +61,13 @@ impl Lookahead {
         // The run samples operations at other moments, so it may find a chapter earlier.
         let chapters: usize = run.operations().all().map(|(_, it)| it.chapters.len()).sum();
         let of = (run.timeline().current_branch(), run.timeline().actions().len() + chapters);
-        if scout.as_ref().is_none_or(|scout| scout.of != of || scout.world.now() < now) {
-            *scout = Some(Lookahead::new(run, of));
+        if lookahead
+            .as_ref()
+            .is_none_or(|lookahead| lookahead.of != of || lookahead.world.now() < now)
+        {
+            *lookahead = Some(Lookahead::new(run, of));
         }
-        match scout.as_mut().and_then(|scout| scout.look(now)) {
+        match lookahead.as_mut().and_then(|lookahead| lookahead.look(now)) {
             Some(at) => Next::At(at),
             None => Next::Far,
         }
@@ -76,9 +79,9 @@ impl Lookahead {
         if let Some(at) = after(run.all_beats(), now) {
             return Some(at);
         }
-        let mut scout = Lookahead::new(run, (run.timeline().current_branch(), 0));
+        let mut lookahead = Lookahead::new(run, (run.timeline().current_branch(), 0));
         for _ in 0..SEARCHES {
-            if let Some(at) = scout.look(now) {
+            if let Some(at) = lookahead.look(now) {
                 return Some(at);
             }
         }

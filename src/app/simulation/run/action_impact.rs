@@ -198,7 +198,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn who_only_looks_changes_nothing() {
+    fn read_only_commands_are_not_changes() {
         for line in ["get user:7", "INFO", "cluster nodes", "config get *", "gte x", "", "2 ping"] {
             assert!(!typed_line_has_effect(line, writes), "{line}");
         }

@@ -54,7 +54,7 @@ impl BranchData {
     }
     /// The state for a branch that forks from this one at `entry`. Terminal input from `entry` on is dropped.
     pub(crate) fn fork(&self, spec: &Spec, seats: ServerPlacement, entry: EntryId) -> BranchData {
-        let mut book = BranchData {
+        let mut data = BranchData {
             terminals: self.terminals.clone(),
             prompts: self.prompts.clone(),
             started_clients: self.started_clients.clone(),
@@ -62,10 +62,10 @@ impl BranchData {
             operations: self.operations.for_new_branch(),
             ..BranchData::new(spec, seats)
         };
-        book.terminals.forget_from(entry);
-        book.prompts.split_off(&entry);
-        book.replies.split_off(&entry);
-        book
+        data.terminals.forget_from(entry);
+        data.prompts.split_off(&entry);
+        data.replies.split_off(&entry);
+        data
     }
     /// Indexes the new log entries, and updates the stories and beats.
     pub(crate) fn read(&mut self, timeline: &Timeline, places: &ClientPlaces) {

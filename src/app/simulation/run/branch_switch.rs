@@ -120,8 +120,8 @@ impl Run {
         self.timeline.go_without(mark.place);
         let first = EntryId(mark.last.0 + 1);
         let seats = self.all_branch_data[mark.place.lane.0].seats.clone();
-        let book = self.all_branch_data[mark.place.lane.0].fork(self.built(), seats, first);
-        self.all_branch_data.push(book);
+        let data = self.all_branch_data[mark.place.lane.0].fork(self.built(), seats, first);
+        self.all_branch_data.push(data);
         self.numbers.push(self.number_of(from));
         self.undone_branches.insert(from);
     }

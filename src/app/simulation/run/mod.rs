@@ -210,9 +210,9 @@ impl Run {
         self.instance_id
     }
     /// Assigns the run's unique ID, unless it has one.
-    pub(crate) fn assign_instance_id(&mut self, life: impl FnOnce() -> u64) {
+    pub(crate) fn assign_instance_id(&mut self, new_id: impl FnOnce() -> u64) {
         if self.instance_id == 0 {
-            self.instance_id = life();
+            self.instance_id = new_id();
         }
     }
     /// The spec that the run was built from.
@@ -256,7 +256,7 @@ impl Run {
     }
     /// The log index of the given branch.
     pub fn index_of(&self, branch: BranchId) -> Option<&Index> {
-        self.all_branch_data.get(branch.0).map(|book| &book.index)
+        self.all_branch_data.get(branch.0).map(|data| &data.index)
     }
     /// The stories of this branch, up to its horizon. A story describes one server failure and its consequences.
     pub fn stories(&self) -> &Stories {
@@ -264,7 +264,7 @@ impl Run {
     }
     /// The stories of another branch.
     pub fn stories_of(&self, branch: BranchId) -> Option<&Stories> {
-        self.all_branch_data.get(branch.0).map(|book| &book.stories)
+        self.all_branch_data.get(branch.0).map(|data| &data.stories)
     }
     /// The beats (narrated steps of stories and operations) of this branch, up to its horizon.
     pub fn all_beats(&self) -> &[Beat] {
@@ -355,21 +355,21 @@ impl Run {
     }
     /// Applies an action and records its effect on the terminals. If it starts a branch, creates its `BranchData`.
     fn apply_and_record(&mut self, action: Action) -> Result<Done, Refusal> {
-        let (from, keys) =
+        let (from, change) =
             (self.timeline.current_branch(), self.foreground_change(&SimAction::decode(&action)));
         let done = self.timeline.act(action)?;
         self.user_action_count += 1;
         if self.timeline.current_branch() != from {
             let seats = self.all_branch_data[from.0].seats.fork(self.world().now());
-            let book = self.all_branch_data[from.0].fork(&self.built, seats, done.entry);
-            self.all_branch_data.push(book);
+            let data = self.all_branch_data[from.0].fork(&self.built, seats, done.entry);
+            self.all_branch_data.push(data);
             self.numbers.push(self.next_number());
         }
         let index = self.timeline.actions_played().len() - 1;
         let started = &mut self.branch_data_mut().started_clients;
         started.resize(index, None);
         started.push(done.client);
-        self.record_foreground_change(keys, done);
+        self.record_foreground_change(change, done);
         Ok(done)
     }
     /// Switches to another branch, at its last cursor position or else its horizon. Returns false if that is not

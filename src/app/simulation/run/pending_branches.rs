@@ -42,9 +42,9 @@ impl Run {
 
     /// The branch numbers for a restored run. Older saves do not have one per branch; the visible branches are then
     /// numbered in order.
-    pub(crate) fn recall_numbers(&self, told: &[usize]) -> Vec<usize> {
-        if told.len() == self.all_branch_data.len() {
-            return told.to_vec();
+    pub(crate) fn recall_numbers(&self, saved: &[usize]) -> Vec<usize> {
+        if saved.len() == self.all_branch_data.len() {
+            return saved.to_vec();
         }
         let mut next = 1;
         let mut count = |branch: BranchView| {
@@ -74,10 +74,10 @@ impl Run {
     }
     /// Moves this branch to the front of the restore queue. Returns whether it is still pending.
     pub(crate) fn request_branch(&mut self, branch: Option<BranchId>) -> bool {
-        let is_owed = |branch: &BranchId| {
+        let is_pending = |branch: &BranchId| {
             self.pending_branches.branches.iter().any(|it| it.branch_id() == *branch)
         };
-        self.pending_branches.wanted = branch.filter(is_owed);
+        self.pending_branches.wanted = branch.filter(is_pending);
         self.pending_branches.wanted.is_some()
     }
 
@@ -110,7 +110,7 @@ impl Run {
     fn install_restored_branch(&mut self, playing: PendingReplay) {
         let branch_id = playing.apart.branch_id();
         self.timeline.take_in(playing.apart);
-        self.all_branch_data[branch_id.0] = playing.book;
+        self.all_branch_data[branch_id.0] = playing.data;
         for (client, place) in playing.places {
             self.places.entry(client).or_insert(place);
         }
@@ -129,14 +129,14 @@ impl Run {
         let (apart, first) = self.timeline.part_again(next);
         let (actions, end) = self.timeline.rest(next);
         let like = &self.all_branch_data[next.like().0];
-        let book = like.fork(self.timeline.world().spec(), like.seats.fork(apart.now()), first);
+        let data = like.fork(self.timeline.world().spec(), like.seats.fork(apart.now()), first);
         let (places, ids) = (self.places.clone(), self.ids.clone());
-        Some(Box::new(PendingReplay { apart, book, places, ids, actions, played: 0, end }))
+        Some(Box::new(PendingReplay { apart, data, places, ids, actions, played: 0, end }))
     }
     /// Swaps the state of the branch being replayed with the current one. A second call swaps it back.
     fn exchange(&mut self, playing: &mut PendingReplay) {
         self.timeline.exchange(&mut playing.apart);
-        std::mem::swap(&mut self.all_branch_data[playing.apart.branch_id().0], &mut playing.book);
+        std::mem::swap(&mut self.all_branch_data[playing.apart.branch_id().0], &mut playing.data);
         std::mem::swap(&mut self.places, &mut playing.places);
         std::mem::swap(&mut self.ids, &mut playing.ids);
     }
@@ -155,7 +155,7 @@ pub(crate) struct PendingBranches {
 #[derive(Debug)]
 struct PendingReplay {
     apart: BranchReplay,
-    book: BranchData,
+    data: BranchData,
     places: ClientPlaces,
     ids: BTreeMap<ContainerIx, NodeId>,
     actions: Vec<(Time, Action)>,

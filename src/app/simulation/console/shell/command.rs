@@ -260,8 +260,8 @@ pub fn of_words(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
 
 fn docker(words: &[String], spec: &Spec) -> Result<ConsoleCommand, Failure> {
     let (call, scope) = (Invocation::parse(words)?, containers(spec));
-    if let Some(errand) = call.lifecycle_command(spec, &scope) {
-        return errand.map(ConsoleCommand::Errand);
+    if let Some(lifecycle) = call.lifecycle_command(spec, &scope) {
+        return lifecycle.map(ConsoleCommand::Errand);
     }
     match call.verb {
         "ps" => call.table(spec, &scope).map(ConsoleCommand::List),

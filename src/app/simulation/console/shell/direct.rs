@@ -79,11 +79,13 @@ pub(super) fn is_direct(world: &World, line: &str, at: Place) -> bool {
                 })
         }
         // Compose starts containers in the order of their dependencies, and `up` reads the files.
-        ConsoleCommand::Errand(errand) => match errand.verb {
+        ConsoleCommand::Errand(lifecycle) => match lifecycle.verb {
             Verb::Up => false,
             // A mounted configuration may have changed.
             Verb::Start | Verb::Restart if world.has_project_files() => false,
-            Verb::Start | Verb::Restart => errand.by == DockerTool::Docker || errand.to.len() < 2,
+            Verb::Start | Verb::Restart => {
+                lifecycle.by == DockerTool::Docker || lifecycle.to.len() < 2
+            }
             Verb::Stop | Verb::Kill | Verb::Pause | Verb::Unpause | Verb::Down(_) => true,
         },
         ConsoleCommand::Enter(ix) => inner.len() == 1 && world.is_up(ix) && is_running(ix),

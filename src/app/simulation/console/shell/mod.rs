@@ -141,8 +141,8 @@ pub(crate) fn direct_answer(run: &Run, line: &str, at: Place) -> LineResult {
             };
             LineResult { reply: ShellReply::Program(filters), then: LineEffect::Act(vec![action]) }
         }
-        ConsoleCommand::Errand(errand) => {
-            let (plan, actions) = container_commands::plan(run.world(), &errand);
+        ConsoleCommand::Errand(lifecycle) => {
+            let (plan, actions) = container_commands::plan(run.world(), &lifecycle);
             LineResult { reply: ShellReply::Plan(plan), then: LineEffect::Act(actions) }
         }
         ConsoleCommand::List(list) => {

@@ -212,8 +212,8 @@ pub use self::last_key_owner as keeper;
 
 /// Whether the last line failed for a key that `silent` still owns, so that no other node can answer it yet.
 pub fn last_key_is_still_on(run: &Run, silent: ContainerIx) -> bool {
-    let in_vain = last_typed(run).filter(|(_, failed)| *failed || was_connection_closed(run));
-    let slot = in_vain.and_then(|(line, _)| slot_of(line));
+    let unanswered = last_typed(run).filter(|(_, failed)| *failed || was_connection_closed(run));
+    let slot = unanswered.and_then(|(line, _)| slot_of(line));
     slot.is_some_and(|slot| run.world().service().of(slot).owner == Some(silent))
 }
 
@@ -309,8 +309,8 @@ fn next(run: &Run) -> Option<String> {
     let (name, key) = (words.next()?.to_lowercase(), words.next()?);
     // Suggest reading a key again once something important has happened.
     let since = run.index().at_least(crate::app::simulation::run::log_importance::Weight::Major);
-    let stirred = until(since, log.len()).last().is_some_and(|&last| place < last);
-    (name == "set" || (name == "get" && stirred)).then(|| format!("get {key}"))
+    let has_changed = until(since, log.len()).last().is_some_and(|&last| place < last);
+    (name == "set" || (name == "get" && has_changed)).then(|| format!("get {key}"))
 }
 
 #[doc(hidden)]

@@ -66,10 +66,10 @@ mod tests {
     use super::{AnsiParser, TextStyle, plain};
 
     #[test]
-    fn a_colour_holds_until_it_is_reset_be_it_in_another_output() {
-        let mut pen = AnsiParser::default();
+    fn a_colour_lasts_across_outputs_until_it_is_reset() {
+        let mut parser = AnsiParser::default();
         let mut read = |text: &str| -> Vec<(String, TextStyle)> {
-            pen.read(text).into_iter().map(|span| (span.text, span.ink)).collect()
+            parser.read(text).into_iter().map(|span| (span.text, span.ink)).collect()
         };
         assert_eq!(
             read("a\u{1b}[33;1mb"),
@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn orders_that_are_no_colours_and_broken_ones_print_nothing() {
+    fn other_and_incomplete_escape_sequences_print_nothing() {
         assert_eq!(plain("a\u{1b}[2Jb\u{1b}[999mc\r\n"), "abc\n");
         assert_eq!(plain("a\u{1b}["), "a");
     }

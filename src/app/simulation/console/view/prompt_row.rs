@@ -258,7 +258,7 @@ mod tests {
     use super::unescaped;
 
     #[test]
-    fn bytes_are_told_as_letters_only_where_they_are_some() {
+    fn escaped_bytes_are_decoded_only_if_they_are_text() {
         assert_eq!(unescaped(r#""caf\xc3\xa9""#).as_deref(), Some("café"));
         assert_eq!([r#""\xff""#, r#""\x00""#, r#""42""#].map(unescaped), [None, None, None]);
     }

@@ -81,7 +81,7 @@ pub(super) struct Screen {
     /// Whether the last line is unterminated, such as a question or continuing output.
     pub(super) open: bool,
     /// The colour that was set last. It applies until it is reset, even lines later.
-    pen: AnsiParser,
+    parser: AnsiParser,
     outside: OutsideRequests,
     /// The interactive client whose line or reply was shown last.
     front: Option<ClientId>,
@@ -123,7 +123,7 @@ impl Screen {
                         self.open = false;
                         continue;
                     }
-                    for part in self.pen.read(piece) {
+                    for part in self.parser.read(piece) {
                         self.print(run, entry, &part.text, part.ink);
                     }
                 }

@@ -28,25 +28,25 @@ const OURS: &str = "· ";
 
 /// The transcript of the run up to the cursor.
 pub fn transcript(lang: Lang, run: &Run) -> String {
-    let mut paper = TranscriptWriter::default();
-    paper.screen.keeps = true;
+    let mut writer = TranscriptWriter::default();
+    writer.screen.keeps = true;
     let page = Page { lang, ..Page::default() };
     let log = run.log();
     let mut terminals = until(run.index().terminals(), log.len()).iter().peekable();
     let mut answers = run.timeline().answers().iter().peekable();
     for (place, entry) in log.iter().enumerate() {
         while let Some(answer) = answers.next_if(|answer| answer.after < entry.id) {
-            paper.screen.show_answer(run, answer);
+            writer.screen.show_answer(run, answer);
         }
         match terminals.next_if(|own| **own == place) {
-            Some(_) => paper.screen.show(&page, run, place),
-            None => paper.beside(run, entry),
+            Some(_) => writer.screen.show(&page, run, place),
+            None => writer.beside(run, entry),
         }
-        paper.note(lang, run, entry);
+        writer.note(lang, run, entry);
     }
-    answers.for_each(|answer| paper.screen.show_answer(run, answer));
-    paper.screen.end_pipe();
-    paper.screen.lines.append(&mut paper.notes);
+    answers.for_each(|answer| writer.screen.show_answer(run, answer));
+    writer.screen.end_pipe();
+    writer.screen.lines.append(&mut writer.notes);
     let versions: Vec<String> =
         run.world().spec().profiles().iter().map(ToString::to_string).collect();
     let title = text(
@@ -54,10 +54,10 @@ pub fn transcript(lang: Lang, run: &Run) -> String {
         "transcript-title",
         &[("count", run.shown_servers().len().into()), ("version", versions.join(", ").into())],
     );
-    let told = if paper.screen.lines.is_empty() {
+    let told = if writer.screen.lines.is_empty() {
         word(lang, "transcript-none") + "\n"
     } else {
-        fenced(&paper.screen.lines)
+        fenced(&writer.screen.lines)
     };
     format!("{title}\n\n{told}")
 }

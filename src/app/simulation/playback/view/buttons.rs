@@ -70,8 +70,9 @@ fn magnified(session: &Session) -> Option<u64> {
     let seconds = match session.playback.tempo {
         _ if !session.playback.playing => return None,
         PlaybackSpeed::Auto => session.playback.director.magnified()? / 1000,
-        PlaybackSpeed::Fixed(rung) => {
-            u64::from(FIXED_SPEEDS[rung].wall_part / FIXED_SPEEDS[rung].virtual_part.max(1)) / 1000
+        PlaybackSpeed::Fixed(index) => {
+            u64::from(FIXED_SPEEDS[index].wall_part / FIXED_SPEEDS[index].virtual_part.max(1))
+                / 1000
         }
     };
     (0 < seconds).then_some(seconds)

@@ -40,7 +40,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_before_the_cluster_was_whole_has_a_minus() {
+    fn times_before_the_cluster_formed_are_negative() {
         let zero = Time::from_unix_s(100);
         assert_eq!(seconds(zero, Time::from_unix_s(161)), "61.000");
         assert_eq!(seconds(zero, Time::from_unix_s(97)), "−3.000");

@@ -223,7 +223,7 @@ impl Run {
         if std::mem::take(&mut self.has_operations) {
             self.all_branch_data
                 .iter_mut()
-                .for_each(|book| book.operations = Operations::default());
+                .for_each(|data| data.operations = Operations::default());
             self.refresh_derived_state();
         }
     }

@@ -60,17 +60,17 @@ pub use self::MigratingRange as Trip;
 
 /// All slots that are being migrated, with adjacent slots merged into ranges.
 pub fn migrating_ranges(run: &app::simulation::run::Run, members: &Members) -> Vec<MigratingRange> {
-    let mut trips: Vec<MigratingRange> = Vec::new();
+    let mut ranges: Vec<MigratingRange> = Vec::new();
     for (from, member) in members.0.iter().enumerate() {
         let Some(cluster) = run.world().node(member.ix).map(Node::cluster) else { continue };
         for (slot, to) in cluster.all_migrating() {
             let Some(to) = members.place(cluster.peer(to).id()) else { continue };
             let slot = slot.number();
-            match trips.last_mut() {
+            match ranges.last_mut() {
                 Some(last) if (last.from, last.to, last.last + 1) == (from, to, slot) => {
                     last.last = slot;
                 }
-                _ => trips.push(MigratingRange { first: slot, last: slot, from, to }),
+                _ => ranges.push(MigratingRange { first: slot, last: slot, from, to }),
             }
         }
     }
@@ -79,11 +79,11 @@ pub fn migrating_ranges(run: &app::simulation::run::Run, members: &Members) -> V
         let Some((from, to)) = place(migration.source).zip(place(migration.target)) else {
             continue;
         };
-        trips.extend(migration.job.slots.ranges().into_iter().map(|(first, last)| {
+        ranges.extend(migration.job.slots.ranges().into_iter().map(|(first, last)| {
             MigratingRange { first: first.number(), last: last.number(), from, to }
         }));
     }
-    trips
+    ranges
 }
 
 #[doc(hidden)]

@@ -28,7 +28,7 @@ pub(super) fn marks(
     view: &TimelineView,
     lang: Lang,
     run: &Run,
-    book: &BranchData,
+    data: &BranchData,
     since: Time,
 ) -> Vec<TrackMark> {
     let mark = |at, (part, name): (_, String), of| {
@@ -36,7 +36,7 @@ pub(super) fn marks(
         TrackMark { x: view.x(at), at, part, of, text: text(lang, "chapter-go", &args) }
     };
     let mut all: Vec<TrackMark> = Vec::new();
-    for (story, told) in book.stories.told() {
+    for (story, told) in data.stories.told() {
         for (place, chapter) in told.chapters.iter().enumerate() {
             let part = chapter_symbols::of(chapter.kind, told.fault);
             let of = (story, place);
@@ -46,14 +46,14 @@ pub(super) fn marks(
             }
         }
     }
-    for (story, told) in book.operations.all() {
+    for (story, told) in data.operations.all() {
         for (nth, &(at, phase)) in told.chapters.iter().enumerate() {
             if since <= at && view.shows(at) {
                 all.push(mark(at, operation::label(lang, phase), (story, nth)));
             }
         }
     }
-    all.arrange_by(|mark| (book.operations.get(mark.of.0).is_some(), mark.part.rank(), mark.at));
+    all.arrange_by(|mark| (data.operations.get(mark.of.0).is_some(), mark.part.rank(), mark.at));
     let mut kept: Vec<TrackMark> = Vec::new();
     for mark in all {
         match kept.iter_mut().find(|other| (other.x - mark.x).abs() < MIN_MARK_DISTANCE) {

@@ -19,7 +19,7 @@ use crate::say::{Arg, Lang, text};
 use crate::sim::history::{Operation, Outcome};
 
 /// The outcome of a write. `None` while the client waits, or if it was stopped before sending.
-fn fate_of(write: &Operation) -> Option<WriteResult> {
+fn result_of(write: &Operation) -> Option<WriteResult> {
     Some(match write.outcome {
         Outcome::Acknowledged if write.lost_at().is_some() => WriteResult::Lost,
         Outcome::Acknowledged if write.was_redirected() => WriteResult::Redirected,
@@ -44,10 +44,10 @@ pub(super) fn draw(view: &TimelineView, session: &Session, run: &Run) -> WritesR
     let mut ticks: Vec<(f64, WriteResult)> = Vec::new();
     let mut counts = [0u64; WriteResult::ALL.len()];
     for write in history.writes() {
-        let Some(fate) = fate_of(write) else { continue };
-        counts[fate as usize] += 1;
+        let Some(result) = result_of(write) else { continue };
+        counts[result as usize] += 1;
         if view.shows(write.started_at) {
-            add(&mut ticks, view.x(write.started_at), fate);
+            add(&mut ticks, view.x(write.started_at), result);
         }
     }
     let mut legend = legend(session.page.lang, counts);
@@ -72,21 +72,22 @@ pub(crate) fn flagged(view: &TimelineView, lang: Lang, run: &Run) -> FlaggedWrit
     flagged
 }
 
-fn add(ticks: &mut Vec<(f64, WriteResult)>, x: f64, fate: WriteResult) {
+fn add(ticks: &mut Vec<(f64, WriteResult)>, x: f64, result: WriteResult) {
     let mut near = ticks.iter_mut().rev().take(64);
     match near.find(|(other, _)| (x - *other).abs() < MIN_TICK_DISTANCE) {
-        Some((_, known)) => *known = fate.max(*known),
-        None => ticks.push((x, fate)),
+        Some((_, known)) => *known = result.max(*known),
+        None => ticks.push((x, result)),
     }
 }
 
 /// Builds the legend. Redirected and unanswered writes are listed only if there were some. The others are always
 /// listed, so that the layout does not shift.
 fn legend(lang: Lang, counts: [u64; WriteResult::ALL.len()]) -> Vec<(WriteResult, String)> {
-    let told = WriteResult::ALL.into_iter().zip(counts);
-    let is_rare = |fate| matches!(fate, WriteResult::Redirected | WriteResult::Unanswered);
-    let told = told.filter(|(fate, count)| !is_rare(*fate) || 0 < *count);
-    told.map(|(fate, count)| (fate, text(lang, fate.id(), &[("count", Arg::from(count))])))
+    let listed = WriteResult::ALL.into_iter().zip(counts);
+    let is_rare = |result| matches!(result, WriteResult::Redirected | WriteResult::Unanswered);
+    let listed = listed.filter(|(result, count)| !is_rare(*result) || 0 < *count);
+    listed
+        .map(|(result, count)| (result, text(lang, result.id(), &[("count", Arg::from(count))])))
         .collect()
 }
 
